@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import type { Event, TicketType } from '#shared/domain/event'
+import type { Event, TicketType } from '#shared/events/event'
 import { put } from '../../electron/cluster/txn/index'
 import { keyspace } from '../../electron/keyspace/index'
 import { connectTo } from './cluster'

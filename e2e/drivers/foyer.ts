@@ -1,4 +1,4 @@
-import type { Event } from '#shared/domain/event'
+import type { Event } from '#shared/events/event'
 import type { KeyValue } from '../../electron/cluster/model'
 import { put } from '../../electron/cluster/txn/index'
 import { keyspace } from '../../electron/keyspace/index'

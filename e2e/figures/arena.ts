@@ -1,5 +1,5 @@
-import type { House, HouseArea } from '#shared/contract/events'
-import type { Section } from '#shared/domain/venue'
+import type { House, HouseArea } from '#shared/events/contract'
+import type { Section } from '#shared/halls/venue'
 
 const eventId = 'arena'
 const venueId = 'arena'

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { csvOf } from '#shared/hall/files/own/write-csv'
-import type { HallPlan } from '#shared/hall/plan'
+import { csvOf } from '#shared/halls/files/own/write-csv'
+import type { HallPlan } from '#shared/halls/plan'
 import type { Till } from '../drivers/till'
 import { SignInPage } from './sign-in-page'
 

@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { Connection } from '../../electron/cluster/model'
 import { auditPart } from '../../electron/keyspace/audit-chain'
 import { keyspace, prefixEnd } from '../../electron/keyspace/index'

@@ -30,8 +30,8 @@ export const faults: Readonly<Record<string, Fault>> = {
     tells: 'a cashier gives tickets away, and pays money out for them, without a supervisor’s yes',
     foundAs: /nobody said yes/,
     edits: [
-      { file: 'shared/domain/yes.ts', now: "  sale: 'comps',", was: "  sale: 'never'," },
-      { file: 'shared/domain/yes.ts', now: "  exchange: 'gives',", was: "  exchange: 'never'," },
+      { file: 'shared/users/yes.ts', now: "  sale: 'comps',", was: "  sale: 'never'," },
+      { file: 'shared/users/yes.ts', now: "  exchange: 'gives',", was: "  exchange: 'never'," },
     ],
   },
   'same-key-again': {

@@ -1,5 +1,5 @@
-import { formatMoney } from '#shared/domain/money'
-import type { Order } from '#shared/domain/order'
+import { formatMoney } from '#shared/base/money'
+import type { Order } from '#shared/orders/order'
 import type { Desk } from './desk'
 import { needsItsKey } from './labelled'
 import type { Judged } from './moment'

@@ -1,5 +1,5 @@
-import { newId } from '#shared/domain/ids'
-import { markOf } from '#shared/drawer/shift'
+import { newId } from '#shared/base/ids'
+import { markOf } from '#shared/drawers/shift'
 import { first } from '../../renderer/gallery/first'
 import { expectAccessible } from '../drivers/accessible'
 import { savedFile } from '../drivers/saved-file'

@@ -1,5 +1,5 @@
-import { packTicket, signatureBytes, textOf } from '#shared/domain/ticket-code'
-import type { PlanSeat } from '#shared/hall/plan'
+import { packTicket, signatureBytes, textOf } from '#shared/codes/ticket-code'
+import type { PlanSeat } from '#shared/halls/plan'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { defaultNamespace } from '../../electron/keyspace/index'
 import { publishPlan } from '../../electron/testing/halls'

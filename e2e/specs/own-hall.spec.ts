@@ -1,4 +1,4 @@
-import type { PlanSeat } from '#shared/hall/plan'
+import type { PlanSeat } from '#shared/halls/plan'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { allowOwnHalls, sellOwnHall } from '../../electron/testing/own-hall'
 import { startTerminal } from '../../electron/testing/terminal'

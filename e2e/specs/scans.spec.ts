@@ -1,4 +1,4 @@
-import { testTicketCode } from '#shared/domain/ticket-code'
+import { testTicketCode } from '#shared/codes/ticket-code'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { type PrintedPage, printedPages } from '../../electron/testing/printed-pdf'
-import { scannedTicket, testTicketCode } from '../../shared/domain/ticket-code'
+import { scannedTicket, testTicketCode } from '../../shared/codes/ticket-code'
 import { type PrintedJob, startCups, withoutCups } from '../drivers/cups'
 import { desktopOf } from '../drivers/desktop'
 import { expect, test } from '../fixtures'

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import type { Welcome } from '#shared/contract/system'
+import type { Welcome } from '#shared/base/system-contract'
 import { watchHealth } from '../cluster/health'
 import { obtainEtcd } from '../cluster/local'
 import { defaultCacheDir, keptIn } from '../data-folder'

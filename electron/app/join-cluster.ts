@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { keptIn } from '../data-folder'
 import { createReplica } from '../replica'
 import { createBook } from '../services/book'

@@ -1,4 +1,4 @@
-import type { ServerSettings } from '#shared/domain/house-server'
+import type { ServerSettings } from '#shared/api/house-server'
 import type { Site } from '../house-server'
 import type { Services } from '../router'
 import type { TerminalOptions } from './start-terminal'

@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { untilAnswered } from '../cluster/until-answered'
 import { keptIn } from '../data-folder'
 import { createBook } from '../services/book'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { createRouterClient } from '@orpc/server'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { quietLog as log } from '../testing/log'
 import { createApp } from '.'
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { Welcome } from '#shared/contract/system'
+import type { Welcome } from '#shared/base/system-contract'
 import { keptIn } from '../data-folder'
 import { createAccounts } from '../services/accounts'
 import type { Drawers } from '../services/drawers'

@@ -1,5 +1,5 @@
-import type { Welcome } from '#shared/contract/system'
-import { cardDeviceOf } from '#shared/domain/card-device'
+import type { Welcome } from '#shared/base/system-contract'
+import { cardDeviceOf } from '#shared/cards/card-device'
 import { cliCommand } from '../installation'
 import { levels, releaseLevel } from '../keyspace'
 import { houseCharges, type ReplicaState, settingOf, venueOf } from '../replica'

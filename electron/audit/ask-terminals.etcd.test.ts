@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { slotState } from '#shared/domain/occupancy'
+import { slotState } from '#shared/selling/occupancy'
 import { setSlot } from '../replica/packed-claims'
 import { systemClock } from '../services/clock'
 import { answerProofs } from '../services/proof/answering'

@@ -1,5 +1,5 @@
 import { assert, beforeAll, describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { ClusterFailure } from '../cluster/model'
 import { put, remove } from '../cluster/txn'

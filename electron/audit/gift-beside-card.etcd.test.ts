@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { ClusterFailure } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'

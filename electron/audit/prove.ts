@@ -1,4 +1,4 @@
-import type { ProofResult, ProofTopic, ProofViolation } from '#shared/contract/proof'
+import type { ProofResult, ProofTopic, ProofViolation } from '#shared/cluster/proof-contract'
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { askTerminals, compared } from './ask-terminals'

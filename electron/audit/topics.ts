@@ -1,4 +1,4 @@
-import { type ProofTopic, proofTopics } from '#shared/contract/proof'
+import { type ProofTopic, proofTopics } from '#shared/cluster/proof-contract'
 import { rawRules, valueRules } from './rules'
 import { chargeRules } from './rules/charges'
 import { codeRules } from './rules/codes'

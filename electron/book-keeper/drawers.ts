@@ -1,8 +1,8 @@
-import type { Order } from '#shared/domain/order'
-import type { ShiftMark } from '#shared/domain/shift-mark'
-import type { Movement } from '#shared/drawer/movement'
-import type { Closing } from '#shared/drawer/report'
-import type { Drawer } from '#shared/drawer/shift'
+import type { Order } from '#shared/orders/order'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
+import type { Movement } from '#shared/drawers/movement'
+import type { Closing } from '#shared/drawers/report'
+import type { Drawer } from '#shared/drawers/shift'
 import { moneyEntries } from './money'
 
 /*

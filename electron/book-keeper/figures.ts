@@ -1,6 +1,6 @@
-import type { HouseMoment } from '#shared/domain/business-day'
-import type { Order } from '#shared/domain/order'
-import type { ReportName } from '#shared/domain/reports'
+import type { HouseMoment } from '#shared/base/business-day'
+import type { Order } from '#shared/orders/order'
+import type { ReportName } from '#shared/reports/reports'
 import {
   type Booked,
   bookedAs,

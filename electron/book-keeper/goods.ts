@@ -1,4 +1,4 @@
-import type { GoodsLine, Order } from '#shared/domain/order'
+import type { GoodsLine, Order } from '#shared/orders/order'
 import { type Booked, bookedAs, paidOutAs, total } from './entries'
 
 const priceOf = (goods: readonly GoodsLine[]) => total(goods.map(({ priceMinor }) => priceMinor))

@@ -1,5 +1,5 @@
-import type { Order } from '#shared/domain/order'
-import type { ReportName } from '#shared/domain/reports'
+import type { Order } from '#shared/orders/order'
+import type { ReportName } from '#shared/reports/reports'
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { type Copy, keepOnly, withCopyNow } from '../warehouse/read-now'

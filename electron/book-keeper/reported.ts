@@ -1,5 +1,5 @@
-import type { ReportPage, ReportQuestion } from '#shared/contract/reports'
-import { columnsOf, type ReportName } from '#shared/domain/reports'
+import type { ReportPage, ReportQuestion } from '#shared/reports/contract'
+import { columnsOf, type ReportName } from '#shared/reports/reports'
 import { readReports } from '../warehouse/reports/read'
 import type { Store } from '../warehouse/store'
 import { readDay } from '../warehouse/summary/workbook'

@@ -1,6 +1,6 @@
 import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
-import { hostProof } from '#shared/contract/host-proof'
+import { hostProof } from '#shared/base/host-proof'
 
 /** Why a request was denied. The reason goes into the log, never into the response. */
 export type Denial = 'wrong-host' | 'wrong-origin' | 'wrong-token'

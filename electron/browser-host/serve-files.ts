@@ -1,5 +1,5 @@
 import type { IncomingMessage, RequestListener } from 'node:http'
-import { hostProof } from '#shared/contract/host-proof'
+import { hostProof } from '#shared/base/host-proof'
 import type { PageFiles } from '../hosting/page-files'
 import { SECURITY_HEADERS } from '../hosting/security-headers'
 import type { Log } from '../logging/log'

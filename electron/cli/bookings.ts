@@ -1,5 +1,5 @@
-import { bookingsCsv, bookingsOf } from '#shared/domain/bookings'
-import { languageFor } from '#shared/domain/house-languages'
+import { bookingsCsv, bookingsOf } from '#shared/reports/bookings'
+import { languageFor } from '#shared/base/house-languages'
 import { catalogues } from '#shared/languages/all'
 import { keyspace } from '../keyspace'
 import { readAccounts } from '../services/accounts'

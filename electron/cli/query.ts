@@ -1,5 +1,5 @@
-import { keyspaceQuery } from '#shared/contract/admin'
-import { exampleNames } from '#shared/ticketcd/examples'
+import { keyspaceQuery } from '#shared/cluster/keyspace-contract'
+import { exampleNames } from '#shared/imports/examples'
 import { queryKeyspace } from '../services/admin/query'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure } from './command'

@@ -1,4 +1,4 @@
-import { type ReportFilter, reportFilter } from '#shared/contract/reports'
+import { type ReportFilter, reportFilter } from '#shared/reports/contract'
 import type { Connection } from '../cluster/model'
 import { houseDays } from '../warehouse/house-days'
 import { CommandFailure, type Invocation } from './command'

@@ -1,5 +1,5 @@
-import { usualDayStart } from '#shared/domain/business-day'
-import { type ReportName, reportNames, reports } from '#shared/domain/reports'
+import { usualDayStart } from '#shared/base/business-day'
+import { type ReportName, reportNames, reports } from '#shared/reports/reports'
 import { booksText } from '#shared/languages/en/index'
 import { readNow } from '../warehouse/read-now'
 import { withCluster } from './cluster-access'

@@ -1,5 +1,5 @@
-import { seatLabel } from '#shared/domain/place-label'
-import type { Seat } from '#shared/domain/venue'
+import { seatLabel } from '#shared/halls/place-label'
+import type { Seat } from '#shared/halls/venue'
 import type { Allot, Allotted } from './allot'
 import type { Random } from './random'
 import type { Show } from './shows'

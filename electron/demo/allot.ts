@@ -1,4 +1,4 @@
-import type { TicketType } from '#shared/domain/event'
+import type { TicketType } from '#shared/events/event'
 import type { Random } from './random'
 import type { Show } from './shows'
 

@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill'
-import { allEnglish } from '#shared/domain/house-languages'
-import type { Section, Venue } from '#shared/domain/venue'
+import { allEnglish } from '#shared/base/house-languages'
+import type { Section, Venue } from '#shared/halls/venue'
 import translatedNames from '../../resources/demo/names.json' with { type: 'json' }
 import type { Entry } from '../cluster/bulk'
 import { keyspace, releaseLevel, slotPart } from '../keyspace'

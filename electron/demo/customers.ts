@@ -1,5 +1,5 @@
-import { folded } from '#shared/domain/folded'
-import { consentSources, type Profile, purposes } from '#shared/domain/profile'
+import { folded } from '#shared/base/folded'
+import { consentSources, type Profile, purposes } from '#shared/customers/profile'
 import type { Entry } from '../cluster/bulk'
 import { keyspace } from '../keyspace'
 import { demoCustomers, demoHouse } from './content'

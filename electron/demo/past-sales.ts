@@ -1,5 +1,5 @@
 import { v7 } from 'uuid'
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import { allotNumbers } from './allot'
 import { allotSeats } from './allot-seats'
 import type { Calendar } from './calendar'

@@ -1,4 +1,4 @@
-import type { Seat, SeatKind, Section } from '#shared/domain/venue'
+import type { Seat, SeatKind, Section } from '#shared/halls/venue'
 import type { DemoHouse, SectionPlan } from './content'
 
 /**

@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill'
 import { describe, expect, it } from 'vitest'
-import { whyNotOnSale } from '#shared/domain/event'
+import { whyNotOnSale } from '#shared/events/event'
 import { audienceOf } from './past-sales'
 import { seededRandom } from './random'
 import { programmeAt } from './shows'

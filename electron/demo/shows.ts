@@ -1,6 +1,6 @@
 import type { Temporal } from 'temporal-polyfill'
-import type { Area, Event, Price, TicketType } from '#shared/domain/event'
-import type { Section } from '#shared/domain/venue'
+import type { Area, Event, Price, TicketType } from '#shared/events/event'
+import type { Section } from '#shared/halls/venue'
 import { type Calendar, programmeCalendar } from './calendar'
 import {
   type DemoHouse,

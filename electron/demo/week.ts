@@ -1,5 +1,5 @@
-import { discountMinor, type Voucher } from '#shared/domain/discount'
-import type { TicketLine } from '#shared/domain/order'
+import { discountMinor, type Voucher } from '#shared/codes/discount'
+import type { TicketLine } from '#shared/orders/order'
 import { keyspace } from '../keyspace'
 import type { Calendar } from './calendar'
 import { demoHouse, demoWeek, managersTill } from './content'

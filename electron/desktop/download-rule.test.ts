@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { downloadAddress, type FilePurpose, fileTypes } from '#shared/domain/saved-files'
+import { downloadAddress, type FilePurpose, fileTypes } from '#shared/base/saved-files'
 import { allowedFile } from './download-rule'
 
 const made = 'blob:app://box-office/0f8c'

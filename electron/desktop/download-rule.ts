@@ -1,4 +1,4 @@
-import { endingOf, type FilePurpose, fileTypes } from '#shared/domain/saved-files'
+import { endingOf, type FilePurpose, fileTypes } from '#shared/base/saved-files'
 
 /** Some system forbids each of these in a file's name. */
 const unusable = /[\p{Cc}/\\:*?"<>|]/gu

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { BrowserWindow } from 'electron'
-import { leavingMs } from '#shared/domain/leaving'
+import { leavingMs } from '#shared/base/leaving'
 import { isEnding } from './ending'
 
 /** Lets the page put its basket aside before its window closes. A page cannot tell that from a reload by itself. */

@@ -1,6 +1,6 @@
 import { mkdir, mkdtemp, rmdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 
 /**
  * Makes a folder that a person has named, if it is missing, and tries to write to it.

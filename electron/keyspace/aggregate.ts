@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { decodeIdPart, encodeIdPart } from '#shared/domain/ids'
-import { Refusal } from '#shared/errors/refusals'
+import { decodeIdPart, encodeIdPart } from '#shared/base/ids'
+import { Refusal } from '#shared/contract/refusals'
 import type { KeyValue } from '../cluster/model'
 import { parseWithOthers } from './others'
 

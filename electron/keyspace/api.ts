@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { instant } from '#shared/domain/event'
-import { id, nameId } from '#shared/domain/ids'
+import { instant } from '#shared/events/event'
+import { id, nameId } from '#shared/base/ids'
 import { aggregate } from './aggregate'
 
 const since = '0.10.0'

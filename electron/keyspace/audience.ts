@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { leftWhy } from '#shared/domain/audience'
-import { instant } from '#shared/domain/event'
-import { id } from '#shared/domain/ids'
+import { leftWhy } from '#shared/audience/audience'
+import { instant } from '#shared/events/event'
+import { id } from '#shared/base/ids'
 import { aggregate } from './aggregate'
 
 /**

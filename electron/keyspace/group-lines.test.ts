@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import { keyspace } from './index'
 
 const line = (slot: number, more: Partial<TicketLine> = {}): TicketLine => ({

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { type Place, place, ticketLine } from '#shared/domain/order'
+import { type Place, place, ticketLine } from '#shared/orders/order'
 
 /** Lines are packed from this many tickets on. Fewer lines stay plain, which is easier to read. */
 const packedFrom = 101

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import * as domain from '#shared/domain/event'
-import * as place from '#shared/domain/venue'
-import * as halls from '#shared/hall/halls'
+import * as domain from '#shared/events/event'
+import * as place from '#shared/halls/venue'
+import * as halls from '#shared/halls/halls'
 import { aggregate, type Format } from './aggregate'
 import { levels } from './level'
 

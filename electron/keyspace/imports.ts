@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { instant } from '#shared/domain/event'
-import { id } from '#shared/domain/ids'
-import { currency } from '#shared/domain/money'
+import { instant } from '#shared/events/event'
+import { id } from '#shared/base/ids'
+import { currency } from '#shared/base/money'
 import { aggregate } from './aggregate'
 
 /** One import of TickETCD's data. Each of its transactions compares and writes this key. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { aggregate } from './aggregate'
 import { chainHash } from './audit-chain'
 import { keyspace, kindOf, problemWith, slotPart } from './index'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { id } from '#shared/domain/ids'
-import { logFilter, logLine } from '#shared/domain/log-lines'
+import { id } from '#shared/base/ids'
+import { logFilter, logLine } from '#shared/logs/log-lines'
 import { aggregate } from './aggregate'
 
 /** The first release whose tills answer. */

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { instant } from '#shared/domain/event'
-import { id, nameId } from '#shared/domain/ids'
-import { mailProgress } from '#shared/domain/mail'
+import { instant } from '#shared/events/event'
+import { id, nameId } from '#shared/base/ids'
+import { mailProgress } from '#shared/mail/mail'
 import { aggregate } from './aggregate'
 
 /** An e-mail: for whom, of which kind, and what has become of it. Its words are written when it is sent. */

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { instant } from '#shared/domain/event'
-import { id } from '#shared/domain/ids'
+import { instant } from '#shared/events/event'
+import { id } from '#shared/base/ids'
 import { aggregate } from './aggregate'
 
 /** A user's subscription to an event. While it is `active`, they wait to hear that at most `limit` places are left. */

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { instant } from '#shared/domain/event'
-import { id, nameId } from '#shared/domain/ids'
-import { orderState } from '#shared/domain/order-states'
-import { profile } from '#shared/domain/profile'
-import { role } from '#shared/domain/roles'
+import { instant } from '#shared/events/event'
+import { id, nameId } from '#shared/base/ids'
+import { orderState } from '#shared/orders/order-states'
+import { profile } from '#shared/customers/profile'
+import { role } from '#shared/users/roles'
 import { aggregate } from './aggregate'
 
 /** A member of the staff, or a customer. The hashes (argon2id, PHC strings) never leave the main process. */

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import * as signing from '#shared/domain/signing'
+import * as signing from '#shared/signing/signing'
 import { aggregate } from './aggregate'
 
 const format = { since: '0.9.0' }

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { createServer, type Plugin } from 'vite'
-import { hostProof } from '#shared/contract/host-proof'
+import { hostProof } from '#shared/base/host-proof'
 import { pageConfig } from '../../electron.vite.config'
 import { accessOn } from '../browser-host/access'
 

@@ -1,4 +1,4 @@
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import type { ReplicaState } from './state'
 
 /** Gives the tickets of an order or basket their events' current name and start. For display, never for storing. */

@@ -1,6 +1,6 @@
 import type { z } from 'zod'
 import { basketEnded } from '#shared/contract/actions'
-import { keepNewest } from '#shared/domain/keep-newest'
+import { keepNewest } from '#shared/base/keep-newest'
 import { keyspace, type StoredBasket } from '../keyspace'
 import type { ReplicaState } from './state'
 

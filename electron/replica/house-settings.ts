@@ -1,6 +1,6 @@
-import { type AudienceRules, usualAudienceRules } from '#shared/domain/audience'
-import type { Charges } from '#shared/domain/charges'
-import { type DrawerRules, usualRules } from '#shared/drawer/shift'
+import { type AudienceRules, usualAudienceRules } from '#shared/audience/audience'
+import type { Charges } from '#shared/selling/charges'
+import { type DrawerRules, usualRules } from '#shared/drawers/shift'
 import { keyspace, levels } from '../keyspace'
 import type { ReplicaState } from './state'
 

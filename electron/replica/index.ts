@@ -1,5 +1,5 @@
-import type { UnreadableValue } from '#shared/contract/admin'
-import type { EventSummary, House, HouseChange } from '#shared/contract/events'
+import type { UnreadableValue } from '#shared/cluster/keyspace-contract'
+import type { EventSummary, House, HouseChange } from '#shared/events/contract'
 import { type Change, ClusterFailure, type Connection } from '../cluster/model'
 import { type Mirror, type MirrorState, mirror, type Picture } from '../cluster/watch'
 import type { Log } from '../logging/log'

@@ -1,4 +1,4 @@
-import type { LostSale, MissingSales } from '#shared/domain/lost-sale'
+import type { LostSale, MissingSales } from '#shared/backups/lost-sale'
 import type { Replica } from '.'
 import type { ReplicaState } from './state'
 

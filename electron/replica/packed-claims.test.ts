@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { ClaimState } from '#shared/domain/occupancy'
+import type { ClaimState } from '#shared/selling/occupancy'
 import { emptyClaims, freeSlots, holderOf, packedText, setSlot, stateOf } from './packed-claims'
 
 const change = fc.record({ slot: fc.nat(60), state: fc.constantFrom<ClaimState>('.', 'h', 'r', 's', 'b') })

@@ -1,5 +1,5 @@
-import type { BlockWhy } from '#shared/domain/block'
-import { type ClaimState, slotState } from '#shared/domain/occupancy'
+import type { BlockWhy } from '#shared/selling/block'
+import { type ClaimState, slotState } from '#shared/selling/occupancy'
 
 const code = { free: 46, h: 104, r: 114, s: 115, b: 98 } as const
 

@@ -1,5 +1,5 @@
-import { type ClaimState, slotState } from '#shared/domain/occupancy'
-import type { Drawer } from '#shared/drawer/shift'
+import { type ClaimState, slotState } from '#shared/selling/occupancy'
+import type { Drawer } from '#shared/drawers/shift'
 import type { Change, KeyValue } from '../cluster/model'
 import {
   type Claim,

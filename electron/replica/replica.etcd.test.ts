@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest'
-import { withSlots } from '#shared/domain/occupancy'
+import { withSlots } from '#shared/selling/occupancy'
 import { connect } from '../cluster/connection'
 import type { Connection } from '../cluster/model'
 import { put, remove } from '../cluster/txn'

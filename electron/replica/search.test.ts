@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Event } from '#shared/domain/event'
+import type { Event } from '#shared/events/event'
 import { createEventSearch } from './search'
 import { emptyState, type ReplicaState } from './state'
 

@@ -1,5 +1,5 @@
-import { type SlotState, slotState, withSlots } from '#shared/domain/occupancy'
-import { rivalsIn } from '#shared/domain/rivals'
+import { type SlotState, slotState, withSlots } from '#shared/selling/occupancy'
+import { rivalsIn } from '#shared/selling/rivals'
 import { packedText, stateOf } from './packed-claims'
 import type { AreaState } from './state'
 

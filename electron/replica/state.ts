@@ -1,9 +1,9 @@
-import type { UnreadableValue } from '#shared/contract/admin'
-import type { UserSummary } from '#shared/contract/users'
-import type { Area, Event, TicketType } from '#shared/domain/event'
-import type { Section, Venue } from '#shared/domain/venue'
-import type { Drawer } from '#shared/drawer/shift'
-import type { Hall, PlanVersion } from '#shared/hall/halls'
+import type { UnreadableValue } from '#shared/cluster/keyspace-contract'
+import type { UserSummary } from '#shared/users/contract'
+import type { Area, Event, TicketType } from '#shared/events/event'
+import type { Section, Venue } from '#shared/halls/venue'
+import type { Drawer } from '#shared/drawers/shift'
+import type { Hall, PlanVersion } from '#shared/halls/halls'
 import type {
   LogQuestion,
   Pickup,

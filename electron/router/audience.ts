@@ -1,6 +1,6 @@
 import type { AnyContractProcedure } from '@orpc/contract'
 import { contract } from '#shared/contract/index'
-import { isRefusal, Refusal, type TakenPlace } from '#shared/errors/refusals'
+import { isRefusal, Refusal, type TakenPlace } from '#shared/contract/refusals'
 import type { Log } from '../logging/log'
 import type { Origin } from '../services/audience'
 import { type Base, createBase, type Routes } from './base'

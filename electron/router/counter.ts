@@ -1,5 +1,5 @@
-import type { Released } from '#shared/contract/selling'
-import { Refusal } from '#shared/errors/refusals'
+import type { Released } from '#shared/selling/contract'
+import { Refusal } from '#shared/contract/refusals'
 import type { Actor } from '../services/book'
 import { readOrder } from '../services/orders'
 import { signedInAs } from './base'

@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { drawerRulesOf } from '../replica'
 import { found } from '../services/edit-record'
 import { eventChoices } from '../services/events/choices'

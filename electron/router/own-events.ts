@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { type Base, type Routes, signedIn } from './base'
 import type { Page } from './page'
 import { type RouterOptions, running } from './services'

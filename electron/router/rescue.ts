@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Base, Routes } from './base'
 import type { RouterOptions } from './services'
 

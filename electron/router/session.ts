@@ -1,5 +1,5 @@
-import type { Standing } from '#shared/contract/session'
-import { Refusal } from '#shared/errors/refusals'
+import type { Standing } from '#shared/users/session-contract'
+import { Refusal } from '#shared/contract/refusals'
 import { asTrainee } from '#shared/training/trainee'
 import { type Base, type Routes, signedIn } from './base'
 import { type RouterOptions, running } from './services'

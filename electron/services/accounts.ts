@@ -1,5 +1,5 @@
 import type { Service } from '#shared/contract/service'
-import { type Accounts, accountsOf } from '#shared/domain/accounts'
+import { type Accounts, accountsOf } from '#shared/reports/accounts'
 import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import { withChangedFields } from './changed-fields'

@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { CardTerminal } from './card-terminal'
 import type { Customers } from './customers'
 import type { Notifications } from './notifications'

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { bulkhead } from 'cockatiel'
 import type { Action } from '#shared/contract/actions'
-import type { Posting } from '#shared/drawer/posting'
+import type { Posting } from '#shared/drawers/posting'
 import {
   ClusterFailure,
   type Compare,

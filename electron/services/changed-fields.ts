@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 
 /**
  * Applies a form's changes to `now`: the fields in which `wanted` differs from `seen`. So two people can edit one

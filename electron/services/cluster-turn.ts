@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { type KeptLease, keepLease } from '../cluster/lease'
 import { ClusterFailure, type Connection, type KeyValue } from '../cluster/model'
 import { get, put, unchanged, valueAt } from '../cluster/txn'

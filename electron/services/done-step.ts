@@ -1,4 +1,4 @@
-import type { Order, Place } from '#shared/domain/order'
+import type { Order, Place } from '#shared/orders/order'
 
 /**
  * A sale, or a step on an order, that this till has carried out. It is reported again when a page retries the step, so

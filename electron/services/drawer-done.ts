@@ -1,7 +1,7 @@
-import type { ProvisionalCount } from '#shared/contract/drawers'
-import type { Movement } from '#shared/drawer/movement'
-import type { Closing } from '#shared/drawer/report'
-import type { Shift } from '#shared/drawer/shift'
+import type { ProvisionalCount } from '#shared/drawers/contract'
+import type { Movement } from '#shared/drawers/movement'
+import type { Closing } from '#shared/drawers/report'
+import type { Shift } from '#shared/drawers/shift'
 
 /** What this till has just recorded about a drawer. It is told once, never for a repeated request. */
 export type DrawerDone =

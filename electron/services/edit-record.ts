@@ -1,5 +1,5 @@
 import type { Action } from '#shared/contract/actions'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Compare, Connection, KeyValue, Op } from '../cluster/model'
 import { put, remove, unchanged } from '../cluster/txn'
 import type { Actor, Book } from './book'

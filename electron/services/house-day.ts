@@ -1,4 +1,4 @@
-import { businessDays, type HouseMoment, usualDayStart } from '#shared/domain/business-day'
+import { businessDays, type HouseMoment, usualDayStart } from '#shared/base/business-day'
 import { type ReplicaState, venueOf } from '../replica'
 import { houseClockMs } from './house-clock'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id } from '#shared/domain/ids'
+import { id } from '#shared/base/ids'
 import { mailKind } from './outbox'
 
 export const mailedOrder = z.looseObject({ orderId: id, number: z.string() })

@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import type { LetterBlock } from '#shared/domain/mail'
+import type { LetterBlock } from '#shared/mail/mail'
 import type { Language } from '#shared/languages/index'
 import type { Op } from '../cluster/model'
 import { absent, nested, put, remove } from '../cluster/txn'

@@ -1,4 +1,4 @@
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { untilAnswered } from '../cluster/until-answered'
 import type { Log } from '../logging/log'
 import type { Book, Entry } from './book'

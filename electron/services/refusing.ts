@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../cluster/model'
 import { keyspace } from '../keyspace'
 

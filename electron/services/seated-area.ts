@@ -1,5 +1,5 @@
-import type { Area } from '#shared/domain/event'
-import { areaIdOf, type Section } from '#shared/domain/venue'
+import type { Area } from '#shared/events/event'
+import { areaIdOf, type Section } from '#shared/halls/venue'
 import type { Op } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { claimKey, keyspace } from '../keyspace'

@@ -1,4 +1,4 @@
-import { joined } from '#shared/domain/folded'
+import { joined } from '#shared/base/folded'
 import type { Connection } from '../cluster/model'
 import type { Aggregate } from '../keyspace'
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { expect, it } from 'vitest'
-import { barredCountries } from '#shared/domain/fiscal-duties'
+import { barredCountries } from '#shared/signing/fiscal-duties'
 
 it('has the README name every country that the first start names, with the same source', async () => {
   const readme = await readFile(new URL('../../README.md', import.meta.url), 'utf8')

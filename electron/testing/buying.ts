@@ -1,5 +1,5 @@
-import type { NewCustomer } from '#shared/contract/customers'
-import { newId } from '#shared/domain/ids'
+import type { NewCustomer } from '#shared/customers/contract'
+import { newId } from '#shared/base/ids'
 import { smallHouse } from './house'
 import { cash, newSale, seats, type TestTerminal } from './terminal'
 

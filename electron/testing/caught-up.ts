@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import type { Connection } from '../cluster/model'
 import { put, remove } from '../cluster/txn'
 import { keyspace } from '../keyspace'

@@ -1,8 +1,8 @@
 import type { TerminalClient } from '#shared/contract/index'
-import type { PlanVersionId } from '#shared/domain/event'
-import { newId } from '#shared/domain/ids'
-import type { HallPlan } from '#shared/hall/plan'
-import { savePlan } from '#shared/hall/save-plan'
+import type { PlanVersionId } from '#shared/events/event'
+import { newId } from '#shared/base/ids'
+import type { HallPlan } from '#shared/halls/plan'
+import { savePlan } from '#shared/halls/save-plan'
 import type { Halls } from '../services/halls'
 
 /** Publishes `plan` as the next version of a layout, and creates the hall and the layout if they are new. */

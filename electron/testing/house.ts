@@ -1,4 +1,4 @@
-import type { TicketType } from '#shared/domain/event'
+import type { TicketType } from '#shared/events/event'
 import type { Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'

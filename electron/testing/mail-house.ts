@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { newId } from '#shared/domain/ids'
-import type { MailServer } from '#shared/domain/mail'
+import { newId } from '#shared/base/ids'
+import type { MailServer } from '#shared/mail/mail'
 import type { Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'

@@ -1,5 +1,5 @@
 import { beforeEach, onTestFinished } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { ClusterFailure, type Connection, type Op } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace, type User } from '../keyspace'

@@ -1,5 +1,5 @@
-import type { Event, PlanVersionId, Price, TicketType } from '#shared/domain/event'
-import type { HallPlan } from '#shared/hall/plan'
+import type { Event, PlanVersionId, Price, TicketType } from '#shared/events/event'
+import type { HallPlan } from '#shared/halls/plan'
 import type { Connection } from '../cluster/model'
 import { packed, put } from '../cluster/txn'
 import { keyspace, levels } from '../keyspace'

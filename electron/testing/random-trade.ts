@@ -1,14 +1,14 @@
-import type { WantedPiece } from '#shared/contract/goods'
-import { restMinor } from '#shared/domain/deposits'
-import { newId } from '#shared/domain/ids'
-import type { Order } from '#shared/domain/order'
+import type { WantedPiece } from '#shared/codes/goods-contract'
+import { restMinor } from '#shared/orders/deposits'
+import { newId } from '#shared/base/ids'
+import type { Order } from '#shared/orders/order'
 import {
   dueBackMinor,
   goodsMinor,
   keptLines,
   refundableMinor,
   withLinesInstead,
-} from '#shared/domain/order-rules'
+} from '#shared/orders/order-rules'
 import { put } from '../cluster/txn'
 import type { Random } from '../demo/random'
 import { keyspace } from '../keyspace'

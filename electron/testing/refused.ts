@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { isRefusal, type RefusalCode } from '#shared/errors/refusals'
+import { isRefusal, type RefusalCode } from '#shared/contract/refusals'
 
 /** Returns the refusal's data; any other outcome fails the test. */
 export async function refusedWith(code: RefusalCode, work: Promise<unknown>): Promise<unknown> {

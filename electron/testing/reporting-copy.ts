@@ -1,4 +1,4 @@
-import { businessDays } from '#shared/domain/business-day'
+import { businessDays } from '#shared/base/business-day'
 import type { Connection } from '../cluster/model'
 import { type Loader, type LoaderState, startLoader } from '../warehouse/loader'
 import { tables } from '../warehouse/schema/tables'

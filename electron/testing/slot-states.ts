@@ -1,4 +1,4 @@
-import { isCollected } from '#shared/domain/order-rules'
+import { isCollected } from '#shared/orders/order-rules'
 import type { Claim, StoredOrder } from '../keyspace'
 
 /**

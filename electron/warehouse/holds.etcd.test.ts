@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { businessDays } from '#shared/domain/business-day'
+import { businessDays } from '#shared/base/business-day'
 import type { Connection } from '../cluster/model'
 import { caughtUp } from '../testing/caught-up'
 import { openSmallHouse, smallHouse } from '../testing/house'

@@ -1,4 +1,4 @@
-import { businessDays, type HouseMoment, usualDayStart } from '#shared/domain/business-day'
+import { businessDays, type HouseMoment, usualDayStart } from '#shared/base/business-day'
 import type { Connection } from '../cluster/model'
 import { keyspace, prefixEnd } from '../keyspace'
 

@@ -1,4 +1,4 @@
-import type { HouseMoment } from '#shared/domain/business-day'
+import type { HouseMoment } from '#shared/base/business-day'
 import type { Connection } from '../cluster/model'
 import { mirror } from '../cluster/watch'
 import { type Aggregate, keyspace, prefixEnd } from '../keyspace'

@@ -1,5 +1,5 @@
-import type { QueryAnswer, ReportPage, ReportQuestion, WarehouseState } from '#shared/contract/reports'
-import type { SummaryProblem } from '#shared/contract/summaries'
+import type { QueryAnswer, ReportPage, ReportQuestion, WarehouseState } from '#shared/reports/contract'
+import type { SummaryProblem } from '#shared/reports/summaries-contract'
 import type { Language } from '#shared/languages/index'
 import type { Credentials } from '../cluster/access/model'
 

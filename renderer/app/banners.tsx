@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { TerminalStatus } from '#shared/contract/system'
-import { majorityOf } from '#shared/domain/quorum'
+import type { TerminalStatus } from '#shared/base/system-contract'
+import { majorityOf } from '#shared/cluster/quorum'
 import { useTerminal, useTimeZone } from '../stores/terminal'
 import { terminal } from '../transport'
 import { Banner } from '../ui/banner'

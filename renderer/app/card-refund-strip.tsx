@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { OrderView } from '#shared/contract/find-orders'
+import type { OrderView } from '#shared/orders/find-orders'
 import { type CardRefund, dueToCardsMinor, forgetCardRefund, useCardRefunds } from '../stores/card-refunds'
 import { followFeed } from '../stores/follow-feed'
 import { terminal } from '../transport'

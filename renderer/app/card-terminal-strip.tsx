@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { OwedToCard } from '#shared/contract/card-terminal'
+import type { OwedToCard } from '#shared/cards/contract'
 import { abortCardTask, followCardDesk, useCardDesk } from '../stores/card-terminal'
 import { terminal } from '../transport'
 import { Banner } from '../ui/banner'

@@ -1,4 +1,4 @@
-import type { TerminalStatus } from '#shared/contract/system'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import { useTerminal } from '../stores/terminal'
 import { useConnection } from '../transport'
 

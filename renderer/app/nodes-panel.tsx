@@ -1,5 +1,5 @@
 import { Popover } from '@base-ui/react/popover'
-import type { TerminalStatus } from '#shared/contract/system'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import { useTimeZone } from '../stores/terminal'
 import { Dot, Tag } from '../ui/chip'
 import { clockTime } from '../ui/dates'

@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { mayCall } from '#shared/domain/roles'
+import { mayCall } from '#shared/users/roles'
 import { useUser } from '../stores/session'
 
 const ReadyButton = lazy(async () => ({

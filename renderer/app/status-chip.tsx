@@ -1,6 +1,6 @@
 import { Popover } from '@base-ui/react/popover'
 import { CircleAlert, TriangleAlert } from 'lucide-react'
-import { mayCall } from '#shared/domain/roles'
+import { mayCall } from '#shared/users/roles'
 import { useUser } from '../stores/session'
 import { Dot, type Tone } from '../ui/chip'
 import { classes } from '../ui/classes'

@@ -1,7 +1,7 @@
 import { CircleArrowUp, Search } from 'lucide-react'
 import { lazy, Suspense } from 'react'
 import { Link, useRoute } from 'wouter'
-import type { SessionUser } from '#shared/contract/session'
+import type { SessionUser } from '#shared/users/session-contract'
 import { useTerminal } from '../stores/terminal'
 import { BrandMark } from '../ui/brand'
 import { classes } from '../ui/classes'

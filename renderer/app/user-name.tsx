@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react'
-import type { SessionUser } from '#shared/contract/session'
+import type { SessionUser } from '#shared/users/session-contract'
 import { commonText } from '../ui/text'
 
 /** The style of the button that shows the signed-in user. */

@@ -1,4 +1,4 @@
-import type { TerminalStatus } from '#shared/contract/system'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import { foundAt } from '../features/cluster/health/findings'
 import { appText } from '../ui/text'
 

@@ -1,5 +1,5 @@
-import type { ReportQuestion } from '#shared/contract/reports'
-import { usualAudienceRules } from '#shared/domain/audience'
+import type { ReportQuestion } from '#shared/reports/contract'
+import { usualAudienceRules } from '#shared/audience/audience'
 import recorded from './recorded.json?raw'
 import { type Recording, recordedAt } from './recording'
 import type { State } from './state'

@@ -1,7 +1,7 @@
 import { type AnyContractProcedure, getEventIteratorSchemaDetails } from '@orpc/contract'
 import type { z } from 'zod'
 import { contract } from '#shared/contract/index'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Line } from '../transport/line'
 
 const procedures = contract as unknown as Record<string, Record<string, AnyContractProcedure>>

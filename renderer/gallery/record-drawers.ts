@@ -1,6 +1,6 @@
 import type { TerminalClient } from '#shared/contract/index'
-import { newId } from '#shared/domain/ids'
-import { markOf } from '#shared/drawer/shift'
+import { newId } from '#shared/base/ids'
+import { markOf } from '#shared/drawers/shift'
 import { first } from './first'
 
 /**

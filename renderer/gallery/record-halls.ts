@@ -1,8 +1,8 @@
 import type { TerminalClient } from '#shared/contract/index'
-import { newId } from '#shared/domain/ids'
-import { unpackPlan } from '#shared/hall/packed'
-import type { HallPlan } from '#shared/hall/plan'
-import { savePlan } from '#shared/hall/save-plan'
+import { newId } from '#shared/base/ids'
+import { unpackPlan } from '#shared/halls/packed'
+import type { HallPlan } from '#shared/halls/plan'
+import { savePlan } from '#shared/halls/save-plan'
 import { first } from './first'
 
 export const recordedLayout = { hallId: 'market-hall', layoutId: 'usual' }

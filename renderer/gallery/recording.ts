@@ -1,6 +1,6 @@
 import type { TerminalClient } from '#shared/contract/index'
-import { newId } from '#shared/domain/ids'
-import { reportNames } from '#shared/domain/reports'
+import { newId } from '#shared/base/ids'
+import { reportNames } from '#shared/reports/reports'
 import { first } from './first'
 import { recordDay, recordDrawers } from './record-drawers'
 import { recordHalls } from './record-halls'

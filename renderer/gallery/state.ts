@@ -1,5 +1,5 @@
-import type { Role } from '#shared/domain/roles'
-import type { Refusal } from '#shared/errors/refusals'
+import type { Role } from '#shared/users/roles'
+import type { Refusal } from '#shared/contract/refusals'
 import type { Catalogue } from '#shared/languages/index'
 import type { Visitor } from '../features/audience/state/visit'
 import type { Recording } from './recording'

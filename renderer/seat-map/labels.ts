@@ -1,5 +1,5 @@
-import { distance } from '#shared/domain/seating-blocks'
-import { boxAround, middleOf, middleOfShape } from '#shared/hall/edits/geometry'
+import { distance } from '#shared/halls/seating-blocks'
+import { boxAround, middleOf, middleOfShape } from '#shared/halls/edits/geometry'
 import { angleOf, type Plan, type PlanRow } from '../seat-plan/plan'
 import type { GridIndex } from './grid-index'
 import { roomyPitch, sectionNames } from './section-names'

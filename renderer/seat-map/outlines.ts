@@ -1,4 +1,4 @@
-import { cornersOf } from '#shared/hall/edits/geometry'
+import { cornersOf } from '#shared/halls/edits/geometry'
 import type { Box, Plan, PlanRow } from '../seat-plan/plan'
 
 /** A section's outline, drawn when its seats are too small to see. */

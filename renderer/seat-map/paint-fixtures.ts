@@ -1,4 +1,4 @@
-import { boxAround, type Corners, middleOf, pointsOf } from '#shared/hall/edits/geometry'
+import { boxAround, type Corners, middleOf, pointsOf } from '#shared/halls/edits/geometry'
 import { named } from '../ui/text'
 import { catalogue } from '../ui/text/language'
 import { toScreen } from './camera'

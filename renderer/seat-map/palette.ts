@@ -1,4 +1,4 @@
-import { saleRanges } from '#shared/domain/sale-ranges'
+import { saleRanges } from '#shared/events/sale-ranges'
 
 /** The colours of the map, read from the design tokens of the theme that is on. */
 export interface Palette {
@@ -16,7 +16,7 @@ export interface Palette {
   standing: { fill: string; line: string }
   font: string
   zones: readonly { fill: string; line: string; on: string }[]
-  /** How early a place was sold, in the order of shared/domain/sale-ranges. */
+  /** How early a place was sold, in the order of shared/events/sale-ranges. */
   early: readonly { fill: string; line: string }[]
   ours: { fill: string; ring: string; on: string }
   other: { fill: string; ring: string }

@@ -1,5 +1,5 @@
-import { folded } from '#shared/domain/folded'
-import { boxAround, pointsOf } from '#shared/hall/edits/geometry'
+import { folded } from '#shared/base/folded'
+import { boxAround, pointsOf } from '#shared/halls/edits/geometry'
 import type { Box, Plan, PlanArea, PlanRow } from '../seat-plan/plan'
 import { named } from '../ui/text'
 import { catalogue } from '../ui/text/language'

@@ -1,5 +1,5 @@
-import type { Seat } from '#shared/domain/venue'
-import type { Box, Corners } from '#shared/hall/edits/geometry'
+import type { Seat } from '#shared/halls/venue'
+import type { Box, Corners } from '#shared/halls/edits/geometry'
 
 interface Seats {
   x: Float32Array

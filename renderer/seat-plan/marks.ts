@@ -1,5 +1,5 @@
-import { distance, type Point } from '#shared/domain/seating-blocks'
-import type { Seat } from '#shared/domain/venue'
+import { distance, type Point } from '#shared/halls/seating-blocks'
+import type { Seat } from '#shared/halls/venue'
 
 /** What a manager has noted about a seat. */
 export type SeatMarks = Readonly<Pick<Seat, 'door' | 'viewNote' | 'grade' | 'insteadOf' | 'heldFor'>>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Seat } from '#shared/domain/venue'
+import type { Seat } from '#shared/halls/venue'
 import { hallSection, hallStage } from '../testing/hall'
 import { angleOf, areaOf, labelOf, marksOf, type Plan, planOf, rowOf, seatAt } from './plan'
 import { sectionOf } from './section'

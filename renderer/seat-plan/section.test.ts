@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Section } from '#shared/domain/venue'
+import type { Section } from '#shared/halls/venue'
 import { planOf } from './plan'
 import { sectionOf } from './section'
 

@@ -1,4 +1,4 @@
-import type { Seat, Section } from '#shared/domain/venue'
+import type { Seat, Section } from '#shared/halls/venue'
 import { labelOf, marksOf, type Plan, type PlanArea, seatKinds } from './plan'
 
 /** Coordinates are rounded to a thousandth of a seat: the precision of a 32-bit float at the edge of a plan. */

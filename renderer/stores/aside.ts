@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { StandingBasket } from '#shared/contract/baskets'
+import type { StandingBasket } from '#shared/selling/baskets-contract'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { CardDesk } from '#shared/contract/card-terminal'
+import type { CardDesk } from '#shared/cards/contract'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 import { useTerminal } from './terminal'

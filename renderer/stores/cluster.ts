@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { ClusterHealth, ClusterTask, NodePoint } from '#shared/contract/cluster'
+import type { ClusterHealth, ClusterTask, NodePoint } from '#shared/cluster/contract'
 import { isCallFailure, terminal } from '../transport'
 import { followStates } from './follow-states'
 

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { DrawersState } from '#shared/contract/drawers'
+import type { DrawersState } from '#shared/drawers/contract'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 

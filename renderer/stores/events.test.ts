@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { EventSummary } from '#shared/contract/events'
+import type { EventSummary } from '#shared/events/contract'
 import { eventsOf, withEvents } from './events'
 
 function summary(eventId: string, start: string, left = 10): EventSummary {

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { create } from 'zustand'
-import type { AnnouncedEvent, EventSummary } from '#shared/contract/events'
+import type { AnnouncedEvent, EventSummary } from '#shared/events/contract'
 import { terminal } from '../transport'
 import { type FeedOptions, followFeed } from './follow-feed'
 import { feedRefused } from './session'

@@ -1,4 +1,4 @@
-import { isRefusal, type Refusal, type RefusalCode } from '#shared/errors/refusals'
+import { isRefusal, type Refusal, type RefusalCode } from '#shared/contract/refusals'
 import { Disconnected, isCallFailure, pause, TerminalFault, useConnection } from '../transport'
 
 /** One message of a feed of the contract. */

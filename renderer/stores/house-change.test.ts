@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { House, HouseArea, HouseChange } from '#shared/contract/events'
-import type { TicketType } from '#shared/domain/event'
+import type { House, HouseArea, HouseChange } from '#shared/events/contract'
+import type { TicketType } from '#shared/events/event'
 import { changesTogether, withHouseChange } from './house-change'
 
 const ticketType = (type: string, rank: number, priceMinor: number): TicketType => ({

@@ -1,5 +1,5 @@
-import type { House, HouseArea, HouseChange } from '#shared/contract/events'
-import { slotState, withSlots } from '#shared/domain/occupancy'
+import type { House, HouseArea, HouseChange } from '#shared/events/contract'
+import { slotState, withSlots } from '#shared/selling/occupancy'
 
 /** Merges several changes into one, in order. */
 export function changesTogether(changes: readonly HouseChange[]): HouseChange {

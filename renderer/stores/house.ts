@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { useShallow } from 'zustand/shallow'
-import type { House, HouseChange } from '#shared/contract/events'
+import type { House, HouseChange } from '#shared/events/contract'
 import { type Plan, planOf, planOfHouse } from '../seat-plan/plan'
 import { terminal } from '../transport'
 import { followFeed } from './follow-feed'

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { LeftOrder } from '#shared/contract/foyer'
+import type { LeftOrder } from '#shared/audience/staff-contract'
 import { terminal } from '../transport'
 import { allOf } from './follow-feed'
 import { followStates } from './follow-states'

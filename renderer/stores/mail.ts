@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { MailList } from '#shared/contract/mail'
+import type { MailList } from '#shared/mail/contract'
 import { terminal } from '../transport'
 import { trainingId } from '../transport/training-memory'
 import { followStates } from './follow-states'

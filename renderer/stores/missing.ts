@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { MissingSales } from '#shared/domain/lost-sale'
+import type { MissingSales } from '#shared/backups/lost-sale'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 

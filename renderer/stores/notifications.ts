@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Inbox, Notification } from '#shared/contract/notifications'
+import type { Inbox, Notification } from '#shared/notifications/contract'
 import type { Language } from '#shared/languages/index'
 import { isCallFailure, terminal } from '../transport'
 import { allOf } from './follow-feed'

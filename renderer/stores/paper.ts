@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { PaperDesk } from '#shared/contract/paper'
+import type { PaperDesk } from '#shared/paper/contract'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { WarehouseState } from '#shared/contract/reports'
+import type { WarehouseState } from '#shared/reports/contract'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 

@@ -1,4 +1,4 @@
-import { mayCall, type Role } from '#shared/domain/roles'
+import { mayCall, type Role } from '#shared/users/roles'
 import { startConnection, terminal, useConnection } from '../transport'
 import { trainingId } from '../transport/training-memory'
 import { followAside } from './aside'

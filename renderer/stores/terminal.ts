@@ -1,7 +1,7 @@
 import { create } from 'zustand'
-import type { TerminalStatus, Welcome } from '#shared/contract/system'
-import { coinOf, inCoins } from '#shared/domain/cash'
-import { isRefusal } from '#shared/errors/refusals'
+import type { TerminalStatus, Welcome } from '#shared/base/system-contract'
+import { coinOf, inCoins } from '#shared/selling/cash'
+import { isRefusal } from '#shared/contract/refusals'
 import { Disconnected, isCallFailure, pause, terminal } from '../transport'
 import { followFeed } from './follow-feed'
 

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { isCallFailure, terminal } from '../transport'
 import { reloadInto } from '../transport/training-memory'
 import { resumeSession, sessionToken } from './session'

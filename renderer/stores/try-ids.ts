@@ -1,4 +1,4 @@
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 
 /**
  * Generates request ids. A retry of the same request reuses its id, so it is never carried out twice. A different

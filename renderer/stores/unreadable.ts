@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { UnreadableValue } from '#shared/contract/admin'
+import type { UnreadableValue } from '#shared/cluster/keyspace-contract'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 

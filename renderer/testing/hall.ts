@@ -1,5 +1,5 @@
-import type { HouseArea } from '#shared/contract/events'
-import type { Section, Stage } from '#shared/domain/venue'
+import type { HouseArea } from '#shared/events/contract'
+import type { Section, Stage } from '#shared/halls/venue'
 
 interface HallSection {
   sectionId: string
@@ -32,7 +32,7 @@ export function hallSection({ sectionId, rows, at: [x, y], zone = 'A' }: HallSec
   }
 }
 
-/** `section` as an area of a house, with who has its slots (`states`: shared/domain/occupancy). */
+/** `section` as an area of a house, with who has its slots (`states`: shared/selling/occupancy). */
 export function hallArea(section: Section, states?: string): HouseArea & { section: Section } {
   const capacity = section.rows.reduce((sum, row) => sum + row.seats.length, 0)
   return {

@@ -1,4 +1,4 @@
-import type { House } from '#shared/contract/events'
+import type { House } from '#shared/events/contract'
 import { gridIndexOf } from '../seat-map/grid-index'
 import { createBoard } from '../seat-map/occupancy/board'
 import { planOfHouse } from '../seat-plan/plan'

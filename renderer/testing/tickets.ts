@@ -1,4 +1,4 @@
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import type { Picked } from '../till/rules/picks'
 
 /** A held seat, `Row F, seat 9` for slot 9. */

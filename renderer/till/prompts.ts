@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { StepName } from '#shared/domain/yes'
+import type { StepName } from '#shared/users/yes'
 import type { Notice } from './rules/notices'
 
 /** A request that waits for a supervisor's approval, such as a sale with free tickets, or a refund. */

@@ -1,5 +1,5 @@
 import { ORPCError } from '@orpc/client'
-import { Refusal, type RefusalCode, refusals } from '#shared/errors/refusals'
+import { Refusal, type RefusalCode, refusals } from '#shared/contract/refusals'
 
 /**
  * There is no connection to the terminal. If the call was already `sent`, its outcome is unknown: it may have been

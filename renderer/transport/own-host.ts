@@ -1,4 +1,4 @@
-import { hostProof } from '#shared/contract/host-proof'
+import { hostProof } from '#shared/base/host-proof'
 import { ForeignTerminal, type OpenLine } from './line'
 import { rpcAddress } from './page-key'
 import { overWebSocket } from './web-socket'

@@ -1,4 +1,4 @@
-import { newUser } from '#shared/contract/session'
+import { newUser } from '#shared/users/session-contract'
 import { accountText } from './text'
 import { textProblem } from './text-problem'
 

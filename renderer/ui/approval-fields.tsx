@@ -1,5 +1,5 @@
-import type { Approver } from '#shared/contract/approvals'
-import { nobody } from '#shared/domain/yes'
+import type { Approver } from '#shared/users/approvals-contract'
+import { nobody } from '#shared/users/yes'
 import { TextField } from './field'
 import { Select } from './select'
 import { approvalText } from './text'

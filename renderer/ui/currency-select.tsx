@@ -1,4 +1,4 @@
-import { currencyCodes } from '#shared/domain/currencies'
+import { currencyCodes } from '#shared/base/currencies'
 import { Select } from './select'
 import { format } from './text'
 

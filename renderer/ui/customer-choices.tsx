@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react'
-import type { BuyerName } from '#shared/contract/find-orders'
+import type { BuyerName } from '#shared/orders/find-orders'
 import { Kbd } from './kbd'
 import { PasswordMark } from './password-mark'
 

@@ -1,4 +1,4 @@
-import { instantAt, localAt } from '#shared/domain/local-time'
+import { instantAt, localAt } from '#shared/base/local-time'
 import { dayAndYear, timeOfDay, weekday } from './dates'
 import type { TextFieldProps } from './field'
 import { commonText } from './text'

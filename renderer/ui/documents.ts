@@ -4,7 +4,7 @@ import {
   type FileName,
   type FilePurpose,
   fileTypes,
-} from '#shared/domain/saved-files'
+} from '#shared/base/saved-files'
 
 /** A PDF that the terminal made. */
 export interface MadeDocument {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { id } from '#shared/domain/ids'
+import { id } from '#shared/base/ids'
 import { drawCode } from './draw-code'
 
 it('draws codes that differ, are codes, and have nothing in them that sounds like something else', () => {

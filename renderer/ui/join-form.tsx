@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react'
-import { readCode } from '#shared/domain/invitation-code'
+import { readCode } from '#shared/tills/invitation-code'
 import { terminal } from '../transport'
 import { Callout } from './banner'
 import { Button } from './button'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { MailRow } from '#shared/contract/mail'
-import type { MailState } from '#shared/domain/mail'
+import type { MailRow } from '#shared/mail/contract'
+import type { MailState } from '#shared/mail/mail'
 import { terminal } from '../transport'
 import { Button } from './button'
 import { Tag, type Tone } from './chip'

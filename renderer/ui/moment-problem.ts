@@ -1,4 +1,4 @@
-import { instantAt, isSkipped } from '#shared/domain/local-time'
+import { instantAt, isSkipped } from '#shared/base/local-time'
 import { commonText } from './text'
 
 /** The problem with a `DateTimeField`'s value, if any. An empty value is valid. */

@@ -1,4 +1,4 @@
-import { currencySymbol } from '#shared/domain/money'
+import { currencySymbol } from '#shared/base/money'
 import { TextField, type TextFieldProps } from './field'
 
 /** A text field for an amount; `typedMinor` reads it. Unlike in a number field, the mouse wheel cannot change it. */

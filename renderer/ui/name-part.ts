@@ -1,4 +1,4 @@
-import { folded } from '#shared/domain/folded'
+import { folded } from '#shared/base/folded'
 
 /** What a user has named, as a part of a file's name: `the-salt-road`. Empty if it has neither letter nor digit. */
 export function namePartOf(name = ''): string[] {

@@ -1,4 +1,4 @@
-import { isOddChange } from '#shared/drawer/plausible'
+import { isOddChange } from '#shared/drawers/plausible'
 import { commonText, formatMoney } from './text'
 
 /** The question about cash that nobody would hand over, if this is such cash. */

@@ -1,5 +1,5 @@
 import type { Ref } from 'react'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { TextField } from './field'
 import { ownPasswordText } from './text'
 import { failureSentence } from './text/failures'

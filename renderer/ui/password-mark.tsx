@@ -1,5 +1,5 @@
 import { KeyRound } from 'lucide-react'
-import type { BuyerName } from '#shared/contract/find-orders'
+import type { BuyerName } from '#shared/orders/find-orders'
 import { buyerText } from './text'
 
 /** Marks a customer who has registered, beside their name in a list. */

@@ -1,4 +1,4 @@
-import type { ShiftMark } from '#shared/domain/shift-mark'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
 
 /** The address of the counter with an event on it. */
 export const counterPath = (eventId: string) => `/counter/${encodeURIComponent(eventId)}`

@@ -1,4 +1,4 @@
-import { likelyTenders } from '#shared/domain/money'
+import { likelyTenders } from '#shared/base/money'
 import { cashText, formatMoney } from './text'
 
 /** An amount that a customer may hand over, and its change. */

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { newId } from '#shared/domain/ids'
-import type { Movement } from '#shared/drawer/movement'
+import { newId } from '#shared/base/ids'
+import type { Movement } from '#shared/drawers/movement'
 import { terminal } from '../transport'
 import { Button } from './button'
 import { failureSentence } from './text/failures'

@@ -1,4 +1,4 @@
-import { readLocal } from '#shared/domain/typed-time'
+import { readLocal } from '#shared/base/typed-time'
 import { toEnglishFrom } from '#shared/languages/typed'
 import { catalogue } from './text/language'
 

@@ -22,7 +22,7 @@ describe('the import rules', () => {
   it.each([
     ['electron/services/selling/hold.ts', 'electron/cluster/txn/index.ts'],
     ['electron/services/selling/hold.ts', 'electron/services/refusing.ts'],
-    ['electron/services/selling/hold.ts', 'shared/domain/money.ts'],
+    ['electron/services/selling/hold.ts', 'shared/base/money.ts'],
     ['electron/replica/index.ts', 'electron/keyspace/index.ts'],
     ['electron/router/selling.ts', 'electron/services/selling/hold.ts'],
     ['electron/host.ts', 'electron/browser-host/index.ts'],
@@ -37,7 +37,7 @@ describe('the import rules', () => {
   })
 
   it.each([
-    ['shared/domain/money.ts', 'electron/keyspace/index.ts', 'shared imports nothing above it'],
+    ['shared/base/money.ts', 'electron/keyspace/index.ts', 'shared imports nothing above it'],
     [
       'electron/cluster/txn/index.ts',
       'electron/keyspace/index.ts',
@@ -73,7 +73,7 @@ describe('the import rules', () => {
       'only tests and the laboratory import the testing tools',
     ],
     ['electron/app/index.ts', 'electron/app/app.test.ts', 'nothing imports a test'],
-    ['electron/novelty/index.ts', 'shared/domain/money.ts', 'every part has its row in the table'],
+    ['electron/novelty/index.ts', 'shared/base/money.ts', 'every part has its row in the table'],
   ])('do not let %s import %s', async (from, to, rule) => {
     expect(await rulesBrokenBy(from, importOf(from, to), to)).toContain(rule)
   })
@@ -85,7 +85,7 @@ describe('the import rules', () => {
   })
 
   it('let neither shared nor the renderer import from Node', async () => {
-    for (const from of ['shared/domain/money.ts', 'renderer/stores/baskets.ts']) {
+    for (const from of ['shared/base/money.ts', 'renderer/stores/baskets.ts']) {
       expect(await rulesBrokenBy(from, "import 'node:fs'")).toEqual(['shared and renderer run without Node'])
     }
   })
@@ -95,8 +95,8 @@ describe('the import rules', () => {
       'every import leads somewhere',
     ])
     const { violations } = await cruiseFiles({
-      'shared/domain/a.ts': "import { b } from './b'\nexport const a = () => b\n",
-      'shared/domain/b.ts': "import { a } from './a'\nexport const b = () => a\n",
+      'shared/base/a.ts': "import { b } from './b'\nexport const a = () => b\n",
+      'shared/base/b.ts': "import { a } from './a'\nexport const b = () => a\n",
     })
     expect(violations.map(({ rule }) => rule)).toContain('no circle of imports')
   })
@@ -104,7 +104,7 @@ describe('the import rules', () => {
   it.each([
     ['electron', 'electron/app/index.ts', 'electron/desktop/windows.ts'],
     ['etcd3', 'electron/keyspace/index.ts', 'electron/cluster/connection/index.ts'],
-    ['react', 'shared/domain/money.ts', 'renderer/ui/button.tsx'],
+    ['react', 'shared/base/money.ts', 'renderer/ui/button.tsx'],
     ['ws', 'electron/app/index.ts', 'electron/browser-host/index.ts'],
   ])('keep the package %s out of %s and let it into %s', async (name, stranger, home) => {
     const broken = await Promise.all(

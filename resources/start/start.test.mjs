@@ -64,7 +64,7 @@ describe('npm start', () => {
     expect(clone.calls()).toEqual(['install', 'build'])
   })
 
-  it.each(['electron/host.ts', 'renderer/app/new.tsx', 'shared/domain/money.ts', 'electron.vite.config.ts'])(
+  it.each(['electron/host.ts', 'renderer/app/new.tsx', 'shared/base/money.ts', 'electron.vite.config.ts'])(
     'builds again, and only that, when %s changed',
     async path => {
       clone.write(path, 'something new')

@@ -1,15 +1,15 @@
 import type { z } from 'zod'
-import { apiActions } from './actions-of/api'
-import { clusterActions } from './actions-of/cluster'
-import { drawerActions } from './actions-of/drawers'
-import { eventActions } from './actions-of/events'
-import { hallActions } from './actions-of/halls'
-import { houseActions } from './actions-of/house'
-import { orderActions } from './actions-of/orders'
-import { peopleActions } from './actions-of/people'
-import { placeActions } from './actions-of/places'
+import { apiActions } from '../api/actions'
+import { clusterActions } from '../cluster/actions'
+import { drawerActions } from '../drawers/actions'
+import { eventActions } from '../events/actions'
+import { hallActions } from '../halls/actions'
+import { houseActions } from '../settings/actions'
+import { orderActions } from '../orders/actions'
+import { peopleActions } from '../customers/actions'
+import { placeActions } from '../selling/actions'
 
-export { basketEnded } from './actions-of/places'
+export { basketEnded } from '../selling/actions'
 
 /**
  * Everything that the audit trail records: each action with the shape of its detail. A record is never changed or

@@ -1,8 +1,8 @@
 import { eventIterator, oc } from '@orpc/contract'
 import { z } from 'zod'
-import type { RequiredRole } from '../domain/roles'
-import type { StepName } from '../domain/yes'
-import { refusing } from '../errors/refusals'
+import type { RequiredRole } from '../users/roles'
+import type { StepName } from '../users/yes'
+import { refusing } from './refusals'
 
 /** The metadata of every procedure: the role it needs, and whether it changes anything. */
 export interface ProcedureMeta {

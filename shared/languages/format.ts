@@ -1,4 +1,4 @@
-import { amountText, formatMoney } from '../domain/money'
+import { amountText, formatMoney } from '../base/money'
 
 interface Conventions {
   locale: string

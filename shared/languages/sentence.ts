@@ -1,4 +1,4 @@
-import type { RefusalCode, RefusalData } from '../errors/refusals'
+import type { RefusalCode, RefusalData } from '../contract/refusals'
 
 /** What happened, and what the person in front of the screen can do now. */
 export interface Sentence {

@@ -1,4 +1,4 @@
-import { emptyPlan, type HallPlan, type PlanSeat } from '../hall/plan'
+import { emptyPlan, type HallPlan, type PlanSeat } from '../halls/plan'
 
 interface Grid {
   sections?: number

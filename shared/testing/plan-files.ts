@@ -1,9 +1,9 @@
 import { strToU8 } from 'fflate'
-import { openPlanFile } from '../hall/files/open'
-import type { Answers } from '../hall/files/reading'
-import { type Trial, trialOf } from '../hall/files/trial'
-import { type HallPlan, hallPlan, seatsIn } from '../hall/plan'
-import { problemsOf } from '../hall/problems'
+import { openPlanFile } from '../halls/files/open'
+import type { Answers } from '../halls/files/reading'
+import { type Trial, trialOf } from '../halls/files/trial'
+import { type HallPlan, hallPlan, seatsIn } from '../halls/plan'
+import { problemsOf } from '../halls/problems'
 import { planFilesText } from '../languages/en/halls/files'
 
 /** Reads a file, and checks that its plan could be stored. */

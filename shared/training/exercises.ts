@@ -1,5 +1,5 @@
-import type { Order, Payment, PaymentMethod } from '../domain/order'
-import { keptLines } from '../domain/order-rules'
+import type { Order, Payment, PaymentMethod } from '../orders/order'
+import { keptLines } from '../orders/order-rules'
 
 /** What a try at an exercise lacks. */
 export const misses = [

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { Order } from '../domain/order'
+import type { Order } from '../orders/order'
 import { type Exercise, exercises, judge, misses } from './exercises'
 
 /** One trainee's exercises. `miss` is what the latest try lacks, were it meant for that exercise. */

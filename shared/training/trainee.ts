@@ -1,4 +1,4 @@
-import type { Role } from '../domain/roles'
+import type { Role } from '../users/roles'
 
 /** Every supervisor's PIN in a training. The screen states it. */
 export const practicePin = '1234'

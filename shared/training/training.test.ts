@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Order } from '../domain/order'
+import type { Order } from '../orders/order'
 import { type Exercise, exercisesFor, judge } from './exercises'
 import { afterOrder, emptySheet } from './sheet'
 

@@ -1,5 +1,5 @@
 import { mkdir } from 'node:fs/promises'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { exercisesFor } from '#shared/training/exercises'
 import { practicePin } from '#shared/training/trainee'
 import { writeAll } from '../../cluster/bulk'

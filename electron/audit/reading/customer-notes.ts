@@ -1,4 +1,4 @@
-import { noName } from '#shared/domain/profile'
+import { noName } from '#shared/customers/profile'
 import { keyspace, type User } from '../../keyspace'
 import type { Facts } from './facts'
 

@@ -1,4 +1,4 @@
-import type { Order as StoredOrder, TicketLine } from '#shared/domain/order'
+import type { Order as StoredOrder, TicketLine } from '#shared/orders/order'
 import { keyspace, seatLeftFor } from '../../keyspace'
 import { violationsOf } from '../rule'
 import { orderRules } from '../rules'

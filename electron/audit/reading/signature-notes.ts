@@ -1,5 +1,5 @@
 import { detailOf } from '#shared/contract/actions'
-import { signedName } from '#shared/domain/signing'
+import { signedName } from '#shared/signing/signing'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import type { DrawerFacts } from './drawer-facts'
 import { type NamedNote, noteOf } from './notes'

@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { Read } from '../reading/read'
 import type { Rule } from '../rule'
 

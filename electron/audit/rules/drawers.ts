@@ -1,4 +1,4 @@
-import type { Closing } from '#shared/drawer/report'
+import type { Closing } from '#shared/drawers/report'
 import { keyspace, seriesKey } from '../../keyspace'
 import { type DrawerFacts, markText } from '../reading/drawer-facts'
 import type { Facts } from '../reading/facts'

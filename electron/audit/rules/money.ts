@@ -1,5 +1,5 @@
-import type { Order } from '#shared/domain/order'
-import { openCard } from '#shared/domain/order-rules'
+import type { Order } from '#shared/orders/order'
+import { openCard } from '#shared/orders/order-rules'
 import { type Facts, ownersOf } from '../reading/facts'
 import type { Read } from '../reading/read'
 import type { Rule } from '../rule'

@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import { keyspace } from '../../keyspace'
 import type { Facts, Skipped } from '../reading/facts'
 import type { Read } from '../reading/read'

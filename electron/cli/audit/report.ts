@@ -1,4 +1,4 @@
-import { formatMoney } from '#shared/domain/money'
+import { formatMoney } from '#shared/base/money'
 import type { ComparedTerminals } from '../../audit/ask-terminals'
 import type { AuditResult } from '../../audit/audit-keyspace'
 import type { Violation } from '../../audit/rule'

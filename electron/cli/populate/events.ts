@@ -1,6 +1,6 @@
 import type { Faker } from '@faker-js/faker'
-import type { Area, Event, Price, TicketType } from '#shared/domain/event'
-import { seatLabel } from '#shared/domain/place-label'
+import type { Area, Event, Price, TicketType } from '#shared/events/event'
+import { seatLabel } from '#shared/halls/place-label'
 import type { Entry } from '../../cluster/bulk'
 import type { Random } from '../../demo/random'
 import { keyspace } from '../../keyspace'

@@ -1,5 +1,5 @@
 import type { Faker } from '@faker-js/faker'
-import type { Section, Venue } from '#shared/domain/venue'
+import type { Section, Venue } from '#shared/halls/venue'
 import type { Entry } from '../../cluster/bulk'
 import { keyspace } from '../../keyspace'
 import type { Settings } from './settings'

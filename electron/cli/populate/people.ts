@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto'
 import type { Faker } from '@faker-js/faker'
-import type { Role } from '#shared/domain/roles'
+import type { Role } from '#shared/users/roles'
 import type { Entry } from '../../cluster/bulk'
 import { keyspace } from '../../keyspace'
 import type { Settings } from './settings'

@@ -1,5 +1,5 @@
 import { v7 } from 'uuid'
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import type { PastSale } from '../../demo/books'
 import type { Random } from '../../demo/random'
 import { type EventOnSale, leftOf, type Offer } from './events'

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { id } from '#shared/domain/ids'
-import { isTimeZone } from '#shared/domain/local-time'
-import { currency } from '#shared/domain/money'
+import { id } from '#shared/base/ids'
+import { isTimeZone } from '#shared/base/local-time'
+import { currency } from '#shared/base/money'
 import { CommandFailure } from '../command'
 
 /* Each setting describes what it takes, for the sentence that refuses anything else. */

@@ -1,4 +1,4 @@
-import type { BackupProblem } from '#shared/domain/backups'
+import type { BackupProblem } from '#shared/backups/backups'
 
 /** Backup functions reject with this or with a `ClusterFailure`. The message is a sentence for a person. */
 export class BackupFailure extends Error {

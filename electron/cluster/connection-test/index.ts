@@ -1,4 +1,4 @@
-import type { NodeTest } from '#shared/domain/connection-test'
+import type { NodeTest } from '#shared/tills/connection-test'
 import type { ClusterAccess, Credentials } from '../access/model'
 import { certificateProblem, keyProblem } from '../access/pem'
 import { checkCertificates, speaksTls } from './encryption'

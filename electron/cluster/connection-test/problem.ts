@@ -1,4 +1,4 @@
-import type { ConnectionProblem } from '#shared/domain/connection-test'
+import type { ConnectionProblem } from '#shared/tills/connection-test'
 
 /** Thrown to end a node's test with the problem found. */
 export class Found extends Error {

@@ -1,4 +1,4 @@
-import type { NodeTest } from '#shared/domain/connection-test'
+import type { NodeTest } from '#shared/tills/connection-test'
 import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 
 /**

@@ -1,4 +1,4 @@
-import type { Finding } from '#shared/contract/cluster'
+import type { Finding } from '#shared/cluster/contract'
 import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 import type { MemberStatus } from '../model'
 import type { Node } from './nodes'

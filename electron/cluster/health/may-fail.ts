@@ -1,4 +1,4 @@
-import { majorityOf } from '#shared/domain/quorum'
+import { majorityOf } from '#shared/cluster/quorum'
 
 /** A member with a vote. */
 interface Voter {

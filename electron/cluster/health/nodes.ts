@@ -1,4 +1,4 @@
-import type { Finding } from '#shared/contract/cluster'
+import type { Finding } from '#shared/cluster/contract'
 import type { Connection, Member, MemberStatus } from '../model'
 import { LastingFindings } from './findings'
 import { type Measurements, readMeasurements } from './measurements'

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import { TLSSocket } from 'node:tls'
-import { apiPrefix } from '#shared/domain/house-server'
+import { apiPrefix } from '#shared/api/house-server'
 import type { Log } from '../../logging/log'
 import type { Services } from '../../router'
 import { createApiRouter } from '../../router/api'

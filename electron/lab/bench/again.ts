@@ -1,4 +1,4 @@
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import type { Txn } from '../../cluster/model'
 
 /** How many copies of an order's transactions can be made: each copy uses the slots' unused first digit. */

@@ -1,4 +1,4 @@
-import type { Wanted } from '#shared/contract/selling'
+import type { Wanted } from '#shared/selling/contract'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'

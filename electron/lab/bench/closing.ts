@@ -1,6 +1,6 @@
 import { loadavg } from 'node:os'
-import { newId } from '#shared/domain/ids'
-import type { ShiftMark } from '#shared/domain/shift-mark'
+import { newId } from '#shared/base/ids'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Invocation } from '../../cli/command'
 import type { Connection } from '../../cluster/model'
 import { put, remove } from '../../cluster/txn'

@@ -1,5 +1,5 @@
 import { loadavg } from 'node:os'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { gridPlan } from '#shared/testing/grid-plan'
 import type { Invocation } from '../../cli/command'
 import { startCluster, type TestCluster } from '../../testing/cluster'

@@ -1,6 +1,6 @@
 import { loadavg } from 'node:os'
 import { setTimeout as pause } from 'node:timers/promises'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import type { Invocation } from '../../cli/command'
 import { startApp } from '../../testing/app'
 import { startCluster } from '../../testing/cluster'

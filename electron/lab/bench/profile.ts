@@ -1,5 +1,5 @@
 import { loadavg } from 'node:os'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import type { Invocation } from '../../cli/command'
 import { put } from '../../cluster/txn'
 import { seededRandom } from '../../demo/random'

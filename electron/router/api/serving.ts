@@ -1,5 +1,5 @@
-import type { Answer, Asked, OperationName } from '#shared/contract/api/index'
-import type { ApiKey } from '#shared/domain/api-keys'
+import type { Answer, Asked, OperationName } from '#shared/api/http/index'
+import type { ApiKey } from '#shared/api/api-keys'
 import type { Api } from '../../services/api'
 import type { Attempt } from '../../services/api/calls'
 import type { Services } from '../services'

@@ -1,6 +1,6 @@
 import { ORPCError } from '@orpc/server'
-import { apiErrors, type ErrorBody } from '#shared/contract/api/errors'
-import type { RefusalCode, RefusalData } from '#shared/errors/refusals'
+import { apiErrors, type ErrorBody } from '#shared/api/http/errors'
+import type { RefusalCode, RefusalData } from '#shared/contract/refusals'
 import { refusalText } from '#shared/languages/en/refusals/index'
 import type { Sentence } from '#shared/languages/sentence'
 

@@ -1,4 +1,4 @@
-import type { WantedAccess } from '#shared/contract/access'
+import type { WantedAccess } from '#shared/tills/access-contract'
 import type { ClusterAccess, Credentials } from '../../cluster/access/model'
 
 /**

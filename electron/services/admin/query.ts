@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import type { keyspaceQuery } from '#shared/contract/admin'
+import type { keyspaceQuery } from '#shared/cluster/keyspace-contract'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { printable } from '../../keyspace'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { slotState } from '#shared/domain/occupancy'
+import { slotState } from '#shared/selling/occupancy'
 import { seededRandom } from '../../demo/random'
 import type { Replica } from '../../replica'
 import { areaOf } from '../../replica/kept-houses'

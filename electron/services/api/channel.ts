@@ -1,5 +1,5 @@
-import type { Availability, News } from '#shared/contract/api/programme'
-import { canBeTaken } from '#shared/domain/occupancy'
+import type { Availability, News } from '#shared/api/http/programme'
+import { canBeTaken } from '#shared/selling/occupancy'
 import { eventRow, type Replica, rivalSlots, shownState, shownText, type Touched } from '../../replica'
 
 /** How many changes a client may have missed and still get only those. */

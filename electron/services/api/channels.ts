@@ -1,4 +1,4 @@
-import type { News } from '#shared/contract/api/programme'
+import type { News } from '#shared/api/http/programme'
 import type { Uses } from '../uses'
 import { type Channel, openChannel } from './channel'
 import { publishedHouse } from './programme'

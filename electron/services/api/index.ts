@@ -1,5 +1,5 @@
-import { apiError } from '#shared/contract/api/errors'
-import type { ApiKey } from '#shared/domain/api-keys'
+import { apiError } from '#shared/api/http/errors'
+import type { ApiKey } from '#shared/api/api-keys'
 import type { Unattended } from '../unattended'
 import type { Uses } from '../uses'
 import { createOnce } from './calls'

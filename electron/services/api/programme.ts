@@ -1,10 +1,10 @@
-import type { Answer, Asked } from '#shared/contract/api/index'
-import type { ListedEvent, OfferedEvent } from '#shared/contract/api/programme'
-import { feeIn } from '#shared/domain/charges'
-import { type Event, placeCount, type TicketType, whyNotOnSale } from '#shared/domain/event'
-import { canBeTaken } from '#shared/domain/occupancy'
-import { isComp } from '#shared/domain/yes'
-import { Refusal } from '#shared/errors/refusals'
+import type { Answer, Asked } from '#shared/api/http/index'
+import type { ListedEvent, OfferedEvent } from '#shared/api/http/programme'
+import { feeIn } from '#shared/selling/charges'
+import { type Event, placeCount, type TicketType, whyNotOnSale } from '#shared/events/event'
+import { canBeTaken } from '#shared/selling/occupancy'
+import { isComp } from '#shared/users/yes'
+import { Refusal } from '#shared/contract/refusals'
 import {
   eventRow,
   type HouseState,

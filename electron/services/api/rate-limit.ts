@@ -1,4 +1,4 @@
-import type { ApiKey } from '#shared/domain/api-keys'
+import type { ApiKey } from '#shared/api/api-keys'
 import type { Clock } from '../clock'
 
 const minuteMs = 60_000

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
-import type { ApiKey } from '#shared/domain/api-keys'
-import { Refusal } from '#shared/errors/refusals'
+import type { ApiKey } from '#shared/api/api-keys'
+import { Refusal } from '#shared/contract/refusals'
 import { put, remove } from '../../cluster/txn'
 import { keyspace, passwordMark } from '../../keyspace'
 import type { Uses } from '../uses'

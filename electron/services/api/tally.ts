@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { type ApiKey, actorOf } from '#shared/domain/api-keys'
-import { newId } from '#shared/domain/ids'
+import { type ApiKey, actorOf } from '#shared/api/api-keys'
+import { newId } from '#shared/base/ids'
 import { keyspace } from '../../keyspace'
 import type { Book } from '../book'
 import { instantOf } from '../clock'

@@ -1,6 +1,6 @@
 import type { Input } from '#shared/contract/service'
-import { newId } from '#shared/domain/ids'
-import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { newId } from '#shared/base/ids'
+import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { AudienceParts } from '../audience-parts'
 import type { Baskets } from './baskets'
 import { cancel, orderByCard, orderByCode, shownOrder } from './orders'

@@ -1,6 +1,6 @@
-import type { AudienceWelcome, Visit as VisitView } from '#shared/contract/audience'
+import type { AudienceWelcome, Visit as VisitView } from '#shared/audience/contract'
 import type { Input } from '#shared/contract/service'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { audienceRulesOf, houseCharges, settingOf, venueOf } from '../../replica'
 import type { AudienceParts } from '../audience-parts'
 import { createAccounts, signOut } from './accounts'

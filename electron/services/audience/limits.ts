@@ -1,5 +1,5 @@
-import type { Wanted } from '#shared/contract/selling'
-import { Refusal } from '#shared/errors/refusals'
+import type { Wanted } from '#shared/selling/contract'
+import { Refusal } from '#shared/contract/refusals'
 import { audienceRulesOf, eventRow } from '../../replica'
 import { found } from '../edit-record'
 import type { Uses } from '../uses'

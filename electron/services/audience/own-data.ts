@@ -1,5 +1,5 @@
-import type { PersonExport } from '#shared/contract/people'
-import type { Order } from '#shared/domain/order'
+import type { PersonExport } from '#shared/customers/records-contract'
+import type { Order } from '#shared/orders/order'
 
 const only = <From, Field extends keyof From>(from: From, ...fields: Field[]) =>
   Object.fromEntries(fields.map(field => [field, from[field]]))

@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace } from '../../keyspace'
 import type { AudienceParts } from '../audience-parts'

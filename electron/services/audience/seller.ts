@@ -1,4 +1,4 @@
-import { languageFor } from '#shared/domain/house-languages'
+import { languageFor } from '#shared/base/house-languages'
 import { catalogues } from '#shared/languages/all'
 import { settingOf } from '../../replica'
 import type { Approved } from '../unattended'

@@ -1,4 +1,4 @@
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import type { AudienceParts } from '../audience-parts'
 import type { Visit } from './visit'
 

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Backup, BackupTask } from '#shared/contract/backups'
+import type { Backup, BackupTask } from '#shared/backups/contract'
 import { checkBackupAside } from '../../audit/checker-process'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'

@@ -1,5 +1,5 @@
-import type { Order } from '#shared/domain/order'
-import { isSameShift } from '#shared/drawer/shift'
+import type { Order } from '#shared/orders/order'
+import { isSameShift } from '#shared/drawers/shift'
 import { unchanged } from '../../cluster/txn'
 import { joinShift, posted } from '../posting'
 import type { Uses } from '../uses'

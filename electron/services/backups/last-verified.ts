@@ -1,4 +1,4 @@
-import type { Backup } from '#shared/contract/backups'
+import type { Backup } from '#shared/backups/contract'
 import type { Connection } from '../../cluster/model'
 import { absent, put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'

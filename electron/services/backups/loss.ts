@@ -1,5 +1,5 @@
-import type { Backup, BackupLoss } from '#shared/contract/backups'
-import { capturedMinor, keptLines, returnedMinor } from '#shared/domain/order-rules'
+import type { Backup, BackupLoss } from '#shared/backups/contract'
+import { capturedMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 

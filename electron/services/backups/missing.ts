@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { MissingSales } from '#shared/domain/lost-sale'
+import type { MissingSales } from '#shared/backups/lost-sale'
 import { missingSalesIn, type Replica, type Told, toldState } from '../../replica'
 
 /** Shows cashiers the lost sales, and the tills whose sales may also be missing. */

@@ -1,4 +1,4 @@
-import type { BackupProblem } from '#shared/domain/backups'
+import type { BackupProblem } from '#shared/backups/backups'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { LocalClusterFailure } from '../../cluster/local'
 import { ClusterFailure } from '../../cluster/model'

@@ -1,5 +1,5 @@
-import { newId } from '#shared/domain/ids'
-import { isRefusal } from '#shared/errors/refusals'
+import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
 import type { Log } from '../../logging/log'
 import type { Replica } from '../../replica'
 import { settingOf } from '../../replica'

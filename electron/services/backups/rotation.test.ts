@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { businessDays } from '#shared/domain/business-day'
+import { businessDays } from '#shared/base/business-day'
 import { dueAt, outdated } from './rotation'
 
 const time = businessDays('Europe/Lisbon', '04:00')

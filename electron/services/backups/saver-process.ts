@@ -1,4 +1,4 @@
-import type { BackupProblem } from '#shared/domain/backups'
+import type { BackupProblem } from '#shared/backups/backups'
 import { BackupFailure } from '../../cluster/backup/failure'
 import type { Connection } from '../../cluster/model'
 import type { Log } from '../../logging/log'

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import type { BackupsState } from '#shared/contract/backups'
+import type { BackupsState } from '#shared/backups/contract'
 import { checkBackup } from '../../audit/check-backup'
 import { connect } from '../../cluster/connection'
 import { obtainEtcd } from '../../cluster/local'

@@ -1,4 +1,4 @@
-import type { CardDay } from '#shared/domain/card-terminal'
+import type { CardDay } from '#shared/cards/card-terminal'
 import { put } from '../../cluster/txn'
 import { untilAnswered } from '../../cluster/until-answered'
 import { cardDayKey, keyspace } from '../../keyspace'

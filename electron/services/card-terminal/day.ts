@@ -1,4 +1,4 @@
-import type { CardOutcome } from '#shared/domain/card-terminal'
+import type { CardOutcome } from '#shared/cards/card-terminal'
 import { type Entry, isDone } from './journal'
 
 /** The tasks that the terminal has done since its last end of day. */

@@ -1,4 +1,4 @@
-import type { CardOutcome, CardStatus, NotDone } from '#shared/domain/card-terminal'
+import type { CardOutcome, CardStatus, NotDone } from '#shared/cards/card-terminal'
 
 /** What a card terminal is asked to do. */
 export interface Task {

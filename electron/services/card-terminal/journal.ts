@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
-import type { CardOutcome } from '#shared/domain/card-terminal'
-import { Refusal } from '#shared/errors/refusals'
+import type { CardOutcome } from '#shared/cards/card-terminal'
+import { Refusal } from '#shared/contract/refusals'
 import { linesOf, openJournalFile } from '../../files/journal-file'
 import { writeWhole } from '../../files/write-whole'
 import type { Log } from '../../logging/log'

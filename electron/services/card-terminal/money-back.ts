@@ -1,6 +1,6 @@
 import { isAction } from '#shared/contract/actions'
-import type { CardDesk, OwedToCard } from '#shared/contract/card-terminal'
-import type { Order, Payment } from '#shared/domain/order'
+import type { CardDesk, OwedToCard } from '#shared/cards/contract'
+import type { Order, Payment } from '#shared/orders/order'
 import { cardOf } from './day'
 import { type Entry, isDone, isOwed } from './journal'
 

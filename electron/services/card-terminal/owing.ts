@@ -1,6 +1,6 @@
 import { isAction, orderActionNames } from '#shared/contract/actions'
-import type { Order } from '#shared/domain/order'
-import { isRefusal } from '#shared/errors/refusals'
+import type { Order } from '#shared/orders/order'
+import { isRefusal } from '#shared/contract/refusals'
 import { keyspace } from '../../keyspace'
 import { lastRecords } from '../last-records'
 import type { Uses } from '../uses'

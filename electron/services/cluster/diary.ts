@@ -1,4 +1,4 @@
-import type { ClusterEvent } from '#shared/contract/cluster'
+import type { ClusterEvent } from '#shared/cluster/contract'
 import type { Log } from '../../logging/log'
 import { type Clock, instantOf } from '../clock'
 import type { Kept } from '../kept'

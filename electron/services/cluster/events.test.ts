@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ClusterNode } from '#shared/contract/cluster'
+import type { ClusterNode } from '#shared/cluster/contract'
 import { Changes } from './events'
 
 const node = (name: string, more: Partial<ClusterNode> = {}): ClusterNode => ({

@@ -1,4 +1,4 @@
-import type { ClusterNode, Finding } from '#shared/contract/cluster'
+import type { ClusterNode, Finding } from '#shared/cluster/contract'
 import type { Quorum } from '../../cluster/health'
 import type { Happened } from './diary'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ClusterNode } from '#shared/contract/cluster'
+import type { ClusterNode } from '#shared/cluster/contract'
 import { History } from './history'
 
 const second = 1_000

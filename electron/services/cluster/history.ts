@@ -1,4 +1,4 @@
-import type { ClusterNode, NodePoint } from '#shared/contract/cluster'
+import type { ClusterNode, NodePoint } from '#shared/cluster/contract'
 
 const pointEveryMs = 10_000
 const pointsKept = 360

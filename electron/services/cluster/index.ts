@@ -1,4 +1,4 @@
-import type { ClusterHealth, ClusterNode, TaskState } from '#shared/contract/cluster'
+import type { ClusterHealth, ClusterNode, TaskState } from '#shared/cluster/contract'
 import type { Service } from '#shared/contract/service'
 import type { Node } from '../../cluster/health'
 import { mayFail } from '../../cluster/health/may-fail'

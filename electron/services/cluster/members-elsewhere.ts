@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { compareVersions } from '../../cluster/local/obtain/versions'
 import { admitMember, dismissMember, removeLearners } from '../../cluster/members'
 import { expectOthers, nodeNamed } from './seen-nodes'

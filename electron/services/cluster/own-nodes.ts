@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { HealthWatch } from '../../cluster/health'
 import { dismissNode, joinNode, type LocalCluster, resizeCluster } from '../../cluster/local'
 import { longestPause } from './longest-pause'

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { quorumOf } from '#shared/domain/quorum'
-import { Refusal } from '#shared/errors/refusals'
+import { quorumOf } from '#shared/cluster/quorum'
+import { Refusal } from '#shared/contract/refusals'
 import type { HealthWatch, Node } from '../../cluster/health'
 
 const answersWithinMs = 30_000

@@ -1,4 +1,4 @@
-import type { ClusterHealth, ClusterNode } from '#shared/contract/cluster'
+import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
 import { freeBytes } from '../../files/free-bytes'
 import type { Log } from '../../logging/log'
 import type { Clock } from '../clock'

@@ -1,5 +1,5 @@
-import type { ClusterTask, TaskState } from '#shared/contract/cluster'
-import type { SessionUser } from '#shared/contract/session'
+import type { ClusterTask, TaskState } from '#shared/cluster/contract'
+import type { SessionUser } from '#shared/users/session-contract'
 import { hasStrays, replaceLeftOut } from '../../cluster/local'
 import { keyspace } from '../../keyspace'
 import type { Log } from '../../logging/log'

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { ClusterTask } from '#shared/contract/cluster'
-import { Refusal } from '#shared/errors/refusals'
+import type { ClusterTask } from '#shared/cluster/contract'
+import { Refusal } from '#shared/contract/refusals'
 import type { HealthWatch } from '../../cluster/health'
 import { mayFail } from '../../cluster/health/may-fail'
 import { ClusterFailure, type Connection } from '../../cluster/model'

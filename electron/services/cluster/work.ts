@@ -1,5 +1,5 @@
-import type { ClusterTask, TaskState, TaskStep } from '#shared/contract/cluster'
-import type { RunBy } from '#shared/domain/run-by'
+import type { ClusterTask, TaskState, TaskStep } from '#shared/cluster/contract'
+import type { RunBy } from '#shared/cluster/run-by'
 import type { HealthWatch } from '../../cluster/health'
 import type { LocalCluster } from '../../cluster/local'
 import type { Connection } from '../../cluster/model'

@@ -1,5 +1,5 @@
-import type { ClusterTask } from '#shared/contract/cluster'
-import { Refusal } from '#shared/errors/refusals'
+import type { ClusterTask } from '#shared/cluster/contract'
+import { Refusal } from '#shared/contract/refusals'
 import { addMember, removeMember } from './members-elsewhere'
 import { withOwnNodes } from './own-nodes'
 import { isUpkeep, upkeep } from './upkeep'

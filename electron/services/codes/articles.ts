@@ -1,6 +1,6 @@
-import { type Article, goodsLimits } from '#shared/contract/goods'
+import { type Article, goodsLimits } from '#shared/codes/goods-contract'
 import type { Service } from '#shared/contract/service'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { keyspace } from '../../keyspace'
 import { type EditOptions, editRecord } from '../edit-record'
 

@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, expect, it } from 'vitest'
-import type { VoucherSettings } from '#shared/contract/codes'
-import { newId } from '#shared/domain/ids'
+import type { VoucherSettings } from '#shared/codes/contract'
+import { newId } from '#shared/base/ids'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'

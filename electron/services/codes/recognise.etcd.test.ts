@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import { scannedTicket } from '#shared/domain/ticket-code'
+import { newId } from '#shared/base/ids'
+import { scannedTicket } from '#shared/codes/ticket-code'
 import { jobIs, sellSeats, startPrintingTill, until } from '../../testing/printing-till'
 
 it('knows the right reading of a scan, though the wrong one looks as good', async () => {

@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { keyspace } from '../../keyspace'
 import type { Parts } from './options'
 import { buyerOf, personOf } from './records'

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { buyingAt, newCustomerAt } from '../../testing/buying'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'

@@ -1,5 +1,5 @@
-import type { Erasure, PersonExport } from '#shared/contract/people'
-import type { Order } from '#shared/domain/order'
+import type { Erasure, PersonExport } from '#shared/customers/records-contract'
+import type { Order } from '#shared/orders/order'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { type OrderRecord, ordersOf, withDatesNow } from './history'
 import { lostSales } from './lost-names'

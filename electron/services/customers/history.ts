@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'

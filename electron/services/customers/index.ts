@@ -1,4 +1,4 @@
-import type { BuyerName } from '#shared/contract/find-orders'
+import type { BuyerName } from '#shared/orders/find-orders'
 import type { Service } from '#shared/contract/service'
 import { keyspace } from '../../keyspace'
 import { type Accounts, createAccounts } from './accounts'

@@ -1,4 +1,4 @@
-import { folded } from '#shared/domain/folded'
+import { folded } from '#shared/base/folded'
 
 /** The words of a name in the order of the alphabet. An apostrophe does not split a word, and `ue` is `ü`. */
 export const wordsOf = (name: string): string[] =>

@@ -1,5 +1,5 @@
 import type { Service } from '#shared/contract/service'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { found } from '../edit-record'
 import type { Parts } from './options'
 import {

@@ -1,6 +1,6 @@
 import type { Service } from '#shared/contract/service'
-import type { Order } from '#shared/domain/order'
-import { invoiceKeptUntil } from '#shared/domain/profile'
+import type { Order } from '#shared/orders/order'
+import { invoiceKeptUntil } from '#shared/customers/profile'
 import { ClusterFailure } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'

@@ -1,7 +1,7 @@
-import type { Activity, Interim } from '#shared/contract/drawers'
-import { sum } from '#shared/domain/worth'
-import { amountOf } from '#shared/drawer/figures'
-import type { ShiftRecords } from '#shared/drawer/report'
+import type { Activity, Interim } from '#shared/drawers/contract'
+import { sum } from '#shared/orders/worth'
+import { amountOf } from '#shared/drawers/figures'
+import type { ShiftRecords } from '#shared/drawers/report'
 
 const salesShown = 8
 

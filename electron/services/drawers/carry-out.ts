@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { Action } from '#shared/contract/actions'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Compare, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import {

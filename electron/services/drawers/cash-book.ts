@@ -1,7 +1,7 @@
-import type { ShiftMark } from '#shared/domain/shift-mark'
-import type { Movement } from '#shared/drawer/movement'
-import { type Drawer, markOf, type Shift, safe, tillOf } from '#shared/drawer/shift'
-import { Refusal } from '#shared/errors/refusals'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
+import type { Movement } from '#shared/drawers/movement'
+import { type Drawer, markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
+import { Refusal } from '#shared/contract/refusals'
 import type { Ledger, Series } from '../../keyspace'
 
 /** Who does a step, where and when. */

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { highest, type LastNumbers, noNumbers } from '#shared/drawer/last-numbers'
+import { highest, type LastNumbers, noNumbers } from '#shared/drawers/last-numbers'
 import { put, unchanged } from '../../cluster/txn'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace, noSeries, seriesKey } from '../../keyspace'

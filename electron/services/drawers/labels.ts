@@ -1,4 +1,4 @@
-import type { Closing, ShiftReport } from '#shared/drawer/report'
+import type { Closing, ShiftReport } from '#shared/drawers/report'
 import type { ReplicaState } from '../../replica'
 
 /** What the events of a report and their price types are called now. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { drawersWhen, sellFor } from '../../testing/drawer-house'
 import { startGoodsHouse, stepOn } from '../../testing/goods-house'
 

@@ -1,5 +1,5 @@
 import type { Service } from '#shared/contract/service'
-import { mayCall } from '#shared/domain/roles'
+import { mayCall } from '#shared/users/roles'
 import {
   isAboveCashOutLimit,
   isReversible,
@@ -7,10 +7,10 @@ import {
   movement as movementShape,
   movementWays,
   type Witness,
-} from '#shared/drawer/movement'
-import { reportOf } from '#shared/drawer/report'
-import { type Drawer, safe, tillOf } from '#shared/drawer/shift'
-import { Refusal } from '#shared/errors/refusals'
+} from '#shared/drawers/movement'
+import { reportOf } from '#shared/drawers/report'
+import { type Drawer, safe, tillOf } from '#shared/drawers/shift'
+import { Refusal } from '#shared/contract/refusals'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { aloneKey, closingKey, drawerKey, keyspace, levels } from '../../keyspace'

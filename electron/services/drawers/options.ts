@@ -1,4 +1,4 @@
-import type { Role } from '#shared/domain/roles'
+import type { Role } from '#shared/users/roles'
 import type { DrawerDone } from '../drawer-done'
 import type { TerminalParts } from '../uses'
 import type { GivenNumbers } from './given-numbers'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import { usualRules } from '#shared/drawer/shift'
+import { newId } from '#shared/base/ids'
+import { usualRules } from '#shared/drawers/shift'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { checkFigures } from '../../book-keeper'
 import { put, remove } from '../../cluster/txn'

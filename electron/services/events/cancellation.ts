@@ -1,5 +1,5 @@
-import type { Event } from '#shared/domain/event'
-import { isRefusal } from '#shared/errors/refusals'
+import type { Event } from '#shared/events/event'
+import { isRefusal } from '#shared/contract/refusals'
 import type { KeyValue, Op } from '../../cluster/model'
 import { ClusterFailure } from '../../cluster/model'
 import { packed, put, remove, unchanged } from '../../cluster/txn'

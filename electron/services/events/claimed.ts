@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Compare, Connection, KeyValue } from '../../cluster/model'
 import { keyspace, prefixEnd } from '../../keyspace'
 

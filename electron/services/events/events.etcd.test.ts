@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import { isRefusal, type RefusalCode } from '#shared/errors/refusals'
+import { newId } from '#shared/base/ids'
+import { isRefusal, type RefusalCode } from '#shared/contract/refusals'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { ClusterFailure } from '../../cluster/model'
 import { put } from '../../cluster/txn'

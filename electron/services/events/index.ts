@@ -1,6 +1,6 @@
 import type { Input, ProcedureName, Service } from '#shared/contract/service'
-import { newId } from '#shared/domain/ids'
-import { Refusal } from '#shared/errors/refusals'
+import { newId } from '#shared/base/ids'
+import { Refusal } from '#shared/contract/refusals'
 import { keyspace } from '../../keyspace'
 import { instantOf } from '../clock'
 import { found } from '../edit-record'

@@ -1,4 +1,4 @@
-import { type Event, isListed, type TicketType } from '#shared/domain/event'
+import { type Event, isListed, type TicketType } from '#shared/events/event'
 import type { ReplicaState } from '../../replica'
 
 /** An event with its ticket types, as the replica has them. */

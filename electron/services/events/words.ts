@@ -1,5 +1,5 @@
-import type { Event, TicketType } from '#shared/domain/event'
-import { detailsOf, type EventDetails, eventFields, withDetails } from '#shared/domain/event-details'
+import type { Event, TicketType } from '#shared/events/event'
+import { detailsOf, type EventDetails, eventFields, withDetails } from '#shared/events/event-details'
 import type { Actor } from '../book'
 import type { Change, EditOptions } from '../edit-record'
 import { editEvent, editType } from './edits'

@@ -1,6 +1,6 @@
 import type { Service } from '#shared/contract/service'
-import type { PlanVersion } from '#shared/hall/halls'
-import { placesOf } from '#shared/hall/plan'
+import type { PlanVersion } from '#shared/halls/halls'
+import { placesOf } from '#shared/halls/plan'
 import type { Connection, Op } from '../../cluster/model'
 import { put, remove, removePrefix } from '../../cluster/txn'
 import { keyspace, planKey, prefixEnd } from '../../keyspace'

@@ -1,6 +1,6 @@
 import type { Service } from '#shared/contract/service'
-import { Refusal } from '#shared/errors/refusals'
-import type { Hall } from '#shared/hall/halls'
+import { Refusal } from '#shared/contract/refusals'
+import type { Hall } from '#shared/halls/halls'
 import { removePrefix } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'
 import type { Actor } from '../book'

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import type { InvitationsState } from '#shared/contract/invitations'
+import type { InvitationsState } from '#shared/tills/invitations-contract'
 import type { InvitedRecord } from '../../cluster/gateway/invited-record'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog as log } from '../../testing/log'

@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { InvitedRecord, InvitedTill } from '../../cluster/gateway/invited-record'
 import type { Kept } from '../kept'
 import { withAllPorts } from './ports'

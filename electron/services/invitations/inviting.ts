@@ -1,4 +1,4 @@
-import type { InvitationsState } from '#shared/contract/invitations'
+import type { InvitationsState } from '#shared/tills/invitations-contract'
 import type { InvitedRecord } from '../../cluster/gateway/invited-record'
 import type { Clock } from '../clock'
 import type { Invited } from './invited'

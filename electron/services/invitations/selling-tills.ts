@@ -1,4 +1,4 @@
-import type { SellingTill } from '#shared/contract/invitations'
+import type { SellingTill } from '#shared/tills/invitations-contract'
 import type { InvitedTill } from '../../cluster/gateway/invited-record'
 import type { ReplicaState } from '../../replica'
 

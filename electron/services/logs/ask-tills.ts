@@ -1,5 +1,5 @@
-import { newId } from '#shared/domain/ids'
-import type { LogFilter, LogLine } from '#shared/domain/log-lines'
+import { newId } from '#shared/base/ids'
+import type { LogFilter, LogLine } from '#shared/logs/log-lines'
 import { gather } from '../../audit/gather'
 import { ClusterFailure } from '../../cluster/model'
 import { put } from '../../cluster/txn'

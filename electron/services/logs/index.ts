@@ -1,6 +1,6 @@
-import type { TillLog } from '#shared/contract/logs'
+import type { TillLog } from '#shared/logs/contract'
 import type { Service } from '#shared/contract/service'
-import { logLinesAtMost } from '#shared/domain/log-lines'
+import { logLinesAtMost } from '#shared/logs/log-lines'
 import { put } from '../../cluster/txn'
 import { isNewer } from '../../installation/versions'
 import { keyspace, type LogQuestion, logsSince } from '../../keyspace'

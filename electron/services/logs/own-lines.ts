@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { type LogFilter, type LogLine, logLevel, logLinesAtMost } from '#shared/domain/log-lines'
+import { type LogFilter, type LogLine, logLevel, logLinesAtMost } from '#shared/logs/log-lines'
 import { sharedLine } from './shared-line'
 
 /** The file that is being written and the one before it: 5 to 10 MiB, which a till reads in time for its answer. */

@@ -1,4 +1,4 @@
-import { type LogLine, logLine } from '#shared/domain/log-lines'
+import { type LogLine, logLine } from '#shared/logs/log-lines'
 
 /** Only these fields leave a till, beside time, level, action and message. A new field stays at home unless it is listed. */
 const detailFields = [

@@ -1,4 +1,4 @@
-import type { MailHost, MailProblem } from '#shared/domain/mail'
+import type { MailHost, MailProblem } from '#shared/mail/mail'
 import { settingOf } from '../../replica'
 import { keyIn } from './compose'
 import { type Courier, pauseMs } from './deliver'

@@ -1,4 +1,4 @@
-import type { MailCause, MailProblem, MailServer } from '#shared/domain/mail'
+import type { MailCause, MailProblem, MailServer } from '#shared/mail/mail'
 
 /** The house's server as a till uses it. */
 export type Server = MailServer & { mailPassword?: string | undefined }

@@ -1,4 +1,4 @@
-import type { MailList } from '#shared/contract/mail'
+import type { MailList } from '#shared/mail/contract'
 import type { Service } from '#shared/contract/service'
 import { mailKey } from '../../keyspace'
 import { found } from '../edit-record'

@@ -1,4 +1,4 @@
-import type { LetterBlock } from '#shared/domain/mail'
+import type { LetterBlock } from '#shared/mail/mail'
 
 /** A letter as plain text. A table's columns are padded, for readers whose letters all have one width. */
 export function asText(body: readonly LetterBlock[]): string {

@@ -1,4 +1,4 @@
-import type { MailList, MailRow } from '#shared/contract/mail'
+import type { MailList, MailRow } from '#shared/mail/contract'
 import { getPrefix, rangeAt } from '../../cluster/txn'
 import { keyspace, type StoredMail } from '../../keyspace'
 import { settingOf, toldState } from '../../replica'

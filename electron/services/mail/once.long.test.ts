@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { MailServer } from '#shared/domain/mail'
+import type { MailServer } from '#shared/mail/mail'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { drawPorts } from '../../cluster/local/ports'
 import { ClusterFailure, type Connection } from '../../cluster/model'

@@ -1,5 +1,5 @@
-import { languageFor } from '#shared/domain/house-languages'
-import { mailAddress } from '#shared/domain/mail'
+import { languageFor } from '#shared/base/house-languages'
+import { mailAddress } from '#shared/mail/mail'
 import { knownLanguage } from '#shared/languages/index'
 import type { Connection } from '../../cluster/model'
 import { keyspace, type StoredMail, type User } from '../../keyspace'

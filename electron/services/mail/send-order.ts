@@ -1,6 +1,6 @@
 import type { Input } from '#shared/contract/service'
-import { mailedPapers } from '#shared/domain/mail'
-import { Refusal } from '#shared/errors/refusals'
+import { mailedPapers } from '#shared/mail/mail'
+import { Refusal } from '#shared/contract/refusals'
 import { mailKey } from '../../keyspace'
 import type { Actor } from '../book'
 import { instantOf } from '../clock'

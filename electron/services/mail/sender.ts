@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { MailProblem } from '#shared/domain/mail'
+import type { MailProblem } from '#shared/mail/mail'
 import type { Shelf, StoredMail } from '../../keyspace'
 import { settingOf } from '../../replica'
 import { slowestClockMs } from '../house-clock'

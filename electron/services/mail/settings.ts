@@ -1,6 +1,6 @@
 import type { Service } from '#shared/contract/service'
-import { keepsPassword, mailServer } from '#shared/domain/mail'
-import { Refusal } from '#shared/errors/refusals'
+import { keepsPassword, mailServer } from '#shared/mail/mail'
+import { Refusal } from '#shared/contract/refusals'
 import { catalogues } from '#shared/languages/all'
 import { keyspace } from '../../keyspace'
 import { editRecord, found } from '../edit-record'

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream'
-import type { MailProblem } from '#shared/domain/mail'
+import type { MailProblem } from '#shared/mail/mail'
 import { type Failure, problemOf, type Server, trustOf } from './failures'
 
 /** `waiting`: the server certainly has not taken the message, and may take it later. */

@@ -1,5 +1,5 @@
-import type { MoveEffects } from '#shared/contract/moves'
-import { type Obstacle, obstacleOf } from '#shared/hall/move/obstacles'
+import type { MoveEffects } from '#shared/moves/contract'
+import { type Obstacle, obstacleOf } from '#shared/moves/obstacles'
 import { keyspace } from '../../keyspace'
 import { ownerOf } from './reading'
 import type { Survey } from './survey'

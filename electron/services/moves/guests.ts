@@ -1,9 +1,9 @@
-import type { BuyerName } from '#shared/contract/find-orders'
-import type { MovedGuests, TicketOwner } from '#shared/contract/moves'
-import { movesOf, namedPlaceOf, seatOnPaper } from '#shared/domain/moved-tickets'
-import type { Order } from '#shared/domain/order'
-import { keptLines, nameOn } from '#shared/domain/order-rules'
-import { hasValidTickets } from '#shared/domain/order-states'
+import type { BuyerName } from '#shared/orders/find-orders'
+import type { MovedGuests, TicketOwner } from '#shared/moves/contract'
+import { movesOf, namedPlaceOf, seatOnPaper } from '#shared/moves/moved-tickets'
+import type { Order } from '#shared/orders/order'
+import { keptLines, nameOn } from '#shared/orders/order-rules'
+import { hasValidTickets } from '#shared/orders/order-states'
 import { type Performance, type Reading, readOwners } from './reading'
 
 /** Looks up buyers. Another service provides this when the terminal is wired. */

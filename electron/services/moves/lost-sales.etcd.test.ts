@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'

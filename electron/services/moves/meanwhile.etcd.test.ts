@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { ClusterFailure } from '../../cluster/model'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import { scannedPaper } from '#shared/domain/moved-tickets'
+import { newId } from '#shared/base/ids'
+import { scannedPaper } from '#shared/moves/moved-tickets'
 import { publishPlan } from '../../testing/halls'
 import { at, eventId, grid, hold, movingHouse, refund, sell, withoutRows } from '../../testing/moving-house'
 

@@ -1,4 +1,4 @@
-import type { Event } from '#shared/domain/event'
+import type { Event } from '#shared/events/event'
 import { absent, put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import type { Versioned } from '../../replica'

@@ -1,4 +1,4 @@
-import type { News } from '#shared/domain/news'
+import type { News } from '#shared/notifications/news'
 import { type ReplicaState, settingOf } from '../../replica'
 
 export const minuteMs = 60_000

@@ -1,4 +1,4 @@
-import { isListed } from '#shared/domain/event'
+import { isListed } from '#shared/events/event'
 import type { HouseState } from '../../replica'
 import { aheadMs, freshForMs, type TimedCause } from './cause'
 

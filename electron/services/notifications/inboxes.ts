@@ -1,5 +1,5 @@
-import type { Inbox, Notification } from '#shared/contract/notifications'
-import { news as newsShape } from '#shared/domain/news'
+import type { Inbox, Notification } from '#shared/notifications/contract'
+import { news as newsShape } from '#shared/notifications/news'
 import type { Language } from '#shared/languages/index'
 import type { KeyValue, Op } from '../../cluster/model'
 import { maxOps, nested, put, remove, unchanged } from '../../cluster/txn'

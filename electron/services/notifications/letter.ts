@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { type News, news } from '#shared/domain/news'
+import { type News, news } from '#shared/notifications/news'
 import { keyspace } from '../../keyspace'
 import { mailKind, type Writer } from '../outbox'
 import type { Uses } from '../uses'

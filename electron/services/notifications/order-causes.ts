@@ -1,6 +1,6 @@
-import { depositedMinor, restMinor } from '#shared/domain/deposits'
-import type { Order } from '#shared/domain/order'
-import { openCard } from '#shared/domain/order-rules'
+import { depositedMinor, restMinor } from '#shared/orders/deposits'
+import type { Order } from '#shared/orders/order'
+import { openCard } from '#shared/orders/order-rules'
 import { aheadMs, freshForMs, minuteMs, type TimedCause } from './cause'
 
 /** A card payment that takes longer than this is no longer one that the customer is just making. */

@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { get, maxOps, valueAt } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'

@@ -1,4 +1,4 @@
-import { salesEndMs } from '#shared/domain/event'
+import { salesEndMs } from '#shared/events/event'
 import type { KeyValue } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredSubscription } from '../../keyspace'

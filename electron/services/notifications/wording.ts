@@ -1,5 +1,5 @@
-import { languageFor, namesIn } from '#shared/domain/house-languages'
-import type { News } from '#shared/domain/news'
+import { languageFor, namesIn } from '#shared/base/house-languages'
+import type { News } from '#shared/notifications/news'
 import { catalogues } from '#shared/languages/all'
 import { knownLanguage, type Language } from '#shared/languages/index'
 import { type ReplicaState, settingOf, venueOf } from '../../replica'

@@ -1,4 +1,4 @@
-import type { FindOrders, FoundOrders, OrderView } from '#shared/contract/find-orders'
+import type { FindOrders, FoundOrders, OrderView } from '#shared/orders/find-orders'
 import type { FeedItem } from '../../replica'
 import { createOrderSearch, type FindOptions } from './find'
 import { createOrderViews, type ViewOptions } from './view'

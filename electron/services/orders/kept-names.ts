@@ -1,5 +1,5 @@
-import { searchText, seeker } from '#shared/domain/folded'
-import { nameOn } from '#shared/domain/order-rules'
+import { searchText, seeker } from '#shared/base/folded'
+import { nameOn } from '#shared/orders/order-rules'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 import { ordersKeptBetween, trailEnds } from './trail'

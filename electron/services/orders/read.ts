@@ -1,5 +1,5 @@
-import type { Order } from '#shared/domain/order'
-import { Refusal } from '#shared/errors/refusals'
+import type { Order } from '#shared/orders/order'
+import { Refusal } from '#shared/contract/refusals'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 

@@ -1,4 +1,4 @@
-import { readCollectCode } from '#shared/domain/collect-code'
+import { readCollectCode } from '#shared/audience/collect-code'
 import { inEnglish } from '#shared/languages/all'
 import type { NumberKind } from './trail'
 

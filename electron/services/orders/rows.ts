@@ -1,7 +1,7 @@
-import type { BuyerName, OrderRow } from '#shared/contract/find-orders'
-import { keptGoods } from '#shared/domain/goods'
-import type { Order } from '#shared/domain/order'
-import { dueBackMinor, keptLines, madeAt, nameOn, returnedMinor } from '#shared/domain/order-rules'
+import type { BuyerName, OrderRow } from '#shared/orders/find-orders'
+import { keptGoods } from '#shared/codes/goods'
+import type { Order } from '#shared/orders/order'
+import { dueBackMinor, keptLines, madeAt, nameOn, returnedMinor } from '#shared/orders/order-rules'
 
 /** How many places of an event a list names. */
 const namedPlaces = 8

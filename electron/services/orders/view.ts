@@ -1,5 +1,5 @@
-import type { OrderView } from '#shared/contract/find-orders'
-import type { Order } from '#shared/domain/order'
+import type { OrderView } from '#shared/orders/find-orders'
+import type { Order } from '#shared/orders/order'
 import type { KeyValue } from '../../cluster/model'
 import { mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'

@@ -1,5 +1,5 @@
-import type { OwnEvent, Sales } from '#shared/contract/organisers'
-import { dayNumber, dayText } from '#shared/domain/business-day'
+import type { OwnEvent, Sales } from '#shared/organisers/contract'
+import { dayNumber, dayText } from '#shared/base/business-day'
 import { catalogues } from '#shared/languages/all'
 import type { Letter, Reader } from '../outbox'
 

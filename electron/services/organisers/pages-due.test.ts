@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { businessDays, dayText } from '#shared/domain/business-day'
-import type { Event } from '#shared/domain/event'
+import { businessDays, dayText } from '#shared/base/business-day'
+import type { Event } from '#shared/events/event'
 import { pagesDue } from './pages-due'
 
 const momentOf = businessDays('Europe/Berlin')

@@ -1,5 +1,5 @@
-import { dayNumber, dayText } from '#shared/domain/business-day'
-import { type Event, isListed, salesEndMs } from '#shared/domain/event'
+import { dayNumber, dayText } from '#shared/base/business-day'
+import { type Event, isListed, salesEndMs } from '#shared/events/event'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { id } from '#shared/domain/ids'
+import { id } from '#shared/base/ids'
 import { ClusterFailure } from '../../cluster/model'
 import { copyIsCurrent } from '../copy-reached'
 import { houseClockMs } from '../house-clock'

@@ -1,4 +1,4 @@
-import type { PaperDesk } from '#shared/contract/paper'
+import type { PaperDesk } from '#shared/paper/contract'
 import type { Feed } from '../../replica'
 import type { StoredJob } from './journal'
 import type { Piece } from './printable'

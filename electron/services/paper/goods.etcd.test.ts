@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import type { PrinterSettings } from '#shared/domain/printer'
+import { newId } from '#shared/base/ids'
+import type { PrinterSettings } from '#shared/paper/printer'
 import { type PrintingTill, seatMinor, startPrintingTill, until } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 

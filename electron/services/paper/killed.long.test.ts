@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import type { Order } from '#shared/domain/order'
+import { newId } from '#shared/base/ids'
+import type { Order } from '#shared/orders/order'
 import { startApp } from '../../testing/app'
 import type { FakePrinter, Mood } from '../../testing/fake-printer'
 import {

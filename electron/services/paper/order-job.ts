@@ -1,5 +1,5 @@
-import { newId } from '#shared/domain/ids'
-import type { Order, TicketLine } from '#shared/domain/order'
+import { newId } from '#shared/base/ids'
+import type { Order, TicketLine } from '#shared/orders/order'
 import { instantOf } from '../clock'
 import type { Uses } from '../uses'
 import type { StoredJob } from './journal'

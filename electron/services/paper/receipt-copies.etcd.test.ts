@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { seatMinor, sellSeats, startPrintingTill } from '../../testing/printing-till'
 
 it('gives out each receipt once as the original, on the roll or as a document, and then as a copy', async () => {

@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { Uses } from '../uses'
 import { certainMs, type PrintJournal, piecesOf } from './journal'
 

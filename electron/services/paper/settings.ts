@@ -1,6 +1,6 @@
 import type { Input } from '#shared/contract/service'
-import type { SessionUser } from '#shared/contract/session'
-import { hasReceiptPrinter, type TillPrinters } from '#shared/domain/till-printers'
+import type { SessionUser } from '#shared/users/session-contract'
+import { hasReceiptPrinter, type TillPrinters } from '#shared/paper/till-printers'
 import { keyspace } from '../../keyspace'
 import { editTill } from '../till-record'
 import type { Uses } from '../uses'

@@ -1,7 +1,7 @@
 import { isAction } from '#shared/contract/actions'
-import type { Order, Place, TicketLine } from '#shared/domain/order'
-import { isSamePlace, keptLines } from '#shared/domain/order-rules'
-import { hasValidTickets } from '#shared/domain/order-states'
+import type { Order, Place, TicketLine } from '#shared/orders/order'
+import { isSamePlace, keptLines } from '#shared/orders/order-rules'
+import { hasValidTickets } from '#shared/orders/order-states'
 
 /** What a step that was carried out on an order means for paper and drawer. */
 export interface StepPaper {

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { ProofResult, ProofState } from '#shared/contract/proof'
+import type { ProofResult, ProofState } from '#shared/cluster/proof-contract'
 import type { FromProver, ProofPlan } from '../../audit/prover'
 import type { Log } from '../../logging/log'
 import { type OwnProcess, startProcess } from '../../own-process'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ClusterHealth, ClusterNode } from '#shared/contract/cluster'
+import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
 import { clusterChecks } from './cluster-checks'
 
 const node = (name: string, more: Partial<ClusterNode>): ClusterNode => ({

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import type { Computer } from '#shared/contract/readiness'
+import type { Computer } from '#shared/cluster/readiness-contract'
 import { runTool } from '../../cluster/local/obtain/run-tool'
 import { freeBytes } from '../../files/free-bytes'
 import { diskWanted } from './till-checks'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { event, ticketType } from '#shared/domain/event'
+import { event, ticketType } from '#shared/events/event'
 import { emptyState } from '../../replica/state'
 import { eventsAhead } from './event-check'
 

@@ -1,4 +1,4 @@
-import { whyNotOnSale } from '#shared/domain/event'
+import { whyNotOnSale } from '#shared/events/event'
 import type { ReplicaState } from '../../replica'
 import type { Found } from '.'
 

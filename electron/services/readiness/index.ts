@@ -1,4 +1,4 @@
-import { type ReadinessCheck, type ReadinessFinding, readinessChecks } from '#shared/contract/readiness'
+import { type ReadinessCheck, type ReadinessFinding, readinessChecks } from '#shared/cluster/readiness-contract'
 import type { Log } from '../../logging/log'
 import { type Clock, instantOf } from '../clock'
 

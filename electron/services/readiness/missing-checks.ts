@@ -1,4 +1,4 @@
-import type { MissingSales } from '#shared/domain/lost-sale'
+import type { MissingSales } from '#shared/backups/lost-sale'
 import type { Checks } from '.'
 
 /** Whether the cluster has everything that was sold, as far as the terminals can say. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type Drawer, type Shift, usualRules } from '#shared/drawer/shift'
+import { type Drawer, type Shift, usualRules } from '#shared/drawers/shift'
 import { shiftChecks } from './shift-checks'
 
 const today = '2026-11-20'

@@ -1,5 +1,5 @@
-import type { DrawersState } from '#shared/contract/drawers'
-import { isLeftOpen } from '#shared/drawer/shift'
+import type { DrawersState } from '#shared/drawers/contract'
+import { isLeftOpen } from '#shared/drawers/shift'
 import type { Checks } from '.'
 
 /** Checks that this till can take cash, and that no tray of an earlier day waits to be counted. */

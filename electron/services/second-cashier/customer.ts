@@ -1,6 +1,6 @@
-import type { Wanted } from '#shared/contract/selling'
-import { type TicketType, whyNotOnSale } from '#shared/domain/event'
-import { isForOne } from '#shared/domain/price-terms'
+import type { Wanted } from '#shared/selling/contract'
+import { type TicketType, whyNotOnSale } from '#shared/events/event'
+import { isForOne } from '#shared/events/price-terms'
 import { freeSlots, type HouseState, type ReplicaState, summarise, venueOf } from '../../replica'
 
 const partySizes = [1, 2, 2, 2, 3, 4]

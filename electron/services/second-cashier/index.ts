@@ -1,6 +1,6 @@
-import type { SecondCashierState, StoppedBecause } from '#shared/contract/second-cashier'
+import type { SecondCashierState, StoppedBecause } from '#shared/demonstration/contract'
 import type { Service } from '#shared/contract/service'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace } from '../../keyspace'
 import { settingOf, type Told, toldState } from '../../replica'

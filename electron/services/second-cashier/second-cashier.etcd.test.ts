@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
-import type { SecondCashierState } from '#shared/contract/second-cashier'
-import { newId } from '#shared/domain/ids'
+import type { SecondCashierState } from '#shared/demonstration/contract'
+import { newId } from '#shared/base/ids'
 import { put } from '../../cluster/txn'
 import { drawerKey, keyspace } from '../../keyspace'
 import { eventRow } from '../../replica'

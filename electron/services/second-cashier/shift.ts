@@ -1,5 +1,5 @@
-import { newId } from '#shared/domain/ids'
-import { markOf, type Shift, safe, tillOf } from '#shared/drawer/shift'
+import { newId } from '#shared/base/ids'
+import { markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import { drawerKey } from '../../keyspace'
 import { caughtUp } from '../caught-up'
 import { houseDay } from '../house-day'

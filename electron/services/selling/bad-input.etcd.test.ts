@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import { isRefusal } from '#shared/errors/refusals'
+import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { smallHouse } from '../../testing/house'

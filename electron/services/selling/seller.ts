@@ -1,5 +1,5 @@
-import { type Given, type StepName, takesYes } from '#shared/domain/yes'
-import { Refusal } from '#shared/errors/refusals'
+import { type Given, type StepName, takesYes } from '#shared/users/yes'
+import { Refusal } from '#shared/contract/refusals'
 
 /** Who is selling. */
 export interface Seller {

@@ -1,6 +1,6 @@
 import { appendFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { keyspace, type StoredOrder } from '../../keyspace'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'

@@ -1,7 +1,7 @@
 import { appendFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { ClusterFailure } from '../../cluster/model'
 import type { TestCluster } from '../../testing/cluster'
 import { openSmallHouse, smallHouse } from '../../testing/house'

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import type { Order } from '#shared/domain/order'
+import { newId } from '#shared/base/ids'
+import type { Order } from '#shared/orders/order'
 import { keyspace } from '../../keyspace'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'

@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Compare, Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, prefixEnd, releaseLevel } from '../../keyspace'

@@ -1,6 +1,6 @@
 import { hash as hashOf } from 'node:crypto'
 import { once } from 'node:events'
-import type { Signed, SigningDeviceKind } from '#shared/domain/signing'
+import type { Signed, SigningDeviceKind } from '#shared/signing/signing'
 
 /** What is to be signed. A certified device keeps its own counter and clock, and needs only the hash. */
 export interface ToSign {

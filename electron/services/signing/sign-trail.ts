@@ -1,5 +1,5 @@
 import { detailOf } from '#shared/contract/actions'
-import { type Signed, type SigningDeviceKind, signedName, signingDeviceKinds } from '#shared/domain/signing'
+import { type Signed, type SigningDeviceKind, signedName, signingDeviceKinds } from '#shared/signing/signing'
 import { absent, put, unchanged } from '../../cluster/txn'
 import { type AuditRecord, keyspace, prefixEnd, type StoredSigner } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'

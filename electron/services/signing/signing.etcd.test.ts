@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import type { SigningDeviceKind } from '#shared/domain/signing'
+import { newId } from '#shared/base/ids'
+import type { SigningDeviceKind } from '#shared/signing/signing'
 import { keyspace, prefixEnd } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
 import { closeWith, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'

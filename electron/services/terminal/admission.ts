@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { NodeTest } from '#shared/domain/connection-test'
+import type { NodeTest } from '#shared/tills/connection-test'
 import { connectionText } from '#shared/languages/en/index'
 import type { ClusterAccess } from '../../cluster/access/model'
 import { isAdmitted, testConnection } from '../../cluster/connection-test'

@@ -1,4 +1,4 @@
-import type { TerminalStatus } from '#shared/contract/system'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ReplicaState } from '../../replica'
 
 /** A heartbeat cannot reliably show a smaller clock difference. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { ClusterFailure, type Connection } from '../../cluster/model'
 import { put, remove } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'

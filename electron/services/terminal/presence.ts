@@ -1,4 +1,4 @@
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { type KeptLease, keepLease } from '../../cluster/lease'
 import { ClusterFailure, needsMending } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'

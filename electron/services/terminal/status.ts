@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { TerminalStatus } from '#shared/contract/system'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import type { HealthWatch, Node } from '../../cluster/health'
 import type { ReplicaState } from '../../replica'
 import { Feed, type Replica } from '../../replica'

@@ -1,5 +1,5 @@
-import { type Event, isListed, whyNotOnSale } from '#shared/domain/event'
-import { slotState } from '#shared/domain/occupancy'
+import { type Event, isListed, whyNotOnSale } from '#shared/events/event'
+import { slotState } from '#shared/selling/occupancy'
 import type { Offered } from '#shared/training/exercises'
 import type { Entry } from '../../cluster/bulk'
 import type { KeyValue } from '../../cluster/model'

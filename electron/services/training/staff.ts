@@ -1,4 +1,4 @@
-import { mayCall } from '#shared/domain/roles'
+import { mayCall } from '#shared/users/roles'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import type { ReplicaState } from '../../replica'

@@ -1,5 +1,5 @@
 import type { Service } from '#shared/contract/service'
-import type { UpdatesState } from '#shared/contract/updates'
+import type { UpdatesState } from '#shared/tills/updates-contract'
 import { thisPlatform } from '../../installation/release'
 import { isNewer } from '../../installation/versions'
 import { type Told, toldState } from '../../replica'

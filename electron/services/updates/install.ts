@@ -1,6 +1,6 @@
 import { mkdir, mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { UpdateProblem } from '#shared/contract/updates'
+import type { UpdateProblem } from '#shared/tills/updates-contract'
 import { runTool } from '../../cluster/local/obtain/run-tool'
 import { commandIn, programName } from '../../installation'
 import { installedVersions } from '../../installation/versions'

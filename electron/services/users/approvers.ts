@@ -1,6 +1,6 @@
-import type { Approver } from '#shared/contract/approvals'
-import type { UserSummary } from '#shared/contract/users'
-import { mayCall } from '#shared/domain/roles'
+import type { Approver } from '#shared/users/approvals-contract'
+import type { UserSummary } from '#shared/users/contract'
+import { mayCall } from '#shared/users/roles'
 import { type ReplicaState, settingOf } from '../../replica'
 
 /** The supervisors or the cashiers who have a PIN. A demonstration tells its PIN until it is changed. */

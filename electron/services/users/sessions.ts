@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import type { SessionEnd, SessionUser, Standing } from '#shared/contract/session'
+import type { SessionEnd, SessionUser, Standing } from '#shared/users/session-contract'
 import { passwordMark, presenterIn, type User } from '../../keyspace'
 import { type Replica, type Told, toldState } from '../../replica'
 

@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Clock } from '../clock'
 
 /** Pauses begin at this many wrong passwords in a row. Each further wrong password doubles the pause. */

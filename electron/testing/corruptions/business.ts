@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import type { Connection, KeyValue, Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { openBooks, saleEntries } from '../../demo/books'

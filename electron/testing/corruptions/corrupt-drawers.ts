@@ -1,4 +1,4 @@
-import { lineOf, type Settlement } from '#shared/drawer/settlement'
+import { lineOf, type Settlement } from '#shared/drawers/settlement'
 import type { Op } from '../../cluster/model'
 import { put, remove } from '../../cluster/txn'
 import { closingHash, keyspace, seriesKey, settlementKey } from '../../keyspace'

@@ -1,4 +1,4 @@
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { closingKey } from '../../keyspace'
 import { systemClock } from '../../services/clock'
 import { createSigning } from '../../services/signing'

@@ -1,7 +1,7 @@
 import { createRouterClient } from '@orpc/server'
 import { expect } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
-import { apiPrefix } from '#shared/domain/house-server'
+import { apiPrefix } from '#shared/api/house-server'
 import type { App } from '../../app'
 import { programAt } from '../api-house'
 import { firstOf } from '../foyer'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { businessDays } from '#shared/domain/business-day'
-import type { Closing } from '#shared/drawer/report'
+import { businessDays } from '#shared/base/business-day'
+import type { Closing } from '#shared/drawers/report'
 import { countRows } from './cash-rows'
 
 it('books counted cash in a currency that its shift never used', () => {

@@ -1,7 +1,7 @@
-import { depositFlowsOf } from '#shared/domain/deposits'
-import { goodsFlowsOf, ticketPartOf } from '#shared/domain/goods'
-import type { Order } from '#shared/domain/order'
-import { debtsOf } from '#shared/domain/ticket-flows'
+import { depositFlowsOf } from '#shared/orders/deposits'
+import { goodsFlowsOf, ticketPartOf } from '#shared/codes/goods'
+import type { Order } from '#shared/orders/order'
+import { debtsOf } from '#shared/orders/ticket-flows'
 import type { DepositRow, GoodsRow } from '../schema/books'
 import { type MomentOf, momentIn, sellerOf, shiftOf, stepOf, tillOf } from './occasions'
 

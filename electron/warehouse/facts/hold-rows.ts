@@ -1,4 +1,4 @@
-import type { HouseMoment } from '#shared/domain/business-day'
+import type { HouseMoment } from '#shared/base/business-day'
 import type { StoredBasket } from '../../keyspace'
 import type { HoldRow } from '../schema/tables'
 

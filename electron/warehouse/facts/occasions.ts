@@ -1,7 +1,7 @@
 import { isAction } from '#shared/contract/actions'
-import { type HouseMoment, onDay } from '#shared/domain/business-day'
-import type { Order, OrderStep } from '#shared/domain/order'
-import type { ShiftMark } from '#shared/domain/shift-mark'
+import { type HouseMoment, onDay } from '#shared/base/business-day'
+import type { Order, OrderStep } from '#shared/orders/order'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
 
 export type MomentOf = (at: number) => HouseMoment
 

@@ -1,7 +1,7 @@
-import type { Order, TicketLine } from '#shared/domain/order'
-import { dueBackMinor, keptLines, nameOn } from '#shared/domain/order-rules'
-import { countsAsRevenue, stateOf } from '#shared/domain/order-states'
-import { flowsOf, type TicketFlow } from '#shared/domain/ticket-flows'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { dueBackMinor, keptLines, nameOn } from '#shared/orders/order-rules'
+import { countsAsRevenue, stateOf } from '#shared/orders/order-states'
+import { flowsOf, type TicketFlow } from '#shared/orders/ticket-flows'
 import { deposits, goods } from '../schema/books'
 import type { RowOf } from '../schema/column'
 import {

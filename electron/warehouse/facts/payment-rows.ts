@@ -1,7 +1,7 @@
 import { isAction } from '#shared/contract/actions'
-import { type Order, type OrderStep, type Payment, paymentMethod } from '#shared/domain/order'
-import { countsAsRevenue } from '#shared/domain/order-states'
-import { payingStep } from '#shared/domain/ticket-flows'
+import { type Order, type OrderStep, type Payment, paymentMethod } from '#shared/orders/order'
+import { countsAsRevenue } from '#shared/orders/order-states'
+import { payingStep } from '#shared/orders/ticket-flows'
 import type { PaymentRow } from '../schema/tables'
 import { type MomentOf, momentIn, sellerOf, stepOf, tillOf } from './occasions'
 

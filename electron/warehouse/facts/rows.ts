@@ -1,12 +1,12 @@
-import type { HouseMoment } from '#shared/domain/business-day'
-import type { Area, Event, TicketType } from '#shared/domain/event'
-import { placeCount } from '#shared/domain/event'
-import { orderStates } from '#shared/domain/order-states'
-import { rivalsIn } from '#shared/domain/rivals'
-import type { Section, Venue } from '#shared/domain/venue'
-import type { Movement } from '#shared/drawer/movement'
-import type { Closing } from '#shared/drawer/report'
-import type { Settlement } from '#shared/drawer/settlement'
+import type { HouseMoment } from '#shared/base/business-day'
+import type { Area, Event, TicketType } from '#shared/events/event'
+import { placeCount } from '#shared/events/event'
+import { orderStates } from '#shared/orders/order-states'
+import { rivalsIn } from '#shared/selling/rivals'
+import type { Section, Venue } from '#shared/halls/venue'
+import type { Movement } from '#shared/drawers/movement'
+import type { Closing } from '#shared/drawers/report'
+import type { Settlement } from '#shared/drawers/settlement'
 import {
   type Aggregate,
   type AuditRecord,

@@ -1,4 +1,4 @@
-import type { Section } from '#shared/domain/venue'
+import type { Section } from '#shared/halls/venue'
 import type { RowOf } from '../schema/column'
 import type { zones } from '../schema/tables'
 

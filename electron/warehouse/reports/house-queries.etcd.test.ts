@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import type { PlanSeat } from '#shared/hall/plan'
+import { newId } from '#shared/base/ids'
+import type { PlanSeat } from '#shared/halls/plan'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { publishPlan } from '../../testing/halls'
 import { smallHouse } from '../../testing/house'

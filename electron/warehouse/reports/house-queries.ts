@@ -1,6 +1,6 @@
-import type { ReportFilter } from '#shared/contract/reports'
-import type { BlockWhy } from '#shared/domain/block'
-import { saleRanges } from '#shared/domain/sale-ranges'
+import type { ReportFilter } from '#shared/reports/contract'
+import type { BlockWhy } from '#shared/selling/block'
+import { saleRanges } from '#shared/events/sale-ranges'
 
 /** The label of each kind of block in the reports. */
 const heldFor: Record<BlockWhy['kind'], string> = {
@@ -25,7 +25,7 @@ const rangeOfDays = `CASE ${saleRanges
 
 /**
  * The places of `$eventId` that are sold now, each with its latest sale. A returned place counts as unsold. `range`
- * numbers the ranges of shared/domain/sale-ranges.
+ * numbers the ranges of shared/events/sale-ranges.
  */
 const soldPlaces = `
   last_sales AS (

@@ -1,6 +1,6 @@
-import type { ReportFilter } from '#shared/contract/reports'
-import { orderState, orderStates } from '#shared/domain/order-states'
-import type { ReportName } from '#shared/domain/reports'
+import type { ReportFilter } from '#shared/reports/contract'
+import { orderState, orderStates } from '#shared/orders/order-states'
+import type { ReportName } from '#shared/reports/reports'
 import { bookQueries } from './book-queries'
 import { houseQueries, lostToWheelchairs } from './house-queries'
 
@@ -110,7 +110,7 @@ const settled = `
           - round((so_far - gross + fees) * tax_rate / (10000 + tax_rate)))::BIGINT AS tax
         FROM (SELECT *, sum(gross - fees) OVER (PARTITION BY event_id, tax_rate ORDER BY price_key) AS so_far FROM priced))`
 
-/** The query of each report, after `chosen`. Its columns are in the order of shared/domain/reports.ts. */
+/** The query of each report, after `chosen`. Its columns are in the order of shared/reports/reports.ts. */
 export const queries: Record<ReportName, string | ((filter: ReportFilter) => string)> = {
   ...houseQueries,
   ...bookQueries,

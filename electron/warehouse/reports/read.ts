@@ -1,6 +1,6 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
-import type { ReportFilter, ReportPage, ReportQuestion, ReportValue } from '#shared/contract/reports'
-import { type ReportColumnKind, type ReportName, reports } from '#shared/domain/reports'
+import type { ReportFilter, ReportPage, ReportQuestion, ReportValue } from '#shared/reports/contract'
+import { type ReportColumnKind, type ReportName, reports } from '#shared/reports/reports'
 import type { Store } from '../store'
 import { chosen, queries } from './queries'
 
@@ -44,7 +44,7 @@ export function readReports(
 
 type Parameters = Record<string, string | number | null | undefined>
 
-/** The rows of one report, its columns in the order of shared/domain/reports. */
+/** The rows of one report, its columns in the order of shared/reports/reports. */
 export async function readReport(
   store: Store,
   name: ReportName,

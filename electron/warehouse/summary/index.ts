@@ -1,4 +1,4 @@
-import type { SummaryProblem } from '#shared/contract/summaries'
+import type { SummaryProblem } from '#shared/reports/summaries-contract'
 import type { SummaryPlan, WarehouseCalls } from '../protocol'
 import { readDay, workbookOf } from './workbook'
 import { problemOf, writeNew } from './write-new'

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import { stoppedPhases } from '#shared/contract/stopped-phases'
+import { stoppedPhases } from '#shared/base/stopped-phases'
 import { useTerminal } from '../../stores/terminal'
 import { IconButton } from '../../ui/button'
 import { Dot } from '../../ui/chip'

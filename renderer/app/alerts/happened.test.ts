@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { TerminalStatus } from '#shared/contract/system'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import { happened } from './happened'
 
 const status = (phase: TerminalStatus['phase'], silent: string[] = []): TerminalStatus => ({

@@ -1,5 +1,5 @@
-import { stoppedPhases } from '#shared/contract/stopped-phases'
-import type { TerminalStatus } from '#shared/contract/system'
+import { stoppedPhases } from '#shared/base/stopped-phases'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import { appText } from '../../ui/text'
 import { warningsOf } from '../warnings'
 

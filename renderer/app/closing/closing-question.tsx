@@ -1,5 +1,5 @@
 import { AlertDialog } from '@base-ui/react/alert-dialog'
-import { leavingMs } from '#shared/domain/leaving'
+import { leavingMs } from '#shared/base/leaving'
 import { leaveBasket } from '../../features/counter/leave-basket'
 import { useBaskets } from '../../stores/baskets'
 import { terminal } from '../../transport'

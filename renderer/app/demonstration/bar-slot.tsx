@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import type { SessionUser } from '#shared/contract/session'
+import type { SessionUser } from '#shared/users/session-contract'
 import { useTerminal } from '../../stores/terminal'
 import { trainingId } from '../../transport/training-memory'
 import { useIsBarHidden } from './bar-memory'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { SecondCashierState } from '#shared/contract/second-cashier'
+import type { SecondCashierState } from '#shared/demonstration/contract'
 import { useHouse } from '../../stores/house'
 import { followSecondCashier, turnSecondCashier, useSecondCashier } from '../../stores/second-cashier'
 import { classes } from '../../ui/classes'

@@ -1,6 +1,6 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { useRef } from 'react'
-import { mayCall } from '#shared/domain/roles'
+import { mayCall } from '#shared/users/roles'
 import { markRead, useInbox } from '../../stores/notifications'
 import { useUser } from '../../stores/session'
 import { useTimeZone } from '../../stores/terminal'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { useLocation } from 'wouter'
-import { answersTo } from '#shared/domain/folded'
+import { answersTo } from '#shared/base/folded'
 import { possibleNow } from '../../features/counter/keys/commands'
 import { seatsNamed } from '../../features/counter/seat-map/typed-seats'
 import { useDrawerWish } from '../../stores/drawers'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { packTicket, signatureBytes, testTicketCode, textOf } from '#shared/domain/ticket-code'
+import { packTicket, signatureBytes, testTicketCode, textOf } from '#shared/codes/ticket-code'
 import { keysOf, type Layout, layoutNames, type Scanner } from '#shared/testing/scanner'
 import { readingsOf, type Way } from '../../ui/scanner/strokes'
 import { bestOf } from './shapes'

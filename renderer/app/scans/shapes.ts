@@ -1,5 +1,5 @@
-import { id } from '#shared/domain/ids'
-import { isTestTicket, scannedTicket } from '#shared/domain/ticket-code'
+import { id } from '#shared/base/ids'
+import { isTestTicket, scannedTicket } from '#shared/codes/ticket-code'
 import type { Reading } from '../../ui/scanner/strokes'
 
 /** `T01`; the demonstration has `F01`, and `populate` makes `P1-3`. */

@@ -1,6 +1,6 @@
 import { CircleCheck } from 'lucide-react'
 import { useLocation } from 'wouter'
-import type { UnreadableValue } from '#shared/contract/admin'
+import type { UnreadableValue } from '#shared/cluster/keyspace-contract'
 import { useUnreadable } from '../../stores/unreadable'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'

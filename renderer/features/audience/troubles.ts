@@ -1,5 +1,5 @@
-import type { CardProblem } from '#shared/domain/card-terminal'
-import { isRefusal } from '#shared/errors/refusals'
+import type { CardProblem } from '#shared/cards/card-terminal'
+import { isRefusal } from '#shared/contract/refusals'
 import type { Sentence } from '#shared/languages/sentence'
 import { Disconnected } from '../../transport/failures'
 import { named, text } from './words'

@@ -1,7 +1,7 @@
-import type { Price, TicketType } from '#shared/domain/event'
-import { amountText } from '#shared/domain/money'
-import { isSamePlace } from '#shared/domain/order-rules'
-import { Refusal } from '#shared/errors/refusals'
+import type { Price, TicketType } from '#shared/events/event'
+import { amountText } from '#shared/base/money'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { Refusal } from '#shared/contract/refusals'
 import { inCash } from '../../stores/terminal'
 import {
   currentBasket,

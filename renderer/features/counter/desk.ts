@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Seating } from '#shared/domain/why-best'
+import type { Seating } from '#shared/selling/why-best'
 import { allOf } from '../../stores/follow-feed'
 import { exchangeInForce } from '../../till/exchange/exchange-store'
 import { notify, undoing, useExchange, useTill } from '../../till/page-till'

@@ -1,4 +1,4 @@
-import { barredCountries } from '#shared/domain/fiscal-duties'
+import { barredCountries } from '#shared/signing/fiscal-duties'
 import { Callout } from '../../ui/banner'
 import { format } from '../../ui/text'
 import { firstStartText as text } from '../../ui/text/later'

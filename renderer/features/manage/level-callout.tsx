@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { mayCall } from '#shared/domain/roles'
+import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../stores/session'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'

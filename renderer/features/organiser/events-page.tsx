@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import type { OwnEvent } from '#shared/contract/organisers'
+import type { OwnEvent } from '#shared/organisers/contract'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Card } from '../../ui/card'

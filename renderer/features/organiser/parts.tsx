@@ -1,5 +1,5 @@
 import { RefreshCw } from 'lucide-react'
-import type { OwnEvent } from '#shared/contract/organisers'
+import type { OwnEvent } from '#shared/organisers/contract'
 import { Button } from '../../ui/button'
 import { dayAndYear, timeOfDay, weekday } from '../../ui/dates'
 import { named } from '../../ui/text'

@@ -1,4 +1,4 @@
-import type { EventInDetail, Sales } from '#shared/contract/organisers'
+import type { EventInDetail, Sales } from '#shared/organisers/contract'
 import { Card } from '../../ui/card'
 import { Meter } from '../../ui/meter'
 import { Table } from '../../ui/table'

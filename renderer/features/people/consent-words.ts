@@ -1,4 +1,4 @@
-import type { Profile } from '#shared/domain/profile'
+import type { Profile } from '#shared/customers/profile'
 import { dayAndYear } from '../../ui/dates'
 import { peopleText } from '../../ui/text/later'
 

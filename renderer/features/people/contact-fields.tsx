@@ -1,4 +1,4 @@
-import { personFields } from '#shared/contract/people'
+import { personFields } from '#shared/customers/records-contract'
 import { languageNames, languages } from '#shared/languages/index'
 import { TextField } from '../../ui/field'
 import { Select } from '../../ui/select'

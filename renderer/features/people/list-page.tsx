@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import type { BuyerName } from '#shared/contract/find-orders'
+import type { BuyerName } from '#shared/orders/find-orders'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { useLocation } from 'wouter'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { knownLanguage } from '#shared/languages/index'
 import { useLikelyDoubles } from '../../stores/likely-doubles'
 import { terminal } from '../../transport'

@@ -1,4 +1,4 @@
-import { mayCall } from '#shared/domain/roles'
+import { mayCall } from '#shared/users/roles'
 import { useSession } from '../../stores/session'
 
 export const useIsManager = (): boolean =>

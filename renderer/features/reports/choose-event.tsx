@@ -1,4 +1,4 @@
-import type { ReportName } from '#shared/domain/reports'
+import type { ReportName } from '#shared/reports/reports'
 import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
 import { booksText, reportsText } from '../../ui/text/later'

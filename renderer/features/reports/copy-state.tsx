@@ -1,6 +1,6 @@
 import { Database, DatabaseZap } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { WarehouseState } from '#shared/contract/reports'
+import type { WarehouseState } from '#shared/reports/contract'
 import { rebuildReportingCopy } from '../../stores/reporting-copy'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'

@@ -1,4 +1,4 @@
-import type { ReportName } from '#shared/domain/reports'
+import type { ReportName } from '#shared/reports/reports'
 import { reportsText } from '../../ui/text/later'
 import type { Asked } from './rules/asked'
 import type { NamedPeriod } from './rules/days'
@@ -12,7 +12,7 @@ export interface ChartPlan {
   of?: string
 }
 
-/** What a report's page adds to its definition in shared/domain/reports.ts. */
+/** What a report's page adds to its definition in shared/reports/reports.ts. */
 export interface ReportPage {
   group: 'today' | 'sales' | 'house' | 'corrections'
   chart?: ChartPlan

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { Redirect, Route, Switch } from 'wouter'
-import type { ReportName } from '#shared/domain/reports'
+import type { ReportName } from '#shared/reports/reports'
 import { followReportingCopy, useReportingCopy } from '../../stores/reporting-copy'
 import { BookingsPage } from './books/bookings-page'
 import { ChooseEvent } from './choose-event'

@@ -1,5 +1,5 @@
 import { RefreshCw } from 'lucide-react'
-import type { ReportPage } from '#shared/contract/reports'
+import type { ReportPage } from '#shared/reports/contract'
 import { useTerminal, useTimeZone } from '../../stores/terminal'
 import { Button, IconButton } from '../../ui/button'
 import { Dot } from '../../ui/chip'

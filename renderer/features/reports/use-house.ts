@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { usualDayStart } from '#shared/domain/business-day'
+import { usualDayStart } from '#shared/base/business-day'
 import { useTerminal, useTimeZone } from '../../stores/terminal'
 import { useNow } from '../../ui/use-now'
 import { type HouseDays, type HouseMoment, houseMoment } from './rules/days'

@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { useLocation } from 'wouter'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { inOrder, useProgramme } from '../../stores/events'
 import { signIn } from '../../stores/session'
 import { Callout } from '../../ui/banner'

@@ -1,5 +1,5 @@
 import { type FormEvent, useCallback, useRef, useState } from 'react'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { signIn, useSession } from '../../stores/session'
 import { useTerminal } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'

@@ -1,4 +1,4 @@
-import { usualAudienceRules } from '#shared/domain/audience'
+import { usualAudienceRules } from '#shared/audience/audience'
 import type { Recording } from '../recording'
 import type { State } from '../state'
 import { longNames } from './troubles'

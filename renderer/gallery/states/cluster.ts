@@ -1,5 +1,5 @@
-import type { TerminalStatus } from '#shared/contract/system'
-import { Refusal } from '#shared/errors/refusals'
+import type { TerminalStatus } from '#shared/base/system-contract'
+import { Refusal } from '#shared/contract/refusals'
 import { recordedAt } from '../recording'
 import type { State } from '../state'
 import { loseQuorum } from './troubles'

@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { State } from '../state'
 import { arabicTitle, longNames, longTitle, loseQuorum, refused, rightToLeft } from './troubles'
 

@@ -1,4 +1,4 @@
-import { packPlan, unpackPlan } from '#shared/hall/packed'
+import { packPlan, unpackPlan } from '#shared/halls/packed'
 import { recordedLayout } from '../record-halls'
 import type { Recording } from '../recording'
 import type { State } from '../state'

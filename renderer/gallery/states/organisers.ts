@@ -1,4 +1,4 @@
-import type { EventInDetail, OwnEvent } from '#shared/contract/organisers'
+import type { EventInDetail, OwnEvent } from '#shared/organisers/contract'
 import type { State } from '../state'
 
 const presenter = 'Nordlicht'

@@ -1,5 +1,5 @@
-import type { Erasure, PersonView } from '#shared/contract/people'
-import { Refusal } from '#shared/errors/refusals'
+import type { Erasure, PersonView } from '#shared/customers/records-contract'
+import { Refusal } from '#shared/contract/refusals'
 import type { State } from '../state'
 
 const at = '2026-02-03T10:00:00.000Z'

@@ -1,4 +1,4 @@
-import type { PaperDesk, PrinterView } from '#shared/contract/paper'
+import type { PaperDesk, PrinterView } from '#shared/paper/contract'
 import type { State } from '../state'
 
 const setup = { path: '/manage/setup', role: 'manager' } as const

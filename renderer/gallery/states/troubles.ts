@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Recording } from '../recording'
 
 export const refused = new Refusal('NO_QUORUM', {})

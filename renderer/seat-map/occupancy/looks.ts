@@ -1,6 +1,6 @@
-import type { HouseArea } from '#shared/contract/events'
-import { slotState } from '#shared/domain/occupancy'
-import type { Place } from '#shared/domain/order'
+import type { HouseArea } from '#shared/events/contract'
+import { slotState } from '#shared/selling/occupancy'
+import type { Place } from '#shared/orders/order'
 
 /** How a seat is drawn. Small numbers, so that a house of them is one byte array. */
 export const look = {

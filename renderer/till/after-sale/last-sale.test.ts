@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import { receiptOf } from '../../testing/scripted-selling'
 import { lastSaleOf } from '../payment/sale'
 import { lastSaleNow } from './last-sale'

@@ -1,5 +1,5 @@
-import type { Order } from '#shared/domain/order'
-import { hasValidTickets, stateOf } from '#shared/domain/order-states'
+import type { Order } from '#shared/orders/order'
+import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { changeMinorOf, type LastSale, lastSaleOf } from '../payment/sale'
 
 /**

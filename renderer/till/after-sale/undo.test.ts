@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { memoryStorage } from '../../testing/memory'
 import { receiptOf, withOutcomes } from '../../testing/scripted-selling'
 import { Disconnected } from '../../transport/failures'

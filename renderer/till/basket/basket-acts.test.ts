@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { memoryStorage } from '../../testing/memory'
 import { basketWith, withOutcomes } from '../../testing/scripted-selling'
 import { heldSeat } from '../../testing/tickets'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import { heldSeat, picked } from '../../testing/tickets'
 import { emptyTill, type TillState } from '../till-store'
 import { afterFeed } from './basket-feed'

@@ -1,4 +1,4 @@
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import { stillAsked, type TillState } from '../till-store'
 
 /** The terminal's baskets as the page knows them; `known` after the first snapshot. */

@@ -1,5 +1,5 @@
 import type { TerminalClient } from '#shared/contract/index'
-import type { Wanted } from '#shared/contract/selling'
+import type { Wanted } from '#shared/selling/contract'
 import { mayStillOpen } from '../../transport/failures'
 import type { TillStore } from '../till-store'
 import type { AwaitedPicture } from './when-shown'

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
-import type { Basket } from '#shared/contract/selling'
+import type { Basket } from '#shared/selling/contract'
 import type { TillStore } from '../till-store'
 
 /** What a basket costs with the customer's vouchers. */

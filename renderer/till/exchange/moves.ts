@@ -1,6 +1,6 @@
 import type { TerminalClient } from '#shared/contract/index'
-import { isSamePlace } from '#shared/domain/order-rules'
-import { type Given, givenBetween } from '#shared/domain/yes'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { type Given, givenBetween } from '#shared/users/yes'
 import type { OpenBasket } from '../../stores/baskets'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
 import type { Outcomes } from '../outcomes'

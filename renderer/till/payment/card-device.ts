@@ -1,4 +1,4 @@
-import type { CardDeviceKind } from '#shared/domain/card-device'
+import type { CardDeviceKind } from '#shared/cards/card-device'
 
 /** A device's result for a charge. `nothing`: it did not answer, so the card may or may not be charged. */
 export type DeviceWord =

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
-import type { CardOutcome, NotDone } from '#shared/domain/card-terminal'
-import { isRefusal } from '#shared/errors/refusals'
+import type { CardOutcome, NotDone } from '#shared/cards/card-terminal'
+import { isRefusal } from '#shared/contract/refusals'
 import { Disconnected } from '../../transport/failures'
 import type { AskedCard, DeviceWord } from './card-device'
 

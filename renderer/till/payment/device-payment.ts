@@ -1,11 +1,11 @@
 import { z } from 'zod'
-import { handedMinor, movedMinor } from '#shared/domain/cash'
-import { depositedMinor } from '#shared/domain/deposits'
-import { instant } from '#shared/domain/event'
-import { id } from '#shared/domain/ids'
-import { amountMinor, currency } from '#shared/domain/money'
-import { goodsLine, type Order, ticketLine } from '#shared/domain/order'
-import { isCollected, openCard } from '#shared/domain/order-rules'
+import { handedMinor, movedMinor } from '#shared/selling/cash'
+import { depositedMinor } from '#shared/orders/deposits'
+import { instant } from '#shared/events/event'
+import { id } from '#shared/base/ids'
+import { amountMinor, currency } from '#shared/base/money'
+import { goodsLine, type Order, ticketLine } from '#shared/orders/order'
+import { isCollected, openCard } from '#shared/orders/order-rules'
 import { billOfOrder, labelOf } from '../rules/bill'
 
 /** The details that the cashier needs of an order that waits for a card device. */

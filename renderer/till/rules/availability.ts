@@ -1,4 +1,4 @@
-import type { EventStatus } from '#shared/domain/event'
+import type { EventStatus } from '#shared/events/event'
 
 /** The availability of an event or a ticket type. */
 export type Standing = 'plenty' | 'low' | 'sold-out' | 'closed' | 'cancelled'

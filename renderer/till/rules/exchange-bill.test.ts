@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Order, TicketLine } from '#shared/domain/order'
+import type { Order, TicketLine } from '#shared/orders/order'
 import { billOf } from './bill'
 import { exchangeBill, stillWanted } from './exchange-bill'
 

@@ -1,6 +1,6 @@
-import type { Order, TicketLine } from '#shared/domain/order'
-import { isSamePlace, keptLines, withLinesInstead } from '#shared/domain/order-rules'
-import { unmetPrice, withSharesOf } from '#shared/domain/price-terms'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { isSamePlace, keptLines, withLinesInstead } from '#shared/orders/order-rules'
+import { unmetPrice, withSharesOf } from '#shared/events/price-terms'
 import { type Bill, ticketsIn } from './bill'
 
 /** The exchange details of a bill. The bill's total is then the amount due, or the refund if negative. */

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
-import type { WantedPiece } from '#shared/contract/goods'
-import { currency } from '#shared/domain/money'
-import { type GoodsLine, goodsLine } from '#shared/domain/order'
+import type { WantedPiece } from '#shared/codes/goods-contract'
+import { currency } from '#shared/base/money'
+import { type GoodsLine, goodsLine } from '#shared/orders/order'
 import { basketText, named } from '../../ui/text'
 
 /** An article or a gift card that the customer takes. Only the page knows of it until the sale. */

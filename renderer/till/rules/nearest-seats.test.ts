@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { House } from '#shared/contract/events'
-import type { Event } from '#shared/domain/event'
+import type { House } from '#shared/events/contract'
+import type { Event } from '#shared/events/event'
 import { planOfHouse } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
 import { nearestSeats } from './nearest-seats'

@@ -1,4 +1,4 @@
-import { canBeTaken } from '#shared/domain/occupancy'
+import { canBeTaken } from '#shared/selling/occupancy'
 import { areaOf, labelOf, rowOf, seatAt } from '../../seat-plan/plan'
 import type { PlannedHouse } from '../../stores/house'
 import type { PlaceId } from './places'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { heldSeat } from '../../testing/tickets'
 import { Disconnected } from '../../transport/failures'
 import { holdEndedNotice, noticeOf } from './notices'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Event, TicketType } from '#shared/domain/event'
+import type { Event, TicketType } from '#shared/events/event'
 import { chosenOffer, offerForZone, offersOf, placesOf, priceFor, priceKeys } from './offers'
 
 const event: Event = {

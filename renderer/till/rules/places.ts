@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { place } from '#shared/domain/order'
+import { place } from '#shared/orders/order'
 
 /** The fields that identify a place in requests to the terminal. */
 export const placeId = z.object(place.shape)

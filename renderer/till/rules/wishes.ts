@@ -1,4 +1,4 @@
-import type { Wanted } from '#shared/contract/selling'
+import type { Wanted } from '#shared/selling/contract'
 
 /** Tickets of one type that go together: the price of each, and how many of them are for wheelchair places. */
 export interface Wish {

@@ -1,4 +1,4 @@
-import type { NotDone } from '#shared/domain/card-terminal'
+import type { NotDone } from '#shared/cards/card-terminal'
 import type { Sentence } from '.'
 import { cardTerminalText as text } from './later'
 

@@ -1,4 +1,4 @@
-import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { translatorOf } from '#shared/languages/core-text'
 import { Disconnected } from '../../transport/failures'
 import { failureText, named, refusalText, type Sentence, translated } from '.'

@@ -1,4 +1,4 @@
-import type { LostSale } from '#shared/domain/lost-sale'
+import type { LostSale } from '#shared/backups/lost-sale'
 import { named, placeText } from '.'
 
 /** The places of a lost sale: `2 × Night Freight, Floor; The Salt Road, Row E, seat 12 and 30 more`. */

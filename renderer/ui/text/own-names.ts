@@ -1,5 +1,5 @@
-import { namesIn, type OwnName } from '#shared/domain/house-languages'
-import { seatOf } from '#shared/domain/place-label'
+import { namesIn, type OwnName } from '#shared/base/house-languages'
+import { seatOf } from '#shared/halls/place-label'
 import { catalogue, language } from './language'
 
 let ownWord = (name: string) => name

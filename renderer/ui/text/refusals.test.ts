@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Refusal, type RefusalCode, type RefusalData, refusals } from '#shared/errors/refusals'
+import { Refusal, type RefusalCode, type RefusalData, refusals } from '#shared/contract/refusals'
 import { Disconnected, TerminalFault } from '../../transport/failures'
 import { failureSentence, refusalSentence } from './failures'
 

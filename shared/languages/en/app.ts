@@ -1,4 +1,4 @@
-import type { TerminalStatus } from '../../contract/system'
+import type { TerminalStatus } from '../../base/system-contract'
 import { count, duration, isOne } from './format'
 
 /** What the shell around the screens says. */

@@ -1,6 +1,6 @@
-import type { PaymentMethod } from '../../domain/order'
-import type { OrderStateName } from '../../domain/order-states'
-import type { Role } from '../../domain/roles'
+import type { PaymentMethod } from '../../orders/order'
+import type { OrderStateName } from '../../orders/order-states'
+import type { Role } from '../../users/roles'
 import { count } from './format'
 
 /** Words that several screens use. */

@@ -1,4 +1,4 @@
-import type { MailCause, MailState } from '../../domain/mail'
+import type { MailCause, MailState } from '../../mail/mail'
 import { count, counted, listOf, tickets } from './format'
 
 type Paper = 'tickets' | 'receipt' | 'invoice' | 'reservation'

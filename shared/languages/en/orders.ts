@@ -1,5 +1,5 @@
 import type { OrderActionName } from '../../contract/actions'
-import type { PaymentMethod } from '../../domain/order'
+import type { PaymentMethod } from '../../orders/order'
 import { methodWords } from './common'
 import { count, formatMoney, isOne, tickets } from './format'
 

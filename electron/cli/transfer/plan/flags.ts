@@ -1,5 +1,5 @@
-import { type Answers, answersTo, type QuestionId } from '#shared/hall/files/reading'
-import { hallName, licensedCapacity } from '#shared/hall/halls'
+import { type Answers, answersTo, type QuestionId } from '#shared/halls/files/reading'
+import { hallName, licensedCapacity } from '#shared/halls/halls'
 import { type Command, CommandFailure, type Invocation } from '../../command'
 
 export const planOptions = {

@@ -1,4 +1,4 @@
-import { isTimeZone } from '#shared/domain/local-time'
+import { isTimeZone } from '#shared/base/local-time'
 import { type Command, CommandFailure, type Invocation } from '../../command'
 import type { Locale } from './file/shapes'
 

@@ -1,5 +1,5 @@
 /** Which versions of etcd are good for what. */
-import { floorsWithUsers } from '#shared/domain/etcd-floor'
+import { floorsWithUsers } from '#shared/cluster/etcd-floor'
 
 /** The oldest etcd that knows the flags of our nodes, and nodes that join without a vote. */
 export const oldestThatRuns = '3.4'

@@ -1,4 +1,4 @@
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { connect } from '../../../cluster/connection'
 import type { Connection, OpResult } from '../../../cluster/model'
 import { bestOf, hallTicket } from '../../../testing/hall'

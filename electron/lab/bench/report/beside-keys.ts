@@ -1,5 +1,5 @@
-import type { Event } from '#shared/domain/event'
-import type { Order } from '#shared/domain/order'
+import type { Event } from '#shared/events/event'
+import type { Order } from '#shared/orders/order'
 import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import { readReport } from '../../../warehouse/reports/read'

@@ -1,5 +1,5 @@
 import { DuckDBInstance } from '@duckdb/node-api'
-import { type ReportName, reportNames } from '#shared/domain/reports'
+import { type ReportName, reportNames } from '#shared/reports/reports'
 import { readReport } from '../../../warehouse/reports/read'
 import { openStore } from '../../../warehouse/store'
 import { percentile } from '../latencies'

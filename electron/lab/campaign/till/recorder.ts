@@ -1,6 +1,6 @@
 import { openSync, writeSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../../cluster/model'
 import { refusalOf } from '../../../services/refusing'
 import { sharedNow } from '../../bench/clock'

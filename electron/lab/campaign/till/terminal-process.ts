@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { isRefusal, Refusal } from '#shared/errors/refusals'
+import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { connect } from '../../../cluster/connection'
 import { ClusterFailure } from '../../../cluster/model'
 import { keptIn } from '../../../data-folder'

@@ -1,4 +1,4 @@
-import type { OfferedEvent } from '#shared/contract/api/programme'
+import type { OfferedEvent } from '#shared/api/http/programme'
 
 /** RFC 5545 allows 75 bytes a line. */
 const lineBytes = 75

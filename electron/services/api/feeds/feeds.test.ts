@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { OfferedEvent } from '#shared/contract/api/programme'
+import type { OfferedEvent } from '#shared/api/http/programme'
 import { calendarOf } from './calendar'
 import { periodsOf, salesLines } from './sales'
 import { structuredDataOf } from './structured-data'

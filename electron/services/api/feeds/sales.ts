@@ -1,10 +1,10 @@
-import type { Asked } from '#shared/contract/api/index'
-import type { ReportFilter, ReportPage, ReportValue } from '#shared/contract/reports'
-import { dayNumber, dayText } from '#shared/domain/business-day'
-import { csvFile, csvLines, csvText } from '#shared/domain/csv'
-import { amountText } from '#shared/domain/money'
-import { columnsOf, type ReportColumn, type ReportName } from '#shared/domain/reports'
-import { Refusal } from '#shared/errors/refusals'
+import type { Asked } from '#shared/api/http/index'
+import type { ReportFilter, ReportPage, ReportValue } from '#shared/reports/contract'
+import { dayNumber, dayText } from '#shared/base/business-day'
+import { csvFile, csvLines, csvText } from '#shared/base/csv'
+import { amountText } from '#shared/base/money'
+import { columnsOf, type ReportColumn, type ReportName } from '#shared/reports/reports'
+import { Refusal } from '#shared/contract/refusals'
 import type { Warehouse } from '../../../warehouse'
 
 type Copy = Pick<Warehouse, 'read' | 'state' | 'changed'>

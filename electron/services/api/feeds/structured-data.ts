@@ -1,7 +1,7 @@
-import type { OfferedEvent } from '#shared/contract/api/programme'
-import { withFeeMinor } from '#shared/domain/charges'
-import { amountText } from '#shared/domain/money'
-import { isForOne } from '#shared/domain/price-terms'
+import type { OfferedEvent } from '#shared/api/http/programme'
+import { withFeeMinor } from '#shared/selling/charges'
+import { amountText } from '#shared/base/money'
+import { isForOne } from '#shared/events/price-terms'
 
 const schema = 'https://schema.org'
 

@@ -1,4 +1,4 @@
-import type { CardProblem, CardStatus, NotDone } from '#shared/domain/card-terminal'
+import type { CardProblem, CardStatus, NotDone } from '#shared/cards/card-terminal'
 
 /** The first two bytes of each message. */
 export const control = {

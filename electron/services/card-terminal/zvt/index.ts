@@ -1,4 +1,4 @@
-import type { CardTerminalSettings, NotDone } from '#shared/domain/card-terminal'
+import type { CardTerminalSettings, NotDone } from '#shared/cards/card-terminal'
 import { type Answer, type Driver, type Listener, type Mark, noAnswer } from '../driver'
 import { currencyNumbers, failureOf, result } from './codes'
 import { type Command, type Patience, type Reply, sendCommand } from './command'

@@ -1,5 +1,5 @@
 import { connect } from 'node:net'
-import type { CardProblem } from '#shared/domain/card-terminal'
+import type { CardProblem } from '#shared/cards/card-terminal'
 
 /** One message ("APDU"): two bytes of control, the length, and the data. Over TCP nothing else frames it. */
 export interface Message {

@@ -1,4 +1,4 @@
-import type { CardOutcome, DayTotals } from '#shared/domain/card-terminal'
+import type { CardOutcome, DayTotals } from '#shared/cards/card-terminal'
 import type { Mark, Task } from '../driver'
 import { failureOf, result } from './codes'
 import type { Reply } from './command'

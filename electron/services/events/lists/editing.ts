@@ -7,8 +7,8 @@ import {
   type ListChange,
   type ListEntry,
   type ListName,
-} from '#shared/domain/house-lists'
-import { Refusal } from '#shared/errors/refusals'
+} from '#shared/events/house-lists'
+import { Refusal } from '#shared/contract/refusals'
 import type { Compare } from '../../../cluster/model'
 import { keyspace, prefixEnd } from '../../../keyspace'
 import type { Actor } from '../../book'

@@ -1,4 +1,4 @@
-import type { NewPrice } from '#shared/contract/make-events'
+import type { NewPrice } from '#shared/events/make-events'
 import type { Compare, Op } from '../../../cluster/model'
 import { put, unchanged } from '../../../cluster/txn'
 import type { Uses } from '../../uses'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { createSigner, newPrivateKey, type TicketKey, verifyTicket } from './signature'
 
 const ticket = { eventId: 'recital', areaId: 'hall', slot: 17, orderId: newId(), issue: 2 }

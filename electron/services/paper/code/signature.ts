@@ -6,7 +6,7 @@ import {
   sign,
   verify,
 } from 'node:crypto'
-import { packTicket, readTicketCode, type TicketCode, textOf } from '#shared/domain/ticket-code'
+import { packTicket, readTicketCode, type TicketCode, textOf } from '#shared/codes/ticket-code'
 import { type Clock, instantOf, systemClock } from '../../clock'
 
 /** A key that a terminal's tickets are signed with, as its permanent record has it. */

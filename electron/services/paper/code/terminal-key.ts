@@ -1,5 +1,5 @@
-import type { SessionUser } from '#shared/contract/session'
-import { Refusal } from '#shared/errors/refusals'
+import type { SessionUser } from '#shared/users/session-contract'
+import { Refusal } from '#shared/contract/refusals'
 import type { StoredTerminal } from '../../../keyspace'
 import { type Clock, instantOf } from '../../clock'
 import type { Kept } from '../../kept'

@@ -1,4 +1,4 @@
-import type { TicketKeysOf } from '#shared/contract/paper'
+import type { TicketKeysOf } from '#shared/paper/contract'
 import type { ReplicaState } from '../../../replica'
 import type { Actor } from '../../book'
 import { type Clock, instantOf } from '../../clock'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { ReplicaState } from '../../../replica'
 import { asServed } from './as-served'
 

@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { ReplicaState } from '../../../replica'
 
 /** The order with the person who took its last payment as its seller. A reservation may be made by one and paid to another. */

@@ -1,4 +1,4 @@
-import { type DrawerPaper, drawerPaper, type PaperSubject } from '#shared/drawer/paper/index'
+import { type DrawerPaper, drawerPaper, type PaperSubject } from '#shared/drawers/paper/index'
 import { catalogues } from '#shared/languages/all'
 import type { Replica } from '../../../replica'
 import { issuerOf, type PaperHouse, paperHouse } from './house'

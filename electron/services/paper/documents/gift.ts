@@ -1,6 +1,6 @@
-import { keptGoods } from '#shared/domain/goods'
-import type { Order } from '#shared/domain/order'
-import { hasValidTickets } from '#shared/domain/order-states'
+import { keptGoods } from '#shared/codes/goods'
+import type { Order } from '#shared/orders/order'
+import { hasValidTickets } from '#shared/orders/order-states'
 import type { PaperHouse } from './house'
 import { wordingOf } from './wording'
 

@@ -1,4 +1,4 @@
-import { allEnglish, type HouseLanguages, languageFor } from '#shared/domain/house-languages'
+import { allEnglish, type HouseLanguages, languageFor } from '#shared/base/house-languages'
 import { catalogues } from '#shared/languages/all'
 import type { Language } from '#shared/languages/index'
 import { type ReplicaState, settingOf, venueOf } from '../../../replica'

@@ -1,4 +1,4 @@
-import { languageFor, namesIn } from '#shared/domain/house-languages'
+import { languageFor, namesIn } from '#shared/base/house-languages'
 import { catalogues } from '#shared/languages/all'
 import type { PaperHouse } from './house'
 

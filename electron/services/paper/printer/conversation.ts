@@ -1,4 +1,4 @@
-import type { PrinterAddress } from '#shared/domain/printer'
+import type { PrinterAddress } from '#shared/paper/printer'
 import { type Answer, createAnswerReader, type PrinterStatus, statusOf } from './answers'
 import { mark, modelQuestion, type Question, statusQuestions } from './commands'
 import { type Line, openLine, PrinterFailure } from './line'

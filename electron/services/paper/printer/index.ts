@@ -1,5 +1,5 @@
-import type { DrawerOutcome } from '#shared/contract/paper'
-import type { PrinterAddress } from '#shared/domain/printer'
+import type { DrawerOutcome } from '#shared/paper/contract'
+import type { PrinterAddress } from '#shared/paper/printer'
 import type { PrinterStatus } from './answers'
 import { createAsking } from './asking'
 import { drawerPulse } from './commands'

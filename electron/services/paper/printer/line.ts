@@ -3,7 +3,7 @@ import { constants } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { PrinterAddress } from '#shared/domain/printer'
+import type { PrinterAddress } from '#shared/paper/printer'
 
 /** An open connection to a printer. */
 export interface Line {

@@ -1,4 +1,4 @@
-import type { PaperLine } from '#shared/drawer/paper/index'
+import type { PaperLine } from '#shared/drawers/paper/index'
 import type { HeadedPaper } from '../documents/drawer'
 import type { Roll } from './roll'
 import { rollWidth } from './width'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { allEnglish } from '#shared/domain/house-languages'
-import type { Order, TicketLine } from '#shared/domain/order'
+import { allEnglish } from '#shared/base/house-languages'
+import type { Order, TicketLine } from '#shared/orders/order'
 import { createDecoder, createRealTimeDecoder } from '../../../testing/fake-printer/decode'
 import { createPaper } from '../../../testing/fake-printer/paper'
 import { createSigner, newPrivateKey, verifyTicket } from '../code/signature'

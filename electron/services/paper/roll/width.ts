@@ -1,4 +1,4 @@
-import type { PrinterSettings } from '#shared/domain/printer'
+import type { PrinterSettings } from '#shared/paper/printer'
 
 /** What fits across the paper: letters of the printer's own font, and its dots without the margins. */
 export const rollWidth = {

@@ -1,4 +1,4 @@
-import type { SystemPaper } from '#shared/domain/system-printer'
+import type { SystemPaper } from '#shared/paper/system-printer'
 import { loadCanvas } from '../drawing/canvas'
 import { htmlOf } from '../drawing/html'
 import { type Pages, pointsInMm } from '../drawing/pages'

@@ -1,4 +1,4 @@
-import type { SystemPaper } from '#shared/domain/system-printer'
+import type { SystemPaper } from '#shared/paper/system-printer'
 import { billPage } from '../drawing/bill-page'
 import { a4Drawing, ticketsDrawing } from '../drawing/drawings'
 import { drawnRoll } from '../drawing/drawn-roll'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import {
   jobIs,
   seatOn,

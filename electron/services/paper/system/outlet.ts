@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { InstalledPrinter } from '#shared/domain/system-printer'
+import type { InstalledPrinter } from '#shared/paper/system-printer'
 import type { Log } from '../../../logging/log'
 import type { Outlet, Piece, PrintHooks } from '../printable'
 import { PrinterFailure } from '../printer'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { smallHouse } from '../../../testing/house'

@@ -1,4 +1,4 @@
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { keyspace } from '../../../keyspace'
 import { type Clock, instantOf } from '../../clock'
 import type { Seller } from '../seller'

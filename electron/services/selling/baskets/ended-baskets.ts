@@ -1,6 +1,6 @@
-import { keepNewest } from '#shared/domain/keep-newest'
-import type { TicketLine } from '#shared/domain/order'
-import { Refusal } from '#shared/errors/refusals'
+import { keepNewest } from '#shared/base/keep-newest'
+import type { TicketLine } from '#shared/orders/order'
+import { Refusal } from '#shared/contract/refusals'
 import type { BasketEndDetail, Replica } from '../../../replica'
 import { holdExpired } from '../places/conflicts'
 

@@ -1,5 +1,5 @@
-import { newId } from '#shared/domain/ids'
-import { Refusal } from '#shared/errors/refusals'
+import { newId } from '#shared/base/ids'
+import { Refusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../../cluster/model'
 import type { Replica } from '../../../replica'
 import type { Uses } from '../../uses'

@@ -1,14 +1,14 @@
-import { type GroupPart, type GroupWanted, largestGroup } from '#shared/contract/group'
-import type { Wanted } from '#shared/contract/selling'
-import { placeCount, withdrawnOf } from '#shared/domain/event'
-import type { Place } from '#shared/domain/order'
+import { type GroupPart, type GroupWanted, largestGroup } from '#shared/selling/group'
+import type { Wanted } from '#shared/selling/contract'
+import { placeCount, withdrawnOf } from '#shared/events/event'
+import type { Place } from '#shared/orders/order'
 import {
   isRefusal,
   type PlacesLeft,
   Refusal,
   type RefusalCode,
   type TakenPlace,
-} from '#shared/errors/refusals'
+} from '#shared/contract/refusals'
 import type { Connection } from '../../../cluster/model'
 import { claimKey, keyspace } from '../../../keyspace'
 import { lostToRivals, type Replica, rivalsOf } from '../../../replica'

@@ -1,4 +1,4 @@
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import type { Txn } from '../../../cluster/model'
 import { keyspace, type StoredBasket } from '../../../keyspace'
 import type { Uses } from '../../uses'

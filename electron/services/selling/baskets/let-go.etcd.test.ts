@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import type { Connection, Txn } from '../../../cluster/model'
 import { keyspace, slotPart } from '../../../keyspace'
 import { smallHouse } from '../../../testing/house'

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import { isRefusal } from '#shared/errors/refusals'
+import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../../cluster/model'
 import type { FaultProxy } from '../../../testing/fault-proxy'
 import { houseForEachTest } from '../../../testing/house-for-each-test'

@@ -1,4 +1,4 @@
-import type { Place } from '#shared/domain/order'
+import type { Place } from '#shared/orders/order'
 import type { Op } from '../../../cluster/model'
 import { absent, get, put, remove, unchanged } from '../../../cluster/txn'
 import { claimKey, claimTextsOf, keyspace, levels, type StoredBasket } from '../../../keyspace'

@@ -1,5 +1,5 @@
-import { newId } from '#shared/domain/ids'
-import { type BasketEnd, Refusal } from '#shared/errors/refusals'
+import { newId } from '#shared/base/ids'
+import { type BasketEnd, Refusal } from '#shared/contract/refusals'
 import { ClusterFailure, type KeyValue } from '../../../cluster/model'
 import { present } from '../../../cluster/txn'
 import { keyspace, type StoredBasket } from '../../../keyspace'

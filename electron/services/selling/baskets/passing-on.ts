@@ -1,6 +1,6 @@
 import type { Input } from '#shared/contract/service'
-import { newId } from '#shared/domain/ids'
-import { Refusal } from '#shared/errors/refusals'
+import { newId } from '#shared/base/ids'
+import { Refusal } from '#shared/contract/refusals'
 import type { Replica } from '../../../replica'
 import type { Seller } from '../seller'
 import { oneMore } from './extending'

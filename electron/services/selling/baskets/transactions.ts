@@ -1,5 +1,5 @@
-import type { TicketType } from '#shared/domain/event'
-import type { Place } from '#shared/domain/order'
+import type { TicketType } from '#shared/events/event'
+import type { Place } from '#shared/orders/order'
 import type { Compare, Txn } from '../../../cluster/model'
 import { get, packed, put, remove, unchanged } from '../../../cluster/txn'
 import { claimKey, keyspace, type StoredBasket } from '../../../keyspace'

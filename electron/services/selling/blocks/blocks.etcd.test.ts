@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import type { RefusalData } from '#shared/errors/refusals'
+import { newId } from '#shared/base/ids'
+import type { RefusalData } from '#shared/contract/refusals'
 import { ClusterFailure, type Connection } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace, slotPart } from '../../../keyspace'

@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { Replica } from '../../../replica'
 import { settingOf } from '../../../replica'
 

@@ -1,16 +1,16 @@
-import { largestGroup } from '#shared/contract/group'
+import { largestGroup } from '#shared/selling/group'
 import type { Input } from '#shared/contract/service'
-import type { Order, TicketLine } from '#shared/domain/order'
-import { withLinesInstead } from '#shared/domain/order-rules'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { withLinesInstead } from '#shared/orders/order-rules'
 import {
   atPrice,
   requirePricesMet,
   unmetPrice,
   withPartyShares,
   withSharesOf,
-} from '#shared/domain/price-terms'
-import { isComp } from '#shared/domain/yes'
-import { Refusal } from '#shared/errors/refusals'
+} from '#shared/events/price-terms'
+import { isComp } from '#shared/users/yes'
+import { Refusal } from '#shared/contract/refusals'
 import type { ReplicaState } from '../../../replica'
 import type { Uses } from '../../uses'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-baskets'

@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Connection } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'

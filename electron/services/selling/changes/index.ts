@@ -1,6 +1,6 @@
-import type { OpenInvoice } from '#shared/contract/invoices'
+import type { OpenInvoice } from '#shared/orders/invoices'
 import type { ProcedureName, Service } from '#shared/contract/service'
-import type { Order, Place, StepId } from '#shared/domain/order'
+import type { Order, Place, StepId } from '#shared/orders/order'
 import type { DoneStep } from '../../done-step'
 import { agoMs } from '../../house-clock'
 import type { TerminalParts } from '../../uses'

@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { PlanStep } from './step-plan'
 
 /** Sets an order's note. The audit trail does not get its words, since an erasure must be able to remove them. */

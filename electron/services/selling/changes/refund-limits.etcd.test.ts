@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
-import { capturedMinor, keptLines, returnedMinor } from '#shared/domain/order-rules'
+import { newId } from '#shared/base/ids'
+import { capturedMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { smallHouse } from '../../../testing/house'

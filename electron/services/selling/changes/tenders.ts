@@ -1,7 +1,7 @@
 import type { z } from 'zod'
-import type { collectTender, refundMethod } from '#shared/contract/tender'
-import type { Payment } from '#shared/domain/order'
-import { Refusal } from '#shared/errors/refusals'
+import type { collectTender, refundMethod } from '#shared/selling/tender'
+import type { Payment } from '#shared/orders/order'
+import { Refusal } from '#shared/contract/refusals'
 
 /** One part of a payment. `amountMinor` is the amount settled; any extra cash is returned as change. */
 export type Tender = z.infer<typeof collectTender>

@@ -1,5 +1,5 @@
-import type { Order, Refund } from '#shared/domain/order'
-import { waysBack } from '#shared/domain/way-back'
+import type { Order, Refund } from '#shared/orders/order'
+import { waysBack } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
 import { creditOf, moneyBack } from './refunds'

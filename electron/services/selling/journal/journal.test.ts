@@ -2,7 +2,7 @@ import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import { quietLog } from '../../../testing/log'
 import { openJournal } from './index'
 

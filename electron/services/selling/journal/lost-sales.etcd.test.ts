@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import type { Connection } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { claimKey, keyspace } from '../../../keyspace'

@@ -1,4 +1,4 @@
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { Log } from '../../../logging/log'

@@ -1,4 +1,4 @@
-import type { Till } from '#shared/contract/selling'
+import type { Till } from '#shared/selling/contract'
 import { receiptOf } from '../sales'
 import type { Journal } from './index'
 

@@ -1,4 +1,4 @@
-import type { WantedBest } from '#shared/contract/wanted-best'
+import type { WantedBest } from '#shared/selling/wanted-best'
 import {
   aboutAsGood,
   type BestGroup,
@@ -6,12 +6,12 @@ import {
   isAsParted,
   leftOf,
   type SeatedPart,
-} from '#shared/domain/best-available'
-import type { Area, TicketType } from '#shared/domain/event'
-import { slotState } from '#shared/domain/occupancy'
-import type { Place } from '#shared/domain/order'
-import { freeOfRivals } from '#shared/domain/rivals'
-import { Refusal } from '#shared/errors/refusals'
+} from '#shared/selling/best-available'
+import type { Area, TicketType } from '#shared/events/event'
+import { slotState } from '#shared/selling/occupancy'
+import type { Place } from '#shared/orders/order'
+import { freeOfRivals } from '#shared/selling/rivals'
+import { Refusal } from '#shared/contract/refusals'
 import {
   type HouseState,
   type PlaceFound,

@@ -1,6 +1,6 @@
-import type { TicketLine } from '#shared/domain/order'
-import { isSamePlace } from '#shared/domain/order-rules'
-import { Refusal } from '#shared/errors/refusals'
+import type { TicketLine } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { Refusal } from '#shared/contract/refusals'
 import { type NeededFree, type ReplicaState, rivalsOf } from '../../../replica'
 
 /** The rivals of `wanted` that are among `places`. */

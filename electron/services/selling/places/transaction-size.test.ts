@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import type { Compare } from '../../../cluster/model'
 import { fits, present, put, remove } from '../../../cluster/txn'
 import { claimKey } from '../../../keyspace'

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { WantedPiece } from '#shared/contract/goods'
+import type { WantedPiece } from '#shared/codes/goods-contract'
 import type { TerminalClient } from '#shared/contract/index'
-import { newId } from '#shared/domain/ids'
-import { goodsMinor, openCard, taxesIn } from '#shared/domain/order-rules'
+import { newId } from '#shared/base/ids'
+import { goodsMinor, openCard, taxesIn } from '#shared/orders/order-rules'
 import { keyspace, releaseLevel, versionOf } from '../../../keyspace'
 import { closeWith, openShift, sellFor } from '../../../testing/drawer-house'
 import {

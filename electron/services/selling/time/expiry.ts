@@ -1,5 +1,5 @@
-import { isListed } from '#shared/domain/event'
-import { isRefusal } from '#shared/errors/refusals'
+import { isListed } from '#shared/events/event'
+import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../../cluster/model'
 import { slowestClockMs } from '../../house-clock'
 import type { Uses } from '../../uses'

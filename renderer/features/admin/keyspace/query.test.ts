@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { keyspaceQuery } from '#shared/contract/admin'
+import { keyspaceQuery } from '#shared/cluster/keyspace-contract'
 import { type QueryDraft, queryOf, queryProblems } from './query'
 
 const draft: QueryDraft = { kind: 'prefix', key: 'event:', to: '', revision: '', limit: 100 }

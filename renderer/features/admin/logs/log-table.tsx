@@ -1,4 +1,4 @@
-import type { MergedLog } from '#shared/contract/logs'
+import type { MergedLog } from '#shared/logs/contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { Tag } from '../../../ui/chip'
 import { clockTime, shortDay } from '../../../ui/dates'

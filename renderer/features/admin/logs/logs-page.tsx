@@ -1,6 +1,6 @@
 import { Search } from 'lucide-react'
 import { type FormEvent, useEffect, useState } from 'react'
-import { type LogFilter, logFilter, logLevel, logLinesAtMost } from '#shared/domain/log-lines'
+import { type LogFilter, logFilter, logLevel, logLinesAtMost } from '#shared/logs/log-lines'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'

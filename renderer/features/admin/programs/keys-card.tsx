@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { ApiKey } from '#shared/domain/api-keys'
+import type { ApiKey } from '#shared/api/api-keys'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type ApiKey, type ApiTask, apiKeyWish, apiTasks, callsPerMinute } from '#shared/domain/api-keys'
+import { type ApiKey, type ApiTask, apiKeyWish, apiTasks, callsPerMinute } from '#shared/api/api-keys'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'

@@ -1,5 +1,5 @@
-import { type ServerSettings, serverSettings } from '#shared/domain/house-server'
-import { wholePath } from '#shared/domain/paths'
+import { type ServerSettings, serverSettings } from '#shared/api/house-server'
+import { wholePath } from '#shared/base/paths'
 import { programsText } from '../../../ui/text/later'
 import type { Problems } from '../../../ui/use-form'
 

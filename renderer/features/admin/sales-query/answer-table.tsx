@@ -1,4 +1,4 @@
-import type { QueryAnswer } from '#shared/contract/reports'
+import type { QueryAnswer } from '#shared/reports/contract'
 import { Card } from '../../../ui/card'
 import { Table } from '../../../ui/table'
 import { adminText } from '../../../ui/text/later'

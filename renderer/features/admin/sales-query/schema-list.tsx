@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { CopyTable } from '#shared/contract/reports'
+import type { CopyTable } from '#shared/reports/contract'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
 import { translated } from '../../../ui/text'

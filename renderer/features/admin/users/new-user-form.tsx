@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react'
-import { type StaffRecord, staffRecord, type UserSummary } from '#shared/contract/users'
+import { type StaffRecord, staffRecord, type UserSummary } from '#shared/users/contract'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { type AccountDraft, accountProblems } from '../../../ui/account'

@@ -1,4 +1,4 @@
-import { type StaffRecord, staffRecord } from '#shared/contract/users'
+import { type StaffRecord, staffRecord } from '#shared/users/contract'
 import { CheckBox } from '../../../ui/check-box'
 import { Select } from '../../../ui/select'
 import { commonText } from '../../../ui/text'

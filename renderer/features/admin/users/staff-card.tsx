@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { UserSummary } from '#shared/contract/users'
+import type { UserSummary } from '#shared/users/contract'
 import { useUser } from '../../../stores/session'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'

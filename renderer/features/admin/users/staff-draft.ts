@@ -1,6 +1,6 @@
-import { pin as pinRule } from '#shared/contract/session'
-import { type StaffRecord, staffRecord, type UserSummary } from '#shared/contract/users'
-import { mayCall } from '#shared/domain/roles'
+import { pin as pinRule } from '#shared/users/session-contract'
+import { type StaffRecord, staffRecord, type UserSummary } from '#shared/users/contract'
+import { mayCall } from '#shared/users/roles'
 import { accountProblems } from '../../../ui/account'
 import { pinText } from '../../../ui/text'
 

@@ -1,4 +1,4 @@
-import type { UserSummary } from '#shared/contract/users'
+import type { UserSummary } from '#shared/users/contract'
 import { useUser } from '../../../stores/session'
 import { Tag } from '../../../ui/chip'
 import { Table } from '../../../ui/table'

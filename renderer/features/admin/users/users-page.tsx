@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { UserSummary } from '#shared/contract/users'
+import type { UserSummary } from '#shared/users/contract'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

@@ -1,6 +1,6 @@
 import { LogOut } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import type { VisitorProfile } from '#shared/contract/audience'
+import type { VisitorProfile } from '#shared/audience/contract'
 import { Choices, Heading, Key, Sheet } from '../parts/controls'
 import { readLists, useLists } from '../state/customer'
 import { leave } from '../state/visit'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { z } from 'zod'
-import type { VisitorProfile } from '#shared/contract/audience'
+import type { VisitorProfile } from '#shared/audience/contract'
 import { knownLanguage } from '#shared/languages/index'
 import { createTryIds } from '../../../stores/try-ids'
 import { useForm } from '../../../ui/use-form'

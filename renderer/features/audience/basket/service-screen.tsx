@@ -9,7 +9,7 @@ import {
   Ticket,
 } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { VisitorOrder } from '#shared/contract/audience'
+import type { VisitorOrder } from '#shared/audience/contract'
 import { classes } from '../../../ui/classes'
 import { Heading, Key } from '../parts/controls'
 import { OrderCard } from '../parts/order-card'

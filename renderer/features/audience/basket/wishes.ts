@@ -1,8 +1,8 @@
 /* Each function takes the basket's tickets, and gives all that the basket is to hold after one touch. */
-import type { VisitorTicket } from '#shared/contract/audience'
-import type { Wanted } from '#shared/contract/selling'
-import type { Price, TicketType } from '#shared/domain/event'
-import { seatOf } from '#shared/domain/place-label'
+import type { VisitorTicket } from '#shared/audience/contract'
+import type { Wanted } from '#shared/selling/contract'
+import type { Price, TicketType } from '#shared/events/event'
+import { seatOf } from '#shared/halls/place-label'
 
 export type Line = Pick<
   VisitorTicket,

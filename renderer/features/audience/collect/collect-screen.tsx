@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { useChecked, useForm } from '../../../ui/use-form'
 import { useRead } from '../../../ui/use-latest'
 import { Heading, Sheet } from '../parts/controls'

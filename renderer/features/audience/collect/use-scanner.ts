@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { readCollectCode } from '#shared/domain/collect-code'
+import { readCollectCode } from '#shared/audience/collect-code'
 import type { Scan } from '../../../ui/scanner/bursts'
 import { readingsOf } from '../../../ui/scanner/strokes'
 import { useScans } from '../../../ui/scanner/use-scans'

@@ -1,4 +1,4 @@
-import { isForOne } from '#shared/domain/price-terms'
+import { isForOne } from '#shared/events/price-terms'
 import { priceFor } from '../../../till/rules/offers'
 import { withBest } from '../basket/wishes'
 import { Key } from '../parts/controls'

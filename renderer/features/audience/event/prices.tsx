@@ -1,5 +1,5 @@
 import { Minus, Plus } from 'lucide-react'
-import type { Price } from '#shared/domain/event'
+import type { Price } from '#shared/events/event'
 import { classes } from '../../../ui/classes'
 import { linesAt, withMore, without } from '../basket/wishes'
 import { cardLook, Key } from '../parts/controls'

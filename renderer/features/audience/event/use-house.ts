@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import type { House, HouseChange } from '#shared/contract/events'
+import type { House, HouseChange } from '#shared/events/contract'
 import { gridIndexOf } from '../../../seat-map/grid-index'
 import { type Board, createBoard } from '../../../seat-map/occupancy/board'
 import { useBoard } from '../../../seat-map/occupancy/use-board'

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { formatCountdown, useCountdown } from '../../../ui/countdown'
 import { Key } from '../parts/controls'
 import { boxOffice, isInFoyer, leave, tellFailure, useVisit, useWelcome } from '../state/visit'

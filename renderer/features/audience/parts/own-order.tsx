@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { VisitorOrder } from '#shared/contract/audience'
+import type { VisitorOrder } from '#shared/audience/contract'
 import { collect } from '../state/service'
 import { boxOffice, tellFailure, useWelcome } from '../state/visit'
 import { text } from '../words'

@@ -1,5 +1,5 @@
 import { Heart } from 'lucide-react'
-import type { ListedEvent } from '#shared/contract/audience'
+import type { ListedEvent } from '#shared/audience/contract'
 import { classes } from '../../../ui/classes'
 import { cardLook } from '../parts/controls'
 import { useLists } from '../state/customer'

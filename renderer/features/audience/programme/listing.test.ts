@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ListedEvent } from '#shared/contract/audience'
+import type { ListedEvent } from '#shared/audience/contract'
 import { byDay, listedAt, noFilter, passes } from './listing'
 
 const event = (name: string, start: string, end?: string): ListedEvent => ({

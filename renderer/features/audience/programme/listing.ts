@@ -1,5 +1,5 @@
-import type { ListedEvent } from '#shared/contract/audience'
-import { salesEndMs } from '#shared/domain/event'
+import type { ListedEvent } from '#shared/audience/contract'
+import { salesEndMs } from '#shared/events/event'
 import { dayKey } from '../../../ui/dates'
 
 /** What a visitor looks for. An empty text allows all; `day` is such as `2026-11-20`. */

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { answersTo } from '#shared/domain/folded'
+import { answersTo } from '#shared/base/folded'
 import { useRead } from '../../../ui/use-latest'
 import { useNow } from '../../../ui/use-now'
 import { Choices, Empty, Heading, Key, Picker, Sheet } from '../parts/controls'

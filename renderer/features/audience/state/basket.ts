@@ -1,5 +1,5 @@
-import type { VisitorTicket } from '#shared/contract/audience'
-import type { Wanted } from '#shared/contract/selling'
+import type { VisitorTicket } from '#shared/audience/contract'
+import type { Wanted } from '#shared/selling/contract'
 import { boxOffice, showBasket, tell, tellFailure, useVisit, useWindow } from './visit'
 
 let last = Promise.resolve()

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { VisitorMessage } from '#shared/contract/audience'
+import type { VisitorMessage } from '#shared/audience/contract'
 import { boxOffice, tellFailure, useVisit } from './visit'
 
 interface Lists {

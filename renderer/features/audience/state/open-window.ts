@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { ListedEvent, Visit } from '#shared/contract/audience'
+import type { ListedEvent, Visit } from '#shared/audience/contract'
 import { followFeed } from '../../../stores/follow-feed'
 import { followStates } from '../../../stores/follow-states'
 import { startAudienceConnection, useConnection } from '../../../transport'

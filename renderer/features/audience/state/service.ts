@@ -1,5 +1,5 @@
-import type { Served } from '#shared/contract/audience'
-import { isRefusal } from '#shared/errors/refusals'
+import type { Served } from '#shared/audience/contract'
+import { isRefusal } from '#shared/contract/refusals'
 import { isCertain } from '../../../transport/failures'
 import { notPaid } from '../troubles'
 import { text } from '../words'

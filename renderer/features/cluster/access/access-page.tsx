@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { AccessState } from '#shared/contract/access'
-import type { NodeTest } from '#shared/domain/connection-test'
+import type { AccessState } from '#shared/tills/access-contract'
+import type { NodeTest } from '#shared/tills/connection-test'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'

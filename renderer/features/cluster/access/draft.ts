@@ -1,4 +1,4 @@
-import type { WantedAccess } from '#shared/contract/access'
+import type { WantedAccess } from '#shared/tills/access-contract'
 import { accessText } from '../../../ui/text/later'
 
 const text = accessText.form

@@ -1,4 +1,4 @@
-import type { AccessState } from '#shared/contract/access'
+import type { AccessState } from '#shared/tills/access-contract'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { accessText } from '../../../ui/text/later'

@@ -1,4 +1,4 @@
-import { roleCommands } from '#shared/domain/role-commands'
+import { roleCommands } from '#shared/tills/role-commands'
 import { Card } from '../../../ui/card'
 import { CopyButton } from '../../../ui/copy-button'
 import { accessText } from '../../../ui/text/later'

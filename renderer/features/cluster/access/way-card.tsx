@@ -1,5 +1,5 @@
 import { Check, Minus, TriangleAlert, X } from 'lucide-react'
-import { type ConnectionStep, connectionSteps, type NodeTest } from '#shared/domain/connection-test'
+import { type ConnectionStep, connectionSteps, type NodeTest } from '#shared/tills/connection-test'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { accessText, explain } from '../../../ui/text/later'

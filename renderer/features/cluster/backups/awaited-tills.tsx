@@ -1,4 +1,4 @@
-import type { MissingSales } from '#shared/domain/lost-sale'
+import type { MissingSales } from '#shared/backups/lost-sale'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

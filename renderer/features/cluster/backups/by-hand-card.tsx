@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Backup } from '#shared/contract/backups'
+import type { Backup } from '#shared/backups/contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

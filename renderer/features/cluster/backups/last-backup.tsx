@@ -1,4 +1,4 @@
-import type { BackupsState, BackupTask } from '#shared/contract/backups'
+import type { BackupsState, BackupTask } from '#shared/backups/contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'

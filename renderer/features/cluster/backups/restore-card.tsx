@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import type { Backup, BackupLoss } from '#shared/contract/backups'
+import type { Backup, BackupLoss } from '#shared/backups/contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

@@ -7,7 +7,7 @@ import {
   type LucideIcon,
   Server,
 } from 'lucide-react'
-import type { ClusterHealth } from '#shared/contract/cluster'
+import type { ClusterHealth } from '#shared/cluster/contract'
 import { useTerminal, useTimeZone } from '../../../stores/terminal'
 import { classes } from '../../../ui/classes'
 import { healthText } from '../../../ui/text/later'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterHealth, ClusterNode } from '#shared/contract/cluster'
+import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
 import { canSell, howLongSpace, whatMayFail } from './answers'
 import { toDo } from './to-do'
 

@@ -1,7 +1,7 @@
 import { PowerOff } from 'lucide-react'
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { ClusterHealth } from '#shared/contract/cluster'
+import type { ClusterHealth } from '#shared/cluster/contract'
 import { beginClusterTask } from '../../../stores/cluster'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'

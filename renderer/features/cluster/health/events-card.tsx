@@ -1,6 +1,6 @@
 import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
 import { useState } from 'react'
-import type { ClusterEvent } from '#shared/contract/cluster'
+import type { ClusterEvent } from '#shared/cluster/contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { Chip } from '../../../ui/chip'

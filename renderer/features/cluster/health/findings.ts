@@ -1,4 +1,4 @@
-import type { ClusterTask, Finding } from '#shared/contract/cluster'
+import type { ClusterTask, Finding } from '#shared/cluster/contract'
 import { findingSentence, findingText } from '../../../ui/text'
 
 /** The maintenance task that fixes a finding. A safe task helps at once, and does not disturb selling. */

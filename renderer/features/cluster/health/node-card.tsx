@@ -1,4 +1,4 @@
-import type { ClusterNode, NodePoint } from '#shared/contract/cluster'
+import type { ClusterNode, NodePoint } from '#shared/cluster/contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, Tag, type Tone } from '../../../ui/chip'
 import { clockTime } from '../../../ui/dates'

@@ -1,4 +1,4 @@
-import type { ClusterNode } from '#shared/contract/cluster'
+import type { ClusterNode } from '#shared/cluster/contract'
 import { bytes, count, duration } from '../../../ui/text'
 import { healthText } from '../../../ui/text/later'
 

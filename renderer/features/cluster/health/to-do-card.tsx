@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import type { ClusterHealth, TaskState } from '#shared/contract/cluster'
+import type { ClusterHealth, TaskState } from '#shared/cluster/contract'
 import { beginClusterTask } from '../../../stores/cluster'
 import { useMissing } from '../../../stores/missing'
 import { useTerminal } from '../../../stores/terminal'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { AccessState } from '#shared/contract/access'
+import type { AccessState } from '#shared/tills/access-contract'
 import { terminal } from '../../../transport'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { explain } from '../../../ui/text/later'

@@ -1,4 +1,4 @@
-import type { TerminalStatus } from '#shared/contract/system'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Brand } from '../../../ui/brand'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { ClusterHealth } from '#shared/contract/cluster'
+import type { ClusterHealth } from '#shared/cluster/contract'
 import { followCluster, useCluster } from '../../../stores/cluster'
 import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'

@@ -1,4 +1,4 @@
-import type { TaskState } from '#shared/contract/cluster'
+import type { TaskState } from '#shared/cluster/contract'
 import { callOffClusterTask } from '../../../stores/cluster'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'

@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react'
-import type { ClusterNode, ClusterTask } from '#shared/contract/cluster'
+import type { ClusterNode, ClusterTask } from '#shared/cluster/contract'
 import { beginClusterTask } from '../../../stores/cluster'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'

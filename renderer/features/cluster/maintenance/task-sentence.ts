@@ -1,4 +1,4 @@
-import type { TaskState } from '#shared/contract/cluster'
+import type { TaskState } from '#shared/cluster/contract'
 import { translated } from '../../../ui/text'
 import { maintenanceText } from '../../../ui/text/later'
 

@@ -1,5 +1,5 @@
-import type { ClusterNode, ClusterTask } from '#shared/contract/cluster'
-import type { RunBy } from '#shared/domain/run-by'
+import type { ClusterNode, ClusterTask } from '#shared/cluster/contract'
+import type { RunBy } from '#shared/cluster/run-by'
 
 export type TaskName = ClusterTask['task']
 

@@ -1,4 +1,4 @@
-import type { ProofState } from '#shared/contract/proof'
+import type { ProofState } from '#shared/cluster/proof-contract'
 import { classes } from '../../../ui/classes'
 import { Meter } from '../../../ui/meter'
 import { proofText as text } from '../../../ui/text/later'

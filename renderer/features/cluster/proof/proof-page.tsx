@@ -1,5 +1,5 @@
 import { ShieldCheck } from 'lucide-react'
-import type { ProofState } from '#shared/contract/proof'
+import type { ProofState } from '#shared/cluster/proof-contract'
 import { useProof } from '../../../stores/shown-states'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'

@@ -1,4 +1,4 @@
-import { type ProofResult, type ProofState, proofTopics } from '#shared/contract/proof'
+import { type ProofResult, type ProofState, proofTopics } from '#shared/cluster/proof-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'

@@ -1,4 +1,4 @@
-import type { ProofResult } from '#shared/contract/proof'
+import type { ProofResult } from '#shared/cluster/proof-contract'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { proofText as text } from '../../../ui/text/later'

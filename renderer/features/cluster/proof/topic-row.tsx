@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react'
 import { Link } from 'wouter'
-import type { ProofResult, ProofTopic, ProofViolation } from '#shared/contract/proof'
+import type { ProofResult, ProofTopic, ProofViolation } from '#shared/cluster/proof-contract'
 import { keyPath, orderPath } from '../../../ui/paths'
 import { translated } from '../../../ui/text'
 import { proofText as text } from '../../../ui/text/later'

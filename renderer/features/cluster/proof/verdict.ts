@@ -1,5 +1,5 @@
 import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
-import type { ProofResult } from '#shared/contract/proof'
+import type { ProofResult } from '#shared/cluster/proof-contract'
 import { proofText as text } from '../../../ui/text/later'
 
 const looks = {

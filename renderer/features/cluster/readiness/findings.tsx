@@ -1,6 +1,6 @@
 import { Check, CircleAlert, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import type { ReadinessFinding } from '#shared/contract/readiness'
+import type { ReadinessFinding } from '#shared/cluster/readiness-contract'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { NodeCopy } from '#shared/contract/rescue'
+import type { NodeCopy } from '#shared/backups/rescue-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { dayAndTime } from '../../../ui/dates'

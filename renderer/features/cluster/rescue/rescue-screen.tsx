@@ -1,4 +1,4 @@
-import type { NodeCopy } from '#shared/contract/rescue'
+import type { NodeCopy } from '#shared/backups/rescue-contract'
 import { terminal } from '../../../transport'
 import { Brand } from '../../../ui/brand'
 import { Card } from '../../../ui/card'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { InvitationsState } from '#shared/contract/invitations'
+import type { InvitationsState } from '#shared/tills/invitations-contract'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

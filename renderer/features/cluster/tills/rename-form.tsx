@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'

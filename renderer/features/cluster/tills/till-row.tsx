@@ -1,6 +1,6 @@
 import { KeyRound, Pencil } from 'lucide-react'
 import { useState } from 'react'
-import type { SellingTill } from '#shared/contract/invitations'
+import type { SellingTill } from '#shared/tills/invitations-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type UpdatesState, updateSource } from '#shared/contract/updates'
+import { type UpdatesState, updateSource } from '#shared/tills/updates-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'

@@ -1,4 +1,4 @@
-import { goodsRows } from '#shared/domain/goods'
+import { goodsRows } from '#shared/codes/goods'
 import type { DevicePayment } from '../../../till/payment/device-payment'
 import { type BillLine, billOf } from '../../../till/rules/bill'
 import { goodsName } from '../../../till/rules/goods'

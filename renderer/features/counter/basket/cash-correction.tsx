@@ -1,6 +1,6 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import { newId } from '#shared/domain/ids'
-import { typedMinor } from '#shared/domain/money'
+import { newId } from '#shared/base/ids'
+import { typedMinor } from '#shared/base/money'
 import { outcomes, useTill } from '../../../till/page-till'
 import { changeMinorOf, type LastSale, lastSaleOf } from '../../../till/payment/sale'
 import { terminal } from '../../../transport'

@@ -1,4 +1,4 @@
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import type { BillLine } from '../../../till/rules/bill'
 
 /** One expandable line for many seats with the same kind of ticket in the same part of the house. */

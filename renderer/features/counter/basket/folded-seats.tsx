@@ -1,6 +1,6 @@
 import { ChevronRight } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { isSamePlace } from '#shared/domain/order-rules'
+import { isSamePlace } from '#shared/orders/order-rules'
 import { Money } from '../../../ui/money'
 import { counterText, named } from '../../../ui/text'
 import { useDesk } from '../desk'

@@ -1,4 +1,4 @@
-import type { PaymentMethod } from '#shared/domain/order'
+import type { PaymentMethod } from '#shared/orders/order'
 import { drivesCards } from '../../../stores/card-terminal'
 import { formatMoney, tenderText } from '../../../ui/text'
 

@@ -1,6 +1,6 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import { typedPrice } from '#shared/domain/money'
-import { isSamePlace } from '#shared/domain/order-rules'
+import { typedPrice } from '#shared/base/money'
+import { isSamePlace } from '#shared/orders/order-rules'
 import { useSupervisor } from '../../../stores/approvals'
 import { basketActs, currentBasket, repricing, useCurrentBasket } from '../../../till/page-till'
 import { ApprovalFields } from '../../../ui/approval-fields'

@@ -1,5 +1,5 @@
 import { EyeOff } from 'lucide-react'
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import { restrictedViews } from '../../../till/rules/notices'
 
 /** Names the basket's seats with a restricted view, and why, for as long as they are in it. */

@@ -1,4 +1,4 @@
-import { languageFor } from '#shared/domain/house-languages'
+import { languageFor } from '#shared/base/house-languages'
 import { knownLanguage, languageNames, languages } from '#shared/languages/index'
 import { useTerminal } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'

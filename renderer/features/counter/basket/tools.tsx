@@ -1,6 +1,6 @@
 import { ArchiveRestore, X } from 'lucide-react'
 import { useState } from 'react'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { useAside } from '../../../stores/aside'
 import { basketActs, quoting, useTill } from '../../../till/page-till'
 import { Button, IconButton } from '../../../ui/button'

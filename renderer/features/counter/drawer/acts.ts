@@ -1,4 +1,4 @@
-import { markOf, type Shift } from '#shared/drawer/shift'
+import { markOf, type Shift } from '#shared/drawers/shift'
 import { askAtCounter, type DrawerQuestion, useDrawerQuestion, useDrawers } from '../../../stores/drawers'
 import { useSession } from '../../../stores/session'
 import { createTryIds } from '../../../stores/try-ids'

@@ -1,5 +1,5 @@
-import type { DrawersState } from '#shared/contract/drawers'
-import { type CashSums, type Drawer, safe, tillOf } from '#shared/drawer/shift'
+import type { DrawersState } from '#shared/drawers/contract'
+import { type CashSums, type Drawer, safe, tillOf } from '#shared/drawers/shift'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { DrawersState } from '#shared/contract/drawers'
-import type { Drawer } from '#shared/drawer/shift'
+import type { DrawersState } from '#shared/drawers/contract'
+import type { Drawer } from '#shared/drawers/shift'
 import {
   askAtCounter,
   type DrawerQuestion as Question,

@@ -1,6 +1,6 @@
 import { Redirect, Route, Switch } from 'wouter'
-import type { DrawersState } from '#shared/contract/drawers'
-import { drawerNumber, type ShiftMark, shiftMark } from '#shared/domain/shift-mark'
+import type { DrawersState } from '#shared/drawers/contract'
+import { drawerNumber, type ShiftMark, shiftMark } from '#shared/drawers/shift-mark'
 import { useDrawers } from '../../../stores/drawers'
 import { useUser } from '../../../stores/session'
 import { KeysWait } from '../../../ui/next-screen'

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import type { Movement } from '#shared/drawer/movement'
+import type { Movement } from '#shared/drawers/movement'
 import { Callout } from '../../../ui/banner'
 import { ReverseButton } from '../../../ui/reverse-button'
 import { formatMoney } from '../../../ui/text'

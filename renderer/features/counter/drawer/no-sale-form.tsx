@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'react'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

@@ -1,5 +1,5 @@
-import type { DrawersState } from '#shared/contract/drawers'
-import { type Drawer, tillOf } from '#shared/drawer/shift'
+import type { DrawersState } from '#shared/drawers/contract'
+import { type Drawer, tillOf } from '#shared/drawers/shift'
 import { Tag, type Tone } from '../../../ui/chip'
 import { drawerText as text } from '../../../ui/text/later'
 import { type Standing, standingOf } from './rules/trays'

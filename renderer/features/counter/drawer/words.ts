@@ -1,5 +1,5 @@
-import type { DrawersState } from '#shared/contract/drawers'
-import type { PaperWords } from '#shared/drawer/paper/index'
+import type { DrawersState } from '#shared/drawers/contract'
+import type { PaperWords } from '#shared/drawers/paper/index'
 import { timeZoneNow } from '../../../stores/terminal'
 import { format, methodWords, named } from '../../../ui/text'
 import { drawerPaperText } from '../../../ui/text/later'

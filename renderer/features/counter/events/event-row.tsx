@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { EventSummary } from '#shared/contract/events'
+import type { EventSummary } from '#shared/events/contract'
 import { useEvent } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { eventStanding, fullness, type Standing } from '../../../till/rules/availability'

@@ -1,4 +1,4 @@
-import type { EventSummary } from '#shared/contract/events'
+import type { EventSummary } from '#shared/events/contract'
 import { useEvents } from '../../../stores/events'
 import { useHouse } from '../../../stores/house'
 import { hasBegun, nextInstead } from './begun'

@@ -1,6 +1,6 @@
 import { ArrowLeftRight, Clock, X } from 'lucide-react'
 import { Link } from 'wouter'
-import { amountOf } from '#shared/drawer/figures'
+import { amountOf } from '#shared/drawers/figures'
 import type { Exchanged } from '../../../till/exchange/exchange-store'
 import { useExchange } from '../../../till/page-till'
 import { IconButton } from '../../../ui/button'

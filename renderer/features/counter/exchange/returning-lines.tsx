@@ -1,5 +1,5 @@
 import { CornerUpLeft } from 'lucide-react'
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import { useSeatPlan } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'

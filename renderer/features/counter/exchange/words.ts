@@ -1,4 +1,4 @@
-import { waysBack } from '#shared/domain/way-back'
+import { waysBack } from '#shared/orders/way-back'
 import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
 import { exchangeText } from '../../../ui/text'

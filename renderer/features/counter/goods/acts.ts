@@ -1,5 +1,5 @@
-import { goodsLimits } from '#shared/contract/goods'
-import { Refusal } from '#shared/errors/refusals'
+import { goodsLimits } from '#shared/codes/goods-contract'
+import { Refusal } from '#shared/contract/refusals'
 import { currentBill, notify, useTill } from '../../../till/page-till'
 import type { Piece } from '../../../till/rules/goods'
 import { noticeOf } from '../../../till/rules/notices'

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import type { GoodsOnSale } from '#shared/contract/goods'
+import type { GoodsOnSale } from '#shared/codes/goods-contract'
 import { useTerminal } from '../../../stores/terminal'
 import { useBill } from '../../../till/page-till'
 import { Button } from '../../../ui/button'

@@ -1,5 +1,5 @@
-import type { HouseArea } from '#shared/contract/events'
-import type { SlotState } from '#shared/domain/occupancy'
+import type { HouseArea } from '#shared/events/contract'
+import type { SlotState } from '#shared/selling/occupancy'
 
 type Counts = Readonly<Partial<Record<string, number>>>
 

@@ -1,6 +1,6 @@
 import { Minus, Plus } from 'lucide-react'
 import { useMemo, useState } from 'react'
-import { bestGroups } from '#shared/domain/best-available'
+import { bestGroups } from '#shared/selling/best-available'
 import { useHouse } from '../../../stores/house'
 import type { Offer } from '../../../till/rules/offers'
 import { mostAtOnce } from '../../../till/rules/picks'

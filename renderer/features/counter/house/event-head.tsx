@@ -1,5 +1,5 @@
-import { placeCount } from '#shared/domain/event'
-import { slotState } from '#shared/domain/occupancy'
+import { placeCount } from '#shared/events/event'
+import { slotState } from '#shared/selling/occupancy'
 import { areasNow, type HouseFacts, useHouse } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { clockTime, dayAndTime, timeOfDay } from '../../../ui/dates'

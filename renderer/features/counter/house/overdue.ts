@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { OverduePlace } from '#shared/contract/selling'
+import type { OverduePlace } from '#shared/selling/contract'
 import { terminal } from '../../../transport'
 
 /** Places of the event on the screen whose reservation has expired. */

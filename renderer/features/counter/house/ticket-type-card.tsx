@@ -1,4 +1,4 @@
-import type { TicketType } from '#shared/domain/event'
+import type { TicketType } from '#shared/events/event'
 import type { HouseFacts } from '../../../stores/house'
 import { timeZoneNow, useTimeZone } from '../../../stores/terminal'
 import { fullness, placesStanding } from '../../../till/rules/availability'

@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/shallow'
-import type { TicketType } from '#shared/domain/event'
+import type { TicketType } from '#shared/events/event'
 import { areasNow, useHouse } from '../../../stores/house'
 import { placesOf } from '../../../till/rules/offers'
 

@@ -1,4 +1,4 @@
-import { typedMinor } from '#shared/domain/money'
+import { typedMinor } from '#shared/base/money'
 import type { Adding, Notice } from '../../../till/rules/notices'
 import { mostAtOnce } from '../../../till/rules/picks'
 import { counterText, formatMoney, named } from '../../../ui/text'

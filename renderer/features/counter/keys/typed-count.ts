@@ -1,4 +1,4 @@
-import { likelyTenders, typedMinor } from '#shared/domain/money'
+import { likelyTenders, typedMinor } from '#shared/base/money'
 import { mostAtOnce } from '../../../till/rules/picks'
 
 /**

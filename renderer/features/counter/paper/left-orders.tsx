@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { Link, useLocation } from 'wouter'
-import type { LeftOrder } from '#shared/contract/foyer'
+import type { LeftOrder } from '#shared/audience/staff-contract'
 import { followLeftOrders, useLeftOrders } from '../../../stores/left-orders'
 import { usePaper } from '../../../stores/paper'
 import { notify } from '../../../till/page-till'

@@ -1,5 +1,5 @@
 import { FileText, Mail, Printer, PrinterCheck, TriangleAlert } from 'lucide-react'
-import type { PaperJob } from '#shared/contract/paper'
+import type { PaperJob } from '#shared/paper/contract'
 import { usePaper } from '../../../stores/paper'
 import { useTill } from '../../../till/page-till'
 import type { LastSale } from '../../../till/payment/sale'

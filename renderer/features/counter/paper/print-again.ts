@@ -1,4 +1,4 @@
-import type { PaperJob } from '#shared/contract/paper'
+import type { PaperJob } from '#shared/paper/contract'
 import { usePaper } from '../../../stores/paper'
 import { notify } from '../../../till/page-till'
 import { noticeOf } from '../../../till/rules/notices'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { PaperJob } from '#shared/contract/paper'
+import type { PaperJob } from '#shared/paper/contract'
 import { printingText } from '../../../ui/text'
 import { printedTogether, shownJob } from './shown-job'
 

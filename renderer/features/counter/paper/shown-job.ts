@@ -1,4 +1,4 @@
-import type { PaperJob } from '#shared/contract/paper'
+import type { PaperJob } from '#shared/paper/contract'
 
 /** Whether somebody has to do something about a job. */
 export const needsHelp = ({ state, problem }: PaperJob): boolean =>

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
-import { answersTo } from '#shared/domain/folded'
+import { answersTo } from '#shared/base/folded'
 import type { HouseFacts } from '../../../stores/house'
 import { keysBeyond, type PriceKey, priceKeyCount } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'

@@ -1,6 +1,6 @@
-import type { Price } from '#shared/domain/event'
-import type { TicketLine } from '#shared/domain/order'
-import { partyOf } from '#shared/domain/price-terms'
+import type { Price } from '#shared/events/event'
+import type { TicketLine } from '#shared/orders/order'
+import { partyOf } from '#shared/events/price-terms'
 import { isNumbered } from '../../../till/rules/bill'
 import { sameKind } from '../../../till/rules/picks'
 

@@ -1,5 +1,5 @@
 import { Users } from 'lucide-react'
-import type { Price } from '#shared/domain/event'
+import type { Price } from '#shared/events/event'
 import type { HouseFacts } from '../../../stores/house'
 import { useBill, useCurrentBasket, useTill } from '../../../till/page-till'
 import { countByPriceType } from '../../../till/rules/bill'

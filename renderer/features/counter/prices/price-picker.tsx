@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import { useHouse } from '../../../stores/house'
 import { useTill } from '../../../till/page-till'
 import { named } from '../../../ui/text'

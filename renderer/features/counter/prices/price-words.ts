@@ -1,4 +1,4 @@
-import type { Price } from '#shared/domain/event'
+import type { Price } from '#shared/events/event'
 import { counterText, named } from '../../../ui/text'
 
 /** A price's terms in a few words, such as `for 4`; undefined if it has none. */

@@ -1,5 +1,5 @@
-import { newId } from '#shared/domain/ids'
-import { mayCall } from '#shared/domain/roles'
+import { newId } from '#shared/base/ids'
+import { mayCall } from '#shared/users/roles'
 import type { SeatWords } from '../../../seat-map/seat-words'
 import { useSession } from '../../../stores/session'
 import { notify, places } from '../../../till/page-till'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { HouseArea } from '#shared/contract/events'
+import type { HouseArea } from '#shared/events/contract'
 import { createBoard } from '../../../seat-map/occupancy/board'
 import { spoken } from '../../../seat-map/seat-words'
 import { planOf } from '../../../seat-plan/plan'

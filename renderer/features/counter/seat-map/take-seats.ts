@@ -1,4 +1,4 @@
-import { isSamePlace } from '#shared/domain/order-rules'
+import { isSamePlace } from '#shared/orders/order-rules'
 import { areaOf, type Plan, seatAt } from '../../../seat-plan/plan'
 import type { SeatChoice } from '../../../till/basket/places'
 import { currentBasket, notify, places } from '../../../till/page-till'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Piece } from '#shared/domain/why-best'
+import type { Piece } from '#shared/selling/why-best'
 import { heldSeat } from '../../../testing/tickets'
 import { givenBack } from './give-back'
 

@@ -1,5 +1,5 @@
-import type { TicketLine } from '#shared/domain/order'
-import type { Piece } from '#shared/domain/why-best'
+import type { TicketLine } from '#shared/orders/order'
+import type { Piece } from '#shared/selling/why-best'
 
 /** The seat to release when one ticket of a price type is removed. */
 export interface GivenBack {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Event } from '#shared/domain/event'
+import type { Event } from '#shared/events/event'
 import { planOfHouse } from '../../../seat-plan/plan'
 import { hallArea, hallSection } from '../../../testing/hall'
 import { nextSeats, type Party, seatsBefore } from './other-seats'

@@ -1,4 +1,4 @@
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import { notify, useNotice } from '../../../till/page-till'
 import {
   besideNotice,

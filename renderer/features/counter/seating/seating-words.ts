@@ -1,6 +1,6 @@
-import type { TicketLine } from '#shared/domain/order'
-import { seatOf } from '#shared/domain/place-label'
-import type { Seating } from '#shared/domain/why-best'
+import type { TicketLine } from '#shared/orders/order'
+import { seatOf } from '#shared/halls/place-label'
+import type { Seating } from '#shared/selling/why-best'
 import { numbersInWords } from '../../../till/rules/bill'
 import { counterText, named } from '../../../ui/text'
 

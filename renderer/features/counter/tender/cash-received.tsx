@@ -1,4 +1,4 @@
-import { typedMinor } from '#shared/domain/money'
+import { typedMinor } from '#shared/base/money'
 import { classes } from '../../../ui/classes'
 import { counterText, formatMoney } from '../../../ui/text'
 import { confirm } from '../acts'

@@ -1,4 +1,4 @@
-import { typedMinor } from '#shared/domain/money'
+import { typedMinor } from '#shared/base/money'
 import { inCash } from '../../../stores/terminal'
 import type { Tender } from '../../../ui/quick-notes'
 

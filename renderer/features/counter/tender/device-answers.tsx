@@ -1,6 +1,6 @@
 import { CreditCard } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import type { CardDeviceKind } from '#shared/domain/card-device'
+import type { CardDeviceKind } from '#shared/cards/card-device'
 import type { AskedCard, DeviceWord } from '../../../till/payment/card-device'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'

@@ -1,6 +1,6 @@
 import { CircleAlert, CreditCard } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import type { NotDone } from '#shared/domain/card-terminal'
+import type { NotDone } from '#shared/cards/card-terminal'
 import { abortCardTask, useCardDesk } from '../../../stores/card-terminal'
 import { notify, pageTill } from '../../../till/page-till'
 import type { AskedCard, DeviceWord } from '../../../till/payment/card-device'

@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import { isRefusal } from '#shared/errors/refusals'
+import { isRefusal } from '#shared/contract/refusals'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { controlLook, TextField } from '../../../ui/field'

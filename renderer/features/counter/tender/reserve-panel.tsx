@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import { instantAt, localAt } from '#shared/domain/local-time'
+import { instantAt, localAt } from '#shared/base/local-time'
 import { useTimeZone } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'

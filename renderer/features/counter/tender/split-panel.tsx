@@ -1,6 +1,6 @@
 import { Banknote, CreditCard, Gift, Landmark, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
-import { typedMinor } from '#shared/domain/money'
+import { typedMinor } from '#shared/base/money'
 import { Button, IconButton } from '../../../ui/button'
 import { unlessDoubtful } from '../../../ui/doubt'
 import { changeDoubt } from '../../../ui/odd-change'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { amountMinor } from '#shared/domain/money'
+import { amountMinor } from '#shared/base/money'
 import { inCash } from '../../../stores/terminal'
 
 /** A part of a payment, as the cashier put it together. `tenderedMinor`: the cash that was handed over for it. */

@@ -1,4 +1,4 @@
-import { goodsMinor } from '#shared/domain/order-rules'
+import { goodsMinor } from '#shared/orders/order-rules'
 import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
 import { basketText, counterText, formatMoney, tenderText } from '../../../ui/text'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Article } from '#shared/contract/goods'
+import type { Article } from '#shared/codes/goods-contract'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { id } from '#shared/domain/ids'
-import { typedMinor } from '#shared/domain/money'
+import { id } from '#shared/base/ids'
+import { typedMinor } from '#shared/base/money'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'

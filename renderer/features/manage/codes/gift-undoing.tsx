@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { GiftCard } from '#shared/contract/codes'
+import type { GiftCard } from '#shared/codes/contract'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { GiftCard } from '#shared/contract/codes'
+import type { GiftCard } from '#shared/codes/contract'
 import { terminal } from '../../../transport'
 import { Tag } from '../../../ui/chip'
 import { Money } from '../../../ui/money'

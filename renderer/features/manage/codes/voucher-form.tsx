@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { VoucherView } from '#shared/contract/codes'
-import { isRefusal } from '#shared/errors/refusals'
+import type { VoucherView } from '#shared/codes/contract'
+import { isRefusal } from '#shared/contract/refusals'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { createTryIds } from '../../../stores/try-ids'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { VoucherView } from '#shared/contract/codes'
+import type { VoucherView } from '#shared/codes/contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import type { Event } from '#shared/domain/event'
+import type { Event } from '#shared/events/event'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'

@@ -1,8 +1,8 @@
-import type { House } from '#shared/contract/events'
-import type { EventChoices } from '#shared/contract/make-events'
-import { type PlanVersionId, type PriceKind, placeCount } from '#shared/domain/event'
-import { detailsOf, type EventField, freeId } from '#shared/domain/event-details'
-import { instantAt } from '#shared/domain/local-time'
+import type { House } from '#shared/events/contract'
+import type { EventChoices } from '#shared/events/make-events'
+import { type PlanVersionId, type PriceKind, placeCount } from '#shared/events/event'
+import { detailsOf, type EventField, freeId } from '#shared/events/event-details'
+import { instantAt } from '#shared/base/local-time'
 import { amountText, commonText } from '../../../ui/text'
 import { byField, fieldKinds } from './field-kinds'
 

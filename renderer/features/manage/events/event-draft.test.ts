@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { House } from '#shared/contract/events'
+import type { House } from '#shared/events/contract'
 import type { TerminalClient } from '#shared/contract/index'
 import { copyOf, draftOf, type EventDraft, emptyDraft, type TicketDraft } from './draft'
 import { draftProblems } from './problems'

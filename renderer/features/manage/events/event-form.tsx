@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { EventChoices } from '#shared/contract/make-events'
+import type { EventChoices } from '#shared/events/make-events'
 import { useTimeZone } from '../../../stores/terminal'
 import { eventsText } from '../../../ui/text/later'
 import { useChecked } from '../../../ui/use-form'

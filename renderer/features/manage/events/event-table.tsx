@@ -1,7 +1,7 @@
 import { ChevronRight } from 'lucide-react'
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { ManagedEvent, Scheduled } from '#shared/contract/make-events'
+import type { ManagedEvent, Scheduled } from '#shared/events/make-events'
 import { useTimeZone } from '../../../stores/terminal'
 import { Tag } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'

@@ -1,7 +1,7 @@
 import { Plus, Search } from 'lucide-react'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
-import { answersTo } from '#shared/domain/folded'
+import { answersTo } from '#shared/base/folded'
 import { useEvents } from '../../../stores/events'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

@@ -1,4 +1,4 @@
-import type { EventChoices, PlanChoice } from '#shared/contract/make-events'
+import type { EventChoices, PlanChoice } from '#shared/events/make-events'
 import { Select } from '../../../ui/select'
 import { eventsText } from '../../../ui/text/later'
 import type { EventDraft } from './draft'

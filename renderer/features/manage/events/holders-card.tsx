@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { FoundOrders } from '#shared/contract/find-orders'
+import type { FoundOrders } from '#shared/orders/find-orders'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { Link } from 'wouter'
-import type { EventChoices } from '#shared/contract/make-events'
+import type { EventChoices } from '#shared/events/make-events'
 import { showHouse, useHouse } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { House } from '#shared/contract/events'
-import type { EventChoices } from '#shared/contract/make-events'
+import type { House } from '#shared/events/contract'
+import type { EventChoices } from '#shared/events/make-events'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'

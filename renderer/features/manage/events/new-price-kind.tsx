@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useState } from 'react'
-import type { PriceKind } from '#shared/domain/event'
+import type { PriceKind } from '#shared/events/event'
 import { Button } from '../../../ui/button'
 import { eventsText } from '../../../ui/text/later'
 import { PriceKindFields } from './price-kind-fields'

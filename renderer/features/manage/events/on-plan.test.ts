@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { EventChoices, PlanChoice } from '#shared/contract/make-events'
+import type { EventChoices, PlanChoice } from '#shared/events/make-events'
 import { firstDraft, fittingItsPlan, onPlan, onPublished } from './on-plan'
 
 const zone = (name: string) => ({ zoneId: name.toLowerCase(), name, seats: 10 })

@@ -1,4 +1,4 @@
-import type { PlanChoice } from '#shared/contract/make-events'
+import type { PlanChoice } from '#shared/events/make-events'
 import { eventsText } from '../../../ui/text/later'
 
 const text = eventsText.plan

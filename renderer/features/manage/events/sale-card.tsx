@@ -1,7 +1,7 @@
 import { Ban, CalendarPlus, Copy, Lock, LockOpen, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
-import type { House } from '#shared/contract/events'
+import type { House } from '#shared/events/contract'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

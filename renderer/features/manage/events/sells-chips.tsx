@@ -1,4 +1,4 @@
-import type { EventChoices } from '#shared/contract/make-events'
+import type { EventChoices } from '#shared/events/make-events'
 import { Chip } from '../../../ui/chip'
 import { eventsText } from '../../../ui/text/later'
 import type { EventDraft, SellsDraft } from './draft'

@@ -1,6 +1,6 @@
 import { ArrowUp, ChevronRight, Trash2 } from 'lucide-react'
 import { useState } from 'react'
-import type { PriceKind } from '#shared/domain/event'
+import type { PriceKind } from '#shared/events/event'
 import { IconButton } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'

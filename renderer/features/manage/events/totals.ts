@@ -1,6 +1,6 @@
-import type { House } from '#shared/contract/events'
-import { placeCount, withdrawnOf } from '#shared/domain/event'
-import { countSlots, type SlotState, slotState } from '#shared/domain/occupancy'
+import type { House } from '#shared/events/contract'
+import { placeCount, withdrawnOf } from '#shared/events/event'
+import { countSlots, type SlotState, slotState } from '#shared/selling/occupancy'
 
 /** An event's slot counts by state. */
 export interface Totals {

@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from 'react'
-import type { ManagedEvent } from '#shared/contract/make-events'
+import type { ManagedEvent } from '#shared/events/make-events'
 import { useEvents } from '../../../stores/events'
 import { terminal } from '../../../transport'
 import { useLatest } from '../../../ui/use-latest'

@@ -1,6 +1,6 @@
-import { newId } from '#shared/domain/ids'
-import { unpackPlan } from '#shared/hall/packed'
-import { savePlan } from '#shared/hall/save-plan'
+import { newId } from '#shared/base/ids'
+import { unpackPlan } from '#shared/halls/packed'
+import { savePlan } from '#shared/halls/save-plan'
 import { terminal } from '../../../transport'
 import type { LayoutId } from './paths'
 

@@ -1,4 +1,4 @@
-import type { VersionRow } from '#shared/contract/halls'
+import type { VersionRow } from '#shared/halls/contract'
 import { Tag, type Tone } from '../../../ui/chip'
 import { hallsText } from '../../../ui/text/later'
 

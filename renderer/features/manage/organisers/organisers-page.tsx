@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Organiser } from '#shared/contract/organisers'
+import type { Organiser } from '#shared/organisers/contract'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

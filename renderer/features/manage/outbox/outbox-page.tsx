@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { MailRow } from '#shared/contract/mail'
+import type { MailRow } from '#shared/mail/contract'
 import { useOutbox } from '../../../stores/shown-states'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'

@@ -1,4 +1,4 @@
-import { networkAddress } from '#shared/domain/network-address'
+import { networkAddress } from '#shared/base/network-address'
 import { TextField } from '../../../ui/field'
 import { NumberField } from '../../../ui/number-field'
 import { settingsText } from '../../../ui/text/later'

@@ -1,5 +1,5 @@
-import { type SellingSettings, sellingSettings } from '#shared/contract/settings'
-import { typedMinor, typedPrice } from '#shared/domain/money'
+import { type SellingSettings, sellingSettings } from '#shared/settings/contract'
+import { typedMinor, typedPrice } from '#shared/base/money'
 import { terminal } from '../../../transport'
 import { CheckBox } from '../../../ui/check-box'
 import { TextField } from '../../../ui/field'

@@ -1,5 +1,5 @@
-import { typedMinor } from '#shared/domain/money'
-import { type DrawerRules, usualCashOutMinor } from '#shared/drawer/shift'
+import { typedMinor } from '#shared/base/money'
+import { type DrawerRules, usualCashOutMinor } from '#shared/drawers/shift'
 import { terminal } from '../../../transport'
 import { CheckBox } from '../../../ui/check-box'
 import { MoneyField } from '../../../ui/money-field'

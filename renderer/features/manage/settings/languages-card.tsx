@@ -1,4 +1,4 @@
-import { allEnglish, type HouseLanguages, languageFor, ownNamesAtMost } from '#shared/domain/house-languages'
+import { allEnglish, type HouseLanguages, languageFor, ownNamesAtMost } from '#shared/base/house-languages'
 import { knownLanguage, languageNames, languages } from '#shared/languages/index'
 import { refreshWelcome, useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'

@@ -1,4 +1,4 @@
-import { keepsPassword, type MailHost, type MailServer, mailServer } from '#shared/domain/mail'
+import { keepsPassword, type MailHost, type MailServer, mailServer } from '#shared/mail/mail'
 import { mailText } from '../../../ui/text/later'
 import type { Problems } from '../../../ui/use-form'
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { newId } from '#shared/domain/ids'
-import { type MailProblem, type MailServer, mailHost } from '#shared/domain/mail'
+import { newId } from '#shared/base/ids'
+import { type MailProblem, type MailServer, mailHost } from '#shared/mail/mail'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'

@@ -1,6 +1,6 @@
 import { Printer } from 'lucide-react'
 import { useState } from 'react'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { usePaper } from '../../../stores/paper'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'

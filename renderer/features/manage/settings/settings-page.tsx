@@ -1,4 +1,4 @@
-import { mayCall } from '#shared/domain/roles'
+import { mayCall } from '#shared/users/roles'
 import { useDrawers } from '../../../stores/drawers'
 import { useUser } from '../../../stores/session'
 import { Button } from '../../../ui/button'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { newId } from '#shared/domain/ids'
-import { type SigningDeviceKind, signingDeviceKinds } from '#shared/domain/signing'
+import { newId } from '#shared/base/ids'
+import { type SigningDeviceKind, signingDeviceKinds } from '#shared/signing/signing'
 import { terminal } from '../../../transport'
 import { Select } from '../../../ui/select'
 import { signingText as text } from '../../../ui/text/later'

@@ -1,5 +1,5 @@
-import { newId } from '#shared/domain/ids'
-import { summaryFolder } from '#shared/domain/summaries'
+import { newId } from '#shared/base/ids'
+import { summaryFolder } from '#shared/reports/summaries'
 import { useSummaries } from '../../../stores/shown-states'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'

@@ -1,4 +1,4 @@
-import type { SellingSettings } from '#shared/contract/settings'
+import type { SellingSettings } from '#shared/settings/contract'
 import { terminal } from '../../../transport'
 import { NumberField, typedCount } from '../../../ui/number-field'
 import { settingsText } from '../../../ui/text/later'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { HouseSettings, SellingSettings } from '#shared/contract/settings'
+import type { HouseSettings, SellingSettings } from '#shared/settings/contract'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { useAction } from '../../../ui/use-action'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { type AudienceRules, audienceRules, usualAudienceRules } from '#shared/domain/audience'
+import { type AudienceRules, audienceRules, usualAudienceRules } from '#shared/audience/audience'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { NumberField } from '../../../ui/number-field'

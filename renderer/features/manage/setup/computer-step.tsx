@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Computer } from '#shared/contract/readiness'
+import type { Computer } from '#shared/cluster/readiness-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { usePaper } from '../../../stores/paper'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

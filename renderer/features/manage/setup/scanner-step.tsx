@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { isTestTicket, testTicketCode } from '#shared/domain/ticket-code'
+import { isTestTicket, testTicketCode } from '#shared/codes/ticket-code'
 import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'

@@ -1,5 +1,5 @@
-import type { OrderView } from '#shared/contract/find-orders'
-import type { TicketLine } from '#shared/domain/order'
+import type { OrderView } from '#shared/orders/find-orders'
+import type { TicketLine } from '#shared/orders/order'
 
 /** What every form of an act is given. */
 export interface ActFormProps {

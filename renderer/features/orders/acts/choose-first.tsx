@@ -1,5 +1,5 @@
-import { keptGoods } from '#shared/domain/goods'
-import { keptLines } from '#shared/domain/order-rules'
+import { keptGoods } from '#shared/codes/goods'
+import { keptLines } from '#shared/orders/order-rules'
 import { Button } from '../../../ui/button'
 import { ordersText } from '../../../ui/text/later'
 import type { ActFormProps } from './act-form-props'

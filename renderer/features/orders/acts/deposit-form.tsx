@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useState } from 'react'
-import { restMinor } from '#shared/domain/deposits'
-import { typedMinor } from '#shared/domain/money'
+import { restMinor } from '#shared/orders/deposits'
+import { typedMinor } from '#shared/base/money'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'

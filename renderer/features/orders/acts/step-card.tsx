@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { Order } from '#shared/domain/order'
-import { dueBackMinor } from '#shared/domain/order-rules'
+import type { Order } from '#shared/orders/order'
+import { dueBackMinor } from '#shared/orders/order-rules'
 import { useAsking } from '../../../till/page-till'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'

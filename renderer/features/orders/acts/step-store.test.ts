@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
-import { Refusal } from '#shared/errors/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import { useDrawerQuestion } from '../../../stores/drawers'
 import { createOutcomes } from '../../../till/outcomes'
 import { Disconnected } from '../../../transport/failures'

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import { newId } from '#shared/domain/ids'
-import type { Order } from '#shared/domain/order'
+import { newId } from '#shared/base/ids'
+import type { Order } from '#shared/orders/order'
 import { askForShift } from '../../../stores/drawers'
 import { lacksShift, type Outcomes, type StepEnd } from '../../../till/outcomes'
 

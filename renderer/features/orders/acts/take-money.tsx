@@ -1,5 +1,5 @@
 import { type ReactNode, use } from 'react'
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import { useExchange, useTill } from '../../../till/page-till'
 import type { OrderTender } from '../../../till/payment/pay-panel'
 import { lastSaleOf } from '../../../till/payment/sale'

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { FindOrders, OrderRow, SeatNotSold } from '#shared/contract/find-orders'
+import type { FindOrders, OrderRow, SeatNotSold } from '#shared/orders/find-orders'
 import { terminal } from '../../../transport'
 import { pause } from '../../../transport/waiting'
 

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type Ref, useImperativeHandle, useRef } from 'react'
 import { Link } from 'wouter'
-import type { OrderRow } from '#shared/contract/find-orders'
+import type { OrderRow } from '#shared/orders/find-orders'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'

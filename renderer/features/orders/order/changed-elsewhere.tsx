@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import type { OrderView } from '#shared/contract/find-orders'
-import type { OrderStep } from '#shared/domain/order'
+import type { OrderView } from '#shared/orders/find-orders'
+import type { OrderStep } from '#shared/orders/order'
 import { useUser } from '../../../stores/session'
 import { useTerminal } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'

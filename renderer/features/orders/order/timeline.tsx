@@ -1,5 +1,5 @@
 import { detailOf, orderActionNames } from '#shared/contract/actions'
-import type { OrderView } from '#shared/contract/find-orders'
+import type { OrderView } from '#shared/orders/find-orders'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, type Tone } from '../../../ui/chip'
 import { clockTime, dayAndTime, dayKey, dayName } from '../../../ui/dates'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { OrderView } from '#shared/contract/find-orders'
+import type { OrderView } from '#shared/orders/find-orders'
 import { followFeed } from '../../../stores/follow-feed'
 import { feedRefused } from '../../../stores/session'
 import { terminal } from '../../../transport'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import { anOrder, aRefund } from '../testing/order'
 import { actsOf, isLate } from './acts'
 

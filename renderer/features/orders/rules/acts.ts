@@ -1,8 +1,8 @@
-import type { OrderView } from '#shared/contract/find-orders'
-import { depositedMinor } from '#shared/domain/deposits'
-import { keptGoods } from '#shared/domain/goods'
-import type { Order, Payment } from '#shared/domain/order'
-import { dueBackMinor, keptLines, openCard } from '#shared/domain/order-rules'
+import type { OrderView } from '#shared/orders/find-orders'
+import { depositedMinor } from '#shared/orders/deposits'
+import { keptGoods } from '#shared/codes/goods'
+import type { Order, Payment } from '#shared/orders/order'
+import { dueBackMinor, keptLines, openCard } from '#shared/orders/order-rules'
 import type { Chord } from '../../../ui/chord'
 
 /** What can be done with an order after it was made. */

@@ -1,4 +1,4 @@
-import type { NamedPlace } from '#shared/domain/order'
+import type { NamedPlace } from '#shared/orders/order'
 import { named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Order, TicketLine } from '#shared/domain/order'
+import type { Order, TicketLine } from '#shared/orders/order'
 import { brokenTermsMinor } from './refund'
 
 const kind = { eventId: 'play', ticketType: 'floor' }

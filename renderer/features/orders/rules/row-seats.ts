@@ -1,4 +1,4 @@
-import { seatOf } from '#shared/domain/place-label'
+import { seatOf } from '#shared/halls/place-label'
 import { named, placeText } from '../../../ui/text'
 /** The places of one row. A place that is not a numbered seat becomes a row without seats. */
 export interface RowSeats {

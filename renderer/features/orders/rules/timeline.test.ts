@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Order, OrderStep } from '#shared/domain/order'
+import type { Order, OrderStep } from '#shared/orders/order'
 import { anOrder, aRefund } from '../testing/order'
 import { timelineOf } from './timeline'
 

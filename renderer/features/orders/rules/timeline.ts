@@ -1,7 +1,7 @@
 import { detailOf, isAction, orderActionNames } from '#shared/contract/actions'
-import type { OrderView } from '#shared/contract/find-orders'
-import type { MovedSeat, Order, OrderStep, Payment, Refund } from '#shared/domain/order'
-import { madeAt } from '#shared/domain/order-rules'
+import type { OrderView } from '#shared/orders/find-orders'
+import type { MovedSeat, Order, OrderStep, Payment, Refund } from '#shared/orders/order'
+import { madeAt } from '#shared/orders/order-rules'
 
 /** How an order began. */
 export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'begun'

@@ -1,4 +1,4 @@
-import type { Order, Refund, TicketLine } from '#shared/domain/order'
+import type { Order, Refund, TicketLine } from '#shared/orders/order'
 
 const line = (slot: number): TicketLine => ({
   eventId: 'recital',

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type ConsentSource, type Profile, type Purpose, purposes } from '#shared/domain/profile'
+import { type ConsentSource, type Profile, type Purpose, purposes } from '#shared/customers/profile'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { BuyerName } from '#shared/contract/find-orders'
+import type { BuyerName } from '#shared/orders/find-orders'
 import { useCustomers } from '../../../stores/customers'
 import { CustomerChoices, onChoiceKeys } from '../../../ui/customer-choices'
 import { TextField } from '../../../ui/field'

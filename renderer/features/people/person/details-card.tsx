@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import type { PersonFields } from '#shared/contract/people'
-import type { Profile } from '#shared/domain/profile'
+import type { PersonFields } from '#shared/customers/records-contract'
+import type { Profile } from '#shared/customers/profile'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react'
 import { Link } from 'wouter'
-import type { FoundOrders, OrderRow } from '#shared/contract/find-orders'
+import type { FoundOrders, OrderRow } from '#shared/orders/find-orders'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

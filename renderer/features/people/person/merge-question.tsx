@@ -1,5 +1,5 @@
-import type { BuyerName } from '#shared/contract/find-orders'
-import type { Refusal } from '#shared/errors/refusals'
+import type { BuyerName } from '#shared/orders/find-orders'
+import type { Refusal } from '#shared/contract/refusals'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { KeyedButton } from '../../../ui/keyed-button'

@@ -1,6 +1,6 @@
 import { BellOff } from 'lucide-react'
 import { useCallback } from 'react'
-import { placesLimit, type Subscription } from '#shared/contract/notifications'
+import { placesLimit, type Subscription } from '#shared/notifications/contract'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react'
-import type { Erasure } from '#shared/contract/people'
-import { newId } from '#shared/domain/ids'
+import type { Erasure } from '#shared/customers/records-contract'
+import { newId } from '#shared/base/ids'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { dayAndYear } from '../../../ui/dates'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type Retention, retention } from '#shared/domain/profile'
+import { type Retention, retention } from '#shared/customers/profile'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

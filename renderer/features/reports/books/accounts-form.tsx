@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type Accounts, accountLength, accountNames } from '#shared/domain/accounts'
+import { type Accounts, accountLength, accountNames } from '#shared/reports/accounts'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

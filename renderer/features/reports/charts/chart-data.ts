@@ -1,4 +1,4 @@
-import type { ReportName, TableColumn } from '#shared/domain/reports'
+import type { ReportName, TableColumn } from '#shared/reports/reports'
 import { booksText, reportsText } from '../../../ui/text/later'
 import type { ChartPlan } from '../pages'
 import { placeInDay } from '../rules/days'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { reports } from '#shared/domain/reports'
+import { reports } from '#shared/reports/reports'
 import { reportPages } from '../pages'
 import { leadOf } from '../rules/leads'
 import type { ReportRow } from '../rules/table'

@@ -1,5 +1,5 @@
-import type { ReportValue } from '#shared/contract/reports'
-import type { TableColumn } from '#shared/domain/reports'
+import type { ReportValue } from '#shared/reports/contract'
+import type { TableColumn } from '#shared/reports/reports'
 import { columnOf, type ReportRow, sortRows } from '../rules/table'
 import { valueText } from '../rules/value-text'
 import type { ChartSource } from './chart-data'

@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import type { DoneAlone } from '#shared/drawer/alone'
+import type { DoneAlone } from '#shared/drawers/alone'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Tag } from '../../../ui/chip'

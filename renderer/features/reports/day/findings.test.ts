@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Closing } from '#shared/drawer/report'
-import type { Shift } from '#shared/drawer/shift'
+import type { Closing } from '#shared/drawers/report'
+import type { Shift } from '#shared/drawers/shift'
 import { type Day, floatsLeft, totalsOf } from './figures'
 import { findingsOf } from './findings'
 

@@ -1,6 +1,6 @@
-import { amountOf } from '#shared/drawer/figures'
-import { safe } from '#shared/drawer/shift'
-import { sinceClosing } from '#shared/drawer/since-closing'
+import { amountOf } from '#shared/drawers/figures'
+import { safe } from '#shared/drawers/shift'
+import { sinceClosing } from '#shared/drawers/since-closing'
 import { cardsByTill, type Day, differencesOf, withoutShift } from './figures'
 
 /** The things that can be said of a day, the most urgent first, each with how bad it is. */

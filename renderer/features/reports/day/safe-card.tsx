@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react'
-import { typedMinor } from '#shared/domain/money'
-import type { DrawerRules } from '#shared/drawer/shift'
+import { typedMinor } from '#shared/base/money'
+import type { DrawerRules } from '#shared/drawers/shift'
 import { useSession } from '../../../stores/session'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'

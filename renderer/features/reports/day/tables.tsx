@@ -1,7 +1,7 @@
-import { valueInWords } from '#shared/domain/reports'
-import { isReversible, type Movement } from '#shared/drawer/movement'
-import { safe } from '#shared/drawer/shift'
-import type { Taken } from '#shared/drawer/since-closing'
+import { valueInWords } from '#shared/reports/reports'
+import { isReversible, type Movement } from '#shared/drawers/movement'
+import { safe } from '#shared/drawers/shift'
+import type { Taken } from '#shared/drawers/since-closing'
 import { ReverseButton } from '../../../ui/reverse-button'
 import {
   accountsText,

@@ -1,4 +1,4 @@
-import { sheetOf, type ToldReport } from '#shared/domain/report-sheet'
+import { sheetOf, type ToldReport } from '#shared/reports/report-sheet'
 
 /** A report's table as an XLSX file. The writer library is loaded on demand. */
 export async function workbookOf(report: ToldReport): Promise<Blob> {

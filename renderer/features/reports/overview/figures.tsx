@@ -1,7 +1,7 @@
 import { ArrowDown, ArrowUp } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
-import type { ReportPage } from '#shared/contract/reports'
+import type { ReportPage } from '#shared/reports/contract'
 import { classes } from '../../../ui/classes'
 import { count, decimal } from '../../../ui/text'
 import { meaningOf, reportsText } from '../../../ui/text/later'

@@ -1,4 +1,4 @@
-import { type ReportFilter, reportFilter } from '#shared/contract/reports'
+import { type ReportFilter, reportFilter } from '#shared/reports/contract'
 import { daysOf, type NamedPeriod, namedPeriods, type Period } from './days'
 
 /** The filter fields that appear in the address under their own names. */

@@ -1,4 +1,4 @@
-import type { ReportValue } from '#shared/contract/reports'
+import type { ReportValue } from '#shared/reports/contract'
 import {
   type Days,
   daysBefore,

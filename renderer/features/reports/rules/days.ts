@@ -1,4 +1,4 @@
-import { businessDays } from '#shared/domain/business-day'
+import { businessDays } from '#shared/base/business-day'
 
 /** An inclusive range of business days, each as `2026-11-20`. */
 export interface Days {

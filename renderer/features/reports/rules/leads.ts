@@ -1,4 +1,4 @@
-import type { ReportName } from '#shared/domain/reports'
+import type { ReportName } from '#shared/reports/reports'
 import { pathOf, type ReportPage } from '../pages'
 import { type Asked, addressOf } from './asked'
 import { columnOf, type ReportRow } from './table'

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { saleRanges } from '#shared/domain/sale-ranges'
+import { saleRanges } from '#shared/events/sale-ranges'
 import { count } from '../../../ui/text'
 import { booksText, reportsText } from '../../../ui/text/later'
 import { columnOf, type ReportRow, sumOf } from '../rules/table'
 
-/** The colours of shared/domain/sale-ranges, for SVG shapes: printing omits backgrounds, but keeps shapes. */
+/** The colours of shared/events/sale-ranges, for SVG shapes: printing omits backgrounds, but keeps shapes. */
 export const rangeLooks = [
   'fill-early-1 stroke-early-1-line',
   'fill-early-2 stroke-early-2-line',

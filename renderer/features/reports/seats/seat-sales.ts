@@ -1,8 +1,8 @@
-import { saleRanges } from '#shared/domain/sale-ranges'
+import { saleRanges } from '#shared/events/sale-ranges'
 import type { Plan } from '../../../seat-plan/plan'
 import { columnOf, type ReportRow } from '../rules/table'
 
-/** A seat's condition is an index into shared/domain/sale-ranges if it is sold, or else one of these. */
+/** A seat's condition is an index into shared/events/sale-ranges if it is sold, or else one of these. */
 export const unsold = saleRanges.length
 export const reserved = unsold + 1
 export const held = unsold + 2

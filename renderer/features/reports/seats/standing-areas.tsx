@@ -1,4 +1,4 @@
-import { saleRanges } from '#shared/domain/sale-ranges'
+import { saleRanges } from '#shared/events/sale-ranges'
 import { reportsText } from '../../../ui/text/later'
 import { columnOf, type ReportRow } from '../rules/table'
 import { rangeLooks } from './legend'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Draft } from '#shared/drawer/settlement'
+import type { Draft } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { useSession } from '../../../stores/session'
 import { createTryIds } from '../../../stores/try-ids'

@@ -1,4 +1,4 @@
-import type { Draft, Settlement } from '#shared/drawer/settlement'
+import type { Draft, Settlement } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

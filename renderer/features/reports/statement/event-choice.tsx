@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { answersTo } from '#shared/domain/folded'
-import type { reports } from '#shared/domain/reports'
+import { answersTo } from '#shared/base/folded'
+import type { reports } from '#shared/reports/reports'
 import { Card } from '../../../ui/card'
 import { CheckBox } from '../../../ui/check-box'
 import { TextField } from '../../../ui/field'

@@ -1,4 +1,4 @@
-import { type Draft, type Line, rowOf } from '#shared/drawer/settlement'
+import { type Draft, type Line, rowOf } from '#shared/drawers/settlement'
 import { Card } from '../../../ui/card'
 import { language } from '../../../ui/text/language'
 import { reportsText } from '../../../ui/text/later'

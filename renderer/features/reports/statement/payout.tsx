@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { typedMinor } from '#shared/domain/money'
-import { type Choice, type Draft, draftOf, hasNews, type Settlement } from '#shared/drawer/settlement'
+import { typedMinor } from '#shared/base/money'
+import { type Choice, type Draft, draftOf, hasNews, type Settlement } from '#shared/drawers/settlement'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'

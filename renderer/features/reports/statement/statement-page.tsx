@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type Draft, lineOf } from '#shared/drawer/settlement'
+import { type Draft, lineOf } from '#shared/drawers/settlement'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

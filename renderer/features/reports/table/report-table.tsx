@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState } from 'react'
-import { columnsOf, type ReportName } from '#shared/domain/reports'
+import { columnsOf, type ReportName } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
 import { booksText } from '../../../ui/text/later'
 import { useIsPrinting } from '../../../ui/use-printing'

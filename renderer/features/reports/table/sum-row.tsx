@@ -1,4 +1,4 @@
-import type { TableColumn } from '#shared/domain/reports'
+import type { TableColumn } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
 import { reportsText } from '../../../ui/text/later'
 import { isFigure, type ReportRow, sumOf } from '../rules/table'

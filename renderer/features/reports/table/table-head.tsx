@@ -1,5 +1,5 @@
 import { ArrowDown, ArrowUp } from 'lucide-react'
-import type { TableColumn } from '#shared/domain/reports'
+import type { TableColumn } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
 import { booksText, meaningOf } from '../../../ui/text/later'
 import { isFigure, type Order } from '../rules/table'

@@ -1,4 +1,4 @@
-import type { TableColumn } from '#shared/domain/reports'
+import type { TableColumn } from '#shared/reports/reports'
 import { booksText } from '../../../ui/text/later'
 import { type ReportRow, sumOf } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'

@@ -1,4 +1,4 @@
-import { floorsWithUsers } from '../../../domain/etcd-floor'
+import { floorsWithUsers } from '../../../cluster/etcd-floor'
 import type { Catalogue } from '../..'
 import { count, duration, listOf } from '../format'
 

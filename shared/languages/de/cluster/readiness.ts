@@ -1,4 +1,4 @@
-import type { ReadinessFinding } from '../../../contract/readiness'
+import type { ReadinessFinding } from '../../../cluster/readiness-contract'
 import type { Catalogue } from '../..'
 import { bytes, count, counted, duration, isOne, listOf } from '../format'
 

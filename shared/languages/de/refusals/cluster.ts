@@ -1,4 +1,4 @@
-import type { clusterRefusals } from '../../../errors/cluster'
+import type { clusterRefusals } from '../../../cluster/refusals'
 import type { Sentences } from '../../sentence'
 import { maintenanceText } from '../cluster/maintenance'
 import { counted, listOf } from '../format'

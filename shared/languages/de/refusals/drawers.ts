@@ -1,4 +1,4 @@
-import type { drawerRefusals } from '../../../errors/drawers'
+import type { drawerRefusals } from '../../../drawers/refusals'
 import type { Sentences } from '../../sentence'
 import { says } from './phrases'
 

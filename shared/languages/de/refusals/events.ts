@@ -1,4 +1,4 @@
-import type { eventRefusals } from '../../../errors/events'
+import type { eventRefusals } from '../../../events/refusals'
 import type { Sentences } from '../../sentence'
 import { count, counted, isOne, listOf, seats } from '../format'
 import { says, unchanged } from './phrases'

@@ -1,5 +1,5 @@
-import type { PlacesLeft, TakenPlace } from '../../../errors/refusals'
-import type { sellingRefusals } from '../../../errors/selling'
+import type { PlacesLeft, TakenPlace } from '../../../contract/refusals'
+import type { sellingRefusals } from '../../../selling/refusals'
 import type { Sentences } from '../../sentence'
 import { count, counted, formatMoney, listOf, seats } from '../format'
 import { says, unsold } from './phrases'

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../contract/cluster'
-import { floorsWithUsers } from '../../../domain/etcd-floor'
+import type { Finding } from '../../../cluster/contract'
+import { floorsWithUsers } from '../../../cluster/etcd-floor'
 import { count, duration, listOf } from '../format'
 
 export interface FindingText {

@@ -1,4 +1,4 @@
-import type { ClusterEvent, ClusterNode } from '../../../contract/cluster'
+import type { ClusterEvent, ClusterNode } from '../../../cluster/contract'
 import { bytes, count, counted, duration, isOne, listOf } from '../format'
 import { findingSentence } from './findings'
 

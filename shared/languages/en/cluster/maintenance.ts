@@ -1,4 +1,4 @@
-import type { ClusterTask, TaskStep } from '../../../contract/cluster'
+import type { ClusterTask, TaskStep } from '../../../cluster/contract'
 import { counted, duration } from '../format'
 
 /** What each task is called, what it does to selling, and how it ended. */

@@ -1,4 +1,4 @@
-import type { ProofResult, ProofState, ProofTopic } from '../../../contract/proof'
+import type { ProofResult, ProofState, ProofTopic } from '../../../cluster/proof-contract'
 import { count, counted, formatMoney } from '../format'
 
 const moneyText = (kept: ProofResult['kept']) =>

@@ -1,4 +1,4 @@
-import type { ReadinessCheck, ReadinessFinding } from '../../../contract/readiness'
+import type { ReadinessCheck, ReadinessFinding } from '../../../cluster/readiness-contract'
 import { count, counted, duration, isOne } from '../format'
 
 /** The sentences for one check: its results, and what to do. */

@@ -1,4 +1,4 @@
-import type { audienceRefusals } from '../../../errors/audience'
+import type { audienceRefusals } from '../../../audience/refusals'
 import type { Sentences } from '../../sentence'
 
 const ask = 'Please ask at the counter.'

@@ -1,6 +1,6 @@
-import type { ClusterTask } from '../../../contract/cluster'
-import type { clusterRefusals } from '../../../errors/cluster'
-import type { RefusalData } from '../../../errors/refusals'
+import type { ClusterTask } from '../../../cluster/contract'
+import type { clusterRefusals } from '../../../cluster/refusals'
+import type { RefusalData } from '../../../contract/refusals'
 import type { Sentence, Sentences } from '../../sentence'
 import { isOne } from '../format'
 

@@ -1,4 +1,4 @@
-import type { codeRefusals } from '../../../errors/codes'
+import type { codeRefusals } from '../../../codes/refusals'
 import type { Sentences } from '../../sentence'
 
 const whyUnusable = {

@@ -1,4 +1,4 @@
-import type { orderRefusals } from '../../../errors/orders'
+import type { orderRefusals } from '../../../orders/refusals'
 import type { Sentences } from '../../sentence'
 import { stateWords } from '../common'
 import { count, formatMoney, isOne } from '../format'

@@ -1,4 +1,4 @@
-import type { paperRefusals } from '../../../errors/paper'
+import type { paperRefusals } from '../../../paper/refusals'
 import type { Sentences } from '../../sentence'
 
 export const paperSentences: Sentences<typeof paperRefusals> = {

@@ -1,4 +1,4 @@
-import type { reportRefusals } from '../../../errors/reports'
+import type { reportRefusals } from '../../../reports/refusals'
 import type { Sentences } from '../../sentence'
 
 export const reportSentences: Sentences<typeof reportRefusals> = {

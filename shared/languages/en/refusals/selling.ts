@@ -1,5 +1,5 @@
-import type { BasketEnd, PlacesLeft, TakenPlace } from '../../../errors/refusals'
-import type { sellingRefusals } from '../../../errors/selling'
+import type { BasketEnd, PlacesLeft, TakenPlace } from '../../../contract/refusals'
+import type { sellingRefusals } from '../../../selling/refusals'
 import type { Sentences } from '../../sentence'
 import { count, formatMoney, isOne } from '../format'
 

@@ -1,5 +1,5 @@
-import type { Order } from '#shared/domain/order'
-import { keptLines } from '#shared/domain/order-rules'
+import type { Order } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
 import { indexOf, type OldEvent, oldDate, oldEventsOf } from './events'
 import { groupsOf } from './groups'
 import type { Stored } from './stored'

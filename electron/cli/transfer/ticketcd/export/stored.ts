@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { Connection } from '../../../../cluster/model'
 import { type Decoded, keyspace } from '../../../../keyspace'
 import type { Log } from '../../../../logging/log'

@@ -1,4 +1,4 @@
-import { instantAt } from '#shared/domain/local-time'
+import { instantAt } from '#shared/base/local-time'
 
 const yearFirst = /^(?<year>\d{4})([-/.])(?<month>\d\d?)\2(?<day>\d\d?)/
 const yearLast = /^(?<day>\d\d?)(?<mark>[-/.])(?<month>\d\d?)\k<mark>(?<year>\d{4})/

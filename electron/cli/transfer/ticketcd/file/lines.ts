@@ -1,5 +1,5 @@
-import { textOf } from '#shared/hall/files/text'
-import { UnreadableFile } from '#shared/hall/files/unreadable'
+import { textOf } from '#shared/halls/files/text'
+import { UnreadableFile } from '#shared/halls/files/unreadable'
 import { CommandFailure } from '../../../command'
 
 /** One aggregate of a file. */

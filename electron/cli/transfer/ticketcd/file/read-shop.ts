@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { ticketTypesAtMost } from '#shared/domain/event'
+import { ticketTypesAtMost } from '#shared/events/event'
 import { slashOrderIn } from './dates'
 import { eventIdOf, typeIdOf, usernameOf } from './ids'
 import type { Line } from './lines'

@@ -1,5 +1,5 @@
-import type { Event } from '#shared/domain/event'
-import { slugOf } from '#shared/domain/event-details'
+import type { Event } from '#shared/events/event'
+import { slugOf } from '#shared/events/event-details'
 import type { KeyValue, Op } from '../../../../cluster/model'
 import { absent, put, unchanged } from '../../../../cluster/txn'
 import { keyspace } from '../../../../keyspace'

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto'
 import { v7 } from 'uuid'
-import type { TicketLine } from '#shared/domain/order'
+import type { TicketLine } from '#shared/orders/order'
 import { put } from '../../../../cluster/txn'
 import { openBooks, type PastSale, saleEntries } from '../../../../demo/books'
 import { claimKey, keyspace, type Ledger } from '../../../../keyspace'

@@ -1,5 +1,5 @@
 import { setImmediate as immediate } from 'node:timers/promises'
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { sendUntilAnswered } from '../../../../cluster/bulk'
 import type { Compare, Connection, KeyValue, Op } from '../../../../cluster/model'
 import { packed, put, unchanged } from '../../../../cluster/txn'

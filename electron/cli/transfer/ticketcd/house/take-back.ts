@@ -1,4 +1,4 @@
-import type { Order } from '#shared/domain/order'
+import type { Order } from '#shared/orders/order'
 import type { KeyValue } from '../../../../cluster/model'
 import { put, remove, removePrefix, unchanged } from '../../../../cluster/txn'
 import { claimsOf, keyspace, prefixEnd, purchasesOf } from '../../../../keyspace'

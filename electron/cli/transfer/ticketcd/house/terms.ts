@@ -1,4 +1,4 @@
-import { isSameName } from '#shared/domain/house-lists'
+import { isSameName } from '#shared/events/house-lists'
 import { sendUntilAnswered } from '../../../../cluster/bulk'
 import type { Connection } from '../../../../cluster/model'
 import { absent, put, unchanged } from '../../../../cluster/txn'

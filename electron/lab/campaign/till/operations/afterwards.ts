@@ -1,5 +1,5 @@
-import type { Order } from '#shared/domain/order'
-import { openCard } from '#shared/domain/order-rules'
+import type { Order } from '#shared/orders/order'
+import { openCard } from '#shared/orders/order-rules'
 import { cardsFor, tendersFor } from '../tenders'
 import type { Window } from '../window'
 import type { Operation } from './operation'

@@ -1,7 +1,7 @@
-import type { Wanted } from '#shared/contract/selling'
-import { newId } from '#shared/domain/ids'
-import type { TicketLine } from '#shared/domain/order'
-import { isRefusal } from '#shared/errors/refusals'
+import type { Wanted } from '#shared/selling/contract'
+import { newId } from '#shared/base/ids'
+import type { TicketLine } from '#shared/orders/order'
+import { isRefusal } from '#shared/contract/refusals'
 import { house } from '../../house'
 import type { Told } from '../recorder'
 import {

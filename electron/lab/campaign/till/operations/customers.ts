@@ -1,5 +1,5 @@
-import { newId } from '#shared/domain/ids'
-import { ticketsMinor } from '#shared/domain/order'
+import { newId } from '#shared/base/ids'
+import { ticketsMinor } from '#shared/orders/order'
 import { cash } from '../../../../testing/terminal'
 import { aBasket, hasBasket, manager, type Window } from '../window'
 import type { Operation } from './operation'

@@ -1,4 +1,4 @@
-import { slotState } from '#shared/domain/occupancy'
+import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../replica'
 import { house, pricesMinor } from '../../house'
 import { manager, type Window } from '../window'

@@ -1,4 +1,4 @@
-import { newId } from '#shared/domain/ids'
+import { newId } from '#shared/base/ids'
 import { claimKey, keyspace } from '../../../../keyspace'
 import { asProposed } from '../../../../testing/moving'
 import { house, planOf } from '../../house'

@@ -1,6 +1,6 @@
 import { UserRound, X } from 'lucide-react'
 import { useEffect, useId, useRef, useState } from 'react'
-import type { BuyerName } from '#shared/contract/find-orders'
+import type { BuyerName } from '#shared/orders/find-orders'
 import { useCustomers } from '../../../../stores/customers'
 import { useTill } from '../../../../till/page-till'
 import { Button, IconButton } from '../../../../ui/button'

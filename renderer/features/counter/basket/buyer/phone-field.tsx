@@ -1,4 +1,4 @@
-import { phoneNumber } from '#shared/contract/customers'
+import { phoneNumber } from '#shared/customers/contract'
 import { TextField } from '../../../../ui/field'
 import { buyerText } from '../../../../ui/text'
 

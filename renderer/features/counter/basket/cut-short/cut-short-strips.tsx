@@ -1,6 +1,6 @@
 import { Check, CircleAlert } from 'lucide-react'
 import { Link } from 'wouter'
-import type { CutShort } from '#shared/contract/selling'
+import type { CutShort } from '#shared/selling/contract'
 import { useBaskets } from '../../../../stores/baskets'
 import { useTimeZone } from '../../../../stores/terminal'
 import { terminal } from '../../../../transport'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Deal } from '#shared/domain/deal'
+import type { Deal } from '#shared/selling/deal'
 import { tellingOf } from './telling'
 
 const sale: Deal = {

@@ -1,5 +1,5 @@
-import type { CutShort } from '#shared/contract/selling'
-import type { Deal, DealPart } from '#shared/domain/deal'
+import type { CutShort } from '#shared/selling/contract'
+import type { Deal, DealPart } from '#shared/selling/deal'
 import { counterText, cutShortText as text } from '../../../../ui/text'
 import { moneyBackText } from '../money-back'
 

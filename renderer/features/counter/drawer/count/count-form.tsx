@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect } from 'react'
-import type { ToCount } from '#shared/contract/drawers'
-import type { Counted } from '#shared/drawer/shift'
+import type { ToCount } from '#shared/drawers/contract'
+import type { Counted } from '#shared/drawers/shift'
 import { Button } from '../../../../ui/button'
 import { Card } from '../../../../ui/card'
 import { Money } from '../../../../ui/money'

@@ -1,4 +1,4 @@
-import type { ProvisionalCount } from '#shared/contract/drawers'
+import type { ProvisionalCount } from '#shared/drawers/contract'
 import { Callout } from '../../../../ui/banner'
 import { formatMoney, listOf } from '../../../../ui/text'
 import { drawerPaperText, drawerText } from '../../../../ui/text/later'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { z } from 'zod'
-import { id } from '#shared/domain/ids'
-import { counted, type Shift } from '#shared/drawer/shift'
+import { id } from '#shared/base/ids'
+import { counted, type Shift } from '#shared/drawers/shift'
 import { recalled } from '../../../../till/till-store'
 
 const countDraft = z.object({

@@ -1,4 +1,4 @@
-import type { PaperLine, PaperSection } from '#shared/drawer/paper/index'
+import type { PaperLine, PaperSection } from '#shared/drawers/paper/index'
 import { Card } from '../../../../ui/card'
 import { classes } from '../../../../ui/classes'
 

@@ -1,4 +1,4 @@
-import { type Closing, cardDaysOf } from '#shared/drawer/report'
+import { type Closing, cardDaysOf } from '#shared/drawers/report'
 import { terminal } from '../../../../transport'
 import { Callout } from '../../../../ui/banner'
 import { formatMoney } from '../../../../ui/text'

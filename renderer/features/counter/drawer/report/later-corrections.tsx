@@ -1,5 +1,5 @@
-import type { Closing } from '#shared/drawer/report'
-import { sinceClosing, takenIn } from '#shared/drawer/since-closing'
+import type { Closing } from '#shared/drawers/report'
+import { sinceClosing, takenIn } from '#shared/drawers/since-closing'
 import { terminal } from '../../../../transport'
 import { Callout } from '../../../../ui/banner'
 import { FailureCallout } from '../../../../ui/failure-callout'

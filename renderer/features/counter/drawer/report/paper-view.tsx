@@ -1,4 +1,4 @@
-import type { DrawerPaper } from '#shared/drawer/paper/index'
+import type { DrawerPaper } from '#shared/drawers/paper/index'
 import { Figures } from './figures'
 
 /** An X or a Z report, with the lines that its paper has. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { DrawersState } from '#shared/contract/drawers'
-import { type Drawer, type Shift, usualRules } from '#shared/drawer/shift'
+import type { DrawersState } from '#shared/drawers/contract'
+import { type Drawer, type Shift, usualRules } from '#shared/drawers/shift'
 import { allowedWith, movementKinds } from './allowed'
 import { daysUnclosed, sellingShift, traysToPutIn, usualFloatMinor } from './trays'
 

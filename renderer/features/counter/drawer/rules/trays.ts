@@ -1,5 +1,5 @@
-import type { DrawersState } from '#shared/contract/drawers'
-import { type Drawer, type Shift, safe } from '#shared/drawer/shift'
+import type { DrawersState } from '#shared/drawers/contract'
+import { type Drawer, type Shift, safe } from '#shared/drawers/shift'
 
 type House = Pick<DrawersState, 'drawers' | 'today' | 'here' | 'currency' | 'provisional'>
 

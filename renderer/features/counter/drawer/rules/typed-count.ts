@@ -1,7 +1,7 @@
-import type { ToCount } from '#shared/contract/drawers'
-import { typedMinor } from '#shared/domain/money'
-import { kindOfPiece, piecesOf } from '#shared/drawer/pieces'
-import type { Counted } from '#shared/drawer/shift'
+import type { ToCount } from '#shared/drawers/contract'
+import { typedMinor } from '#shared/base/money'
+import { kindOfPiece, piecesOf } from '#shared/drawers/pieces'
+import type { Counted } from '#shared/drawers/shift'
 import { typedCount } from '../../../../ui/number-field'
 
 /** A line of the counting form. `name` is its field's. */

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { UsedEntry } from '#shared/contract/house-lists'
+import type { UsedEntry } from '#shared/events/lists-contract'
 import {
   isSameName,
   keyOfEntry,
@@ -7,7 +7,7 @@ import {
   type ListName,
   listEntry,
   listedNames,
-} from '#shared/domain/house-lists'
+} from '#shared/events/house-lists'
 import { Button } from '../../../../ui/button'
 import { TextField } from '../../../../ui/field'
 import { eventsText, listsText } from '../../../../ui/text/later'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type ListName, listNames } from '#shared/domain/house-lists'
+import { type ListName, listNames } from '#shared/events/house-lists'
 import { useTerminal } from '../../../../stores/terminal'
 import { terminal } from '../../../../transport'
 import { Chip } from '../../../../ui/chip'

@@ -1,4 +1,4 @@
-import { daysAfter, weekdayOf } from '#shared/domain/date-pattern'
+import { daysAfter, weekdayOf } from '#shared/events/date-pattern'
 import { classes } from '../../../../ui/classes'
 import { shortDay } from '../../../../ui/dates'
 import { format } from '../../../../ui/text'

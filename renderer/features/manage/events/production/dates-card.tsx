@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react'
-import { readPattern } from '#shared/domain/read-pattern'
+import { readPattern } from '#shared/events/read-pattern'
 import { Card } from '../../../../ui/card'
 import { dayAndYear, weekday } from '../../../../ui/dates'
 import { TextField } from '../../../../ui/field'

@@ -1,4 +1,4 @@
-import type { ManagedEvent, Scheduled } from '#shared/contract/make-events'
+import type { ManagedEvent, Scheduled } from '#shared/events/make-events'
 
 /** A row of the events list: an event, a production with the sums of its `performances`, or one of those. */
 export type EventRow = ManagedEvent & {

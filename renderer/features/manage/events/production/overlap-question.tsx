@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { usualHours } from '#shared/domain/schedule'
+import { usualHours } from '#shared/events/schedule'
 import { useTimeZone } from '../../../../stores/terminal'
 import { Callout } from '../../../../ui/banner'
 import { Button } from '../../../../ui/button'

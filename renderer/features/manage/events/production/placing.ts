@@ -1,8 +1,8 @@
-import type { Scheduled } from '#shared/contract/make-events'
-import type { Event } from '#shared/domain/event'
-import { isSameName } from '#shared/domain/house-lists'
-import { instantAt } from '#shared/domain/local-time'
-import { type Booking, isSameHall } from '#shared/domain/schedule'
+import type { Scheduled } from '#shared/events/make-events'
+import type { Event } from '#shared/events/event'
+import { isSameName } from '#shared/events/house-lists'
+import { instantAt } from '#shared/base/local-time'
+import { type Booking, isSameHall } from '#shared/events/schedule'
 import type { EventDraft } from '../draft'
 
 /** A booking with the name of its event, and its start on the venue's clock where it comes from a draft. */

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { DatePattern } from '#shared/domain/date-pattern'
+import type { DatePattern } from '#shared/events/date-pattern'
 import { Chip } from '../../../../ui/chip'
 import { controlLook } from '../../../../ui/field'
 import { productionText } from '../../../../ui/text/later'

@@ -1,4 +1,4 @@
-import type { Dated, DatePattern } from '#shared/domain/date-pattern'
+import type { Dated, DatePattern } from '#shared/events/date-pattern'
 import { weekday } from '../../../../ui/dates'
 import { productionText } from '../../../../ui/text/later'
 

@@ -1,6 +1,6 @@
-import { holdKinds } from '#shared/domain/venue'
-import { duplicated, freeName, movedToSection, removed } from '#shared/hall/edits/areas'
-import { flipped, turned } from '#shared/hall/edits/arrange'
+import { holdKinds } from '#shared/halls/venue'
+import { duplicated, freeName, movedToSection, removed } from '#shared/halls/edits/areas'
+import { flipped, turned } from '#shared/halls/edits/arrange'
 import {
   canBeReplaced,
   madeOrdinary,
@@ -9,8 +9,8 @@ import {
   withNewZone,
   withPlaceInstead,
   withRestrictedView,
-} from '#shared/hall/edits/marks'
-import { curved, type RowShape, shapeOf, withRowStep, withSeatStep } from '#shared/hall/edits/row-shapes'
+} from '#shared/halls/edits/marks'
+import { curved, type RowShape, shapeOf, withRowStep, withSeatStep } from '#shared/halls/edits/row-shapes'
 import {
   type Edited,
   everything,
@@ -19,8 +19,8 @@ import {
   type Selection,
   wholeRows,
   wholeSections,
-} from '#shared/hall/edits/selection'
-import type { FoundSeat, HallPlan } from '#shared/hall/plan'
+} from '#shared/halls/edits/selection'
+import type { FoundSeat, HallPlan } from '#shared/halls/plan'
 import { editorText } from '../../../../ui/text/later'
 import { thePicture } from './tools/picture'
 import type { Editor } from './use-editor'

@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef } from 'react'
-import { selectionOf } from '#shared/hall/edits/selection'
-import type { HallPlan } from '#shared/hall/plan'
+import { selectionOf } from '#shared/halls/edits/selection'
+import type { HallPlan } from '#shared/halls/plan'
 import { Button } from '../../../../ui/button'
 import { editorText } from '../../../../ui/text/later'
 import type { Command } from './commands'

@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react'
-import type { HallPlan } from '#shared/hall/plan'
+import type { HallPlan } from '#shared/halls/plan'
 import { type Size, wholeHouse } from '../../../../seat-map/camera'
 import { mapActs } from '../../../../seat-map/map-acts'
 import { useGestures } from '../../../../seat-map/use-gestures'

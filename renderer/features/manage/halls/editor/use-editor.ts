@@ -6,7 +6,7 @@ import {
   type Shape,
   selectedSeats,
   selectedShapes,
-} from '#shared/hall/edits/selection'
+} from '#shared/halls/edits/selection'
 import {
   areasAtMost,
   type FoundSeat,
@@ -15,7 +15,7 @@ import {
   seatCountOf,
   seatsAtMost,
   zonesAtMost,
-} from '#shared/hall/plan'
+} from '#shared/halls/plan'
 import type { ZoomActs } from '../../../../seat-map/zoom-buttons'
 import { editorText } from '../../../../ui/text/later'
 import { type DrawnPlan, drawnPlanOf } from './map/drawn-plan'

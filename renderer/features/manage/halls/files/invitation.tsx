@@ -1,5 +1,5 @@
 import { Braces, Circle, FileUp, Grid3x3, List } from 'lucide-react'
-import { csvText } from '#shared/hall/files/own/write-csv'
+import { csvText } from '#shared/halls/files/own/write-csv'
 import { Callout } from '../../../../ui/banner'
 import { Button } from '../../../../ui/button'
 import { classes } from '../../../../ui/classes'

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import { beginningBytes, checkBeginning, openPlanFile, type PlanFile } from '#shared/hall/files/open'
-import { UnreadableFile } from '#shared/hall/files/unreadable'
+import { beginningBytes, checkBeginning, openPlanFile, type PlanFile } from '#shared/halls/files/open'
+import { UnreadableFile } from '#shared/halls/files/unreadable'
 import type { Sentence } from '../../../../ui/text'
 import { planFilesText as text } from '../../../../ui/text/later'
 

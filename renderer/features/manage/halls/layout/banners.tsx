@@ -1,5 +1,5 @@
 import { useLocation } from 'wouter'
-import type { HallRow } from '#shared/contract/halls'
+import type { HallRow } from '#shared/halls/contract'
 import { useTimeZone } from '../../../../stores/terminal'
 import { terminal } from '../../../../transport'
 import { Banner } from '../../../../ui/banner'

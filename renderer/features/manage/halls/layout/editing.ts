@@ -1,9 +1,9 @@
 import { createStore } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
-import { newId } from '#shared/domain/ids'
-import { unpackPlan } from '#shared/hall/packed'
-import { emptyPlan, type HallPlan, seatCountOf } from '#shared/hall/plan'
-import { savePlan } from '#shared/hall/save-plan'
+import { newId } from '#shared/base/ids'
+import { unpackPlan } from '#shared/halls/packed'
+import { emptyPlan, type HallPlan, seatCountOf } from '#shared/halls/plan'
+import { savePlan } from '#shared/halls/save-plan'
 import type { LayoutId } from '../paths'
 import type { PlanKeeper } from './kept-plan'
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { packPlan, unpackPlan } from '#shared/hall/packed'
-import type { HallPlan } from '#shared/hall/plan'
+import { packPlan, unpackPlan } from '#shared/halls/packed'
+import type { HallPlan } from '#shared/halls/plan'
 
 /** A plan that could not be saved. `basedOn` is the `textId` of the saved plan that it was made from. */
 export interface KeptPlan {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { HallRow, VersionRow } from '#shared/contract/halls'
+import type { HallRow, VersionRow } from '#shared/halls/contract'
 import { useHalls } from '../../../../stores/shown-states'
 import { Callout } from '../../../../ui/banner'
 import { Page } from '../../../../ui/page'

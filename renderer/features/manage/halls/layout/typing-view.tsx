@@ -1,6 +1,6 @@
 import { useDeferredValue, useEffect, useId, useMemo, useRef, useState } from 'react'
-import type { HallPlan } from '#shared/hall/plan'
-import { hallTyper } from '#shared/hall/typing/index'
+import type { HallPlan } from '#shared/halls/plan'
+import { hallTyper } from '#shared/halls/typing/index'
 import { typingText as english } from '#shared/languages/en/halls/typing'
 import { Button } from '../../../../ui/button'
 import { classes } from '../../../../ui/classes'

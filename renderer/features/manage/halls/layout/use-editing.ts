@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
-import type { HallRow } from '#shared/contract/halls'
+import type { HallRow } from '#shared/halls/contract'
 import { useUser } from '../../../../stores/session'
 import { terminal } from '../../../../transport'
 import { trainingId } from '../../../../transport/training-memory'

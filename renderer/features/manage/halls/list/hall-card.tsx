@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { HallRow } from '#shared/contract/halls'
+import type { HallRow } from '#shared/halls/contract'
 import { useTimeZone } from '../../../../stores/terminal'
 import { terminal } from '../../../../transport'
 import { Card } from '../../../../ui/card'

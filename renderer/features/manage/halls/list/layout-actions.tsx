@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { useLocation } from 'wouter'
-import { newIdFor } from '#shared/hall/ids'
+import { newIdFor } from '#shared/halls/ids'
 import { terminal } from '../../../../transport'
 import { Button } from '../../../../ui/button'
 import { FailureCallout } from '../../../../ui/failure-callout'

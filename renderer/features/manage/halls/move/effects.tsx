@@ -1,4 +1,4 @@
-import type { MoveEffects } from '#shared/contract/moves'
+import type { MoveEffects } from '#shared/moves/contract'
 import { Callout } from '../../../../ui/banner'
 import { named } from '../../../../ui/text'
 import { moveText } from '../../../../ui/text/later'

@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import type { MovedGuests } from '#shared/contract/moves'
+import type { MovedGuests } from '#shared/moves/contract'
 import { Button } from '../../../../ui/button'
 import { Tag } from '../../../../ui/chip'
 import { orderPath } from '../../../../ui/paths'

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useMemo } from 'react'
-import type { MoveParty } from '#shared/contract/moves'
+import type { MoveParty } from '#shared/moves/contract'
 import { type Size, wholeHouse } from '../../../../seat-map/camera'
 import { mapActs } from '../../../../seat-map/map-acts'
 import { useGestures } from '../../../../seat-map/use-gestures'

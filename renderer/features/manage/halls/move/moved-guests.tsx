@@ -1,6 +1,6 @@
 import { FileText, Printer } from 'lucide-react'
 import { useState } from 'react'
-import type { MovedGuests as Guests } from '#shared/contract/moves'
+import type { MovedGuests as Guests } from '#shared/moves/contract'
 import { usePaper } from '../../../../stores/paper'
 import { Callout } from '../../../../ui/banner'
 import { Button } from '../../../../ui/button'

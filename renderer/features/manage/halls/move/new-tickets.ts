@@ -1,4 +1,4 @@
-import type { MovedGuests } from '#shared/contract/moves'
+import type { MovedGuests } from '#shared/moves/contract'
 import { terminal } from '../../../../transport'
 import { showDocument } from '../../../../ui/documents'
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { Link } from 'wouter'
-import type { MoveParty } from '#shared/contract/moves'
+import type { MoveParty } from '#shared/moves/contract'
 import { Tag } from '../../../../ui/chip'
 import { classes } from '../../../../ui/classes'
 import { Kbd } from '../../../../ui/kbd'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { HallList } from '#shared/contract/halls'
+import type { HallList } from '#shared/halls/contract'
 import { useHalls } from '../../../../stores/shown-states'
 import { useTimeZone } from '../../../../stores/terminal'
 import { Callout } from '../../../../ui/banner'

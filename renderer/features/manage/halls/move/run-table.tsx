@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
-import type { HallList } from '#shared/contract/halls'
-import type { MoveCandidate } from '#shared/contract/moves'
+import type { HallList } from '#shared/halls/contract'
+import type { MoveCandidate } from '#shared/moves/contract'
 import { useTimeZone } from '../../../../stores/terminal'
 import { shortDay, timeOfDay } from '../../../../ui/dates'
 import { type Column, Table } from '../../../../ui/table'

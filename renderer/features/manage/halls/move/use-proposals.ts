@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { MoveChoices, MoveParty } from '#shared/contract/moves'
+import type { MoveChoices, MoveParty } from '#shared/moves/contract'
 import { createTryIds } from '../../../../stores/try-ids'
 import { terminal } from '../../../../transport'
 import { useAction } from '../../../../ui/use-action'

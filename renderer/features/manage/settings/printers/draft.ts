@@ -1,6 +1,6 @@
 import type { Input } from '#shared/contract/service'
-import { type PrinterSettings, printerAddress } from '#shared/domain/printer'
-import type { SystemPrinterSettings } from '#shared/domain/system-printer'
+import { type PrinterSettings, printerAddress } from '#shared/paper/printer'
+import type { SystemPrinterSettings } from '#shared/paper/system-printer'
 import { settingsText, systemPrinterText } from '../../../../ui/text/later'
 import type { Problems } from '../../../../ui/use-form'
 import { addressFrom, addressProblems } from '../address-fields'

@@ -1,4 +1,4 @@
-import { type SystemPaper, stockMm, stockPaper } from '#shared/domain/system-printer'
+import { type SystemPaper, stockMm, stockPaper } from '#shared/paper/system-printer'
 import { systemPrinterText as text } from '../../../../ui/text/later'
 import type { Problems } from '../../../../ui/use-form'
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { ListedPrinters } from '#shared/contract/paper'
+import type { ListedPrinters } from '#shared/paper/contract'
 import { terminal } from '../../../../transport'
 import { Callout } from '../../../../ui/banner'
 import { Button } from '../../../../ui/button'

@@ -1,5 +1,5 @@
-import { distance } from '#shared/domain/seating-blocks'
-import { moved, resized } from '#shared/hall/edits/arrange'
+import { distance } from '#shared/halls/seating-blocks'
+import { moved, resized } from '#shared/halls/edits/arrange'
 import {
   type Box,
   boxAround,
@@ -9,8 +9,8 @@ import {
   origin,
   type Point,
   plus,
-} from '#shared/hall/edits/geometry'
-import { boxOf, includes, nothing, type Selection, united, within } from '#shared/hall/edits/selection'
+} from '#shared/halls/edits/geometry'
+import { boxOf, includes, nothing, type Selection, united, within } from '#shared/halls/edits/selection'
 import { toPlan } from '../../../../../seat-map/camera'
 import type { MapView } from '../../../../../seat-map/map-view'
 import type { Drag } from '../../../../../seat-map/use-gestures'

@@ -1,4 +1,4 @@
-import type { PlanSeat } from '#shared/hall/plan'
+import type { PlanSeat } from '#shared/halls/plan'
 import { type Context, isPlain, pitchOf, type Scene, type SeatDrawing } from '../../../../../seat-map/scene'
 import { circle, cross, disc, dot, numbers, slash, square } from '../../../../../seat-map/shapes'
 import type { DrawnPlan } from './drawn-plan'

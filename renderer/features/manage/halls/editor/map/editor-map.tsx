@@ -8,9 +8,9 @@ import {
   useState,
 } from 'react'
 import { flushSync } from 'react-dom'
-import { sizeOf } from '#shared/hall/edits/arrange'
-import { type Box, boxAround, cornersOf, type Point, pointsOf } from '#shared/hall/edits/geometry'
-import { between, boxOf, nothing, pictureId, toggled } from '#shared/hall/edits/selection'
+import { sizeOf } from '#shared/halls/edits/arrange'
+import { type Box, boxAround, cornersOf, type Point, pointsOf } from '#shared/halls/edits/geometry'
+import { between, boxOf, nothing, pictureId, toggled } from '#shared/halls/edits/selection'
 import { mapActs } from '../../../../../seat-map/map-acts'
 import { SeatOptions, seatOptionId } from '../../../../../seat-map/seat-options'
 import { useGestures } from '../../../../../seat-map/use-gestures'

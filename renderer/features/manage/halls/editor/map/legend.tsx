@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react'
-import { type HallPlan, type PlanSeat, seatsIn } from '#shared/hall/plan'
+import { type HallPlan, type PlanSeat, seatsIn } from '#shared/halls/plan'
 import { count, planText } from '../../../../../ui/text'
 import { editorText } from '../../../../../ui/text/later'
 import { colourOf } from './zone-colours'

@@ -1,4 +1,4 @@
-import { type Box, cornersOf, type Point, pointsOf } from '#shared/hall/edits/geometry'
+import { type Box, cornersOf, type Point, pointsOf } from '#shared/halls/edits/geometry'
 import type { Sketch } from '../tools/tools'
 
 const pathOf = (points: readonly Point[]) =>

@@ -1,4 +1,4 @@
-import { isWithin, type Point } from '#shared/hall/edits/geometry'
+import { isWithin, type Point } from '#shared/halls/edits/geometry'
 import {
   type Selection,
   selectionOf,
@@ -6,8 +6,8 @@ import {
   wholeRows,
   wholeSections,
   wholeShape,
-} from '#shared/hall/edits/selection'
-import type { FoundSeat } from '#shared/hall/plan'
+} from '#shared/halls/edits/selection'
+import type { FoundSeat } from '#shared/halls/plan'
 import type { PlanLabel } from '../../../../../seat-map/labels'
 import type { MapView } from '../../../../../seat-map/map-view'
 import { distanceToShape } from '../../../../../seat-map/outlines'

@@ -1,4 +1,4 @@
-import type { FoundSeat, HallPlan } from '#shared/hall/plan'
+import type { FoundSeat, HallPlan } from '#shared/halls/plan'
 import type { SeatWords } from '../../../../../seat-map/seat-words'
 import { planText } from '../../../../../ui/text'
 import { editorText } from '../../../../../ui/text/later'

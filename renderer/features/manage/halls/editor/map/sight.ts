@@ -1,5 +1,5 @@
-import { sizeOf } from '#shared/hall/edits/arrange'
-import { type Box, cornersOf, isWithin, middleOf, pointsOf } from '#shared/hall/edits/geometry'
+import { sizeOf } from '#shared/halls/edits/arrange'
+import { type Box, cornersOf, isWithin, middleOf, pointsOf } from '#shared/halls/edits/geometry'
 import { centred, framing, grown, type Size, toScreen } from '../../../../../seat-map/camera'
 import type { MapView } from '../../../../../seat-map/map-view'
 

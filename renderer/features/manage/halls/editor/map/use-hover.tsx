@@ -1,5 +1,5 @@
 import { type PointerEvent, useState } from 'react'
-import type { Point } from '#shared/hall/edits/geometry'
+import type { Point } from '#shared/halls/edits/geometry'
 import { type Size, toPlan } from '../../../../../seat-map/camera'
 import type { MapView } from '../../../../../seat-map/map-view'
 import { SeatTip } from '../../../../../seat-map/seat-tip'

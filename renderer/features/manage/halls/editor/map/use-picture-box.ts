@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { Box } from '#shared/hall/edits/geometry'
-import type { HallPlan } from '#shared/hall/plan'
+import type { Box } from '#shared/halls/edits/geometry'
+import type { HallPlan } from '#shared/halls/plan'
 
 /** Where the picture lies on the plan. Its height is known once the browser has read it. */
 export function usePictureBox(picture: HallPlan['picture']): Box | undefined {

@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react'
-import { sizeOf } from '#shared/hall/edits/arrange'
+import { sizeOf } from '#shared/halls/edits/arrange'
 import {
   type Box,
   boxAround,
@@ -8,7 +8,7 @@ import {
   middleOf,
   type Point,
   pointsOf,
-} from '#shared/hall/edits/geometry'
+} from '#shared/halls/edits/geometry'
 import { grown, type Size, wholeHouse, zoomed } from '../../../../../seat-map/camera'
 
 /** In seat widths: the free room around the plan, and the least that an empty plan offers. */

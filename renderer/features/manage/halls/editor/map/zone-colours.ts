@@ -1,4 +1,4 @@
-import type { Zone } from '#shared/domain/venue'
+import type { Zone } from '#shared/halls/venue'
 
 /** The colours of zones that have none of their own. They can be told apart on a light and on a dark ground. */
 const usual = [

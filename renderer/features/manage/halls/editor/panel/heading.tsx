@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { FoundSeat } from '#shared/hall/plan'
+import type { FoundSeat } from '#shared/halls/plan'
 import { editorText as text } from '../../../../../ui/text/later'
 import { nameOf } from '../map/seat-words'
 

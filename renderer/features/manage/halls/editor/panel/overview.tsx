@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { type Selection, seatsWhere, shapesOf, wholeSections, wholeShape } from '#shared/hall/edits/selection'
-import { seatCountOf } from '#shared/hall/plan'
+import { type Selection, seatsWhere, shapesOf, wholeSections, wholeShape } from '#shared/halls/edits/selection'
+import { seatCountOf } from '#shared/halls/plan'
 import { Kbd } from '../../../../../ui/kbd'
 import { count, planText } from '../../../../../ui/text'
 import { editorText as text } from '../../../../../ui/text/later'

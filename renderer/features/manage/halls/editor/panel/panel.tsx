@@ -1,4 +1,4 @@
-import { pictureId } from '#shared/hall/edits/selection'
+import { pictureId } from '#shared/halls/edits/selection'
 import { editorText as text } from '../../../../../ui/text/later'
 import type { Editor } from '../use-editor'
 import { Overview } from './overview'

@@ -1,4 +1,4 @@
-import { curveAtMost } from '#shared/hall/edits/row-shapes'
+import { curveAtMost } from '#shared/halls/edits/row-shapes'
 import { Button } from '../../../../../ui/button'
 import { CheckBox } from '../../../../../ui/check-box'
 import { Select } from '../../../../../ui/select'

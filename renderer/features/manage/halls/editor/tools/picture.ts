@@ -1,7 +1,7 @@
-import { sizeOf } from '#shared/hall/edits/arrange'
-import { type Box, onPlan } from '#shared/hall/edits/geometry'
-import { pictureId, selectionOf } from '#shared/hall/edits/selection'
-import { pictureLength } from '#shared/hall/plan'
+import { sizeOf } from '#shared/halls/edits/arrange'
+import { type Box, onPlan } from '#shared/halls/edits/geometry'
+import { pictureId, selectionOf } from '#shared/halls/edits/selection'
+import { pictureLength } from '#shared/halls/plan'
 import { editorText } from '../../../../../ui/text/later'
 import type { Editor } from '../use-editor'
 

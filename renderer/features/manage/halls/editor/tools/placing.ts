@@ -6,8 +6,8 @@ import {
   type Point,
   plus,
   usualStep,
-} from '#shared/hall/edits/geometry'
-import { emptyPlan } from '#shared/hall/plan'
+} from '#shared/halls/edits/geometry'
+import { emptyPlan } from '#shared/halls/plan'
 import type { Editor } from '../use-editor'
 import { type Placing, sketchOf, type Tool } from './tools'
 

@@ -11,8 +11,8 @@ import {
   Users,
 } from 'lucide-react'
 import { useState } from 'react'
-import { find } from '#shared/hall/edits/find'
-import { pictureId } from '#shared/hall/edits/selection'
+import { find } from '#shared/halls/edits/find'
+import { pictureId } from '#shared/halls/edits/selection'
 import { TextField } from '../../../../../ui/field'
 import { Kbd } from '../../../../../ui/kbd'
 import { editorText as text } from '../../../../../ui/text/later'

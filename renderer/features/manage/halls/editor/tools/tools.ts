@@ -1,4 +1,4 @@
-import { sizeOf } from '#shared/hall/edits/arrange'
+import { sizeOf } from '#shared/halls/edits/arrange'
 import {
   type Box,
   boxAround,
@@ -9,8 +9,8 @@ import {
   plus,
   pointsOf,
   usualStep,
-} from '#shared/hall/edits/geometry'
-import { withNewZone } from '#shared/hall/edits/marks'
+} from '#shared/halls/edits/geometry'
+import { withNewZone } from '#shared/halls/edits/marks'
 import {
   blockAt,
   inLineWithRow,
@@ -20,7 +20,7 @@ import {
   tableAt,
   withSeatBeside,
   withSeating,
-} from '#shared/hall/edits/new-seats'
+} from '#shared/halls/edits/new-seats'
 import {
   type Line,
   lineThrough,
@@ -28,10 +28,10 @@ import {
   withAisle,
   withNewFixture,
   withStandingArea,
-} from '#shared/hall/edits/new-shapes'
-import { type Edited, nothing } from '#shared/hall/edits/selection'
-import type { Numbering } from '#shared/hall/numbering'
-import type { HallPlan, PlanSection } from '#shared/hall/plan'
+} from '#shared/halls/edits/new-shapes'
+import { type Edited, nothing } from '#shared/halls/edits/selection'
+import type { Numbering } from '#shared/halls/numbering'
+import type { HallPlan, PlanSection } from '#shared/halls/plan'
 import { planText } from '../../../../../ui/text'
 import { editorText } from '../../../../../ui/text/later'
 

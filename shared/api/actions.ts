@@ -1,0 +1,13 @@
+import { z } from 'zod'
+import { serverSettings } from './house-server'
+import { named, number, text } from '../base/action-fields'
+
+export const apiActions = {
+  'server-set': z.object({ settings: serverSettings.nullable() }),
+  'api-key-made': named.extend({ task: text }),
+  'api-key-revoked': named,
+  /** A writing call. `outcome` is `done`, or the code of its refusal. */
+  'api-called': z.object({ operation: text, outcome: text }),
+  /** The calls that changed nothing since the key's last such record: how many, by operation and outcome. */
+  'api-calls-counted': z.object({ since: text, calls: z.record(text, number) }),
+}

@@ -1,0 +1,32 @@
+import { z } from 'zod'
+import { instant } from '../events/event'
+import { id, nameId } from '../base/ids'
+
+/** What a key of the API is for. A key has one task, and every task includes reading the programme. */
+export const apiTasks = ['sell', 'read-events', 'read-sales', 'customers', 'make-events'] as const
+export type ApiTask = (typeof apiTasks)[number]
+
+export const apiKeysAtMost = 100
+export const callsPerMinute = { usually: 600, atMost: 60_000 }
+
+export const apiKeyWish = z.object({
+  keyId: id,
+  name: z.string().trim().max(60).pipe(nameId),
+  task: z.enum(apiTasks),
+  /** Each till counts for itself. */
+  perMinute: z.number().int().min(1).max(callsPerMinute.atMost),
+})
+
+/** A key without its secret. `other` is a task of a later release, and allows nothing here. */
+export const apiKey = apiKeyWish.extend({
+  task: z.enum([...apiTasks, 'other']),
+  madeAt: instant,
+  madeBy: nameId,
+})
+export type ApiKey = z.infer<typeof apiKey>
+
+/** Who a key is in orders and in the audit trail. A later key of the same name takes over its orders. */
+export const actorOf = ({ name }: Pick<ApiKey, 'name'>) => ({
+  username: `api:${name}`,
+  name: `${name} (API)`,
+})

@@ -1,0 +1,31 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { serverSettings } from './house-server'
+import { id } from '../base/ids'
+import { refusing } from '../contract/refusals'
+import { reads, writes } from '../contract/procedure'
+
+/** Why the server does not listen: its port is taken or not allowed, its PEM files are unusable, or something else. */
+const serverProblem = z.enum(['port-taken', 'port-denied', 'certificate', 'failed'])
+export type ServerProblem = z.infer<typeof serverProblem>
+
+const serverState = z.looseObject({
+  /** Absent: the server is off. */
+  settings: serverSettings.optional(),
+  /** Where it can be reached, such as `http://127.0.0.1:8480`. Empty while it does not listen. */
+  addresses: z.array(z.string()),
+  /** The till tries again by itself. */
+  problem: serverProblem.optional(),
+})
+export type ServerState = z.infer<typeof serverState>
+
+/** The house's server at this till. */
+export const houseServerContract = {
+  /** The state of the server, now and at each change. */
+  state: reads('manager').output(eventIterator(serverState)),
+  /** `null` turns the server off. Answers when it listens, or knows why it cannot. */
+  set: writes('admin')
+    .input(z.strictObject({ operationId: id, settings: serverSettings.strict().nullable() }))
+    .output(serverState)
+    .errors(refusing('EDITED_MEANWHILE')),
+}

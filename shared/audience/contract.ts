@@ -1,0 +1,260 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { audienceRules } from './audience'
+import { cardProblem, cardStatus } from '../cards/card-terminal'
+import { charges } from '../selling/charges'
+import { houseLanguages } from '../base/house-languages'
+import { id } from '../base/ids'
+import { amountMinor } from '../base/money'
+import { ticketLine } from '../orders/order'
+import { orderState } from '../orders/order-states'
+import { refusing } from '../contract/refusals'
+import { language } from '../languages'
+import { phoneNumber } from '../customers/contract'
+import { eventSummary, house, houseChange } from '../events/contract'
+import { feedOf, reads, resume, writes } from '../contract/procedure'
+import { wanted } from '../selling/contract'
+import { newPassword, presentPassword } from '../users/session-contract'
+
+const welcome = z.object({
+  version: z.string(),
+  venueName: z.string().optional(),
+  /** The house's colour, such as `#1f4fd6`. */
+  accent: z.string().optional(),
+  /** The till that serves the page, for the staff when something fails. */
+  deviceName: z.string(),
+  timeZone: z.string(),
+  businessDayStartsAt: z.string().optional(),
+  languages: houseLanguages.optional(),
+  charges,
+  rules: audienceRules,
+  /** `foyer`: the machine's own screen. `network`: a visitor's browser, which has no devices. */
+  at: z.enum(['foyer', 'network']),
+  /** The card terminal that takes the money. Without one, visitors only reserve. */
+  pays: z.enum(['driven', 'simulated']).optional(),
+  /** Whether tickets come out here. */
+  prints: z.boolean(),
+})
+export type AudienceWelcome = z.infer<typeof welcome>
+
+/** A row of the programme. `fromMinor` is the lowest full price that a visitor can pay. */
+const listedEvent = z.object(
+  eventSummary.omit({ capacity: true, sold: true, held: true, blocked: true }).shape,
+)
+export type ListedEvent = z.infer<typeof listedEvent>
+
+/** A ticket as its visitor sees it. `priceMinor` is the full price, with the fee. */
+const ticket = z.object(
+  ticketLine.omit({ repriced: true, offMinor: true, isComp: true, issue: true, partyMinor: true }).shape,
+)
+export type VisitorTicket = z.infer<typeof ticket>
+
+/** `deadlineInMs` is the time left at the moment of sending. `feeMinor` is in the prices already. */
+const basket = z.object({
+  orderId: z.string(),
+  currency: z.string(),
+  lines: z.array(ticket),
+  feeMinor: z.number(),
+  totalMinor: z.number(),
+  deadlineInMs: z.number(),
+})
+export type VisitorBasket = z.infer<typeof basket>
+
+/** `code` collects and cancels the order, so only its owner ever gets it. */
+const order = z.object({
+  number: z.string(),
+  code: z.string(),
+  status: orderState,
+  at: z.string(),
+  reservedUntil: z.string().optional(),
+  currency: z.string(),
+  lines: z.array(ticket),
+  totalMinor: z.number(),
+  mayCancel: z.boolean(),
+})
+export type VisitorOrder = z.infer<typeof order>
+
+const profile = z.object({
+  name: z.string(),
+  email: z.string().optional(),
+  phone: z.string().optional(),
+  language: z.string().optional(),
+})
+export type VisitorProfile = z.infer<typeof profile>
+
+/** What goes on at one page. Without `customer`, nobody is signed in (any more). */
+const visit = z.object({
+  basket: basket.optional(),
+  customer: profile.optional(),
+  /** The card terminal is asked for this amount. */
+  paying: z.object({ amountMinor, currency: z.string(), status: cardStatus }).optional(),
+  isPrinting: z.boolean().optional(),
+})
+export type Visit = z.infer<typeof visit>
+
+/**
+ * How buying or collecting ended. `at-counter`: the order is paid, and its tickets wait at the counter. `unknown`: the
+ * card terminal's answer is lost; the order keeps its places, and the counter finds out.
+ */
+const served = z.discriminatedUnion('is', [
+  z.object({ is: z.literal('printed'), order }),
+  z.object({ is: z.literal('at-counter'), order }),
+  z.object({ is: z.literal('not-paid'), why: cardProblem }),
+  z.object({ is: z.literal('unknown'), order }),
+])
+export type Served = z.infer<typeof served>
+
+const subscription = z.object({ eventId: z.string(), limit: z.number().optional() })
+const message = z.object({
+  id: z.string(),
+  eventId: z.string().optional(),
+  at: z.string(),
+  text: z.string(),
+  read: z.boolean(),
+})
+export type VisitorMessage = z.infer<typeof message>
+
+const nothing = z.strictObject({})
+const done = z.object({})
+const emailAddress = z.email().max(254)
+const personName = z.string().trim().min(1).max(120)
+/** What was typed or scanned, in each of its readings: a scanner may be set to another keyboard layout. */
+const codes = z.array(z.string().max(400)).min(1).max(4)
+
+const cannotOrder = refusing(
+  'HOLD_EXPIRED',
+  'BASKET_CHANGED',
+  'BASKET_TAKEN',
+  'NOT_ON_SALE',
+  'PRICE_NOT_MET',
+  'LIMIT_EXCEEDED',
+  'DISK_FAILED',
+  'ORDER_ABANDONED',
+)
+const cannotFind = refusing('NOT_FOUND', 'SIGN_IN_PAUSED')
+const cannotCollect = { ...cannotFind, ...refusing('WINDOW_CANNOT', 'ASK_AT_COUNTER', 'DISK_FAILED') }
+
+const looks = reads('audience')
+const acts = writes('audience')
+
+/**
+ * All that a page of the audience can reach; no other page can. A connection is one visit, with at most one basket and
+ * one customer, and both end with it. Every call may be repeated.
+ */
+export const audienceContract = {
+  welcome: looks.output(welcome),
+  /** Every published event that has not ended, live. */
+  events: looks
+    .input(z.strictObject({ resume }))
+    .output(
+      feedOf(
+        z.object({ events: z.array(listedEvent) }),
+        z.object({ changed: z.array(listedEvent), removed: z.array(z.string()) }),
+      ),
+    ),
+  /** Ids of the events that match words or beginnings of words, best first. */
+  search: looks
+    .input(z.strictObject({ text: z.string().max(200) }))
+    .output(z.object({ eventIds: z.array(z.string()) })),
+  /**
+   * One event's house as the counter's map takes it, live. Every place that is not free is `sold`, also those in the
+   * visitor's own basket. The ticket types have only the prices that a visitor can pay, with the fee in them.
+   */
+  house: looks
+    .input(z.strictObject({ eventId: id, resume }))
+    .output(feedOf(house, houseChange))
+    .errors(refusing('NOT_FOUND')),
+
+  /** This visit, whole, at each change. */
+  visit: looks.output(eventIterator(visit)),
+  /** The visitor is still there: their basket's time (as often as the house allows) and their session begin again. */
+  stay: acts.input(nothing).output(done).errors(refusing('HELD_LONG_ENOUGH')),
+  /** The visitor has gone: frees the basket and signs out. */
+  leave: acts.input(nothing).output(done),
+
+  /** Makes the basket hold exactly these places, all or none. With nothing wanted, the basket goes. */
+  choose: acts
+    .input(z.strictObject({ wanted: z.array(wanted).max(100) }))
+    .output(z.object({ basket: basket.optional() }))
+    .errors({ ...cannotOrder, ...refusing('SEAT_TAKEN', 'SOLD_OUT', 'NOT_FOUND', 'ONE_CURRENCY') })
+    .errors(refusing('TOO_MANY_PLACES', 'WINDOW_CANNOT')),
+  /**
+   * Checks the paper, has the card terminal take the basket's total, and prints. Answers when all that is over, and
+   * `visit` tells the progress. After `not-paid` the same places are in a new basket, if they are still free.
+   */
+  buy: acts
+    .input(z.strictObject({ orderId: id, language: language.optional() }))
+    .output(served)
+    .errors({ ...cannotOrder, ...refusing('WINDOW_CANNOT') }),
+  /** Asks the card terminal to stop. It may be too late, which the answer of `buy` or `collect` then shows. */
+  stopPaying: acts.input(nothing).output(done),
+  /** Keeps the basket's places for `rules.reserveForMs`. `hasSlip`: the foyer's printer has printed the code. */
+  reserve: acts
+    .input(z.strictObject({ orderId: id, language: language.optional() }))
+    .output(order.extend({ hasSlip: z.boolean() }))
+    .errors({ ...cannotOrder, ...refusing('TOO_MANY_PLACES', 'WINDOW_CANNOT') }),
+
+  /** The order that a code belongs to. A device in the network that guesses is slowed. */
+  find: looks.input(z.strictObject({ codes })).output(order).errors(cannotFind),
+  /** Prints an order's tickets, once. A reservation is paid first, as in `buy`. */
+  collect: acts.input(z.strictObject({ codes })).output(served).errors(cannotCollect),
+  /** Collects an order that was paid by card: its number, and the last four digits of that card. */
+  collectByCard: acts
+    .input(z.strictObject({ number: z.string().trim().max(40), cardLastFour: z.string().regex(/^\d{4}$/) }))
+    .output(served)
+    .errors(cannotCollect),
+  /** Lets a reservation go, if `mayCancel`. */
+  cancel: acts
+    .input(z.strictObject({ codes }))
+    .output(order)
+    .errors({ ...cannotFind, ...refusing('ASK_AT_COUNTER') }),
+
+  /** Makes an account and signs in. The page generates `operationId`. */
+  register: acts
+    .input(
+      z.strictObject({
+        operationId: id,
+        name: personName,
+        email: emailAddress,
+        password: newPassword,
+        language: language.optional(),
+      }),
+    )
+    .output(profile)
+    .errors(refusing('EMAIL_TAKEN', 'SIGN_IN_PAUSED')),
+  signIn: acts
+    .input(z.strictObject({ email: z.string().trim().max(254), password: presentPassword }))
+    .output(profile)
+    .errors(refusing('SIGN_IN_FAILED', 'SIGN_IN_PAUSED', 'ACCOUNT_DISABLED', 'ACCOUNT_MERGED')),
+  signOut: acts.input(nothing).output(done),
+
+  // The rest is for the customer who is signed in, and refuses others with `NOT_SIGNED_IN`.
+  editProfile: acts
+    .input(z.strictObject({ name: personName, phone: phoneNumber.optional(), language: language.optional() }))
+    .output(profile)
+    .errors(refusing('EDITED_MEANWHILE')),
+  /** The newest first. */
+  purchases: looks.input(nothing).output(z.object({ orders: z.array(order) })),
+  favourites: looks.input(nothing).output(z.object({ eventIds: z.array(z.string()) })),
+  setFavourite: acts
+    .input(z.strictObject({ eventId: id, is: z.boolean() }))
+    .output(done)
+    .errors(refusing('NOT_FOUND')),
+  subscriptions: looks.input(nothing).output(z.object({ subscriptions: z.array(subscription) })),
+  /** Asks for news of an event; with `limit`, also when at most so many places are left. */
+  subscribe: acts
+    .input(z.strictObject({ eventId: id, limit: z.number().int().min(0).max(1_000_000).optional() }))
+    .output(done)
+    .errors(refusing('NOT_FOUND')),
+  unsubscribe: acts.input(z.strictObject({ eventId: id })).output(done),
+  /** The newest first, in the customer's language. */
+  inbox: looks.input(nothing).output(z.object({ messages: z.array(message) })),
+  markRead: acts.input(z.strictObject({ ids: z.array(z.string().max(300)).max(200) })).output(done),
+  /** Everything that the house has stored about the customer, as the text of a JSON file. */
+  exportData: looks.input(nothing).output(z.object({ json: z.string() })),
+  /** Erases the customer, lets their unpaid reservations go, and signs out. */
+  erase: acts
+    .input(z.strictObject({ password: presentPassword }))
+    .output(done)
+    .errors(refusing('PASSWORD_WRONG', 'SIGN_IN_PAUSED', 'ASK_AT_COUNTER')),
+}

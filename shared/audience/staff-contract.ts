@@ -1,0 +1,33 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { audienceRules, leftWhy } from './audience'
+import { id } from '../base/ids'
+import { refusing } from '../contract/refusals'
+import { reads, writes } from '../contract/procedure'
+import { place } from '../selling/contract'
+
+const leftOrder = z.looseObject({
+  orderId: z.string(),
+  number: z.string(),
+  why: leftWhy,
+  /** The till whose printer and card terminal served the visitor. */
+  servedAt: z.string(),
+  places: z.array(place),
+})
+export type LeftOrder = z.infer<typeof leftOrder>
+
+/** What the staff have to do with the audience's window. */
+export const foyerContract = {
+  /** The orders that a window could not finish, live. One goes when a cashier prints it, settles it or takes it back. */
+  left: reads('cashier').output(eventIterator(z.looseObject({ orders: z.array(leftOrder) }))),
+  rules: reads('manager').output(audienceRules),
+  setRules: writes('manager')
+    .input(z.strictObject({ seen: audienceRules.strict(), wanted: audienceRules.strict() }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
+  /** Whether visitors may cancel their reservations for an event themselves. */
+  setCancelling: writes('manager')
+    .input(z.strictObject({ eventId: id, isAllowed: z.boolean() }))
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+}

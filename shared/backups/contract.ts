@@ -1,0 +1,118 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { backupFolder, backupProblem, restoredCluster, verifiedBackup } from './backups'
+import { instant } from '../events/event'
+import { id } from '../base/ids'
+import { lostSale, missingSales } from './lost-sale'
+import { runBy } from '../cluster/run-by'
+import { refusing } from '../contract/refusals'
+import { reads, writes } from '../contract/procedure'
+
+/** The result of restoring a backup into a separate cluster and auditing it there. */
+const found = z.looseObject({
+  at: instant,
+  revision: z.number(),
+  keys: z.number(),
+  orders: z.number(),
+  /** The number of rule violations; 0 in a reliable backup. */
+  violations: z.number(),
+})
+
+export const backup = z.looseObject({
+  /** Its file's name. */
+  name: z.string(),
+  takenAt: instant,
+  /** The till that took it. */
+  terminalId: id,
+  /** The house that the backup belongs to. */
+  ownerId: id,
+  bytes: z.number(),
+  /** Absent until the backup has been checked. */
+  found: found.optional(),
+})
+export type Backup = z.infer<typeof backup>
+
+/** The running task; a backup has only the first two steps. `share` is the step's progress from 0 to 1, if known. */
+const backupTask = z.looseObject({
+  kind: z.enum(['backup', 'restore']),
+  step: z.enum(['saving', 'checking', 'preparing', 'replacing']),
+  share: z.number().optional(),
+})
+export type BackupTask = z.infer<typeof backupTask>
+
+const backupsState = z.looseObject({
+  folder: backupFolder,
+  /** The house of this cluster; absent before its first backup. */
+  ownerId: id.optional(),
+  /** The time of the next automatic backup, if this till takes them. */
+  nextAt: instant.optional(),
+  /** The cluster does not let this till's user take backups. */
+  isForbidden: z.boolean().optional(),
+  /** The newest first. */
+  backups: z.array(backup),
+  task: backupTask.optional(),
+  /** Why the last attempt failed. An automatic backup is retried. */
+  problem: z.looseObject({ reason: backupProblem, detail: z.string(), at: instant }).optional(),
+  /** The cluster's last verified backup, whichever till took it. */
+  lastVerified: verifiedBackup.optional(),
+  /** A till restores only the cluster that it runs itself. */
+  runBy,
+  restored: restoredCluster.optional(),
+  /** Sales and changes that tills made and the cluster has lost. */
+  lostSales: z.array(lostSale),
+})
+export type BackupsState = z.infer<typeof backupsState>
+
+/** The orders that the cluster has and a backup lacks. `money` is their takings, in minor units by currency. */
+const backupLoss = z.looseObject({
+  orders: z.number(),
+  tickets: z.number(),
+  money: z.record(z.string(), z.number()),
+  /** Older orders that were changed after the backup: refunds, exchanges. */
+  changed: z.number(),
+})
+export type BackupLoss = z.infer<typeof backupLoss>
+
+const named = z.strictObject({ name: z.string().max(200) })
+
+/** Backing up and restoring the whole cluster. */
+export const backupsContract = {
+  /** The state of the backups, now and at each change. */
+  state: reads('admin').output(eventIterator(backupsState)),
+  /** Returns once the backup has begun; `state` reports its progress. */
+  backUp: writes('admin').output(z.looseObject({})),
+  /** `null` selects the default folder. */
+  setFolder: writes('admin')
+    .input(z.strictObject({ operationId: id, folder: backupFolder.nullable() }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE', 'FOLDER_UNWRITABLE')),
+  /** What a restore of this backup would lose. */
+  lossOf: reads('admin').input(named).output(backupLoss).errors(refusing('NOT_FOUND')),
+  /** The restore command for each node's machine, for a cluster that no till runs. */
+  commands: reads('admin')
+    .input(named)
+    .output(z.array(z.looseObject({ node: z.string(), command: z.string() })))
+    .errors(refusing('NOT_FOUND', 'NOT_OWN_CLUSTER')),
+  /** Returns once the restore has begun. Selling stops for some seconds while the cluster is replaced. */
+  restore: writes('admin')
+    .input(named)
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'NOT_OWN_CLUSTER', 'CLUSTER_BUSY')),
+  /** The missing sales, and the tills that may be missing more: now and at each change. */
+  missing: reads('cashier').output(eventIterator(missingSales)),
+  /** Stops waiting for a till that will not come back to compare its sales. */
+  giveUpTill: writes('admin')
+    .input(z.strictObject({ operationId: id, terminalId: id }))
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+  /** Marks a lost sale as dealt with (the customer was called, the money returned…) and frees its places. */
+  settleLost: writes('admin')
+    .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+  /** Recreates a lost sale as it was: its order, number, places and printed tickets are valid again. */
+  bringBack: writes('admin')
+    .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE', 'NOT_BROUGHT_BACK')),
+}

@@ -1,0 +1,22 @@
+import { z } from 'zod'
+import { none } from './refusal-data'
+
+/** What can happen to any call. */
+export const callRefusals = {
+  BAD_REQUEST: {
+    status: 400,
+    data: z.looseObject({ issues: z.array(z.looseObject({ path: z.string(), message: z.string() })) }),
+  },
+  NOT_FOUND: { status: 404, data: z.looseObject({ what: z.string(), id: z.string() }) },
+  EDITED_MEANWHILE: { status: 409, data: z.looseObject({ what: z.string() }) },
+  STARTING: { status: 503, data: none },
+  NO_QUORUM: { status: 503, data: none },
+  OUTCOME_UNKNOWN: { status: 504, data: none },
+  STORAGE_FULL: { status: 507, data: none },
+  /** Etcd rejected the account or the request itself; a retry would fail too. */
+  CLUSTER_REFUSED: { status: 502, data: z.looseObject({ why: z.enum(['not-allowed', 'not-accepted']) }) },
+  UPDATE_NEEDED: { status: 409, data: z.looseObject({ key: z.string() }) },
+  /** The value to be stored needs a higher level of the house. */
+  HOUSE_NOT_RAISED: { status: 409, data: none },
+  UNREADABLE: { status: 500, data: z.looseObject({ key: z.string() }) },
+} as const

@@ -1,0 +1,25 @@
+import { z } from 'zod'
+import { named, number, text } from '../base/action-fields'
+
+/** With the fields of the task itself. */
+const task = z.looseObject({ task: text, outcome: text, pauseMs: number.optional() })
+
+export const clusterActions = {
+  'cluster-make-room': task,
+  'cluster-compact': task,
+  'cluster-defragment': task,
+  'cluster-disarm': task,
+  'cluster-move-leader': task,
+  'cluster-drill': task,
+  'cluster-stop': task,
+  'cluster-start': task,
+  'cluster-replace': task,
+  'cluster-resize': task,
+  'cluster-add-member': task,
+  'cluster-remove-member': task,
+  'cluster-restored': named.extend({ revision: number, takenAt: text, aside: text.nullable() }),
+  /** Also holds the results of the backup's check. */
+  'backup-made': z.looseObject({ name: text, folder: text, bytes: number }),
+  'lost-sale-settled': z.object({ number: text }),
+  'numbers-skipped': z.object({ lastOrder: number, lastReceipt: number, lastInvoice: number }),
+}

@@ -1,0 +1,78 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { reads } from '../contract/procedure'
+
+/** The topics of a proof. Several audit rules check each one. */
+export const proofTopics = [
+  'places',
+  'orders',
+  'money',
+  'numbers',
+  'trail',
+  'customers',
+  'baskets',
+  'values',
+  'terminals',
+] as const
+const topic = z.enum(proofTopics)
+export type ProofTopic = z.infer<typeof topic>
+
+const violation = z.looseObject({
+  topic,
+  /** What must hold, in one sentence. */
+  sentence: z.string(),
+  /** The most relevant key first. */
+  keys: z.array(z.string()),
+  detail: z.string(),
+})
+export type ProofViolation = z.infer<typeof violation>
+
+export const proofResult = z.looseObject({
+  /** Everything below is true at this revision of the cluster, which was reached at this instant. */
+  revision: z.number().int(),
+  at: z.iso.datetime(),
+  seconds: z.number(),
+  /** How many of each were checked. `numbers`: order, receipt and invoice numbers; `records`: audit records. */
+  counts: z.looseObject({
+    keys: z.number(),
+    claims: z.number(),
+    orders: z.number(),
+    baskets: z.number(),
+    numbers: z.number(),
+    records: z.number(),
+    purchases: z.number(),
+  }),
+  /** The payments of all orders less their refunds, by currency, in minor units. */
+  kept: z.record(z.string(), z.number()),
+  /** The running terminals: those that match the cluster, those that differ, and those that did not answer. */
+  terminals: z.looseObject({
+    same: z.array(z.string()),
+    differ: z.array(z.string()),
+    silent: z.array(z.string()),
+  }),
+  /** The number of violations by topic; topics without any are omitted. */
+  found: z.partialRecord(topic, z.number()),
+  /** The first violations of each topic. */
+  violations: z.array(violation),
+})
+export type ProofResult = z.infer<typeof proofResult>
+
+const proofState = z.looseObject({
+  /** How many keys the running proof has read. Once it has read all, it checks the rules. */
+  running: z.looseObject({ done: z.number(), total: z.number() }).optional(),
+  /** The last completed proof; it stays while the next one runs. */
+  result: proofResult.optional(),
+  /** Why the last proof did not complete. */
+  failed: z.enum(['no-answer', 'ended']).optional(),
+})
+export type ProofState = z.infer<typeof proofState>
+
+/** The proof that nothing was sold twice, lost, or miscounted: everything in the cluster, read at one revision. */
+export const proofContract = {
+  /** The proof's state, now and at each change. */
+  state: reads('admin').output(eventIterator(proofState)),
+  /** Starts a proof, unless one is running. Selling goes on meanwhile. */
+  begin: reads('admin').input(z.strictObject({})).output(z.looseObject({})),
+  /** Cancels the running proof. */
+  cancel: reads('admin').input(z.strictObject({})).output(z.looseObject({})),
+}

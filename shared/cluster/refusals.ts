@@ -1,0 +1,41 @@
+import { z } from 'zod'
+import { notBroughtBack } from '../backups/lost-sale'
+import { runBy } from './run-by'
+
+/** Looking after the cluster and its tills. */
+export const clusterRefusals = {
+  /** This way of recovering the nodes has failed. */
+  RESCUE_FAILED: { status: 500, data: z.looseObject({ detail: z.string() }) },
+  /** Only the operator of the cluster can restore it and maintain its nodes. */
+  NOT_OWN_CLUSTER: { status: 409, data: z.looseObject({ runBy }) },
+  /** `places`: the sale's places that somebody else has by now. */
+  NOT_BROUGHT_BACK: {
+    status: 409,
+    data: z.looseObject({ why: notBroughtBack, places: z.array(z.string()) }),
+  },
+  /** Another cluster task is running: at this till, unless `other` names the user and the terminal. */
+  CLUSTER_BUSY: {
+    status: 409,
+    data: z.looseObject({
+      other: z.looseObject({ username: z.string(), terminalId: z.string(), task: z.string() }).optional(),
+    }),
+  },
+  /** A node does not answer, and is needed while the others are defragmented in turn. */
+  NODE_SILENT: { status: 409, data: z.looseObject({ node: z.string() }) },
+  /** A voting node already has this address. */
+  NODE_EXISTS: { status: 409, data: z.looseObject({ node: z.string(), peerUrl: z.string() }) },
+  /** This computer cannot write to a folder that was named for its backups or summaries. */
+  FOLDER_UNWRITABLE: { status: 409, data: z.looseObject({ folder: z.string() }) },
+  /** This computer cannot listen for other tills at this address. */
+  ADDRESS_UNUSABLE: { status: 409, data: z.looseObject({ address: z.string() }) },
+  /**
+   * `stranger`: the computer that answers is not the one that made the code. `revoked`: the till's access was revoked.
+   */
+  INVITATION_UNUSABLE: {
+    status: 409,
+    data: z.looseObject({ reason: z.enum(['mistyped', 'own', 'silent', 'over', 'stranger', 'revoked']) }),
+  },
+  /** With one node less, too few would answer for a sale. */
+  QUORUM_AT_RISK: { status: 409, data: z.looseObject({ answering: z.number(), needed: z.number() }) },
+  OLDER_TILLS: { status: 409, data: z.looseObject({ terminalIds: z.array(z.string()) }) },
+} as const

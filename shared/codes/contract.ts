@@ -1,0 +1,126 @@
+import { z } from 'zod'
+import { discount } from './discount'
+import { instant } from '../events/event'
+import { id, nameId } from '../base/ids'
+import { amountMinor, currency, priceMinor } from '../base/money'
+import { refusing } from '../contract/refusals'
+import { article } from './goods-contract'
+import { reads, writes } from '../contract/procedure'
+
+const gift = z.looseObject({
+  code: z.string(),
+  balanceMinor: z.number(),
+  /** The card's initial balance. */
+  issuedMinor: z.number(),
+  currency: z.string(),
+  /** The order that sold it; absent if a manager issued it. */
+  orderId: z.string().optional(),
+  /** `unpaid` while that order is not paid, or `cancelled`. */
+  state: z.string().optional(),
+})
+export type GiftCard = z.infer<typeof gift>
+
+const voucher = z.looseObject({
+  code: z.string(),
+  name: z.string(),
+  discount,
+  uses: z.number(),
+  maxUses: z.number().optional(),
+  from: z.string().optional(),
+  until: z.string().optional(),
+  eventIds: z.array(z.string()).optional(),
+})
+
+export type VoucherView = z.infer<typeof voucher>
+
+export const voucherSettings = z.strictObject({
+  name: z.string().trim().min(1).max(80),
+  discount: z.discriminatedUnion('kind', [
+    z.strictObject({ kind: z.literal('percentage'), basisPoints: z.number().int().min(1).max(10_000) }),
+    z.strictObject({ kind: z.literal('amount'), amountMinor }),
+    z.strictObject({ kind: z.literal('set-price'), priceMinor }),
+  ]),
+  maxUses: z.number().int().min(1).max(1_000_000).optional(),
+  from: instant.optional(),
+  until: instant.optional(),
+  eventIds: z.array(id).min(1).max(200).optional(),
+})
+export type VoucherSettings = z.infer<typeof voucherSettings>
+
+/** `reading` is the text that was sent; `code` is how the house spells it. */
+const knownCode = z.looseObject({
+  kind: z.enum(['ticket', 'gift', 'voucher']),
+  reading: z.string(),
+  code: z.string(),
+})
+export type KnownCode = z.infer<typeof knownCode>
+
+/** One sorted page of the codes that begin with `startsWith`. For the next page, pass the last code as `after`. */
+const partOfList = z.strictObject({
+  startsWith: z.string().max(120).default(''),
+  after: id.optional(),
+  limit: z.number().int().min(1).max(200).default(100),
+})
+
+/** Vouchers and gift cards, whose codes are typed or scanned at the till, and the list of articles. */
+export const codesContract = {
+  gift: reads('cashier')
+    .input(z.strictObject({ code: nameId }))
+    .output(gift)
+    .errors(refusing('NOT_FOUND')),
+  voucher: reads('cashier')
+    .input(z.strictObject({ code: nameId }))
+    .output(voucher)
+    .errors(refusing('NOT_FOUND')),
+  /** A scanner's keys can be read in several ways. Answers with the first reading that the house knows. */
+  recognise: reads('cashier')
+    .input(z.strictObject({ readings: z.array(z.string().max(400)).max(4) }))
+    .output(z.looseObject({ known: knownCode.optional() })),
+
+  vouchers: reads('manager')
+    .input(partOfList)
+    .output(z.looseObject({ vouchers: z.array(voucher), more: z.boolean() })),
+  gifts: reads('manager')
+    .input(partOfList)
+    .output(z.looseObject({ gifts: z.array(gift), more: z.boolean() })),
+
+  /** What the house owes on all its gift cards now, by currency. */
+  giftsOwed: reads('manager')
+    .input(z.strictObject({}))
+    .output(z.looseObject({ owedMinor: z.record(z.string(), z.number()) })),
+
+  /** Gives a gift card away, under a code that no card has. The page generates `operationId`, as for every step. */
+  issueGift: writes('manager')
+    .input(z.strictObject({ operationId: id, code: id, amountMinor, currency }))
+    .output(gift)
+    .errors(refusing('CODE_TAKEN')),
+  /** Takes what is left of its sum off a card that a manager issued. A sold card is refunded in its order. */
+  cancelGift: writes('manager')
+    .input(z.strictObject({ operationId: id, code: nameId }))
+    .output(gift)
+    .errors(refusing('NOT_FOUND', 'GIFT_IS_SOLD', 'EDITED_MEANWHILE')),
+  /** Adds an article to the list, or changes the one with its id. */
+  setArticle: writes('manager')
+    .input(z.strictObject({ operationId: id, article }))
+    .output(z.looseObject({}))
+    .errors(refusing('LIMIT_EXCEEDED', 'EDITED_MEANWHILE')),
+  removeArticle: writes('manager')
+    .input(z.strictObject({ operationId: id, articleId: id }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
+  /**
+   * Without `seen`, creates a voucher. Otherwise changes only the fields that differ between `seen` and `wanted`; the
+   * use count stays.
+   */
+  setVoucher: writes('manager')
+    .input(
+      z.strictObject({
+        operationId: id,
+        code: id,
+        seen: voucherSettings.optional(),
+        wanted: voucherSettings,
+      }),
+    )
+    .output(voucher)
+    .errors(refusing('EDITED_MEANWHILE', 'CODE_TAKEN', 'NOT_FOUND')),
+}

@@ -1,0 +1,48 @@
+import { z } from 'zod'
+import { id } from '../base/ids'
+import { currency, priceMinor } from '../base/money'
+
+/** What the counter sells beside tickets and gift cards, such as a programme. `tax` is included in its price. */
+export const article = z.strictObject({
+  articleId: id,
+  name: z.string().trim().min(1).max(80),
+  priceMinor: priceMinor.min(1),
+  currency,
+  tax: z
+    .strictObject({
+      name: z.string().trim().min(1).max(80),
+      basisPoints: z.number().int().min(0).max(10_000),
+    })
+    .optional(),
+})
+export type Article = z.infer<typeof article>
+
+/** How many articles a house lists, how many pieces one order has, and how many of them are gift cards. */
+export const goodsLimits = { articles: 30, pieces: 200, gifts: 20 }
+
+export const wantedArticle = z.strictObject({ kind: z.literal('article'), articleId: id, priceMinor })
+
+/** One piece, at the price that the customer was told. The page draws a gift card's code, unless it is pre-printed. */
+const wantedPiece = z.discriminatedUnion('kind', [
+  wantedArticle,
+  z.strictObject({
+    kind: z.literal('gift'),
+    code: id,
+    priceMinor: priceMinor.min(1),
+    isPreprinted: z.boolean().optional(),
+  }),
+])
+export type WantedPiece = z.infer<typeof wantedPiece>
+
+export const wantedGoods = z.array(wantedPiece).min(1).max(goodsLimits.pieces)
+
+/**
+ * What a page needs to sell goods. `isRaised`: the house is at the level of goods and deposits, or rises to it with the
+ * first of them. Otherwise it takes neither.
+ */
+export const goodsOnSale = z.looseObject({
+  isRaised: z.boolean(),
+  currency,
+  articles: z.array(article.loose()),
+})
+export type GoodsOnSale = z.infer<typeof goodsOnSale>

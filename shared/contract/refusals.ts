@@ -1,0 +1,64 @@
+import type { z } from 'zod'
+import { accessRefusals } from '../users/refusals'
+import { audienceRefusals } from '../audience/refusals'
+import { callRefusals } from '../base/refusals'
+import { clusterRefusals } from '../cluster/refusals'
+import { codeRefusals } from '../codes/refusals'
+import { drawerRefusals } from '../drawers/refusals'
+import { eventRefusals } from '../events/refusals'
+import { hallRefusals } from '../halls/refusals'
+import { orderRefusals } from '../orders/refusals'
+import { paperRefusals } from '../paper/refusals'
+import { peopleRefusals } from '../customers/refusals'
+import { reportRefusals } from '../reports/refusals'
+import { sellingRefusals } from '../selling/refusals'
+
+export { type BasketEnd, basketEnd, type PlacesLeft, placesLeft, type TakenPlace, takenPlace } from '../base/refusal-data'
+
+/**
+ * Every refusal of the application. The list is closed: a procedure names the refusals that it may return, the page has
+ * a sentence for each, and any other error is a bug. `status` is the matching HTTP status.
+ */
+export const refusals = {
+  ...accessRefusals,
+  ...audienceRefusals,
+  ...callRefusals,
+  ...clusterRefusals,
+  ...codeRefusals,
+  ...drawerRefusals,
+  ...eventRefusals,
+  ...hallRefusals,
+  ...orderRefusals,
+  ...paperRefusals,
+  ...peopleRefusals,
+  ...reportRefusals,
+  ...sellingRefusals,
+}
+
+export type RefusalCode = keyof typeof refusals
+export type RefusalData<C extends RefusalCode> = z.infer<(typeof refusals)[C]['data']>
+
+/** The only way for a service to refuse; the router passes code and data on unchanged. */
+export class Refusal<C extends RefusalCode = RefusalCode> extends Error {
+  override readonly name = 'Refusal'
+  constructor(
+    readonly code: C,
+    readonly data: RefusalData<C>,
+    options?: ErrorOptions,
+  ) {
+    super(code, options)
+  }
+}
+
+/** Whether `error` is a refusal, and of this code where one is given. */
+export function isRefusal<C extends RefusalCode>(error: unknown, code?: C): error is Refusal<C> {
+  return error instanceof Refusal && (code === undefined || error.code === code)
+}
+
+/** Named, so that the declaration of a contract does not spell out all refusals for each procedure. */
+export type Refusing<C extends RefusalCode> = { [Code in C]: (typeof refusals)[Code] }
+
+/** The entries of `codes`, as a contract's error map. */
+export function refusing<const C extends RefusalCode>(...codes: C[]): Refusing<C> {
+  return Object.fromEntries(codes.map(code => [code, refusals[code]])) as Refusing<C>
+}

@@ -1,0 +1,63 @@
+import { z } from 'zod'
+import { instant } from '../events/event'
+import { nameId } from '../base/ids'
+
+/** What a customer can agree to. Tickets, receipts and news about their own orders need no consent. */
+export const purposes = ['newsletter', 'post', 'telephone', 'presenters'] as const
+export type Purpose = (typeof purposes)[number]
+
+/** How the house learned of a customer's yes or no. */
+export const consentSources = ['counter', 'telephone', 'letter', 'window', 'program'] as const
+export type ConsentSource = (typeof consentSources)[number]
+
+const consent = z.looseObject({ isGiven: z.boolean(), at: instant, source: z.string().max(40) })
+
+/** What the house knows of a customer. The `user:` key is the one place for it. */
+export const profile = z.object({
+  username: nameId,
+  name: z.string().min(1).max(120),
+  email: z.string().max(254).optional(),
+  phone: z.string().max(40).optional(),
+  /** The language of a user's screens, and of a customer's tickets and mail. */
+  language: z.string().max(20).optional(),
+  /** The postal address, in lines. */
+  address: z.string().max(300).optional(),
+  accessNeeds: z.string().max(300).optional(),
+  /** Written by the staff. */
+  notes: z.string().max(2_000).optional(),
+  /** The last answer for each purpose. A purpose that is missing was never asked about. */
+  consents: z.record(z.string(), consent).optional(),
+  /** The other members of the household. Each of them names this customer in turn. */
+  household: z.array(nameId).optional(),
+  /** This record is a double of that customer, who names it among their `doubles`. */
+  mergedInto: nameId.optional(),
+  doubles: z.array(nameId).optional(),
+  /** Makes the customer an organiser, who may see the events of this presenter. */
+  presenter: z.string().min(1).max(160).optional(),
+  /** Absent for customers of releases before 0.10.0, unless the rule for old names has had to date them. */
+  createdAt: instant.optional(),
+  /** For a customer from TickETCD: their username and role there. Neither means anything here. */
+  imported: z.looseObject({ username: z.string(), role: z.string() }).optional(),
+  /** The customer was erased, and the key has no personal data. */
+  erasedAt: instant.optional(),
+})
+export type Profile = z.infer<typeof profile>
+
+/** What stands in place of an erased name. Earlier releases cannot read an empty one. */
+export const noName = '–'
+
+/** How long a house keeps personal data. */
+export const retention = z.object({
+  /** Names are erased after so many months without a visit. Absent: never. */
+  months: z.number().int().min(3).max(240).optional(),
+  /** An invoice keeps its address for so many years after the end of the year in which it was issued. */
+  invoiceYears: z.number().int().min(1).max(30),
+})
+export type Retention = z.infer<typeof retention>
+
+export const usualRetention: Retention = { invoiceYears: 10 }
+
+/** The last day on which bookkeeping needs the address of an invoice, such as `2036-12-31`. */
+export const invoiceKeptUntil = (issuedAt: string, { invoiceYears }: Retention): string =>
+  // The year is that of the earliest time zone, so that no house keeps an invoice of New Year's night too briefly.
+  `${new Date(Date.parse(issuedAt) + 14 * 3_600_000).getUTCFullYear() + invoiceYears}-12-31`

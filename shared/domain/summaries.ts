@@ -1,4 +1,0 @@
-import { wholePath } from './paths'
-
-/** Where a till writes its summaries. */
-export const summaryFolder = wholePath

@@ -1,0 +1,40 @@
+import { z } from 'zod'
+import { cardDay } from '../cards/card-terminal'
+import { lastNumbers } from './last-numbers'
+import { drawerRules } from './shift'
+import { fromTo, number, text } from '../base/action-fields'
+
+const ofShift = z.object({ number, drawer: number, day: text })
+const cashCounted = ofShift.extend({ cash: z.record(text, number) })
+/** `number` is the movement's; `from` and `to` are shifts. */
+const cashMoved = z.object({
+  number,
+  day: text,
+  kind: text,
+  amountMinor: number,
+  currency: text,
+  from: number.optional(),
+  to: number.optional(),
+  witness: text.optional(),
+})
+
+export const drawerActions = {
+  'shift-opened': ofShift.extend({ floatMinor: number, currency: text }),
+  'drawer-put-in': ofShift,
+  'drawer-taken-out': ofShift.extend({ to: text }),
+  'shift-taken-over': ofShift.extend({ from: text }),
+  'cash-moved': cashMoved,
+  'x-report': ofShift,
+  'drawer-counted': cashCounted,
+  'drawer-spot-counted': cashCounted,
+  'alone-approved': z.object({ day: text, operationId: text }),
+  /** A provisional count whose shift somebody else had closed meanwhile. */
+  'count-too-late': cashCounted,
+  'shift-closed': ofShift.extend({ z: number, hash: text }),
+  'shift-approved': ofShift.extend({ z: number }),
+  'settlement-closed': z.object({ number, supplement: number, hash: text, moved: cashMoved.optional() }),
+  'card-day-closed': z.object(cardDay.omit({ terminalId: true, at: true, by: true }).shape),
+  /** The cluster has lost what had the numbers after `from`, up to `to`. */
+  'drawer-numbers-skipped': fromTo(lastNumbers),
+  'drawer-rules-set': drawerRules,
+}

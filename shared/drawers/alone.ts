@@ -1,0 +1,20 @@
+import { z } from 'zod'
+import { instant } from '../events/event'
+import { id, nameId } from '../base/ids'
+import { amountMinor, currency } from '../base/money'
+import { businessDay } from './shift-mark'
+
+/** A refund or a cash out that a cashier made without a supervisor. It waits for a manager's approval. */
+export const doneAlone = z.looseObject({
+  operationId: id,
+  day: businessDay,
+  at: instant,
+  by: nameId,
+  /** Absent for a cash out. */
+  order: z.looseObject({ orderId: id, number: z.string() }).optional(),
+  amountMinor,
+  currency,
+  reason: z.string().max(300),
+  approved: z.looseObject({ at: instant, by: nameId }).optional(),
+})
+export type DoneAlone = z.infer<typeof doneAlone>

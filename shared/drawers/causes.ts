@@ -1,0 +1,87 @@
+import { z } from 'zod'
+import { sum } from '../orders/worth'
+import { amountOf, turnoverMinor } from './figures'
+import { movedInto } from './movement'
+import { piecesOf } from './pieces'
+import type { Posted, ShiftRecords } from './report'
+
+const ofOrder = { orderId: z.string(), orderNumber: z.string() }
+
+/** Something that may explain a difference. */
+export const cause = z.discriminatedUnion('is', [
+  /** The till took this much cash on that day, or paid it out, while no drawer was in it. */
+  z.looseObject({ is: z.literal('outside-shift'), amountMinor: z.number() }),
+  /** Cash is missing: perhaps this cash sale was paid by card, or not at all. */
+  z.looseObject({ is: z.literal('cash-sale'), ...ofOrder }),
+  /** There is too much: perhaps this card sale was paid in cash. */
+  z.looseObject({ is: z.literal('card-sale'), ...ofOrder }),
+  /** Perhaps it was not paid out, or paid out twice, or in another way than it was booked. */
+  z.looseObject({ is: z.literal('refund'), ...ofOrder }),
+  /** Cash is missing: perhaps this refund, which the books still call due, was paid from the drawer. */
+  z.looseObject({ is: z.literal('refund-due'), ...ofOrder }),
+  /** Perhaps the cash was never moved. */
+  z.looseObject({ is: z.literal('movement'), number: z.number() }),
+  /** Perhaps one note or coin was miscounted, or given as wrong change. */
+  z.looseObject({ is: z.literal('piece'), valueMinor: z.number() }),
+])
+export type Cause = z.infer<typeof cause>
+
+/** Many sales cost the same. More than these few would help nobody. */
+const ordersAtMost = 3
+
+/**
+ * The likely causes of a difference in a shift's cash. Of several orders, the latest come first.
+ * @param outside what the shift's tills posted on its day without a shift
+ */
+export function causesOf(
+  { differenceMinor, currency, shift }: { differenceMinor: number; currency: string; shift: number },
+  { posted, movements }: ShiftRecords,
+  outside: readonly Posted[],
+): Cause[] {
+  if (differenceMinor === 0) return []
+  const valueMinor = Math.abs(differenceMinor)
+  const orders = posted.toReversed().flatMap(({ posting, orderId, orderNumber }) =>
+    posting.money.flatMap(({ method, way, amountMinor }): Cause[] => {
+      if (posting.currency !== currency || Math.abs(amountMinor) !== valueMinor) return []
+      const is = likely[`${differenceMinor < 0 ? 'short' : 'over'} ${method} ${way}`]
+      return is ? [{ is, orderId, orderNumber }] : []
+    }),
+  )
+  const due = posted.filter(
+    ({ posting, orderId }) =>
+      posting.currency === currency &&
+      turnoverMinor(posting) < 0 &&
+      posting.heldMinor === -differenceMinor &&
+      heldFor(orderId, posted) >= valueMinor,
+  )
+  const outsideMinor = amountOf(
+    outside.flatMap(({ posting }) =>
+      posting.currency === currency ? posting.money.filter(({ method }) => method === 'cash') : [],
+    ),
+  )
+  return [
+    ...(outsideMinor * differenceMinor > 0
+      ? [{ is: 'outside-shift' as const, amountMinor: outsideMinor }]
+      : []),
+    ...movements
+      .filter(own => own.currency === currency && movedInto(shift, own) === -differenceMinor)
+      .map(({ number }): Cause => ({ is: 'movement', number })),
+    ...due
+      .slice(-ordersAtMost)
+      .map(({ orderId, orderNumber }): Cause => ({ is: 'refund-due', orderId, orderNumber })),
+    ...orders.slice(0, ordersAtMost),
+    ...(piecesOf(currency).includes(valueMinor) ? [{ is: 'piece' as const, valueMinor }] : []),
+  ]
+}
+
+/** What the shift has come to owe the customer of an order, and has not paid back. */
+const heldFor = (orderId: string, posted: readonly Posted[]) =>
+  sum(posted.map(own => (own.orderId === orderId ? own.posting.heldMinor : 0)))
+
+const likely: Record<string, 'cash-sale' | 'card-sale' | 'refund'> = {
+  'short cash in': 'cash-sale',
+  'over card in': 'card-sale',
+  'over cash out': 'refund',
+  'short cash out': 'refund',
+  'short card out': 'refund',
+}

@@ -1,0 +1,64 @@
+import { sum } from '../orders/worth'
+import type { Figures } from './posting'
+
+export const amountOf = (rows: readonly { amountMinor: number }[]): number =>
+  sum(rows.map(({ amountMinor }) => amountMinor))
+
+/** What was sold, less what came back. */
+export const turnoverMinor = ({
+  tickets,
+  feesMinor,
+  goods,
+}: Pick<Figures, 'tickets' | 'feesMinor' | 'goods'>) => amountOf(tickets) + feesMinor + amountOf(goods)
+
+/** Adds up the `added` fields of rows that have the same name, and sorts the rows by it. */
+export function merged<Added extends string, Row extends Record<Added, number>>(
+  rows: readonly Row[],
+  added: readonly Added[],
+  nameOf: (row: Row) => string,
+): Row[] {
+  const byName = new Map<string, Row>()
+  for (const row of rows) {
+    const name = nameOf(row)
+    const known: Record<Added, number> | undefined = byName.get(name)
+    if (known) for (const field of added) known[field] += row[field]
+    else byName.set(name, { ...row })
+  }
+  return [...byName].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, row]) => row)
+}
+
+export const tallied = ['count', 'amountMinor'] as const
+
+/** The sum of figures in one currency. Their order does not matter. */
+export function totalOf(all: readonly Partial<Figures>[]): Figures {
+  const total = (field: `${'fees' | 'discounts' | 'rounding' | 'held'}Minor` | 'vouchers' | 'reprints') =>
+    sum(all.map(own => own[field] ?? 0))
+  return {
+    money: merged(
+      all.flatMap(own => own.money ?? []),
+      tallied,
+      ({ method, way }) => `${way} ${method}`,
+    ),
+    tickets: merged(
+      all.flatMap(own => own.tickets ?? []),
+      tallied,
+      row => `${row.eventId} ${row.priceType} ${row.way} ${row.isFree} ${row.isAdvance}`,
+    ),
+    goods: merged(
+      all.flatMap(own => own.goods ?? []),
+      tallied,
+      ({ kind, articleId, way }) => `${kind} ${articleId} ${way}`,
+    ),
+    taxes: merged(
+      all.flatMap(own => own.taxes ?? []),
+      ['grossMinor', 'taxMinor'],
+      ({ basisPoints }) => String(basisPoints).padStart(5, '0'),
+    ),
+    feesMinor: total('feesMinor'),
+    discountsMinor: total('discountsMinor'),
+    roundingMinor: total('roundingMinor'),
+    heldMinor: total('heldMinor'),
+    vouchers: total('vouchers'),
+    reprints: total('reprints'),
+  }
+}

@@ -1,0 +1,48 @@
+import type { Interim, ProvisionalCount } from '../contract'
+import type { Catalogue } from '../../languages'
+import type { Movement } from '../movement'
+import type { Closing } from '../report'
+
+/** What a paper of the drawer is about. */
+export type PaperSubject =
+  | { is: 'z'; closing: Closing }
+  | { is: 'x'; interim: Interim }
+  /** `currency` is that of the card machines' totals. */
+  | { is: 'provisional'; count: ProvisionalCount; currency: string }
+  | { is: 'slip'; movement: Movement }
+
+/** The words of one language, and what the house calls its people and things. */
+export interface PaperWords extends Pick<Catalogue, 'drawerPaperText' | 'methodWords' | 'format'> {
+  timeZone: string
+  /** The names of the staff, by username. */
+  people: Readonly<Record<string, string>>
+  /** The house's word for the name of an event or a price. */
+  named(stored: string): string
+}
+
+export interface PaperLine {
+  label: string
+  /** How many things the amount is for. */
+  count?: string
+  /** It stands at the right edge: an amount, a number or a name. */
+  value?: string
+  /** `head` names the lines below it, `sum` adds up those above, `text` is a sentence, `code` a hash. */
+  look?: 'head' | 'sum' | 'text' | 'code'
+}
+
+export interface PaperSection {
+  title: string
+  lines: PaperLine[]
+}
+
+/** The texts of an X or Z report, a provisional count or a slip. The roll, the PDF and the page all show these. */
+export interface DrawerPaper {
+  title: string
+  number: string
+  /** Sentences under the title that say what this paper is not. */
+  remarks: string[]
+  facts: PaperLine[]
+  sections: PaperSection[]
+  /** What stands under each line for a signature. */
+  signers: string[]
+}

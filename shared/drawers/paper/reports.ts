@@ -1,0 +1,132 @@
+import type { Interim } from '../contract'
+import { sum } from '../../orders/worth'
+import type { Closing, ShiftReport } from '../report'
+import type { CashSums, Shift } from '../shift'
+import { cardDaySections } from './card-days'
+import { cashSections, countSections, otherCountSections } from './cash'
+import type { DrawerPaper, PaperLine, PaperSection, PaperWords } from './model'
+import {
+  giftSections,
+  moneySections,
+  noticedSections,
+  salesSections,
+  sellerSections,
+  taxSections,
+  ticketSections,
+} from './sales'
+import { fact, section, type Writer, writerOf } from './writer'
+
+export function zReport(closing: Closing, words: PaperWords): DrawerPaper {
+  const { z, shift, report, approved, note } = closing
+  const writer = writerOf(words, shift.currency)
+  const { text, time, person } = writer
+  return {
+    title: text.titles.z,
+    number: text.numbered(z),
+    remarks: [],
+    facts: [
+      ...shiftFacts(shift, writer),
+      ...fact(text.closed, time(closing.at)),
+      ...fact(text.closedBy, person(closing.by)),
+      ...fact(text.approvedBy, approved && person(approved.by)),
+    ],
+    sections: [
+      ...figureSections(closing, words),
+      ...cardDaySections(closing.cardDays ?? [], words),
+      ...section(text.note, note ? [{ label: note, look: 'text' }] : []),
+      ...section(text.record, [
+        ...recordLines(report, writer),
+        ...hashLines(text.previousHash, closing.previousHash),
+        ...hashLines(text.hash, closing.hash),
+        ...fact(text.version, closing.version),
+      ]),
+    ],
+    signers: [text.cashier, text.manager],
+  }
+}
+
+export function xReport(interim: Interim, words: PaperWords): DrawerPaper {
+  const { shift, report, at } = interim
+  const writer = writerOf(words, shift.currency)
+  const { text, time } = writer
+  return {
+    title: text.titles.x,
+    number: text.shiftNumbered(shift.number),
+    remarks: [text.remarks.x, ...(isBlind(report) ? [text.remarks.blind] : [])],
+    facts: [...shiftFacts(shift, writer), ...fact(text.time, time(at))],
+    sections: [
+      ...figureSections(interim, words),
+      ...section(text.record, isBlind(report) ? [] : recordLines(report, writer)),
+    ],
+    signers: [],
+  }
+}
+
+const isBlind = ({ sections }: ShiftReport) =>
+  sections.some(({ expectedMinor }) => expectedMinor === undefined)
+
+const shiftFacts = (shift: Shift, { text, day, time, person, drawerOf }: Writer): PaperLine[] => [
+  ...fact(text.day, day(shift.day)),
+  ...fact(text.drawer, drawerOf(shift)),
+  ...fact(text.shift, String(shift.number)),
+  ...fact(text.till, [...new Set(shift.stints.map(({ terminalId }) => terminalId))].join(', ')),
+  ...fact(text.cashier, person(shift.cashier)),
+  ...fact(text.opened, time(shift.openedAt)),
+]
+
+/** Each currency has its own sections. A blind report leaves out every amount from which the cash would follow. */
+function figureSections(
+  { shift, report, labels, rest }: Pick<Closing, 'shift' | 'report' | 'labels'> & { rest?: CashSums },
+  words: PaperWords,
+): PaperSection[] {
+  const byCurrency = report.sections.flatMap(figures => {
+    const writer = writerOf(words, figures.currency)
+    const tickets = ticketSections(figures, labels, writer)
+    const sales = isBlind(report)
+      ? tickets.map(withoutAmounts)
+      : [
+          ...salesSections(figures, writer),
+          ...noticedSections(figures, writer),
+          ...taxSections(figures, writer),
+          ...tickets,
+          ...giftSections(figures, writer),
+          ...sellerSections(figures, writer),
+        ]
+    const all = [...moneySections(figures, writer), ...cashSections(shift, figures, writer, rest), ...sales]
+    if (report.sections.length === 1) return all
+    return all.map(own => ({ ...own, title: `${own.title} · ${figures.currency}` }))
+  })
+  const redeemed = isBlind(report) ? undefined : sum(report.sections.map(({ vouchers }) => vouchers))
+  return [
+    ...byCurrency,
+    ...countSections(shift, words),
+    ...otherCountSections(shift.counts.at(-1), redeemed, writerOf(words, shift.currency)),
+  ]
+}
+
+const withoutAmounts = ({ title, lines }: PaperSection): PaperSection => ({
+  title,
+  lines: lines.map(line => (line.count ? { label: line.label, value: line.count } : line)),
+})
+
+function recordLines({ openings, tills }: ShiftReport, writer: Writer): PaperLine[] {
+  const { text, format } = writer
+  return [
+    ...fact(text.openings, format.count(openings)),
+    ...tills.flatMap(({ terminalId, receipts, running, hash }): PaperLine[] => [
+      { label: text.tillNamed(terminalId), look: 'head' },
+      ...fact(text.receipts, receipts && [...new Set(receipts)].join('–')),
+      ...Object.entries(running).map(([own, minor]) => writerOf(writer, own).amount(text.running, minor)),
+      { label: text.lastHash },
+      { label: hash, look: 'code' },
+    ]),
+  ]
+}
+
+const hashLines = (label: string, hash: string): PaperLine[] =>
+  hash
+    ? [
+        { label, look: 'head' },
+        { label: hash, look: 'code' },
+      ]
+    : []

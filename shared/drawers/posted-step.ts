@@ -1,0 +1,127 @@
+import { movedMinor } from '../selling/cash'
+import { type GoodsFlow, goodsFlowsOf } from '../codes/goods'
+import type { Order, Payment, Refund } from '../orders/order'
+import { countsAsRevenue } from '../orders/order-states'
+import type { ShiftMark } from './shift-mark'
+import { flowsOf, type TicketFlow } from '../orders/ticket-flows'
+import { sum } from '../orders/worth'
+import { amountOf, totalOf, turnoverMinor } from './figures'
+import type { Figures } from './posting'
+
+/** A sale, or a step on an order. */
+export interface OrderChange {
+  /** Absent if the order is new to the books. */
+  before?: Order
+  after: Order
+  operationId?: string
+}
+
+type Money = Figures['money'][number] & { roundingMinor: number }
+
+const isTaken = ({ status }: Payment) => status !== 'pending' && status !== 'declined'
+const isPaid = ({ status }: Refund) => status !== 'due'
+
+/** The money that has changed hands for an order, by an id that stays the same through its steps. */
+function moneyIn(order: Order | undefined): Map<string, Money> {
+  const { payments = [], refunds = [] } = order ?? {}
+  const row = (id: string, of: Payment | Refund, way: 'in' | 'out'): [string, Money] => {
+    const signed = (minor: number) => (way === 'in' ? minor : 0 - minor)
+    const amounts = { amountMinor: signed(movedMinor(of)), roundingMinor: signed(of.roundingMinor ?? 0) }
+    return [`${way} ${id}`, { method: of.method, way, count: 1, ...amounts }]
+  }
+  return new Map([
+    ...payments.filter(isTaken).map(own => row(own.paymentId, own, 'in')),
+    ...payments.filter(({ status }) => status === 'refunded').map(own => row(own.paymentId, own, 'out')),
+    ...refunds.filter(isPaid).map(own => row(`refund ${own.refundId}`, own, 'out')),
+  ])
+}
+
+function moneyMoved({ before, after }: OrderChange): Money[] {
+  const known = moneyIn(before)
+  return [...moneyIn(after)].flatMap(([id, now]): Money[] => {
+    const was = known.get(id)
+    if (!was) return now.amountMinor === 0 && now.roundingMinor === 0 ? [] : [now]
+    if (was.method === now.method) return []
+    const undone = { count: -1, amountMinor: 0 - was.amountMinor, roundingMinor: 0 - was.roundingMinor }
+    return [{ ...was, ...undone }, now].map(own => ({ ...own, way: 'corrected' }))
+  })
+}
+
+/**
+ * What a sale or a step does to the books.
+ * @param isAdvance whether a performance that starts then is on a later business day
+ */
+export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) => boolean): Figures {
+  const { before, after, operationId } = change
+  const isSold = countsAsRevenue(after) && !(before && countsAsRevenue(before))
+  const isNow = (flow: TicketFlow | GoodsFlow) =>
+    !before || (flow.operationId ? flow.operationId === operationId : isSold)
+  const flows = flowsOf(after).filter(isNow)
+  const money = moneyMoved(change)
+  const ofFlows = (part: keyof TicketFlow['worth']) => sum(flows.map(({ worth }) => worth[part]))
+  const [grossMinor, taxMinor] = [ofFlows('paidMinor'), ofFlows('taxMinor')]
+  const figures = totalOf([
+    {
+      money: money.map(({ roundingMinor: _apart, ...moved }) => moved),
+      tickets: flows
+        .filter(({ quantity, worth }) => quantity !== 0 || worth.paidMinor !== 0)
+        .map(flow => ticketRow(flow, isAdvance)),
+      taxes:
+        grossMinor === 0 ? [] : [{ basisPoints: after.taxes[0]?.basisPoints ?? 0, grossMinor, taxMinor }],
+      feesMinor: ofFlows('feeMinor'),
+      discountsMinor: ofFlows('discountMinor'),
+      roundingMinor: sum(money.map(({ roundingMinor }) => roundingMinor)),
+      vouchers: isSold ? after.discounts.filter(({ code }) => code !== undefined).length : 0,
+    },
+    ...goodsFlowsOf(after).filter(isNow).map(goodsFigures),
+  ])
+  return { ...figures, heldMinor: amountOf(money) - figures.roundingMinor - turnoverMinor(figures) }
+}
+
+/** A gift card is in no tax's gross amount: the tax is in what it pays for. */
+function goodsFigures({ line, quantity, paidMinor, taxMinor }: GoodsFlow): Partial<Figures> {
+  const moved = { way: quantity > 0 ? 'sold' : 'back', count: 1, amountMinor: paidMinor } as const
+  if (line.kind === 'gift') return { goods: [{ kind: 'gift-card', ...moved }] }
+  return {
+    goods: [{ kind: 'article', articleId: line.articleId, ...moved }],
+    taxes: [{ basisPoints: line.tax?.basisPoints ?? 0, grossMinor: paidMinor, taxMinor }],
+  }
+}
+
+const ticketRow = (
+  { line, quantity, worth }: TicketFlow,
+  isAdvance: (eventStart: string) => boolean,
+): Figures['tickets'][number] => ({
+  eventId: line.eventId,
+  priceType: line.priceType,
+  way: quantity > 0 ? 'sold' : 'back',
+  ...(line.priceMinor === 0 && { isFree: true }),
+  ...(isAdvance(line.eventStart) && { isAdvance: true }),
+  count: Math.abs(quantity),
+  amountMinor: worth.paidMinor - worth.feeMinor,
+})
+
+/** The order with `shift` on each payment and refund whose money this step moves. */
+export function withMoneyMarked({ before, after }: OrderChange, shift: ShiftMark): Order {
+  const known = moneyIn(before)
+  const isNew = (own: Payment) => isTaken(own) && known.get(`in ${own.paymentId}`)?.method !== own.method
+  return {
+    ...after,
+    payments: after.payments.map(own => (isNew(own) ? { ...own, shift } : own)),
+    refunds: after.refunds.map(own =>
+      isPaid(own) && !known.has(`out refund ${own.refundId}`) ? { ...own, shift } : own,
+    ),
+  }
+}
+
+const waitingCash = (order?: Order) =>
+  order?.payments.filter(({ method, status }) => method === 'cash' && status === 'pending').length ?? 0
+
+/** Whether a step moves cash, or takes cash that waits beside a card. */
+export const handlesCash = (change: OrderChange): boolean =>
+  waitingCash(change.after) > waitingCash(change.before) ||
+  moneyMoved(change).some(own => own.method === 'cash')
+
+/** Whether cash was handed over beside a card earlier, and this step takes no other payment. */
+export const settlesWaitingCash = ({ before, after }: OrderChange): boolean =>
+  waitingCash(before) > 0 && after.payments.length === before?.payments.length

@@ -1,0 +1,176 @@
+import { z } from 'zod'
+import { type CardDay, cardDay } from '../cards/card-terminal'
+import { instant } from '../events/event'
+import { id, nameId } from '../base/ids'
+import { currency } from '../base/money'
+import { amountOf, merged, tallied, totalOf, turnoverMinor } from './figures'
+import { type Movement, movedInto, movementKind } from './movement'
+import { figures, type Posting, tally } from './posting'
+import { cashSums, type Shift, shift } from './shift'
+
+const signed = z.number().int()
+
+/** A shift's figures in one currency. */
+const section = figures.extend({
+  currency,
+  /** Each seller's sales and steps, and their turnover. */
+  sellers: z.array(tally.extend({ username: z.string() })),
+  /** Negative amounts left the drawer. */
+  movements: z.array(tally.extend({ kind: movementKind })),
+  /** The voids among the refunds. */
+  voids: tally.optional(),
+  /** The invoices that were issued. They are no money yet. */
+  invoices: tally.optional(),
+  /** Each cash out, with what it was for. A reversal is positive. */
+  cashOut: z.array(z.looseObject({ reason: z.string(), amountMinor: signed })).optional(),
+  /** The float, the cash in `money` and the movements. Absent in a cashier's X report, since they count blind. */
+  expectedMinor: signed.optional(),
+})
+export type Section = z.infer<typeof section>
+
+/** What a shift did at one till. */
+const tillPart = z.looseObject({
+  terminalId: id,
+  /** The numbers of its first and last receipt. */
+  receipts: z.tuple([signed, signed]).optional(),
+  /** The till's turnover since its first posting, by currency. */
+  running: z.record(currency, signed),
+  /** The hash of its last posting's audit record, which seals all earlier ones. */
+  hash: z.string(),
+})
+
+/** The figures of an X or a Z report. */
+export const shiftReport = z.looseObject({
+  /** The shift's own currency comes first. */
+  sections: z.array(section),
+  tills: z.array(tillPart),
+  /** How often the drawer was opened without a sale. */
+  openings: signed,
+})
+export type ShiftReport = z.infer<typeof shiftReport>
+
+/** A closed shift with its Z report. Only `approved` is added later. */
+export const closing = z.looseObject({
+  /** The number of the Z report. */
+  z: z.number().int().min(1),
+  shift,
+  report: shiftReport,
+  /** The cluster's revision at which the report was worked out. */
+  revision: signed,
+  at: instant,
+  by: nameId,
+  terminalId: id,
+  /** What stays in the drawer. The other cash went to the safe. */
+  rest: cashSums,
+  /** The ends of day that its tills' card terminals had made for its business day. */
+  cardDays: z.array(cardDay).optional(),
+  version: z.string().optional(),
+  previousHash: z.string(),
+  /** Seals the fields above. */
+  hash: z.string(),
+  /** The closer's words on a difference. */
+  note: z.string().max(300).optional(),
+  /** What each event and its price types were called then, by their ids. */
+  labels: z.record(id, z.looseObject({ name: z.string(), start: instant, prices: z.record(id, z.string()) })),
+  approved: z.looseObject({ at: instant, by: nameId }).optional(),
+})
+export type Closing = z.infer<typeof closing>
+
+/** A posting with what its audit record says beside it. */
+export interface Posted {
+  posting: Posting
+  terminalId: string
+  actor: string
+  orderId: string
+  orderNumber: string
+  action?: string
+  at?: string
+  hash: string
+}
+
+/** Everything that happened in a shift. Each till's postings are in the order in which they were made. */
+export interface ShiftRecords {
+  posted: readonly Posted[]
+  movements: readonly Movement[]
+  openings: number
+  invoices?: readonly { currency: string; amountMinor: number }[]
+}
+
+/** Adds a shift up. The same records always give the same report. */
+export function reportOf(
+  of: Shift,
+  { posted, movements, openings, invoices = [] }: ShiftRecords,
+): ShiftReport {
+  const used = [...posted.map(({ posting }) => posting), ...movements].map(own => own.currency)
+  const currencies = new Set([of.currency, ...[...Object.keys(of.float), ...used].sort()])
+  const sections = [...currencies].map(code =>
+    sectionOf(
+      of,
+      code,
+      posted.filter(({ posting }) => posting.currency === code),
+      movements.filter(own => own.currency === code),
+      invoices.filter(own => own.currency === code),
+    ),
+  )
+  return { sections, tills: tillsOf(posted), openings }
+}
+
+function sectionOf(
+  of: Shift,
+  code: string,
+  posted: Posted[],
+  movements: Movement[],
+  invoices: { amountMinor: number }[],
+): Section {
+  const total = totalOf(posted.map(({ posting }) => posting))
+  const sold = posted.map(own => ({ username: own.actor, count: 1, amountMinor: turnoverMinor(own.posting) }))
+  const moved = movements.map(own => ({ kind: own.kind, count: 1, amountMinor: movedInto(of.number, own) }))
+  const cashMinor = amountOf(total.money.filter(({ method }) => method === 'cash'))
+  const voids = posted.flatMap(own =>
+    own.action === 'void' ? { amountMinor: turnoverMinor(own.posting) } : [],
+  )
+  const cashOut = movements
+    .filter(({ kind }) => kind === 'petty-cash')
+    .map(own => ({ reason: own.reason, amountMinor: movedInto(of.number, own) }))
+  const tallyOf = (rows: { amountMinor: number }[]) => ({ count: rows.length, amountMinor: amountOf(rows) })
+  return {
+    ...total,
+    ...(voids.length > 0 && { voids: tallyOf(voids) }),
+    ...(invoices.length > 0 && { invoices: tallyOf(invoices) }),
+    ...(cashOut.length > 0 && { cashOut }),
+    currency: code,
+    sellers: merged(sold, tallied, ({ username }) => username),
+    movements: merged(moved, tallied, ({ kind, amountMinor }) => `${kind} ${amountMinor < 0}`),
+    expectedMinor: (of.float[code] ?? 0) + cashMinor + amountOf(moved),
+  }
+}
+
+function tillsOf(posted: readonly Posted[]): ShiftReport['tills'] {
+  const tills = new Map<string, ShiftReport['tills'][number]>()
+  for (const { terminalId, posting, hash } of posted) {
+    const { receipt } = posting
+    const till = tills.get(terminalId) ?? { terminalId, running: {}, hash }
+    tills.set(terminalId, till)
+    till.hash = hash
+    till.running[posting.currency] = posting.runningMinor
+    if (receipt !== undefined) till.receipts = [till.receipts?.[0] ?? receipt, receipt]
+  }
+  return [...tills.values()].sort((one, other) => (one.terminalId < other.terminalId ? -1 : 1))
+}
+
+/** The ends of day of the card terminals at a shift's tills. */
+export const cardDaysOf = ({ day, stints }: Shift, all: readonly CardDay[]): CardDay[] =>
+  all.filter(own => own.day === day && stints.some(({ terminalId }) => terminalId === own.terminalId))
+
+/** The report without the cash that the drawer should hold. */
+export const blinded = (report: ShiftReport): ShiftReport => ({
+  ...report,
+  sections: report.sections.map(({ expectedMinor: _hidden, money, ...shown }) => ({
+    ...shown,
+    money: money.filter(({ method }) => method !== 'cash'),
+  })),
+})
+
+/** The cash that the last count found, less what was expected: negative if cash is missing. */
+export const differenceMinor = ({ counts }: Shift, { currency: code, expectedMinor = 0 }: Section): number =>
+  (counts.at(-1)?.cash[code] ?? 0) - expectedMinor

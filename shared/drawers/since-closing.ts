@@ -1,0 +1,63 @@
+import type { ReportValue } from '../reports/contract'
+import { sum } from '../orders/worth'
+import { amountOf, merged } from './figures'
+import type { Movement } from './movement'
+import { type Closing, differenceMinor } from './report'
+
+/** What the orders say was taken in one way, at one till, in one shift or in none. */
+export interface Taken {
+  shift: number | undefined
+  terminalId: string
+  till: string
+  method: string
+  amountMinor: number
+}
+
+/** The rows of the report `by-shift`. */
+export const takenIn = (rows: readonly (readonly ReportValue[])[]): Taken[] =>
+  rows.map(([shift, terminalId, till, method, amountMinor]) => ({
+    shift: shift === null ? undefined : Number(shift),
+    terminalId: String(terminalId),
+    till: String(till),
+    method: String(method),
+    amountMinor: Number(amountMinor),
+  }))
+
+export const sectionOf = ({ report }: Closing, currency: string) =>
+  report.sections.find(own => own.currency === currency)
+
+/** The books as they are now, in one currency. */
+interface Books {
+  currency: string
+  taken: readonly Taken[]
+  movements: readonly Movement[]
+}
+
+/** A Z report is sealed. This says what has changed about its shift since, and how much of its difference is left. */
+export function sinceClosing(closing: Closing, { currency, taken, movements }: Books) {
+  const { shift } = closing
+  const section = sectionOf(closing, currency)
+  const reported = (section?.money ?? []).map(own => ({
+    method: String(own.method),
+    amountMinor: -own.amountMinor,
+  }))
+  const ordered = taken.filter(own => own.shift === shift.number)
+  const apart = merged([...reported, ...ordered], ['amountMinor'], ({ method }) => method)
+  /** How much more the orders have than the report. Booking a payment to another method leaves it at 0. */
+  const disagreesMinor = amountOf(apart)
+  /** Cash that was booked to cards later; negative for the other way. */
+  const rebookedMinor =
+    disagreesMinor === 0 ? 0 - amountOf(apart.filter(({ method }) => method === 'cash')) : 0
+  const corrections = movements.filter(
+    own => own.corrects?.number === shift.number && own.currency === currency,
+  )
+  /** What corrections have put into the safe. */
+  const correctedMinor = sum(corrections.map(({ to, amountMinor }) => (to ? amountMinor : -amountMinor)))
+  const countedMinor = section ? differenceMinor(shift, section) : 0
+  return {
+    disagreesMinor,
+    rebookedMinor,
+    correctedMinor,
+    leftMinor: countedMinor + rebookedMinor + correctedMinor,
+  }
+}

@@ -1,0 +1,200 @@
+import { z } from 'zod'
+import { blockWhy } from '../selling/block'
+import { area, event, eventStatus, instant, price, ticketType } from './event'
+import { id } from '../base/ids'
+import { amountMinor, priceMinor } from '../base/money'
+import { slotState } from '../selling/occupancy'
+import { fixture, stage, zone } from '../halls/venue'
+import { refusing } from '../contract/refusals'
+import { standingArea } from '../halls/plan'
+import { makeEventsContract } from './make-events'
+import { feedOf, reads, resume, writes } from '../contract/procedure'
+
+/**
+ * A row of the events list, with its availability. Counts are slots: `left` = capacity − sold − reserved − held −
+ * blocked, less the seats that are taken out for a wheelchair place.
+ */
+export const eventSummary = z.looseObject({
+  eventId: z.string(),
+  name: z.string(),
+  presenter: z.string().optional(),
+  type: z.string(),
+  location: z.string(),
+  start: z.string(),
+  end: z.string().optional(),
+  salesUntil: z.string().optional(),
+  status: eventStatus,
+  currency: z.string(),
+  fromMinor: z.number().optional(),
+  capacity: z.number(),
+  left: z.number(),
+  sold: z.number(),
+  held: z.number(),
+  blocked: z.number(),
+})
+export type EventSummary = z.infer<typeof eventSummary>
+
+/** What a poster says of an event. The schema drops every other field of a summary, such as how many places are sold. */
+const announcedEvent = z.object(
+  eventSummary.pick({
+    eventId: true,
+    name: true,
+    type: true,
+    location: true,
+    start: true,
+    status: true,
+    left: true,
+  }).shape,
+)
+export type AnnouncedEvent = z.infer<typeof announcedEvent>
+
+const listFeedOf = <Row extends z.ZodType>(row: Row) =>
+  feedOf(
+    z.looseObject({ events: z.array(row) }),
+    z.looseObject({ changed: z.array(row), removed: z.array(z.string()) }),
+  )
+
+/**
+ * One area of a house: what it is, where its seats stand, and who has its slots (`states`: shared/selling/occupancy).
+ */
+const houseArea = z.looseObject({
+  area,
+  /**
+   * The section as JSON text (shared/halls/venue), so that the page reads 50,000 seats only once, to lay them out. As
+   * objects, every layer on the way would traverse them, which takes half a second.
+   */
+  sectionJson: z.string().optional(),
+  states: z.string(),
+  /** The id of the holding terminal, for each `held` slot. */
+  holders: z.record(z.string(), z.string()),
+  /** The reason for each blocked slot. Omitted if nothing is blocked, or no reason can be read. */
+  blocks: z.record(z.string(), blockWhy).optional(),
+})
+export type HouseArea = z.infer<typeof houseArea>
+
+export const house = z.looseObject({
+  event,
+  stages: z.array(stage),
+  /** These three come from the event's plan, if it has one. */
+  zones: z.array(zone).optional(),
+  standing: z.array(standingArea).optional(),
+  fixtures: z.array(fixture).optional(),
+  ticketTypes: z.array(ticketType),
+  /** The house's list of price types, in the order of their keys. */
+  priceTypes: z.array(price.pick({ priceType: true, name: true })).optional(),
+  areas: z.array(houseArea),
+})
+export type House = z.infer<typeof house>
+
+/**
+ * The changes of one revision: edited records in full, and `[slot, state, detail?]` by area. The detail is the terminal
+ * of a hold, or the reason of a block.
+ */
+export const houseChange = z.looseObject({
+  event: event.optional(),
+  ticketTypes: z.array(ticketType).optional(),
+  slots: z
+    .record(
+      z.string(),
+      z.array(z.tuple([z.number(), z.enum(slotState), z.union([z.string(), blockWhy]).optional()])),
+    )
+    .optional(),
+})
+export type HouseChange = z.infer<typeof houseChange>
+
+const find = z.strictObject({
+  /** Words or beginnings of words. */
+  text: z.string().max(200).default(''),
+  type: z.string().max(60).optional(),
+  location: z.string().max(120).optional(),
+  withTicketsLeft: z.boolean().default(false),
+  limit: z.number().int().min(1).max(500).default(200),
+})
+
+/** The sales window. `null` means the default for that end: at once, until half an hour after the event's start. */
+const salesWindow = { from: instant.nullable(), until: instant.nullable() }
+const isForward = ({ from, until }: { from: string | null; until: string | null }) =>
+  !from || !until || Date.parse(from) < Date.parse(until)
+const backwards = { path: ['until'], message: 'ends before it begins' }
+
+const limit = z.number().int().min(1).nullable()
+const capacity = z.number().int().min(0).max(1_000_000)
+
+/** When two users change the same value concurrently, the second gets `EDITED_MEANWHILE`. */
+const cannotEdit = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
+/** For edits that write all ticket types of an event, which also fail if there are too many types. */
+const cannotEditAll = { ...cannotEdit, ...refusing('LIMIT_EXCEEDED') }
+
+/** Events, their availability, and the edits a manager makes while selling goes on. */
+export const eventsContract = {
+  ...makeEventsContract,
+
+  /** Every event that has not ended, live. */
+  feed: reads('cashier').input(z.strictObject({ resume })).output(listFeedOf(eventSummary)),
+  /** The same events without their sales, for the screens that need no sign-in. */
+  programme: reads('anyone').input(z.strictObject({ resume })).output(listFeedOf(announcedEvent)),
+  /** One event's house, live. */
+  house: reads('cashier')
+    .input(z.strictObject({ eventId: id, resume }))
+    .output(feedOf(house, houseChange))
+    .errors(refusing('NOT_FOUND')),
+  /** Ids of matching events, best first. `why` has the matching words, if the events list does not show them. */
+  search: reads('cashier')
+    .input(find)
+    .output(
+      z.looseObject({
+        eventIds: z.array(z.string()),
+        why: z.record(z.string(), z.string()).default({}),
+      }),
+    ),
+
+  setTicketTypeState: writes('manager')
+    .input(z.strictObject({ eventId: id, type: id, state: z.enum(['on-sale', 'closed']) }))
+    .output(ticketType)
+    .errors(cannotEdit),
+  /** `seenMinor`: the price that the editor saw. */
+  setPrice: writes('manager')
+    .input(
+      z.strictObject({
+        eventId: id,
+        type: id,
+        priceType: id,
+        priceMinor,
+        seenMinor: amountMinor,
+      }),
+    )
+    .output(ticketType)
+    .errors(cannotEdit),
+  /** How many of a ticket type one order may have; `null` is any number. */
+  setLimit: writes('manager')
+    .input(z.strictObject({ eventId: id, type: id, perOrder: limit, seenPerOrder: limit }))
+    .output(ticketType)
+    .errors(cannotEdit),
+  setTicketTypeWindow: writes('manager')
+    .input(z.strictObject({ eventId: id, type: id, ...salesWindow }).refine(isForward, backwards))
+    .output(ticketType)
+    .errors(cannotEdit),
+  setSalesWindow: writes('manager')
+    .input(z.strictObject({ eventId: id, ...salesWindow }).refine(isForward, backwards))
+    .output(event)
+    .errors(cannotEditAll),
+  /** Opens or closes the sale of a whole event. */
+  setEventState: writes('manager')
+    .input(z.strictObject({ eventId: id, state: z.enum(['on-sale', 'closed']) }))
+    .output(event)
+    .errors({ ...cannotEditAll, ...refusing('NOT_ON_SALE') }),
+  /** Resizes a standing area, but not below the number of its claimed places. */
+  setCapacity: writes('manager')
+    .input(z.strictObject({ eventId: id, areaId: id, capacity, seenCapacity: capacity }))
+    .output(area)
+    .errors({ ...cannotEditAll, ...refusing('CAPACITY_CLAIMED') }),
+  /**
+   * Stops selling at once, and empties the baskets that have the event's tickets so that nobody pays for them. The
+   * orders are refunded afterwards; the event's `cancellation.done` is set when all are. Calling it again continues the
+   * refunds at this terminal.
+   */
+  cancel: writes('manager')
+    .input(z.strictObject({ eventId: id }))
+    .output(event)
+    .errors(cannotEditAll),
+}

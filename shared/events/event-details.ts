@@ -1,0 +1,94 @@
+import { z } from 'zod'
+import { type Event, instant, type event as storedEvent } from './event'
+import { currency } from '../base/money'
+
+/**
+ * All fields of an event's form; an unset field is an empty text or `null`. For `salesFrom` and `salesUntil`, `null`
+ * means the default: at once, until half an hour after the event's start.
+ */
+export const eventDetails = z
+  .strictObject({
+    name: z.string().trim().min(1).max(160),
+    presenter: z.string().trim().max(160),
+    type: z.string().trim().min(1).max(60),
+    location: z.string().trim().min(1).max(120),
+    description: z.string().trim().max(4_000),
+    start: instant,
+    end: instant.nullable().default(null),
+    doors: instant.nullable(),
+    salesFrom: instant.nullable(),
+    salesUntil: instant.nullable(),
+    currency,
+  })
+  .refine(({ start, end }) => !end || Date.parse(end) > Date.parse(start), {
+    path: ['end'],
+    message: 'ends before it starts',
+  })
+  .refine(({ doors, start }) => !doors || Date.parse(doors) <= Date.parse(start), {
+    path: ['doors'],
+    message: 'opens after the start',
+  })
+  .refine(
+    ({ salesFrom: from, salesUntil: until }) => !from || !until || Date.parse(from) < Date.parse(until),
+    {
+      path: ['salesUntil'],
+      message: 'ends before it begins',
+    },
+  )
+export type EventDetails = z.infer<typeof eventDetails>
+export type EventField = keyof EventDetails
+/** A field that the stored event lacks does not compile. */
+export const eventFields = eventDetails.keyof().options satisfies (keyof typeof storedEvent.shape)[]
+
+/** The form's fields for this event. */
+export function detailsOf(event: Event): EventDetails {
+  const { name, presenter = '', type, location, description, start, currency } = event
+  const { end = null, doors = null, salesFrom = null, salesUntil = null } = event
+  return { name, presenter, type, location, description, start, end, doors, salesFrom, salesUntil, currency }
+}
+
+/** The event with the form's fields applied; its other fields stay. */
+export function withDetails(
+  event: Pick<Event, 'eventId' | 'slug' | 'venueId' | 'status'> & Partial<Event>,
+  details: EventDetails,
+): Event {
+  const {
+    presenter: _presenter,
+    end: _end,
+    doors: _doors,
+    salesFrom: _from,
+    salesUntil: _until,
+    ...others
+  } = event
+  const { presenter, end, doors, salesFrom, salesUntil, ...always } = details
+  return {
+    ...others,
+    ...always,
+    ...(presenter && { presenter }),
+    ...(end && { end }),
+    ...(doors && { doors }),
+    ...(salesFrom && { salesFrom }),
+    ...(salesUntil && { salesUntil }),
+  }
+}
+
+/**
+ * `Harbour Lights: Sola Vey` as `harbour-lights-sola-vey`: for addresses, and the beginning of ids. Letters of other
+ * scripts fall away.
+ */
+export function slugOf(name: string): string {
+  return name
+    .normalize('NFKD')
+    .replace(/\p{M}+/gu, '')
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-+|-+$/g, '')
+    .slice(0, 60)
+    .replace(/-+$/, '')
+}
+
+/** `ticket`, or `ticket-2`, `ticket-3`… where that is taken. */
+export function freeId(wanted: string, taken: readonly string[]): string {
+  if (!taken.includes(wanted)) return wanted
+  for (let n = 2; ; n++) if (!taken.includes(`${wanted}-${n}`)) return `${wanted}-${n}`
+}

@@ -1,0 +1,200 @@
+import { z } from 'zod'
+import { id, nameId } from '../base/ids'
+import { dayLater } from '../base/local-time'
+import { amountMinor, currency } from '../base/money'
+
+export const instant = z.iso.datetime()
+
+export const eventStatus = z.enum(['draft', 'on-sale', 'closed', 'cancelled', 'archived', 'other'])
+export type EventStatus = z.infer<typeof eventStatus>
+
+/**
+ * The progress of an event's cancellation. Until `done`, `terminalId` refunds its orders; if that terminal is gone, any
+ * other does. Each of these refunds carries `operationId`.
+ */
+const cancellation = z.looseObject({
+  operationId: id,
+  terminalId: id,
+  by: nameId,
+  at: instant,
+  done: z.boolean(),
+})
+
+/** Names one version of a hall's layout. */
+export const planVersionId = z.looseObject({ hallId: id, layoutId: id, version: z.number().int().min(1) })
+export type PlanVersionId = z.infer<typeof planVersionId>
+
+/**
+ * An event's last move to another plan. Until `done`, `terminalId` gives party after party
+ * its new seats; if that terminal is gone, any other does.
+ */
+const move = z.looseObject({
+  operationId: id,
+  terminalId: id,
+  by: nameId,
+  done: z.boolean(),
+  /** The areas in which tickets may still have the old plan's words. */
+  relabelling: z.array(id),
+  /** Whether this move or an earlier one changed anybody's ticket. */
+  hasGuests: z.boolean(),
+})
+export type EventMove = z.infer<typeof move>
+
+/** Something tickets are sold for. Instants are UTC; the venue's zone turns them into the time on the ticket. */
+export const event = z.looseObject({
+  eventId: id,
+  name: z.string().min(1).max(160),
+  slug: z.string().max(160),
+  description: z.string().max(4_000),
+  presenter: z.string().max(160).optional(),
+  location: z.string().min(1).max(120),
+  type: z.string().min(1).max(60),
+  start: instant,
+  /**
+   * For an event that people can come to at any time, such as a festival or an exhibition. It is sold and listed until
+   * then.
+   */
+  end: instant.optional(),
+  doors: instant.optional(),
+  venueId: id,
+  status: eventStatus,
+  currency,
+  salesFrom: instant.optional(),
+  salesUntil: instant.optional(),
+  cancellation: cancellation.optional(),
+  /** Its start before the last change, and how often the start has changed since the event was a draft. */
+  rescheduled: z.looseObject({ from: instant, times: z.number().int().min(1) }).optional(),
+  /** The version of a hall's plan that the event is sold on. */
+  plan: planVersionId.optional(),
+  move: move.optional(),
+  /** The performances of one production share this id. */
+  productionId: id.optional(),
+  /** Visitors may cancel their reservations themselves. */
+  visitorsCancel: z.boolean().optional(),
+  /** For an event from TickETCD: its id, and its date as it was spelled there. */
+  imported: z.looseObject({ id: z.string(), date: z.string() }).optional(),
+})
+export type Event = z.infer<typeof event>
+
+/** A part of an event's house. The area owns its slots: whatever is sold there claims one of them. */
+export const area = z.discriminatedUnion('kind', [
+  z.looseObject({
+    kind: z.literal('seated'),
+    eventId: id,
+    areaId: id,
+    name: z.string().min(1).max(80),
+    venueId: id,
+    sectionId: id,
+    sectionVersion: z.number().int().min(1),
+    /** Every slot of the section is below it. */
+    capacity: z.number().int().min(0).max(1_000_000),
+    /** How many people the section seats, where that is not `capacity`: other versions may have some of its slots. */
+    places: z.number().int().min(0).optional(),
+  }),
+  z.looseObject({
+    kind: z.literal('general-admission'),
+    eventId: id,
+    areaId: id,
+    name: z.string().min(1).max(80),
+    capacity: z.number().int().min(0).max(1_000_000),
+    /** Slots below `capacity` that are blocked to shrink the area, because a claimed slot above them has to stay. */
+    withdrawn: z.array(z.number().int().min(0)).optional(),
+  }),
+])
+export type Area = z.infer<typeof area>
+
+/** Adult, child, comp…: which of a ticket type's prices is paid. `name` is what the cashier and the ticket say. */
+export const price = z.looseObject({
+  priceType: id,
+  name: z.string().min(1).max(40),
+  priceMinor: amountMinor,
+  /** `priceMinor` is one sum for a party of so many people, such as a family. It is sold to whole parties only. */
+  party: z.number().int().min(2).max(20).optional(),
+  /** The price is sold only in an order with at least so many tickets at this price type for the event. */
+  fromCount: z.number().int().min(2).max(2_000).optional(),
+})
+export type Price = z.infer<typeof price>
+
+/** A price without its amount, as the house's list of price types has it. */
+export const priceKind = price.omit({ priceMinor: true })
+export type PriceKind = Pick<Price, 'priceType' | 'name' | 'party' | 'fromCount'>
+
+/** Tills of release 0.6.0 sell at most eight prices of a ticket type, and only prices for one ticket each. */
+export const needsNewerTills = (prices: readonly Pick<Price, 'party' | 'fromCount'>[]): boolean =>
+  prices.length > 8 || prices.some(({ party, fromCount }) => party || fromCount)
+
+/** How many prices a ticket type may have. */
+export const pricesAtMost = 60
+
+/**
+ * Something on sale for an event: a whole general-admission area, or the seats of the zones it names. `rank` orders it
+ * on the screen. Every hold compares its revision, so no hold succeeds with data from before an edit.
+ */
+export const ticketType = z.looseObject({
+  eventId: id,
+  type: id,
+  name: z.string().min(1).max(80),
+  note: z.string().max(160).optional(),
+  rank: z.number().int().min(0).max(10_000),
+  sells: z.discriminatedUnion('by', [
+    z.looseObject({ by: z.literal('area'), areaId: id }),
+    z.looseObject({ by: z.literal('zones'), zones: z.array(id).min(1) }),
+  ]),
+  prices: z.array(price).min(1).max(pricesAtMost),
+  limits: z.looseObject({ perOrder: z.number().int().min(1).optional() }).default({}),
+  /** For a pass that is valid on some days of its event: the start of each such day on the house's clock. */
+  validOn: z.array(instant).optional(),
+  state: z.enum(['on-sale', 'closed']),
+  salesFrom: instant.optional(),
+  salesUntil: instant.optional(),
+})
+export type TicketType = z.infer<typeof ticketType>
+
+/** How many ticket types an event may have: an edit of the event writes them all in one request of at most 1.5 MiB. */
+export const ticketTypesAtMost = 500
+
+/** By default an event stops selling half an hour after its start. */
+const salesAfterStartMs = 30 * 60_000
+
+type Timed = Pick<Event, 'start' | 'end' | 'salesUntil'>
+
+/** When an event stops selling, in epoch milliseconds. */
+export const salesEndMs = ({ start, end, salesUntil = end }: Timed): number =>
+  salesUntil ? Date.parse(salesUntil) : Date.parse(start) + salesAfterStartMs
+
+/**
+ * Why `type` of `event` cannot be sold at `nowMs` (epoch milliseconds), or undefined when it can.
+ * @param timeZone the house's, in which a pass's day may have 23 or 25 hours
+ */
+export function whyNotOnSale(
+  event: Event,
+  type: TicketType,
+  nowMs: number,
+  timeZone = 'UTC',
+): 'cancelled' | 'closed' | 'not-yet' | 'ended' | undefined {
+  if (event.status === 'cancelled') return 'cancelled'
+  if (event.status !== 'on-sale' || type.state === 'closed') return 'closed'
+  const from = [event.salesFrom, type.salesFrom].filter(at => at !== undefined)
+  if (from.some(at => Date.parse(at) > nowMs)) return 'not-yet'
+  if (salesEndMs(event) <= nowMs || (type.salesUntil && Date.parse(type.salesUntil) <= nowMs)) return 'ended'
+  const isOver = (day: string) => dayLater(Date.parse(day), timeZone) <= nowMs
+  return type.validOn?.length && type.validOn.every(isOver) ? 'ended' : undefined
+}
+
+/**
+ * How long after its start, or its end, an event stays in the list, for late buyers and for questions at the window.
+ */
+const listedAfterStartMs = 12 * 3_600_000
+
+/** Whether an event still belongs in the list at `nowMs` (epoch milliseconds). */
+export function isListed(event: Timed, nowMs: number): boolean {
+  return Math.max(Date.parse(event.end ?? event.start) + listedAfterStartMs, salesEndMs(event)) >= nowMs
+}
+
+/** How many slots an area lost by shrinking. They are stored as blocks, but count neither as places nor as blocked. */
+export const withdrawnOf = (area: Area): number =>
+  area.kind === 'general-admission' ? (area.withdrawn?.length ?? 0) : 0
+
+/** How many places an area has: the number that was typed. */
+export const placeCount = (area: Area): number =>
+  area.kind === 'seated' ? (area.places ?? area.capacity) : area.capacity - withdrawnOf(area)

@@ -1,0 +1,78 @@
+import { z } from 'zod'
+import { Refusal } from '../contract/refusals'
+import { event, price, ticketType } from './event'
+
+/** The lists of a house, each with the shape of its names. */
+export const listedNames = {
+  priceTypes: price.shape.name,
+  ticketTypes: ticketType.shape.name,
+  eventTypes: event.shape.type,
+  locations: event.shape.location,
+}
+export type ListName = keyof typeof listedNames
+export const listNames = Object.keys(listedNames) as ListName[]
+
+/** Only a price type has more than a name. */
+export const listEntry = z.object({
+  name: z.string(),
+  priceType: price.shape.priceType.optional(),
+  party: price.shape.party,
+  fromCount: price.shape.fromCount,
+})
+export type ListEntry = z.infer<typeof listEntry>
+
+/** What identifies an entry in its list. */
+export const keyOfEntry = ({ priceType, name }: ListEntry): string => priceType ?? name
+
+const typedEntry = listEntry.extend({ name: z.string().trim() }).strict()
+
+/** One change to a list. It names only the entries that it is about, so two managers can edit one list at once. */
+export const listChange = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('add'), wanted: typedEntry }),
+  z.strictObject({ kind: z.literal('edit'), seen: listEntry, wanted: typedEntry }),
+  /** `before: null` moves the entry to the end. */
+  z.strictObject({ kind: z.literal('move'), key: z.string(), before: z.string().nullable() }),
+  z.strictObject({ kind: z.literal('remove'), key: z.string() }),
+])
+export type ListChange = z.infer<typeof listChange>
+
+const plain = (name: string) => name.trim().normalize().toLowerCase()
+
+/** Whether a cashier could not tell two names apart. */
+export const isSameName = (a: string, b: string): boolean => plain(a) === plain(b)
+
+/** Whether two price types are for the same number of tickets. */
+export const isSameRule = (a: ListEntry, b: ListEntry): boolean =>
+  a.party === b.party && a.fromCount === b.fromCount
+
+const isSame = (a: ListEntry, b: ListEntry) => a.name === b.name && isSameRule(a, b)
+
+/**
+ * The list after a change. Making a change twice is the same as making it once. A name that is changed to another one
+ * of the list merges with it; price types never merge.
+ * @throws Refusal `EDITED_MEANWHILE` if somebody else has changed the entry, or has taken the name
+ */
+export function changedList(entries: readonly ListEntry[], change: ListChange): ListEntry[] {
+  const at = (key: string | null) => entries.findIndex(entry => keyOfEntry(entry) === key)
+  if (change.kind === 'remove') return entries.filter(entry => keyOfEntry(entry) !== change.key)
+  if (change.kind === 'move') {
+    const [from, to] = [at(change.key), change.before === null ? entries.length : at(change.before)]
+    const moved = entries[from]
+    if (!moved || to < 0) throw new Refusal('EDITED_MEANWHILE', { what: moved?.name ?? change.key })
+    return entries.toSpliced(from, 1).toSpliced(to > from ? to - 1 : to, 0, moved)
+  }
+  const { wanted } = change
+  const existing = entries[at(keyOfEntry(wanted))]
+  const isDone = existing !== undefined && isSame(existing, wanted)
+  const own = change.kind === 'edit' ? entries[at(keyOfEntry(change.seen))] : undefined
+  if (isDone) return entries.filter(entry => entry === existing || entry !== own)
+  const isTaken = entries.some(entry => entry !== own && isSameName(entry.name, wanted.name))
+  if (change.kind === 'add') {
+    if (existing || isTaken) throw new Refusal('EDITED_MEANWHILE', { what: wanted.name })
+    return [...entries, wanted]
+  }
+  if (!own || !isSame(own, change.seen) || (isTaken && own.priceType))
+    throw new Refusal('EDITED_MEANWHILE', { what: change.seen.name })
+  const { name, party, fromCount } = wanted
+  return entries.map(entry => (entry === own ? { ...own, name, party, fromCount } : entry))
+}

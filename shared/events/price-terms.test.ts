@@ -1,0 +1,61 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { ticketsMinor } from '../orders/order'
+import { partyOf, termsOf, unmetPrice, withPartyShares } from './price-terms'
+
+const tickets = (
+  length: number,
+  price: Parameters<typeof termsOf>[0],
+  ticketType = 'stalls',
+  eventId = 'may',
+) =>
+  Array.from({ length }, (_, slot) => ({
+    eventId,
+    slot,
+    ticketType,
+    priceType: price.party ? 'family' : 'group',
+    priceName: price.party ? 'Family' : 'Group',
+    priceMinor: price.priceMinor,
+    ...termsOf(price),
+  }))
+const family = { priceMinor: 50_02, party: 4 }
+const group = { priceMinor: 9_00, fromCount: 10 }
+
+it('spreads a sum so that every whole party adds up to it, whichever tickets were taken out before', () => {
+  const sizes = fc.record({ priceMinor: fc.nat(100_000), party: fc.integer({ min: 2, max: 20 }) })
+  fc.assert(
+    fc.property(sizes, fc.nat(19), (price, from) => {
+      const three = withPartyShares(tickets(3 * price.party, price))
+      const two = withPartyShares(three.toSpliced(from % price.party, price.party))
+      for (const line of two) expect(ticketsMinor(partyOf(two, line))).toBe(price.priceMinor)
+    }),
+  )
+})
+
+it('keeps an overridden price, and a party that was held at another sum', () => {
+  const repriced = { listedMinor: 0, reason: 'Friend', approvedBy: 'ines' }
+  const [first, ...others] = tickets(4, family)
+  const lines = [...(first ? [{ ...first, priceMinor: 0, repriced }] : []), ...others]
+  const shared = withPartyShares([...lines, ...tickets(4, { ...family, priceMinor: 60_00 })])
+  expect(shared.map(line => line.priceMinor)).toEqual([0, 12_51, 12_50, 12_50, 15_00, 15_00, 15_00, 15_00])
+  expect(shared[0]).toMatchObject({ repriced: { listedMinor: 12_51 } })
+})
+
+it('wants each party whole in one zone', () => {
+  expect(unmetPrice(tickets(8, family))).toBeUndefined()
+  expect(unmetPrice(tickets(7, family))).toEqual({ name: 'Family', rule: 'party', needs: 4, has: 7 })
+  expect(unmetPrice([...tickets(2, family), ...tickets(2, family, 'balcony')])).toMatchObject({ has: 2 })
+})
+
+it('counts the tickets of a group over all zones of one event', () => {
+  expect(unmetPrice([...tickets(6, group), ...tickets(4, group, 'balcony')])).toBeUndefined()
+  const twoDates = [...tickets(6, group), ...tickets(4, group, 'stalls', 'june')]
+  expect(unmetPrice(twoDates)).toEqual({ name: 'Group', rule: 'from', needs: 10, has: 6 })
+})
+
+it('lets an exchange reseat what is left of a party or a group, but not add to it', () => {
+  expect(unmetPrice(tickets(3, family), tickets(3, family))).toBeUndefined()
+  expect(unmetPrice(tickets(8, group), tickets(8, group, 'balcony'))).toBeUndefined()
+  expect(unmetPrice(tickets(5, family), tickets(4, family))).toMatchObject({ rule: 'party', has: 5 })
+  expect(unmetPrice(tickets(9, group), tickets(8, group))).toMatchObject({ rule: 'from', has: 9 })
+})

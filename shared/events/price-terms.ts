@@ -1,0 +1,135 @@
+import { Refusal, type RefusalData } from '../contract/refusals'
+import type { Price } from './event'
+import type { TicketLine } from '../orders/order'
+
+type Ticket = Pick<
+  TicketLine,
+  | 'eventId'
+  | 'ticketType'
+  | 'priceType'
+  | 'priceName'
+  | 'priceMinor'
+  | 'party'
+  | 'partyMinor'
+  | 'fromCount'
+  | 'repriced'
+>
+
+/** The conditions of a price. A ticket keeps those that applied when it was held. */
+export const termsOf = ({
+  party,
+  priceMinor,
+  fromCount,
+}: Pick<Price, 'party' | 'priceMinor' | 'fromCount'>) => ({
+  ...(party && { party, partyMinor: priceMinor }),
+  ...(fromCount && { fromCount }),
+})
+
+/** The same place at another listed price. Its old terms, discount and override go. */
+export function atPrice(line: TicketLine, price: Price): TicketLine {
+  const { party, partyMinor, fromCount, repriced, offMinor, isComp, ...place } = line
+  const { priceType, name: priceName, priceMinor } = price
+  return { ...place, priceType, priceName, priceMinor, ...termsOf(price) }
+}
+
+/** Whether one person alone can buy a ticket at this price. */
+export const isForOne = ({ party, fromCount }: Price): boolean => !party && !fromCount
+
+/** Tickets with the same name form parties, in their order. */
+const partyName = (ticket: Ticket) =>
+  [ticket.eventId, ticket.ticketType, ticket.priceType, ticket.party, ticket.partyMinor].join(' ')
+
+/** Tickets with the same name count together towards `fromCount`, whatever their zones. */
+const countName = ({ eventId, priceType }: Ticket) => `${eventId} ${priceType}`
+
+/**
+ * Gives each ticket of a party its share of the sum, so that a whole party adds up to it exactly. The first tickets
+ * bear what does not divide. A ticket whose price was overridden keeps that price.
+ */
+export function withPartyShares<Line extends Ticket>(lines: readonly Line[]): Line[] {
+  const counts = new Map<string, number>()
+  return lines.map(line => {
+    const { party, partyMinor } = line
+    if (!party || partyMinor === undefined) return line
+    const before = counts.get(partyName(line)) ?? 0
+    counts.set(partyName(line), before + 1)
+    const shareMinor = Math.floor(partyMinor / party) + Number(before % party < partyMinor % party)
+    return line.repriced
+      ? { ...line, repriced: { ...line.repriced, listedMinor: shareMinor } }
+      : { ...line, priceMinor: shareMinor }
+  })
+}
+
+/** In an exchange, a member of a party who only changes seats keeps their share of the sum. */
+export function withSharesOf<Line extends Ticket>(given: readonly Ticket[], taken: readonly Line[]): Line[] {
+  const left = given.filter(line => line.party)
+  return taken.map(line => {
+    const at = line.repriced ? -1 : left.findIndex(old => partyName(old) === partyName(line))
+    const [old] = at < 0 ? [] : left.splice(at, 1)
+    return old ? { ...line, priceMinor: old.repriced?.listedMinor ?? old.priceMinor } : line
+  })
+}
+
+/** The tickets that share a party's sum with `line`, which is one of `lines`. Without a party, only `line`. */
+export function partyOf<Line extends Ticket>(lines: readonly Line[], line: Line): Line[] {
+  const { party } = line
+  if (!party) return [line]
+  const alike = lines.filter(other => partyName(other) === partyName(line))
+  const first = alike.indexOf(line) - (alike.indexOf(line) % party)
+  return alike.slice(first, first + party)
+}
+
+export type UnmetPrice = RefusalData<'PRICE_NOT_MET'>
+
+/**
+ * The first price whose terms the tickets of an order do not meet.
+ * @param before for an exchange, the order's tickets until now. A price is checked only if it gains tickets, so that
+ * one member of a family can change seats
+ */
+export function unmetPrice(lines: readonly Ticket[], before: readonly Ticket[] = []): UnmetPrice | undefined {
+  if (!lines.some(line => line.party || line.fromCount)) return undefined
+  const parties = gainedCounts(lines, before, partyName)
+  const counts = gainedCounts(lines, before, countName)
+  for (const line of lines) {
+    const { party = 1, fromCount = 0 } = line
+    const name = line.priceName
+    const members = parties.get(partyName(line)) ?? 0
+    if (members % party > 0) return { name, rule: 'party', needs: party, has: members }
+    const has = counts.get(countName(line)) ?? fromCount
+    if (has < fromCount) return { name, rule: 'from', needs: fromCount, has }
+  }
+  return undefined
+}
+
+/** @throws Refusal `PRICE_NOT_MET` */
+export function requirePricesMet(lines: readonly Ticket[], before?: readonly Ticket[]): void {
+  const unmet = unmetPrice(lines, before)
+  if (unmet) throw new Refusal('PRICE_NOT_MET', unmet)
+}
+
+/** How many tickets have each name. Leaves out the names of which `before` has as many. */
+function gainedCounts(lines: readonly Ticket[], before: readonly Ticket[], nameOf: (line: Ticket) => string) {
+  const countsOf = (tickets: readonly Ticket[]) => {
+    const counts = new Map<string, number>()
+    for (const name of tickets.map(nameOf)) counts.set(name, (counts.get(name) ?? 0) + 1)
+    return counts
+  }
+  const had = countsOf(before)
+  return new Map([...countsOf(lines)].filter(([name, count]) => count > (had.get(name) ?? 0)))
+}
+
+/**
+ * What these tickets would cost more at single prices, as far as they are too few for their party or their group.
+ * @param singleMinor what one person alone pays for such a ticket; undefined if that is not sold
+ */
+export function shortfallMinor(
+  lines: readonly Ticket[],
+  singleMinor: (line: Ticket) => number | undefined,
+): number {
+  const isShort = (line: Ticket) =>
+    partyOf(lines, line).length < (line.party ?? 1) ||
+    lines.filter(other => countName(other) === countName(line)).length < (line.fromCount ?? 0)
+  return lines
+    .filter(line => !line.repriced && (line.party || line.fromCount) && isShort(line))
+    .reduce((sum, line) => sum + Math.max(0, (singleMinor(line) ?? 0) - line.priceMinor), 0)
+}

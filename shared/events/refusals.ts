@@ -1,0 +1,24 @@
+import { z } from 'zod'
+import { placeRef } from '../base/refusal-data'
+
+/** Changing what is on sale. */
+export const eventRefusals = {
+  /** These places are not blocked, or their block cannot be lifted on its own. */
+  NOT_BLOCKED: {
+    status: 409,
+    data: z.looseObject({
+      places: z.array(placeRef),
+      /**
+       * If a step in several parts stopped midway: the places already done, and those not reached and still blocked.
+       */
+      done: z.array(placeRef).optional(),
+      left: z.array(placeRef).optional(),
+    }),
+  },
+  /** An area cannot shrink below the number of its claimed places. */
+  CAPACITY_CLAIMED: { status: 409, data: z.looseObject({ areaName: z.string(), claimed: z.number() }) },
+  /** An event, area or ticket type with claimed places cannot be removed, and the event's currency cannot change. */
+  STILL_CLAIMED: { status: 409, data: z.looseObject({ name: z.string(), claimed: z.number() }) },
+  /** An area that a ticket type sells is not removed. */
+  STILL_SOLD_BY: { status: 409, data: z.looseObject({ name: z.string(), ticketNames: z.array(z.string()) }) },
+} as const

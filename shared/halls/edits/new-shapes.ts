@@ -1,0 +1,77 @@
+import { distance } from '../seating-blocks'
+import type { Fixture } from '../venue'
+import { newIdFor } from '../ids'
+import type { FoundSeat, HallPlan, StandingArea } from '../plan'
+import { newArea } from './areas'
+import { withRows } from './change'
+import { behind, cornerAt, dot, heading, minus, type Point, placedAt, plus, usualStep } from './geometry'
+import { type Edited, selectionOf } from './selection'
+
+export function withNewFixture(plan: HallPlan, fixture: Pick<Fixture, 'kind' | 'label' | 'points'>): Edited {
+  const fixtureId = newIdFor(fixture.kind)
+  return {
+    plan: { ...plan, fixtures: [...plan.fixtures, { fixtureId, ...fixture }] },
+    selection: selectionOf([], [fixtureId]),
+  }
+}
+
+export function withStandingArea(
+  plan: HallPlan,
+  wanted: Pick<StandingArea, 'name' | 'capacity' | 'points'>,
+): Edited {
+  const area = { ...wanted, ...newArea(plan, wanted.name) }
+  return { plan: { ...plan, standing: [...plan.standing, area] }, selection: selectionOf([], [area.areaId]) }
+}
+
+/** The label with the lowest number that no door of the plan has. */
+export function nextDoorLabel({ fixtures }: HallPlan, labelOf: (number: string) => string): string {
+  const used = new Set(fixtures.flatMap(({ kind, label }) => (kind === 'door' ? [label] : [])))
+  let number = 1
+  while (used.has(labelOf(String(number)))) number++
+  return labelOf(String(number))
+}
+
+export type Line = readonly [from: Point, to: Point]
+
+/** The line across all rows of a section, through the gap beside a seat on the side of `point`. */
+export function lineThrough({ section, row, seat }: FoundSeat, point: Point): Line {
+  const place = row.seats.indexOf(seat)
+  const [other = seat] = [row.seats[place + 1], row.seats[place - 1]]
+    .filter(own => own !== undefined)
+    .sort((a, b) => dot(minus(heading(seat, b), heading(seat, a)), minus(point, seat)))
+  const gap = plus(seat, minus(other, seat), 0.5)
+  const across = behind(heading(seat, other))
+  const depths = section.rows.flatMap(({ seats }) => {
+    const aside = seats.map(own => Math.abs(dot(minus(own, gap), behind(across))))
+    const nearest = seats[aside.indexOf(Math.min(...aside))]
+    return nearest ? [dot(minus(nearest, gap), across)] : []
+  })
+  return [plus(gap, across, Math.min(...depths) - 0.2), plus(gap, across, Math.max(...depths) + 0.2)]
+}
+
+/** Draws an aisle. Every row that it crosses opens there, so that the seats on its two sides are no neighbours. */
+export function withAisle(plan: HallPlan, line: Line): Edited {
+  const opened = withRows(plan, row => {
+    const after = row.isTable
+      ? -1
+      : row.seats.findIndex((seat, n) => crosses(line, [row.seats[n - 1] ?? seat, seat]))
+    const [a, b] = [row.seats[after - 1], row.seats[after]]
+    if (!a || !b || distance(a, b) >= usualStep.aisle) return row
+    const along = heading(a, b)
+    const crossing = plus(a, minus(b, a), sideOf(line, a) / (sideOf(line, a) - sideOf(line, b)))
+    // Each side moves until it is half an aisle from the line, so that the aisle's edges are straight.
+    const shiftOf = (seat: Point, side: number) =>
+      side * Math.max(0, usualStep.aisle / 2 - distance(seat, crossing))
+    const seats = row.seats.map((seat, n) =>
+      placedAt(seat, plus(seat, along, n < after ? shiftOf(a, -1) : shiftOf(b, 1))),
+    )
+    return { ...row, seats }
+  })
+  return withNewFixture(opened, { kind: 'aisle', label: '', points: line.map(cornerAt) })
+}
+
+const sideOf = ([from, to]: Line, point: Point): number => dot(minus(point, from), behind(minus(to, from)))
+
+const separates = (line: Line, [a, b]: Line): boolean => sideOf(line, a) < 0 !== sideOf(line, b) < 0
+
+const crosses = (a: Line, b: Line): boolean => separates(a, b) && separates(b, a)

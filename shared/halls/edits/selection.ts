@@ -1,0 +1,150 @@
+import { distance } from '../seating-blocks'
+import { type FoundSeat, type HallPlan, type PlanRow, type PlanSeat, seatsIn } from '../plan'
+import { type Box, boxAround, type Corners, isWithin, middleOf, middleOfShape, pointsOf } from './geometry'
+
+/** What an edit applies to: seats by `seatId`, and fixtures, standing areas or the picture by their ids. */
+export interface Selection {
+  seats: ReadonlySet<string>
+  shapes: ReadonlySet<string>
+}
+
+/** A plan after an edit that makes new things, and those things. */
+export interface Edited {
+  plan: HallPlan
+  selection: Selection
+}
+
+/** The picture under the plan, among a selection's shapes. No stored id has a colon. */
+export const pictureId = ':picture'
+
+export const selectionOf = (seats: Iterable<PlanSeat>, shapes: Iterable<string> = []): Selection => ({
+  seats: new Set(Array.from(seats, seat => seat.seatId)),
+  shapes: new Set(shapes),
+})
+
+export const nothing = selectionOf([])
+
+export const united = (a: Selection, b: Selection): Selection => ({
+  seats: new Set([...a.seats, ...b.seats]),
+  shapes: new Set([...a.shapes, ...b.shapes]),
+})
+
+export const includes = (all: Selection, part: Selection): boolean =>
+  [...part.seats].every(id => all.seats.has(id)) && [...part.shapes].every(id => all.shapes.has(id))
+
+/** Adds `part`, or takes it away if all of it is selected. */
+export function toggled(all: Selection, part: Selection): Selection {
+  if (!includes(all, part)) return united(all, part)
+  return {
+    seats: new Set([...all.seats].filter(id => !part.seats.has(id))),
+    shapes: new Set([...all.shapes].filter(id => !part.shapes.has(id))),
+  }
+}
+
+export interface Shape {
+  id: string
+  name: string
+  kind: HallPlan['fixtures'][number]['kind'] | 'standing'
+  points: Corners
+}
+
+/** The standing areas and fixtures of a plan, in the order in which they lie on each other. */
+export const shapesOf = ({ standing, fixtures }: HallPlan): Shape[] => [
+  ...standing.map(({ areaId, name, points }) => ({ id: areaId, name, kind: 'standing' as const, points })),
+  ...fixtures.map(({ fixtureId, label, kind, points }) => ({ id: fixtureId, name: label, kind, points })),
+]
+
+export const selectedShapes = (plan: HallPlan, { shapes }: Selection): Shape[] =>
+  shapes.size === 0 ? [] : shapesOf(plan).filter(({ id }) => shapes.has(id))
+
+export function selectedSeats(plan: HallPlan, { seats }: Selection): FoundSeat[] {
+  const found: FoundSeat[] = []
+  if (seats.size === 0) return found
+  for (const section of plan.sections)
+    for (const row of section.rows)
+      for (const seat of row.seats) if (seats.has(seat.seatId)) found.push({ section, row, seat })
+  return found
+}
+
+/** The box around the selected seats' centres and shapes. */
+export const boxOf = (plan: HallPlan, selection: Selection): Box =>
+  boxAround([
+    ...selectedSeats(plan, selection).map(({ seat }) => seat),
+    ...selectedShapes(plan, selection).flatMap(shape => pointsOf(shape.points)),
+  ])
+
+export const seatsWhere = (plan: HallPlan, test: (seat: PlanSeat) => unknown): Selection =>
+  selectionOf(Array.from(seatsIn(plan), ({ seat }) => seat).filter(test))
+
+/** Seats whose centre lies in `box`, and shapes that lie in it whole. */
+export const within = (plan: HallPlan, box: Box): Selection => ({
+  seats: seatsWhere(plan, seat => isWithin(box, seat)).seats,
+  shapes: new Set(
+    shapesOf(plan).flatMap(({ id, points }) => (pointsOf(points).every(at => isWithin(box, at)) ? [id] : [])),
+  ),
+})
+
+export const everything = (plan: HallPlan): Selection => ({
+  seats: seatsWhere(plan, () => true).seats,
+  shapes: new Set(shapesOf(plan).map(({ id }) => id)),
+})
+
+const standsAround = (row: PlanRow, shape: Shape) =>
+  row.isTable && shape.kind === 'table' && distance(middleOf(boxAround(row.seats)), middleOfShape(shape)) < 1
+
+/** Whole rows, with the tables that they stand around. */
+export function wholeRows(plan: HallPlan, rows: readonly PlanRow[]): Selection {
+  const tables = shapesOf(plan).filter(shape => rows.some(row => standsAround(row, shape)))
+  return selectionOf(
+    rows.flatMap(row => row.seats),
+    tables.map(({ id }) => id),
+  )
+}
+
+/** Whole sections, with their tables and the aisles that run through them. */
+export function wholeSections(plan: HallPlan, sections: HallPlan['sections']): Selection {
+  const boxes = sections.map(({ rows }) => boxAround(rows.flatMap(row => row.seats)))
+  const aisles = shapesOf(plan).filter(
+    shape => shape.kind === 'aisle' && boxes.some(box => isWithin(box, middleOfShape(shape))),
+  )
+  return united(
+    wholeRows(
+      plan,
+      sections.flatMap(({ rows }) => rows),
+    ),
+    selectionOf(
+      [],
+      aisles.map(({ id }) => id),
+    ),
+  )
+}
+
+/** A shape, with the seats around it if it is a table. */
+export function wholeShape(plan: HallPlan, shape: Shape): Selection {
+  const rows = plan.sections.flatMap(({ rows }) => rows.filter(row => standsAround(row, shape)))
+  return selectionOf(
+    rows.flatMap(row => row.seats),
+    [shape.id],
+  )
+}
+
+/** The seats between two seats of a section: in each row from the one to the other, those that stand between them. */
+export function between(from: FoundSeat, to: FoundSeat): Selection {
+  if (from.section !== to.section) return selectionOf([from.seat, to.seat])
+  const span = <T>(all: readonly T[], a: number, b: number) => all.slice(Math.min(a, b), Math.max(a, b) + 1)
+  const { rows } = from.section
+  return selectionOf(
+    span(rows, rows.indexOf(from.row), rows.indexOf(to.row)).flatMap(({ seats }) =>
+      span(seats, placeLike(from, seats), placeLike(to, seats)),
+    ),
+  )
+}
+
+/** The place in `seats` that corresponds to a seat of another row: the same end, or else the nearest seat. */
+function placeLike({ row, seat }: FoundSeat, seats: readonly PlanSeat[]): number {
+  const isAtEnd = row.seats.length > 1 && (seat === row.seats[0] || seat === row.seats.at(-1))
+  const far = seats.map((own, n) =>
+    isAtEnd && n > 0 && n < seats.length - 1 ? Infinity : distance(own, seat),
+  )
+  return far.indexOf(Math.min(...far))
+}

@@ -1,0 +1,67 @@
+import type { Point } from '../seating-blocks'
+import type { Fixture } from '../venue'
+import { type PlanSeat, seatsAtMost } from '../plan'
+import { UnreadableFile } from './unreadable'
+
+export type Marks = Partial<
+  Pick<PlanSeat, 'kind' | 'door' | 'viewNote' | 'grade' | 'heldFor' | 'isRemovable'>
+>
+
+/** A seat as a file describes it: by names, in the file's units. */
+export interface DraftSeat extends Point {
+  section: string
+  row: string
+  label: string
+  zone?: string | undefined
+  level?: string | undefined
+  /** The file's own permanent id of the seat. */
+  guid?: string | undefined
+  /** The guid of a companion's wheelchair place, or its label in the same row. */
+  companionOf?: string | undefined
+  isAtTable?: boolean | undefined
+  marks?: Marks
+  line?: number | undefined
+}
+
+export interface DraftFixture extends Pick<Fixture, 'kind' | 'label'> {
+  points: Point[]
+}
+
+/** What every reader makes of its form. The steps then change it in place until it is a plan. */
+export interface Draft {
+  /** `none`: the file has no positions. `own`: it has its own unit. `seats`: its unit is the seat's width. */
+  units: 'none' | 'own' | 'seats'
+  seats: DraftSeat[]
+  fixtures: DraftFixture[]
+  standing: { name: string; capacity: number; points: Point[] }[]
+  /** The zones that the file declares, if its form has such a list. */
+  zones?: { name: string; colour?: string | undefined }[]
+  /** The ids of sections by name, in a file that we wrote. */
+  areaIds?: Map<string, string>
+}
+
+export const emptyDraft = (units: Draft['units']): Draft => ({ units, seats: [], fixtures: [], standing: [] })
+
+/** @throws UnreadableFile if the file describes more seats than a plan can have */
+export function checkSeatCount(count: number): void {
+  if (count > seatsAtMost) throw new UnreadableFile('too-many-seats', seatsAtMost)
+}
+
+/** The things with the same key, in the order in which the keys first appear. No group is empty. */
+export function groupsOf<T>(things: Iterable<T>, keyOf: (thing: T) => unknown): [T, ...T[]][] {
+  const groups = new Map<unknown, [T, ...T[]]>()
+  for (const thing of things) {
+    const key = keyOf(thing)
+    const group = groups.get(key)
+    if (group) group.push(thing)
+    else groups.set(key, [thing])
+  }
+  return [...groups.values()]
+}
+
+export type InRow = Pick<DraftSeat, 'section' | 'row'>
+
+export const sectionsOf = <T extends InRow>(seats: readonly T[]) =>
+  groupsOf(seats, seat => seat.section.toLowerCase())
+export const rowsOf = <T extends InRow>(seats: readonly T[]) =>
+  groupsOf(seats, seat => `${seat.section}\n${seat.row}`.toLowerCase())

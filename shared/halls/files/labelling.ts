@@ -1,0 +1,57 @@
+import { distance } from '../seating-blocks'
+import { type Numbering, rowLabels, seatLabels } from '../numbering'
+import type { DraftSeat } from './draft'
+import { pairsOf } from './geometry'
+import type { AnswerTo, Reading } from './reading'
+import { colourIn } from './words'
+
+/* Drawings show where seats stand, but often not what they are called. */
+
+type Row = readonly DraftSeat[]
+
+/** Labels the rows of each section, which are given from the front to the back. */
+export function letterRows(sections: readonly (readonly Row[])[], reading: Reading): void {
+  const names = sections.flatMap(rows => rows.map(([seat]) => seat?.section ?? ''))
+  const answer = reading.ask('lettering', names)
+  const without = answer === 'without-i-o' ? ['I', 'O'] : []
+  for (const rows of sections) {
+    const labels = rowLabels(answer === 'numbers' ? '1' : 'A', rows.length, { without })
+    for (const [n, row] of rows.entries()) for (const seat of row) seat.row = labels[n] ?? ''
+  }
+}
+
+const numberings: Record<AnswerTo<'numbering'>, Numbering> = {
+  'from-left': { scheme: 'consecutive' },
+  'from-right': { scheme: 'consecutive', isFromRight: true },
+  'odd-left': { scheme: 'odd-left' },
+  'odd-right': { scheme: 'odd-right' },
+}
+
+/** Labels the seats of each row, which are given from left to right, `pitch` apart. */
+export function numberSeats(rows: readonly Row[], pitch: number, reading: Reading): void {
+  const names = rows.flatMap(([seat]) => (seat ? reading.rowName(seat) : []))
+  const numbering = numberings[reading.ask('numbering', names)]
+  for (const row of rows) {
+    const aisles = pairsOf(row).flatMap(([a, b], n) => (distance(a, b) > 1.5 * pitch ? n + 1 : []))
+    const blocks = pairsOf([0, ...aisles, row.length]).map(([from, to]) => to - from)
+    const labels = seatLabels(blocks, numbering)
+    for (const [n, seat] of row.entries()) seat.label = labels[n] ?? ''
+  }
+}
+
+/** More colours than these are decoration. */
+const coloursAtMost = 20
+
+/** Where seats are painted in several colours, gives those of each colour a zone. @returns these zones */
+export function zonesByColour(fills: ReadonlyMap<DraftSeat, string | undefined>, reading: Reading) {
+  const colours = [...new Set(fills.values())]
+  if (colours.length < 2 || colours.length > coloursAtMost) return undefined
+  const zones = colours.map((fill, n) => ({
+    name: `${reading.names.category} ${n + 1}`,
+    colour: colourIn(fill),
+  }))
+  const names = zones.map(({ name, colour }) => colour ?? name)
+  if (reading.ask('colours', names) === 'ignore') return undefined
+  for (const [seat, fill] of fills) seat.zone = zones[colours.indexOf(fill)]?.name
+  return zones
+}

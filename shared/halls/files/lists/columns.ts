@@ -1,0 +1,60 @@
+import { joined } from '../../../base/folded'
+
+/**
+ * The headings of each column, as `joined` spells them, the clearest first. A heading serves the first column that
+ * finds no clearer one: `Zone` is the price zone, but beside `Category` it is the section.
+ */
+const headings = {
+  guid: 'seatid seatguid guid platzid sitzid sitzplatzid',
+  row: 'row rowlabel rowname rownumber rowno rownr rowletter rows reihe sitzreihe reihennummer reihenr reihennr reihen',
+  table: 'table tablenumber tableno tisch tischnummer tischnr',
+  first: `firstseat seatfrom fromseat startseat seatstart lowseat first from start ersterplatz vonplatz platzvon sitzvon
+    erstersitz von`,
+  last: `lastseat seatto toseat endseat seatend highseat seatthru last to thru end letzterplatz bisplatz platzbis sitzbis
+    letztersitz bis`,
+  quantity: `quantity qty numberofseats noofseats numseats seatcount seatsperrow count capacity anzahl anzahlplatze
+    anzahlderplatze anzahlsitze platzanzahl platzzahl kapazitat menge seats places platze plaetze sitze sitzplatze`,
+  seat: `seat seatnumber seatno seatnr seatnum seatlabel seatname seatnumbers platz platznummer platznr sitz sitzplatz
+    sitznummer sitznr sitzplatznummer platznummern number nummer no nr`,
+  zone: `pricezone preiszone pricecategory preiskategorie category kategorie seatcategory pricelevel priceband pricecode
+    preisgruppe preisstufe preisklasse platzgruppe platzkategorie kat pk zone`,
+  section: `section sectionname block sector sektor area bereich abschnitt saalbereich sec zone tribune stand rang level
+    tier ebene`,
+  level: 'level floor tier ebene etage stockwerk rang',
+  price: 'price preis',
+  x: 'x posx xpos positionx xposition',
+  y: 'y posy ypos positiony yposition',
+  kind: 'kind seatkind seattype platzart platztyp type art typ',
+  companionOf: 'companionof begleitungvon begleitplatzzu',
+  door: 'door entrance gate tur tuer eingang einlass',
+  hold: 'hold heldfor sperre gesperrt gesperrtfur',
+  note: 'viewnote note sichthinweis hinweis',
+  grade: 'grade gute',
+}
+export type Column = keyof typeof headings
+
+export interface Columns {
+  at: Partial<Record<Column, number>>
+  /** The headings that mean nothing to us. */
+  unread: string[]
+}
+
+const spellings = Object.entries(headings).map(
+  ([column, all]) => [column as Column, all.split(/\s+/)] as const,
+)
+
+/** @returns undefined unless the cells are the headings of a list of seats, rows or blocks */
+export function columnsOf(cells: readonly string[]): Columns | undefined {
+  // A heading may name its unit: `Price (EUR)`.
+  const names = cells.map(cell => joined(cell.replace(/\(.*\)|\[.*\]/, '')))
+  const at: Columns['at'] = {}
+  for (const [column, all] of spellings) {
+    const name = all.find(one => names.includes(one))
+    if (name === undefined) continue
+    at[column] = names.indexOf(name)
+    names[names.indexOf(name)] = ''
+  }
+  const has = (...columns: Column[]) => columns.some(column => column in at)
+  if (!has('row', 'table', 'section') || !has('seat', 'first', 'quantity')) return undefined
+  return { at, unread: cells.filter((_, n) => names[n]) }
+}

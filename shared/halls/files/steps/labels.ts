@@ -1,0 +1,42 @@
+import { distance } from '../../seating-blocks'
+import { labelLength } from '../../plan'
+import { type Draft, type DraftSeat, groupsOf } from '../draft'
+import type { Reading } from '../reading'
+
+/** Rejects seats whose names would not fit on a ticket. Cutting them could make two seats one. */
+export function rejectLongNames(draft: Draft, reading: Reading): void {
+  draft.seats = draft.seats.filter(({ section, row, label, zone = '', level = '', line }) => {
+    const limits = [
+      [section, 76],
+      [row, labelLength],
+      [label, labelLength],
+      [zone, 60],
+      [level, 40],
+    ] as const
+    const long = limits.find(([text, most]) => text.length > most)
+    if (long) reading.reject('too-long', long[0], line)
+    return !long
+  })
+}
+
+export function leaveOut(draft: Draft, seats: readonly DraftSeat[], reading: Reading): void {
+  const unwanted = new Set(seats)
+  for (const seat of seats) reading.reject('left-out', reading.seatName(seat), seat.line)
+  draft.seats = draft.seats.filter(seat => !unwanted.has(seat))
+}
+
+/** A label that comes again is the same seat twice, unless the file shows two seats. Only a person can name those. */
+export function settleDoubles(draft: Draft, reading: Reading): void {
+  const doubles = groupsOf(draft.seats, seat =>
+    `${seat.section}\n${seat.row}\n${seat.label}`.toLowerCase(),
+  ).flatMap(([first, ...later]) => later.map((seat, n) => ({ seat, n, isSame: distance(first, seat) === 0 })))
+  const twice = doubles.flatMap(({ seat, isSame }) => (isSame ? seat : []))
+  if (reading.ask('twice', twice.map(reading.seatName)) === 'once') leaveOut(draft, twice, reading)
+  const others = doubles.filter(({ isSame }) => !isSame)
+  const seats = others.map(({ seat }) => seat)
+  const answer = reading.ask('same-label', seats.map(reading.seatName))
+  if (answer === 'once') leaveOut(draft, seats, reading)
+  if (answer === 'letter')
+    for (const { seat, n } of others)
+      seat.label = seat.label.slice(0, labelLength - 1) + String.fromCharCode(97 + (n % 26))
+}

@@ -1,0 +1,46 @@
+import { z } from 'zod'
+import { instant, planVersionId } from '../events/event'
+import { id, nameId } from '../base/ids'
+import { fixture, zone } from './venue'
+import { standingArea } from './plan'
+
+/** The characters of one piece of a packed plan, and the most pieces of one plan. */
+export const pieceLength = 600_000
+export const piecesAtMost = 20
+
+export const hallName = z.string().trim().min(1).max(80)
+export const licensedCapacity = z.number().int().min(1).max(10_000_000)
+
+/** A room in which performances take place. Its layouts, such as with and without the pit, are in use side by side. */
+export const hall = z.looseObject({
+  hallId: id,
+  name: hallName,
+  licensedCapacity: licensedCapacity.optional(),
+  layouts: z.array(z.looseObject({ layoutId: id, name: hallName })),
+  /** The one window that may save this hall's plans. Another window can take over. */
+  editor: z.looseObject({ editorId: id, username: nameId, terminalId: id, since: instant }).optional(),
+})
+export type Hall = z.infer<typeof hall>
+
+/** A section of a published version. `sectionId` names the stored section, which never changes. */
+const publishedSection = z.looseObject({ areaId: id, sectionId: id, name: z.string(), seats: z.number() })
+
+/**
+ * One version of a layout. A layout has at most one draft, and one published version: publishing retires the version
+ * before. Performances keep a retired version, but no new performance gets it.
+ */
+export const planVersion = planVersionId.extend({
+  state: z.enum(['draft', 'published', 'retired', 'other']),
+  savedAt: instant,
+  savedBy: nameId,
+  /** The packed plan is stored in so many pieces under this id. */
+  textId: id,
+  pieces: z.number().int().min(1),
+  places: z.number().int().min(0),
+  /** These four are what tills sell from. They are empty in a draft. */
+  sections: z.array(publishedSection),
+  standing: z.array(standingArea),
+  zones: z.array(zone),
+  fixtures: z.array(fixture),
+})
+export type PlanVersion = z.infer<typeof planVersion>

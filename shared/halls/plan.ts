@@ -1,0 +1,114 @@
+import { z } from 'zod'
+import { holdKind } from '../selling/block'
+import { id } from '../base/ids'
+import { coordinate, fixture, outline, seatKind, seatMarks, zone } from './venue'
+
+/** The most seats of one plan. */
+export const seatsAtMost = 60_000
+/** The most seats of one section: a published section is one value in etcd, which takes 1.5 MiB. */
+export const sectionSeatsAtMost = 5_000
+/** The most sections and standing areas of one plan: a performance writes them all in one transaction. */
+export const areasAtMost = 400
+/** The most price zones of one plan. */
+export const zonesAtMost = 200
+/** The most fixtures of one plan. */
+export const fixturesAtMost = 2_000
+/** The most characters of the picture under a plan. */
+export const pictureLength = 2_000_000
+/** The longest label of a row or a seat. */
+export const labelLength = 12
+
+const label = z.string().min(1).max(labelLength)
+const name = z.string().min(1).max(80)
+
+/**
+ * A seat as a manager draws it. `seatId` never changes and is never given to another seat, whatever happens to the
+ * seat's label, row or position. `x` and `y` are in seat widths; neighbours stand about 1 apart.
+ */
+const planSeat = z.looseObject({
+  seatId: id,
+  label,
+  x: coordinate,
+  y: coordinate,
+  /** The `zoneId` of its price zone. A plan is published only when every seat has one. */
+  zone: id.optional(),
+  kind: seatKind.exclude(['other']),
+  /** For a companion seat: the `seatId` of its wheelchair place, in the same section. */
+  companionOf: id.optional(),
+  /** For a wheelchair place: the ordinary seats of its section that are taken out for it. */
+  insteadOf: z.array(id).min(1).max(4).optional(),
+  ...seatMarks,
+  /** Every new performance holds the seat back for this purpose. */
+  heldFor: holdKind.optional(),
+  /** The seat can be taken out, as for an orchestra pit. */
+  isRemovable: z.boolean().optional(),
+})
+export type PlanSeat = z.infer<typeof planSeat>
+
+/** The seats are listed in the order in which they stand. Seats around a table are a row too. */
+const planRow = z.looseObject({ label, isTable: z.boolean().optional(), seats: z.array(planSeat) })
+export type PlanRow = z.infer<typeof planRow>
+
+/** The floor that an area is on, and the door that leads to it. A seat may name a door of its own. */
+const whereabouts = { level: z.string().max(40).optional(), door: seatMarks.door }
+
+/** `areaId` stays through all versions and layouts, and becomes the id of each performance's area. */
+const planSection = z.looseObject({ areaId: id, name, ...whereabouts, rows: z.array(planRow) })
+export type PlanSection = z.infer<typeof planSection>
+
+export const standingArea = z.looseObject({
+  areaId: id,
+  name,
+  ...whereabouts,
+  capacity: z.number().int().min(1).max(1_000_000),
+  points: outline,
+})
+export type StandingArea = z.infer<typeof standingArea>
+
+/** A picture under the plan, for tracing. Only the editor shows it. `x` and `y` are its top left corner. */
+const picture = z.looseObject({
+  dataUrl: z
+    .string()
+    .max(pictureLength)
+    .regex(/^data:image\/(png|jpeg|webp);base64,/),
+  x: coordinate,
+  y: coordinate,
+  width: z.number().positive().max(20_000),
+})
+
+/** Everything that is drawn for one version of a hall's layout. Treat it as immutable: an edit returns a new plan. */
+export const hallPlan = z.looseObject({
+  zones: z.array(zone).max(zonesAtMost),
+  sections: z.array(planSection),
+  standing: z.array(standingArea),
+  fixtures: z.array(fixture).max(fixturesAtMost),
+  picture: picture.optional(),
+})
+export type HallPlan = z.infer<typeof hallPlan>
+
+export const emptyPlan: HallPlan = { zones: [], sections: [], standing: [], fixtures: [] }
+
+/** A seat with the row and the section that it stands in. */
+export interface FoundSeat {
+  section: PlanSection
+  row: PlanRow
+  seat: PlanSeat
+}
+
+export function* seatsIn({ sections }: Pick<HallPlan, 'sections'>): Generator<FoundSeat> {
+  for (const section of sections)
+    for (const row of section.rows) for (const seat of row.seats) yield { section, row, seat }
+}
+
+export const seatCountOf = ({ rows }: { rows: readonly { seats: readonly unknown[] }[] }): number =>
+  rows.reduce((sum, row) => sum + row.seats.length, 0)
+
+/** How many people the plan admits at most. A wheelchair place that replaces seats adds nobody. */
+export function placesOf(plan: HallPlan): number {
+  let places = plan.standing.reduce((sum, area) => sum + area.capacity, 0)
+  for (const { seat } of seatsIn(plan)) if (!seat.insteadOf) places++
+  return places
+}
+
+/** Rounds a coordinate to the thousandth of a seat that plans keep. */
+export const rounded = (value: number): number => Math.round(value * 1_000) / 1_000 + 0

@@ -1,0 +1,23 @@
+import type { Input } from '../contract/service'
+import { newId } from '../base/ids'
+import { packPlan } from './packed'
+import type { HallPlan } from './plan'
+
+/** The two procedures that save a draft: a page's client has them. */
+interface Saving {
+  storePiece(input: Input<'halls', 'storePiece'>): Promise<unknown>
+  save(input: Input<'halls', 'save'>): Promise<{ version: number }>
+}
+
+/** Saves `plan` as the draft of a layout. @returns the `textId` to publish it by, and the draft's version */
+export async function savePlan(
+  halls: Saving,
+  to: Input<'halls', 'discard'>,
+  plan: HallPlan,
+): Promise<{ textId: string; version: number }> {
+  const textId = newId()
+  const pieces = packPlan(plan)
+  for (const [n, text] of pieces.entries()) await halls.storePiece({ ...to, textId, n, text })
+  const { version } = await halls.save({ ...to, textId, pieces: pieces.length })
+  return { textId, version }
+}

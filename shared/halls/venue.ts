@@ -1,0 +1,125 @@
+import { z } from 'zod'
+import { usualDayStart } from '../base/business-day'
+import { id } from '../base/ids'
+
+/** The kind of a place in a section. A companion seat names the wheelchair place beside it. */
+export const seatKind = z.enum(['seat', 'wheelchair', 'companion', 'restricted-view', 'other'])
+export type SeatKind = z.infer<typeof seatKind>
+
+/** The purposes for which a hall holds seats back in every performance. `quota` is another seller's. */
+export const holdKinds = ['house', 'artist', 'press', 'technical', 'access', 'quota'] as const
+
+/** A point of the house's plan; 1 is the width of one seat, y grows away from the stage. */
+export const coordinate = z.number().min(-10_000).max(10_000)
+
+/** The corners of a shape on the plan. */
+export const outline = z.array(z.tuple([coordinate, coordinate])).min(1)
+
+/** What a manager can note about a seat. */
+export const seatMarks = {
+  /** The door that leads to the seat, such as `2`. */
+  door: z.string().min(1).max(20).optional(),
+  /** Why the view is restricted. */
+  viewNote: z.string().min(1).max(80).optional(),
+  /** The best seats are offered by grade, 1 first, and by position within a grade. A seat without a grade has 3. */
+  grade: z.number().int().min(1).max(5).optional(),
+}
+
+/** `slot` is stable for the section's life and never used again; `label` is what is printed. */
+export const seat = z.looseObject({
+  slot: z.number().int().min(0).max(999_999),
+  label: z.string().min(1).max(12),
+  x: coordinate,
+  y: coordinate,
+  zone: id,
+  kind: seatKind,
+  companionOf: z.number().int().min(0).optional(),
+  /** For a wheelchair place: the slots of the seats that are taken out for it. Either it is claimed, or they are. */
+  insteadOf: z.array(z.number().int().min(0)).optional(),
+  /** The id that the hall's plans know the seat by. Absent in sections from before release 0.7.0. */
+  seatId: id.optional(),
+  ...seatMarks,
+  /** Every new performance blocks the seat for this purpose. */
+  heldFor: z.enum([...holdKinds, 'other']).optional(),
+})
+export type Seat = z.infer<typeof seat>
+
+export const row = z.looseObject({
+  label: z.string().min(1).max(12),
+  isTable: z.boolean().optional(),
+  seats: z.array(seat),
+})
+
+/** A price zone of a hall's plan. `colour` is such as `#1f4fd6`. */
+export const zone = z.looseObject({
+  zoneId: id,
+  name: z.string().min(1).max(60),
+  colour: z
+    .string()
+    .regex(/^#[0-9a-f]{6}$/i)
+    .optional(),
+})
+export type Zone = z.infer<typeof zone>
+
+/** Something on a hall's plan that is not sold. With one point it is only its label; with two, a line. */
+export const fixture = z.looseObject({
+  fixtureId: id,
+  kind: z.enum(['stage', 'aisle', 'table', 'door', 'other']),
+  label: z.string().max(40),
+  points: outline,
+})
+export type Fixture = z.infer<typeof fixture>
+
+/** A shape drawn on the plan, so that people can see where a seat is relative to the stage. */
+export const stage = z.looseObject({
+  stageId: id,
+  label: z.string().max(40),
+  points: z.array(z.tuple([coordinate, coordinate])).min(3),
+})
+export type Stage = z.infer<typeof stage>
+
+export const stagesAmong = (fixtures: readonly Fixture[]): Stage[] =>
+  fixtures.flatMap(({ kind, fixtureId, label, points }) =>
+    kind === 'stage' && points.length >= 3 ? [{ stageId: fixtureId, label, points }] : [],
+  )
+
+/**
+ * One section's geometry: the truth for what a seated area sells. A section that was published from a hall's plan never
+ * changes: each shape of it has a `sectionId` of its own, and all of them share the `areaId`.
+ */
+export const section = z.looseObject({
+  venueId: id,
+  sectionId: id,
+  version: z.number().int().min(1),
+  name: z.string().min(1).max(80),
+  stageId: id.optional(),
+  areaId: id.optional(),
+  level: z.string().max(40).optional(),
+  rows: z.array(row),
+})
+export type Section = z.infer<typeof section>
+
+/** The id of the area that a performance has for this section. */
+export const areaIdOf = (of: Pick<Section, 'areaId' | 'sectionId'>): string => of.areaId ?? of.sectionId
+
+/** The id that the hall's plans know a seat by. */
+export const seatIdOf = (of: Pick<Section, 'sectionId'>, { seatId, slot }: Seat): string =>
+  seatId ?? `${of.sectionId.slice(0, 100)}.${slot}`
+
+/** `timeZone` is an IANA name; `businessDayStartsAt` is the local hour at which a new day of sales begins. */
+export const venue = z.looseObject({
+  venueId: id,
+  name: z.string().min(1).max(120),
+  city: z.string().max(120),
+  taxNumber: z.string().max(40).optional(),
+  bankAccount: z.string().max(120).optional(),
+  address: z.string().max(300).optional(),
+  capacity: z.number().int().min(0),
+  timeZone: z.string().min(1).max(60),
+  businessDayStartsAt: z
+    .string()
+    .regex(/^\d\d:\d\d$/)
+    .default(usualDayStart),
+  stages: z.array(stage).default([]),
+})
+export type Venue = z.infer<typeof venue>

@@ -1,0 +1,56 @@
+import type { callRefusals } from '../../../base/refusals'
+import type { Sentences } from '../../sentence'
+import { says, unchanged } from './phrases'
+
+export const callSentences: Sentences<typeof callRefusals> = {
+  BAD_REQUEST: ({ issues }) =>
+    says(
+      `Eine Angabe ist ungültig${issues[0]?.path ? ` (${issues[0].path})` : ''}.`,
+      'Korrigieren Sie sie, und versuchen Sie es erneut.',
+    ),
+  NOT_FOUND: ({ what, id }) =>
+    says(
+      `Nicht gefunden: ${what} „${id}“.`,
+      'Vielleicht wurde der Eintrag gerade entfernt. Wählen Sie einen anderen.',
+    ),
+  EDITED_MEANWHILE: ({ what }) =>
+    says(
+      `Jemand anderes hat „${what}“ zur selben Zeit geändert.`,
+      'Prüfen Sie den neuen Stand, und versuchen Sie es erneut.',
+    ),
+  STARTING: () => says('Diese Kasse startet noch.', 'Warten Sie kurz, und versuchen Sie es erneut.'),
+  NO_QUORUM: () =>
+    says(
+      'Verkauf gestoppt: Zu wenige Knoten antworten.',
+      `${unchanged} Es geht von selbst weiter; versuchen Sie es dann erneut.`,
+    ),
+  OUTCOME_UNKNOWN: () =>
+    says(
+      'Die Antwort ging verloren: Ob es gebucht wurde, ist offen.',
+      'Prüfen Sie die Anzeige, bevor Sie es erneut versuchen.',
+    ),
+  STORAGE_FULL: () =>
+    says('Der Cluster ist voll und kann nichts speichern.', `${unchanged} Rufen Sie einen Admin.`),
+  CLUSTER_REFUSED: ({ why }) =>
+    says(
+      why === 'not-allowed'
+        ? 'Das Konto dieser Kasse darf das im Cluster nicht.'
+        : 'Der Cluster hat das nicht angenommen.',
+      `${unchanged} Geht es an einer anderen Kasse, verkaufen Sie dort, und rufen Sie einen Admin: Die Logdatei dieser Kasse nennt Einzelheiten.`,
+    ),
+  UPDATE_NEEDED: ({ key }) =>
+    says(
+      `„${key}“ wurde von einer neueren Version gespeichert.`,
+      'Aktualisieren Sie diese Kasse, oder nutzen Sie eine aktuelle.',
+    ),
+  HOUSE_NOT_RAISED: () =>
+    says(
+      'Das ist neu und noch nicht eingeschaltet; es wurde nicht gespeichert.',
+      'Sind alle Kassen aktualisiert, schaltet ein Admin es unter Cluster → Kassen ein.',
+    ),
+  UNREADABLE: ({ key }) =>
+    says(
+      `Der Wert von „${key}“ im Cluster ist unlesbar.`,
+      `${unchanged} Rufen Sie einen Admin: Die Seite Admin zeigt den Fehler.`,
+    ),
+}

@@ -1,0 +1,18 @@
+import type { peopleRefusals } from '../../../customers/refusals'
+import type { Sentences } from '../../sentence'
+import { says } from './phrases'
+
+export const peopleSentences: Sentences<typeof peopleRefusals> = {
+  ORDERS_STILL_OPEN: ({ numbers }) =>
+    says(
+      `Es wurde nichts gelöscht, weil eine Reservierung, Rechnung oder Erstattung noch offen ist: ${numbers.join(', ')}.`,
+      'Sobald das bezahlt oder storniert ist, können die Daten gelöscht werden.',
+    ),
+  MERGE_UNCONFIRMED: ({ login, isKept }) =>
+    says(
+      `Fragen Sie den Kunden, ob „${login}“ sein Konto ist.`,
+      `Jeder kann sich unter jedem Namen registrieren. ${isKept ? 'Das Passwort des Kontos öffnet danach die Aufträge beider Einträge.' : 'Das Passwort gilt danach nicht mehr, doch E-Mails zu beiden Einträgen können an diese Adresse gehen.'}`,
+    ),
+  TOO_MANY_LINKED: ({ most }) =>
+    says(`Höchstens ${most} Kunden können miteinander verknüpft sein.`, 'Lösen Sie zuerst eine Verknüpfung.'),
+}

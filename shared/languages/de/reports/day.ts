@@ -1,0 +1,183 @@
+import type { Catalogue } from '../..'
+import { drawerPaperText } from '../drawers/papers'
+import { count, counted } from '../format'
+
+export const dayPageText: Catalogue['dayPageText'] = {
+  title: 'Stimmt der Tag?',
+  about: 'Alle Schichten, verglichen mit den Aufträgen.',
+  day: 'Geschäftstag',
+  earlier: 'Der Tag davor (Alt+Bild auf)',
+  later: 'Der Tag danach (Alt+Bild ab)',
+  print: 'Drucken',
+  toBookings: 'Buchungen dieses Tages',
+  toDrawers: 'Zur Kassenlade',
+  difference: 'Differenz',
+  drawer: drawerPaperText.drawerNamed,
+  signatures: ['Datum, erstellt von', 'Datum, geprüft von'],
+  findings: {
+    unclosed: {
+      says: ({ of, day }) => `Niemand hat die Schicht der Kassenlade ${of} vom ${day} abgeschlossen.`,
+      next: 'Zählen Sie ihr Bargeld, und schließen Sie sie ab.',
+    },
+    disagrees: {
+      says: ({ of, sum, isLess }) =>
+        `Die Aufträge ergeben ${sum} ${isLess ? 'weniger' : 'mehr'} als Z-Bericht ${of}.`,
+      next: 'Unterschreiben Sie nicht. Ein Admin startet die Prüfung unter Cluster.',
+    },
+    card: {
+      says: ({ of }) => `Die Kartenzahlung zu Auftrag ${of} wartet noch auf ihre Antwort.`,
+      next: 'Beantworten Sie sie im Verkauf, bevor Sie unterschreiben: Sie kann die Einnahmen erhöhen.',
+    },
+    difference: {
+      says: ({ of, sum, isLess }) => `Z-Bericht ${of} hat ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
+      next: 'Sehen Sie die Schicht an, und fragen Sie nach. Mit der Freigabe nehmen Sie die Differenz an.',
+    },
+    safe: {
+      says: ({ sum, isLess }) => `Die Zählung des Tresors ergab ${sum} zu ${isLess ? 'wenig' : 'viel'}.`,
+      next: 'Prüfen Sie die Bewegungen seit der letzten Zählung.',
+    },
+    machine: {
+      says: ({ of, sum, isLess }) =>
+        `Das Kartenterminal an ${of} hat ${sum} ${isLess ? 'weniger' : 'mehr'} als die Aufträge.`,
+      next: 'Eine Kartenzahlung oder Erstattung nach der Zählung erklärt das. Sonst vergleichen Sie seine Belege mit den Aufträgen, und buchen Sie eine falsch erfasste Zahlung um.',
+    },
+    alone: {
+      says: ({ of }) =>
+        `${counted(Number(of), 'Auszahlung geschah', 'Auszahlungen geschahen')} ohne Aufsicht.`,
+      next: 'Lesen Sie unten jede Begründung, und geben Sie sie frei.',
+    },
+    uncounted: {
+      says: ({ sum, isLess }) =>
+        `${sum} in bar wurden ohne Schicht ${isLess ? 'ausgezahlt' : 'eingenommen'} und daher nicht gezählt.`,
+      next: 'Zählen Sie von Hand. Schichten für alles Bargeld verlangen Sie unter Verwaltung → Einstellungen.',
+    },
+    going: {
+      says: ({ of }) =>
+        `Der Tag läuft noch: ${counted(Number(of), 'Schicht ist', 'Schichten sind')} nicht abgeschlossen.`,
+      next: 'Eine Kassenlade wird verglichen, sobald sie gezählt ist.',
+    },
+    due: {
+      says: ({ sum }) => `${sum} sind noch an Kunden zu erstatten.`,
+      next: 'Der Bericht „Zu erstatten“ nennt sie.',
+    },
+    unapproved: {
+      says: ({ of }) =>
+        `Alles stimmt. ${counted(Number(of), 'Schicht wartet', 'Schichten warten')} auf Ihre Freigabe.`,
+      next: 'Alt+A gibt die nächste frei.',
+    },
+    accepted: {
+      says: ({ of, sum, isLess }) =>
+        `Z-Bericht ${of} ist freigegeben. Er hat ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
+      next: 'Die Differenz hat ihre eigene Buchung. Es ist nichts mehr zu tun.',
+    },
+    right: { says: () => 'Alles stimmt.', next: 'Es ist nichts mehr zu tun.' },
+    corrected: {
+      says: ({ of, sum, isLess }) =>
+        `Eine Korrektur zu Z-Bericht ${of} hat ${sum} ${isLess ? 'aus dem Tresor genommen' : 'in den Tresor gelegt'}.`,
+      next: '',
+    },
+    rebooked: {
+      says: ({ of, sum, isLess }) =>
+        `${sum} aus Z-Bericht ${of} wurden später von ${isLess ? 'Karte auf bar' : 'bar auf Karte'} umgebucht.`,
+      next: '',
+    },
+    empty: { says: () => 'An diesem Tag floss kein Geld.', next: '' },
+  },
+  totals: {
+    all: 'Nach Erstattungen',
+    cash: 'Bar',
+    cards: 'Karten',
+    other: 'Sonstige',
+    difference: 'Kassendifferenz',
+  },
+  alone: { title: 'Ohne Aufsicht', refund: number => `Erstattung, ${number}`, cashOut: 'Entnahme' },
+  shifts: {
+    title: 'Schichten',
+    shift: 'Schicht',
+    taken: 'Alle Zahlungen',
+    counted: 'Bar gezählt',
+    status: 'Stand',
+    report: z => `Z ${z}`,
+    states: { open: 'Offen', paused: 'Unterbrochen', counting: 'Zu zählen' },
+    approve: 'Freigeben',
+    recounted: sums => `Gezählt ${sums.join(', dann ')}`,
+    spotCounted: difference => `Zwischenzählung, Differenz ${difference}`,
+    voids: (n, sum) => `${counted(n, 'Storno', 'Stornos')}, ${sum}`,
+    openings: n => `${counted(n, 'Öffnung', 'Öffnungen')} ohne Verkauf`,
+    notApproved: 'Nicht freigegeben',
+    approvedBy: name => `Freigabe: ${name}`,
+    none: 'Es wurde keine Schicht geöffnet.',
+  },
+  cards: { title: 'Karten nach Kasse', machine: 'Gerät', none: 'Niemand hat mit Karte bezahlt.' },
+  withoutShift: { title: 'Ohne Schicht eingenommen', none: 'Nichts.' },
+  movements: {
+    ofZ: z => `Z-Bericht ${z}`,
+    title: 'Bewegungen',
+    when: 'Wann',
+    who: 'Wer',
+    none: 'Ohne Verkauf floss kein Bargeld.',
+  },
+  safe: {
+    title: 'Tresor und Anfangsbestände',
+    float: number => `Für morgen in Kassenlade ${number}`,
+    atEnd: 'Im Tresor nach diesem Tag',
+    now: 'Jetzt im Tresor',
+    belowZero:
+      'Der Tresor gab Bargeld aus, das nie gebucht wurde. Erfassen Sie es unter Kassenlade als Geld von der Bank.',
+    bag: 'Geldtasche für die Bank',
+    amount: 'Betrag',
+    bagNumber: 'Nummer der Tasche',
+    make: 'Aus dem Tresor nehmen',
+    made: sum => `${sum} sind in der Tasche.`,
+    noAmount: 'Geben Sie einen Betrag über null ein, etwa 1500 oder 1500,50.',
+    tooMuch: 'So viel ist nicht im Tresor.',
+    noBag: 'Geben Sie ihre Nummer oder eine Notiz ein.',
+  },
+}
+
+export const accountsText: Catalogue['accountsText'] = {
+  accounts: {
+    cash: 'Bargeld der Kassenladen',
+    safe: 'Tresor',
+    bank: 'Überweisungen',
+    card: 'Kartenzahlungen',
+    transit: 'Geldtransit',
+    otherMoney: 'Sonstige Zahlungen',
+    ticketsOwed: 'Tickets für spätere Vorstellungen',
+    giftsOwed: 'Geschenkkarten',
+    deposits: 'Anzahlungen',
+    dueBack: 'Offene Erstattungen',
+    promoters: 'Veranstalter',
+    tickets: 'Erlöse aus Tickets',
+    fees: 'Gebühren',
+    articles: 'Artikel',
+    giftsIssued: 'Geschenkkarten ohne Verkauf',
+    pettyCash: 'Barauslagen',
+    rounding: 'Barrundung',
+    differences: 'Kassendifferenzen',
+  },
+  movements: drawerPaperText.movements,
+  occasions: { performed: 'Vorverkauf, jetzt gespielt', 'gift-cards': 'Verkaufte Geschenkkarten' },
+  columns: {
+    date: 'Datum',
+    account: 'Konto',
+    rate: 'Steuersatz (%)',
+    amount: 'Betrag',
+    text: 'Buchungstext',
+  },
+  fileName: 'buchungen',
+  save: 'Als CSV speichern',
+  lines: 'Buchungszeilen',
+  firstLines: (shown, all) => `Die ersten ${count(shown)} von ${count(all)} Zeilen; die Datei hat alle`,
+  none: 'An diesen Tagen wurde nichts gebucht.',
+  owedAt: day => `Den Kunden geschuldet, Stand ${day}`,
+  form: {
+    title: 'Die Konten des Hauses',
+    about:
+      'Tragen Sie die Nummern Ihrer Buchhaltung ein. Sie gelten an jeder Kasse, auch für vergangene Tage.',
+    change: 'Ändern',
+    cancel: 'Abbrechen',
+    save: 'Speichern',
+    empty: 'Geben Sie eine Nummer oder einen Namen ein.',
+  },
+}

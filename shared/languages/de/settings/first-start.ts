@@ -1,0 +1,25 @@
+import type { Catalogue } from '../..'
+import { counted, listOf } from '../format'
+
+export const firstStartText: Catalogue['firstStartText'] = {
+  title: 'Willkommen an Ihrer neuen Kasse',
+  intro:
+    'Richten Sie Ihr Haus ein, treten Sie laufenden Kassen bei, oder probieren Sie erst das Beispielhaus aus.',
+  barred: countries => `In ${listOf(countries)} darf diese Kasse nicht eingesetzt werden.`,
+  barredWhy:
+    'Dort muss ein Gerät oder das Programm zertifiziert sein. Fragen Sie anderswo Ihre Steuerberatung.',
+  sources: 'Quellen',
+  own: 'Ihr Haus einrichten',
+  ownIntro: 'Sie werden der erste Admin. Weitere Benutzer legen Sie später unter Admin an.',
+  submit: 'Admin anlegen und anmelden',
+  demo: 'Erst umsehen',
+  demoIntro:
+    'Ein Saal mit 600 Plätzen, Stehplätze, zwei Dutzend Veranstaltungen und je eine Person für Kasse, Leitung und Admin.',
+  demoNote: 'Alles ist erfunden. Echte Verkäufe brauchen einen anderen Datenordner.',
+  demoSubmit: 'Beispielhaus laden',
+  demoLoading: 'Das Beispielhaus wird geladen',
+  demoProgress: events =>
+    events === 0
+      ? 'Saal und Plätze werden angelegt.'
+      : `Bisher ${counted(events, 'Veranstaltung', 'Veranstaltungen')} im Verkauf.`,
+}

@@ -1,0 +1,49 @@
+import type { Catalogue } from '../..'
+import { count } from '../format'
+
+export const signInText: Catalogue['signInText'] = {
+  tonight: venue => `Heute: ${venue}`,
+  nothingTonight: 'Heute ist spielfrei.',
+  nextEvents: 'Demnächst',
+  more: more => `und ${count(more)} weitere heute`,
+  cancelled: 'Abgesagt',
+  notOnSale: 'Nicht im Verkauf',
+  who: 'Was möchten Sie ausprobieren?',
+  demo: 'Dies ist ein Beispielhaus. Nichts hier ist echt.',
+  tours: {
+    cashier: { title: 'Karten verkaufen', says: 'Plätze wählen und kassieren, mit drei Klicks.' },
+    manager: { title: 'Umsatz ansehen', says: 'Was heute und in dieser Spielzeit verkauft wurde.' },
+    admin: { title: 'Cluster prüfen', says: 'Zustand, Sicherungen, und was ausfallen darf.' },
+  },
+  typeIt: name => `Das Passwort von ${name} wurde geändert.`,
+  typeItNext: 'Geben Sie es rechts ein.',
+  signInAs: name => `Anmelden als ${name}`,
+  title: 'Anmelden',
+  till: terminalId => `Kasse ${terminalId}`,
+  username: 'Benutzername',
+  password: 'Passwort',
+  capsLock: 'Die Feststelltaste ist an.',
+  submit: 'Anmelden',
+  paused: seconds => `Erneut in ${count(seconds)} s`,
+  usernameMissing: 'Geben Sie Ihren Benutzernamen ein.',
+  passwordMissing: 'Geben Sie Ihr Passwort ein.',
+  forgotten: 'Passwort vergessen?',
+  forgottenHelp: 'Ein Admin gibt Ihnen unter Admin → Benutzer ein neues.',
+  forgottenByAll: [
+    'Kann sich kein Admin anmelden, führt der Besitzer dieses Computers',
+    'im Ordner des Programms aus.',
+  ],
+  over: {
+    disabled: {
+      title: 'Sie wurden abgemeldet: Dieses Konto ist gesperrt.',
+      next: 'Bitten Sie einen Admin, es zu entsperren. Ein offener Warenkorb bleibt an dieser Kasse.',
+    },
+    'password-changed': {
+      title: 'Sie wurden abgemeldet: Ihr Passwort wurde geändert.',
+      next: 'Melden Sie sich mit dem neuen an. Ein offener Warenkorb bleibt an dieser Kasse.',
+    },
+  },
+  ready: 'Diese Kasse ist bereit.',
+  notReady: 'Diese Kasse kann gerade nicht verkaufen.',
+  version: version => `Version ${version}`,
+}

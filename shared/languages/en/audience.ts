@@ -1,0 +1,311 @@
+import type { CardStatus } from '../../cards/card-terminal'
+import type { OrderStateName } from '../../orders/order-states'
+import type { Sentence } from '../sentence'
+import { count, counted, isOne, tickets } from './format'
+
+const say = (what: string, next: string): Sentence => ({ what, next })
+const atCounter = 'Please ask at the counter.'
+const chooseAgain = 'Please choose again.'
+const places = (n: number) => counted(n, 'place')
+const basketGone = say('Your places are no longer held.', chooseAgain)
+
+const card: Record<CardStatus, string> = {
+  connecting: 'The card terminal is getting ready.',
+  working: 'Please follow the card terminal.',
+  'present-card': 'Hold your card or telephone to the card terminal.',
+  'watch-pad': 'Please follow the card terminal.',
+  'wrong-pin': 'The PIN was wrong. Please try again.',
+  'asking-bank': 'Your bank is being asked.',
+  'remove-card': 'Please take your card.',
+  'card-unreadable': 'The card could not be read. Please try again.',
+  aborting: 'The payment is being stopped.',
+  'finding-out': 'The payment is being checked. Please wait.',
+}
+
+const states: Record<OrderStateName, string> = {
+  paying: 'Payment open',
+  reserved: 'Reserved',
+  sold: 'Paid',
+  released: 'Cancelled',
+  void: 'Refunded',
+  other: 'Ask at the counter',
+}
+
+/** The words of the audience's window. */
+export const visitorText = {
+  boxOffice: 'Box office',
+  startAgain: 'Start again',
+  close: 'Close',
+  tickets,
+  free: (n: number) => `${count(n)} free`,
+  onlyLeft: (n: number) => `Only ${count(n)} left`,
+  soldOut: 'Sold out',
+  whyNot: {
+    cancelled: 'Cancelled',
+    closed: 'Not on sale',
+    'not-yet': 'Not on sale yet',
+    ended: 'Sale has ended',
+  },
+  forStaff: (code: string, device?: string) => `For the staff: ${code}${device ? ` at ${device}` : ''}`,
+
+  programme: {
+    title: 'What’s on',
+    search: 'Search',
+    type: 'Type of event',
+    everyType: 'All types',
+    place: 'Place',
+    everyPlace: 'All places',
+    day: 'Day',
+    everyDay: 'All days',
+    from: (price: string) => `from ${price}`,
+    until: (day: string) => `until ${day}`,
+    found: (n: number) => `${counted(n, 'event')} found`,
+    none: 'Nothing is on sale at the moment.',
+    noMatch: 'No event matches.',
+    more: 'Show more',
+    all: 'Show the whole programme',
+  },
+  event: {
+    back: 'Back to the programme',
+    gone: 'This event is no longer listed',
+    goneNext: 'The programme shows what is on.',
+    doors: (time: string) => `Doors ${time}`,
+    show: 'Show',
+    parts: { tickets: 'Details', map: 'Seat map', list: 'Seat list' },
+    howMany: 'How many tickets?',
+    bestSeats: 'You get the best free seats.',
+    split: 'These seats are not all side by side.',
+    each: (type: string, price: string, amount: string) => `${type}, ${price}: ${amount} each.`,
+    prices: 'Tickets and prices',
+    withFee: (amount: string) => `Prices include a fee of ${amount} a ticket.`,
+    party: (n: number) => `for ${count(n)} people`,
+    fromCount: (n: number) => `from ${tickets(n)}`,
+    more: (name: string) => `One more: ${name}`,
+    fewer: (name: string) => `One fewer: ${name}`,
+    favourite: 'Favourite',
+    subscribe: 'Notify me',
+    when: 'When to notify me',
+    newsOnly: 'Reminder and changes',
+    whenLeft: (n: number) => `Also when only ${count(n)} ${isOne(n) ? 'is' : 'are'} left`,
+  },
+  seats: {
+    map: 'Seat map. The seat list has the same seats, for keys and screen readers.',
+    yours: 'Yours',
+    taken: 'Taken',
+    area: 'Part of the house',
+    row: 'Row',
+    seat: (label: string) => `Seat ${label}`,
+    noneInRow: 'No seat is free in this row.',
+  },
+  basket: {
+    title: 'Your tickets',
+    holds: (n: number, total: string, which: string) => `${tickets(n)}, ${total}: ${which}`,
+    priceOf: (place: string) => `Price of ${place}`,
+    remove: (place: string) => `Remove ${place}`,
+    total: 'Total',
+    withFees: (amount: string) => `with ${amount} in fees`,
+    pay: 'Pay',
+    take: 'Print',
+    reserve: 'Reserve',
+    keptFor: (time: string) => `Kept for ${time}. You pay when you collect.`,
+    counterOnly: 'Tickets are sold at the counter.',
+  },
+  service: {
+    waiting: say('One moment', 'Please wait.'),
+    pay: (amount: string) => `Please pay ${amount}`,
+    card,
+    stop: 'Stop the payment',
+    printing: say('Printing your tickets', 'Please wait until all are out.'),
+    printed: (n: number) =>
+      say(isOne(n) ? 'Take your ticket' : `Take your ${tickets(n)}`, 'Enjoy your visit.'),
+    reserved: (n: number) =>
+      say(`${tickets(n)} reserved`, 'Keep the code: you need it to pay for your tickets and collect them.'),
+    slip: (n: number, until: string) =>
+      say(
+        'Take your slip',
+        `You need its code to pay for and collect ${tickets(n)}.\nReserved until: ${until}`,
+      ),
+    done: 'Done',
+  },
+  order: {
+    title: (number: string) => `Order ${number}`,
+    states,
+    until: (moment: string) => `Reserved until: ${moment}`,
+    code: 'Your code',
+    print: 'Print tickets',
+    payAndPrint: 'Pay and print',
+    cancel: 'Cancel reservation',
+    sure: 'Give these places back?',
+    keep: 'No, keep them',
+    cancelNow: 'Yes, cancel',
+    cancelled: 'The reservation is cancelled.',
+  },
+  collect: {
+    title: 'Collect tickets',
+    short: 'Collect',
+    findTitle: 'Find your order',
+    findShort: 'My order',
+    scan: 'Hold your code to the scanner, at any time. Or type it here.',
+    byCode: 'With your code',
+    code: 'Code',
+    codeHint: 'You find it on your reservation.',
+    find: 'Find order',
+    byCard: 'With the card that paid',
+    number: 'Order number',
+    digits: 'Last four digits of the card',
+  },
+  account: {
+    title: 'Your account',
+    short: 'Account',
+    why: 'An account keeps your purchases and favourites, and tells you when tickets run low. You can get tickets without one.',
+    signIn: 'Sign in',
+    signOut: 'Sign out',
+    newHere: 'New here?',
+    register: 'Create account',
+    name: 'Name',
+    email: 'E-mail address',
+    phone: 'Telephone (optional)',
+    language: 'Language of messages',
+    password: 'Password',
+    passwordHint: (n: number) => `At least ${n} characters.`,
+    save: 'Save',
+    saved: 'Saved.',
+    parts: {
+      purchases: 'Purchases',
+      favourites: 'Favourites',
+      notifications: 'Notifications',
+      profile: 'Profile',
+      data: 'Your data',
+    },
+    noPurchases: 'You have no purchases yet.',
+    noFavourites: 'Choose “Favourite” on an event’s page, and you find it here.',
+    messages: 'Messages',
+    noMessages: 'You have no messages.',
+    unread: 'New',
+    markRead: 'Mark all as read',
+    subscriptions: 'Events that you follow',
+    noSubscriptions: 'Choose “Notify me” on an event’s page.',
+    unsubscribe: (name: string) => `Stop notifying me of ${name}`,
+  },
+  data: {
+    exportTitle: 'What we have stored',
+    exportFile: 'Everything that we have stored about you, in one file.',
+    exportAtCounter:
+      'Your profile, tickets and favourites are on the other pages here. The counter prints everything that we have stored about you.',
+    download: 'Download my data',
+    fileName: 'my-data',
+    eraseTitle: 'Erase your account',
+    eraseWhat:
+      'Your name, addresses, favourites and notifications are deleted, and unpaid reservations are cancelled. Paid tickets stay valid, and our bookkeeping keeps its records. This cannot be undone.',
+    erase: 'Erase for good',
+    erased: say('Your account is erased.', 'You are signed out.'),
+  },
+  stillThere: {
+    title: 'Do you need more time?',
+    basket: 'When this time is up, your places go back on sale.',
+    visit: 'When this time is up, the screen is cleared and you are signed out.',
+    screen: 'When this time is up, the screen is cleared for the next visitor.',
+    more: 'Yes, more time',
+    end: 'No, I am done',
+  },
+  keyboard: {
+    title: 'Keyboard',
+    rows: ['qwertyuiop', 'asdfghjkl@', 'zxcvbnm.-_'],
+    shift: 'Capital letter',
+    signs: 'Signs and accents',
+    space: 'Space',
+    delete: 'Delete',
+    enter: 'Next',
+    hide: 'Hide the keyboard',
+  },
+  problems: {
+    name: 'Please type your name.',
+    email: 'Please type an address such as name@example.org.',
+    phone: 'Please type a telephone number, or leave this empty.',
+    password: 'Please type your password.',
+    shortPassword: (n: number) => `Please choose at least ${n} characters.`,
+    code: 'Please type your code.',
+    number: 'Please type the number of your order.',
+    digits: 'Please type four digits.',
+  },
+  outOfOrder: {
+    noPaper: say('Tickets cannot be printed here just now.', `Nothing was charged. ${atCounter}`),
+    notPrinted: say(
+      'Your tickets wait at the counter',
+      'They are paid, but did not print. Name your order’s number there.',
+    ),
+    noCardTerminal: say('Cards cannot be taken here just now.', `Nothing was charged. ${atCounter}`),
+    paymentUnknown: say(
+      'Please do not pay again',
+      `The card terminal gave no answer. Your places are kept. ${atCounter}`,
+    ),
+    notConnected: say('The box office cannot be reached.', 'This page goes on by itself as soon as it can.'),
+    noCluster: say(
+      'The box office is not answering just now.',
+      'Try again in a minute, or ask at the counter.',
+    ),
+    answerLost: say(
+      'Please ask at the counter',
+      'The answer was lost, so your order may have gone through. Do not order or pay again.',
+    ),
+    fault: say('That did not work.', atCounter),
+  },
+  refused: {
+    declined: say('The card was declined.', 'Nothing was charged. Try again, or use another card.'),
+    aborted: say('The payment was stopped.', 'Nothing was charged.'),
+    busy: say('A payment is still under way.', 'Please try again in a moment.'),
+    noSuchOrder: say('We found no such order.', 'Check what you entered, or ask at the counter.'),
+    soldOut: (left: number) =>
+      left > 0
+        ? say(
+            `Only ${places(left)} of this kind ${isOne(left) ? 'is' : 'are'} left.`,
+            'Choose fewer, or another kind.',
+          )
+        : say('These places have just sold out.', 'Please choose another kind.'),
+    limit: (name: string, n: number) =>
+      say(`${name}: at most ${count(n)} in one order.`, 'Please choose fewer.'),
+    paused: (seconds: number) =>
+      say('There were too many tries.', `Try again in ${counted(seconds, 'second')}.`),
+    priceNotMet: {
+      party: (name: string, n: number) => say(`${name} is a price for ${count(n)} people.`, chooseAgain),
+      from: (name: string, n: number) => say(`${name} needs at least ${tickets(n)}.`, chooseAgain),
+    },
+    tooMany: {
+      basket: (n: number) =>
+        say(`You can take up to ${places(n)} here.`, 'For more, please ask at the counter.'),
+      visitor: (n: number) =>
+        say(`You can reserve up to ${places(n)}.`, 'For more, please ask at the counter.'),
+      event: (_: number) => say('No more places of this event can be held here just now.', atCounter),
+    },
+    atCounter: {
+      collected: say(
+        'These tickets have been collected already.',
+        'If you have lost them, ask at the counter.',
+      ),
+      over: say('This order has run out or was cancelled.', chooseAgain),
+      'staff-only': say('Only our staff can do this.', atCounter),
+    },
+    plain: {
+      SEAT_TAKEN: say('Somebody has just taken this seat.', 'Please choose another.'),
+      NOT_ON_SALE: say('These tickets are not on sale now.', atCounter),
+      NOT_FOUND: say('This is no longer on offer.', chooseAgain),
+      ONE_CURRENCY: say('This event is sold in another currency.', 'Please finish your order first.'),
+      HOLD_EXPIRED: basketGone,
+      BASKET_TAKEN: basketGone,
+      ORDER_ABANDONED: basketGone,
+      BASKET_CHANGED: say('Your tickets have changed.', 'Please check them, and try again.'),
+      HELD_LONG_ENOUGH: say('Your places cannot be held any longer.', 'Please finish your order now.'),
+      BAD_REQUEST: say('We cannot use what you entered.', 'Please check it.'),
+      EMAIL_TAKEN: say('We know this address already.', 'Sign in, or ask at the counter.'),
+      SIGN_IN_FAILED: say('The address or the password is wrong.', 'Try again, or ask at the counter.'),
+      PASSWORD_WRONG: say('The password is wrong.', 'Please try again.'),
+      ACCOUNT_MERGED: say(
+        'This account was merged into another.',
+        'Sign in with the other one, or ask at the counter.',
+      ),
+      ACCOUNT_DISABLED: say('This account is closed.', atCounter),
+      NOT_SIGNED_IN: say('You have been signed out.', 'Please sign in again.'),
+      EDITED_MEANWHILE: say('Your details were changed just now.', 'Please try again.'),
+    },
+  },
+}

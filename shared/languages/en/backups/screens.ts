@@ -1,0 +1,178 @@
+import type { BackupTask } from '../../../backups/contract'
+import type { BackupProblem } from '../../../backups/backups'
+import { count, counted, formatMoney, isOne } from '../format'
+
+const size = (bytes: number) => `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`
+
+/** What the page of the backups says. */
+export const backupsText = {
+  title: 'Backups',
+  intro: 'A copy of everything: events, sales, people and settings.',
+  size,
+
+  last: {
+    title: 'Last verified backup',
+    never: 'None yet',
+    neverMore: 'Take one now. It is verified by restoring it to a temporary cluster.',
+    now: 'Just now',
+    ago: (minutes: number) =>
+      minutes < 120
+        ? `${count(minutes)} min ago`
+        : minutes < 48 * 60
+          ? `${count(Math.floor(minutes / 60))} hours ago`
+          : `${count(Math.floor(minutes / (24 * 60)))} days ago`,
+    more: (taken: string, bytes: number, keys: number, terminalId: string) =>
+      `Taken ${taken} by ${terminalId}: ${size(bytes)}, ${counted(keys, 'key')}, restored and checked, no errors.`,
+    next: (at: string) => `Next backup ${at}.`,
+    notHere: 'This till takes no automatic backups. Choose a folder to start them.',
+    backUp: 'Back up and verify now',
+  },
+
+  steps: {
+    saving: 'Writing the backup',
+    checking: 'Restoring it to a temporary cluster and checking it',
+    preparing: 'Preparing the nodes’ data',
+    replacing: 'Replacing the cluster. The tills reconnect by themselves',
+  } satisfies Record<BackupTask['step'], string>,
+
+  problems: {
+    missing: {
+      what: 'The backup folder does not exist',
+      next: 'Connect its disk or network, or choose another folder.',
+    },
+    silent: {
+      what: 'The backup folder does not respond',
+      next: 'You can keep selling. Check that its disk or network is connected, or choose another folder.',
+    },
+    denied: {
+      what: 'This till is not allowed to write to the backup folder',
+      next: 'Change the folder’s permissions, or choose another folder.',
+    },
+    'not-root': {
+      what: 'Only the user “root” can back up this cluster',
+      next: 'Take the backup where the nodes run, or let this till sign in as root under Cluster → Access.',
+    },
+    full: {
+      what: 'There is not enough disk space',
+      next: 'Free some space, or choose a folder on another disk.',
+    },
+    damaged: {
+      what: 'A backup is damaged',
+      next: 'Use another one, and have its disk checked.',
+    },
+    'no-backup': { what: 'This file is not a backup', next: 'Use another one.' },
+    'no-tool': {
+      what: 'The backup was saved, but cannot be verified here',
+      next: 'Install etcdutl next to etcd, then try again.',
+    },
+    undone: {
+      what: 'The restore failed: everything is as it was before',
+      next: 'You can keep selling. Try again at a quiet time, or use another backup.',
+    },
+    stopped: {
+      what: 'The cluster no longer starts, and nothing can be sold',
+      next: 'Restart the application on this till.',
+    },
+    failed: { what: 'The backup failed', next: 'Selling is not affected. Try again.' },
+  } satisfies Record<BackupProblem, { what: string; next: string }>,
+
+  list: {
+    title: 'Backups in this folder',
+    caption: 'Backups, the newest first',
+    taken: 'Taken',
+    by: 'By',
+    till: (terminalId: string, isForeign: boolean) =>
+      isForeign ? `${terminalId}, another venue` : terminalId,
+    size: 'Size',
+    orders: 'Orders',
+    state: 'Verified',
+    verified: 'no errors',
+    violations: (n: number) => counted(n, 'error'),
+    untried: 'not yet',
+    restore: 'Restore…',
+    restoreOf: (taken: string) => `Restore the backup of ${taken}`,
+    empty: 'There is no backup in this folder yet.',
+  },
+
+  folder: {
+    title: 'Where and when',
+    field: 'Folder',
+    hint: 'Full path. Leave empty for this till’s data folder.',
+    wrong: 'Enter the full path, such as /mnt/backups or D:\\Backups.',
+    own: 'This till runs the cluster, so it backs it up every hour and at the end of each business day.',
+    named: 'This till backs up the cluster every hour and at the end of each business day.',
+    none: 'Another computer runs the cluster. Choose a folder, and this till backs it up every hour.',
+    restoredThere: 'To restore a backup, go to the till that invited this one: it runs the cluster.',
+    kept: 'Kept: the last 24, then one per day for 14 days, and one per week for 8 weeks.',
+    elsewhere: 'Use another disk if you can: a backup on this computer is lost with it.',
+    save: 'Save',
+  },
+
+  restore: {
+    title: (taken: string) => `Restore the backup of ${taken}?`,
+    looking: 'Checking what was sold since',
+    nothing: 'Nothing was sold since then.',
+    orders: (orders: number, tickets: number) =>
+      `${counted(orders, 'order')} with ${counted(tickets, 'ticket')} will be lost`,
+    money: (money: Record<string, number>) =>
+      Object.entries(money)
+        .map(([currency, minor]) => formatMoney(minor, currency))
+        .join(' and '),
+    changed: (n: number) =>
+      `${counted(n, 'refund, exchange or other change', 'refunds, exchanges and other changes')} will be undone`,
+    listed:
+      'Afterwards, each till lists here what it had sold. Its places are kept until you recover those sales.',
+    rest: 'Events, prices, people and settings also go back to that time. Erase again whoever was erased since.',
+    stands: 'No till can sell for about half a minute.',
+    wayBack:
+      'The current data is backed up first, so you can go back. If the restore fails, it comes back by itself.',
+    word: 'restore',
+    confirm: (word: string) => `Type “${word}” to confirm`,
+    keep: 'Keep everything as it is',
+    go: 'Restore',
+  },
+
+  byHand: {
+    title: (taken: string) => `Restore ${taken} by hand`,
+    why: 'This till does not run the cluster, so each node is restored on its own computer.',
+    first: 'Copy the file to each of them, and stop etcd everywhere.',
+    second: 'Run the command for each node:',
+    last: 'Start each etcd with that data folder. The tills reconnect by themselves and list here what they had sold since. Start all existing tills before you add a new one, so that each keeps its number.',
+    copy: (node: string) => `Copy the command for ${node}`,
+    copied: 'Copied',
+    close: 'Close',
+  },
+
+  restored: {
+    what: (at: string, taken: string) => `Restored ${at} from the backup of ${taken}`,
+    aside: (path: string, terminalId: string) =>
+      `The previous data is kept on ${terminalId}, in ${path}. Delete it when you no longer need it.`,
+  },
+
+  awaited: {
+    title: 'Tills that may have lost sales',
+    about:
+      'The cluster lost sales, and these tills have not compared what they sold: their places may look free. Start them, and each lists here what is missing.',
+    giveUp: 'It will not come back',
+  },
+
+  lost: {
+    title: 'Missing sales',
+    caption: 'Missing sales',
+    about:
+      'Customers hold these tickets. Recover the sales to make the tickets valid again. Their places are not sold until then, or until you press Done. Where somebody else has a place, call the customer.',
+    sale: 'Sale',
+    places: 'Places',
+    who: 'Who',
+    total: 'Money',
+    step: (action: string) => `lost: ${action.replaceAll('-', ' ')}`,
+    stepNext: 'Press Done, then repeat it in the order, but do not move the money again.',
+    notPaid: 'not paid yet',
+    noTickets: 'No ticket: this money must be refunded.',
+    bringBack: (n: number) => (isOne(n) ? 'Recover the sale' : `Recover ${count(n)} sales`),
+    settle: 'Done',
+    settleOf: (number: string) => `Mark ${number} as done`,
+    settled: (by: string) => `by ${by}`,
+    broughtBack: 'recovered',
+  },
+}

@@ -1,0 +1,95 @@
+import type { CalendarDay } from '../../../events/date-pattern'
+import { count, counted, format, isOne } from '../format'
+
+const performances = (n: number) => counted(n, 'performance')
+const ordinal = (day: number) =>
+  `${day}${(day < 4 || day > 20 ? ['th', 'st', 'nd', 'rd'][day % 10] : '') || 'th'}`
+
+/** What the pages of events say about productions and their dates. */
+export const productionText = {
+  several: 'Several dates, by a pattern',
+  firstStart: 'The first of the dates below',
+  firstDoors: 'For the first date; it shifts with each later one',
+  addDates: 'Add dates',
+  addTitle: (name: string) => `More dates for ${name}`,
+  performances,
+  until: (n: number, last: string) => `${performances(n)} until ${last}`,
+
+  dates: {
+    title: 'Dates',
+    count: (n: number) => counted(n, 'new performance'),
+    pattern: 'Days and times',
+    example: 'Such as: Tuesday to Friday 19:30, Saturday 14:30 and 19:30, Sunday 15:00, not on the 24th',
+    first: 'First day',
+    until: 'Last day, or number of dates',
+    untilHint: 'Such as 28 Feb, or 40',
+    further: 'Days for another time',
+    time: 'Time',
+    grid: 'The dates',
+    gridHint: 'Click a date to leave it out, or choose it with the arrow keys and Space.',
+    exists: 'The production has this date already.',
+    overlaps: (name: string) => `Overlaps with ${name}`,
+    overlapping: (n: number) =>
+      `${counted(n, 'date')} ${isOne(n) ? 'overlaps' : 'overlap'} with another performance in this hall.`,
+    joins: (n: number) =>
+      `The production has ${performances(n)} already. The new dates join it, and none is made twice.`,
+  },
+  /** A pattern that is clicked is written with these. `readPattern` must know them. */
+  words: {
+    to: 'to',
+    and: 'and',
+    not: 'not on',
+    day: ({ day, month, year }: CalendarDay) =>
+      month
+        ? [day, format.date(Date.UTC(2000, month - 1), 'UTC', { month: 'short' }), year].join(' ').trim()
+        : `the ${ordinal(day)}`,
+  },
+  problems: {
+    noPattern: 'Type days and times, or click the weekdays below.',
+    unknown: (word: string) => `“${word}” is not understood here. Write days, then times: Tue to Fri 19:30.`,
+    'no-time': (days: string) => `Write a time after “${days}”.`,
+    until: 'A day that is not before the first day, or a number.',
+    tooMany: (most: number) => `At most ${count(most)} dates at once. You can add more later.`,
+    noDates: 'The pattern has no future date between the first and the last day.',
+    noneNew: 'No new date is chosen.',
+  },
+  bar: {
+    making: (made: number, all: number) => `${count(made)} of ${performances(all)} created…`,
+    stopped: (made: number, all: number) =>
+      `${count(made)} of ${performances(all)} are created. Try again for the rest.`,
+    saving: 'Saving…',
+    skipped: (n: number) =>
+      `Saved, but ${performances(n)} kept the old prices. ${isOne(n) ? 'It has' : 'They have'} other tickets, zones or currency, or ${isOne(n) ? 'is' : 'are'} over or cancelled.`,
+  },
+  overlap: {
+    title: (n: number) =>
+      isOne(n) ? 'The hall is in use at this time' : `The hall is in use on ${count(n)} of these dates`,
+    line: (own: string, name: string, where: string, when: string) =>
+      `${own}: ${name} is in ${where} from ${when}`,
+    rule: (hours: number) => `An event without an end occupies its hall for ${count(hours)} hours.`,
+    back: 'Go back',
+    drop: (n: number) => (isOne(n) ? 'Leave this date out' : 'Leave these dates out'),
+    create: 'Create anyway',
+    save: 'Save anyway',
+  },
+  reach: {
+    words: (n: number) => `Give the new text to the ${counted(n, 'other performance')} still to come`,
+    prices: 'New prices for',
+    scopes: {
+      none: 'This performance',
+      later: 'This and later ones',
+      all: 'All to come',
+      chosen: 'Chosen ones…',
+    },
+    priced: (n: number) => `${performances(n)}. What is sold or reserved keeps its price.`,
+  },
+  card: {
+    title: 'Production',
+    coming: (n: number) => `${performances(n)} to come`,
+    open: (n: number) => `Put ${counted(n, 'draft')} on sale`,
+    remove: 'Remove the performances…',
+    removeWhat: 'This removes every performance to come in which no place is sold, reserved or held.',
+    confirm: 'Remove them',
+    keep: 'Keep them',
+  },
+}

@@ -1,0 +1,16 @@
+import type { DocumentKind } from '../../../paper/contract'
+import { isOne } from '../format'
+import { ordersText } from '../orders'
+
+export const documentsText = {
+  title: 'Open as PDF',
+  tickets: (chosen: number) => (isOne(chosen) ? 'Ticket' : ordersText.tickets(chosen)),
+  sheets: 'Three on a page',
+  refund: 'Refund receipt',
+  receipt: { paid: 'Receipt', reserved: 'Reservation', deposit: 'Deposit receipt' },
+  gifts: 'Gift cards',
+  withGifts: 'Tickets and gift cards',
+  invoice: 'Invoice',
+  opens: (what: DocumentKind, name: string) =>
+    what === 'sheets' ? 'Tickets, three on a page, as PDF' : `${name} as PDF`,
+}

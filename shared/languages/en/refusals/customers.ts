@@ -1,0 +1,17 @@
+import type { peopleRefusals } from '../../../customers/refusals'
+import type { Sentences } from '../../sentence'
+
+export const peopleSentences: Sentences<typeof peopleRefusals> = {
+  ORDERS_STILL_OPEN: ({ numbers }) => ({
+    what: `Nothing was erased, because a reservation, an invoice or a refund is still open: ${numbers.join(', ')}.`,
+    next: 'Once that is paid or cancelled, the data can be erased.',
+  }),
+  MERGE_UNCONFIRMED: ({ login, isKept }) => ({
+    what: `Ask the customer whether “${login}” is their account.`,
+    next: `Anybody can register under any name. ${isKept ? 'Its password will open the orders of both records.' : 'Its password will stop working, but e-mails about both records may go to its address.'}`,
+  }),
+  TOO_MANY_LINKED: ({ most }) => ({
+    what: `At most ${most} customers can be linked with each other.`,
+    next: 'Remove one of the links first.',
+  }),
+}

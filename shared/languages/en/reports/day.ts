@@ -1,0 +1,188 @@
+import type { Account } from '../../../reports/accounts'
+import { drawerPaperText } from '../drawers/papers'
+import { count, counted } from '../format'
+
+/** What a finding is about. `sum` has no sign: `isLess` says that something is missing. */
+export interface DayFinding {
+  of: string
+  sum: string
+  isLess: boolean
+  day: string
+}
+
+const shortOrOver = ({ sum, isLess }: DayFinding) => `${sum} ${isLess ? 'short' : 'over'}`
+const finding = (says: (about: DayFinding) => string, next: string) => ({ says, next })
+
+/** The page of the day. */
+export const dayPageText = {
+  title: 'Was the day right?',
+  about: 'All shifts of one business day, compared with its orders.',
+  day: 'Business day',
+  earlier: 'The day before (Alt+Page Up)',
+  later: 'The day after (Alt+Page Down)',
+  print: 'Print',
+  toBookings: 'Booking lines of this day',
+  toDrawers: 'Go to the drawer',
+  difference: 'Difference',
+  drawer: drawerPaperText.drawerNamed,
+  signatures: ['Date, prepared by', 'Date, checked by'],
+  findings: {
+    unclosed: finding(
+      ({ of, day }) => `Nobody has closed the shift of drawer ${of} from ${day}.`,
+      'Count its cash and close it.',
+    ),
+    disagrees: finding(
+      ({ of, sum, isLess }) => `The orders have ${sum} ${isLess ? 'less' : 'more'} than Z report ${of}.`,
+      'Do not sign. Ask an admin to run the proof under Cluster.',
+    ),
+    card: finding(
+      ({ of }) => `The card payment of order ${of} still waits for its answer.`,
+      'Answer it at the counter before you sign: it may add to the takings.',
+    ),
+    difference: finding(
+      about => `The cash of Z report ${about.of} is ${shortOrOver(about)}.`,
+      'View the shift and ask its cashier. Approve it to accept the difference.',
+    ),
+    safe: finding(
+      about => `The count of the safe was ${shortOrOver(about)}.`,
+      'Check the movements since its last count.',
+    ),
+    machine: finding(
+      ({ of, sum, isLess }) =>
+        `The card terminal at ${of} has ${sum} ${isLess ? 'less' : 'more'} than the orders.`,
+      'A card that was charged or refunded after the count explains it. Otherwise compare its slips with the orders, and correct a payment that was booked the wrong way.',
+    ),
+    alone: finding(
+      ({ of }) => `${counted(Number(of), 'payout was', 'payouts were')} made without a supervisor.`,
+      'Read each reason below, and approve it.',
+    ),
+    uncounted: finding(
+      ({ sum, isLess }) =>
+        `${sum} in cash was ${isLess ? 'paid out' : 'taken'} without a shift, so nobody has counted it.`,
+      'Count it by hand. To have all cash counted, ask for shifts under Manage → Settings.',
+    ),
+    going: finding(
+      ({ of }) => `The day is not over: ${counted(Number(of), 'shift is', 'shifts are')} still to be closed.`,
+      'A drawer is compared once it is counted.',
+    ),
+    due: finding(({ sum }) => `${sum} is still due back to customers.`, 'The report “Due back” lists them.'),
+    unapproved: finding(
+      ({ of }) =>
+        `Everything adds up. ${counted(Number(of), 'shift waits', 'shifts wait')} for your approval.`,
+      'Alt+A approves the next one.',
+    ),
+    accepted: finding(
+      about => `Z report ${about.of} is approved. Its cash is ${shortOrOver(about)}.`,
+      'The difference has its own booking line. Nothing is left to do.',
+    ),
+    right: finding(() => 'Everything adds up.', 'Nothing is left to do.'),
+    corrected: finding(
+      ({ of, sum, isLess }) =>
+        `A correction of Z report ${of} has ${isLess ? `taken ${sum} out of` : `put ${sum} into`} the safe.`,
+      '',
+    ),
+    rebooked: finding(
+      ({ of, sum, isLess }) =>
+        `${sum} of Z report ${of} was later booked from ${isLess ? 'card to cash' : 'cash to card'}.`,
+      '',
+    ),
+    empty: finding(() => 'No money moved on this day.', ''),
+  },
+  totals: {
+    all: 'Takings, less refunds',
+    cash: 'Cash',
+    cards: 'Cards',
+    other: 'Gift cards, transfers',
+    difference: 'Cash difference',
+  },
+  alone: {
+    title: 'Without a supervisor',
+    refund: (number: string) => `Refund, ${number}`,
+    cashOut: 'Cash out',
+  },
+  shifts: {
+    title: 'Shifts',
+    shift: 'Shift',
+    taken: 'All payments',
+    counted: 'Cash counted',
+    status: 'State',
+    report: (z: number) => `Z ${z}`,
+    states: { open: 'Open', paused: 'Paused', counting: 'To be counted' },
+    approve: 'Approve',
+    recounted: (sums: string[]) => `Counted ${sums.join(', then ')}`,
+    spotCounted: (difference: string) => `Spot count, difference ${difference}`,
+    voids: (n: number, sum: string) => `${counted(n, 'void')}, ${sum}`,
+    openings: (n: number) => `${counted(n, 'opening')} without a sale`,
+    notApproved: 'Not approved',
+    approvedBy: (name: string) => `Approved by ${name}`,
+    none: 'No shift was opened.',
+  },
+  cards: { title: 'Cards by till', machine: 'Terminal', none: 'Nobody paid by card.' },
+  withoutShift: { title: 'Taken without a shift', none: 'Nothing.' },
+  movements: {
+    ofZ: (z: number) => `Z report ${z}`,
+    title: 'Movements',
+    when: 'When',
+    who: 'Who',
+    none: 'No cash moved without a sale.',
+  },
+  safe: {
+    title: 'Safe and floats',
+    float: (number: number) => `Float for tomorrow in drawer ${number}`,
+    atEnd: 'In the safe after this day',
+    now: 'In the safe now',
+    belowZero:
+      'The safe gave out cash that the books never got. Record it under Drawer, as cash from the bank.',
+    bag: 'Bank bag',
+    amount: 'Amount',
+    bagNumber: 'Number of the bag',
+    make: 'Take it out of the safe',
+    made: (sum: string) => `${sum} are in the bag.`,
+    noAmount: 'Type an amount above zero, such as 1500 or 1500.50.',
+    tooMuch: 'The safe holds less than that.',
+    noBag: 'Type its number, or a note.',
+  },
+}
+
+/** The booking lines, on screens and in the accountant's file. */
+export const accountsText = {
+  accounts: {
+    cash: 'Cash in the drawers',
+    safe: 'Safe',
+    bank: 'Bank transfers',
+    card: 'Card payments',
+    transit: 'Cash to and from the bank',
+    otherMoney: 'Other payments',
+    ticketsOwed: 'Tickets for later performances',
+    giftsOwed: 'Gift cards',
+    deposits: 'Deposits',
+    dueBack: 'Money due back',
+    promoters: 'Promoters',
+    tickets: 'Tickets earned',
+    fees: 'Fees',
+    articles: 'Articles',
+    giftsIssued: 'Gift cards issued without a sale',
+    pettyCash: 'Petty cash',
+    rounding: 'Cash rounding',
+    differences: 'Cash differences',
+  } satisfies Record<Account, string>,
+  movements: drawerPaperText.movements,
+  occasions: { performed: 'Sold ahead, now performed', 'gift-cards': 'Gift cards sold' },
+  columns: { date: 'Date', account: 'Account', rate: 'Tax rate (%)', amount: 'Amount', text: 'Text' },
+  fileName: 'bookings',
+  save: 'Save as CSV',
+  lines: 'Booking lines',
+  firstLines: (shown: number, all: number) =>
+    `The first ${count(shown)} of ${count(all)} lines; the file has all`,
+  none: 'Nothing was booked on these days.',
+  owedAt: (day: string) => `Owed to customers after ${day}`,
+  form: {
+    title: 'The house’s accounts',
+    about:
+      'Enter the numbers that your accountant uses. They hold at every till, also for days that are over.',
+    change: 'Change',
+    cancel: 'Cancel',
+    save: 'Save',
+    empty: 'Type a number or a name.',
+  },
+}

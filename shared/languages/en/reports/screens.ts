@@ -1,0 +1,228 @@
+import { booksText } from './books'
+import { count, counted } from '../format'
+
+/** `Fri 18–19`: 1 is Monday. */
+const hourText = (weekday: number, hour: number) =>
+  `${booksText.weekdays[weekday - 1]} ${hour}–${(hour + 1) % 24}`
+
+/** The reports' strings, apart from those in shared/reports/reports.ts. */
+export const reportsText = {
+  navigation: 'Reports',
+  overview: 'Overview',
+  groups: {
+    today: 'Today',
+    sales: 'Sales',
+    house: 'The house',
+    corrections: 'Corrections',
+  },
+
+  pages: {
+    load: 'Counter load',
+    'by-hour': 'Busy hours',
+    'by-event': 'Events',
+    'by-event-type': 'Event types',
+    'by-ticket-type': 'Tickets and prices',
+    'by-day': 'Days',
+    'by-seller': 'Sellers',
+    'by-terminal': 'Tills',
+    'by-method': 'Payment methods',
+    'by-goods': 'Beside tickets',
+    day: 'The day',
+    bookings: 'For the accountant',
+    orders: 'Orders',
+    occupancy: 'Occupancy',
+    stock: 'Left to sell',
+    seats: 'Seats',
+    pace: 'Pace',
+    settlement: 'Event takings',
+    statement: 'Promoter’s statement',
+    'due-back': 'Due back',
+    corrections: 'Refunds and comps',
+    abandoned: 'Abandoned baskets',
+  },
+  none: {
+    dueBack: {
+      title: 'Nobody is owed money',
+      body: 'Orders of cancelled events stand here until they are paid back.',
+    },
+    abandoned: {
+      title: 'No basket came to nothing',
+      body: 'Baskets that were emptied or ran out of time appear here.',
+    },
+  },
+  filter: {
+    label: 'Filter',
+    period: 'Period',
+    periods: {
+      today: 'Today',
+      yesterday: 'Yesterday',
+      week: 'This week',
+      '28-days': 'Last 28 days',
+      month: 'This month',
+      everything: 'Everything',
+    },
+    ownDays: 'Custom dates',
+    from: 'First day',
+    until: 'Last day',
+    type: 'Event type',
+    allTypes: 'All types',
+    ticket: 'Ticket type',
+    allTickets: 'All ticket types',
+    event: 'Event',
+    against: 'Compared with',
+    allEvents: 'All events',
+    clearEvent: 'Show all events',
+    listEvents: 'List the events',
+    noEvent: 'No event with that name has sold a ticket.',
+    currency: 'Currency',
+    asItStands: 'As it stands now',
+    narrowed: {
+      seller: (username: string) => `Seller ${username}`,
+      terminal: (id: string) => `Till ${id}`,
+      method: (method: string) => `Paid by ${method}`,
+      price: 'One price',
+      hour: (weekday: number | undefined, hour: number) =>
+        weekday === undefined ? `${hour}–${(hour + 1) % 24}` : hourText(weekday, hour),
+      clear: 'Show all again',
+    },
+  },
+
+  stamp: {
+    asOf: 'As of',
+    revision: (revision: number) => `Revision ${count(revision)}`,
+    hint: 'Everything on this page shows the same moment, so its totals agree.',
+    live: 'Live',
+    liveHint: 'Updates automatically while the page is open',
+    again: 'Refresh',
+  },
+
+  out: {
+    label: 'Export',
+    workbook: 'Table for Excel',
+    table: 'Table as CSV',
+    parquet: 'Table as Parquet',
+    chart: 'Chart as PNG',
+    page: 'Page as PDF',
+    print: 'Print…',
+    /** In a browser, whose own dialog does both. */
+    makingPdf: 'Making the PDF…',
+    printOrKeep: 'Print, or save as PDF…',
+  },
+
+  chart: {
+    described: (value: string, described: readonly string[], all: number) =>
+      `${value}: ${described.slice(0, 12).join(', ')}${all > Math.min(12, described.length) ? `, and more: ${count(all)} in all` : ''}.`,
+    hour: hourText,
+    busiest: ({ weekday, hour }: { weekday: number; hour: number }, value: string) =>
+      `Busiest: ${hourText(weekday, hour)}, ${value} tickets`,
+    mostOf: (shown: number, all: number) => `The first ${shown} of ${count(all)}`,
+    before: (value: string) => `${value} before`,
+    of: (whole: string) => `of ${whole}`,
+    notYet: 'not yet',
+  },
+
+  table: {
+    rows: (rows: number) => counted(rows, 'row'),
+    open: (question: string) => `Open: ${question}`,
+  },
+
+  empty: {
+    title: 'Nothing was sold in this period',
+    body: 'A sale appears here within a second.',
+    wider: (period: string) => `Show ${period.toLowerCase()}`,
+    nothingNow: 'There is nothing to show yet',
+    chooseEvent: 'Which event?',
+  },
+
+  seats: {
+    legend: 'Sold before the performance',
+    unsold: 'Not sold',
+    reserved: 'Reserved',
+    held: 'Blocked',
+    heldFor: (what: string) => `Blocked: ${what}`,
+    sold: (when: string, amount: string) => `Sold ${when} for ${amount}`,
+    keys: 'Arrow keys move from seat to seat, plus and minus zoom. The table below shows the same in figures.',
+    standing: 'No numbered seats',
+    soldOf: (sold: number, capacity: number) => `${count(sold)} of ${count(capacity)}`,
+  },
+
+  copy: {
+    opening: 'Opening the reports',
+    making: 'Preparing the reports',
+    progress: (done: number, total: number) => `${count(done)} of about ${count(total)} records`,
+    sellingGoesOn: 'The first time, and after an update, this takes longer. You can keep selling.',
+    failed: 'The reports have stopped',
+    failedBody:
+      'No sale is affected. This till keeps a copy of all sales for its reports, and can rebuild it from the cluster.',
+    rebuild: 'Rebuild the copy',
+    details: 'What went wrong',
+  },
+
+  statement: {
+    title: 'Promoter’s statement',
+    between: (house: string, presenters: string) =>
+      presenters ? `From ${house} to ${presenters}` : `From ${house}`,
+    print: 'Print',
+    choose: 'Tick the events',
+    chooseHint: 'Name or presenter',
+    none: 'No such event has sold a ticket.',
+    share: 'Promoter’s share',
+    noShare: 'From 0 to 100.',
+    costs: 'Costs',
+    costsFor: 'What the costs are for',
+    noAmount: 'Type an amount such as 250.',
+    net: 'Net',
+    payOut: 'To pay out',
+    owed: 'The promoter owes the house',
+    moreCosts: 'Further costs',
+    mixed:
+      'Some of these events are settled already. Tick only unsettled events, or only those of one settlement.',
+    changedSince: (number: number) => `Settlement ${number} is closed. This has changed in its events since:`,
+    unchangedSince: (number: number) =>
+      `Settlement ${number} is closed. Nothing has changed in its events since.`,
+    byTransfer: 'Paid by transfer, not in cash at the safe',
+    isRight: 'These figures are right. Once closed, they cannot be changed.',
+    close: 'Close the settlement',
+    closeSupplement: 'Close the supplement',
+    closed: 'Closed settlements',
+    settlement: (number: number) => `Settlement ${number}`,
+    supplement: (number: number, supplement: number) => `Settlement ${number}, supplement ${supplement}`,
+    closedBy: (name: string, day: string, revision: number) =>
+      `Closed by ${name} on ${day}, at revision ${revision}`,
+    paidInCash: (movement: number) => `Paid in cash at the safe, movement ${movement}.`,
+    paidByTransfer: 'To be paid by transfer.',
+    seal: (hash: string) => `Hash ${hash}`,
+    back: 'Back',
+    signatures: ['For the house: date, signature', 'For the promoter: date, signature'],
+  },
+  figures: {
+    label: 'Figures',
+    gross: 'Taken, including fees and tax',
+    refunds: 'Given back',
+    net: 'Kept',
+    due: (sum: string) => `${sum} more is due back`,
+    wasDue: (sum: string) => `${sum} of it was due before`,
+    tickets: 'Tickets',
+    orders: 'Orders',
+    reserved: 'Reserved, not paid',
+    ticketsOnly: 'These figures are for tickets.',
+    beside: (sum: string) => `Articles, gift cards and deposits: ${sum}.`,
+    inAll: (sum: string) => `All money, before cash rounding: ${sum}.`,
+    /** For an unfinished day, only the completed hours are compared. */
+    against: (days: string, hour: number | undefined) =>
+      `Compared with ${days}${hour === undefined ? '' : `, both until ${String(hour).padStart(2, '0')}:00`}`,
+    until: (hour: number) => `Until ${String(hour).padStart(2, '0')}:00:`,
+    from: (value: string) => `from ${value}`,
+    ofTaken: (share: string) => `${share} of the amount taken`,
+    perTicket: (amount: string) => `${amount} per ticket`,
+    perOrder: (tickets: string) => `${tickets} tickets per order`,
+    noRevenue: 'no revenue yet',
+  },
+  cards: {
+    types: 'By event type',
+    before: 'Before',
+    allOf: (day: string) => `All ${day}`,
+    days: 'Taken in the last 28 days',
+    hours: 'Tickets by hour, 28 days',
+  },
+}

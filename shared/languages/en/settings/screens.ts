@@ -1,0 +1,224 @@
+import type { SummaryProblem } from '../../../reports/summaries-contract'
+import { formatMoney } from '../format'
+
+/** What the pages of the settings and of one's own PIN say. */
+export const settingsText = {
+  title: 'Settings',
+  intro:
+    'House settings apply to every till. The printer, card terminal and daily summary are set for this till only.',
+  saved: 'Saved. Every till has it.',
+  savedHere: 'Saved for this till.',
+  save: 'Save',
+  again: 'Try again',
+
+  house: {
+    title: 'The house',
+    adminOnly: 'An admin can change these.',
+    name: 'Name',
+    city: 'City',
+    address: 'Street',
+    taxNumber: 'Tax number',
+    bankAccount: 'Bank account',
+    paperNote: 'Note at the bottom of tickets and receipts',
+    accent: 'Colour on documents',
+    accentHint: 'For example #1f4fd6',
+    currency: 'Currency of new events',
+    timeZone: 'Time zone',
+    businessDayStartsAt: 'The business day ends at',
+  },
+
+  times: {
+    title: 'Times',
+    hold: 'A basket holds its places for',
+    extensions: 'Its time can be extended',
+    aside: 'It can be put aside for up to',
+    voidWithin: 'A sale can be voided for',
+    correctWithin: 'A payment can be corrected for',
+    minutes: 'minutes',
+    hours: 'hours',
+    times: 'times',
+  },
+
+  window: {
+    title: 'Self-service window',
+    placesAtMost: 'Visitors choose at once up to',
+    reservedAtMost: 'One visitor reserves up to',
+    reserveForMs: 'Their reservation is kept for',
+    sharePercent: 'All visitors of a till keep, of one event, up to',
+    idleMs: 'An idle customer is signed out after',
+    places: 'places',
+    seconds: 'seconds',
+    range: (least: number, most: number) => `A whole number from ${least} to ${most}.`,
+    hint: 'A start with --window makes a till a machine for the foyer. Set up its printer and card terminal first, at that till.',
+  },
+
+  free: {
+    title: 'Free tickets',
+    names: 'Free tickets that need no PIN',
+    hint: 'Names of price types, with commas between them. For any other free ticket, a cashier asks for a supervisor’s PIN.',
+    tooLong: (atMost: number) => `At most ${atMost} characters for each name.`,
+  },
+
+  charges: {
+    title: 'Fee and tax',
+    hasFee: 'Charge a fee on every ticket that is not free',
+    feeName: 'Name of the fee',
+    feeNameHint: 'Shown in the basket and on the receipt.',
+    fee: 'Fee per ticket',
+    feeHint: (currency: string) => `For orders in ${currency}.`,
+    roundsEuro: 'Round cash in euro to five cents',
+    hasTax: 'Tax is included in every price and in the fee',
+    taxName: 'Name of the tax',
+    taxNameHint: 'For example VAT. Papers add the rate.',
+    rate: 'Rate',
+    rateHint: 'Percentage of the price before tax.',
+  },
+
+  printer: {
+    title: 'This till’s printer',
+    kind: 'Connection',
+    kinds: {
+      none: 'No printer',
+      system: 'Installed on this computer',
+      network: 'On the network',
+      device: 'At a device file',
+    },
+    host: 'Address',
+    hostHint: 'Host name or IP address',
+    port: 'Port',
+    path: 'Device file',
+    pathHint: 'For example /dev/usb/lp0',
+    width: 'Paper',
+    widths: {
+      '58': '58 mm',
+      '80': '80 mm',
+      '80/48': '80 mm, 48 characters',
+      '80/42': '80 mm, 42 characters (TM-T88, TM-T70)',
+    },
+    widthHint: 'If lines of the test page break in two, choose 42 characters.',
+    model: (name: string) => `The printer says that it is a ${name}.`,
+    printsTickets: 'Print tickets after each sale',
+    printsReceipt: 'Print a receipt after each sale',
+    opensDrawer: 'Open the drawer when cash goes in or out',
+    test: 'Print a test page',
+    tested: 'Test page sent to the printer.',
+    states: {
+      none: 'no printer',
+      unknown: 'not checked yet',
+      ready: 'ready',
+      off: 'does not answer',
+      slow: 'slow',
+      'out-of-paper': 'out of paper',
+      'cover-open': 'cover is open',
+      fault: 'reports a fault',
+      'no-printer': 'not a receipt printer',
+      unconfirmed: 'does not confirm',
+      'no-order': 'no order',
+      'key-revoked': 'ticket key revoked',
+      gone: 'not installed',
+      stopped: 'paused',
+      refused: 'takes no jobs',
+      'needs-desktop': 'needs the desktop application',
+    },
+  },
+
+  cardDevice: {
+    title: 'Cards at this till',
+    kind: 'Card payments use',
+    kinds: {
+      manual: 'The card terminal on the counter',
+      driven: 'A card terminal in the network (ZVT)',
+      simulated: 'A training device',
+    },
+    hints: {
+      manual: 'The cashier keys in the amount there and enters the result here.',
+      driven: 'The till sends the amount, and the sale completes by itself.',
+      simulated:
+        'For practice: you choose the result, and no money is taken. The counter shows a notice while it is on.',
+    },
+  },
+
+  summaries: {
+    title: 'Daily summary',
+    folder: 'Folder',
+    folderHint: 'The full path. Leave it empty for no summary.',
+    about:
+      'At the end of each business day, this till saves an Excel workbook of all the house’s sales in this folder.',
+    writtenUntil: (day: string) => `saved up to ${day}`,
+    notYet: 'none saved yet',
+    again: 'The till tries again every minute. You can keep selling.',
+    problems: {
+      missing: {
+        what: 'This folder does not exist',
+        next: 'Check the spelling, create the folder, or connect the disk or network it is on.',
+      },
+      denied: {
+        what: 'This till is not allowed to save in this folder',
+        next: 'Allow it in the folder’s properties, or choose another folder.',
+      },
+      full: {
+        what: 'The disk with this folder is full',
+        next: 'Delete files you do not need, or choose another folder.',
+      },
+      failed: {
+        what: 'The summary could not be saved in this folder',
+        next: 'Check that its disk or network is connected, or choose another folder.',
+      },
+      unread: {
+        what: 'The sales cannot be read yet',
+        next: 'Open Reports: it tells you what to do.',
+      },
+    } satisfies Record<SummaryProblem, { what: string; next: string }>,
+  },
+
+  ticketKeys: {
+    title: 'Ticket keys',
+    intro:
+      'Each till signs its tickets with its own key, so that the door can check them without a network. If a computer is lost or stolen, revoke its key.',
+    ownTill: 'this till',
+    since: (when: string) => `Since ${when}`,
+    fingerprint: (publicKey: string) => publicKey.slice(0, 8),
+    inUse: 'in use',
+    earlier: 'earlier',
+    revoked: 'revoked',
+    revokedBy: (when: string, who: string, reason: string) => `Revoked ${when} by ${who}: ${reason}`,
+    revoke: 'Revoke',
+    revokeKey: (terminalId: string, key: string) => `Revoke the key ${key} of ${terminalId}`,
+    reason: 'Why',
+    reasonHint: 'Kept in the audit trail.',
+    warning:
+      'Tickets signed from now on are not accepted at the door. Tickets signed earlier need a manual check there: print them again at another till.',
+    confirm: (terminalId: string) => `Revoke the key of ${terminalId}`,
+    keep: 'Keep it',
+    renew: 'Create a new key',
+    renewWhy: 'This till cannot print tickets until it has a new key.',
+    noKeys: 'No tickets signed yet',
+  },
+
+  pin: {
+    title: 'Your PIN',
+    intro: 'Use it to approve free tickets, changed prices and refunds at a cashier’s till.',
+    cardTitle: 'New PIN',
+    repeat: 'Repeat the PIN',
+    set: 'Set the PIN',
+    done: 'The new PIN works at every till.',
+    differs: 'The two PINs do not match.',
+  },
+
+  problems: {
+    missing: 'Please fill this in.',
+    tooLong: (atMost: number) => `At most ${atMost} characters.`,
+    zone: 'There is no such time zone. An example is Europe/Dublin.',
+    accent: 'Type a colour such as #1f4fd6, or leave it empty.',
+    minutes: 'From 1 to 1,440 minutes.',
+    voidMinutes: 'From 0 to 1,440 minutes.',
+    hours: 'From 0 to 720 hours.',
+    times: 'From 0 to 100.',
+    amount: (currency: string) => `Type an amount above zero, such as ${formatMoney(1_50, currency)}.`,
+    rate: 'From 0 to 100.',
+    folder: 'Type the full path, such as /home/office/summaries or C:\\Office\\Summaries.',
+    host: 'Type a host name or an IP address.',
+    port: 'From 1 to 65,535.',
+    path: 'Type the path of a printer or serial port, such as /dev/usb/lp0.',
+  },
+}

@@ -1,0 +1,129 @@
+import { z } from 'zod'
+import { planVersionId } from '../events/event'
+import { id } from '../base/ids'
+import { namedPlace } from '../orders/order'
+import { orderState } from '../orders/order-states'
+import { fixture, stage } from '../halls/venue'
+import { refusing } from '../contract/refusals'
+import { obstacle } from './obstacles'
+import { standingArea } from '../halls/plan'
+import { reads, writes } from '../contract/procedure'
+
+const toPlan = z.strictObject({ plan: z.strictObject(planVersionId.shape) })
+const ofEvent = z.strictObject({ eventId: id })
+const slot = z.strictObject({ areaId: id, slot: namedPlace.shape.slot })
+
+/** For each party, the new seat of each of its guests. */
+const choices = z
+  .array(z.strictObject({ partyId: z.string().max(300_000), seats: z.array(slot).max(2_000) }))
+  .max(10_000)
+export type MoveChoices = z.infer<typeof choices>
+
+const performance = z.looseObject({ eventId: z.string(), name: z.string(), start: z.string() })
+
+/** Whose tickets they are, as far as the order knows. */
+const owner = z.looseObject({
+  orderId: z.string(),
+  number: z.string(),
+  status: orderState,
+  name: z.string().optional(),
+  phone: z.string().optional(),
+})
+export type TicketOwner = z.infer<typeof owner>
+
+/** What a move would change. */
+const effects = z.looseObject({
+  seats: z.looseObject({ stay: z.number(), vanish: z.number(), added: z.number() }),
+  /** Sold and reserved tickets that stay as they are, that keep their seat under other words, and that lose it. */
+  tickets: z.looseObject({ stay: z.number(), relabelled: z.number(), displaced: z.number() }),
+  blocks: z.looseObject({ lifted: z.number(), added: z.number() }),
+  /** Standing areas with their capacity before and after; 0 where there is no such area. */
+  standing: z.array(z.looseObject({ name: z.string(), from: z.number(), to: z.number() })),
+  /** The names of the zones and standing areas that no ticket type would sell. */
+  unsold: z.array(z.string()),
+  /** What keeps the performance from moving now. */
+  obstacles: z.array(obstacle),
+})
+export type MoveEffects = z.infer<typeof effects>
+
+const proposal = z.looseObject({ seats: z.array(namedPlace), isEqual: z.boolean(), isTogether: z.boolean() })
+export type MoveProposal = z.infer<typeof proposal>
+
+/** `chosen` is an index into `proposals`. A party for which no seats are left has none. */
+const party = z.looseObject({
+  partyId: z.string(),
+  owner,
+  seats: z.array(namedPlace),
+  /** How many of the guests need a wheelchair place. */
+  wheelchairs: z.number(),
+  proposals: z.array(proposal),
+  chosen: z.number(),
+})
+export type MoveParty = z.infer<typeof party>
+
+const preview = effects.extend({ parties: z.array(party) })
+export type MovePreview = z.infer<typeof preview>
+
+const candidate = performance.extend({ plan: planVersionId.optional(), effects })
+export type MoveCandidate = z.infer<typeof candidate>
+
+/** A section as JSON. `taken` lists the slots that are claimed. */
+const drawnSection = z.looseObject({ areaId: z.string(), sectionJson: z.string() })
+const drawing = z.looseObject({
+  sections: z.array(drawnSection.extend({ taken: z.array(z.number()) })),
+  /** The old sections, each with only the seats that vanish. */
+  vanishing: z.array(drawnSection),
+  stages: z.array(stage),
+  fixtures: z.array(fixture),
+  standing: z.array(standingArea),
+})
+export type MoveDrawing = z.infer<typeof drawing>
+
+/** The guests of one order who were moved. `isOwed`: the guest's valid ticket still shows `from`. */
+const movedGuests = z.looseObject({
+  owner,
+  /** The id for the step that prints their new tickets, the same at every till. */
+  printId: z.string(),
+  tickets: z.array(z.looseObject({ from: namedPlace, to: namedPlace, isOwed: z.boolean() })),
+})
+export type MovedGuests = z.infer<typeof movedGuests>
+
+const notFound = refusing('NOT_FOUND')
+
+/** Moving performances to another version of a plan, or to another layout. */
+export const movesContract = {
+  /** The coming performances that could move to a plan, and those on it whose guests still need new tickets. */
+  candidates: reads('manager')
+    .input(toPlan)
+    .output(
+      z.looseObject({
+        candidates: z.array(candidate),
+        owing: z.array(performance.extend({ tickets: z.number() })),
+      }),
+    )
+    .errors(notFound),
+  /** What a move would change, with proposals for every party. Keeps those of `choices` that are still free. */
+  preview: reads('manager')
+    .input(toPlan.extend({ eventId: id, choices }))
+    .output(preview)
+    .errors({ ...notFound, ...refusing('UPDATE_NEEDED') }),
+  /** The seats of both plans, for a map. */
+  drawing: reads('manager').input(toPlan.extend(ofEvent.shape)).output(drawing).errors(notFound),
+  /** Moves the performance and its guests. Sent again with its `operationId`, it is the same move. */
+  move: writes('manager')
+    .input(toPlan.extend({ operationId: id, eventId: id, choices }))
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'NOT_MOVED', 'EDITED_MEANWHILE')),
+  /** A performance with its plan, and everybody whom a move gave other tickets. */
+  guests: reads('manager')
+    .input(ofEvent)
+    .output(
+      performance.extend({
+        plan: planVersionId.optional(),
+        /** A till is still giving the parties their new seats. */
+        isMoving: z.boolean(),
+        guests: z.array(movedGuests),
+      }),
+    )
+    .errors(notFound),
+}

@@ -1,0 +1,137 @@
+import { distance, type Point } from '../halls/seating-blocks'
+import { groupsOf, type Party, stretchesOf } from './parties'
+import { type HouseSeat, isWheelchair, type Slot } from './seating'
+import { leastDistance, middleOf, type Stretch } from './stretches'
+
+/** New seats for a party, one for each of its seats and in their order. A guest who stays keeps their own. */
+export interface Proposal {
+  seats: readonly HouseSeat[]
+  /** Everybody gets a seat of their zone and kind. */
+  isEqual: boolean
+  /** They sit as closely together as before. */
+  isTogether: boolean
+  /** How far the party moves, in seat widths, and a little more for each guest who could have stayed. */
+  cost: number
+}
+
+export interface Search {
+  party: Party
+  /** The stretches of the house, the nearest to the party first. */
+  stretches: readonly Stretch[]
+  isFree(seat: HouseSeat): boolean
+  equalOnly: boolean
+}
+
+/** Giving up a seat that stays is as bad as moving this many seat widths. */
+const leavingCost = 2
+
+const isSame = (a: Slot, b: Slot) => a.slot === b.slot && a.areaId === b.areaId
+
+/** A restricted view may become a free one, and anybody may accompany a wheelchair user of their party. */
+function isEqual({ seat: old }: HouseSeat, { seat }: HouseSeat): boolean {
+  const isBetter = old.kind === 'restricted-view' && seat.kind === 'seat'
+  return seat.zone === old.zone && (seat.kind === old.kind || seat.kind === 'companion' || isBetter)
+}
+
+const suits = (old: HouseSeat, seat: HouseSeat, equalOnly: boolean) =>
+  isWheelchair(old) === isWheelchair(seat) && (!equalOnly || isEqual(old, seat))
+
+/** A companion seat is given only together with its wheelchair place. */
+const mayJoin = ({ areaId, seat }: HouseSeat, others: readonly HouseSeat[]) =>
+  seat.kind !== 'companion' || others.some(one => one.areaId === areaId && one.slot === seat.companionOf)
+
+/** Judges new seats for a party. */
+export function proposalOf(party: Party, seats: readonly HouseSeat[]): Proposal {
+  const isKept = (seat: HouseSeat) => party.staying.includes(seat)
+  const leaving = party.staying.filter(seat => !seats.includes(seat)).length
+  return {
+    seats,
+    isEqual: party.seats.every((old, n) => seats[n] && (isKept(seats[n]) || isEqual(old, seats[n]))),
+    isTogether: groupsOf(seats).length === 1 && stretchesOf(seats) <= stretchesOf(party.seats),
+    cost: distance(middleOf(party.seats), middleOf(seats)) + leavingCost * leaving,
+  }
+}
+
+/** The nearest seats side by side. They may include seats that the party has already. */
+export function nearestRow({ party, stretches, isFree, equalOnly }: Search): Proposal | undefined {
+  const size = party.seats.length
+  const from = middleOf(party.seats)
+  const own = new Set(party.staying)
+  let best: Proposal | undefined
+  for (const stretch of stretches) {
+    if (best && leastDistance(stretch, from) >= best.cost) break
+    if (stretch.seats.length < size) continue
+    let usable = 0
+    for (const [n, seat] of stretch.seats.entries()) {
+      usable = own.has(seat) || isFree(seat) ? usable + 1 : 0
+      if (usable < size) continue
+      const row = stretch.seats.slice(n + 1 - size, n + 1)
+      if (best && distance(middleOf(row), from) >= best.cost) continue
+      const seats = sharedOut(party, row, equalOnly)
+      const proposal = seats && proposalOf(party, seats)
+      if (proposal && proposal.cost < (best?.cost ?? Number.POSITIVE_INFINITY)) best = proposal
+    }
+  }
+  return best
+}
+
+/** Gives each guest one seat of `row`; undefined if somebody finds none that suits them. */
+function sharedOut(party: Party, row: readonly HouseSeat[], equalOnly: boolean): HouseSeat[] | undefined {
+  if (!row.every(seat => mayJoin(seat, row))) return undefined
+  const open = row.filter(seat => !party.staying.includes(seat))
+  const seats = party.seats.map(old => row.find(seat => isSame(seat, old)))
+  const rounds = [
+    (old: HouseSeat, seat: HouseSeat) => seat.seat.kind === old.seat.kind && isEqual(old, seat),
+    (old: HouseSeat, seat: HouseSeat) => suits(old, seat, equalOnly),
+  ]
+  for (const fits of rounds)
+    for (const [n, old] of party.seats.entries()) {
+      const at = seats[n] ? -1 : open.findIndex(seat => fits(old, seat))
+      if (at >= 0) [seats[n]] = open.splice(at, 1)
+    }
+  return seats.every(seat => seat !== undefined) ? seats : undefined
+}
+
+/** Those who can stay do. The others get the free seats nearest to them, wherever those are. */
+export function nearestSeats(search: Search): Proposal | undefined {
+  const { party, isFree, equalOnly } = search
+  const seats = party.seats.map(old => party.staying.find(seat => isSame(seat, old)))
+  const given = [...party.staying]
+  const isGiven = new Set(given)
+  const isOpen = (seat: HouseSeat) =>
+    !isGiven.has(seat) && isFree(seat) && !seat.sameSpot.some(spot => given.some(one => isSame(one, spot)))
+  // A stretch without an open seat is not searched again: a large group would pass it for every guest.
+  const open = new Set(search.stretches)
+  const wheelchairsFirst = [...party.seats.entries()].sort(
+    ([, a], [, b]) => Number(isWheelchair(b)) - Number(isWheelchair(a)),
+  )
+  for (const [n, old] of wheelchairsFirst) {
+    if (seats[n]) continue
+    const near = middleOf(given.length > 0 ? given : party.seats)
+    const fits = (one: HouseSeat) => suits(old, one, equalOnly) && mayJoin(one, given)
+    const seat = nearestTo(near, open, isOpen, fits)
+    if (!seat) return undefined
+    seats[n] = seat
+    given.push(seat)
+    isGiven.add(seat)
+  }
+  return proposalOf(
+    party,
+    seats.filter(seat => seat !== undefined),
+  )
+}
+
+type Test = (seat: HouseSeat) => boolean
+
+function nearestTo(point: Point, stretches: Set<Stretch>, isOpen: Test, fits: Test) {
+  let best: { seat: HouseSeat; away: number } | undefined
+  for (const stretch of stretches) {
+    if (best && leastDistance(stretch, point) >= best.away) continue
+    if (!stretch.seats.some(isOpen) && stretches.delete(stretch)) continue
+    for (const seat of stretch.seats) {
+      const away = distance(seat.seat, point)
+      if ((!best || away < best.away) && fits(seat) && isOpen(seat)) best = { seat, away }
+    }
+  }
+  return best?.seat
+}

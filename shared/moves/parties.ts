@@ -1,0 +1,68 @@
+import { distance } from '../halls/seating-blocks'
+import { type HouseSeat, isWheelchair, slotKey } from './seating'
+
+/** Guests of one order who sit together, and of whom at least one loses their seat. */
+export interface Party {
+  /** Changes when the party's seats do. */
+  partyId: string
+  orderId: string
+  /** Their seats on the old plan. */
+  seats: readonly HouseSeat[]
+  /** Those of their seats that they could keep, as the new plan has them. */
+  staying: readonly HouseSeat[]
+  /** Seats that the order had before. It does not get them again, so that its history stays unambiguous. */
+  had: ReadonlySet<string>
+}
+
+/** Seats up to this far apart, in pitches, are beside, behind or diagonally behind each other. */
+const togetherWithin = 1.9
+
+function sitTogether(a: HouseSeat, b: HouseSeat): boolean {
+  if (a.areaId !== b.areaId) return false
+  if (a.isAtTable || b.isAtTable) return a.row === b.row
+  const isPair = a.seat.companionOf === b.slot || b.seat.companionOf === a.slot
+  return isPair || distance(a.seat, b.seat) < togetherWithin * Math.max(a.pitch, b.pitch)
+}
+
+/** Splits seats into the groups that sit together, each in the order of its rows and from left to right. */
+export function groupsOf(seats: readonly HouseSeat[], areLinked = sitTogether): HouseSeat[][] {
+  const left = new Set(seats)
+  const groups: HouseSeat[][] = []
+  for (const first of left) {
+    left.delete(first)
+    const group = [first]
+    for (const member of group)
+      for (const other of left) if (areLinked(member, other) && left.delete(other)) group.push(other)
+    groups.push(group.sort((a, b) => (a.row === b.row ? a.seat.x - b.seat.x : a.seat.y - b.seat.y)))
+  }
+  return groups
+}
+
+/** In how many stretches of seats side by side these guests sit. */
+export const stretchesOf = (seats: readonly HouseSeat[]): number =>
+  groupsOf(seats, (a, b) => a.row === b.row && sitTogether(a, b)).length
+
+/**
+ * The parties among an order's seats.
+ * @param kept gives the seat on the new plan if its guest can keep it
+ */
+export function partiesOf(
+  order: Pick<Party, 'orderId' | 'seats' | 'had'>,
+  kept: (seat: HouseSeat) => HouseSeat | undefined,
+): Party[] {
+  if (order.seats.every(kept)) return []
+  return groupsOf(order.seats).flatMap(seats => {
+    const staying = seats.flatMap(seat => kept(seat) ?? [])
+    const partyId = [order.orderId, ...seats.map(slotKey)].join(' ')
+    return staying.length < seats.length ? [{ ...order, partyId, seats, staying }] : []
+  })
+}
+
+/** Those who are hardest to seat come first: wheelchair users, parties with a seat to stay beside, large parties. */
+export function inSeatingOrder(parties: readonly Party[]): Party[] {
+  const urgency = ({ seats, staying }: Party) =>
+    2 * Number(seats.some(isWheelchair)) + Math.sign(staying.length)
+  return parties.toSorted(
+    (a, b) => urgency(b) - urgency(a) || b.seats.length - a.seats.length || (a.partyId < b.partyId ? -1 : 1),
+  )
+}

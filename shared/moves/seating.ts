@@ -1,0 +1,96 @@
+import { seatLabel } from '../halls/place-label'
+import { distance } from '../halls/seating-blocks'
+import type { Seat, Section } from '../halls/venue'
+
+/** A place of one performance. */
+export interface Slot {
+  areaId: string
+  slot: number
+}
+
+export const slotKey = ({ areaId, slot }: Slot): string => `${areaId}:${slot}`
+export const slotOf = ({ areaId, slot }: Slot): Slot => ({ areaId, slot })
+
+/** A section as a performance sells it. */
+export interface SeatedArea {
+  areaId: string
+  name: string
+  section: Section
+}
+
+/** A seat with everything that is known about its place. */
+export interface HouseSeat extends Slot {
+  areaName: string
+  row: string
+  seat: Seat
+  isAtTable: boolean
+  /** The usual distance between the seats of its row, in seat widths. */
+  pitch: number
+  /** The places that cannot be used together with it: a wheelchair place and the seats that it replaces. */
+  sameSpot: Slot[]
+}
+
+/** All seats of a performance on one plan. */
+export interface Seating {
+  areas: readonly SeatedArea[]
+  at(place: Slot): HouseSeat | undefined
+  seats(): Iterable<HouseSeat>
+}
+
+export function seatingOf(areas: readonly SeatedArea[]): Seating {
+  const byArea = new Map(areas.map(area => [area.areaId, seatsBySlot(area)]))
+  return {
+    areas,
+    at: ({ areaId, slot }) => byArea.get(areaId)?.get(slot),
+    *seats() {
+      for (const seats of byArea.values()) yield* seats.values()
+    },
+  }
+}
+
+/** A run of performances shares its sections, so each is indexed once. */
+const indexed = new WeakMap<Section, { areaId: string; name: string; seats: Map<number, HouseSeat> }>()
+
+function seatsBySlot({ areaId, name, section }: SeatedArea): Map<number, HouseSeat> {
+  const known = indexed.get(section)
+  if (known?.areaId === areaId && known.name === name) return known.seats
+  const seats = new Map<number, HouseSeat>()
+  for (const { label: row, isTable: isAtTable = false, seats: inRow } of section.rows) {
+    const pitch = pitchOf(inRow)
+    for (const seat of inRow)
+      seats.set(seat.slot, {
+        areaId,
+        slot: seat.slot,
+        areaName: name,
+        row,
+        seat,
+        isAtTable,
+        pitch,
+        sameSpot: [],
+      })
+  }
+  for (const place of seats.values())
+    for (const slot of place.seat.insteadOf ?? []) {
+      place.sameSpot.push({ areaId, slot })
+      seats.get(slot)?.sameSpot.push(slotOf(place))
+    }
+  indexed.set(section, { areaId, name, seats })
+  return seats
+}
+
+/** Even the armchairs of a box stand no further apart than this, in seat widths. */
+const widestPitch = 2.5
+
+function pitchOf(seats: readonly Seat[]): number {
+  const steps = seats.slice(1).map((seat, n) => distance(seat, seats[n] ?? seat))
+  const usual = steps.sort((a, b) => a - b)[Math.floor(steps.length / 2)] ?? 1
+  return Math.min(widestPitch, Math.max(1, usual))
+}
+
+export const isWheelchair = ({ seat }: HouseSeat): boolean => seat.kind === 'wheelchair'
+
+/** What a ticket says about its seat. */
+export function ticketWords({ areaName, row, seat: { label, kind, door, viewNote } }: HouseSeat) {
+  const seatKind = kind === 'seat' ? undefined : kind
+  return { areaName, placeLabel: seatLabel(row, label), seatKind, door, viewNote }
+}

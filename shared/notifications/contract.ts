@@ -1,0 +1,68 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { instant } from '../events/event'
+import { id, nameId } from '../base/ids'
+import { mailAddress } from '../mail/mail'
+import { refusing } from '../contract/refusals'
+import { language } from '../languages'
+import { reads, writes } from '../contract/procedure'
+
+/** A notification as its reader sees it. */
+export const notification = z.looseObject({
+  notificationId: z.string(),
+  at: instant,
+  /** The `is` of its news, such as `soon`. Absent for one that an earlier release stored. */
+  kind: z.string().optional(),
+  /** A few words. Present in a list that was asked for in a language. */
+  title: z.string().optional(),
+  text: z.string(),
+  isRead: z.boolean(),
+  eventId: id.optional(),
+  orderId: id.optional(),
+})
+export type Notification = z.infer<typeof notification>
+
+/** A person's last notifications, the newest first. */
+export const inbox = z.looseObject({ notifications: z.array(notification) })
+export type Inbox = z.infer<typeof inbox>
+
+/** A number of places left. */
+export const placesLimit = z.number().int().min(0).max(1_000_000)
+
+/** A person's wish to hear about an event, and, with a `limit`, to hear when at most so many places are left. */
+export const subscription = z.looseObject({
+  eventId: id,
+  name: z.string(),
+  start: instant,
+  limit: z.number().int().optional(),
+  /** The person has been told that the limit is reached. */
+  isReached: z.boolean(),
+})
+export type Subscription = z.infer<typeof subscription>
+
+const ofCustomer = z.strictObject({ username: nameId, eventId: id })
+const nothing = z.looseObject({})
+
+/** The notifications of whoever is signed in, and the customers' subscriptions. */
+export const notificationsContract = {
+  inbox: reads('cashier').input(z.strictObject({ language })).output(eventIterator(inbox)),
+  markRead: writes('cashier')
+    .input(z.strictObject({ notificationIds: z.array(z.string().max(400)).max(100) }))
+    .output(nothing),
+  /** Where the caller's own notifications go by e-mail. */
+  address: reads('manager').output(z.looseObject({ email: z.string().optional() })),
+  setAddress: writes('manager')
+    .input(z.strictObject({ email: mailAddress.optional() }))
+    .output(nothing)
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+  /** A customer's subscriptions to events that are not over, the next event first. */
+  subscriptions: reads('cashier')
+    .input(z.strictObject({ username: nameId }))
+    .output(z.looseObject({ subscriptions: z.array(subscription) })),
+  /** Subscribes a customer, or changes the limit. Asking again changes nothing. */
+  subscribe: writes('cashier')
+    .input(ofCustomer.extend({ limit: placesLimit.optional() }))
+    .output(subscription)
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+  unsubscribe: writes('cashier').input(ofCustomer).output(nothing),
+}

@@ -1,0 +1,110 @@
+import { z } from 'zod'
+import { price } from '../events/event'
+import { id } from '../base/ids'
+import { order } from './order'
+import { orderState } from './order-states'
+
+/** A buyer, as a till names them. */
+export const buyerName = z.looseObject({
+  username: z.string(),
+  name: z.string(),
+  email: z.string().optional(),
+  phone: z.string().optional(),
+  language: z.string().optional(),
+  accessNeeds: z.string().optional(),
+  /** Only in what a search finds. Whoever knows the password sees what is sold to this customer. */
+  hasPassword: z.boolean().optional(),
+})
+export type BuyerName = z.infer<typeof buyerName>
+
+/** Which part of an order matched the search. */
+const matched = z.enum(['code', 'number', 'receipt', 'invoice', 'seat', 'buyer', 'recent'])
+
+/** A summary of an order's tickets for one event. `places` are the first few; `tickets` counts all that it keeps. */
+const eventInShort = z.looseObject({
+  eventId: z.string(),
+  eventName: z.string(),
+  eventStart: z.string(),
+  areaName: z.string(),
+  places: z.array(z.string()),
+  tickets: z.number(),
+})
+
+/** An order in a list. */
+export const orderRow = z.looseObject({
+  orderId: z.string(),
+  number: z.string(),
+  status: orderState,
+  isInvoiced: z.boolean(),
+  matched,
+  madeAt: z.string(),
+  terminalId: z.string(),
+  sellerName: z.string(),
+  buyer: buyerName.optional(),
+  /** The name on the order, if that is not a registered customer's. */
+  customerName: z.string().optional(),
+  customerPhone: z.string().optional(),
+  /** How many articles and gift cards it was made with, and how many of them it still has. */
+  goods: z.number().optional(),
+  keptGoods: z.number().optional(),
+  keptTickets: z.number(),
+  events: z.array(eventInShort),
+  totalMinor: z.number(),
+  /** The money already refunded, and the money still to be refunded. */
+  returnedMinor: z.number(),
+  dueBackMinor: z.number(),
+  currency: z.string(),
+})
+export type OrderRow = z.infer<typeof orderRow>
+
+/** A seat that matches the search but belongs to no order, with its state. */
+const seatNotSold = z.looseObject({
+  eventId: z.string(),
+  eventName: z.string(),
+  eventStart: z.string(),
+  placeLabel: z.string(),
+  state: z.enum(['free', 'held', 'blocked']),
+})
+export type SeatNotSold = z.infer<typeof seatNotSold>
+
+/**
+ * An order search: by order, receipt or invoice number (`T03-000123`, `t3-123`, or `123` for this terminal), a buyer's
+ * name, e-mail or username, a seat (`Row F 9`, optionally followed by words of the event), a ticket's code or an
+ * order's id; or the latest orders. `after` is the previous page's `next`.
+ */
+export const findOrders = z.strictObject({
+  of: z.discriminatedUnion('by', [
+    z.strictObject({ by: z.literal('text'), text: z.string().trim().min(1).max(400) }),
+    z.strictObject({ by: z.literal('buyer'), username: z.string().min(1).max(120) }),
+    z.strictObject({ by: z.literal('event'), eventId: id }),
+    z.strictObject({ by: z.literal('recent'), at: z.enum(['this-terminal', 'all']) }),
+  ]),
+  after: z.string().max(4_000).optional(),
+})
+export type FindOrders = z.infer<typeof findOrders>
+
+/** At most twenty orders; `next` fetches the following ones. `notSold`: matching seats that belong to no order. */
+export const foundOrders = z.looseObject({
+  rows: z.array(orderRow),
+  notSold: z.array(seatNotSold),
+  next: z.string().optional(),
+})
+export type FoundOrders = z.infer<typeof foundOrders>
+
+/**
+ * An order with the extra data that its page needs. `people` maps usernames to names. `said` maps each step's
+ * `operationId` to the detail of its audit record.
+ */
+export const orderView = z.looseObject({
+  order,
+  buyer: buyerName.optional(),
+  people: z.record(z.string(), z.string()),
+  said: z.record(z.string(), z.record(z.string(), z.unknown())),
+  /** The prices that its ticket types have now. */
+  priceLists: z.array(z.looseObject({ eventId: id, ticketType: id, prices: z.array(price) })).optional(),
+  /** How long after the sale this house lets it be voided, and a payment be corrected. */
+  limits: z.looseObject({ voidWithinMs: z.number(), correctWithinMs: z.number() }),
+})
+export type OrderView = z.infer<typeof orderView>
+
+export const whichOrder = z.strictObject({ orderId: id })

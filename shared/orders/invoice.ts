@@ -1,0 +1,41 @@
+import { z } from 'zod'
+import { instant } from '../events/event'
+import { nameId } from '../base/ids'
+
+/** Who an invoice is made out to. `country` is its ISO 3166-1 code, such as `DE`. */
+export const invoiceBuyer = z.looseObject({
+  name: z.string().min(1).max(120),
+  street: z.string().min(1).max(120),
+  postalCode: z.string().min(1).max(20),
+  city: z.string().min(1).max(80),
+  country: z.string().regex(/^[A-Z]{2}$/),
+  /** The buyer's VAT number. */
+  taxId: z.string().min(1).max(40).optional(),
+  /** The buyer's own reference for the invoice: an order number, a department. */
+  reference: z.string().min(1).max(80).optional(),
+})
+export type InvoiceBuyer = z.infer<typeof invoiceBuyer>
+
+/**
+ * An order's invoice. Until it is paid, no money counts as received and the order is `reserved`; only a person can
+ * release its places, however overdue it is. The number comes from the issuing terminal (`T03-I000012`) and stays with
+ * the order for good.
+ */
+export const invoice = z.looseObject({
+  number: z.string().max(40),
+  issuedAt: instant,
+  dueAt: instant,
+  buyer: invoiceBuyer,
+  cancelled: z.looseObject({ at: instant, by: nameId, reason: z.string().max(300) }).optional(),
+})
+export type Invoice = z.infer<typeof invoice>
+
+/** The placeholder for a missing postcode: earlier releases cannot read an empty one. */
+export const noPostalCode = '-'
+
+/** Countries that have no postcodes, or deliver without them. */
+const withoutPostalCodes =
+  `AE AG AO AW BF BI BJ BO BQ BS BW BZ CD CF CG CI CK CM CW DJ DM ER FJ GA GD GH GM GQ GY HK IE JM KI KM KP LY ML
+  MO MR MW NR NU PA QA RW SB SC SL SO SR SS ST SX SY TD TG TK TL TO TV UG VU YE ZW`.split(/\s+/)
+
+export const needsPostalCode = (country: string): boolean => !withoutPostalCodes.includes(country)

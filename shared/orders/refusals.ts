@@ -1,0 +1,23 @@
+import { z } from 'zod'
+import { orderState } from './order-states'
+import { none, placeRef } from '../base/refusal-data'
+
+/** Steps on an order after its sale. */
+export const orderRefusals = {
+  /** The order's state does not allow this step: it is not sold, not reserved, void… */
+  ORDER_IS: { status: 409, data: z.looseObject({ number: z.string(), status: orderState }) },
+  /** An invoiced order ends by being paid or cancelled; it cannot be treated as a reservation. */
+  INVOICED: { status: 409, data: z.looseObject({ number: z.string(), invoice: z.string() }) },
+  /** Tickets that are not the order's, or not any more. */
+  NOT_ITS_TICKETS: { status: 409, data: z.looseObject({ number: z.string(), places: z.array(placeRef) }) },
+  REFUND_TOO_HIGH: {
+    status: 409,
+    data: z.looseObject({ askedMinor: z.number(), atMostMinor: z.number(), currency: z.string() }),
+  },
+  /** The time in which this may be done is over. */
+  TOO_LATE: { status: 409, data: z.looseObject({ limitMs: z.number() }) },
+  IN_THE_PAST: { status: 409, data: none },
+  DEPOSIT_TOO_HIGH: { status: 409, data: z.looseObject({ restMinor: z.number(), currency: z.string() }) },
+  NO_TICKET_LEFT: { status: 409, data: none },
+  DEPOSIT_TOO_LARGE_TO_SPLIT: { status: 409, data: none },
+} as const

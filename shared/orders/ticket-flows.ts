@@ -1,0 +1,173 @@
+import { isAction } from '../contract/actions'
+import { ticketPartOf } from '../codes/goods'
+import type { Exchange, Order, Refund, TicketLine } from './order'
+import { isSamePlace, taxIn } from './order-rules'
+import { countsAsRevenue } from './order-states'
+import { givingBack, negative, nothing, sum, type Worth, worthOf } from './worth'
+
+/** Some of an order's tickets that came or went at one moment. */
+export interface TicketFlow {
+  kind: 'sale' | 'refund' | 'exchange'
+  line: TicketLine
+  quantity: 1 | -1 | 0
+  worth: Worth
+  /** Negative: the part of the worth that is owed and not yet paid back. Positive: the payment of that debt. */
+  dueMinor?: number
+  at: string
+  /** The step that did it; undefined for the sale itself. */
+  operationId?: string
+}
+
+/** A ticket that was in the order at some time, with what it cost. */
+interface Had {
+  line: TicketLine
+  worth: Worth
+}
+
+/**
+ * All flows into and out of a sold order, oldest first. An order stores its current state, so earlier states are
+ * found by undoing its exchanges, the last first. The amounts of all flows add up to the money taken, less the
+ * money given back or due back. Goods and deposits have flows of their own.
+ */
+export function flowsOf(whole: Order): TicketFlow[] {
+  if (!countsAsRevenue(whole)) return []
+  const order = ticketPartOf(whole)
+  const { first, taken } = beforeExchanges(order)
+  const exchanges = order.exchanges ?? []
+  const firstMinor = order.totalMinor - sum(exchanges.map(({ differenceMinor }) => differenceMinor))
+  const worths = worthOf(order, first, firstMinor, exchanges.length === 0 ? order.discounts : undefined)
+  const had: Had[] = first.map((line, n) => ({ line, worth: worths[n] ?? nothing }))
+  const soldAt = order.settledAt ?? order.startedAt
+  const flows: TicketFlow[] = had.map(({ line, worth }) => ({
+    kind: 'sale',
+    line,
+    quantity: 1,
+    worth,
+    at: soldAt,
+  }))
+  const steps = [
+    ...exchanges.map((exchange, n) => ({
+      id: exchange.operationId,
+      move: () => exchanged(order, had, exchange, taken[n] ?? []),
+    })),
+    ...refundsByStep(order).map(([id, parts]) => ({ id, move: () => refunded(order, had, parts) })),
+  ].sort((one, other) => order.operations.indexOf(one.id) - order.operations.indexOf(other.id))
+  for (const { move } of steps) flows.push(...move())
+  const [tax] = order.taxes
+  return tax?.isOfTotal ? withTaxOfTotal(flows, tax.basisPoints ?? 0) : flows
+}
+
+/** Each flow carries the change it makes to the tax on the order's total, so they add up to the receipt's tax. */
+function withTaxOfTotal(flows: readonly TicketFlow[], basisPoints: number): TicketFlow[] {
+  let keptMinor = 0
+  return flows.map(flow => {
+    const beforeMinor = taxIn(keptMinor, basisPoints)
+    keptMinor += flow.worth.paidMinor
+    return {
+      ...flow,
+      worth: { ...flow.worth, taxMinor: taxIn(keptMinor, basisPoints) - beforeMinor },
+    }
+  })
+}
+
+/** Leaves out the refunds of exchanges, which are part of each exchange's difference. */
+function refundsByStep({ refunds, exchanges = [] }: Order): [string, Refund[]][] {
+  const bySteps = new Map<string, Refund[]>()
+  for (const refund of refunds)
+    bySteps.set(refund.operationId, [...(bySteps.get(refund.operationId) ?? []), refund])
+  for (const exchange of exchanges) bySteps.delete(exchange.operationId)
+  return [...bySteps]
+}
+
+/** The tickets an order was sold with, and those that each exchange brought. */
+function beforeExchanges({ lines, exchanges = [] }: Order): { first: TicketLine[]; taken: TicketLine[][] } {
+  let first = [...lines]
+  const taken = exchanges.toReversed().map(({ from, to }) => {
+    // New tickets come last. A ticket whose seat was since swapped with another order is found by position alone.
+    const brought = to.map(place => {
+      const at = first.findLastIndex(line => isSamePlace(line, place))
+      return first.splice(at >= 0 ? at : first.length - 1, 1)
+    })
+    first = [...first, ...from]
+    return brought.flat()
+  })
+  return { first, taken: taken.reverse() }
+}
+
+function exchanged(
+  order: Order,
+  had: Had[],
+  { from, differenceMinor, at, operationId }: Exchange,
+  to: readonly TicketLine[],
+): TicketFlow[] {
+  const gone = from.flatMap(line => takeOut(had, line))
+  const goneMinor = sum(gone.map(({ worth }) => worth.paidMinor))
+  const worths = worthOf(order, to, goneMinor + differenceMinor)
+  const come = to.map((line, n) => ({ line, worth: worths[n] ?? nothing }))
+  had.push(...come)
+  const step = { kind: 'exchange', at, operationId } as const
+  return [
+    ...gone.map(({ line, worth }) => ({ ...step, line, worth: negative(worth), quantity: -1 as const })),
+    ...come.map(own => ({ ...step, ...own, quantity: 1 as const })),
+    ...order.refunds
+      .filter(refund => refund.operationId === operationId)
+      .flatMap(refund => debtsOf(order, refund))
+      .flatMap(debt =>
+        from.slice(0, 1).map(line => ({ ...step, line, worth: nothing, quantity: 0 as const, ...debt })),
+      ),
+  ]
+}
+
+/**
+ * The flows of one step's refunds, which may use several methods. Money due back stops being the house's at this
+ * step, and leaves the drawer at the later step that pays it.
+ */
+function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): TicketFlow[] {
+  const back = parts.flatMap(part => part.lines).flatMap(place => takeOut(had, place))
+  const giveBack = givingBack(back.map(({ worth }) => worth))
+  return parts.flatMap(({ amountMinor, status, at, dueSince, lines, operationId }) => {
+    const amounts = giveBack(amountMinor)
+    const quantity = lines.length > 0 ? -1 : 0
+    return back
+      .flatMap(({ line }, n): TicketFlow[] => {
+        const worth = amounts[n] ?? nothing
+        const returned: TicketFlow = {
+          kind: 'refund',
+          operationId,
+          at: dueSince ?? at,
+          line,
+          worth,
+          quantity,
+        }
+        const owed = { ...returned, dueMinor: worth.paidMinor }
+        if (dueSince === undefined) return [status === 'due' ? owed : returned]
+        const paying = payingStep(steps, at) ?? operationId
+        return [
+          owed,
+          { ...returned, operationId: paying, at, worth: nothing, quantity: 0, dueMinor: -worth.paidMinor },
+        ]
+      })
+      .filter(own => own.quantity !== 0 || own.worth.paidMinor !== 0 || own.dueMinor)
+  })
+}
+
+/** When a refund became due, and when it was paid. Nothing for one that was paid at once. */
+export function debtsOf(
+  { steps }: Pick<Order, 'steps'>,
+  { amountMinor, status, at, dueSince, operationId }: Refund,
+) {
+  if (!status || amountMinor === 0) return []
+  const owed = { at: dueSince ?? at, operationId, dueMinor: -amountMinor }
+  const paid = { at, operationId: payingStep(steps, at) ?? operationId, dueMinor: amountMinor }
+  return status === 'due' ? [owed] : [owed, paid]
+}
+
+/** The id of the step that paid back due money at this instant. */
+export const payingStep = (steps: Order['steps'], at: string): string | undefined =>
+  steps?.find(step => step.at === at && isAction(step.action, 'paid-back'))?.operationId
+
+/** Removes the ticket for a place from `had`; the later ticket if there are two. */
+function takeOut(had: Had[], place: Pick<TicketLine, 'eventId' | 'areaId' | 'slot'>): Had[] {
+  const at = had.findLastIndex(({ line }) => isSamePlace(line, place))
+  return at < 0 ? [] : had.splice(at, 1)
+}

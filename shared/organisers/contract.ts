@@ -1,0 +1,174 @@
+import { z } from 'zod'
+import { blockedAtOnce } from '../selling/block'
+import { eventStatus } from '../events/event'
+import { id, nameId } from '../base/ids'
+import { invoiceBuyer } from '../orders/invoice'
+import { amountMinor } from '../base/money'
+import { orderState } from '../orders/order-states'
+import { draft } from '../drawers/settlement'
+import { refusing } from '../contract/refusals'
+import { invoiceTo } from '../orders/invoices'
+import { reads, writes } from '../contract/procedure'
+import { newPassword } from '../users/session-contract'
+
+const organiser = z.looseObject({
+  username: z.string(),
+  name: z.string(),
+  email: z.string().optional(),
+  presenter: z.string(),
+  hasPassword: z.boolean(),
+})
+export type Organiser = z.infer<typeof organiser>
+
+/** Tickets sold, how many of them were comps, and the money that was kept. */
+const sales = z.looseObject({ tickets: z.number(), comps: z.number(), keptMinor: z.number() })
+export type Sales = z.infer<typeof sales>
+
+/** An event with all its sales, those of one business day, and those of the day before. */
+const ownEvent = z.looseObject({
+  eventId: z.string(),
+  name: z.string(),
+  start: z.string(),
+  status: eventStatus,
+  currency: z.string(),
+  capacity: z.number(),
+  left: z.number(),
+  total: sales,
+  onDay: sales,
+  dayBefore: sales,
+})
+export type OwnEvent = z.infer<typeof ownEvent>
+
+/** The places of the quota that one ticket type sells in one area, in the order in which they are sold. */
+const quotaPart = z.looseObject({
+  areaId: z.string(),
+  areaName: z.string(),
+  ticketType: z.string(),
+  ticketName: z.string(),
+  places: z.array(z.looseObject({ slot: z.number(), placeLabel: z.string() })),
+  prices: z.array(z.looseObject({ priceType: z.string(), name: z.string(), priceMinor: z.number() })),
+})
+export type QuotaPart = z.infer<typeof quotaPart>
+
+/** An order on an invoice to the organiser. */
+const quotaOrder = z.looseObject({
+  number: z.string(),
+  status: orderState,
+  invoice: z.looseObject({ number: z.string(), dueAt: z.string(), buyer: invoiceBuyer }),
+  places: z.array(z.string()),
+  totalMinor: z.number(),
+})
+export type QuotaOrder = z.infer<typeof quotaOrder>
+
+const eventInDetail = z.looseObject({
+  event: ownEvent,
+  /** Rows of the reports `settlement` and `pace`. */
+  prices: z.array(z.record(z.string(), z.union([z.string(), z.number(), z.null()]))),
+  pace: z.array(z.object({ days: z.number(), sold: z.number() })),
+  /** The closed settlements that have this event, and no event of anybody else. */
+  settlements: z.array(
+    draft
+      .pick({
+        number: true,
+        supplement: true,
+        netMinor: true,
+        shareMinor: true,
+        costsMinor: true,
+        dueMinor: true,
+      })
+      .extend({ at: z.string() }),
+  ),
+  quota: z.array(quotaPart),
+  /** The newest first. */
+  orders: z.array(quotaOrder),
+})
+export type EventInDetail = z.infer<typeof eventInDetail>
+
+/** How many places of a quota one order takes. */
+export const quotaPlacesAtOnce = 40
+
+/** A ticket type of an organiser's coming event: how many of its places are in the quota, and how many are free. */
+const quotaRow = z.looseObject({
+  eventId: z.string(),
+  eventName: z.string(),
+  start: z.string(),
+  ticketType: z.string(),
+  ticketName: z.string(),
+  places: z.number(),
+  free: z.number(),
+})
+export type QuotaRow = z.infer<typeof quotaRow>
+
+/** How managers make people organisers, and give them quotas. */
+export const organisersContract = {
+  /** `presenters`: every name under *Presented by*. */
+  list: reads('manager').output(
+    z.looseObject({ organisers: z.array(organiser), presenters: z.array(z.string()) }),
+  ),
+  /** Makes a customer the organiser of a presenter's events, instead of any other's. A `password` replaces theirs. */
+  appoint: writes('manager')
+    .input(
+      z.strictObject({
+        username: nameId,
+        presenter: z.string().trim().min(1).max(160),
+        password: newPassword.optional(),
+      }),
+    )
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+  dismiss: writes('manager')
+    .input(z.strictObject({ username: nameId }))
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+  /** The earliest event first. */
+  quotas: reads('manager')
+    .input(z.strictObject({ presenter: z.string().max(160) }))
+    .output(z.array(quotaRow)),
+  /** Blocks the last free places of a ticket type for the quota, or frees the quota's first, until it has `places`. */
+  setQuota: writes('manager')
+    .input(
+      z.strictObject({
+        operationId: id,
+        eventId: id,
+        ticketType: id,
+        places: z.number().int().min(0).max(blockedAtOnce),
+      }),
+    )
+    .output(z.looseObject({}))
+    .errors(
+      refusing('NOT_FOUND', 'SOLD_OUT', 'SEAT_TAKEN', 'NOT_BLOCKED', 'LIMIT_EXCEEDED', 'EDITED_MEANWHILE'),
+    ),
+}
+
+/**
+ * What an organiser may ask. Each call reads their right from the cluster, and is `FORBIDDEN` without it. Another
+ * presenter's event is `NOT_FOUND`, like one that does not exist.
+ */
+export const ownEventsContract = {
+  /** With today's sales, the earliest event first. */
+  list: reads('signed-in').output(z.array(ownEvent)).errors(refusing('REPORTS_NOT_READY')),
+  read: reads('signed-in')
+    .input(z.strictObject({ eventId: id }))
+    .output(eventInDetail)
+    .errors(refusing('NOT_FOUND', 'REPORTS_NOT_READY')),
+  /** Puts places of the quota on an invoice to the organiser. Resending the same `orderId` retries the same sale. */
+  sell: writes('signed-in')
+    .input(
+      z.strictObject({
+        orderId: id,
+        eventId: id,
+        areaId: id,
+        ticketType: id,
+        priceType: id,
+        /** The price that the organiser saw. */
+        priceMinor: amountMinor,
+        slots: z.array(z.number().int().min(0)).min(1).max(quotaPlacesAtOnce),
+        to: invoiceTo,
+      }),
+    )
+    .output(quotaOrder)
+    .errors({
+      ...refusing('NOT_FOUND', 'NOT_BLOCKED', 'NOT_ON_SALE', 'PRICE_CHANGED', 'LIMIT_EXCEEDED', 'SEAT_TAKEN'),
+      ...refusing('EDITED_MEANWHILE', 'HOLD_EXPIRED', 'ORDER_ABANDONED', 'ORDER_EXISTS', 'DISK_FAILED'),
+    }),
+}

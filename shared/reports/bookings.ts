@@ -1,0 +1,51 @@
+import type { ReportValue } from './contract'
+import type { Catalogue } from '../languages'
+import type { Account, Accounts } from './accounts'
+import { csvFile, csvText } from '../base/csv'
+import { exportedDay } from './report-sheet'
+
+/** One line for the accountant. The lines of each day add up to zero. */
+export interface Booking {
+  day: string
+  /** The house's own number or name. */
+  account: string
+  /** The rate of the tax that the amount includes, in hundredths of a percent; null where tax does not apply. */
+  basisPoints: number | null
+  /** A debit is positive, a credit negative. */
+  amountMinor: number
+  text: string
+}
+
+/** The rows of the report `bookings`, with the house's accounts and in the words of one language. */
+export function bookingsOf(
+  rows: readonly (readonly ReportValue[])[],
+  accounts: Accounts,
+  words: Catalogue['accountsText'],
+): Booking[] {
+  const texts: Record<string, string> = { ...words.accounts, ...words.movements, ...words.occasions }
+  return rows.map(([day, account, basisPoints, amountMinor, what, detail]) => ({
+    day: String(day),
+    account: accounts[account as Account],
+    basisPoints: basisPoints === null ? null : Number(basisPoints),
+    amountMinor: Number(amountMinor),
+    text: [texts[String(what)], detail].filter(Boolean).join(': '),
+  }))
+}
+
+/** `8.1`, as a number of percent in the language's writing; empty where tax does not apply. */
+export const rateText = (basisPoints: number | null, { decimalMark }: Catalogue['format']): string =>
+  basisPoints === null ? '' : String(basisPoints / 100).replace('.', decimalMark)
+
+/** The file for the accountant, in the language of the house's books. */
+export function bookingsCsv(bookings: readonly Booking[], currency: string, books: Catalogue): string {
+  const { format, accountsText } = books
+  const { date, account, rate, amount, text } = accountsText.columns
+  const lines = bookings.map(own => [
+    exportedDay(own.day, books),
+    csvText(own.account),
+    rateText(own.basisPoints, format),
+    format.amountText(own.amountMinor, currency),
+    csvText(own.text),
+  ])
+  return csvFile([[date, account, rate, `${amount} (${currency})`, text], ...lines], format)
+}

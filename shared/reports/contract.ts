@@ -1,0 +1,136 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { accounts } from './accounts'
+import { id, nameId } from '../base/ids'
+import { currency } from '../base/money'
+import { reportNames } from './reports'
+import { lastNumbers } from '../drawers/last-numbers'
+import { witness } from '../drawers/movement'
+import { draft, paidBy, settlement } from '../drawers/settlement'
+import { refusing } from '../contract/refusals'
+import { reads, writes } from '../contract/procedure'
+
+const day = z.iso.date()
+
+/** The filter that all reports on a page share. */
+export const reportFilter = z.strictObject({
+  /** Business days of the house, inclusive. */
+  from: day,
+  until: day,
+  /** Defaults to the currency with the highest takings. */
+  currency: currency.optional(),
+  eventId: id.optional(),
+  eventType: z.string().max(60).optional(),
+  /** The name of a ticket type, in whichever event. Only the report `stock` heeds it. */
+  ticket: z.string().max(80).optional(),
+  /** The fields below narrow the page to one bar of a report. */
+  seller: nameId.optional(),
+  terminalId: id.optional(),
+  method: z.string().max(20).optional(),
+  /** Event, ticket type and price type with colons between them. */
+  priceKey: z.string().max(400).optional(),
+  /** 1 is Monday; on the house's clock. */
+  weekday: z.coerce.number().int().min(1).max(7).optional(),
+  hour: z.coerce.number().int().min(0).max(23).optional(),
+})
+export type ReportFilter = z.infer<typeof reportFilter>
+
+/** Reports that share one filter. */
+const reportQuestion = z.strictObject({
+  names: z.array(z.enum(reportNames)).min(1).max(reportNames.length),
+  filter: reportFilter,
+})
+export type ReportQuestion = z.infer<typeof reportQuestion>
+
+const value = z.union([z.string(), z.number(), z.null()])
+export type ReportValue = z.infer<typeof value>
+
+const reportPage = z.looseObject({
+  /** Everything on the page is true at this revision of the cluster, which was reached at this instant. */
+  revision: z.number().int(),
+  at: z.iso.datetime(),
+  currency,
+  /** Every currency with sales, the highest takings first. Amounts in different currencies are never added up. */
+  currencies: z.array(currency),
+  /** In the order they were asked for; the columns of a row are those of `shared/reports/reports`. */
+  reports: z.array(z.looseObject({ name: z.enum(reportNames), rows: z.array(z.array(value)) })),
+})
+export type ReportPage = z.infer<typeof reportPage>
+
+/** The state of the reporting copy. */
+export const warehouseState = z.discriminatedUnion('phase', [
+  /** Nobody has asked for a report at this till yet, or the copy is being opened. */
+  z.looseObject({ phase: z.literal('opening') }),
+  z.looseObject({ phase: z.literal('rebuilding'), done: z.number(), total: z.number() }),
+  z.looseObject({ phase: z.literal('live'), revision: z.number() }),
+  z.looseObject({ phase: z.literal('failed'), problem: z.string() }),
+])
+export type WarehouseState = z.infer<typeof warehouseState>
+
+const queryAnswer = z.looseObject({
+  revision: z.number().int(),
+  columns: z.array(z.string()),
+  rows: z.array(z.array(value)),
+  /** There are more rows than these. */
+  more: z.boolean(),
+})
+export type QueryAnswer = z.infer<typeof queryAnswer>
+
+/** A table of the copy, with descriptions of it and its columns. */
+const copyTable = z.looseObject({
+  name: z.string(),
+  about: z.string(),
+  columns: z.array(z.looseObject({ name: z.string(), about: z.string() })),
+})
+export type CopyTable = z.infer<typeof copyTable>
+
+/** What was sold, from this till's reporting copy of the cluster. */
+export const reportsContract = {
+  /** Everything a page shows, read at one revision: an answer for each question. Opens the copy at the first call. */
+  read: reads('manager')
+    .input(z.array(reportQuestion).min(1).max(4))
+    .output(z.array(reportPage))
+    .errors(refusing('REPORTS_NOT_READY')),
+  /** The copy's state, now and at each change. */
+  state: reads('manager').output(eventIterator(warehouseState)),
+  /** Rebuilds the copy from the cluster. The sales themselves are untouched. */
+  rebuild: reads('manager').input(z.strictObject({})).output(z.looseObject({})),
+  /** The accounts of the booking lines, as the house names them. */
+  accounts: reads('manager').input(z.strictObject({})).output(accounts),
+  setAccounts: writes('manager')
+    .input(z.strictObject({ seen: accounts, wanted: accounts }))
+    .output(accounts)
+    .errors(refusing('EDITED_MEANWHILE')),
+  /** The closed settlements with promoters, each followed by its supplements. */
+  settlements: reads('manager')
+    .input(z.strictObject({}))
+    .output(z.looseObject({ settlements: z.array(settlement), last: lastNumbers.optional() })),
+  /**
+   * Closes a settlement of these events, or a supplement if they are settled. The till takes only the terms and the
+   * currency from `seen`, works out the rest by itself, and refuses if it differs.
+   */
+  settle: writes('manager')
+    .input(
+      z.strictObject({
+        operationId: id,
+        eventIds: z.array(id).min(1).max(1_000),
+        seen: draft,
+        paidBy,
+        witness: witness.optional(),
+      }),
+    )
+    .output(z.looseObject({}))
+    .errors({
+      ...refusing('EDITED_MEANWHILE', 'REPORTS_NOT_READY'),
+      ...refusing('WITNESS_NEEDED', 'PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET'),
+    }),
+  /** Answers one SELECT over the copy, within ten seconds. */
+  query: reads('admin')
+    .input(z.strictObject({ sql: z.string().trim().min(1).max(20_000) }))
+    .output(queryAnswer)
+    .errors(refusing('REPORTS_NOT_READY', 'QUERY_FAILED')),
+  /** The tables and columns that `query` can use. */
+  schema: reads('admin')
+    .input(z.strictObject({}))
+    .output(z.looseObject({ tables: z.array(copyTable) })),
+}

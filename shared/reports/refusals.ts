@@ -1,0 +1,10 @@
+import { z } from 'zod'
+import { none } from '../base/refusal-data'
+
+/** The reporting copy. */
+export const reportRefusals = {
+  /** The reporting copy is being built, or cannot be built: see its state. */
+  REPORTS_NOT_READY: { status: 503, data: none },
+  /** An SQL query was refused, stopped or invalid. */
+  QUERY_FAILED: { status: 400, data: z.looseObject({ detail: z.string() }) },
+} as const

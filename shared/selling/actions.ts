@@ -1,0 +1,39 @@
+import { z } from 'zod'
+import { basketEnd } from '../contract/refusals'
+import { number, text } from '../base/action-fields'
+
+const repriced = z.object({
+  operationId: text,
+  reason: text,
+  approvedBy: text,
+  places: number,
+  currency: text,
+  fromMinor: number,
+  toMinor: number,
+})
+/** `byName` is written at level 1 only: tills up to release 0.3.0 need it to tell their cashier who took the basket. */
+export const basketEnded = z.object({ how: basketEnd, byName: text.optional(), terminalId: text })
+const basketMoved = basketEnded.extend({ basketId: text, places: number })
+/** `places` has the slots of each area, such as `0–19 25`. */
+const ofPlaces = z.object({ operationId: text.optional(), count: number, places: z.record(text, text) })
+const block = z.object({ kind: text, reason: text, releaseAt: text.nullish() })
+
+export const placeActions = {
+  'price-changed': repriced,
+  comp: repriced,
+  'price-restored': repriced,
+  'basket-put-aside': basketMoved,
+  'basket-recalled': basketMoved,
+  'basket-handed-over': basketMoved,
+  'basket-taken-over': basketMoved,
+  'basket-moved': basketMoved,
+  /** Without `how`, a part of the basket is left. */
+  'basket-freed': basketEnded.partial({ how: true }).extend({ places: number }),
+  blocked: ofPlaces.extend(block.shape),
+  'block-changed': ofPlaces.extend(block.partial().shape),
+  unblocked: ofPlaces,
+  'block-ran-out': ofPlaces,
+  'unblocked-into-basket': z.object({ operationId: text, places: z.array(text) }),
+  /** Only the demonstration house has this one. */
+  block: block.extend({ areaId: text, row: text, seats: z.array(number) }),
+}

@@ -1,0 +1,113 @@
+import {
+  aloneBeside,
+  aloneCost,
+  type FreeBlock,
+  freeBlocks,
+  middleOf,
+  type SeatedPart,
+  type Span,
+  seatsOf,
+  take,
+} from './free-seats'
+import type { Place } from '../orders/order'
+import { isForAnybody } from '../halls/seating-blocks'
+import { splitSeats } from './split-group'
+import type { Seat as PlanSeat } from '../halls/venue'
+
+type Seat = Pick<Place, 'areaId' | 'slot'>
+
+/** Seats for those who join a party that has seats already. */
+export interface Beside {
+  seats: readonly (Seat & { zone: string })[]
+  /** How many of them are side by side with the party; the others are as near as can be. */
+  beside: number
+}
+
+/**
+ * Finds `count` free seats for people who join a party: on either side of its seats, avoiding lone free seats if
+ * possible. People who do not fit there sit as near as possible.
+ * @param own the party's seats; a party that sits in several places grows where there is room for all
+ * @returns undefined if there are not enough seats
+ */
+export function besideOf(
+  parts: readonly SeatedPart[],
+  own: readonly Seat[],
+  { count, zones }: { count: number; zones: readonly string[] },
+): Beside | undefined {
+  const areas = new Set(own.map(({ areaId }) => areaId))
+  const isOwn = ({ areaId }: SeatedPart, slot: number) =>
+    own.some(seat => seat.areaId === areaId && seat.slot === slot)
+  const all = [...freeBlocks(parts, zones, isOwn)]
+  const pieces = all.filter(({ areaId }) => areas.has(areaId)).flatMap(of => piecesOf(of, own))
+  // A companion seat is given only to the party that has its wheelchair place.
+  const mayBeGiven = ({ kind, companionOf }: PlanSeat) =>
+    isForAnybody(kind) || (kind === 'companion' && own.some(({ slot }) => slot === companionOf))
+  let best: Growth | undefined
+  for (const piece of pieces) {
+    const growth = grow(piece, count, mayBeGiven)
+    if (!growth) continue
+    if (!best || growth.added > best.added || (growth.added === best.added && growth.cost < best.cost))
+      best = growth
+  }
+  if (!best) return undefined
+  const { piece, before, behind, added } = best
+  take(before)
+  take(behind)
+  const others = added < count ? splitSeats(all, count - added, middleOf(piece)) : []
+  return others && { beside: added, seats: [before, behind, ...others].flatMap(placesOf) }
+}
+
+function placesOf(span: Span) {
+  return seatsOf(span).map(({ slot, zone }) => ({ areaId: span.of.areaId, slot, zone }))
+}
+
+/** The spans of a block in which the party sits side by side. */
+function piecesOf(of: FreeBlock, own: readonly Seat[]): Span[] {
+  const isIn = (n: number) =>
+    own.some(({ areaId, slot }) => areaId === of.areaId && slot === of.block.seats[n]?.slot)
+  const pieces: Span[] = []
+  for (let start = 0; start < of.block.seats.length; start++) {
+    let count = 0
+    while (isIn(start + count)) count++
+    if (count > 0) pieces.push({ of, start, count })
+    start += count
+  }
+  return pieces
+}
+
+interface Growth {
+  piece: Span
+  /** The seats added at each end. */
+  before: Span
+  behind: Span
+  added: number
+  cost: number
+}
+
+/** The best way to add up to `count` seats to a piece, at either end. */
+function grow(piece: Span, count: number, mayBeGiven: (seat: PlanSeat) => boolean): Growth | undefined {
+  const { of, start, count: length } = piece
+  const isFree = (n: number) => {
+    const seat = of.block.seats[n]
+    return of.wanted[n] === true && seat !== undefined && mayBeGiven(seat)
+  }
+  const room = (from: number, step: number) => {
+    let seats = 0
+    while (isFree(from + seats * step)) seats++
+    return seats
+  }
+  const end = start + length
+  const rooms = { before: room(start - 1, -1), behind: room(end, 1) }
+  const added = Math.min(count, rooms.before + rooms.behind)
+  let best: Growth | undefined
+  for (let left = Math.max(0, added - rooms.behind); left <= Math.min(rooms.before, added); left++) {
+    const before = { of, start: start - left, count: left }
+    const behind = { of, start: end, count: added - left }
+    const costs = of.block.costs.slice(before.start, end + behind.count)
+    const cost =
+      costs.reduce((sum, each) => sum + each, 0) / costs.length +
+      aloneCost * aloneBeside(of, before.start, end + behind.count)
+    if (!best || cost < best.cost) best = { piece, before, behind, added, cost }
+  }
+  return best
+}

@@ -1,0 +1,77 @@
+import { Refusal } from '../contract/refusals'
+import type { Charges } from './charges'
+import type { Order, Payment } from '../orders/order'
+
+/** The smallest coin in minor units, where that is more than one. */
+const coins: Record<string, number> = {
+  AUD: 5,
+  CAD: 5,
+  CHF: 5,
+  CZK: 100,
+  DKK: 50,
+  HKD: 10,
+  HUF: 5,
+  ILS: 10,
+  MYR: 5,
+  NOK: 100,
+  NZD: 10,
+  SEK: 100,
+  SGD: 5,
+  TWD: 100,
+  ZAR: 10,
+}
+
+export const coinOf = (currency: string, { roundsEuro }: Charges): number =>
+  currency === 'EUR' && roundsEuro ? 5 : (coins[currency] ?? 1)
+
+/** The nearest sum that coins can make, half up. */
+export const inCoins = (minor: number, coinMinor: number): number => Math.round(minor / coinMinor) * coinMinor
+
+/** What really changed hands for a payment or a refund, after any change. */
+export const movedMinor = ({
+  amountMinor,
+  roundingMinor = 0,
+}: Pick<Payment, 'amountMinor' | 'roundingMinor'>): number => amountMinor + roundingMinor
+
+/** What the customer handed over. */
+export const handedMinor = ({
+  amountMinor,
+  tenderedMinor = amountMinor,
+  roundingMinor = 0,
+}: Pick<Payment, 'amountMinor' | 'tenderedMinor' | 'roundingMinor'>): number => tenderedMinor + roundingMinor
+
+/**
+ * Rounds the cash that a sale or a step moves. An amount that the customer paid to the cent is not rounded.
+ * @throws Refusal `PAYMENT_WRONG` if the customer handed over less than the rounded sum
+ */
+export function withCashRounded(order: Order, charges: Charges, before?: Order): Order {
+  const { currency } = order
+  const coinMinor = coinOf(currency, charges)
+  const roundingOf = (minor: number) => inCoins(minor, coinMinor) - minor
+  const payments = order.payments.map(payment => {
+    const { paymentId, method, amountMinor, tenderedMinor = inCoins(amountMinor, coinMinor) } = payment
+    const wasCash = before?.payments.some(old => old.paymentId === paymentId && old.method === 'cash')
+    if (method !== 'cash' || wasCash) return payment
+    const roundingMinor = tenderedMinor % coinMinor === 0 ? roundingOf(amountMinor) : 0
+    const dueMinor = amountMinor + roundingMinor
+    if (tenderedMinor < dueMinor)
+      throw new Refusal('PAYMENT_WRONG', { dueMinor, paidMinor: tenderedMinor, currency })
+    return roundingMinor === 0
+      ? payment
+      : { ...payment, roundingMinor, tenderedMinor: tenderedMinor - roundingMinor }
+  })
+  const refunds = order.refunds.map(refund => {
+    const wasPaid = before?.refunds.some(old => old.refundId === refund.refundId && old.status !== 'due')
+    const isPaidNow = refund.method === 'cash' && refund.status !== 'due' && !wasPaid
+    const roundingMinor = isPaidNow ? roundingOf(refund.amountMinor) : 0
+    return roundingMinor === 0 ? refund : { ...refund, roundingMinor }
+  })
+  return { ...order, payments, refunds }
+}
+
+/** The cash that the drawers gained by rounding an order's payments and refunds; negative for a loss. */
+export const roundingIn = ({ payments, refunds }: Order): number =>
+  payments.reduce(
+    (sum, { status, roundingMinor = 0 }) => (status === 'captured' ? sum + roundingMinor : sum),
+    0,
+  ) - refunds.reduce((sum, { roundingMinor = 0 }) => sum + roundingMinor, 0)

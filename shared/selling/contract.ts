@@ -1,0 +1,299 @@
+import { z } from 'zod'
+import { deal } from './deal'
+import { instant } from '../events/event'
+import { id, nameId } from '../base/ids'
+import { amountMinor, currency, priceMinor } from '../base/money'
+import { order, ticketLine } from '../orders/order'
+import { refusing } from '../contract/refusals'
+import { language } from '../languages'
+import { approval } from '../users/approvals-contract'
+import { phoneNumber } from '../customers/contract'
+import { wantedGoods } from '../codes/goods-contract'
+import { invoiceTo } from '../orders/invoices'
+import { feedOf, reads, resume, writes, writesStep } from '../contract/procedure'
+import { tender } from './tender'
+import { wantedBest } from './wanted-best'
+
+/**
+ * One customer's tickets before payment. `deadlineInMs` is the time left at the moment of sending, by the terminal's
+ * monotonic clock; a page counts down from there.
+ */
+export const basket = z.looseObject({
+  basketId: z.string(),
+  orderId: z.string(),
+  currency: z.string(),
+  lines: z.array(ticketLine),
+  fees: order.shape.fees,
+  /** In `totalMinor` already. */
+  taxes: order.shape.taxes,
+  totalMinor: z.number(),
+  deadlineInMs: z.number(),
+  /** The target number of places, while a group is being held in steps. */
+  growingTo: z.number().optional(),
+})
+export type Basket = z.infer<typeof basket>
+
+/** An expired reservation that was released because somebody else needed its places. */
+const released = z.looseObject({
+  number: z.string(),
+  /** Whose it was. */
+  name: z.string().optional(),
+  until: instant,
+})
+export type Released = z.infer<typeof released>
+
+/** What a cashier asks for: one seat, any `count` of an area, or the best seats together. */
+export const wanted = z.discriminatedUnion('pick', [
+  z.strictObject({
+    pick: z.literal('slot'),
+    eventId: id,
+    areaId: id,
+    slot: z.number().int().min(0).max(999_999),
+    ticketType: id,
+    priceType: id,
+  }),
+  z.strictObject({
+    pick: z.literal('any'),
+    eventId: id,
+    count: z.number().int().min(1).max(100),
+    ticketType: id,
+    priceType: id,
+  }),
+  wantedBest,
+])
+export type Wanted = z.infer<typeof wanted>
+
+export const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
+
+const overduePlace = z.looseObject({
+  areaId: z.string(),
+  slot: z.number(),
+  name: z.string().optional(),
+  until: instant,
+})
+export type OverduePlace = z.infer<typeof overduePlace>
+
+const cannotHold = refusing(
+  'SEAT_TAKEN',
+  'SOLD_OUT',
+  'NOT_ON_SALE',
+  'NOT_FOUND',
+  'LIMIT_EXCEEDED',
+  'ONE_CURRENCY',
+)
+const cannotPay = refusing(
+  'PAYMENT_WRONG',
+  'ORDER_ABANDONED',
+  'HOLD_EXPIRED',
+  'BASKET_CHANGED',
+  'BASKET_TAKEN',
+  'DISK_FAILED',
+  'NO_SHIFT',
+  'GIFT_TOO_LOW',
+  'VOUCHER_UNUSABLE',
+  'ORDER_EXISTS',
+  'APPROVAL_NEEDED',
+  'PRICE_NOT_MET',
+  'ARTICLE_CHANGED',
+  'CODE_TAKEN',
+  'ONE_CURRENCY',
+  'LIMIT_EXCEEDED',
+)
+
+/** The input that turns a basket into an order. */
+const fromBasket = z.strictObject({
+  basketId: id,
+  orderId: id,
+  buyer: nameId.optional(),
+  /** The language of the tickets; the house's unless given. */
+  language: language.optional(),
+  /** Articles and gift cards. They are never held: the page keeps them until the sale. */
+  goods: wantedGoods.optional(),
+  /** Voucher codes, in the order in which they apply. */
+  vouchers: z.array(nameId).max(5).optional(),
+  /** A supervisor's approval of complimentary tickets, `about` the order. */
+  approval: approval.optional(),
+})
+
+/** A completed sale: the stored order, and the change to hand back. */
+const receipt = z.looseObject({ order, changeMinor: z.number() })
+export type SaleReceipt = z.infer<typeof receipt>
+
+/**
+ * Work that was interrupted when the terminal stopped: a sale that was not made, or a step on an order, done or not.
+ * Without a `deal`, its content is unknown.
+ */
+const cutShort = z.looseObject({
+  /** The id of the order, or of the step. */
+  id: z.string(),
+  orderId: z.string(),
+  /** When it was begun. */
+  at: z.string(),
+  isDone: z.boolean(),
+  deal: deal.optional(),
+})
+export type CutShort = z.infer<typeof cutShort>
+
+/**
+ * The open work at this till. `recovered` are sales that the terminal stopped in the middle of and later found done:
+ * their money was taken, but their tickets may not have been printed. `cutShort` is all other interrupted work. Both
+ * stay until the next customer is served, or a cashier has read them. `paying` are orders that wait for a card device's
+ * outcome, begun in any window, even before a restart.
+ */
+const till = z.looseObject({
+  baskets: z.array(basket),
+  recovered: z.array(receipt).default([]),
+  cutShort: z.array(cutShort).default([]),
+  paying: z.array(order).default([]),
+})
+export type Till = z.infer<typeof till>
+
+/** Selling. The page generates `basketId` and `orderId`; resending them retries the same sale. */
+export const sellingContract = {
+  /** This terminal's open baskets, live, in every one of its windows. */
+  baskets: reads('cashier').input(z.strictObject({ resume })).output(feedOf(till, till)),
+
+  /**
+   * Announces the id of a window's next sale. The terminal journals it now, so that paying need not wait for the disk.
+   */
+  prepare: reads('cashier')
+    .input(z.strictObject({ orderId: id }))
+    .output(z.looseObject({})),
+
+  /**
+   * Adds places to a basket, opening it if need be. All or nothing. The basket's places in `instead` are released in
+   * the same step, unless they are wanted again; so a group can grow or move without ever being without seats.
+   */
+  hold: writes('cashier')
+    .input(
+      z.strictObject({
+        basketId: id,
+        orderId: id,
+        wanted: z.array(wanted).min(1).max(100),
+        instead: z.array(place).max(100).optional(),
+      }),
+    )
+    .output(basket.extend({ released: z.array(released).optional() }))
+    .errors({ ...cannotHold, ...refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED') }),
+  /** The places of an event's expired reservations. They stay reserved until a till needs them. */
+  overdue: reads('cashier')
+    .input(z.strictObject({ eventId: id }))
+    .output(z.looseObject({ places: z.array(overduePlace) })),
+  /** Changes the ticket and price type of places in a basket, at today's price. The places stay held. */
+  retype: writes('cashier')
+    .input(
+      z.strictObject({
+        basketId: id,
+        places: z.array(place).min(1).max(100),
+        ticketType: id,
+        priceType: id,
+      }),
+    )
+    .output(basket)
+    .errors({ ...cannotHold, ...refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED') }),
+  /** Takes places out of a basket. Removing the last one closes the basket. */
+  drop: writes('cashier')
+    .input(z.strictObject({ basketId: id, places: z.array(place).min(1).max(2_000) }))
+    .output(z.looseObject({ basket: basket.optional() }))
+    .errors(refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED')),
+  /** Frees a whole basket. */
+  release: writes('cashier')
+    .input(z.strictObject({ basketId: id }))
+    .output(z.looseObject({}))
+    .errors(refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED')),
+
+  /**
+   * Overrides the price of tickets: 0 makes a comp, and no price restores the listed one. A cashier needs a
+   * supervisor's approval, `about` the basket. The page generates `operationId`; resending it retries the same step.
+   */
+  reprice: writesStep('price-changed')
+    .input(
+      z.strictObject({
+        operationId: id,
+        basketId: id,
+        places: z.array(place).min(1).max(2_000),
+        priceMinor: priceMinor.optional(),
+        reason: z.string().trim().min(1).max(300),
+        approval: approval.optional(),
+      }),
+    )
+    .output(basket)
+    .errors(refusing('APPROVAL_NEEDED', 'BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED')),
+
+  /** What a basket costs with these vouchers. The vouchers are not used up. */
+  quote: reads('cashier')
+    .input(z.strictObject({ basketId: id, vouchers: z.array(nameId).max(5) }))
+    .output(order.pick({ discounts: true, fees: true, taxes: true, totalMinor: true }))
+    .errors(refusing('VOUCHER_UNUSABLE', 'HOLD_EXPIRED', 'BASKET_CHANGED', 'BASKET_TAKEN', 'NOT_ON_SALE')),
+  /** Sells a basket. The prices are those of the hold. */
+  commit: writesStep('sale')
+    .input(fromBasket.extend({ payments: z.array(tender).min(1).max(10) }))
+    .output(receipt)
+    .errors({ ...cannotPay, ...refusing('NOT_ON_SALE') }),
+  /** Reserves a basket's places until a given time, for a customer to pay and collect later. */
+  reserve: writesStep('sale')
+    .input(
+      fromBasket.extend({
+        until: instant,
+        customerName: z.string().trim().min(1).max(80).optional(),
+        customerPhone: phoneNumber.optional(),
+      }),
+    )
+    .output(receipt)
+    .errors({ ...cannotPay, ...refusing('NOT_ON_SALE', 'IN_THE_PAST') }),
+  /**
+   * Keeps a basket's places on an invoice, which gets its own number. No money counts as received until
+   * `orders.collect`. The places are kept until the invoice is paid or cancelled.
+   */
+  invoice: writesStep('sale')
+    .input(fromBasket.extend({ to: invoiceTo, dueAt: instant }))
+    .output(receipt)
+    .errors({ ...cannotPay, ...refusing('NOT_ON_SALE', 'IN_THE_PAST') }),
+  /**
+   * Called before a card device is asked for money. The order keeps its places until `orders.settlePayment` records the
+   * outcome, however long that takes. Gift cards among the payments are debited now.
+   */
+  beginPayment: writesStep('sale')
+    .input(fromBasket.extend({ payments: z.array(tender).min(1).max(10) }))
+    .output(receipt)
+    .errors({ ...cannotPay, ...refusing('NOT_ON_SALE') }),
+  /** Sells places in one step, without holding them first. Refused unless the total is `expectedMinor`. */
+  sellAtOnce: writesStep('sale')
+    .input(
+      z.strictObject({
+        orderId: id,
+        wanted: z.array(wanted).min(1).max(40),
+        expectedMinor: amountMinor,
+        language: language.optional(),
+        payments: z.array(tender).min(1).max(10),
+        approval: approval.optional(),
+      }),
+    )
+    .output(receipt)
+    .errors({ ...cannotHold, ...cannotPay, ...refusing('PRICE_CHANGED') }),
+  /** Sells goods without tickets. With a card among the payments the order waits, as after `beginPayment`. */
+  sellGoods: writesStep('sale')
+    .input(
+      fromBasket
+        .pick({ orderId: true, buyer: true, language: true, approval: true })
+        .extend({ goods: wantedGoods, currency, payments: z.array(tender).min(1).max(10) }),
+    )
+    .output(receipt)
+    .errors(cannotPay),
+  /** A cashier has read and dealt with these interrupted sales or steps, so no window shows them any more. */
+  told: reads('cashier')
+    .input(z.strictObject({ ids: z.array(id).min(1).max(100) }))
+    .output(z.looseObject({})),
+  /**
+   * Determines for certain the outcome of a sale whose answer was lost: either the order exists, or a tombstone makes
+   * every late copy of the request fail. `wasCutShort`: every window reports the sale, or already has.
+   */
+  settle: writes('cashier')
+    .input(z.strictObject({ orderId: id }))
+    .output(
+      z.discriminatedUnion('outcome', [
+        z.looseObject({ outcome: z.literal('sold'), receipt }),
+        z.looseObject({ outcome: z.literal('not-sold'), wasCutShort: z.boolean().optional() }),
+      ]),
+    ),
+}

@@ -1,0 +1,30 @@
+import { z } from 'zod'
+import { amountMinor, currency } from '../base/money'
+import { paymentMethod } from '../orders/order'
+
+/** `tenderedMinor` is the cash handed over; the excess over the amount is the change. */
+const part = z.looseObject({
+  method: paymentMethod,
+  amountMinor,
+  tenderedMinor: amountMinor.optional(),
+})
+export type DealPart = z.infer<typeof part>
+
+/**
+ * The tickets and money that change hands in a sale or in a step on an order. A cashier needs to know them if the
+ * terminal stops in the middle.
+ */
+export const deal = z.looseObject({
+  /** As the audit trail calls it: `sale`, `reservation`, `refund`… */
+  action: z.string(),
+  /** The number of the order that a step changes. An order that is still being created has no final number. */
+  number: z.string().optional(),
+  eventNames: z.array(z.string()),
+  tickets: z.number().int(),
+  currency,
+  /** What the customer pays. */
+  paid: z.array(part),
+  /** What the customer gets back. */
+  back: z.array(part),
+})
+export type Deal = z.infer<typeof deal>

@@ -1,0 +1,157 @@
+import { rivalsIn } from './rivals'
+import type { Point } from '../halls/row-order'
+import { type Block, blocksOf, isForAnybody } from '../halls/seating-blocks'
+import type { Seat, Section, Stage } from '../halls/venue'
+
+/** One seated part of an event's house. */
+export interface SeatedPart {
+  areaId: string
+  section: Section
+  /** The stage that its seats face, if the venue names one. */
+  stage?: Stage | undefined
+  isFree(slot: number): boolean
+}
+
+/** A block with its free seats; each list has one entry per seat. */
+export interface FreeBlock {
+  areaId: string
+  block: Block
+  /** Free ordinary seats of any zone: a leftover seat could still be sold together with these. */
+  free: boolean[]
+  /** Free and of a zone that is asked for. */
+  wanted: boolean[]
+}
+
+/** Seats side by side: `count` of a block, from its seat `start` on. */
+export interface Span {
+  of: FreeBlock
+  start: number
+  count: number
+}
+
+/** A span that may be given, and what it costs. */
+export interface Run extends Span {
+  /** Mean distance from the best point of the house, in seat widths, and what leaving a single seat adds to it. */
+  cost: number
+  /** How many more lone seats there are once this run is taken; negative if it takes a lone seat. */
+  alone: number
+}
+
+/** Leaving one seat alone is as bad as sitting this many seat widths further away. */
+export const aloneCost = 8
+/** The cost, in seat widths, of a companion who does not sit beside the wheelchair place. */
+const apartCost = 4
+
+/**
+ * The blocks of all parts, the one with the best seat first. Free seats are looked up lazily, block by block.
+ * @param isPutIn which of the wheelchair places that stand instead of other seats are in the rows; by default, none
+ */
+export function* freeBlocks(
+  parts: readonly SeatedPart[],
+  zones: readonly string[],
+  isPutIn: (part: SeatedPart, slot: number) => boolean = () => false,
+): Generator<FreeBlock> {
+  const all = parts.flatMap(part => {
+    const spares = rivalsIn(part.section).spares.filter(({ slot }) => isPutIn(part, slot))
+    return blocksOf(part.section, part.stage, spares).map(block => ({ part, block }))
+  })
+  if (parts.length > 1) all.sort((a, b) => a.block.lowestCost - b.block.lowestCost)
+  for (const { part, block: laidOut } of all) {
+    const block = laidOut.isTable ? fromFreeSeat(laidOut, part) : laidOut
+    const isFree = block.seats.map(seat => part.isFree(seat.slot))
+    yield {
+      areaId: part.areaId,
+      block,
+      free: block.seats.map((seat, n) => isFree[n] === true && isForAnybody(seat.kind)),
+      wanted: block.seats.map((seat, n) => isFree[n] === true && zones.includes(seat.zone)),
+    }
+  }
+}
+
+/** A table has no ends. Lists its seats from a free one that follows a taken one, so that no free run is cut in two. */
+function fromFreeSeat(table: Block, { isFree }: SeatedPart): Block {
+  const free = table.seats.map(({ slot }) => isFree(slot))
+  const first = free.findIndex((own, n) => own && !free.at(n - 1))
+  const turned = <T>(list: readonly T[]) => [...list.slice(first), ...list.slice(0, first)]
+  return first > 0 ? { ...table, seats: turned(table.seats), costs: turned(table.costs) } : table
+}
+
+/** A lower bound on the cost of `count` seats in a block. Only a single customer gets the bonus for a lone seat. */
+export const leastCost = (block: Block, count: number) => block.lowestCost - (count === 1 ? aloneCost : 0)
+
+/**
+ * The runs of `count` seats of a block that may be given: free, of the right zones, with exactly `wheelchairs`
+ * wheelchair places, and companion seats only beside their own wheelchair place.
+ */
+export function* runsOf(of: FreeBlock, count: number, wheelchairs: number): Generator<Run> {
+  const { block, wanted } = of
+  if (wheelchairs > 0 && !block.hasWheelchairs) return
+  let length = 0
+  let sum = 0
+  for (let end = 0; end < wanted.length; end++) {
+    if (!wanted[end]) {
+      length = 0
+      sum = 0
+      continue
+    }
+    length++
+    sum += block.costs[end] ?? 0
+    if (length > count) sum -= block.costs[end - count] ?? 0
+    if (length < count) continue
+    const start = end - count + 1
+    const kinds = block.isPlain ? plain : kindsFit(block.seats.slice(start, end + 1), wheelchairs)
+    if (!kinds.fit) continue
+    const alone = leftAlone(of, start, count)
+    yield { of, start, count, alone, cost: sum / count + aloneCost * alone + apartCost * kinds.apart }
+  }
+}
+
+export function seatsOf({ of, start, count }: Span): readonly Seat[] {
+  return of.block.seats.slice(start, start + count)
+}
+
+/** Notes that the seats of a run are not free any more. */
+export function take({ of, start, count }: Span): void {
+  of.free.fill(false, start, start + count)
+  of.wanted.fill(false, start, start + count)
+}
+
+/** The middle of a run. */
+export function middleOf(run: Span): Point {
+  const seats = seatsOf(run)
+  return {
+    x: seats.reduce((sum, seat) => sum + seat.x, 0) / seats.length,
+    y: seats.reduce((sum, seat) => sum + seat.y, 0) / seats.length,
+  }
+}
+
+/** How far the middle of a run is from the line of the stage's middle, in seat widths. */
+export const fromCentre = (run: Span): number => Math.abs(run.of.block.facing.aside(middleOf(run)))
+
+const plain = { fit: true, apart: 0 }
+
+/** `apart`: how many wheelchair places go without their companion seat although somebody comes along. */
+function kindsFit(seats: readonly Seat[], wheelchairs: number): { fit: boolean; apart: number } {
+  if (wheelchairs === 0) return { fit: seats.every(seat => isForAnybody(seat.kind)), apart: 0 }
+  const places = seats.filter(seat => seat.kind === 'wheelchair')
+  const companions = seats.filter(seat => seat.kind === 'companion')
+  const accompanied = new Set(companions.map(seat => seat.companionOf))
+  const fit =
+    places.length === wheelchairs &&
+    companions.every(({ companionOf }) => places.some(place => place.slot === companionOf))
+  return { fit, apart: Math.min(wheelchairs, seats.length - wheelchairs) - accompanied.size }
+}
+
+function leftAlone(of: FreeBlock, start: number, count: number): number {
+  const { free } = of
+  const end = start + count
+  const wasAlone = count === 1 && free[start] && !free[start - 1] && !free[end] ? 1 : 0
+  return aloneBeside(of, start, end) - wasAlone
+}
+
+/** How many lone free seats remain just before `start` and at `end` when the seats between are taken. */
+export function aloneBeside({ free }: FreeBlock, start: number, end: number): number {
+  const before = free[start - 1] && !free[start - 2] ? 1 : 0
+  const behind = free[end] && !free[end + 1] ? 1 : 0
+  return before + behind
+}

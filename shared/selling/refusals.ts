@@ -1,0 +1,77 @@
+import { z } from 'zod'
+import { basketEnd, none, placeRef, placesLeft, takenPlace } from '../base/refusal-data'
+
+/** Holding places and selling them. */
+export const sellingRefusals = {
+  SEAT_TAKEN: { status: 409, data: z.looseObject({ taken: z.array(takenPlace) }) },
+  SOLD_OUT: {
+    status: 409,
+    data: z.looseObject({
+      areaName: z.string(),
+      left: z.number(),
+      /** By area, where several sell it. */
+      where: z.array(placesLeft).optional(),
+      /** The shortage is of wheelchair places. */
+      wheelchairPlaces: z.boolean().optional(),
+    }),
+  },
+  NOT_ON_SALE: {
+    status: 409,
+    data: z.looseObject({ name: z.string(), reason: z.enum(['cancelled', 'closed', 'not-yet', 'ended']) }),
+  },
+  PRICE_CHANGED: {
+    status: 409,
+    data: z.looseObject({ expectedMinor: z.number(), actualMinor: z.number(), currency: z.string() }),
+  },
+  /** A price for a party is sold in multiples of `needs`; a price from a number of tickets, from `needs` on. */
+  PRICE_NOT_MET: {
+    status: 409,
+    data: z.looseObject({
+      name: z.string(),
+      rule: z.enum(['party', 'from']),
+      needs: z.number(),
+      has: z.number(),
+    }),
+  },
+  /** An article has another price by now. Without a `name`, it is no longer sold. */
+  ARTICLE_CHANGED: { status: 409, data: z.looseObject({ name: z.string().optional() }) },
+  /** `why: 'gone'`: the basket disappeared before its deadline, and this till does not know who ended it. */
+  HOLD_EXPIRED: {
+    status: 409,
+    data: z.looseObject({
+      why: z.enum(['ran-out', 'gone']).optional(),
+      stillFree: z.array(placeRef),
+      gone: z.array(takenPlace),
+    }),
+  },
+  BASKET_CHANGED: { status: 409, data: none },
+  /** Somebody moved or freed the basket: `terminalId` is where it is now, or who freed it. */
+  BASKET_TAKEN: {
+    status: 409,
+    data: z.looseObject({ how: basketEnd, byName: z.string(), terminalId: z.string() }),
+  },
+  /** The basket has been extended as often as the house allows. */
+  HELD_LONG_ENOUGH: { status: 409, data: z.looseObject({ limit: z.number() }) },
+  TERMINAL_GONE: { status: 409, data: z.looseObject({ terminalId: z.string() }) },
+  /** `held`: how many of the group's places are in the basket anyway. `left`: the event's free places, by area. */
+  GROUP_NOT_HELD: {
+    status: 409,
+    data: z.looseObject({
+      asked: z.number(),
+      held: z.number(),
+      left: z.array(placesLeft),
+      taken: z.array(takenPlace),
+    }),
+  },
+  PAYMENT_WRONG: {
+    status: 409,
+    data: z.looseObject({ dueMinor: z.number(), paidMinor: z.number(), currency: z.string() }),
+  },
+  LIMIT_EXCEEDED: { status: 409, data: z.looseObject({ name: z.string(), limit: z.number() }) },
+  ONE_CURRENCY: { status: 409, data: none },
+  /** Another sale already has this id. */
+  ORDER_EXISTS: { status: 409, data: z.looseObject({ orderId: z.string(), number: z.string() }) },
+  ORDER_ABANDONED: { status: 409, data: z.looseObject({ orderId: z.string() }) },
+  /** This till could not write the record that must be on its disk before a sale is sent. */
+  DISK_FAILED: { status: 507, data: none },
+} as const

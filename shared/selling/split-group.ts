@@ -1,0 +1,339 @@
+import { type FreeBlock, middleOf, type Run, runsOf, type Span, take } from './free-seats'
+import { type Neighbours, neighboursOf, patchesOf } from './patches'
+import { spreadOf } from './seat-group'
+import { distance, isForAnybody, type Point } from '../halls/seating-blocks'
+
+/** Free ordinary seats, of which a group can get some or all. */
+interface Room {
+  length: number
+  middle: Point
+  /** Mean distance of its seats from the best point of the house. */
+  cost: number
+}
+
+/** A maximal span of free seats side by side. */
+interface Stretch extends Room, Span {}
+
+/** Stretches one behind the other, without an aisle between them. */
+interface Patch extends Room {
+  /** The longest first. */
+  stretches: readonly Stretch[]
+  neighbours: Neighbours<Stretch>
+  /** The cost of its best stretch. */
+  lowestCost: number
+}
+
+/** How many patches with room for the whole group are tried in each area. */
+const patchesTried = 3
+/** How many centres a split is tried around. */
+const centresTried = 8
+/** To sit by oneself is as bad as sitting this many seat widths further from the best point. */
+const alonePersonCost = 12
+
+/**
+ * Seats `count` people who cannot all sit side by side: in consecutive rows if one part of the house has room for all,
+ * otherwise in the fewest parts, near each other, with nobody alone if possible. Wheelchair users keep as many of their
+ * party beside them as fit.
+ * @returns undefined when there are not enough seats at all
+ */
+export function splitRuns(
+  blocks: readonly FreeBlock[],
+  count: number,
+  wheelchairs: number,
+): Run[] | undefined {
+  return wheelchairs === 0 ? splitSeats(blocks, count) : aroundWheelchairs(blocks, count, wheelchairs)
+}
+
+/** @param near where the rest of the group is */
+export function splitSeats(blocks: readonly FreeBlock[], count: number, near?: Point): Run[] | undefined {
+  let best: Seated | undefined
+  const patches: Patch[] = []
+  for (const { lowestCost, blocks: own } of byArea(blocks)) {
+    // The group fits into one part of the house, and no remaining area can be better.
+    if (best && best.cost <= apartCost + lowestCost) return best.runs
+    const found = patchesIn(own)
+    patches.push(...found)
+    const rooms = found.filter(({ length }) => length >= count)
+    for (const patch of rooms.sort((a, b) => a.lowestCost - b.lowestCost).slice(0, patchesTried))
+      best = better(best, seatedIn(patch, count, near), near)
+  }
+  if (best) return best.runs
+  for (const chosen of fewestRooms(patches, count, near)) {
+    let rest = count
+    const runs = chosen.flatMap(patch => {
+      const size = Math.min(patch.length, rest)
+      rest -= size
+      return seatedIn(patch, size, near ?? chosen[0]?.middle)
+    })
+    best = better(best, runs, near)
+  }
+  return best?.runs
+}
+
+interface Seated {
+  runs: Run[]
+  cost: number
+}
+
+function better(best: Seated | undefined, runs: Run[], near: Point | undefined): Seated | undefined {
+  if (runs.length === 0) return best
+  const cost = costOf(runs, near)
+  return best && best.cost <= cost ? best : { runs, cost }
+}
+
+/** The blocks by area; the area with the best seat comes first. */
+function byArea(blocks: readonly FreeBlock[]): { lowestCost: number; blocks: FreeBlock[] }[] {
+  const areas = new Map<string, { lowestCost: number; blocks: FreeBlock[] }>()
+  for (const of of blocks) {
+    const { lowestCost } = of.block
+    const area = areas.get(of.areaId)
+    if (!area) areas.set(of.areaId, { lowestCost, blocks: [of] })
+    else {
+      area.blocks.push(of)
+      area.lowestCost = Math.min(area.lowestCost, lowestCost)
+    }
+  }
+  return [...areas.values()].sort((a, b) => a.lowestCost - b.lowestCost)
+}
+
+function patchesIn(blocks: readonly FreeBlock[]): Patch[] {
+  const neighbours = neighboursOf(blocks.flatMap(of => [...stretchesOf(of)]))
+  return patchesOf(neighbours).map(stretches => patchOf(stretches, neighbours))
+}
+
+function* stretchesOf(of: FreeBlock): Generator<Stretch> {
+  const { block, wanted } = of
+  let sum = { length: 0, cost: 0, x: 0, y: 0 }
+  for (let n = 0; n <= wanted.length; n++) {
+    const seat = block.seats[n]
+    if (wanted[n] && seat && isForAnybody(seat.kind)) {
+      sum.length++
+      sum.cost += block.costs[n] ?? 0
+      sum.x += seat.x
+      sum.y += seat.y
+      continue
+    }
+    const { length, cost, x, y } = sum
+    if (length === 0) continue
+    const middle = { x: x / length, y: y / length }
+    yield { of, start: n - length, count: length, length, cost: cost / length, middle }
+    sum = { length: 0, cost: 0, x: 0, y: 0 }
+  }
+}
+
+function patchOf(stretches: readonly Stretch[], neighbours: Neighbours<Stretch>): Patch {
+  const length = stretches.reduce((sum, own) => sum + own.length, 0)
+  const mean = (of: (own: Stretch) => number) =>
+    stretches.reduce((sum, own) => sum + of(own) * own.length, 0) / length
+  return {
+    stretches: [...stretches].sort((a, b) => b.length - a.length),
+    neighbours,
+    length,
+    lowestCost: Math.min(...stretches.map(own => own.cost)),
+    cost: mean(own => own.cost),
+    middle: { x: mean(own => own.middle.x), y: mean(own => own.middle.y) },
+  }
+}
+
+/**
+ * Yields sets of the fewest `rooms` that hold `count` seats, each around a different centre. The centres are the best
+ * rooms, and the largest room, which always gives a result.
+ */
+function* fewestRooms<R extends Room>(rooms: readonly R[], count: number, near?: Point): Generator<R[]> {
+  const largestFirst = [...rooms].sort((a, b) => b.length - a.length)
+  const pieces = fewestPieces(largestFirst, count)
+  if (pieces === undefined) return
+  const distanceOf = (room: R) => room.cost + (near ? distance(near, room.middle) : 0)
+  const least = count - lengthOf(largestFirst, pieces - 1, [])
+  const [largest, ...others] = largestFirst.filter(room => room.length >= least)
+  const centres = [largest, ...others.sort((a, b) => distanceOf(a) - distanceOf(b)).slice(0, centresTried)]
+  for (const centre of centres) {
+    const chosen = centre && gather(largestFirst, centre, pieces, count)
+    if (chosen) yield chosen
+  }
+}
+
+function fewestPieces(largestFirst: readonly Room[], count: number): number | undefined {
+  let seats = 0
+  for (const [n, { length }] of largestFirst.entries()) {
+    seats += length
+    if (seats >= count) return n + 1
+  }
+  return undefined
+}
+
+/** The number of seats in the `pieces` largest rooms, ignoring those in `without`. */
+function lengthOf(largestFirst: readonly Room[], pieces: number, without: readonly Room[]): number {
+  let seats = 0
+  let left = pieces
+  for (const room of largestFirst) {
+    if (left === 0) break
+    if (without.includes(room)) continue
+    seats += room.length
+    left--
+  }
+  return seats
+}
+
+/** Picks at most `pieces` rooms for `count` people: `centre`, then each time the nearest that lets the rest fit. */
+function gather<R extends Room>(
+  rooms: readonly R[],
+  centre: R,
+  pieces: number,
+  count: number,
+): R[] | undefined {
+  const chosen = [centre]
+  let rest = count - centre.length
+  while (rest > 0) {
+    const least = rest - lengthOf(rooms, pieces - chosen.length - 1, chosen)
+    let nearest: { room: R; away: number } | undefined
+    for (const room of rooms) {
+      if (room.length < least || chosen.length === pieces || chosen.includes(room)) continue
+      const away = distance(centre.middle, room.middle)
+      if (!nearest || away < nearest.away) nearest = { room, away }
+    }
+    if (!nearest) return undefined
+    chosen.push(nearest.room)
+    rest -= nearest.room.length
+  }
+  return chosen
+}
+
+/** The best seats for `count` people of a patch that has room for them. */
+function seatedIn({ stretches, neighbours }: Patch, count: number, near: Point | undefined): Run[] {
+  let best: Seated | undefined
+  const choices = [...fewestRooms(stretches, count, near), ...grown(stretches, neighbours, count, near)]
+  for (const chosen of choices) {
+    best = better(best, seated(chosen, count, near) ?? [], near)
+  }
+  return best?.runs ?? []
+}
+
+/** Grows sets of stretches row by row from one stretch, always adding the nearest neighbour. */
+function* grown(
+  stretches: readonly Stretch[],
+  neighbours: Neighbours<Stretch>,
+  count: number,
+  near?: Point,
+): Generator<Stretch[]> {
+  const distanceOf = (own: Stretch) => own.cost + (near ? distance(near, own.middle) : 0)
+  const centres = [...stretches].sort((a, b) => distanceOf(a) - distanceOf(b)).slice(0, centresTried)
+  for (const centre of centres) {
+    const chosen = [centre]
+    const edge = new Set<Stretch>()
+    let rest = count - centre.length
+    for (let last: Stretch | undefined = centre; last && rest > 0; ) {
+      edge.delete(last)
+      for (const own of neighbours.get(last) ?? []) if (!chosen.includes(own)) edge.add(own)
+      last = undefined
+      for (const own of edge)
+        if (!last || distance(centre.middle, own.middle) < distance(centre.middle, last.middle)) last = own
+      if (!last) break
+      chosen.push(last)
+      rest -= last.length
+    }
+    if (rest <= 0) yield chosen
+  }
+}
+
+/**
+ * The cost of `runs`. Separate patches weigh most, then people who sit alone, then the distance from each other and
+ * from the best point.
+ */
+function costOf(runs: readonly Run[], near: Point | undefined): number {
+  const count = runs.reduce((sum, run) => sum + run.count, 0)
+  const alone = runs.filter(run => run.count === 1).length
+  return (
+    patchesOf(neighboursOf(runs)).length * apartCost +
+    alone * alonePersonCost +
+    runs.reduce((sum, run) => sum + run.cost * run.count, 0) / count +
+    spreadOf(runs) +
+    (near && runs[0] ? distance(near, middleOf(runs[0])) : 0)
+  )
+}
+
+/** Larger than the width of any house. */
+const apartCost = 1_000
+
+/** Seats `count` people on the stretches, the first one full, nobody by themselves where that can be helped. */
+function seated(stretches: readonly Stretch[], count: number, near: Point | undefined): Run[] | undefined {
+  let rest = count
+  const sizes = stretches.map(({ length }) => {
+    const size = Math.min(length, rest)
+    rest -= size
+    return size
+  })
+  const loner = sizes.findIndex((size, n) => size === 1 && (stretches[n]?.length ?? 0) > 1)
+  const giver = sizes.findIndex(size => size > 2)
+  if (loner >= 0 && giver >= 0) {
+    sizes[loner] = 2
+    sizes[giver] = (sizes[giver] ?? 0) - 1
+  }
+  const centre = near ?? stretches[0]?.middle
+  const runs: Run[] = []
+  for (const [n, stretch] of stretches.entries()) {
+    const { of, start, length } = stretch
+    let best: { run: Run; cost: number } | undefined
+    for (const run of runsOf(of, sizes[n] ?? 0, 0)) {
+      if (run.start < start || run.start + run.count > start + length) continue
+      const cost = run.cost + (centre ? distance(centre, middleOf(run)) : 0)
+      if (!best || cost < best.cost) best = { run, cost }
+    }
+    if (!best) return undefined
+    runs.push(best.run)
+  }
+  return runs
+}
+
+/**
+ * Picks the wheelchair places with as many of the party as fit beside them, and the rest as near as possible. If there
+ * are not enough wheelchair places side by side, each gets one companion, as long as there are companions left.
+ */
+function aroundWheelchairs(
+  blocks: readonly FreeBlock[],
+  count: number,
+  wheelchairs: number,
+): Run[] | undefined {
+  // Works on a copy, in which each piece marks its seats as taken for the next.
+  const copies = blocks.map(of => ({ ...of, free: [...of.free], wanted: [...of.wanted] }))
+  const runs: Run[] = []
+  const place = (size: number, places: number): boolean => {
+    const near = runs[0] && middleOf(runs[0])
+    const run = nearestRun(copies, size, places, near)
+    if (!run) return false
+    take(run)
+    runs.push(run)
+    return true
+  }
+  const beside = () => {
+    for (let size = count - 1; size >= wheelchairs; size--) if (place(size, wheelchairs)) return true
+    for (let n = 0; n < wheelchairs; n++) {
+      const company = count - wheelchairs - (seatedOn(runs) - n)
+      if (!(company > 0 && place(2, 1)) && !place(1, 1)) return false
+    }
+    return true
+  }
+  if (!beside()) return undefined
+  const rest = count - seatedOn(runs)
+  const others = rest > 0 ? splitSeats(copies, rest, runs[0] && middleOf(runs[0])) : []
+  if (!others) return undefined
+  const original = (run: Run): Run => ({ ...run, of: blocks[copies.indexOf(run.of)] ?? run.of })
+  return [...runs, ...others].map(original)
+}
+
+const seatedOn = (runs: readonly Run[]) => runs.reduce((sum, run) => sum + run.count, 0)
+
+function nearestRun(
+  blocks: readonly FreeBlock[],
+  count: number,
+  wheelchairs: number,
+  near: Point | undefined,
+): Run | undefined {
+  let best: { run: Run; cost: number } | undefined
+  for (const of of blocks)
+    for (const run of runsOf(of, count, wheelchairs)) {
+      const cost = run.cost + (near ? distance(near, middleOf(run)) : 0)
+      if (!best || cost < best.cost) best = { run, cost }
+    }
+  return best?.run
+}

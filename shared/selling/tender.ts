@@ -1,0 +1,34 @@
+import { z } from 'zod'
+import { amountMinor } from '../base/money'
+
+/** The printed reference of a device or a gift card; never a card number. */
+const reference = z.string().trim().min(1).max(80)
+
+/** One part of a payment. The parts add up to the amount due; excess cash is given back as change. */
+export const tender = z.discriminatedUnion('method', [
+  z.strictObject({ method: z.literal('cash'), amountMinor, tenderedMinor: amountMinor }),
+  z.strictObject({
+    method: z.literal('card'),
+    amountMinor,
+    reference: reference.optional(),
+    cardLastFour: z
+      .string()
+      .regex(/^\d{4}$/)
+      .optional(),
+  }),
+  z.strictObject({ method: z.literal('gift'), amountMinor, code: reference }),
+])
+
+/** A reserved or invoiced order may also be paid by bank transfer. */
+export const collectTender = z.discriminatedUnion('method', [
+  ...tender.options,
+  z.strictObject({ method: z.literal('transfer'), amountMinor, reference: reference.optional() }),
+])
+
+/** How money is given back; a gift card is credited. */
+export const refundMethod = z.discriminatedUnion('method', [
+  z.strictObject({ method: z.literal('cash') }),
+  z.strictObject({ method: z.literal('card'), reference: reference.optional() }),
+  z.strictObject({ method: z.literal('gift'), code: reference }),
+  z.strictObject({ method: z.literal('transfer'), reference: reference.optional() }),
+])

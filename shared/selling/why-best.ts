@@ -1,0 +1,68 @@
+import { freeBlocks, fromCentre, type Run, runsOf, type SeatedPart } from './free-seats'
+import type { Place } from '../orders/order'
+import { type BestGroup, groupOf } from './seat-group'
+
+/** Seats of a group that are side by side. */
+export interface Piece {
+  areaId: string
+  row: string
+  /** In their order along the row. */
+  slots: readonly number[]
+  labels: readonly string[]
+  /** How far the middle of the piece is from the line of the stage's middle, in seat widths. */
+  fromCentre: number
+}
+
+/** A group as it sits: why it is good, and where its pieces are, the largest first. */
+export interface Seating extends Pick<BestGroup, 'reasons' | 'score' | 'patches'> {
+  pieces: readonly Piece[]
+}
+
+/**
+ * Rates `places` by the rule that finds the best seats, to explain why they were chosen.
+ * @param parts their `isFree` must also be true for the places themselves
+ */
+export function seatingOf(
+  parts: readonly SeatedPart[],
+  places: readonly Pick<Place, 'areaId' | 'slot'>[],
+): Seating {
+  const wanted = new Set(places.map(({ areaId, slot }) => `${areaId} ${slot}`))
+  const zones = new Set(
+    parts.flatMap(({ section }) => section.rows.flatMap(row => row.seats.map(seat => seat.zone))),
+  )
+  const runs: Run[] = []
+  for (const of of freeBlocks(parts, [...zones], ({ areaId }, slot) => wanted.has(`${areaId} ${slot}`))) {
+    const { seats } = of.block
+    const isIn = (n: number) => wanted.has(`${of.areaId} ${seats[n]?.slot}`)
+    for (let start = 0; start < seats.length; start++) {
+      if (!isIn(start)) continue
+      let count = 1
+      while (isIn(start + count)) count++
+      runs.push(runAt(of, start, count))
+      start += count
+    }
+  }
+  runs.sort((a, b) => b.count - a.count)
+  const { reasons, score, patches } = groupOf(runs)
+  return { reasons, score, patches, pieces: runs.map(pieceOf) }
+}
+
+function runAt(of: Run['of'], start: number, count: number): Run {
+  const seats = of.block.seats.slice(start, start + count)
+  const wheelchairs = seats.filter(seat => seat.kind === 'wheelchair').length
+  for (const run of runsOf(of, count, wheelchairs)) if (run.start === start) return run
+  // Chosen by hand, such as a companion seat without its wheelchair place: the rule would not give it.
+  const cost = of.block.costs.slice(start, start + count).reduce((sum, each) => sum + each, 0) / count
+  return { of, start, count, alone: 0, cost }
+}
+
+function pieceOf(run: Run): Piece {
+  const seats = run.of.block.seats.slice(run.start, run.start + run.count)
+  return {
+    areaId: run.of.areaId,
+    row: run.of.block.row,
+    slots: seats.map(seat => seat.slot),
+    labels: seats.map(seat => seat.label),
+    fromCentre: fromCentre(run),
+  }
+}

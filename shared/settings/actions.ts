@@ -1,0 +1,52 @@
+import { z } from 'zod'
+import { audienceRules } from '../audience/audience'
+import { printerSettings } from '../paper/printer'
+import { systemPrinterSettings } from '../paper/system-printer'
+import { voucherSettings } from '../codes/contract'
+import { article } from '../codes/goods-contract'
+import { houseSettings, sellingSettings } from './contract'
+import { fromTo, named, nothing, number, text } from '../base/action-fields'
+
+const folder = z.object({ folder: text.nullable() })
+
+export const houseActions = {
+  'languages-set': z.object({ books: text, tickets: text }),
+  'house-set': z.object({ from: houseSettings.nullable(), to: houseSettings }),
+  /** One of the house's lists: event types, locations, ticket types or price types. */
+  'list-set': z.object({ list: text, names: z.array(text) }),
+  imported: nothing,
+  'import-taken-back': nothing,
+  'house-raised': fromTo(number),
+  'accounts-set': z.object({ names: z.record(text, text) }),
+  'selling-set': fromTo(sellingSettings),
+  'gift-issued': z.object({ amountMinor: number, currency: text }),
+  /** `amountMinor` is what was taken off the card. */
+  'gift-cancelled': z.object({ amountMinor: number, currency: text }),
+  'article-set': z.object(article.shape),
+  'article-removed': named,
+  'voucher-set': z.object(voucherSettings.shape),
+  'drawer-opened': z.object({ reason: text }),
+  'printer-set': z.object({
+    printer: printerSettings.nullable(),
+    systemPrinter: systemPrinterSettings.optional(),
+  }),
+  'signing-device-set': z.object({ device: text.nullable() }),
+  'mail-server-set': z.object({ host: text.nullable() }),
+  /** An order's documents were queued as an e-mail. The address stands only in the message. */
+  'mail-queued': z.object({ number: text }),
+  'card-device-set': z.object({ kind: text }),
+  'summary-folder-set': folder,
+  'backup-folder-set': folder,
+  'window-set': audienceRules,
+  'cancelling-set': z.object({ isAllowed: z.boolean() }),
+  /** The tickets of an order that no cashier has sold went to a printer. `order` is its number. */
+  'tickets-handed-out': z.object({ order: text }),
+  'ticket-key-drawn': z.object({ publicKey: text }),
+  'ticket-key-revoked': z.object({ publicKey: text, reason: text }),
+  'till-renamed': named,
+  'till-invited': z.object({ address: text }),
+  'till-joined': folder.extend({ address: text }),
+  'till-renewal-asked': folder,
+  'till-revoked': folder,
+  'till-given-up': nothing,
+}

@@ -1,0 +1,106 @@
+import { z } from 'zod'
+import { usualDayStart } from '../base/business-day'
+import { answeredDeviceKind } from '../cards/card-device'
+import { houseLanguages } from '../base/house-languages'
+import { id } from '../base/ids'
+import { isTimeZone } from '../base/local-time'
+import { currency, priceMinor } from '../base/money'
+import { refusing } from '../contract/refusals'
+import { reads, writes } from '../contract/procedure'
+
+const minuteMs = 60_000
+const dayMs = 86_400_000
+
+/** The house: its details for paper and screens, its time zone and its currency. */
+export const houseSettings = z.strictObject({
+  name: z.string().trim().min(1).max(120),
+  city: z.string().trim().max(120),
+  address: z.string().trim().max(300),
+  /** Both are printed on invoices and receipts. */
+  taxNumber: z.string().trim().max(40),
+  bankAccount: z.string().trim().max(120),
+  /** A sentence at the foot of every paper. */
+  paperNote: z.string().trim().max(160),
+  /** The colour of the house on its documents, such as `#1f4fd6`; empty: the application's. */
+  accent: z.union([z.literal(''), z.string().regex(/^#[0-9a-f]{6}$/)]),
+  /** The currency of new events; existing events keep theirs. */
+  currency,
+  timeZone: z.string().min(1).max(60).refine(isTimeZone, { message: 'no such time zone' }),
+  /** When one business day ends and the next begins. A caller that names it nowhere leaves it as it is. */
+  businessDayStartsAt: z.iso.time({ precision: -1 }).default(usualDayStart),
+})
+export type HouseSettings = z.infer<typeof houseSettings>
+
+/** How this house sells. Durations may be accurate only to the second. */
+export const sellingSettings = z.strictObject({
+  holdTtlMs: z.number().int().min(minuteMs).max(dayMs),
+  maxExtensions: z.number().int().min(0).max(100),
+  asideTtlMs: z.number().int().min(minuteMs).max(dayMs),
+  /** Added to every ticket that is not free, in orders of the fee's currency; `null`: no fee. */
+  fee: z
+    .strictObject({ name: z.string().trim().min(1).max(80), perTicketMinor: priceMinor.min(1), currency })
+    .nullable(),
+  /** Included in every price and in the fee; `null`: no tax is shown. */
+  tax: z
+    .strictObject({
+      name: z.string().trim().min(1).max(80),
+      basisPoints: z.number().int().min(0).max(10_000),
+    })
+    .nullable(),
+  /** Cash in euro is rounded to five cents. */
+  roundsEuro: z.boolean(),
+  /** Names of price types whose free tickets need no approval. */
+  freeToAll: z.array(z.string().trim().min(1).max(40)).max(40),
+  voidWithinMs: z.number().int().min(0).max(dayMs),
+  correctWithinMs: z
+    .number()
+    .int()
+    .min(0)
+    .max(30 * dayMs),
+})
+export type SellingSettings = z.infer<typeof sellingSettings>
+
+const settings = z.looseObject({
+  /** Absent until somebody gave the house a name. */
+  house: z.looseObject(houseSettings.shape).optional(),
+  selling: z.looseObject(sellingSettings.shape),
+})
+
+/**
+ * The settings that all tills of this house share. A change includes the values that its author saw, so two users can
+ * change different settings at once, and get a refusal if they change the same one.
+ */
+export const settingsContract = {
+  /** The current settings, with defaults for those that were never set. */
+  read: reads('manager').output(settings),
+
+  /** `seen` is absent where there is no house yet. */
+  setHouse: writes('admin')
+    .input(z.strictObject({ seen: houseSettings.optional(), wanted: houseSettings }))
+    .output(z.looseObject(houseSettings.shape))
+    .errors(refusing('EDITED_MEANWHILE')),
+  /** Sets the card device of this till only, and forgets a terminal that it has driven. */
+  setCardDevice: writes('manager')
+    .input(z.strictObject({ operationId: id, kind: answeredDeviceKind }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
+  /** Renames this till or another one. */
+  renameTill: writes('admin')
+    .input(z.strictObject({ operationId: id, terminalId: id, name: z.string().trim().min(1).max(80) }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND')),
+  /** Raises the house to the level of this release, for good: no older till starts or sells in it afterwards. */
+  raiseLevel: writes('admin')
+    .input(z.strictObject({}))
+    .output(z.looseObject({}))
+    .errors(refusing('OLDER_TILLS', 'EDITED_MEANWHILE')),
+  setSelling: writes('manager')
+    .input(z.strictObject({ seen: sellingSettings, wanted: sellingSettings }))
+    .output(z.looseObject(sellingSettings.shape))
+    .errors(refusing('EDITED_MEANWHILE')),
+  /** The languages of the house's books and tickets, and its own names in each. */
+  setLanguages: writes('manager')
+    .input(z.strictObject({ seen: houseLanguages.strict(), wanted: houseLanguages.strict() }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
+}

@@ -1,0 +1,78 @@
+import { z } from 'zod'
+import { nodeTest } from './connection-test'
+import { refusing } from '../contract/refusals'
+import { reads, writes } from '../contract/procedure'
+
+const pem = z.string().max(100_000)
+
+/** The connection settings of a cluster, as a user types them. Certificates and keys are PEM. */
+const wantedAccess = z.strictObject({
+  endpoints: z
+    .array(z.url({ protocol: /^https?$/ }).max(300))
+    .min(1)
+    .max(9),
+  namespace: z.string().min(1).max(200),
+  authority: pem.optional(),
+  certificate: pem.optional(),
+  key: pem.optional(),
+  username: z.string().min(1).max(200).optional(),
+  password: z.string().min(1).max(1_000).optional(),
+})
+export type WantedAccess = z.infer<typeof wantedAccess>
+
+/** The connection settings without the secrets. */
+const knownAccess = z.looseObject({
+  endpoints: z.array(z.string()),
+  namespace: z.string(),
+  username: z.string().optional(),
+})
+
+const accessState = z.looseObject({
+  /** The cluster this terminal uses. Absent: the embedded cluster. */
+  now: knownAccess.optional(),
+  /** The cluster for the next start, unless that start names another. Absent: the embedded cluster. */
+  next: knownAccess.optional(),
+  /** Where a saved password and key are stored: in the system's keyring, or in a file that only its owner can read. */
+  secretsKeptBy: z.enum(['system', 'file']),
+  /** The terminal joined its current cluster by invitation. */
+  isInvited: z.literal(true).optional(),
+})
+export type AccessState = z.infer<typeof accessState>
+
+/**
+ * Without `access`, the current settings are used. With `isEdit`, omitted fields keep their current values, but a
+ * secret is never sent to a node that it was not meant for.
+ */
+const about = z.strictObject({ access: wantedAccess.optional(), isEdit: z.boolean().optional() })
+
+const saved = z.looseObject({ saved: z.boolean(), nodes: z.array(nodeTest) })
+
+/**
+ * Which cluster this terminal uses, and how it connects. For admins; open to anyone at the terminal while nobody can
+ * sign in, because the cluster keeps the terminal out or has no users yet.
+ */
+export const accessContract = {
+  state: reads('anyone').output(accessState),
+  /** Tests the connection to each node, within three seconds. */
+  test: reads('anyone')
+    .input(about)
+    .output(z.looseObject({ nodes: z.array(nodeTest) })),
+  /** Saves the settings for the next start, but only if they pass the test: a till that cannot start sells nothing. */
+  save: writes('anyone').input(about).output(saved),
+  /** Like `save`, with settings fetched from the till that made this invitation code. */
+  join: writes('anyone')
+    .input(z.strictObject({ code: z.string().max(200) }))
+    .output(saved)
+    .errors(refusing('INVITATION_UNUSABLE')),
+  /** The next start uses the cluster of this computer. */
+  forget: writes('anyone').output(z.looseObject({})),
+  /**
+   * Connects to the inviting computer at its new address, `host`. The till recognises it by its certificate authority.
+   */
+  findInviter: writes('anyone')
+    .input(z.strictObject({ host: z.string().regex(/^[\w.-]{1,200}$/) }))
+    .output(z.looseObject({}))
+    .errors(refusing('INVITATION_UNUSABLE')),
+  /** Restarts the terminal with the saved settings. All its pages reconnect. */
+  startAgain: writes('anyone').output(z.looseObject({})),
+}

@@ -1,0 +1,39 @@
+import { z } from 'zod'
+import { id, nameId } from '../base/ids'
+import { stepNames, stepsAlone } from './yes'
+import { refusing } from '../contract/refusals'
+import { reads, writes } from '../contract/procedure'
+import { pin, presentPassword } from './session-contract'
+
+/** The token that a page gets for a PIN and sends with its request. Valid for that one step, for some minutes. */
+export const approval = z.string().min(1).max(80)
+
+/** Somebody who has a PIN. Only a demonstration tells it. */
+const approver = z.looseObject({ username: z.string(), name: z.string(), demoPin: z.string().optional() })
+export type Approver = z.infer<typeof approver>
+
+/** A supervisor approves a step at another user's till with a PIN, without signing in. */
+export const approvalsContract = {
+  /** The users who can give an approval. */
+  approvers: reads('cashier').output(z.array(approver)),
+  /** The cashiers who can take a window over. */
+  cashiers: reads('cashier').output(z.array(approver)),
+  /**
+   * Five wrong PINs in a row, at any tills, lock the PIN.
+   * @param about the id of the order that the step changes or creates; for a price change, the basket's id
+   */
+  give: writes('cashier')
+    .input(z.strictObject({ username: nameId, pin, for: z.enum(stepNames), about: id }))
+    .output(z.looseObject({ approval: z.string(), name: z.string() }))
+    .errors(refusing('PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET', 'NOT_FOUND', 'EDITED_MEANWHILE')),
+  /** Where the house allows it, a cashier who works alone goes on with a reason. A manager approves it afterwards. */
+  goOnAlone: writes('cashier')
+    .input(z.strictObject({ reason: z.string().trim().min(1).max(300), for: z.enum(stepsAlone), about: id }))
+    .output(z.looseObject({ approval: z.string() }))
+    .errors(refusing('APPROVAL_NEEDED')),
+  /** Sets and unlocks the user's own PIN. Needs the password, so that nobody can set it at an unattended till. */
+  setPin: writes('cashier')
+    .input(z.strictObject({ operationId: id, password: presentPassword, pin }))
+    .output(z.looseObject({}))
+    .errors(refusing('PASSWORD_WRONG', 'SIGN_IN_PAUSED', 'NOT_FOUND', 'EDITED_MEANWHILE')),
+}

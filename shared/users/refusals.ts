@@ -1,0 +1,35 @@
+import { z } from 'zod'
+import { role } from './roles'
+import { none } from '../base/refusal-data'
+
+/** Who may do something. */
+export const accessRefusals = {
+  NOT_SIGNED_IN: { status: 401, data: none },
+  SIGN_IN_FAILED: { status: 401, data: none },
+  SIGN_IN_PAUSED: { status: 429, data: z.looseObject({ retryAfterMs: z.number() }) },
+  /** Returned only to a caller who gave the account's correct password. */
+  ACCOUNT_DISABLED: { status: 403, data: none },
+  /** The password is that of a record that was merged into another customer. */
+  ACCOUNT_MERGED: { status: 403, data: none },
+  /** The current password, which is asked for again before a change, is wrong. */
+  PASSWORD_WRONG: { status: 403, data: none },
+  /** Admins cannot take away their own rights, so one admin always remains. */
+  OWN_ACCOUNT: { status: 409, data: none },
+  FORBIDDEN: { status: 403, data: z.looseObject({ needs: role }) },
+  DEMONSTRATION_ONLY: { status: 403, data: none },
+  ALREADY_SET_UP: { status: 409, data: none },
+  /** `usedBy`: whose address it is, where that is known. */
+  EMAIL_TAKEN: {
+    status: 409,
+    data: z.looseObject({
+      email: z.string(),
+      usedBy: z.looseObject({ username: z.string(), name: z.string() }).optional(),
+    }),
+  },
+  USERNAME_TAKEN: { status: 409, data: z.looseObject({ username: z.string() }) },
+  /** The step needs a supervisor's approval. */
+  APPROVAL_NEEDED: { status: 403, data: none },
+  PIN_WRONG: { status: 403, data: z.looseObject({ left: z.number() }) },
+  PIN_LOCKED: { status: 403, data: z.looseObject({ name: z.string() }) },
+  PIN_NOT_SET: { status: 403, data: z.looseObject({ name: z.string() }) },
+} as const

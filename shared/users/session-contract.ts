@@ -1,0 +1,86 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { id, nameId } from '../base/ids'
+import { role } from './roles'
+import { refusing } from '../contract/refusals'
+import { language } from '../languages'
+import { reads, writes } from '../contract/procedure'
+
+/** An existing password, which may be shorter than today's minimum. */
+export const presentPassword = z.string().min(1).max(200)
+/** Short enough to be typed with one hand while a customer looks away. */
+export const pin = z.string().regex(/^\d{4,8}$/)
+export const newPassword = z.string().min(8).max(200)
+
+/** A new user who can sign in. The page generates `operationId`; resending it retries the same step. */
+export const newUser = z.strictObject({
+  operationId: id,
+  username: nameId,
+  name: z.string().min(1).max(120),
+  password: newPassword,
+})
+
+export const sessionUser = z.looseObject({
+  username: z.string(),
+  name: z.string(),
+  role,
+  language: z.string().optional(),
+  /** Whose events this customer may see as their organiser. */
+  presenter: z.string().optional(),
+})
+export type SessionUser = z.infer<typeof sessionUser>
+
+/** `token` lets the same page go on after its connection broke; it lives as long as this process or until sign-out. */
+const session = z.looseObject({ token: z.string(), user: sessionUser })
+
+/** Why a session is over: its user was disabled or is gone, has another password, or signed out in another window. */
+export const sessionEnd = z.enum(['disabled', 'password-changed', 'signed-out'])
+export type SessionEnd = z.infer<typeof sessionEnd>
+
+/** A session's state: its user's current record, or why it is over. */
+export const standing = z.discriminatedUnion('is', [
+  z.looseObject({ is: z.literal('open'), user: sessionUser }),
+  z.looseObject({ is: z.literal('over'), why: sessionEnd }),
+])
+export type Standing = z.infer<typeof standing>
+
+/** Signing in and out at a terminal. */
+export const sessionContract = {
+  signIn: writes('anyone')
+    .input(z.strictObject({ username: nameId, password: presentPassword }))
+    .output(session)
+    .errors(refusing('SIGN_IN_FAILED', 'SIGN_IN_PAUSED', 'ACCOUNT_DISABLED')),
+  /** Another cashier takes the window over with her PIN. Higher roles need their password. */
+  takeOver: writes('cashier')
+    .input(z.strictObject({ username: nameId, pin }))
+    .output(session)
+    .errors(
+      refusing('PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET', 'NOT_FOUND', 'EDITED_MEANWHILE', 'SIGN_IN_FAILED'),
+    ),
+  resume: reads('anyone')
+    .input(z.strictObject({ token: z.string().max(200) }))
+    .output(session),
+  signOut: reads('signed-in').output(z.looseObject({})),
+  /** The state of this page's session. Open to anyone, because its last item goes to a user who is signed out. */
+  standing: reads('anyone').output(eventIterator(standing)),
+  /** Changes the user's own password, and ends all their other sessions. */
+  changePassword: writes('signed-in')
+    .input(z.strictObject({ operationId: id, present: presentPassword, password: newPassword }))
+    .output(z.looseObject({}))
+    .errors(refusing('PASSWORD_WRONG', 'SIGN_IN_PAUSED', 'EDITED_MEANWHILE')),
+  /** The language of one's own screens, at every till. */
+  setLanguage: writes('signed-in')
+    .input(z.strictObject({ language }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
+
+  /** The very first admin of an empty cluster. With `needsShifts` the house takes no cash without a shift. */
+  setUp: writes('anyone')
+    .input(newUser.extend({ needsShifts: z.boolean().optional() }))
+    .output(session)
+    .errors(refusing('ALREADY_SET_UP')),
+  /** Fills an empty cluster with the demonstration house and one user per role. */
+  setUpDemo: writes('anyone')
+    .output(z.looseObject({ users: z.number() }))
+    .errors(refusing('ALREADY_SET_UP')),
+}

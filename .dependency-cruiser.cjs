@@ -39,7 +39,7 @@ const mayImport = {
     'electron/replica',
     'electron/warehouse',
     'electron/cluster/model.ts',
-    'electron/house-server/index.ts',
+    'electron/services/api/server/index.ts',
   ],
   'electron/house-server': [
     // The audience's window is served with the browser host's parts.

@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import { keyspace } from '../keyspace'
 import { settingOf } from '../replica'
-import type { StatusBoard } from '../services/terminal/status'
+import type { StatusBoard } from '../terminal/status'
 import type { Enrolled } from './join-cluster'
 
 /** A fixed seed makes the demonstration house the same everywhere, except for its dates. */

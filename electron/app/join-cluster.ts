@@ -4,16 +4,16 @@ import { join } from 'node:path'
 import { newId } from '#shared/base/ids'
 import { keptIn } from '../data-folder'
 import { createReplica } from '../replica'
-import { createBook } from '../services/book'
-import { withinLevel } from '../services/house-level'
-import { answerProofs } from '../services/proof/answering'
-import { enrol, stayEnrolled } from '../services/terminal/enrol'
-import { keepPresence } from '../services/terminal/presence'
-import type { TerminalParts } from '../services/uses'
+import { createBook } from '../terminal/book'
+import { withinLevel } from '../terminal/house-level'
+import { answerProofs } from '../services/cluster/proof/answering'
+import { enrol, stayEnrolled } from '../terminal/enrol'
+import { keepPresence } from '../terminal/presence'
+import type { TerminalParts } from '../terminal/uses'
 import { backUpBeforeUpdate } from './back-up-before-update'
 import { loadClient } from './find-cluster'
-import { unlessAborted, untilReached } from './patience'
-import type { Running } from './running'
+import { unlessAborted, untilReached } from '../terminal/patience'
+import type { Running } from '../terminal/running'
 import type { TerminalOptions } from './start-terminal'
 
 /** A terminal that is enrolled in the cluster. All its services are built on these parts. */
@@ -28,7 +28,7 @@ export async function joinCluster(options: TerminalOptions, running: Running): P
   const ownDir = join(options.dataDir, options.folder ?? '')
   await mkdir(ownDir, { recursive: true, mode: 0o700 })
   if (!cluster.nodes) {
-    const { untilAdmitted } = await import('../services/terminal/admission')
+    const { untilAdmitted } = await import('../terminal/admission')
     const { inUse, lookForInviter } = access
     await unlessAborted(untilAdmitted({ access: inUse, lookForInviter, status, log, signal }), signal)
   }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { fileSecrets, keptIn, readAccess, removeAccess, writeAccess } from '../data-folder'
 import { defaultNamespace } from '../keyspace'
 import type { Services } from '../router'
-import { type Access, createAccess } from '../services/access'
+import { type Access, createAccess } from '../services/tills/access'
 import type { AppOptions } from '.'
 
 /**

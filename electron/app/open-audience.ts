@@ -1,9 +1,9 @@
 import { untilAnswered } from '../cluster/until-answered'
-import type { Audience } from '../services/audience'
-import type { AudienceParts } from '../services/audience-parts'
-import { ensureCollectSecret } from '../services/collect-code'
-import { readOrder } from '../services/orders'
-import { hostOf } from '../services/unattended'
+import type { Audience } from '../services/audience/service'
+import type { AudienceParts } from '../services/audience/parts'
+import { ensureCollectSecret } from '../services/audience/collect-code'
+import { readOrder } from '../services/orders/service'
+import { hostOf } from '../services/selling/unattended'
 import { createSignInPauses } from '../services/users/sign-in-pauses'
 
 /**
@@ -17,7 +17,7 @@ export function keepAudience(till: Omit<AudienceParts, 'pauses' | 'readOrder'>):
     pauses: createSignInPauses(clock),
     readOrder: orderId => readOrder(connection, orderId),
   }
-  const load = () => import('../services/audience')
+  const load = () => import('../services/audience/service')
   for (const { orderId, why, terminalId: servedAt } of replica.state.pickups.values())
     if (why !== 'not-printed' && hostOf(replica.state, servedAt) === terminalId)
       load()

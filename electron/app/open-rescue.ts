@@ -3,7 +3,7 @@ import { obtainEtcd } from '../cluster/local'
 import { defaultCacheDir, keptIn, putHouseAside } from '../data-folder'
 import { defaultNamespace } from '../keyspace'
 import { createRescue, type Rescue } from '../services/backups/rescue'
-import type { Clock } from '../services/clock'
+import type { Clock } from '../terminal/clock'
 import { journalName, lastSalesIn } from '../services/selling/journal'
 import type { AppOptions } from '.'
 

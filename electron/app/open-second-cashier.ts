@@ -1,9 +1,9 @@
 import { keptIn } from '../data-folder'
-import { createDrawers } from '../services/drawers'
-import { createSecondCashier, type Desk, type SecondCashier } from '../services/second-cashier'
+import { createDrawers } from '../services/drawers/service'
+import { createSecondCashier, type Desk, type SecondCashier } from '../services/demonstration/second-cashier'
 import type { Pins } from '../services/users/pins'
 import { folderOfHosted, type Host, keepHosted } from './open-unattended'
-import type { Running } from './running'
+import type { Running } from '../terminal/running'
 
 const name = 'second-cashier'
 

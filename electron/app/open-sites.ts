@@ -1,5 +1,5 @@
 import type { ServerSettings } from '#shared/api/house-server'
-import type { Site } from '../house-server'
+import type { Site } from '../services/api/server'
 import type { Services } from '../router'
 import type { TerminalOptions } from './start-terminal'
 

@@ -1,15 +1,15 @@
 import { join } from 'node:path'
 import type { Welcome } from '#shared/base/system-contract'
 import { keptIn } from '../data-folder'
-import { createAccounts } from '../services/accounts'
-import type { Drawers } from '../services/drawers'
+import { createAccounts } from '../services/reports/accounts'
+import type { Drawers } from '../services/drawers/service'
 import type { Witnesses } from '../services/drawers/movements'
 import { createSettlements } from '../services/drawers/settlements'
-import { createProof } from '../services/proof'
-import { keepSummaries } from '../services/summaries'
+import { createProof } from '../services/cluster/proof'
+import { keepSummaries } from '../services/reports/summaries'
 import { createWarehouse } from '../warehouse'
 import type { Enrolled } from './join-cluster'
-import type { Running } from './running'
+import type { Running } from '../terminal/running'
 
 /** Starts the services that read all sales. They work in separate processes, so the counter does not wait for them. */
 export function startReports(

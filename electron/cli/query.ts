@@ -1,6 +1,6 @@
 import { keyspaceQuery } from '#shared/cluster/keyspace-contract'
 import { exampleNames } from '#shared/imports/examples'
-import { queryKeyspace } from '../services/admin/query'
+import { queryKeyspace } from '../services/cluster/query-keyspace'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure } from './command'
 import { examplesHelp, runExample } from './examples'

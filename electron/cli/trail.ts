@@ -1,8 +1,8 @@
 import { hostname } from 'node:os'
 import { version } from '../../package.json'
 import type { Connection } from '../cluster/model'
-import { type Actor, type Book, createBook } from '../services/book'
-import { systemClock } from '../services/clock'
+import { type Actor, type Book, createBook } from '../terminal/book'
+import { systemClock } from '../terminal/clock'
 
 /** Commands have their own audit trail: the till may be running, and must be the only writer of the till's trail. */
 export const trailId = 'CLI'

@@ -9,7 +9,7 @@ import type { Log } from '../logging/log'
 import type { Services } from '../router'
 import { audiencePages } from '../router/audience'
 import { servePages } from '../router/serve'
-import type { Site } from './site'
+import type { Site } from '../services/api/server/site'
 
 /** How many pages may be open: of one device, and of all. */
 const pagesAtMost = { ofOne: 4, ofAll: 200 }

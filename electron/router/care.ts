@@ -1,6 +1,6 @@
-import { queryKeyspace } from '../services/admin/query'
+import { queryKeyspace } from '../services/cluster/query-keyspace'
 import type { Passed } from './pass-on'
-import { statesOf } from './states'
+import { statesOf } from '../terminal/states'
 
 /* How admins care for the cluster. A procedure that is not named here goes to the service's method of its name. */
 

@@ -1,11 +1,11 @@
 import type { Released } from '#shared/selling/contract'
 import { Refusal } from '#shared/contract/refusals'
-import type { Actor } from '../services/book'
-import { readOrder } from '../services/orders'
+import type { Actor } from '../terminal/book'
+import { readOrder } from '../services/orders/service'
 import { signedInAs } from './base'
 import type { Passed } from './pass-on'
 import type { CounterServices, Services } from './services'
-import { statesOf } from './states'
+import { statesOf } from '../terminal/states'
 
 /*
  * What is done at a counter. A procedure that is not named here goes to the service's method of its name. These feeds

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { systemClock } from '../services/clock'
+import { systemClock } from '../terminal/clock'
 import { startApp } from '../testing/app'
 import { houseForEachTest } from '../testing/house-for-each-test'
 

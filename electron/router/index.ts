@@ -13,7 +13,7 @@ import { passingOn } from './pass-on'
 import { rescueRoutes } from './rescue'
 import type { RouterOptions } from './services'
 import { sessionRoutes } from './session'
-import { statesOf } from './states'
+import { statesOf } from '../terminal/states'
 import { systemRoutes } from './system'
 import { trainingRoutes } from './training'
 

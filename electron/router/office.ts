@@ -1,13 +1,13 @@
 import { Refusal } from '#shared/contract/refusals'
 import { drawerRulesOf } from '../replica'
-import { found } from '../services/edit-record'
+import { found } from '../terminal/edit-record'
 import { eventChoices } from '../services/events/choices'
 import { listEvents } from '../services/events/listing'
 import { houseLists } from '../services/events/lists/entries'
 import { withPins } from '../services/users/approvers'
 import { sales, tables } from '../warehouse/schema/tables'
 import type { Passed } from './pass-on'
-import { statesOf } from './states'
+import { statesOf } from '../terminal/states'
 
 /* What managers do. A procedure that is not named here goes to the service's method of its name. */
 

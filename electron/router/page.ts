@@ -1,4 +1,4 @@
-import type { Origin } from '../services/audience'
+import type { Origin } from '../services/audience/service'
 import type { PageContext } from './serve'
 import type { Practice } from './services'
 

@@ -3,7 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { asTrainee } from '#shared/training/trainee'
 import { type Base, type Routes, signedIn } from './base'
 import { type RouterOptions, running } from './services'
-import { statesOf } from './states'
+import { statesOf } from '../terminal/states'
 
 /** A session always belongs to the real house. While its page is in a training, it changes nothing there. */
 export const sessionRoutes = (base: Base, options: RouterOptions): Routes<'session'> =>

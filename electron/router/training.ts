@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import { type Base, type Routes, signedIn } from './base'
 import { type RouterOptions, running } from './services'
-import { statesOf } from './states'
+import { statesOf } from '../terminal/states'
 
 export const trainingRoutes = (base: Base, options: RouterOptions): Routes<'training'> =>
   base.training.router({

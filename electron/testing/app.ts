@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { createRouterClient } from '@orpc/server'
 import type { TerminalClient } from '#shared/contract/index'
 import { type App, createApp } from '../app'
-import type { Clock } from '../services/clock'
+import type { Clock } from '../terminal/clock'
 import type { TestCluster } from './cluster'
 import { quietLog } from './log'
 

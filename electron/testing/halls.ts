@@ -3,7 +3,7 @@ import type { PlanVersionId } from '#shared/events/event'
 import { newId } from '#shared/base/ids'
 import type { HallPlan } from '#shared/halls/plan'
 import { savePlan } from '#shared/halls/save-plan'
-import type { Halls } from '../services/halls'
+import type { Halls } from '../services/halls/service'
 
 /** Publishes `plan` as the next version of a layout, and creates the hall and the layout if they are new. */
 export async function publishPlan(

@@ -1,4 +1,4 @@
-import type { Kept } from '../services/kept'
+import type { Kept } from '../terminal/kept'
 
 /** An in-memory stand-in for a value that a terminal stores in its data folder. */
 export function keptInMemory<T>(value?: T): Kept<T> {

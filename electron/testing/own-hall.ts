@@ -4,7 +4,7 @@ import type { Connection } from '../cluster/model'
 import { packed, put } from '../cluster/txn'
 import { keyspace, levels } from '../keyspace'
 import { planOf } from '../replica'
-import { seatedArea } from '../services/seated-area'
+import { seatedArea } from '../services/events/seated-area'
 import { publishPlan } from './halls'
 import type { TestTerminal } from './terminal'
 

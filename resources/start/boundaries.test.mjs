@@ -21,7 +21,7 @@ function importOf(from, to, names = '{ two }') {
 describe('the import rules', () => {
   it.each([
     ['electron/services/selling/hold.ts', 'electron/cluster/txn/index.ts'],
-    ['electron/services/selling/hold.ts', 'electron/services/refusing.ts'],
+    ['electron/services/selling/hold.ts', 'electron/terminal/refusing.ts'],
     ['electron/services/selling/hold.ts', 'shared/base/money.ts'],
     ['electron/replica/index.ts', 'electron/keyspace/index.ts'],
     ['electron/router/selling.ts', 'electron/services/selling/hold.ts'],
@@ -45,7 +45,7 @@ describe('the import rules', () => {
     ],
     [
       'electron/replica/index.ts',
-      'electron/services/refusing.ts',
+      'electron/terminal/refusing.ts',
       'electron/replica imports only what it may',
     ],
     [
@@ -57,7 +57,7 @@ describe('the import rules', () => {
     ['electron/app/index.ts', 'renderer/ui/button.tsx', 'electron/app imports only what it may'],
     [
       'electron/services/selling/hold.ts',
-      'electron/services/users/index.ts',
+      'electron/services/users/service.ts',
       'services do not import each other',
     ],
     [

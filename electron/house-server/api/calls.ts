@@ -6,7 +6,7 @@ import { apiError } from '#shared/api/http/errors'
 import { apiPrefix } from '#shared/api/house-server'
 import type { Program } from '../../router/api'
 import { told } from '../../router/api/told'
-import type { Api } from '../../services/api'
+import type { Api } from '../../services/api/service'
 import { type Arrival, admit, arrivalOf } from './door'
 
 const bodyBytesMax = 256_000

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import { apiError } from '#shared/api/http/errors'
 import type { ApiKey } from '#shared/api/api-keys'
-import type { Api } from '../../services/api'
+import type { Api } from '../../services/api/service'
 
 /** What the door has learnt of a request. It is filled in also for a request that is refused. */
 export interface Arrival {

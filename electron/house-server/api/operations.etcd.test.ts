@@ -8,7 +8,7 @@ import { apiOperations } from '#shared/api/http/index'
 import { type ApiTask, apiTasks } from '#shared/api/api-keys'
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../keyspace'
-import { isSignedIn } from '../../services/paper/code/ticket-keys'
+import { isSignedIn } from '../../services/codes/tickets/ticket-keys'
 import { makeKey, newEvent, programAt } from '../../testing/api-house'
 import { apiHouse } from '../../testing/api-tills'
 

@@ -4,7 +4,7 @@ import { venueOf } from '../../replica'
 import { calendarOf } from '../../services/api/feeds/calendar'
 import { salesFeed } from '../../services/api/feeds/sales'
 import { structuredDataOf } from '../../services/api/feeds/structured-data'
-import { instantOf } from '../../services/clock'
+import { instantOf } from '../../terminal/clock'
 import type { Serving } from './serving'
 
 const file = (text: string, name: string, type: string) =>

@@ -5,7 +5,7 @@ import type { Order } from '#shared/orders/order'
 import { withEventsNow } from '../../replica'
 import { hold, readHold, release } from '../../services/api/holds'
 import { cancelOrder, makeOrder, payOrder, requireOrder, shownOrder } from '../../services/api/orders'
-import { readOrder } from '../../services/orders'
+import { readOrder } from '../../services/orders/service'
 import type { Serving } from './serving'
 
 export const sales: Serving<typeof salesOperations> = (

@@ -1,6 +1,6 @@
 import type { Answer, Asked, OperationName } from '#shared/api/http/index'
 import type { ApiKey } from '#shared/api/api-keys'
-import type { Api } from '../../services/api'
+import type { Api } from '../../services/api/service'
 import type { Attempt } from '../../services/api/calls'
 import type { Services } from '../services'
 

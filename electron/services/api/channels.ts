@@ -1,5 +1,5 @@
 import type { News } from '#shared/api/http/programme'
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 import { type Channel, openChannel } from './channel'
 import { publishedHouse } from './programme'
 

@@ -1,4 +1,4 @@
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 
 /** How long calls and sessions are remembered, at least. */
 export const rememberedForMs = 86_400_000

@@ -7,7 +7,7 @@ import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import type { StoredBasket } from '../../keyspace'
 import { houseCharges, type ReplicaState } from '../../replica'
-import type { Unattended } from '../unattended'
+import type { Unattended } from '../selling/unattended'
 import { basketsOf, isRevoked } from './keys'
 import { publishedHouse } from './programme'
 

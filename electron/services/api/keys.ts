@@ -4,10 +4,10 @@ import { type ApiKey, actorOf, apiKeysAtMost } from '#shared/api/api-keys'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { keyspace } from '../../keyspace'
 import { type ReplicaState, settingOf } from '../../replica'
-import { instantOf } from '../clock'
-import { editRecord } from '../edit-record'
-import type { Approved, Unattended } from '../unattended'
-import type { Uses } from '../uses'
+import { instantOf } from '../../terminal/clock'
+import { editRecord } from '../../terminal/edit-record'
+import type { Approved, Unattended } from '../selling/unattended'
+import type { Uses } from '../../terminal/uses'
 
 export type ApiKeys = Service<'apiKeys', 'list' | 'create' | 'revoke', Omit<Approved, 'approvedBy'>>
 

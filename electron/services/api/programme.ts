@@ -14,8 +14,8 @@ import {
   summarise,
   venueOf,
 } from '../../replica'
-import { houseClockMs } from '../house-clock'
-import type { Uses } from '../uses'
+import { houseClockMs } from '../../terminal/house-clock'
+import type { Uses } from '../../terminal/uses'
 
 interface Published {
   house: HouseState

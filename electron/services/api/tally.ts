@@ -2,9 +2,9 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../keyspace'
-import type { Book } from '../book'
-import { instantOf } from '../clock'
-import type { Uses } from '../uses'
+import type { Book } from '../../terminal/book'
+import { instantOf } from '../../terminal/clock'
+import type { Uses } from '../../terminal/uses'
 
 /** A record for every read would outgrow the sales' own records within days, and would need a quorum. */
 const writeEveryMs = 5 * 60_000

@@ -1,7 +1,7 @@
 import type { Input } from '#shared/contract/service'
 import { newId } from '#shared/base/ids'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
-import type { AudienceParts } from '../audience-parts'
+import type { AudienceParts } from './parts'
 import type { Baskets } from './baskets'
 import { cancel, orderByCard, orderByCode, shownOrder } from './orders'
 import type { Serving } from './serving'

@@ -3,8 +3,8 @@ import type { CardOutcome } from '#shared/cards/card-terminal'
 import type { Order, Payment } from '#shared/orders/order'
 import { hasTicketPrinter } from '#shared/paper/till-printers'
 import { Refusal } from '#shared/contract/refusals'
-import type { AudienceParts } from '../audience-parts'
-import type { Uses } from '../uses'
+import type { AudienceParts } from './parts'
+import type { Uses } from '../../terminal/uses'
 import type { Origin, Visit } from './visit'
 
 /**

@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { feeIn } from '#shared/selling/charges'
 import type { Event } from '#shared/events/event'
 import { type Feed, type FeedItem, houseCharges, type Replica, summarise } from '../../replica'
-import { found } from '../edit-record'
-import type { Uses } from '../uses'
+import { found } from '../../terminal/edit-record'
+import type { Uses } from '../../terminal/uses'
 import { shownChange, shownHouse, shownRow } from './shown'
 
 /** An event that visitors may know of. @throws Refusal `NOT_FOUND` for a draft, as for one that is over */

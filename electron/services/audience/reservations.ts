@@ -1,9 +1,9 @@
 import type { Order } from '#shared/orders/order'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace } from '../../keyspace'
-import type { AudienceParts } from '../audience-parts'
-import { houseClockMs } from '../house-clock'
-import type { Unattended } from '../unattended'
+import type { AudienceParts } from './parts'
+import { houseClockMs } from '../../terminal/house-clock'
+import type { Unattended } from '../selling/unattended'
 import { sellerOf, windowSeller } from './seller'
 
 interface Kept {

@@ -1,5 +1,5 @@
 import { isRefusal } from '#shared/contract/refusals'
-import type { AudienceParts } from '../audience-parts'
+import type { AudienceParts } from './parts'
 import type { Visit } from './visit'
 
 /**

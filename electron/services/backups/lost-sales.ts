@@ -6,9 +6,9 @@ import type { KeyValue } from '../../cluster/model'
 import { absent, get, put, unchanged } from '../../cluster/txn'
 import { claimKey, claimsOf, keyspace, purchasesOf, type StoredLostSale } from '../../keyspace'
 import { placeAt, rivalsOf } from '../../replica'
-import { instantOf } from '../clock'
-import { freeingTxn, keptFor } from '../lost-places'
-import type { Uses } from '../uses'
+import { instantOf } from '../../terminal/clock'
+import { freeingTxn, keptFor } from '../selling/lost-places'
+import type { Uses } from '../../terminal/uses'
 import { bookedAgain } from './booked-again'
 
 /** What people decide about sales that the cluster has forgotten. */

@@ -6,7 +6,7 @@ import { settleOwed } from '../../cluster/backup/replace-cluster'
 import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, type StoredTerminal } from '../../keyspace'
-import type { Book } from '../book'
+import type { Book } from '../../terminal/book'
 
 /** The step that records a restore. It waits in the data folder until it is written to the cluster. */
 const owedStep = z.object({

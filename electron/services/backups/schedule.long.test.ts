@@ -24,7 +24,7 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog as log } from '../../testing/log'
 import { demandSignIn, root, startSecuredNode } from '../../testing/secured-node'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
-import { type Backups, createBackups } from '.'
+import { type Backups, createBackups } from './service'
 import type { OwnCluster } from './acts'
 
 const house = houseForEachTest({ ownNode: true })

@@ -16,10 +16,10 @@ import { startCluster, type TestCluster } from '../../testing/cluster'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog } from '../../testing/log'
 import { eventually, promisedMs } from '../../testing/patience'
-import { createBook } from '../book'
-import { systemClock } from '../clock'
-import { createConfirmations } from '../terminal/confirmations'
-import { createClusterPanel } from './index'
+import { createBook } from '../../terminal/book'
+import { systemClock } from '../../terminal/clock'
+import { createConfirmations } from '../../terminal/confirmations'
+import { createClusterPanel } from './service'
 
 const by = { username: 'ines' }
 

@@ -1,7 +1,7 @@
 import type { ClusterEvent } from '#shared/cluster/contract'
 import type { Log } from '../../logging/log'
-import { type Clock, instantOf } from '../clock'
-import type { Kept } from '../kept'
+import { type Clock, instantOf } from '../../terminal/clock'
+import type { Kept } from '../../terminal/kept'
 
 /** The diary as it is stored for the next start. */
 export interface DiaryRecord {

@@ -1,5 +1,5 @@
 import type { Log } from '../../logging/log'
-import type { Clock } from '../clock'
+import type { Clock } from '../../terminal/clock'
 
 const lookEveryMs = 2_000
 

@@ -1,8 +1,8 @@
 import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
 import { freeBytes } from '../../files/free-bytes'
 import type { Log } from '../../logging/log'
-import type { Clock } from '../clock'
-import type { Kept } from '../kept'
+import type { Clock } from '../../terminal/clock'
+import type { Kept } from '../../terminal/kept'
 import { type Filling, growthOf, withFilling } from './growth'
 
 const lookAtDiskEveryMs = 10_000

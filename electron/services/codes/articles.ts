@@ -2,7 +2,7 @@ import { type Article, goodsLimits } from '#shared/codes/goods-contract'
 import type { Service } from '#shared/contract/service'
 import { Refusal } from '#shared/contract/refusals'
 import { keyspace } from '../../keyspace'
-import { type EditOptions, editRecord } from '../edit-record'
+import { type EditOptions, editRecord } from '../../terminal/edit-record'
 
 /** The house's list of articles. An order keeps what it was sold at, so a change alters no sale. */
 export function createArticles(options: EditOptions): Service<'codes', 'setArticle' | 'removeArticle'> {

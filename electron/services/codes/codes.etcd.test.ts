@@ -6,9 +6,9 @@ import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import type { TestCluster } from '../../testing/cluster'
 import { workerCluster } from '../../testing/worker-cluster'
-import { createBook } from '../book'
-import { systemClock } from '../clock'
-import { type Codes, createCodes } from '.'
+import { createBook } from '../../terminal/book'
+import { systemClock } from '../../terminal/clock'
+import { type Codes, createCodes } from './service'
 
 let cluster: TestCluster
 let connection: Connection

@@ -2,7 +2,7 @@ import type { KnownCode } from '#shared/codes/contract'
 import { nameId } from '#shared/base/ids'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
-import { storedCode } from '../stored-code'
+import { storedCode } from './stored-code'
 
 export interface RecogniseOptions {
   connection: Connection

@@ -4,7 +4,7 @@ import { buyingAt, newCustomerAt } from '../../testing/buying'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import type { TestTerminal } from '../../testing/terminal'
-import type { Customers } from '.'
+import type { Customers } from './service'
 
 const house = houseForEachTest()
 const by = { username: 'mira' }

@@ -15,10 +15,10 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { keepReportingCopy } from '../../testing/reporting-copy'
 import type { TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../clock'
-import { mailKind } from '../outbox'
+import { systemClock } from '../../terminal/clock'
+import { mailKind } from '../mail/outbox'
 import { createPasswordKeeper } from '../users/password-keeper'
-import { createCustomers } from '.'
+import { createCustomers } from './service'
 
 const house = houseForEachTest({ ownNode: true })
 const by = { username: 'mira' }

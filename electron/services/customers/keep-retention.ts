@@ -1,4 +1,4 @@
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 import type { Retaining } from './retention'
 
 /** A till first looks this long after its start, when its cashier has begun to sell, and then at this interval. */

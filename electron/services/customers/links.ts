@@ -1,6 +1,6 @@
 import type { Service } from '#shared/contract/service'
 import { Refusal } from '#shared/contract/refusals'
-import { found } from '../edit-record'
+import { found } from '../../terminal/edit-record'
 import type { Parts } from './options'
 import {
   changed,

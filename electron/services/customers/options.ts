@@ -1,4 +1,4 @@
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 import type { Directory } from './directory'
 
 /** Another service provides this when the terminal is wired. */

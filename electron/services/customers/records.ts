@@ -6,8 +6,8 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, type User } from '../../keyspace'
-import type { Actor, Entry } from '../book'
-import { type EditOptions, editTries, found } from '../edit-record'
+import type { Actor, Entry } from '../../terminal/book'
+import { type EditOptions, editTries, found } from '../../terminal/edit-record'
 
 /** A customer's key as it was read. */
 export interface PersonRecord {

@@ -14,10 +14,10 @@ import {
   seriesKey,
 } from '../../keyspace'
 import { houseCurrency } from '../../replica'
-import { type Actor, emptyLedger } from '../book'
-import { instantOf } from '../clock'
-import { houseDay } from '../house-day'
-import type { Uses } from '../uses'
+import { type Actor, emptyLedger } from '../../terminal/book'
+import { instantOf } from '../../terminal/clock'
+import { houseDay } from '../../terminal/house-day'
+import type { Uses } from '../../terminal/uses'
 import { CashBook } from './cash-book'
 import type { GivenNumbers } from './given-numbers'
 

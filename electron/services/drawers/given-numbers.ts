@@ -3,8 +3,8 @@ import { highest, type LastNumbers, noNumbers } from '#shared/drawers/last-numbe
 import { put, unchanged } from '../../cluster/txn'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace, noSeries, seriesKey } from '../../keyspace'
-import type { Kept } from '../kept'
-import type { TerminalParts } from '../uses'
+import type { Kept } from '../../terminal/kept'
+import type { TerminalParts } from '../../terminal/uses'
 
 /**
  * The highest numbers that this till has seen any till give. They are kept in its data folder, so that a cluster that

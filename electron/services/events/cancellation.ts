@@ -4,8 +4,8 @@ import type { KeyValue, Op } from '../../cluster/model'
 import { ClusterFailure } from '../../cluster/model'
 import { packed, put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, slotPart } from '../../keyspace'
-import { editTries } from '../edit-record'
-import type { TerminalParts } from '../uses'
+import { editTries } from '../../terminal/edit-record'
+import type { TerminalParts } from '../../terminal/uses'
 
 /** Refunds one order of a cancelled event. Sent again with its `operationId` it is the same step, at any terminal. */
 export type RefundEvent = (

@@ -3,8 +3,8 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'
-import type { Actor } from '../book'
-import { type Change, type EditOptions, editRecord, found } from '../edit-record'
+import type { Actor } from '../../terminal/book'
+import { type Change, type EditOptions, editRecord, found } from '../../terminal/edit-record'
 
 /** An event's ticket types as they were read, and the compares that they are unchanged. */
 export interface ReadTypes {

@@ -9,7 +9,7 @@ import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../clock'
+import { systemClock } from '../../terminal/clock'
 import { createCancellations } from './cancellation'
 import { readTypes } from './edits'
 

@@ -5,9 +5,9 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Compare, Connection } from '../../cluster/model'
 import { present, unchanged } from '../../cluster/txn'
 import { keyspace, planKey } from '../../keyspace'
-import { found } from '../edit-record'
-import { seatedArea } from '../seated-area'
-import type { Uses } from '../uses'
+import { found } from '../../terminal/edit-record'
+import { seatedArea } from './seated-area'
+import type { Uses } from '../../terminal/uses'
 
 /** An area as it is stored. A seated area comes with its section. */
 export interface MadeArea {

@@ -8,7 +8,7 @@ import { publishPlan } from '../../testing/halls'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { adultPrice, frontTicket, inDays, newPerformance, seatOf } from '../../testing/performances'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../clock'
+import { systemClock } from '../../terminal/clock'
 
 const house = houseForEachTest()
 const by = { username: 'marta' }

@@ -1,7 +1,7 @@
 import type { Event, TicketType } from '#shared/events/event'
 import { detailsOf, type EventDetails, eventFields, withDetails } from '#shared/events/event-details'
-import type { Actor } from '../book'
-import type { Change, EditOptions } from '../edit-record'
+import type { Actor } from '../../terminal/book'
+import type { Change, EditOptions } from '../../terminal/edit-record'
 import { editEvent, editType } from './edits'
 
 /** The change that gives an event these details, with a record of each field that differs. */

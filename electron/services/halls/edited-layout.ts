@@ -5,7 +5,7 @@ import { type HallPlan, hallPlan } from '#shared/halls/plan'
 import type { Compare, Connection } from '../../cluster/model'
 import { unchanged } from '../../cluster/txn'
 import { keyspace, planKey, prefixEnd } from '../../keyspace'
-import { editTries, found } from '../edit-record'
+import { editTries, found } from '../../terminal/edit-record'
 import type { HallsOptions } from './hall-edits'
 import { editorOf } from './listing'
 

@@ -10,7 +10,7 @@ import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, planKey, prefixEnd } from '../../keyspace'
 import { type ReplicaState, venueOf } from '../../replica'
-import { editRecord, found } from '../edit-record'
+import { editRecord, found } from '../../terminal/edit-record'
 import { asEditor, readPlan } from './edited-layout'
 import type { HallsOptions } from './hall-edits'
 

@@ -4,7 +4,7 @@ import { gather } from '../../audit/gather'
 import { ClusterFailure } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 
 /** The question and its answers expire after this time, if the till that asked has died. */
 const leaseTtlSeconds = 30

@@ -1,6 +1,6 @@
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 import { ended, onShelf, readMail, replaceMail } from './store'
 
 type Options = Uses<'connection' | 'clock'>

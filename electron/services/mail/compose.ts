@@ -1,6 +1,6 @@
 import { catalogues } from '#shared/languages/all'
 import { type ReplicaState, venueOf } from '../../replica'
-import type { Letter } from '../outbox'
+import type { Letter } from './outbox'
 import { oneLine } from './failures'
 import { asHtml, asText } from './layout'
 import type { Addressee } from './readers'

@@ -13,7 +13,7 @@ import {
   type TestMailServer,
 } from '../../testing/mail-server'
 import { type Cut, startCuttingLine } from '../../testing/mail-server/cutting-line'
-import { instantOf } from '../clock'
+import { instantOf } from '../../terminal/clock'
 import { pauseMs, turnMs } from './deliver'
 import { keptMs } from './store'
 

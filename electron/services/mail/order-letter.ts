@@ -8,9 +8,9 @@ import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { seatOf } from '#shared/halls/place-label'
 import { catalogues } from '#shared/languages/all'
 import { settingOf, withEventsNow } from '../../replica'
-import { orderMail } from '../order-mail'
-import type { Reader, Writer } from '../outbox'
-import type { Uses } from '../uses'
+import { orderMail } from './order-mail'
+import type { Reader, Writer } from './outbox'
+import type { Uses } from '../../terminal/uses'
 
 export interface OrderSources extends Uses<'replica'>, Service<'paper', 'pdf'> {
   readOrder(orderId: string): Promise<Order>

@@ -23,7 +23,7 @@ import { admin, seatMinor } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 import { createWarehouse } from '../../warehouse'
-import { systemClock } from '../clock'
+import { systemClock } from '../../terminal/clock'
 import { keepOrganiserPages } from '../organisers/pages'
 import { forgotten, mailAbout } from './store'
 

@@ -4,8 +4,8 @@ import { knownLanguage } from '#shared/languages/index'
 import type { Connection } from '../../cluster/model'
 import { keyspace, type StoredMail, type User } from '../../keyspace'
 import { settingOf, venueOf } from '../../replica'
-import type { Reader } from '../outbox'
-import type { Uses } from '../uses'
+import type { Reader } from './outbox'
+import type { Uses } from '../../terminal/uses'
 
 export interface Addressee extends Reader {
   /** Absent where the person has no usable address. */

@@ -4,8 +4,8 @@ import type { Connection, KeyValue } from '../../cluster/model'
 import { unchanged } from '../../cluster/txn'
 import { keyspace, mailKey, type Shelf, type StoredMail } from '../../keyspace'
 import type { Versioned } from '../../replica'
-import { editTries } from '../edit-record'
-import { mailWrites } from '../outbox'
+import { editTries } from '../../terminal/edit-record'
+import { mailWrites } from './outbox'
 
 export type Found = Versioned<StoredMail>
 

@@ -10,7 +10,7 @@ import { quietLog as log } from '../../testing/log'
 import { grid, movingHouse, only, sell, withoutRows } from '../../testing/moving-house'
 import { refusedWith } from '../../testing/refused'
 import { createLostSales } from '../backups/lost-sales'
-import { systemClock as clock } from '../clock'
+import { systemClock as clock } from '../../terminal/clock'
 import { journalName } from '../selling/journal'
 import { keepLostSales } from '../selling/journal/lost-sales'
 

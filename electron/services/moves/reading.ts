@@ -6,8 +6,8 @@ import { type Seating, type Slot, seatingOf, slotKey } from '#shared/moves/seati
 import type { Connection, KeyValue } from '../../cluster/model'
 import { type Claim, keyspace, planKey } from '../../keyspace'
 import { planOf, type ReplicaState, sectionOf, venueOf } from '../../replica'
-import { found } from '../edit-record'
-import type { Uses } from '../uses'
+import { found } from '../../terminal/edit-record'
+import type { Uses } from '../../terminal/uses'
 
 export type Reading = Uses<'connection' | 'replica'>
 

@@ -6,7 +6,7 @@ import type { StandingArea } from '#shared/halls/plan'
 import type { Op } from '../../cluster/model'
 import { put, remove } from '../../cluster/txn'
 import { claimKey, keyspace } from '../../keyspace'
-import type { Actor } from '../book'
+import type { Actor } from '../../terminal/book'
 import type { Claimed, Performance, Target } from './reading'
 
 type Standing = Area & { kind: 'general-admission' }

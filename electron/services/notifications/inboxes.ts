@@ -5,7 +5,7 @@ import type { KeyValue, Op } from '../../cluster/model'
 import { maxOps, nested, put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, noEvent } from '../../keyspace'
 import { toldState } from '../../replica'
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 import { linkedUsernames } from './linked'
 import { wordingIn } from './wording'
 

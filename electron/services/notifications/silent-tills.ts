@@ -1,5 +1,5 @@
 import type { Touched } from '../../replica'
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 import type { Trouble } from './troubles'
 
 /** A till that is closed ends its presence at once. That of a till that falls silent outlasts its last beat by more. */

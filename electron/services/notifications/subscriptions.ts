@@ -4,9 +4,9 @@ import { Refusal } from '#shared/contract/refusals'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredSubscription } from '../../keyspace'
 import { eventRow, type ReplicaState } from '../../replica'
-import { editTries, found } from '../edit-record'
-import { houseClockMs } from '../house-clock'
-import type { Uses } from '../uses'
+import { editTries, found } from '../../terminal/edit-record'
+import { houseClockMs } from '../../terminal/house-clock'
+import type { Uses } from '../../terminal/uses'
 import { linkedRecords, linkedUsernames } from './linked'
 
 interface Whose {

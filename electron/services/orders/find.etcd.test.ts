@@ -8,9 +8,9 @@ import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../clock'
-import type { Customers } from '../customers'
-import { createOrders, type Orders } from '.'
+import { systemClock } from '../../terminal/clock'
+import type { Customers } from '../customers/service'
+import { createOrders, type Orders } from './service'
 
 const { eventId, hall, floor } = smallHouse
 const manager = { username: 'mira', name: 'Mira', role: 'manager' as const }

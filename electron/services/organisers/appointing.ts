@@ -1,8 +1,8 @@
 import type { Service } from '#shared/contract/service'
 import { passwordMark } from '../../keyspace'
-import type { Actor } from '../book'
-import { caughtUp } from '../caught-up'
-import type { Uses } from '../uses'
+import type { Actor } from '../../terminal/book'
+import { caughtUp } from '../../terminal/caught-up'
+import type { Uses } from '../../terminal/uses'
 
 interface AppointingOptions extends Uses<'connection' | 'replica'> {
   /** All refuse anybody who is not a customer, so no manager sets a colleague's password this way. */

@@ -5,7 +5,7 @@ import type { Event } from '#shared/events/event'
 import { columnsOf, type ReportName } from '#shared/reports/reports'
 import { eventRow } from '../../replica'
 import type { Warehouse } from '../../warehouse'
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 
 export interface FiguresOptions extends Uses<'replica'> {
   warehouse: Pick<Warehouse, 'read' | 'state' | 'changed'>

@@ -3,8 +3,8 @@ import type { Place } from '#shared/orders/order'
 import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../cluster/model'
 import { claimKey, keyspace } from '../../keyspace'
-import type { Actor } from '../book'
-import type { Unattended } from '../unattended'
+import type { Actor } from '../../terminal/book'
+import type { Unattended } from '../selling/unattended'
 
 /**
  * Ends a sale from the quota that has failed. Unless its order was made after all, its places are blocked again: all

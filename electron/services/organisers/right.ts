@@ -3,9 +3,9 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Connection } from '../../cluster/model'
 import { keyspace, presenterIn } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
-import { caughtUp } from '../caught-up'
-import { found } from '../edit-record'
-import type { Uses } from '../uses'
+import { caughtUp } from '../../terminal/caught-up'
+import { found } from '../../terminal/edit-record'
+import type { Uses } from '../../terminal/uses'
 
 /** The presenter whose events a person may see, as the cluster has it now. */
 export async function presenterOf(connection: Connection, username: string): Promise<string | undefined> {

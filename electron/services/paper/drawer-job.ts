@@ -1,8 +1,8 @@
 import type { DrawerPaperName } from '#shared/paper/contract'
 import type { PaperSubject } from '#shared/drawers/paper/index'
 import { markOf } from '#shared/drawers/shift'
-import { instantOf } from '../clock'
-import type { Uses } from '../uses'
+import { instantOf } from '../../terminal/clock'
+import type { Uses } from '../../terminal/uses'
 import { certainMs, type PrintJournal, type StoredJob } from './journal'
 
 export type DrawerJob = StoredJob & Required<Pick<StoredJob, 'drawer'>>

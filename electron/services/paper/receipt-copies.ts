@@ -1,5 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 import { certainMs, type PrintJournal, piecesOf } from './journal'
 
 /** Asks for a refund's own receipt: that with this number, or the last. */

@@ -2,8 +2,8 @@ import type { Input } from '#shared/contract/service'
 import type { SessionUser } from '#shared/users/session-contract'
 import { hasReceiptPrinter, type TillPrinters } from '#shared/paper/till-printers'
 import { keyspace } from '../../keyspace'
-import { editTill } from '../till-record'
-import type { Uses } from '../uses'
+import { editTill } from '../../terminal/till-record'
+import type { Uses } from '../../terminal/uses'
 
 /** A till's printers, and what it does with them by itself. */
 export interface Printing extends TillPrinters {

@@ -6,7 +6,7 @@ import { keyspace } from '../../keyspace'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../clock'
+import { systemClock } from '../../terminal/clock'
 
 const { eventId, hall } = smallHouse
 const hourMs = 3_600_000

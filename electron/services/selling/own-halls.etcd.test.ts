@@ -13,8 +13,8 @@ import { allowOwnHalls, ownEventId as eventId, sellOwnHall } from '../../testing
 import { refusedWith } from '../../testing/refused'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
 import { createLostSales } from '../backups/lost-sales'
-import { systemClock } from '../clock'
-import { keepingTxn } from '../lost-places'
+import { systemClock } from '../../terminal/clock'
+import { keepingTxn } from './lost-places'
 
 const house = houseForEachTest()
 let till: TestTerminal

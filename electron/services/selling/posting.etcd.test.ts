@@ -6,7 +6,7 @@ import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { closeShift, openShift } from '../../testing/shifts'
 import { cash, seats, type TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../clock'
+import { systemClock } from '../../terminal/clock'
 
 const house = houseForEachTest()
 const { adultMinor } = smallHouse.hall

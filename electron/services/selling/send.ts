@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Connection, Txn, TxnResult } from '../../cluster/model'
 import { ClusterFailure, needsMending } from '../../cluster/model'
-import type { Clock } from '../clock'
-import { isUnanswered } from '../refusing'
+import type { Clock } from '../../terminal/clock'
+import { isUnanswered } from '../../terminal/refusing'
 
 /** Between two tries of the same message; the connection has already waited for its deadline. */
 const pauseMs = 100

@@ -7,7 +7,7 @@ import type { TestCluster } from '../../testing/cluster'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
-import { systemClock } from '../clock'
+import { systemClock } from '../../terminal/clock'
 
 const { hall } = smallHouse
 

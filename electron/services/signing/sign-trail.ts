@@ -3,8 +3,8 @@ import { type Signed, type SigningDeviceKind, signedName, signingDeviceKinds } f
 import { absent, put, unchanged } from '../../cluster/txn'
 import { type AuditRecord, keyspace, prefixEnd, type StoredSigner } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
-import { instantOf } from '../clock'
-import type { Uses } from '../uses'
+import { instantOf } from '../../terminal/clock'
+import type { Uses } from '../../terminal/uses'
 import { signingDevices, type ToSign } from './devices'
 
 type Options = Uses<'connection' | 'terminalId' | 'clock' | 'log'>

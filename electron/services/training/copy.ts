@@ -5,8 +5,8 @@ import type { Entry } from '../../cluster/bulk'
 import type { KeyValue } from '../../cluster/model'
 import { type Claim, keyspace, releaseLevel } from '../../keyspace'
 import { type AreaState, type HouseState, type ReplicaState, stateOf } from '../../replica'
-import { instantOf } from '../clock'
-import type { Uses } from '../uses'
+import { instantOf } from '../../terminal/clock'
+import type { Uses } from '../../terminal/uses'
 
 /** No real till has this number, so a training's order numbers and tickets name nothing in the real house. */
 export const trainingTill = 'T00'

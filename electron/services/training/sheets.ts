@@ -1,8 +1,8 @@
 import type { Exercise } from '#shared/training/exercises'
 import { afterOrder, emptySheet, type Sheet, ticked } from '#shared/training/sheet'
 import { type Told, toldState } from '../../replica'
-import type { DoneStep } from '../done-step'
-import type { DrawerDone } from '../drawer-done'
+import type { DoneStep } from '../selling/done-step'
+import type { DrawerDone } from '../drawers/drawer-done'
 
 interface Done<Step> {
   onDone(listener: (done: Step) => void): unknown

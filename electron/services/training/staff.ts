@@ -2,7 +2,7 @@ import { mayCall } from '#shared/users/roles'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
-import type { Uses } from '../uses'
+import type { Uses } from '../../terminal/uses'
 
 /** Writes a trainee and the house's supervisors into the copy: without passwords, and with the practice PIN. */
 export async function admitTrainee(

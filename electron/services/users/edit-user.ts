@@ -3,8 +3,8 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Compare, Connection, KeyValue } from '../../cluster/model'
 import { unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd, type User } from '../../keyspace'
-import type { Actor } from '../book'
-import { type Change, type EditOptions, editRecord, found } from '../edit-record'
+import type { Actor } from '../../terminal/book'
+import { type Change, type EditOptions, editRecord, found } from '../../terminal/edit-record'
 
 /**
  * The compare that `by` is still an active admin. Every change of another user's rights includes it, and nobody can

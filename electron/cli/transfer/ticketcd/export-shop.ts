@@ -4,8 +4,8 @@ import { withCluster } from '../../cluster-access'
 import { CommandFailure } from '../../command'
 import { checkTarget, whyNot } from '../../file-argument'
 import type { Kind } from '../kind'
-import { aggregatesOf } from './export/aggregates'
-import { storedNow } from './export/stored'
+import { aggregatesOf } from '../../../services/imports/export/aggregates'
+import { storedNow } from '../../../services/imports/export/stored'
 
 export const exportShop: Kind['export'] = {
   takesId: false,

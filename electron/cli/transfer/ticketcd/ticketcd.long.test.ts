@@ -10,8 +10,8 @@ import type { Connection } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { childCommand } from '../../../own-process/child-command'
-import { systemClock } from '../../../services/clock'
-import { createUsers } from '../../../services/users'
+import { systemClock } from '../../../terminal/clock'
+import { createUsers } from '../../../services/users/service'
 import { isQuickHash } from '../../../services/users/passwords'
 import type { TestCluster } from '../../../testing/cluster'
 import { startFaultProxy } from '../../../testing/fault-proxy'
@@ -19,7 +19,7 @@ import { cash, newSale, startTerminal, type TestTerminal } from '../../../testin
 import { oldEventId, ticketcdData } from '../../../testing/ticketcd-data'
 import { workerCluster } from '../../../testing/worker-cluster'
 import { answerOf } from '../../testing'
-import { allUnder } from './house/run'
+import { allUnder } from '../../../services/imports/house/run'
 
 // biome-ignore lint/suspicious/noExplicitAny: the tests read the file as TickETCD does, without a schema
 type Data = Record<string, any>

@@ -2,7 +2,7 @@ import { openSync, writeSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../../cluster/model'
-import { refusalOf } from '../../../services/refusing'
+import { refusalOf } from '../../../terminal/refusing'
 import { sharedNow } from '../../bench/clock'
 import type { Attempt, Outcome, Subject } from '../history'
 

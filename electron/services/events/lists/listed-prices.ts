@@ -1,7 +1,7 @@
 import type { NewPrice } from '#shared/events/make-events'
 import type { Compare, Op } from '../../../cluster/model'
 import { put, unchanged } from '../../../cluster/txn'
-import type { Uses } from '../../uses'
+import type { Uses } from '../../../terminal/uses'
 import { distinct, entriesOf, listSetting, withEntries } from './entries'
 
 /**

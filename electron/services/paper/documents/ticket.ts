@@ -4,7 +4,7 @@ import { languageFor } from '#shared/base/house-languages'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { seatOf } from '#shared/halls/place-label'
 import { testTicketCode } from '#shared/codes/ticket-code'
-import type { Signer } from '../code/signature'
+import type { Signer } from '../../codes/tickets/signature'
 import type { PaperHouse } from './house'
 import { wordingOf } from './wording'
 

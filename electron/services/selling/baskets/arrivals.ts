@@ -1,7 +1,7 @@
 import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
-import type { Clock } from '../../clock'
-import type { Uses } from '../../uses'
+import type { Clock } from '../../../terminal/clock'
+import type { Uses } from '../../../terminal/uses'
 import type { HoldLeases } from './hold-lease'
 import type { OpenBaskets } from './open-baskets'
 

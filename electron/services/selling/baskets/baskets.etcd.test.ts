@@ -8,8 +8,8 @@ import { keptInMemory } from '../../../testing/kept'
 import { quietLog } from '../../../testing/log'
 import { refusedWith } from '../../../testing/refused'
 import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
-import { systemClock } from '../../clock'
-import { keepPresence } from '../../terminal/presence'
+import { systemClock } from '../../../terminal/clock'
+import { keepPresence } from '../../../terminal/presence'
 
 const { eventId, hall } = smallHouse
 

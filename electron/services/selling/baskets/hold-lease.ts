@@ -1,7 +1,7 @@
 import { bulkhead, ConstantBackoff, handleWhen, retry } from 'cockatiel'
 import { ClusterFailure } from '../../../cluster/model'
-import { isUnanswered } from '../../refusing'
-import type { Uses } from '../../uses'
+import { isUnanswered } from '../../../terminal/refusing'
+import type { Uses } from '../../../terminal/uses'
 
 /** A basket opens on a lease that was set to its full time at most this long ago. */
 const freshForMs = 60_000

@@ -1,7 +1,7 @@
 import { isRefusal } from '#shared/contract/refusals'
 import type { Txn } from '../../../cluster/model'
 import { keyspace, type StoredBasket } from '../../../keyspace'
-import type { Uses } from '../../uses'
+import type { Uses } from '../../../terminal/uses'
 import { adopt } from './arrivals'
 import type { HoldLeases } from './hold-lease'
 import type { OpenBaskets } from './open-baskets'

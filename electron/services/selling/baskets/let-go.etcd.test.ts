@@ -7,8 +7,8 @@ import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { keptInMemory } from '../../../testing/kept'
 import { quietLog } from '../../../testing/log'
 import { cash, held, newSale, type TestTerminal } from '../../../testing/terminal'
-import { systemClock } from '../../clock'
-import { keepPresence } from '../../terminal/presence'
+import { systemClock } from '../../../terminal/clock'
+import { keepPresence } from '../../../terminal/presence'
 import { freeStep } from './move-transactions'
 
 const { eventId, hall } = smallHouse

@@ -3,7 +3,7 @@ import { basketSums } from '#shared/selling/charges'
 import { goodsMinor } from '#shared/orders/order-rules'
 import type { StoredBasket } from '../../../keyspace'
 import { Feed, houseCharges, type Replica, type ReplicaState } from '../../../replica'
-import { hostOf } from '../../unattended'
+import { hostOf } from '../unattended'
 
 type StandingFeed = Feed<StandingBaskets, StandingBaskets>
 

@@ -5,7 +5,7 @@ import type { Compare, KeyValue } from '../../../cluster/model'
 import { absent, get, put, remove, unchanged } from '../../../cluster/txn'
 import { type Claim, claimKey, claimTextsOf, keyspace, type StoredBasket } from '../../../keyspace'
 import type { NeededFree, Versioned } from '../../../replica'
-import type { AdministrativeStep } from '../../book'
+import type { AdministrativeStep } from '../../../terminal/book'
 
 /*
  * The transactions of blocks. A block owns itself: whoever makes one compares that the claim is absent, whoever

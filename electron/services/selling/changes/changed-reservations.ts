@@ -12,7 +12,7 @@ import {
 import { isComp } from '#shared/users/yes'
 import { Refusal } from '#shared/contract/refusals'
 import type { ReplicaState } from '../../../replica'
-import type { Uses } from '../../uses'
+import type { Uses } from '../../../terminal/uses'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-baskets'
 import { freeToAll } from '../places/free-to-all'
 import type { Seller } from '../seller'

@@ -5,8 +5,8 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Connection, KeyValue } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { isBlank, type StoredGift } from '../../gift-card'
-import { storedCode } from '../../stored-code'
+import { isBlank, type StoredGift } from '../../codes/gift-card'
+import { storedCode } from '../../codes/stored-code'
 import type { Other } from './step-plan'
 
 /*

@@ -5,7 +5,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Connection, KeyValue } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { storedCode } from '../../stored-code'
+import { storedCode } from '../../codes/stored-code'
 import type { Other } from './step-plan'
 
 /** The vouchers' discounts, and the writes that count their uses in the same transaction. */

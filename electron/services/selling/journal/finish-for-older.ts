@@ -2,7 +2,7 @@ import type { Connection } from '../../../cluster/model'
 import { packed } from '../../../cluster/txn'
 import { keyspace, type StoredLostSale } from '../../../keyspace'
 import type { Replica } from '../../../replica'
-import { freeingTxn, keepingTxn } from '../../lost-places'
+import { freeingTxn, keepingTxn } from '../lost-places'
 
 /**
  * Terminals of release 0.1.0 list lost sales without blocking their places, and do not free the places after a

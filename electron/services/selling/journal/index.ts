@@ -2,7 +2,7 @@ import type { Order } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import { cutTornLine, linesOf, openJournalFile } from '../../../files/journal-file'
 import type { Log } from '../../../logging/log'
-import type { LastNumbers, TrailMark } from '../../book'
+import type { LastNumbers, TrailMark } from '../../../terminal/book'
 import {
   type Begun,
   type BegunStep,

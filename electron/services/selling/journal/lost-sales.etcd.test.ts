@@ -10,7 +10,7 @@ import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { keptInMemory } from '../../../testing/kept'
 import { quietLog as log } from '../../../testing/log'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
-import { systemClock as clock } from '../../clock'
+import { systemClock as clock } from '../../../terminal/clock'
 import { journalName } from './index'
 import { keepLostSales } from './lost-sales'
 

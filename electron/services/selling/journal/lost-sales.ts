@@ -1,9 +1,9 @@
 import { put, unchanged } from '../../../cluster/txn'
 import { untilAnswered } from '../../../cluster/until-answered'
 import { keyspace, type StoredLostSale } from '../../../keyspace'
-import type { Kept } from '../../kept'
-import { keepingTxn, keptFor } from '../../lost-places'
-import type { TerminalParts } from '../../uses'
+import type { Kept } from '../../../terminal/kept'
+import { keepingTxn, keptFor } from '../lost-places'
+import type { TerminalParts } from '../../../terminal/uses'
 import { finishForOlder } from './finish-for-older'
 import { missingSales } from './missing-sales'
 

@@ -2,7 +2,7 @@ import type { Wanted } from '#shared/selling/contract'
 import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { Replica } from '../../../replica'
-import type { Clock } from '../../clock'
+import type { Clock } from '../../../terminal/clock'
 
 /** How long the replica gets to catch up with the cluster's count. */
 const catchUpMs = 250

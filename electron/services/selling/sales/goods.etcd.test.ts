@@ -15,7 +15,7 @@ import {
 } from '../../../testing/goods-house'
 import { enrolOlderTill } from '../../../testing/older-till'
 import { cash } from '../../../testing/terminal'
-import { readLevel } from '../../house-level'
+import { readLevel } from '../../../terminal/house-level'
 
 const refused = (work: Promise<unknown>, code: string) => expect(work).rejects.toMatchObject({ code })
 const to = { method: 'cash' } as const

@@ -3,7 +3,7 @@ import { joined } from '#shared/base/folded'
 import type { GoodsLine } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
 import { settingOf } from '../../../replica'
-import type { Uses } from '../../uses'
+import type { Uses } from '../../../terminal/uses'
 import { giftMade } from '../changes/sold-gifts'
 import type { Other } from '../changes/step-plan'
 

@@ -1,7 +1,7 @@
 import type { Order } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import { keyspace } from '../../../keyspace'
-import type { Uses } from '../../uses'
+import type { Uses } from '../../../terminal/uses'
 
 /** Orders that wait for the final answer of this terminal's card device. */
 export interface OpenPayments {

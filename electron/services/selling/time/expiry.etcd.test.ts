@@ -6,8 +6,8 @@ import { keyspace } from '../../../keyspace'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, type TestTerminal } from '../../../testing/terminal'
-import { systemClock } from '../../clock'
-import { slowestClockMs } from '../../house-clock'
+import { systemClock } from '../../../terminal/clock'
+import { slowestClockMs } from '../../../terminal/house-clock'
 
 const { eventId, hall } = smallHouse
 const by = { username: 'ines' }

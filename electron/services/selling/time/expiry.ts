@@ -1,8 +1,8 @@
 import { isListed } from '#shared/events/event'
 import { isRefusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../../../cluster/model'
-import { slowestClockMs } from '../../house-clock'
-import type { Uses } from '../../uses'
+import { slowestClockMs } from '../../../terminal/house-clock'
+import type { Uses } from '../../../terminal/uses'
 import type { Blocks } from '../blocks'
 import type { Overdue } from './overdue'
 

@@ -6,7 +6,7 @@ import { buyingAt, newCustomerAt } from '../../../testing/buying'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, standing, type TestTerminal } from '../../../testing/terminal'
-import { systemClock } from '../../clock'
+import { systemClock } from '../../../terminal/clock'
 
 const hourMs = 3_600_000
 const house = houseForEachTest({ floor: 6 })

@@ -1,0 +1,85 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { ServerState } from '#shared/api/server-contract'
+import type { Service } from '#shared/contract/service'
+import type { ServerSettings } from '#shared/api/house-server'
+import { type Told, toldState } from '../../../replica'
+import { editTill } from '../../../terminal/till-record'
+import type { TerminalParts } from '../../../terminal/uses'
+import type { Listener } from './listen'
+import type { Site } from './site'
+
+export type { Site } from './site'
+
+/** This till's HTTP listener for programs and for the audience. It is off until an admin turns it on. */
+export interface HouseServer extends Told<ServerState>, Service<'houseServer', 'set'> {
+  close(): Promise<void>
+}
+
+interface HouseServerOptions extends TerminalParts {
+  /** Called each time the server begins to listen, so that a till without a server loads none of them. */
+  openSites(settings: ServerSettings): Promise<Site[]>
+}
+
+/** The port may be free by then, or the files readable. */
+const againMs = 10_000
+
+/** Keeps the server as this till's record says, also when the record is changed or restored. */
+export function keepHouseServer(options: HouseServerOptions): HouseServer {
+  const { terminalId, replica, clock, log, openSites } = options
+  const { set: setState, ...told } = toldState<ServerState>({ addresses: [] })
+  let listener: Listener | undefined
+  let turn = Promise.resolve()
+  let isClosed = false
+  let stopWaiting = () => {}
+
+  async function follow(): Promise<void> {
+    const settings = isClosed ? undefined : replica.state.terminals.get(terminalId)?.server
+    const before = told.state()
+    if (isDeepStrictEqual(settings, before.settings) && !before.problem) return
+    stopWaiting()
+    await listener?.close()
+    listener = undefined
+    if (!settings) return setState({ addresses: [] })
+    const { listen } = await import('./listen')
+    const outcome = await listen(settings, () => openSites(settings), log).catch((cause: unknown) => ({
+      problem: 'failed' as const,
+      cause,
+    }))
+    if ('close' in outcome) {
+      listener = outcome
+      return setState({ settings, addresses: outcome.addresses })
+    }
+    if (outcome.problem !== before.problem)
+      log.warn({ 'event.action': 'house-server-closed', err: outcome.cause }, 'the server cannot listen')
+    setState({ settings, addresses: [], problem: outcome.problem })
+    stopWaiting = clock.after(againMs, look)
+  }
+
+  const look = () => {
+    turn = turn.then(follow).catch((error: unknown) => {
+      log.error({ 'event.action': 'house-server-failed', err: error }, 'the server did not stop cleanly')
+    })
+    return turn
+  }
+  const stopFollowing = replica.onChange(({ welcome, anew }) => (welcome || anew) && void look())
+  void look()
+
+  return {
+    ...told,
+    async set(by, { operationId, settings }) {
+      await editTill(options, by, { operationId, terminalId }, till => ({
+        value: { ...till, server: settings ?? undefined },
+        action: 'server-set',
+        detail: { settings },
+        onWritten: revision => replica.reached(revision),
+      }))
+      await look()
+      return told.state()
+    },
+    close() {
+      isClosed = true
+      stopFollowing()
+      return look()
+    },
+  }
+}

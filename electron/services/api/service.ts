@@ -1,0 +1,53 @@
+import { apiError } from '#shared/api/http/errors'
+import type { ApiKey } from '#shared/api/api-keys'
+import type { Unattended } from '../selling/unattended'
+import type { Uses } from '../../terminal/uses'
+import { createOnce } from './calls'
+import { createChannels } from './channels'
+import { createDayLease } from './day-lease'
+import { keyWithSecret } from './keys'
+import { createProgramme } from './programme'
+import { createRateLimit } from './rate-limit'
+import { createSessions } from './sessions'
+import { createTally } from './tally'
+
+interface ApiOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
+  unattended(): Promise<Unattended>
+  freeToAll(): readonly string[]
+}
+
+/** What the API needs beside the counter's services. It exists only while the till serves the API. */
+export function createApi(options: ApiOptions) {
+  const { replica, clock } = options
+  // The unattended terminal's book is not in the cashier's way. It is kept, because the last counts are written after
+  // the till has begun to close.
+  let terminal: Unattended | undefined
+  const book = async () => {
+    terminal ??= await options.unattended()
+    return terminal.book
+  }
+  const lease = createDayLease(options)
+  const tally = createTally({ ...options, book })
+  const channels = createChannels(options)
+  return {
+    /** @throws `KEY_UNKNOWN` */
+    keyWith(secret: string): ApiKey {
+      const key = keyWithSecret(replica.state, secret)
+      if (!key) throw apiError('KEY_UNKNOWN')
+      // A failure here comes again where the book is needed.
+      if (!terminal) book().catch(() => {})
+      return key
+    },
+    allow: createRateLimit(clock),
+    count: tally.count,
+    once: createOnce({ ...options, lease, book }),
+    sessions: createSessions({ ...options, lease }),
+    programme: createProgramme(options),
+    channels,
+    close() {
+      channels.close()
+      return tally.close()
+    },
+  }
+}
+export type Api = ReturnType<typeof createApi>

@@ -1,0 +1,34 @@
+import { createHmac, randomBytes } from 'node:crypto'
+import type { Order } from '#shared/orders/order'
+import { textOf } from '#shared/codes/ticket-code'
+import { absent, put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { settingOf } from '../../replica'
+import { found } from '../../terminal/edit-record'
+import type { Uses } from '../../terminal/uses'
+
+const setting = keyspace.config.collectSecret
+
+/** Eight letters and digits: too many to guess, and few enough to type. */
+const endBytes = 5
+
+/** Makes the house's secret for these codes, unless the house has one. @throws ClusterFailure */
+export async function ensureCollectSecret({ connection, replica }: Uses<'connection' | 'replica'>) {
+  if (settingOf(replica.state, 'collectSecret')) return
+  const value = setting.encode({ collectSecret: randomBytes(32).toString('base64url') })
+  const { revision } = await connection.txn({
+    compare: [absent(setting.key())],
+    success: [put(setting.key(), value)],
+  })
+  await replica.reached(revision)
+}
+
+/**
+ * The code that collects an order at the audience's window, such as `T03-000123-K7QXM2AB`. Its end follows from the
+ * order's id and the house's secret, so whoever reads an order cannot work it out.
+ */
+export function collectCode({ replica }: Uses<'replica'>, { number, orderId }: Order): string {
+  const { collectSecret } = found(settingOf(replica.state, 'collectSecret'), 'record', setting.key())
+  const digest = createHmac('sha256', collectSecret).update(orderId).digest()
+  return `${number}-${textOf(digest.subarray(0, endBytes))}`
+}

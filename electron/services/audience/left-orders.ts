@@ -1,0 +1,97 @@
+import type { LeftOrder } from '#shared/audience/staff-contract'
+import type { Service } from '#shared/contract/service'
+import type { Order } from '#shared/orders/order'
+import { keptLines, openCard } from '#shared/orders/order-rules'
+import { keyspace, type Pickup } from '../../keyspace'
+import { audienceRulesOf, toldState } from '../../replica'
+import type { Actor } from '../../terminal/book'
+import { withChangedFields } from '../../terminal/changed-fields'
+import type { DoneStep } from '../selling/done-step'
+import { editRecord, found } from '../../terminal/edit-record'
+import { endPickup, handOut } from './pickups'
+import { hostOf, isPaidUnattended } from '../selling/unattended'
+import type { TerminalParts } from '../../terminal/uses'
+
+/** What the staff have to do with the audience's window: its rules, and the orders that it leaves to the counter. */
+export interface Foyer extends Service<'foyer', 'rules' | 'setRules' | 'setCancelling'> {
+  left(nothing: unknown, signal: AbortSignal | undefined): AsyncGenerator<{ orders: LeftOrder[] }, void, void>
+  /** An order is no longer left to the counter once a cashier has printed it, settled its card or taken it back. */
+  after(done: DoneStep): void
+  /** A cashier has printed the order's tickets, so the window must not. */
+  printed(orderId: string): void
+  close(): void
+}
+
+export function createFoyer(options: TerminalParts & { readOrder(orderId: string): Promise<Order> }): Foyer {
+  const { replica, log, readOrder } = options
+  const onWritten = (revision: number) => replica.reached(revision)
+  const failed = (err: unknown) =>
+    log.warn({ 'event.action': 'pickup-not-ended', err }, 'could not note that an order was handed out')
+
+  /** Those that the window has given up, and those of a window that has died. */
+  const leftNow = (): Pickup[] =>
+    [...replica.state.pickups.values()].filter(
+      ({ why, terminalId }) => why || !replica.state.presences.has(hostOf(replica.state, terminalId)),
+    )
+  const leftIds = () => leftNow().flatMap(({ orderId, why }) => [orderId, why])
+  const told = toldState(leftIds().join())
+  const close = replica.onChange(() => {
+    if (replica.state.pickups.size === 0 && told.state() === '') return
+    const now = leftIds().join()
+    if (now !== told.state()) told.set(now)
+  })
+
+  async function leftOrder({ orderId, terminalId }: Pickup): Promise<LeftOrder[]> {
+    const order = await readOrder(orderId).catch(() => undefined)
+    if (order?.status !== 'sold' && order?.status !== 'paying') return []
+    const places = keptLines(order).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+    const why = order.status === 'sold' ? 'not-printed' : 'card-unknown'
+    const servedAt = hostOf(replica.state, terminalId)
+    return places.length > 0 ? [{ orderId, number: order.number, why, servedAt, places }] : []
+  }
+
+  async function dealtWith(by: Actor, order: Order) {
+    if (isPaidUnattended(replica.state, order)) await handOut(options, by, order)
+    if (replica.state.pickups.has(order.orderId)) await endPickup(options, order.orderId)
+  }
+
+  return {
+    close,
+    async *left(_, signal) {
+      while (!signal?.aborted) {
+        const seen = told.state()
+        yield { orders: (await Promise.all(leftNow().map(leftOrder))).flat() }
+        await told.changed(seen, signal)
+      }
+    },
+    after({ order, isUnattended }) {
+      if (!replica.state.pickups.has(order.orderId) || isUnattended || openCard(order)) return
+      const step = order.steps?.at(-1)
+      const isOut = step?.action === 'reprint' || step?.action === 'sale' || keptLines(order).length === 0
+      if (step && (isOut || order.status !== 'sold')) dealtWith({ username: step.by }, order).catch(failed)
+    },
+    printed: orderId =>
+      void readOrder(orderId)
+        .then(order => dealtWith({ username: options.terminalId }, order))
+        .catch(failed),
+
+    rules: async () => audienceRulesOf(replica.state),
+    async setRules(by, { seen, wanted }) {
+      const kind = keyspace.config.audience
+      await editRecord(options, { kind, key: kind.key(), by, what: 'window' }, stored => {
+        const next = withChangedFields('window', { now: { ...seen, ...stored }, seen, wanted })
+        if (!next) return { value: stored }
+        return { value: next, action: 'window-set', detail: wanted, onWritten }
+      })
+    },
+    async setCancelling(by, { eventId, isAllowed }) {
+      const edit = { kind: keyspace.event, key: keyspace.event.key(eventId), by, what: eventId }
+      await editRecord(options, edit, stored => {
+        const event = found(stored, 'event', eventId)
+        if ((event.visitorsCancel ?? false) === isAllowed) return { value: event }
+        const value = { ...event, visitorsCancel: isAllowed || undefined }
+        return { value, action: 'cancelling-set', detail: { isAllowed }, onWritten }
+      })
+    },
+  }
+}

@@ -1,0 +1,29 @@
+import type { Order } from '#shared/orders/order'
+import { remove } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import type { Actor } from '../../terminal/book'
+import type { Uses } from '../../terminal/uses'
+
+const operationOf = ({ orderId }: Pick<Order, 'orderId'>) => `handed-out.${orderId}`
+
+/** Whether the tickets of an unattended terminal's order have gone to a printer, at whichever till. */
+export const wasHandedOut = ({ book }: Uses<'book'>, order: Order): Promise<boolean> =>
+  book.wasAdministered(operationOf(order))
+
+/** Records that an order's tickets go to a printer. @returns false if they have before */
+export async function handOut({ book }: Uses<'book'>, by: Actor, order: Order): Promise<boolean> {
+  const subject = keyspace.pickup.key(order.orderId)
+  const { repeated } = await book.administer({
+    operationId: operationOf(order),
+    compare: [],
+    success: [],
+    entry: { actor: by.username, subject, action: 'tickets-handed-out', detail: { order: order.number } },
+  })
+  return !repeated
+}
+
+/** Nothing is left to do for the order, at the window or at the counter. */
+export async function endPickup({ connection, replica }: Uses<'connection' | 'replica'>, orderId: string) {
+  const { revision } = await connection.txn({ compare: [], success: [remove(keyspace.pickup.key(orderId))] })
+  await replica.reached(revision)
+}

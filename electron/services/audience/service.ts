@@ -1,0 +1,131 @@
+import type { AudienceWelcome, Visit as VisitView } from '#shared/audience/contract'
+import type { Input } from '#shared/contract/service'
+import { newId } from '#shared/base/ids'
+import { audienceRulesOf, houseCharges, settingOf, venueOf } from '../../replica'
+import type { AudienceParts } from './parts'
+import { createAccounts, signOut } from './accounts'
+import { openBaskets } from './baskets'
+import { createBoxOffice, type Shop } from './box-office'
+import { devicesAt } from './devices'
+import { createProgramme } from './programme'
+import { createServing } from './serving'
+import { shownBasket } from './shown'
+import { type Origin, Visit } from './visit'
+
+export { clearUp } from './pickup'
+export type { Origin } from './visit'
+
+export type Audience = ReturnType<typeof createAudience>
+
+/** The audience's window. Its pages get the methods of their own visit, and nothing else of the till. */
+export function createAudience(parts: AudienceParts) {
+  const { replica, clock, log } = parts
+  const programme = createProgramme(parts)
+  const visits = new Set<Visit>()
+  const served = new WeakMap<AbortSignal, { visit: Visit; methods: ReturnType<typeof methodsOf> }>()
+  let opening: Promise<Shop> | undefined
+  let opened: Shop | undefined
+
+  async function openShop(): Promise<Shop> {
+    try {
+      const terminal = await parts.unattended()
+      opened = {
+        baskets: await openBaskets(parts, terminal, visits),
+        serving: createServing(parts, terminal),
+      }
+      return opened
+    } catch (error) {
+      opening = undefined
+      throw error
+    }
+  }
+
+  const shop = () => (opening ??= openShop())
+
+  async function stopPaying({ state: { paying } }: Visit) {
+    if (paying) await parts.cardTerminal.abort({ taskId: paying.paymentId })
+  }
+
+  async function leave(visit: Visit): Promise<void> {
+    signOut(parts, visit)
+    await stopPaying(visit)
+    await visit.atLast(async () => {
+      // A sign-in may have been under way.
+      signOut(parts, visit)
+      visit.stranger = newId()
+      visit.last = undefined
+      await opened?.baskets.release(visit)
+    })
+  }
+
+  function welcome({ origin }: Visit): AudienceWelcome {
+    const { name: venueName, timeZone = 'UTC', businessDayStartsAt } = venueOf(replica.state) ?? {}
+    return {
+      version: parts.book.version ?? '',
+      venueName,
+      accent: settingOf(replica.state, 'venue')?.accent,
+      deviceName: parts.terminalId,
+      timeZone,
+      businessDayStartsAt,
+      languages: settingOf(replica.state, 'venue')?.languages,
+      charges: houseCharges(replica.state),
+      rules: audienceRulesOf(replica.state),
+      at: origin.at,
+      ...devicesAt(parts, origin),
+    }
+  }
+
+  async function* follow(visit: Visit, signal: AbortSignal | undefined): AsyncGenerator<VisitView, void> {
+    while (!signal?.aborted) {
+      const { state } = visit
+      const basket = opened?.baskets.of(visit)
+      const { customer, paying, isPrinting } = state
+      yield { basket: basket && shownBasket(basket), customer: customer?.profile, paying, isPrinting }
+      await visit.told.changed(state, signal)
+    }
+  }
+
+  type Signal = AbortSignal | undefined
+  const methodsOf = (visit: Visit) => ({
+    ...createAccounts(parts, visit),
+    ...createBoxOffice(parts, visit, shop),
+    welcome: () => welcome(visit),
+    events: (_: unknown, signal: Signal) => programme.events(signal),
+    search: ({ text }: Input<'audience', 'search'>) => programme.search(text),
+    house: ({ eventId }: Input<'audience', 'house'>, signal: Signal) => programme.house(eventId, signal),
+    visit: (_: unknown, signal: Signal) => follow(visit, signal),
+    stay: () => visit.inTurn('stay', async () => opened?.baskets.extend(visit)),
+    leave: () => leave(visit),
+    stopPaying: () => stopPaying(visit),
+  })
+
+  function begin(origin: Origin, closed: AbortSignal) {
+    const visit = new Visit(origin, closed)
+    const end = () =>
+      void leave(visit)
+        .catch((err: unknown) => {
+          log.warn({ 'event.action': 'visit-not-ended', err }, 'a visitor’s basket stays until its deadline')
+        })
+        .finally(() => visits.delete(visit))
+    visits.add(visit)
+    closed.addEventListener('abort', end, { once: true })
+    return { visit, methods: methodsOf(visit) }
+  }
+
+  return {
+    /** Begins to release expired reservations without waiting for a visitor. @throws ClusterFailure */
+    resume: async () => void (await shop()),
+
+    /**
+     * The methods for a page's call. A connection is known by the signal that aborts when it ends.
+     * @param isActive the call shows that somebody is at the page
+     */
+    visitOf(origin: Origin, closed: AbortSignal, isActive: boolean) {
+      closed.throwIfAborted()
+      const known = served.get(closed) ?? begin(origin, closed)
+      served.set(closed, known)
+      if (isActive) known.visit.activeAt = clock.monotonic()
+      return known.methods
+    },
+  }
+}

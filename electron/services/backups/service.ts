@@ -1,0 +1,244 @@
+import { stat } from 'node:fs/promises'
+import { bulkhead } from 'cockatiel'
+import type { Backup, BackupsState, BackupTask } from '#shared/backups/contract'
+import type { Service } from '#shared/contract/service'
+import { isOfAnotherHouse } from '#shared/backups/backups'
+import { businessDays } from '#shared/base/business-day'
+import type { MissingSales } from '#shared/backups/lost-sale'
+import type { RunBy } from '#shared/cluster/run-by'
+import { Refusal } from '#shared/contract/refusals'
+import { BackupFailure } from '../../cluster/backup/failure'
+import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
+import type { HealthWatch } from '../../cluster/health'
+import { lostSalesIn, settingOf, type Told, toldState } from '../../replica'
+import { instantOf } from '../../terminal/clock'
+import { takeTurn } from '../../terminal/cluster-turn'
+import { type ActsOptions, createActs, type OwnCluster, type Way } from './acts'
+import { restoreCommands } from './commands'
+import { listBackups } from './folder'
+import { requireAnswer } from './folder-answers'
+import { tellLastVerified } from './last-verified'
+import { lossSince } from './loss'
+import { createLostSales, type LostSales } from './lost-sales'
+import { tellMissing } from './missing'
+import { knownOwnerId } from './owner-id'
+import { problemOf } from './problem'
+import { recoverLost } from './recover-lost'
+import { dueAt } from './rotation'
+
+/** Backs up and restores the whole cluster. Backups are automatic if this till is responsible for them. */
+export interface Backups
+  extends Told<BackupsState>,
+    LostSales,
+    Service<'backups', 'lossOf' | 'commands' | 'restore'> {
+  /** The lost sales, shown to every cashier. */
+  readonly missing: Told<MissingSales>
+  /** Takes and verifies a backup. Also resolves on failure; the state then has the reason. */
+  backUp(by: string): Promise<void>
+  /** Sets the backup folder; undefined selects the default. */
+  keepIn(folder: string | undefined): Promise<void>
+  /** Waits for a restore that is already replacing the cluster. */
+  close(): Promise<void>
+}
+
+/** How often to check whether a backup is due. */
+const lookEveryMs = 10_000
+/** How often to check that the backups are still in their folder. */
+const listEveryMs = 60_000
+/** The delay before a failed backup is retried. */
+const againMs = 10 * 60_000
+
+export function createBackups(
+  options: ActsOptions & {
+    /** The backup folder, unless an admin names another. */
+    defaultFolder: string
+    /** Absent where the cluster runs elsewhere. */
+    own: OwnCluster | undefined
+    runBy: RunBy
+    health: Pick<HealthWatch, 'mayMaintain' | 'onChange'>
+    house(): { timeZone: string; businessDayStartsAt?: string | undefined }
+  },
+): Backups {
+  const { connection, replica, terminalId, clock, log, defaultFolder, own, runBy, health, house } = options
+  const acts = createActs(options)
+  const missing = tellMissing(replica)
+  const closing = new AbortController()
+  const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
+  const startedAt = clock.now()
+  let wanted = replica.state.terminals.get(terminalId)?.backupFolder
+  let backups: Backup[] = []
+  let task: BackupTask | undefined
+  let problem: BackupsState['problem']
+  if (own?.cluster.undone !== undefined)
+    problem = { reason: 'undone', detail: own.cluster.undone, at: instantOf(clock) }
+  let stop = () => {}
+  let listedAt = startedAt
+
+  const folder = () => wanted ?? defaultFolder
+  const dayOf = (at: number) => {
+    const { timeZone, businessDayStartsAt } = house()
+    return businessDays(timeZone, businessDayStartsAt)(at).day
+  }
+  const isForeign = (backup: Backup) => isOfAnotherHouse(backup, knownOwnerId(replica))
+  /** A till schedules backups only if it runs the cluster, or an admin named a folder for it. */
+  const nextAt = () => {
+    if (!own && wanted === undefined) return undefined
+    // Ignore backups that a wrong clock dated in the future: they would delay the next backup until then.
+    const isPast = ({ takenAt }: Backup) => Date.parse(takenAt) <= clock.now()
+    const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && isPast(one))
+    const last = lastOwn && Date.parse(lastOwn.takenAt)
+    return Math.max(dueAt(startedAt, last, dayOf), problem ? Date.parse(problem.at) + againMs : 0)
+  }
+
+  const describe = (): BackupsState => {
+    const next = nextAt()
+    return {
+      folder: folder(),
+      ownerId: knownOwnerId(replica),
+      backups,
+      runBy,
+      isForbidden: !health.mayMaintain,
+      task,
+      problem,
+      nextAt: next === undefined ? undefined : new Date(next).toISOString(),
+      lastVerified: settingOf(replica.state, 'backup'),
+      restored: settingOf(replica.state, 'restored'),
+      lostSales: lostSalesIn(replica.state),
+    }
+  }
+  const { set: setState, ...told } = toldState(describe())
+  const tell = () => setState(describe())
+  /** Only a folder that an admin named is checked: without the data folder nothing works anyway. */
+  const answering = async () => {
+    if (wanted === undefined) return
+    await requireAnswer(wanted)
+    // A folder that has had a backup is not made anew: its disk may be unplugged.
+    const last = settingOf(replica.state, 'backup')
+    if (last?.terminalId === terminalId && last.folder === wanted)
+      await stat(wanted).catch(() => {
+        backups = []
+        throw new BackupFailure('missing', `${wanted}.`)
+      })
+  }
+  const look = async () => {
+    await answering()
+    listedAt = clock.now()
+    backups = await listBackups(folder())
+    tell()
+    const own = backups.filter(backup => !isForeign(backup))
+    tellLastVerified(connection, folder(), own).catch((error: unknown) => {
+      log.info(
+        { 'event.action': 'last-backup-not-told', err: error },
+        'could not tell the other tills of the last good backup; will try again after the next one',
+      )
+    })
+  }
+  const fail = (error: unknown) => {
+    problem = { ...problemOf(error), at: instantOf(clock) }
+    tell()
+  }
+  const lostSales = createLostSales(options)
+  const stopRecovering = recoverLost({ ...options, ...lostSales })
+  const stopListening = replica.onChange(touched => {
+    if (touched.welcome || touched.lostSales || touched.anew) tell()
+  })
+  const stopWatching = health.onChange(() => {
+    if (told.state().isForbidden === health.mayMaintain) tell()
+  })
+
+  /** Runs tasks one at a time, and remembers why the last one failed. */
+  const inTurn = (kind: BackupTask['kind'], by: string, work: (way: Way) => Promise<void>): Promise<void> =>
+    queue.execute(async () => {
+      const onStep = (step: BackupTask['step'], share?: number) => {
+        const percent = share === undefined ? undefined : Math.floor(share * 100) / 100
+        if (task?.step === step && task.share === percent) return
+        task = { kind, step, share: percent }
+        tell()
+      }
+      // Later backups must not clear the notice that a restore was undone: the admin has to see it.
+      if (kind === 'restore' || problem?.reason !== 'undone') problem = undefined
+      try {
+        await answering()
+        await work({ by, folder: folder(), signal: closing.signal, onStep })
+      } catch (error) {
+        if (!closing.signal.aborted)
+          log.warn({ 'event.action': 'backup-failed', err: error }, `a ${kind} came to nothing`)
+        fail(error)
+      }
+      task = undefined
+      if (problem?.reason === 'silent') tell()
+      else await look().catch(tell)
+    })
+  const backUp = (by: string) => inTurn('backup', by, way => acts.backUp(way, dayOf))
+
+  const next = () => {
+    stop = clock.after(lookEveryMs, async () => {
+      const due = nextAt()
+      if (due !== undefined && clock.now() >= due) await backUp(terminalId)
+      else if (wanted !== undefined && !task && !problem && clock.now() - listedAt >= listEveryMs)
+        await look().catch(fail)
+      if (!closing.signal.aborted) next()
+    })
+  }
+  /** Runs in the background: a restored cluster may still lack a quorum, or space. */
+  const finishRestore = ({ dataDir }: OwnCluster) =>
+    void acts.finishRestore(dataDir, closing.signal).catch((error: unknown) => {
+      if (!closing.signal.aborted)
+        log.error(
+          { 'event.action': 'restore-unfinished', err: error },
+          'could not finish a restore; the next start will',
+        )
+    })
+  if (own) finishRestore(own)
+  look().catch(fail)
+  next()
+
+  const find = (name: string): Backup => {
+    const backup = backups.find(one => one.name === name)
+    if (!backup) throw new Refusal('NOT_FOUND', { what: 'backup', id: name })
+    return backup
+  }
+
+  return {
+    ...told,
+    ...lostSales,
+    missing,
+    backUp,
+    async keepIn(next) {
+      wanted = next
+      problem = undefined
+      backups = []
+      await look().catch(fail)
+    },
+    async lossOf({ name }) {
+      const backup = find(name)
+      return lossSince(connection, isForeign(backup) ? undefined : backup)
+    },
+    async commands({ name }) {
+      if (runBy === 'inviting-till') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
+      const { found } = find(name)
+      const revisions = { revision: found?.revision ?? 0, seen: replica.state.revision }
+      const skip = revisionsToSkip(new Date(clock.now()), revisions)
+      return restoreCommands(name, await connection.care.members(), skip)
+    },
+    async restore({ username: by }, { name }) {
+      if (!own) throw new Refusal('NOT_OWN_CLUSTER', { runBy })
+      const backup = find(name)
+      const task = { terminalId, username: by, task: 'restore', since: instantOf(clock) }
+      const endTurn = await takeTurn(options, task)
+      void inTurn('restore', by, async way => {
+        await acts.restore(way, own, backup)
+        finishRestore(own)
+      }).finally(endTurn)
+    },
+    async close() {
+      stop()
+      stopListening()
+      stopWatching()
+      stopRecovering()
+      missing.close()
+      if (task?.step === 'replacing') await queue.execute(async () => {})
+      closing.abort()
+    },
+  }
+}

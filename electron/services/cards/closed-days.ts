@@ -1,0 +1,52 @@
+import type { CardDay } from '#shared/cards/card-terminal'
+import { put } from '../../cluster/txn'
+import { untilAnswered } from '../../cluster/until-answered'
+import { cardDayKey, keyspace } from '../../keyspace'
+import type { Uses } from '../../terminal/uses'
+import { withSignOf } from './day'
+import type { Entry } from './journal'
+
+const againMs = 2_000
+
+/**
+ * Stores each end of day among these tasks with its audit record, once. Waits for a cluster that does not answer.
+ * @param signal ends the waiting
+ */
+export async function recordDays(
+  { book, terminalId }: Uses<'book' | 'terminalId'>,
+  entries: readonly Entry[],
+  signal: AbortSignal,
+): Promise<void> {
+  for (const entry of entries) {
+    const closed = cardDayOf(entry, terminalId)
+    if (!closed) continue
+    const { taskId: operationId } = entry
+    const { by: actor, terminalId: _till, at: _at, ...detail } = closed
+    const subject = cardDayKey(closed)
+    const record = async () =>
+      (await book.wasAdministered(operationId)) ||
+      book.administer({
+        operationId,
+        compare: [],
+        success: [put(subject, keyspace.cardDay.encode(closed))],
+        entry: { actor, subject, action: 'card-day-closed', detail },
+      })
+    await untilAnswered(record, { signal, againMs })
+  }
+}
+
+function cardDayOf({ closes, outcome, task, at }: Entry, terminalId: string): CardDay | undefined {
+  const done = closes && outcome && withSignOf(closes.tillMinor, outcome)
+  if (!closes || done?.is !== 'done') return undefined
+  const { totals, deviceId = '' } = done
+  const count = totals?.brands.reduce((sum, brand) => sum + brand.count, 0)
+  return {
+    ...closes,
+    terminalId,
+    deviceId,
+    at: new Date(at).toISOString(),
+    currency: task.currency,
+    ...(totals && { totalMinor: totals.totalMinor }),
+    ...(count ? { count } : {}),
+  }
+}

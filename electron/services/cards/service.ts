@@ -1,0 +1,184 @@
+import { randomUUID } from 'node:crypto'
+import { join } from 'node:path'
+import type { CardDesk } from '#shared/cards/contract'
+import type { ProcedureName, Service } from '#shared/contract/service'
+import { cardDeviceOf } from '#shared/cards/card-device'
+import type { CardOutcome, CardTerminalSettings } from '#shared/cards/card-terminal'
+import type { Order } from '#shared/orders/order'
+import { openCard } from '#shared/orders/order-rules'
+import { hasReceiptPrinter } from '#shared/paper/till-printers'
+import { Refusal } from '#shared/contract/refusals'
+import { Feed, houseCurrency } from '../../replica'
+import type { Actor } from '../../terminal/book'
+import type { DoneStep } from '../selling/done-step'
+import { houseDay } from '../../terminal/house-day'
+import { editTill } from '../../terminal/till-record'
+import { hostOf } from '../selling/unattended'
+import type { TerminalParts } from '../../terminal/uses'
+import { recordDays } from './closed-days'
+import { lastMovedAt, openDayMinor, reversible, withSignOf } from './day'
+import { type Entry, isOwed, openCardJournal } from './journal'
+import { moneyBackIn, paysBack } from './money-back'
+import { createOwing } from './owing'
+import { createReceipts } from './receipts'
+import { createTasks } from './tasks'
+import { zvtDriver } from './zvt'
+
+/** The card terminal that this till drives. It moves the money that orders name, and never changes an order. */
+export interface CardTerminal
+  extends Service<'cardTerminal', Exclude<ProcedureName<'cardTerminal'>, 'desk'>> {
+  readonly desk: Feed<CardDesk, CardDesk>
+  /** How a charge ended. A task is on the disk before it is sent, so one that is not there took no money. */
+  lastWord(paymentId: string): Promise<CardOutcome>
+  /** Has the terminal give back what a step has booked as given back to a card. Nobody waits for it. */
+  after(done: DoneStep): void
+  /**
+   * Finds what a crash has left undone: money back is shown as owed, and an end of day is recorded. Call it after the
+   * interrupted steps are settled. @throws ClusterFailure
+   */
+  recover(): Promise<void>
+  close(): Promise<void>
+}
+
+export interface CardTerminalOptions extends TerminalParts {
+  dataDir: string
+  readOrder(orderId: string): Promise<Order>
+  /** Prints a receipt on the till's printer. @returns whether it came out */
+  print(lines: readonly string[]): Promise<boolean>
+}
+
+/** After a lost answer, the till asks four more times before it asks the cashier. */
+const pausesMs = [250, 1_000, 2_000, 4_000]
+
+/** Opens the journal of the card terminal's tasks. The terminal itself is not asked before the first task. */
+export async function createCardTerminal(options: CardTerminalOptions): Promise<CardTerminal> {
+  const { replica, terminalId, dataDir, clock, log, readOrder } = options
+  const journal = await openCardJournal(join(dataDir, 'cards.ndjson'), log, () => clock.now())
+  const closing = new AbortController()
+  const epoch = randomUUID()
+  let changes = 0
+  const onChange = () => desk.publish(++changes, now())
+
+  const till = () => replica.state.terminals.get(terminalId)
+  const settings = () => (cardDeviceOf(till()) === 'driven' ? till()?.cardTerminal : undefined)
+  const driverOf = (terminal: CardTerminalSettings) =>
+    zvtDriver(
+      { ...terminal, printsAtTill: terminal.printsAtTill && hasReceiptPrinter(till()) },
+      closing.signal,
+    )
+  const failed = (err: unknown) =>
+    log.error(
+      { 'event.action': 'card-terminal-failed', err },
+      'could not note what a card terminal did or owes',
+    )
+  const record = (entries: Entry[]) =>
+    void recordDays(options, entries, closing.signal).catch(error => closing.signal.aborted || failed(error))
+
+  const owing = createOwing({ ...options, journal, onChange })
+  const receipts = createReceipts(options.print, onChange)
+  const tasks = createTasks({
+    journal,
+    pausesMs,
+    onChange,
+    closing: closing.signal,
+    driver() {
+      const terminal = settings()
+      return terminal?.protocol === 'zvt' ? driverOf(terminal) : undefined
+    },
+    onReceipt: receipts.add,
+    onDone(entry) {
+      const { task, order } = entry
+      if (task.does === 'charge' && order) readOrder(order.orderId).then(owing.disowned).catch(failed)
+      if (task.does === 'close-day') record([entry])
+    },
+  })
+  const now = (): CardDesk => ({
+    running: tasks.running(),
+    unprinted: receipts.unprinted(),
+    ...moneyBackIn(journal.all(), clock.now()),
+  })
+  const desk = new Feed<CardDesk, CardDesk>(() => ({ epoch, revision: changes, value: now() }))
+
+  async function chargeOf(orderId: string, paymentId: string) {
+    const order = await readOrder(orderId)
+    const { number, status, currency } = order
+    const card = openCard(order)
+    // Only the till that asked for a card can know whether it was charged.
+    if (card?.paymentId !== paymentId || hostOf(replica.state, card.askedAt ?? '') !== terminalId)
+      throw new Refusal('ORDER_IS', { number, status })
+    const task = { does: 'charge' as const, amountMinor: card.amountMinor, currency }
+    return { taskId: paymentId, order: { orderId, number }, task }
+  }
+
+  const giveBack = (taskId: string): Promise<CardOutcome> =>
+    tasks.run(taskId, async () => {
+      const entry = journal.get(taskId)
+      if (!entry || !isOwed(entry)) throw new Refusal('NOT_FOUND', { what: 'payment', id: taskId })
+      return { ...entry, task: { ...entry.task, reverses: reversible(journal.all(), entry) } }
+    })
+
+  async function follow({ order, operationId, isUnattended }: DoneStep) {
+    for (const { paymentId, status } of order.payments) if (status === 'declined') tasks.abort(paymentId)
+    await owing.disowned(order)
+    if (!operationId || isUnattended || !settings()) return
+    const taskIds = await owing.booked(order, operationId)
+    // Whoever records money as paid back may have given it back by hand already, so the cashier decides.
+    if (!paysBack(order, operationId)) for (const taskId of taskIds) await giveBack(taskId)
+  }
+
+  /** An end of day that is made the next morning belongs to the evening whose payments it hands in. */
+  function closedBy({ username }: Actor) {
+    const entries = journal.all()
+    const day = houseDay(replica.state, lastMovedAt(entries) ?? clock.now())
+    return { tillMinor: openDayMinor(entries), day, by: username }
+  }
+
+  return {
+    desk,
+    after: done => void follow(done).catch(failed),
+    async recover() {
+      if (settings()) await owing.recover()
+      record(journal.all())
+    },
+    charge: ({ orderId, paymentId, once }) =>
+      once && journal.get(paymentId)
+        ? tasks.outcome(paymentId)
+        : tasks.run(paymentId, () => chargeOf(orderId, paymentId)),
+    outcome: ({ taskId }) => tasks.outcome(taskId),
+    lastWord: async paymentId =>
+      journal.get(paymentId) ? tasks.outcome(paymentId) : { is: 'not-done', why: 'lost' },
+    abort: async ({ taskId }) => tasks.abort(taskId),
+    giveBack: ({ taskId }) => giveBack(taskId),
+    async givenByHand({ taskId }) {
+      const entry = journal.get(taskId)
+      if (!entry || !isOwed(entry) || tasks.running()?.taskId === taskId) return
+      await journal.put({ ...entry, isByHand: true })
+      onChange()
+    },
+    printAgain: receipts.again,
+    async endOfDay(by, { operationId: taskId }) {
+      const currency = houseCurrency(replica.state)
+      const task = { does: 'close-day' as const, amountMinor: 0, currency }
+      const outcome = await tasks.run(taskId, async () => ({ taskId, task, closes: closedBy(by) }))
+      const { tillMinor } = journal.get(taskId)?.closes ?? closedBy(by)
+      return { outcome: withSignOf(tillMinor, outcome), currency, tillMinor }
+    },
+    settings: async () => ({ terminal: settings() }),
+    test: async ({ terminal }) =>
+      tasks.running()
+        ? { is: 'not-done', why: 'busy' }
+        : driverOf(terminal).signOn(houseCurrency(replica.state)),
+    async set(by, { operationId, terminal }) {
+      await editTill(options, by, { operationId, terminalId }, till => ({
+        value: { ...till, cardDevice: 'manual', cardTerminal: terminal },
+        action: 'card-device-set',
+        detail: { kind: terminal.protocol },
+      }))
+    },
+    async close() {
+      closing.abort()
+      await tasks.idle()
+      await journal.close()
+    },
+  }
+}

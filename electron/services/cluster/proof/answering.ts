@@ -1,0 +1,32 @@
+import type { Connection } from '../../../cluster/model'
+import { put } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import type { Log } from '../../../logging/log'
+import { type Replica, takenIn } from '../../../replica'
+
+/**
+ * Answers every proof with what this terminal shows at the revision of the question. A late answer fails, because the
+ * question's lease has ended.
+ * @returns a function that stops answering
+ */
+export function answerProofs(options: {
+  connection: Pick<Connection, 'txn'>
+  replica: Pick<Replica, 'onChange' | 'state'>
+  terminalId: string
+  log: Log
+}): () => void {
+  const { connection, replica, terminalId, log } = options
+  return replica.onChange(({ proofs }) => {
+    for (const [proofId, leaseId] of proofs) {
+      // Capture the state now: it may change before the answer is sent.
+      const answer = keyspace.shown.encode({ proofId, terminalId, taken: takenIn(replica.state) })
+      const success = [put(keyspace.shown.key(proofId, terminalId), answer, { leaseId })]
+      connection.txn({ compare: [], success }).catch((error: unknown) => {
+        log.warn(
+          { 'event.action': 'proof-not-answered', err: error },
+          'could not answer another till’s proof',
+        )
+      })
+    }
+  })
+}

@@ -1,0 +1,78 @@
+import { join } from 'node:path'
+import type { ProofResult, ProofState } from '#shared/cluster/proof-contract'
+import type { FromProver, ProofPlan } from '../../../audit/prover'
+import type { Log } from '../../../logging/log'
+import { type OwnProcess, startProcess } from '../../../own-process'
+import { type Told, toldState } from '../../../replica'
+import type { Kept } from '../../../terminal/kept'
+
+/** Proves on request that nothing in the cluster was sold twice, lost, or miscounted. */
+export interface Proof extends Told<ProofState> {
+  /** Begins a proof, unless one is under way. */
+  begin(): void
+  /** Cancels the running proof. The last result stays. */
+  cancel(): Promise<void>
+  close(): Promise<void>
+}
+
+export function createProof(options: {
+  /** How the cluster is reached now. */
+  access(): ProofPlan
+  /** The last result. */
+  kept: Kept<ProofResult>
+  log: Log
+}): Proof {
+  const { access, kept, log } = options
+  const { state, changed, set } = toldState<ProofState>({})
+  let prover: OwnProcess<ProofPlan> | undefined
+
+  const notKept = (error: unknown) => {
+    log.warn({ 'event.action': 'proof-not-kept', err: error }, 'could not save what the proof found')
+  }
+  kept.read().then(result => {
+    if (result && !state().result) set({ ...state(), result })
+  }, notKept)
+
+  async function end(next: Pick<ProofState, 'result' | 'failed'>): Promise<void> {
+    const over = prover
+    prover = undefined
+    const { result } = state()
+    set({ ...(result && { result }), ...next })
+    await over?.end()
+  }
+
+  async function take(message: FromProver): Promise<void> {
+    if (message.type === 'progress') {
+      const { done, total } = message
+      set({ ...state(), running: { done, total } })
+    } else if (message.type === 'proved') {
+      await kept.write(message.result).catch(notKept)
+      await end({ result: message.result })
+    } else await end({ failed: 'no-answer' })
+  }
+
+  return {
+    state,
+    changed,
+    begin() {
+      if (prover) return
+      const { result } = state()
+      set({ ...(result && { result }), running: { done: 0, total: 0 } })
+      const begun = startProcess<ProofPlan, FromProver>({
+        script: 'prover',
+        source: join(import.meta.dirname, '../../../audit'),
+        log,
+        // Ignore messages from a cancelled prover.
+        onMessage: message => void (begun === prover && take(message)),
+        onEnd(how) {
+          log.warn({ 'event.action': 'proof-ended' }, `The process of the proof ${how}`)
+          if (begun === prover) void end({ failed: 'ended' })
+        },
+      })
+      prover = begun
+      begun.send(access())
+    },
+    cancel: () => end({}),
+    close: () => end({}),
+  }
+}

@@ -1,0 +1,95 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import type { ProofState } from '#shared/cluster/proof-contract'
+import type { Connection } from '../../../cluster/model'
+import { remove } from '../../../cluster/txn'
+import { keptIn } from '../../../data-folder'
+import { copyOf, openBusiness } from '../../../testing/corruptions/business'
+import { seatKey } from '../../../testing/corruptions/corruption'
+import { quietLog } from '../../../testing/log'
+import { workerCluster } from '../../../testing/worker-cluster'
+import { createProof, type Proof } from '.'
+
+let connection: Connection
+let proof: Proof
+let dataDir: string
+let seatedKey: string
+
+beforeEach(async () => {
+  const cluster = await workerCluster()
+  const business = await openBusiness(cluster)
+  connection = (await copyOf(business, cluster)).connection
+  seatedKey = business.seated
+  dataDir = await mkdtemp(join(tmpdir(), 'box-office-proof-'))
+  proof = start()
+})
+afterEach(async () => {
+  await proof.close()
+  await rm(dataDir, { recursive: true })
+})
+
+const start = (at: Pick<Connection, 'endpoints' | 'namespace'> = connection) =>
+  createProof({
+    access: () => ({ endpoints: at.endpoints, namespace: at.namespace }),
+    log: quietLog,
+    kept: keptIn(dataDir).proof,
+  })
+
+async function until(isSo: (state: ProofState) => boolean): Promise<ProofState> {
+  for (;;) {
+    const state = proof.state()
+    if (isSo(state)) return state
+    await proof.changed(state, undefined)
+  }
+}
+
+it('says of every question how much it looked at, and keeps that while the next proof finds what is wrong', async () => {
+  const { revision } = await connection.range('', '\0', { limit: 1 })
+  proof.begin()
+  const { result: before, failed } = await until(({ running }) => !running)
+  expect(failed).toBeUndefined()
+  expect(before).toMatchObject({
+    counts: { claims: 10, orders: 4, baskets: 1, records: 4 },
+    found: {},
+    violations: [],
+    kept: { EUR: 195_00 },
+  })
+  expect(before?.revision).toBeGreaterThan(revision)
+
+  await connection.txn({ compare: [], success: [remove(seatKey(1))] })
+  proof.begin()
+  expect(proof.state()).toEqual({ result: before, running: { done: 0, total: 0 } })
+  const { result } = await until(({ running }) => !running)
+  expect(result).toMatchObject({
+    found: { orders: 1 },
+    violations: [
+      {
+        topic: 'orders',
+        keys: [seatedKey, seatKey(1)],
+        sentence: 'Every place that a basket or an order keeps has a claim.',
+      },
+    ],
+  })
+})
+
+it('can be given up, which leaves the last result', async () => {
+  proof.begin()
+  const { result } = await until(({ running }) => !running)
+  proof.begin()
+  await proof.cancel()
+  expect(proof.state()).toEqual({ result })
+  // The result survives a restart of the till.
+  await proof.close()
+  proof = start()
+  expect(await until(state => state.result !== undefined)).toEqual({ result })
+})
+
+it('says that the cluster does not answer, and can be begun again', async () => {
+  const lost = start({ endpoints: ['http://127.0.0.1:9'], namespace: 'none/' })
+  lost.begin()
+  while (lost.state().running) await lost.changed(lost.state(), undefined)
+  expect(lost.state()).toEqual({ failed: 'no-answer' })
+  await lost.close()
+})

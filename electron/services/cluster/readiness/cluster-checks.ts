@@ -1,0 +1,80 @@
+import type { ClusterHealth } from '#shared/cluster/contract'
+import { stoppedPhases } from '#shared/base/stopped-phases'
+import type { TerminalStatus } from '#shared/base/system-contract'
+import { oldBackupMs } from '#shared/backups/backups'
+import { troubleAt } from '../../../cluster/health/findings'
+import type { Connection } from '../../../cluster/model'
+import type { Clock } from '../../../terminal/clock'
+import type { Checks, Found } from '.'
+
+/** A cashier does not notice a faster confirmation. */
+const slowMs = 250
+/** Shares of the cluster's space. Above `much`, somebody should make room. Above `most`, it may run out tonight. */
+const usedShare = { much: 0.8, most: troubleAt.quotaShare }
+
+/** Checks the cluster's health and this terminal's view of it. */
+export function clusterChecks(options: {
+  connection: Pick<Connection, 'range'>
+  status(): TerminalStatus
+  health(): ClusterHealth
+  clock: Clock
+}): Pick<Checks, 'selling' | 'nodes' | 'disks' | 'space' | 'picture' | 'clocks' | 'backups' | 'values'> {
+  const { connection, status, health, clock } = options
+  const isStopped = () => stoppedPhases.includes(status().phase)
+  return {
+    async selling() {
+      // The last heartbeat may be seconds old, so make a read that needs a majority.
+      if (!isStopped()) await connection.range('', '\0', { limit: 1 })
+      const { phase, confirmMs: figure = 0 } = status()
+      if (isStopped()) return { is: 'not-ready', state: phase }
+      return { is: figure > slowMs ? 'mind' : 'ready', figure }
+    },
+    nodes() {
+      const { nodes } = health()
+      const unasked = nodes.filter(({ endpoint }) => endpoint === undefined)
+      const silent = nodes.filter(({ answers, endpoint }) => !answers && endpoint !== undefined)
+      if (silent.length === 0 && unasked.length > 0) return { ...about(unasked), state: 'no-address' }
+      return { ...about(silent), figure: nodes.length }
+    },
+    /** Applies the thresholds of etcd's own alerts to the last five minutes. */
+    disks() {
+      const known = health().nodes.filter(({ fsyncMs }) => fsyncMs !== undefined)
+      if (known.length === 0) return { is: 'ready', state: 'unknown' }
+      const slow = known.filter(
+        ({ fsyncMs = 0, commitMs = 0 }) => fsyncMs > troubleAt.fsyncMs || commitMs > troubleAt.commitMs,
+      )
+      const figure = Math.max(...known.flatMap(({ fsyncMs = 0, commitMs = 0 }) => [fsyncMs, commitMs]))
+      return { ...about(slow), figure }
+    },
+    space() {
+      const { fileBytes, quotaBytes } = health().space
+      if (fileBytes === undefined || quotaBytes === undefined) return { is: 'ready', state: 'unknown' }
+      const figure = fileBytes / quotaBytes
+      const is = figure > usedShare.most ? 'not-ready' : figure > usedShare.much ? 'mind' : 'ready'
+      return { is, figure }
+    },
+    picture() {
+      // Without a quorum, there is no way to tell whether the replica is current.
+      if (status().phase === 'no-quorum') return { is: 'unanswered' }
+      return { is: status().phase === 'stale' ? 'not-ready' : 'ready' }
+    },
+    clocks: () => about(status().clockDeviations.map(({ terminalId: name }) => ({ name }))),
+    backups() {
+      const { lastBackup, backupsFail } = health()
+      if (backupsFail) return { is: 'mind', state: 'failing' }
+      if (!lastBackup) return { is: 'mind', state: 'none' }
+      const figure = clock.now() - Date.parse(lastBackup.takenAt)
+      return { is: figure > oldBackupMs ? 'mind' : 'ready', figure }
+    },
+    values() {
+      const { unreadable } = status()
+      return { is: unreadable > 0 ? 'mind' : 'ready', figure: unreadable }
+    },
+  }
+}
+
+/** A warning that names the items in `wrong`, or `ready` if there are none. */
+const about = (wrong: readonly { name: string }[]): Found => ({
+  is: wrong.length > 0 ? 'mind' : 'ready',
+  names: wrong.map(({ name }) => name),
+})

@@ -1,0 +1,20 @@
+import { whyNotOnSale } from '#shared/events/event'
+import type { ReplicaState } from '../../../replica'
+import type { Found } from '.'
+
+const dayMs = 24 * 3_600_000
+
+/** Whether every event that begins within a day can be sold; `names` are those that cannot. */
+export function eventsAhead({ houses }: Pick<ReplicaState, 'houses'>, nowMs: number): Found {
+  let figure = 0
+  const names: string[] = []
+  for (const { event, ticketTypes } of houses.values()) {
+    if (!event || event.value.status === 'cancelled' || event.value.status === 'archived') continue
+    const beginsInMs = Date.parse(event.value.start) - nowMs
+    if (beginsInMs < 0 || beginsInMs > dayMs) continue
+    figure++
+    const types = [...ticketTypes.values()]
+    if (types.every(type => whyNotOnSale(event.value, type.value, nowMs))) names.push(event.value.name)
+  }
+  return { is: names.length > 0 ? 'not-ready' : 'ready', figure, names }
+}

@@ -1,0 +1,154 @@
+import type { ClusterHealth, ClusterNode, TaskState } from '#shared/cluster/contract'
+import type { Service } from '#shared/contract/service'
+import type { Node } from '../../cluster/health'
+import { mayFail } from '../../cluster/health/may-fail'
+import { type Told, toldState } from '../../replica'
+import { instantOf } from '../../terminal/clock'
+import { Diary, type DiaryOptions } from './diary'
+import { Changes, type Picture } from './events'
+import { History } from './history'
+import { type SpaceOptions, watchSpace } from './space'
+import { createTasks, type TaskOptions, type Tasks } from './tasks'
+
+/** The cluster as an admin sees it: what it means for selling, and how its nodes are. */
+export interface ClusterPanel extends Told<ClusterHealth>, Service<'cluster', 'history'> {
+  /** @throws Refusal `CLUSTER_BUSY`, `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS` */
+  begin: Tasks['begin']
+  callOff: Tasks['callOff']
+  clearLeftovers: Tasks['clearLeftovers']
+  /** Polls the nodes every second until the returned function is called. */
+  lookClosely(): () => void
+  close(): Promise<void>
+}
+
+export interface ClusterPanelOptions
+  extends Omit<TaskOptions, 'onChange'>,
+    Pick<SpaceOptions, 'fillings'>,
+    Pick<DiaryOptions, 'diary'> {
+  /** How long this terminal's guarded writes took, in milliseconds. */
+  confirmations: {
+    readonly last: { at: number; ms: number } | undefined
+    readonly lately: { medianMs: number; slowMs: number; count: number } | undefined
+  }
+  /** At all tills. */
+  openBaskets(): number
+  /** The terminal that ran the nodes, if it was closed. */
+  closedTill(): string | undefined
+  backups(): {
+    lastVerified?: ClusterHealth['lastBackup']
+    nextAt?: string | undefined
+    problem?: { reason: string } | undefined
+  }
+  /** Where this application's nodes store their data. */
+  dataDir: string
+}
+
+export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
+  const { health, confirmations, clock, log } = options
+  const changes = new Changes()
+  const history = new History()
+  const spaceOf = watchSpace({ ...options, dataDir: options.local && options.dataDir })
+  const diary = new Diary(options)
+  let task: TaskState | undefined
+
+  const noteEvents = (picture: Picture) => {
+    for (const event of changes.since(picture, clock.monotonic())) {
+      diary.note(event)
+      const isGood = ['quorum-back', 'node-back', 'mended', 'leader', 'joined'].includes(event.is)
+      log[isGood ? 'info' : 'warn'](
+        {
+          'event.action': `cluster-${event.is}`,
+          'service.node.name': event.node,
+          'event.reason': event.finding?.is,
+        },
+        'the cluster changed',
+      )
+    }
+  }
+
+  const look = (): ClusterHealth => {
+    const nodes = health.nodes.map(node => nodeOf(node, health.nodes))
+    // Before the nodes were asked for the first time there is nothing to compare with.
+    const at = instantOf(clock)
+    if (nodes.length > 0) {
+      noteEvents({ quorum: health.quorum, nodes, closedTill: options.closedTill() })
+      history.note(nodes, at, clock.monotonic())
+    }
+    const { last, lately } = confirmations
+    const { lastVerified, nextAt, problem } = options.backups()
+    return {
+      at,
+      nodes,
+      events: [...diary.events],
+      mayFail: mayFail(nodes.filter(({ votes }) => votes)),
+      ...spaceOf(nodes),
+      ...(last && { lastWrite: { ...last, at: new Date(last.at).toISOString() } }),
+      ...(lately && { confirmation: lately }),
+      openBaskets: options.openBaskets(),
+      runBy: options.runBy,
+      task,
+      lastBackup: lastVerified,
+      nextBackupAt: nextAt,
+      backupsFail: problem !== undefined && problem.reason !== 'undone',
+      mayMaintain: health.mayMaintain,
+    }
+  }
+  const { set, ...told } = toldState(look())
+  const tasks = createTasks({
+    ...options,
+    onChange(state) {
+      task = state
+      set(look())
+    },
+  })
+  const stopListening = health.onChange(() => set(look()))
+
+  return {
+    ...told,
+    history: async () => ({ nodes: history.nodes }),
+    begin: tasks.begin,
+    callOff: tasks.callOff,
+    clearLeftovers: tasks.clearLeftovers,
+    lookClosely: health.lookClosely,
+    async close() {
+      stopListening()
+      await diary.close()
+    },
+  }
+}
+
+function nodeOf(node: Node, all: readonly Node[]): ClusterNode {
+  const { name, endpoint, computer, memberId, votes, status, since, pace, findings } = node
+  const known = {
+    name,
+    endpoint,
+    computer,
+    memberId,
+    votes,
+    findings: [...findings],
+    ...(since > 0 && { since: new Date(since).toISOString() }),
+  }
+  if (!status?.answers) return { ...known, answers: false, problem: status?.problem }
+  const { version, raftTerm, appliedIndex, dbSizeBytes, dbInUseBytes, alarms, roundTripMs } = status
+  const furthest = Math.max(...all.map(each => (each.status?.answers && each.status.raftIndex) || 0))
+  const { quotaBytes, fsyncMs, commitMs, peerMs, ...counts } = pace ?? {}
+  return {
+    ...known,
+    answers: true,
+    ...(status.leader !== undefined && {
+      role: status.leader ? 'leader' : status.learner ? 'learner' : 'follower',
+    }),
+    ...(appliedIndex !== undefined && { behind: Math.max(0, furthest - appliedIndex) }),
+    version,
+    term: raftTerm,
+    alarms,
+    roundTripMs,
+    fsyncMs,
+    commitMs,
+    peerMs,
+    dbSizeBytes,
+    dbInUseBytes,
+    quotaBytes,
+    ...counts,
+  }
+}

@@ -1,0 +1,156 @@
+import type { VoucherSettings } from '#shared/codes/contract'
+import type { Input, Service } from '#shared/contract/service'
+import { joined } from '#shared/base/folded'
+import { Refusal } from '#shared/contract/refusals'
+import type { Compare, Connection } from '../../cluster/model'
+import { type Decoded, keyspace, prefixEnd } from '../../keyspace'
+import { withChangedFields } from '../../terminal/changed-fields'
+import { type EditOptions, editRecord, found } from '../../terminal/edit-record'
+import { isBlank, type StoredGift } from './gift-card'
+import { allCodes, type CodeKind, storedCode } from './stored-code'
+import { createArticles } from './articles'
+import { type RecogniseOptions, recognise } from './recognise'
+
+/**
+ * Vouchers and gift cards, as a manager makes them. Selling spends them. A step sent again with its `operationId` is
+ * the same step, and answers with the current record.
+ */
+export type Codes = Service<'codes'>
+
+export function createCodes(options: EditOptions & RecogniseOptions): Codes {
+  const { connection } = options
+  /** Lists one page of codes. Unreadable records are skipped and left to the admin. */
+  const listed = async <T>(
+    kind: CodeKind & { decode(text: string): Decoded<T> },
+    { startsWith, after, limit }: Input<'codes', 'gifts'>,
+  ) => {
+    const typed = joined(startsWith)
+    const { codes } = await allCodes(connection, kind)
+    const fitting = codes.filter(code => code > (after ?? '') && joined(code).startsWith(typed))
+    const more = fitting.length > limit
+    const read = await Promise.all(fitting.slice(0, limit).map(code => connection.get(kind.key(code))))
+    const kvs = read.filter(kv => kv !== undefined)
+    const readable = kvs.flatMap(kv => {
+      const [code] = kind.parts(kv.key) ?? []
+      const decoded = kind.decode(kv.value)
+      return code !== undefined && decoded.ok ? [{ code, ...decoded.value }] : []
+    })
+    return { readable, more }
+  }
+
+  return {
+    ...createArticles(options),
+
+    async vouchers(part) {
+      const { readable, more } = await listed(keyspace.voucher, part)
+      return { vouchers: readable, more }
+    },
+
+    async gifts(part) {
+      const { readable, more } = await listed(keyspace.gift, part)
+      return { gifts: readable, more }
+    },
+
+    async gift({ code: typed }) {
+      const code = await storedCode(connection, keyspace.gift, typed)
+      const kv = await connection.get(keyspace.gift.key(code))
+      if (!kv) throw new Refusal('NOT_FOUND', { what: 'gift card', id: code })
+      return giftCard(code, keyspace.gift.read(kv))
+    },
+
+    async giftsOwed() {
+      const owedMinor: Record<string, number> = {}
+      for await (const { kvs } of connection.pages(keyspace.gift.prefix()))
+        for (const { value } of kvs) {
+          const gift = keyspace.gift.decode(value)
+          if (gift.ok)
+            owedMinor[gift.value.currency] = (owedMinor[gift.value.currency] ?? 0) + gift.value.balanceMinor
+        }
+      return { owedMinor }
+    },
+
+    async voucher({ code: typed }) {
+      const code = await storedCode(connection, keyspace.voucher, typed)
+      const kv = await connection.get(keyspace.voucher.key(code))
+      if (!kv) throw new Refusal('NOT_FOUND', { what: 'voucher', id: code })
+      return { code, ...keyspace.voucher.read(kv) }
+    },
+
+    recognise: async ({ readings }) => ({ known: await recognise(options, readings) }),
+
+    async issueGift(by, { operationId, code, amountMinor, currency }) {
+      const edit = { kind: keyspace.gift, key: keyspace.gift.key(code), by, what: code, operationId }
+      const gift = await editRecord(options, edit, async stored => {
+        const compare =
+          stored && isBlank(stored, currency) ? [] : await unused(connection, keyspace.gift, code)
+        const value = { balanceMinor: amountMinor, issuedMinor: amountMinor, currency }
+        return { value, compare, action: 'gift-issued', detail: { amountMinor, currency } }
+      })
+      return giftCard(code, gift)
+    },
+
+    async cancelGift(by, { operationId, code }) {
+      const edit = { kind: keyspace.gift, key: keyspace.gift.key(code), by, what: code, operationId }
+      const cancelled = await editRecord(options, edit, stored => {
+        const gift = found(stored, 'gift card', code)
+        if (gift.state === 'cancelled') return { value: gift }
+        if (gift.orderId) throw new Refusal('GIFT_IS_SOLD', { code })
+        // What refunds have added to the card stays the customer's.
+        const amountMinor = Math.min(gift.balanceMinor, gift.issuedMinor)
+        const left = {
+          balanceMinor: gift.balanceMinor - amountMinor,
+          issuedMinor: gift.issuedMinor - amountMinor,
+        }
+        const value: StoredGift = { ...gift, ...left, state: 'cancelled' }
+        return { value, action: 'gift-cancelled', detail: { amountMinor, currency: gift.currency } }
+      })
+      return giftCard(code, cancelled)
+    },
+
+    async setVoucher(by, { operationId, code, seen, wanted }) {
+      const edit = { kind: keyspace.voucher, key: keyspace.voucher.key(code), by, what: code, operationId }
+      const voucher = await editRecord(options, edit, async stored => {
+        if (!seen)
+          return {
+            value: { uses: 0, ...wanted },
+            compare: await unused(connection, keyspace.voucher, code),
+            action: 'voucher-set',
+            detail: wanted,
+          }
+        const before = found(stored, 'voucher', code)
+        const next = withChangedFields(code, { now: allOf(before), seen: allOf(seen), wanted: allOf(wanted) })
+        return next
+          ? { value: { ...before, ...next }, action: 'voucher-set', detail: next }
+          : { value: before }
+      })
+      return { code, ...voucher }
+    },
+  }
+}
+
+const giftCard = (code: string, { v: _version, ...gift }: StoredGift) => ({ code, ...gift })
+
+/** Includes undefined fields, because clearing a field is a change too. */
+function allOf({ name, discount, maxUses, from, until, eventIds }: VoucherSettings) {
+  return { name, discount, maxUses, from, until, eventIds }
+}
+
+/**
+ * @returns the compare that no code was made since.
+ * @throws Refusal `CODE_TAKEN` where one differs only in capitals or hyphens
+ */
+async function unused(connection: Connection, kind: CodeKind, wanted: string): Promise<Compare[]> {
+  const { codes, revision } = await allCodes(connection, kind)
+  const meant = joined(wanted)
+  const code = codes.find(own => joined(own) === meant)
+  if (code !== undefined) throw new Refusal('CODE_TAKEN', { code })
+  return [
+    {
+      key: kind.prefix(),
+      rangeEnd: prefixEnd(kind.prefix()),
+      target: 'create',
+      is: '<',
+      revision: revision + 1,
+    },
+  ]
+}

@@ -1,0 +1,13 @@
+import type { Service } from '#shared/contract/service'
+import type { Unattended } from '../selling/unattended'
+
+export const cashier = { username: 'second.cashier', name: 'Róisín Furlong', role: 'cashier' } as const
+
+/** Her terminal. It runs in the till's process, with its own id, ledger, journal and tray. */
+export interface Desk extends Unattended {
+  drawers: Service<
+    'drawers',
+    'open' | 'interim' | 'count' | 'close',
+    { username: string; role: 'cashier' | 'manager' }
+  >
+}

@@ -1,0 +1,44 @@
+import { newId } from '#shared/base/ids'
+import { markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
+import { drawerKey } from '../../keyspace'
+import { caughtUp } from '../../terminal/caught-up'
+import { houseDay } from '../../terminal/house-day'
+import { hostOf } from '../selling/unattended'
+import type { Uses } from '../../terminal/uses'
+import { cashier, type Desk } from './desk'
+
+/** Far from the trays that the counter suggests to a person. */
+const firstTray = 9
+
+/** Her open shifts in this till's process. Another till of the demonstration may have her at work too. */
+export function shiftsOf({ replica: { state }, terminalId }: Uses<'replica' | 'terminalId'>): Shift[] {
+  const isHere = ({ stints }: Shift) =>
+    hostOf(state, stints[0]?.terminalId ?? '') === hostOf(state, terminalId)
+  return [...state.drawers.values()].flatMap(({ shift }) =>
+    shift?.drawer !== safe && shift?.cashier === cashier.username && isHere(shift) ? shift : [],
+  )
+}
+
+/** Opens a shift for her, unless today's is in her till. Her customers pay exactly, so she needs no float. */
+export async function beInShift(desk: Desk): Promise<void> {
+  const { state } = desk.replica
+  const today = houseDay(state, desk.clock.now())
+  if (shiftsOf(desk).some(shift => tillOf(shift) === desk.terminalId && shift.day >= today)) return
+  await closeShifts(desk)
+  let drawer = firstTray
+  while (state.drawers.get(drawerKey(drawer))?.shift) drawer++
+  await desk.drawers.open(cashier, { operationId: newId(), drawer, floatMinor: 0 })
+}
+
+/** Counts and closes each shift of hers, with its Z report. */
+export async function closeShifts(desk: Desk): Promise<void> {
+  await caughtUp(desk)
+  for (const open of shiftsOf(desk)) {
+    const step = () => ({ operationId: newId(), shift: markOf(open) })
+    // She has no coins to count, so she reads the expected cash, which only a manager's X report shows.
+    const { report } = await desk.drawers.interim({ ...cashier, role: 'manager' }, step())
+    const cash = Object.fromEntries(report.sections.map(own => [own.currency, own.expectedMinor ?? 0]))
+    await desk.drawers.count(cashier, { ...step(), counted: { cash } })
+    await desk.drawers.close(cashier, step())
+  }
+}

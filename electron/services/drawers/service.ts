@@ -1,0 +1,126 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { DrawersState, ProvisionalCount } from '#shared/drawers/contract'
+import type { ProcedureName, Service } from '#shared/contract/service'
+import type { LastNumbers } from '#shared/drawers/last-numbers'
+import { markOf, safe, tillOf, usualRules } from '#shared/drawers/shift'
+import { ClusterFailure } from '../../cluster/model'
+import { drawerKey, keyspace } from '../../keyspace'
+import { drawerRulesOf, houseCurrency, type Told, toldState } from '../../replica'
+import { withChangedFields } from '../../terminal/changed-fields'
+import { instantOf } from '../../terminal/clock'
+import type { DrawerDone } from './drawer-done'
+import { editRecord } from '../../terminal/edit-record'
+import { houseDay } from '../../terminal/house-day'
+import type { Kept } from '../../terminal/kept'
+import type { TerminalParts } from '../../terminal/uses'
+import { createClosings } from './closing'
+import { createCounting } from './counting'
+import { openGivenNumbers } from './given-numbers'
+import { createMovements, type Witnesses } from './movements'
+import type { DrawerOptions, Staff } from './options'
+import { openProvisionalCounts } from './provisional'
+import { createShifts, requireReach } from './shifts'
+
+/** The house's drawers: their shifts, movements, counts and Z reports. */
+export interface Drawers extends Service<'drawers', Exclude<ProcedureName<'drawers'>, 'state'>, Staff> {
+  readonly state: Told<DrawersState>
+  /** What a step on the drawers needs beside the till's parts. Settlements are such steps too. */
+  readonly forSteps: Pick<DrawerOptions, 'given' | 'tell'>
+  /** Calls `listener` after each step at this till. The listener must not throw. */
+  onDone(listener: (done: DrawerDone) => void): void
+  /** Whether a provisional count of the shift waits, so that nothing more may be sold into it. */
+  isCounted(shift: number): boolean
+  stop(): Promise<void>
+}
+
+interface DrawersOptions extends TerminalParts {
+  witnesses: Witnesses
+  provisionalCounts: Kept<ProvisionalCount[]>
+  givenNumbers: Kept<LastNumbers>
+}
+
+export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
+  const { replica, terminalId, clock, witnesses, provisionalCounts: kept } = parts
+  const listeners: ((done: DrawerDone) => void)[] = []
+  const forSteps: Drawers['forSteps'] = {
+    given: await openGivenNumbers(parts, parts.givenNumbers),
+    tell(done) {
+      if (done) for (const listener of listeners) listener(done)
+    },
+  }
+  const options: DrawerOptions = { ...parts, ...forSteps }
+  const counting = createCounting(options)
+  const closings = createClosings(options)
+  const onChange = () => {
+    const now = stateOf(parts, provisional.list())
+    if (!isDeepStrictEqual(now, state.state())) state.set(now)
+  }
+  const provisional = await openProvisionalCounts({ ...options, kept, counting, closings, onChange })
+  const state = toldState(stateOf(parts, provisional.list()))
+  // Heartbeats bring the change of the business day.
+  const stopListening = replica.onChange(({ anew, drawers, welcome, presences }) => {
+    if (anew || drawers || welcome || presences.has(terminalId)) onChange()
+  })
+
+  return {
+    ...createShifts(options),
+    ...createMovements({ ...options, witnesses }),
+    ...closings,
+    interim: counting.interim,
+    toCount: counting.toCount,
+    activity: counting.activity,
+    spotCount: counting.spotCount,
+    async count(by, step) {
+      const { operationId, counted } = step
+      const waiting = provisional.list().find(own => own.shift.number === step.shift.number)
+      if (waiting) return { is: 'provisional', count: waiting }
+      try {
+        await counting.record(by, step)
+      } catch (error) {
+        const shift = replica.state.drawers.get(drawerKey(step.shift.drawer))?.shift
+        // Other tills may go on selling into their trays and dropping into the safe, so those counts would not hold.
+        const isAtHand =
+          shift?.number === step.shift.number &&
+          shift.drawer !== safe &&
+          (tillOf(shift) ?? terminalId) === terminalId
+        if (!(error instanceof ClusterFailure) || error.kind === 'refused' || !isAtHand) throw error
+        requireReach(by, shift, terminalId)
+        const count = { operationId, shift: markOf(shift), counted, at: instantOf(clock), by: by.username }
+        return { is: 'provisional', count: await provisional.add(count) }
+      }
+      return counting.compare(step.shift)
+    },
+    async setRules(by, { seen, wanted }) {
+      const kind = keyspace.config.drawers
+      const what = 'the drawers'
+      await editRecord(options, { kind, key: kind.key(), by, what }, (now = usualRules) => {
+        const value = withChangedFields(what, { now, seen, wanted })
+        return value ? { value, action: 'drawer-rules-set', detail: value } : { value: now }
+      })
+    },
+    state,
+    forSteps,
+    onDone: listener => void listeners.push(listener),
+    isCounted: number => provisional.list().some(({ shift }) => shift.number === number),
+    stop() {
+      stopListening()
+      return provisional.close()
+    },
+  }
+}
+
+function stateOf(
+  { replica: { state }, terminalId, clock }: TerminalParts,
+  provisional: ProvisionalCount[],
+): DrawersState {
+  const drawers = [...state.drawers.values()].sort((one, other) => one.number - other.number)
+  return {
+    rules: drawerRulesOf(state),
+    today: houseDay(state, clock.now()),
+    currency: houseCurrency(state),
+    drawers,
+    here: drawers.find(({ shift }) => tillOf(shift) === terminalId)?.number,
+    provisional,
+    people: Object.fromEntries([...state.staff.values()].map(({ username, name }) => [username, name])),
+  }
+}

@@ -1,0 +1,129 @@
+import type { Input, ProcedureName, Service } from '#shared/contract/service'
+import { newId } from '#shared/base/ids'
+import { Refusal } from '#shared/contract/refusals'
+import { keyspace } from '../../keyspace'
+import { instantOf } from '../../terminal/clock'
+import { found } from '../../terminal/edit-record'
+import type { TerminalParts } from '../../terminal/uses'
+import { type Cancellations, createCancellations, type RefundEvent } from './cancellation'
+import { setCapacity } from './capacity'
+import { editEvent, editType, isToSet } from './edits'
+import { editList } from './lists/editing'
+import { createEvent, editDetails, removeEvent } from './making'
+import { createEventParts } from './parts'
+import { createPriceEdits } from './prices'
+import { createProductions } from './productions'
+
+type ReadFromReplica = 'feed' | 'programme' | 'house' | 'search' | 'list' | 'choices' | 'lists'
+
+/** Creates and edits events while selling goes on. No hold can miss an edit. */
+export interface Events extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {
+  readonly cancellations: Cancellations
+  close(): void
+}
+
+interface EventsOptions extends TerminalParts {
+  random?: () => number
+  refundEvent: RefundEvent
+}
+
+export function createEvents(options: EventsOptions): Events {
+  const { connection, replica, terminalId, clock, book, log, random = Math.random } = options
+  const cancellations = createCancellations({ ...options, random })
+
+  return {
+    cancellations,
+    ...createEventParts(options),
+    ...createPriceEdits(options),
+    ...createProductions(options),
+    editList: (by, step) => editList(options, by, step),
+    create: (by, event) => createEvent(options, by, event),
+    edit: (by, step) => editDetails(options, by, step),
+    remove: (by, { eventId }) => removeEvent(options, by, eventId),
+
+    setTicketTypeState: (by, { eventId, type, state }) =>
+      editType(options, by, { eventId, type }, value => ({
+        value: { ...value, state },
+        action: 'sale-state-set',
+        detail: { state },
+      })),
+
+    setLimit: (by, { perOrder, seenPerOrder, ...step }) =>
+      editType(options, by, step, value => {
+        const { perOrder: before, ...limits } = value.limits
+        const now = before ?? null
+        if (!isToSet(value.name, { now, seen: seenPerOrder, wanted: perOrder })) return { value }
+        return {
+          value: { ...value, limits: perOrder === null ? limits : { ...limits, perOrder } },
+          action: 'limit-set',
+          detail: { perOrder, before },
+        }
+      }),
+
+    setTicketTypeWindow: (by, { from, until, ...step }) =>
+      editType(options, by, step, value => ({
+        value: inWindow(value, { from, until }),
+        action: 'sales-window-set',
+        detail: { from, until },
+      })),
+
+    setSalesWindow: (by, { eventId, from, until }) =>
+      editEvent(options, by, eventId, value => ({
+        value: inWindow(value, { from, until }),
+        action: 'sales-window-set',
+        detail: { from, until },
+      })),
+
+    setEventState: (by, { eventId, state }) =>
+      editEvent(options, by, eventId, value => {
+        if (value.status === 'cancelled')
+          throw new Refusal('NOT_ON_SALE', { name: value.name, reason: 'cancelled' })
+        return { value: { ...value, status: state }, action: 'event-state-set', detail: { state } }
+      }),
+
+    setCapacity: (by, step) => setCapacity({ connection, replica, book }, by, step),
+
+    /**
+     * Stops an event for good. The same step closes its ticket types, which every hold compares. Existing holds are
+     * freed next, so no basket with its tickets can be paid. This terminal or another then refunds the orders one by
+     * one. A second call makes this terminal responsible for the refunds.
+     */
+    async cancel(by, { eventId }) {
+      const cancelled = await editEvent(options, by, eventId, value => {
+        const before = value.cancellation
+        if (before?.done || before?.terminalId === terminalId) return { value }
+        const cancellation = before
+          ? { ...before, terminalId }
+          : { operationId: newId(), terminalId, by: by.username, at: instantOf(clock), done: false }
+        return {
+          value: { ...value, status: 'cancelled', cancellation },
+          action: 'event-cancelled',
+          detail: { name: value.name, operationId: cancellation.operationId },
+        }
+      })
+      await cancellations.freeBaskets(eventId)
+      const kv = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
+      // The refunds take time, so they run in the background.
+      replica
+        .reached(kv.modRevision)
+        .then(() => cancellations.look())
+        .catch((error: unknown) => {
+          log.error(
+            { 'event.action': 'cancellation-failed', err: error },
+            'could not continue with a cancelled event; will try again',
+          )
+        })
+      return cancelled
+    },
+
+    close: () => cancellations.close(),
+  }
+}
+
+function inWindow<T extends { salesFrom?: string | undefined; salesUntil?: string | undefined }>(
+  value: T,
+  { from, until }: Omit<Input<'events', 'setSalesWindow'>, 'eventId'>,
+): T {
+  const { salesFrom: _from, salesUntil: _until, ...rest } = value
+  return { ...rest, ...(from && { salesFrom: from }), ...(until && { salesUntil: until }) } as T
+}

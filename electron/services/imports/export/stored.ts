@@ -1,0 +1,47 @@
+import type { Order } from '#shared/orders/order'
+import type { Connection } from '../../../cluster/model'
+import { type Decoded, keyspace } from '../../../keyspace'
+import type { Log } from '../../../logging/log'
+import { venueOf } from '../../../replica'
+import { entriesOf } from '../../events/lists/entries'
+import { listKeys } from '../file/shapes'
+import { allUnder } from '../house/run'
+import { houseNow } from '../house/terms'
+
+interface Kind<Value> {
+  prefix(): string
+  parts(key: string): string[] | undefined
+  decode(text: string): Decoded<Value>
+}
+
+export type Stored = Awaited<ReturnType<typeof storedNow>>
+
+/** What an export is made from, at one revision. It leaves out what cannot be read: the audit reports that. */
+export async function storedNow(connection: Connection, log: Log) {
+  const house = await houseNow(connection, log)
+  const { revision } = await connection.range('', '\0', { limit: 1 })
+  const keyed = async <Value>(kind: Kind<Value>) =>
+    (await allUnder(connection, kind.prefix(), { revision })).flatMap(({ key, value }) => {
+      const decoded = kind.decode(value)
+      return decoded.ok ? [{ parts: kind.parts(key) ?? [], value: decoded.value }] : []
+    })
+  const values = async <Value>(kind: Kind<Value>) => (await keyed(kind)).map(({ value }) => value)
+  const timeZone = venueOf(house)?.timeZone ?? 'UTC'
+  return {
+    timeZone,
+    /** Those in which imported dates were read. */
+    importZones: (await values(keyspace.importRun)).map(({ terms }) => terms.timeZone),
+    users: await values(keyspace.user),
+    events: await values(keyspace.event),
+    areas: await values(keyspace.area),
+    sections: await values(keyspace.section),
+    ticketTypes: await values(keyspace.ticketType),
+    orders: (await values(keyspace.order)).filter((order): order is Order => order.status === 'sold'),
+    favourites: await keyed(keyspace.favourite),
+    notifications: await keyed(keyspace.notification),
+    lists: Object.entries(listKeys).map(([list, key]): [string, string[]] => [
+      key,
+      entriesOf(house, list as keyof typeof listKeys, Date.now()).map(({ name }) => name),
+    ]),
+  }
+}

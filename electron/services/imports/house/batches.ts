@@ -1,0 +1,54 @@
+import type { Compare, Op } from '../../../cluster/model'
+import { prefixEnd } from '../../../keyspace'
+
+/** Writes that belong together, such as an order with its claims, and what must hold for them. */
+export interface Unit {
+  guards: Compare[]
+  ops: Op[]
+}
+
+/** What `packed` can nest into one transaction, and well below etcd's 1.5 MiB. */
+const atMost = { guards: 96, ops: 2_900, characters: 400_000 }
+
+/** No key under `prefix` exists, or none from the key `from` on. */
+export const noneUnder = (prefix: string, from = prefix): Compare => ({
+  key: from,
+  rangeEnd: prefixEnd(prefix),
+  target: 'create',
+  is: '=',
+  revision: 0,
+})
+
+/**
+ * Joins whole units into what one transaction carries. Of the guards that end at the same key the first one counts,
+ * and of the writes to one key the last.
+ */
+export function* batchesOf(units: Iterable<Unit>): Generator<Unit> {
+  const guards = new Map<string, Compare>()
+  const ops = new Map<unknown, Op>()
+  let characters = 0
+  const batch = () => ({ guards: [...guards.values()], ops: [...ops.values()] })
+  for (const unit of units) {
+    const size = unit.ops.reduce(
+      (sum, op) => sum + (op.op === 'put' ? op.key.length + op.value.length : 100),
+      0,
+    )
+    const isFull =
+      guards.size + unit.guards.length > atMost.guards ||
+      ops.size + unit.ops.length > atMost.ops ||
+      characters + size > atMost.characters
+    if (isFull && ops.size > 0) {
+      yield batch()
+      guards.clear()
+      ops.clear()
+      characters = 0
+    }
+    for (const guard of unit.guards) {
+      const end = 'rangeEnd' in guard ? guard.rangeEnd : guard.key
+      if (!guards.has(end)) guards.set(end, guard)
+    }
+    for (const op of unit.ops) ops.set('key' in op ? op.key : op, op)
+    characters += size
+  }
+  if (ops.size > 0) yield batch()
+}

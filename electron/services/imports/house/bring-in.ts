@@ -1,0 +1,42 @@
+import type { KeyValue } from '../../../cluster/model'
+import { keyspace } from '../../../keyspace'
+import { commandActor, commandBook } from '../../../cli/trail'
+import { draftUnit, withStatus } from './events'
+import { orderUnits } from './orders'
+import { peopleUnits, wishUnits } from './people'
+import { allUnder, type Run } from './run'
+import type { Missing } from './survey'
+
+/** Writes what is missing. The events go on sale last. */
+export async function bringIn(run: Run, missing: Missing, hashesFully: boolean): Promise<void> {
+  const { connection } = run
+  const { importId, terms } = run.record
+  await run.enter('writing')
+  await run.write(await peopleUnits(missing.users, hashesFully, new Date().toISOString()))
+  await run.write(missing.events.map(event => draftUnit(event, terms)))
+  const ledger = await connection.get(keyspace.ledger.key(importId))
+  await run.write(orderUnits(missing.sales, run.record, ledger && keyspace.ledger.edit(ledger)))
+  await run.write(wishUnits(missing, Date.now()))
+  const isOurDraft = (kv: KeyValue) =>
+    run.wroteAt(kv.modRevision) && keyspace.event.read(kv).status === 'draft'
+  const events = await allUnder(connection, keyspace.event.prefix())
+  await run.write(events.filter(isOurDraft).map(kv => withStatus(kv, 'on-sale')))
+  await finish(run, 'done')
+}
+
+/** Notes the end in the audit trail of the commands, once, and then in the import's record. */
+export async function finish(run: Run, state: 'done' | 'taken-back'): Promise<void> {
+  const { importId } = run.record
+  await commandBook(run.connection).administer({
+    operationId: `${importId}.${state}`,
+    compare: [],
+    success: [],
+    entry: {
+      actor: commandActor().username,
+      subject: keyspace.importRun.key(importId),
+      action: state === 'done' ? 'imported' : 'import-taken-back',
+      detail: {},
+    },
+  })
+  await run.enter(state)
+}

@@ -1,0 +1,103 @@
+import { hash } from 'node:crypto'
+import { v7 } from 'uuid'
+import type { TicketLine } from '#shared/orders/order'
+import { put } from '../../../cluster/txn'
+import { openBooks, type PastSale, saleEntries } from '../../../demo/books'
+import { claimKey, keyspace, type Ledger } from '../../../keyspace'
+import type { StoredImport } from '../../../keyspace/imports'
+import type { Offer, Sale } from '../file/shop'
+import { noneUnder, type Unit } from './batches'
+import type { Terms } from './terms'
+
+/** One transaction carries an order of this size. A larger purchase becomes several orders. */
+const orderAtMost = { tickets: 2_000, types: 90 }
+const dayMs = 86_400_000
+const seller = 'TickETCD'
+
+/**
+ * The sales as orders of the import's own till, in the order of their dates. The same file and record always give the
+ * same orders, so those that `ledger` counts are skipped.
+ */
+export function* orderUnits(sales: readonly Sale[], record: StoredImport, ledger?: Ledger): Generator<Unit> {
+  const books = openBooks(record.importId, ledger)
+  let skipped = 0
+  for (const sale of pastSales(sales, record)) {
+    if (skipped++ < (ledger?.lastOrder ?? 0)) continue
+    const firsts = sale.lines.filter((line, n) => line.areaId !== sale.lines[n - 1]?.areaId)
+    yield {
+      guards: firsts.map(line => noneUnder(keyspace.claim.prefix(line.eventId, line.areaId), claimKey(line))),
+      ops: [...saleEntries(books, sale), books.ledger()].map(({ key, value }) => put(key, value)),
+    }
+  }
+}
+
+function* pastSales(
+  sales: readonly Sale[],
+  { importId, startedAt, terms }: StoredImport,
+): Generator<PastSale> {
+  // TickETCD's generator dates purchases in the future. They must be in no day to come, nor in today.
+  const nowMs = Date.parse(startedAt)
+  const dated = sales.map(sale => {
+    const saidMs = sale.purchase?.date.atMs ?? Math.min(sale.event.date.atMs, nowMs - dayMs)
+    return { sale, atMs: saidMs > nowMs ? nowMs - dayMs : saidMs }
+  })
+  const taken = new Map<Offer, number>()
+  let count = 0
+  for (const { sale, atMs } of dated.sort((a, b) => a.atMs - b.atMs)) {
+    const { purchase } = sale
+    const at = new Date(atMs).toISOString()
+    for (const lines of inOrders(linesOf(sale, taken, terms)))
+      yield {
+        orderId: v7({ msecs: atMs, random: hash('sha256', `${importId} ${nowMs} ${count++}`, 'buffer') }),
+        startedAt: at,
+        settledAt: at,
+        seller,
+        sellerName: seller,
+        buyer: purchase?.buyer.username,
+        currency: terms.currency,
+        lines,
+        // The money went through no drawer, card terminal or account of this house.
+        paid: { method: 'other' },
+        imported: purchase && { date: purchase.date.text, n: purchase.n },
+      }
+  }
+}
+
+/** Takes the next free slots. */
+function* linesOf({ event, tickets }: Sale, taken: Map<Offer, number>, terms: Terms): Generator<TicketLine> {
+  const eventStart = new Date(event.date.atMs).toISOString()
+  for (const { offer, quantity } of tickets) {
+    const first = taken.get(offer) ?? 0
+    taken.set(offer, first + quantity)
+    for (let slot = first; slot < first + quantity; slot++)
+      yield {
+        eventId: event.eventId,
+        areaId: offer.type,
+        slot,
+        areaName: offer.name,
+        placeLabel: offer.name,
+        eventName: event.name,
+        eventStart,
+        ticketType: offer.type,
+        ticketName: offer.name,
+        priceType: terms.priceType,
+        priceName: terms.priceName,
+        priceMinor: offer.price,
+      }
+  }
+}
+
+function* inOrders(all: Iterable<TicketLine>): Generator<TicketLine[]> {
+  let lines: TicketLine[] = []
+  let types = 0
+  for (const line of all) {
+    if (lines.length === orderAtMost.tickets || types === orderAtMost.types) {
+      yield lines
+      lines = []
+      types = 0
+    }
+    if (line.areaId !== lines.at(-1)?.areaId) types++
+    lines.push(line)
+  }
+  yield lines
+}

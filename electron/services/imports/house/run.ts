@@ -1,0 +1,83 @@
+import { setImmediate as immediate } from 'node:timers/promises'
+import { newId } from '#shared/base/ids'
+import { sendUntilAnswered } from '../../../cluster/bulk'
+import type { Compare, Connection, KeyValue, Op } from '../../../cluster/model'
+import { packed, put, unchanged } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import type { StoredImport } from '../../../keyspace/imports'
+import { CommandFailure } from '../../../cli/command'
+import { batchesOf, type Unit } from './batches'
+
+/**
+ * Writes for one import, one transaction after another. Each leaves a house that passes the audit, so a run may die
+ * anywhere.
+ */
+export interface Run {
+  readonly connection: Connection
+  readonly record: StoredImport
+  /** Whether this import wrote at that revision. */
+  wroteAt(revision: number): boolean
+  /** @throws CommandFailure if a guard does not hold, or after Ctrl+C */
+  write(units: Iterable<Unit>): Promise<void>
+  enter(state: StoredImport['state']): Promise<void>
+}
+
+/** @param kv the stored record; none for an import that has written nothing yet */
+export function openRun(
+  connection: Connection,
+  from: { kv: KeyValue } | { fresh: Omit<StoredImport, 'runId'> },
+  signal: AbortSignal,
+): Run {
+  const runId = newId()
+  let record = { ...('kv' in from ? keyspace.importRun.edit(from.kv) : from.fresh), runId } as StoredImport
+  let last = 'kv' in from ? from.kv.modRevision : 0
+  const revisions = new Set(last ? [...record.revisions, last] : [])
+  const key = keyspace.importRun.key(record.importId)
+  if ('kv' in from && !revisions.has(from.kv.createRevision))
+    throw new CommandFailure(
+      `The import ${record.importId} was copied from another cluster, and stays as it is.`,
+    )
+
+  async function send(guards: readonly Compare[], ops: readonly Op[], state = record.state) {
+    if (signal.aborted) throw new CommandFailure('Stopped. Run the same command again to continue.')
+    const next = { ...record, state, revisions: [...revisions] }
+    const value = keyspace.importRun.encode(next)
+    const txn = packed({ compare: [unchanged(key, last), ...guards], success: [...ops, put(key, value)] })
+    const { succeeded, revision } = await sendUntilAnswered(connection, txn)
+    const stored = succeeded ? { value, modRevision: revision } : await connection.get(key)
+    if (stored?.value !== value)
+      throw new CommandFailure('Somebody else changed the same data meanwhile. Run the same command again.')
+    record = next
+    last = stored.modRevision
+    revisions.add(last)
+  }
+
+  return {
+    connection,
+    get record() {
+      return record
+    },
+    wroteAt: revision => revisions.has(revision),
+    async write(units) {
+      // The next batch is made while the cluster stores this one.
+      const batches = batchesOf(units)
+      for (let batch = batches.next(); !batch.done; )
+        [, batch] = await Promise.all([
+          send(batch.value.guards, batch.value.ops),
+          immediate().then(() => batches.next()),
+        ])
+    },
+    enter: state => send([], [], state),
+  }
+}
+
+/** Every key under `prefix`. */
+export async function allUnder(
+  connection: Connection,
+  prefix: string,
+  options: { keysOnly?: boolean; revision?: number } = {},
+): Promise<KeyValue[]> {
+  const pages: KeyValue[][] = []
+  for await (const { kvs } of connection.pages(prefix, options)) pages.push(kvs)
+  return pages.flat()
+}

@@ -1,0 +1,65 @@
+import { isSameName } from '#shared/events/house-lists'
+import { sendUntilAnswered } from '../../../cluster/bulk'
+import type { Connection } from '../../../cluster/model'
+import { absent, put, unchanged } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import type { StoredImport } from '../../../keyspace/imports'
+import type { Log } from '../../../logging/log'
+import { createReplica, houseCurrency, type ReplicaState, venueOf } from '../../../replica'
+import { systemClock } from '../../../terminal/clock'
+import { entriesOf, listSetting, withEntries } from '../../events/lists/entries'
+import { firstNames } from '../../selling/first-names'
+import type { Locale } from '../file/shapes'
+import type { Shop } from '../file/shop'
+
+export type Terms = StoredImport['terms']
+
+/** What a till would show of the house now. */
+export async function houseNow(connection: Connection, log: Log): Promise<ReplicaState> {
+  // A replica would wait for ever for a cluster that does not answer.
+  await connection.get('venue:')
+  const replica = createReplica({ connection, log, now: systemClock.now })
+  await replica.ready.finally(() => replica.close())
+  return replica.state
+}
+
+/** The house's own clock, currency and first price type, unless the flags say otherwise. */
+export function termsOf(house: ReplicaState, given: Partial<Locale>): Terms {
+  const venue = venueOf(house)
+  const usual = entriesOf(house, 'priceTypes', Date.now()).find(
+    ({ party, fromCount }) => !party && !fromCount,
+  )
+  return {
+    venueId: venue?.venueId ?? 'house',
+    timeZone: given.timeZone ?? venue?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone,
+    currency: given.currency ?? houseCurrency(house),
+    priceType: usual?.priceType ?? 'adult',
+    priceName: usual?.name ?? firstNames(house).adult,
+  }
+}
+
+/** Gives a cluster without a house one, and adds the file's static lists to the house's. Taking back leaves both. */
+export async function prepareHouse(
+  connection: Connection,
+  house: ReplicaState,
+  terms: Terms,
+  lists: Shop['lists'],
+) {
+  const { venueId, timeZone } = terms
+  const key = keyspace.venue.key(venueId)
+  const venue = keyspace.venue.encode({ venueId, name: 'TickETCD', city: '', capacity: 0, timeZone })
+  await sendUntilAnswered(connection, { compare: [absent(key)], success: [put(key, venue)] })
+  for (const list of Object.keys(lists) as (keyof typeof lists)[]) {
+    const setting = listSetting(list)
+    for (;;) {
+      const kv = await connection.get(setting.key())
+      const stored = kv && setting.edit(kv)
+      const entries = entriesOf(house, list, Date.now(), stored)
+      const more = [...new Set(lists[list])].filter(name => !entries.some(one => isSameName(one.name, name)))
+      if (more.length === 0) break
+      const value = setting.encode(withEntries(list, stored, [...entries, ...more.map(name => ({ name }))]))
+      const compare = [unchanged(setting.key(), kv?.modRevision ?? 0)]
+      await sendUntilAnswered(connection, { compare, success: [put(setting.key(), value)] })
+    }
+  }
+}

@@ -1,0 +1,93 @@
+import type { z } from 'zod'
+import type { LetterBlock } from '#shared/mail/mail'
+import type { Language } from '#shared/languages/index'
+import type { Op } from '../../cluster/model'
+import { absent, nested, put, remove } from '../../cluster/txn'
+import { keyspace, mailKey, outboxKey, type StoredMail } from '../../keyspace'
+
+/** The words of a message. The mail service adds the greeting and the house's name, and makes plain text and HTML. */
+export interface Letter {
+  subject: string
+  body: LetterBlock[]
+  /** Called only when the message is really sent. */
+  attachments?(): Promise<{ fileName: string; base64: string }[]>
+}
+
+/** Whom a letter is written for. */
+export interface Reader {
+  /** Absent where the message has only an address. */
+  username?: string | undefined
+  language: Language
+  /** The house's. */
+  timeZone: string
+}
+
+/** Writes the letters of one kind. `app/start-terminal.ts` hands every writer to the mail service. */
+export interface Writer {
+  kind: string
+  /** @returns undefined where there is nothing to say any more: the message is dropped */
+  write(data: unknown, reader: Reader): Promise<Letter | undefined>
+}
+
+/** A message as a service queues it. */
+export interface NewMail<Data> {
+  /** Derived from the cause, such as `soon.<eventId>`. An id is known for 30 days after its message has gone out. */
+  mailId: string
+  /** A user's address and language are looked up when the message is sent. A typed address goes before the user's. */
+  to: { username: string; address?: string | undefined } | { address: string; username?: string | undefined }
+  /** Ids and figures, but no names or addresses: erasing a person does not look in here. */
+  data: Data
+  /** Now, as an instant. */
+  at: string
+  /** It is dropped if it has not gone out by then. */
+  notAfter?: string | undefined
+  /** The order that shows it. A message without a user needs one. */
+  orderId?: string | undefined
+  /** For a reader who has chosen no language. */
+  language?: string | undefined
+  /** The till that should send it, if it can. */
+  terminalId?: string | undefined
+}
+
+/**
+ * Defines a kind of message. A service puts `queue(…)` into the transaction that records the cause, and gives the mail
+ * service a `writer(…)`.
+ */
+export function mailKind<S extends z.ZodType>(kind: string, shape: S) {
+  return {
+    /**
+     * One nested operation, which does nothing if the message was queued before. The transaction around it can have up
+     * to 126 operations, and must not queue one message twice.
+     */
+    queue({ to, at, orderId, data, ...rest }: NewMail<z.input<S>>): Op {
+      const message: StoredMail = {
+        about: orderId ?? to.username ?? '',
+        kind,
+        data: shape.parse(data),
+        ...to,
+        ...rest,
+        state: 'waiting',
+        tries: 0,
+        queuedAt: at,
+        changedAt: at,
+        dueAt: at,
+      }
+      return nested({ compare: [absent(mailKey(message))], success: mailWrites(undefined, message) })
+    },
+    writer: (write: (data: z.output<S>, reader: Reader) => Promise<Letter | undefined>): Writer => ({
+      kind,
+      write: (data, reader) => write(shape.parse(data), reader),
+    }),
+  }
+}
+
+/** The writes that make, change or remove a message, and keep its key in the index right. */
+export function mailWrites(before: StoredMail | undefined, after: StoredMail | undefined): Op[] {
+  const [from, to] = [before && outboxKey(before), after && outboxKey(after)]
+  return [
+    ...(after ? [put(mailKey(after), keyspace.mail.encode(after))] : []),
+    ...(before && !after ? [remove(mailKey(before))] : []),
+    ...(from && from !== to ? [remove(from)] : []),
+    ...(to ? [put(to, keyspace.outbox.encode({}))] : []),
+  ]
+}

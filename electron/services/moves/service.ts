@@ -1,0 +1,112 @@
+import type { Service } from '#shared/contract/service'
+import { type Event, isListed, type PlanVersionId } from '#shared/events/event'
+import { Refusal } from '#shared/contract/refusals'
+import { obstacleOf } from '#shared/moves/obstacles'
+import { planKey } from '../../keyspace'
+import type { HouseState } from '../../replica'
+import type { Actor } from '../../terminal/book'
+import type { TerminalParts } from '../../terminal/uses'
+import { drawingOf } from './drawing'
+import { effectsOf, obstaclesTo } from './effects'
+import { createFinishing, type Finishing } from './finishing'
+import { type Buyers, movedGuests } from './guests'
+import { moveStep } from './move-step'
+import type { Limits } from './order-steps'
+import { readOwners, readPerformance, readTarget, type Target } from './reading'
+import { chosenSeats, previewOf } from './seating-guests'
+import type { PlanCapacity } from './standing'
+import { surveyOf } from './survey'
+
+/** Moves performances to another plan, with everybody who has a ticket. */
+export interface Moves extends Service<'moves'>, Pick<Finishing, 'look' | 'close'> {}
+
+interface MovesOptions extends TerminalParts, Limits {
+  buyers: Buyers
+  planCapacity: PlanCapacity
+}
+
+/** How often a move is planned anew because a till sold or changed something that it relies on. */
+const tries = 12
+
+export function createMoves(options: MovesOptions): Moves {
+  const { replica, book, clock, terminalId, buyers, planCapacity } = options
+  const { finish, look, close } = createFinishing(options)
+
+  async function survey(eventId: string, target: Target, by: Actor = { username: terminalId }) {
+    const performance = await readPerformance(options, eventId)
+    return surveyOf({ state: replica.state, by, planCapacity }, performance, target)
+  }
+
+  return {
+    look,
+    close,
+
+    async candidates({ plan }) {
+      const target = await readTarget(options, plan)
+      const coming = [...replica.state.houses.values()]
+        .flatMap(house => (house.event && couldUse(house, target) ? [house.event.value] : []))
+        .filter(event => isListed(event, clock.now()) && !['cancelled', 'archived'].includes(event.status))
+        .sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
+      const answer: Awaited<ReturnType<Moves['candidates']>> = { candidates: [], owing: [] }
+      for (const event of coming) {
+        const { eventId, name, start } = event
+        if (isOn(event, plan)) {
+          if (!event.move?.hasGuests) continue
+          const guests = await movedGuests(options, await readPerformance(options, eventId))
+          const tickets = guests.flatMap(one => one.tickets).filter(({ isOwed }) => isOwed).length
+          if (tickets > 0) answer.owing.push({ eventId, name, start, tickets })
+        } else {
+          const effects = effectsOf(await survey(eventId, target))
+          answer.candidates.push({ eventId, name, start, plan: event.plan, effects })
+        }
+      }
+      return answer
+    },
+
+    async preview({ eventId, plan, choices }) {
+      const surveyed = await survey(eventId, await readTarget(options, plan))
+      return previewOf(
+        buyers,
+        surveyed,
+        await readOwners(options, surveyed.before, surveyed.concerned),
+        choices,
+      )
+    },
+
+    drawing: async ({ eventId, plan }) => drawingOf(await survey(eventId, await readTarget(options, plan))),
+
+    async move(by, { operationId, eventId, plan, choices }) {
+      // A refusal must be true: no copy of an earlier try may still arrive.
+      await book.settled()
+      for (let attempt = 1; attempt <= tries; attempt++) {
+        const surveyed = await survey(eventId, await readTarget(options, plan), by)
+        // Asked after the read, so that a move is never refused because of what it has written itself.
+        if (await book.wasAdministered(operationId)) return finish(eventId)
+        const [obstacle] = isOn(surveyed.before.event, plan) ? [obstacleOf('changed')] : obstaclesTo(surveyed)
+        if (obstacle) throw new Refusal('NOT_MOVED', obstacle)
+        const orders = await readOwners(options, surveyed.before, surveyed.concerned)
+        const newSeats = chosenSeats(surveyed, orders, choices)
+        if (!newSeats) throw new Refusal('NOT_MOVED', obstacleOf('changed'))
+        const step = moveStep(options, by, { operationId, survey: surveyed, orders, newSeats })
+        if ((await book.administer(step)).succeeded) return finish(eventId)
+      }
+      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+    },
+
+    async guests({ eventId }) {
+      const performance = await readPerformance(options, eventId)
+      const { name, start, plan } = performance.event
+      const isMoving = performance.event.move?.done === false
+      return { eventId, name, start, plan, isMoving, guests: await movedGuests(options, performance) }
+    },
+  }
+}
+
+const isOn = (event: Event, plan: PlanVersionId) =>
+  event.plan !== undefined && planKey(event.plan) === planKey(plan)
+
+/** An event without a plan belongs to the hall that has one of its sections. */
+function couldUse({ event, areas }: HouseState, { plan }: Target): boolean {
+  const hallId = event?.value.plan?.hallId
+  return hallId === undefined ? plan.sections.some(({ areaId }) => areas.has(areaId)) : hallId === plan.hallId
+}

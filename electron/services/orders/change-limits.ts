@@ -1,0 +1,24 @@
+import type { Order } from '#shared/orders/order'
+import type { Replica } from '../../replica'
+import { settingOf } from '../../replica'
+
+const minuteMs = 60_000
+
+/** How long after a sale each change is allowed: from `config:selling`, or the defaults. */
+export interface ChangeLimits {
+  /** An order may be voided: a slip of the finger, not a change of mind. */
+  voidWithinMs: number
+  /** A payment may be booked to another method: until the day is counted. */
+  correctWithinMs: number
+}
+
+/** The age of a timestamp in an order, in milliseconds. */
+export type AgoMs = (order: Order, at: string) => number
+
+export function changeLimits(replica: Replica): ChangeLimits {
+  const setting = settingOf(replica.state, 'selling')
+  return {
+    voidWithinMs: setting?.voidWithinMs ?? 15 * minuteMs,
+    correctWithinMs: setting?.correctWithinMs ?? 24 * 60 * minuteMs,
+  }
+}

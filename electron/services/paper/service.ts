@@ -1,0 +1,311 @@
+import { randomUUID } from 'node:crypto'
+import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import type { DrawerOutcome, PaperDesk, PrinterView } from '#shared/paper/contract'
+import type { Service } from '#shared/contract/service'
+import type { SessionUser } from '#shared/users/session-contract'
+import type { Order, Place, TicketLine } from '#shared/orders/order'
+import { isSamePlace, keptLines } from '#shared/orders/order-rules'
+import { hasValidTickets } from '#shared/orders/order-states'
+import { hasReceiptPrinter, hasTicketPrinter, type TillPrinters } from '#shared/paper/till-printers'
+import { Refusal } from '#shared/contract/refusals'
+import { Feed, settingOf } from '../../replica'
+import { instantOf } from '../../terminal/clock'
+import type { DoneStep } from '../selling/done-step'
+import type { Kept } from '../../terminal/kept'
+import type { TerminalParts } from '../../terminal/uses'
+import { openTerminalKey } from './code/terminal-key'
+import { revokeTicketKey, ticketKeysOf } from '../codes/tickets/ticket-keys'
+import { type Documents, documentsOf } from './documents'
+import { headedPaper } from './documents/drawer'
+import { giftsOf } from './documents/gift'
+import type { Signatures } from './documents/signatures'
+import { wasOut } from './drawer-job'
+import { createDrawerPapers, type DrawerPapers, type DrawerSources } from './drawer-papers'
+import { loadCanvas } from './drawing/canvas'
+import { ticketsPdf } from './drawing/pdf'
+import { printNow, printSlipNow } from './for-visitors'
+import { openPrintJournal, piecesOf } from './journal'
+import { jobOf } from './order-job'
+import { type Printable, pieceOf } from './printable'
+import { isReceiptCopy, lastReceipt } from './receipt-copies'
+import { createSettings, type Printing } from './settings'
+import { createSpool } from './spool'
+import { linesAt, stepPaper } from './step-paper'
+import type { SystemPrinters } from './system/host'
+
+/** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
+export interface Paper
+  extends Pick<Documents, 'pdf' | 'sheets' | 'codedTickets'>,
+    DrawerPapers,
+    Service<'paper', 'print' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket' | 'systemPrinters'>,
+    Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
+  readonly desk: Feed<PaperDesk, PaperDesk>
+  /**
+   * Prints the tickets and the receipt of a sale or a step, as the settings say, and opens the drawer for cash. Nobody
+   * waits for it, and the same step is never printed again.
+   */
+  after(done: DoneStep): void
+  /** Asks the cashier whether to print an interrupted sale that a restart found completed. */
+  recovered(order: Order): Promise<void>
+  /** Prints tickets whose issue was raised; nothing without a printer. */
+  reprinted(order: Order, places: Place[]): Promise<{ jobId?: string }>
+  /** Prints the tickets of a visitor, who waits at the printer. @returns whether all of them came out */
+  handOver(order: Order): Promise<boolean>
+  /** Prints a visitor's reservation with the code that collects it, if the printer is ready. @returns whether it came out */
+  printReservation(order: Order, code: string): Promise<boolean>
+  /** Prints a receipt that another device has laid out. @returns whether it came out */
+  printLines(lines: readonly string[]): Promise<boolean>
+  /** Queries the printer's status. */
+  look(): Promise<PrinterView>
+  /** Prints something on each printer. @throws Refusal `NO_PRINTER` */
+  testPage(): void
+  /** Lists this terminal's public key for the door. Call it before printing. @throws ClusterFailure */
+  listTicketKey(): Promise<void>
+  close(): Promise<void>
+}
+
+export interface PaperOptions extends TerminalParts {
+  dataDir: string
+  /** The private key that signs tickets. */
+  ticketKey: Kept<string>
+  readOrder(orderId: string): Promise<Order>
+  drawers: DrawerSources
+  signing: Signatures
+  printers?: SystemPrinters | undefined
+}
+
+/** How many requests to open the drawer are remembered, so that a repeated one gets the first one's answer. */
+const rememberedDrawers = 100
+
+/** Opens the print journal and the printer's settings. The cashier is asked about an earlier run's unfinished jobs. */
+export async function createPaper(options: PaperOptions): Promise<Paper> {
+  const { replica, dataDir, clock, book, readOrder, printers, log } = options
+  const ticketKey = await openTerminalKey(options)
+  const settings = await createSettings(options)
+  const journal = await openPrintJournal(join(dataDir, 'paper.ndjson'), log, clock.now())
+  const documents = documentsOf({
+    ...options,
+    signer: ticketKey.signer,
+    isCopy: (order, refund) => isReceiptCopy({ ...options, journal }, order, refund),
+    handOut: (order, refund) =>
+      spool.handedOut({
+        ...jobOf(options, order, [], { receipt: true, ...(refund && { isRefund: true }) }),
+        receiptNumber: lastReceipt(order, refund?.number)?.number,
+      }),
+  })
+  const epoch = randomUUID()
+  let changes = 0
+  const publish = () => desk.publish(++changes, now())
+  const spool = createSpool({
+    journal,
+    clock,
+    log,
+    onChange: publish,
+    pretendsDrawer: settingOf(replica.state, 'training') !== undefined,
+    settings: () => settings.current,
+    printers,
+    read: async (job, piece, order) =>
+      job.drawer
+        ? { is: 'drawer', paper: await headedPaper(options, job.drawer.subject, wasOut(journal, job.jobId)) }
+        : documents.piece(job, piece, order ?? (await readOrder(job.orderId))),
+  })
+  const now = (): PaperDesk => ({
+    printer: spool.printer(),
+    jobs: spool.jobs(),
+    drawerShutAt: spool.shutAt(),
+  })
+  const desk = new Feed<PaperDesk, PaperDesk>(() => ({ epoch, revision: changes, value: now() }))
+  const drawers = new Map<string, Promise<DrawerOutcome>>()
+
+  const requirePrinter = (has: (till: TillPrinters | undefined) => boolean = hasTicketPrinter) => {
+    if (!has(settings.current)) throw new Refusal('NO_PRINTER', {})
+  }
+  /** Whether this issue of the ticket was printed, may have been printed, or is queued. */
+  const isPrinted = ({ orderId }: Order, line: TicketLine): boolean =>
+    [...journal.jobs.values()].some(({ job, sent, dismissed }) => {
+      if (job.orderId !== orderId) return false
+      const piece = job.places.findIndex(
+        place => isSamePlace(place, line) && place.issue === (line.issue ?? 1),
+      )
+      return piece >= 0 && (piece < sent || !dismissed)
+    })
+  const saleOf = (order: Order, { printsTickets, printsReceipt }: Printing) =>
+    jobOf(options, order, printsTickets ? keptLines(order) : [], {
+      jobId: `${order.orderId}.sale`,
+      gifts: printsTickets ? giftsOf(order) : [],
+      receipt: printsReceipt,
+    })
+  const printSlip = (printable: Printable) =>
+    void spool
+      .slip(pieceOf(printable))
+      .catch((error: unknown) =>
+        log.error({ 'event.action': 'print-failed', err: error }, 'could not print a slip'),
+      )
+  const notPrinted = ({ orderId }: { orderId: string }, error: unknown) =>
+    log.error({ 'event.action': 'print-failed', 'order.id': orderId, err: error }, 'could not print an order')
+
+  /** Prints what the settings say of these papers and opens the drawer for cash: once for each `jobId`. */
+  const byItself = (
+    order: Order,
+    papers: {
+      jobId: string
+      lines: readonly TicketLine[]
+      gifts?: number[]
+      receipt: boolean
+      isDeposit?: boolean
+      isRefund?: boolean
+      movesCash: boolean
+    },
+  ) => {
+    const printing = settings.current
+    const { jobId, movesCash, isRefund } = papers
+    if (!printing || journal.jobs.has(jobId)) return
+    const lines = printing.printsTickets ? papers.lines.filter(line => !isPrinted(order, line)) : []
+    const gifts = printing.printsTickets ? papers.gifts : []
+    // A deposit brings no tickets, so its receipt is all that the customer has. A refund's receipt is signed.
+    const receipt =
+      ((papers.isDeposit || isRefund) && hasReceiptPrinter(printing)) ||
+      (printing.printsReceipt && papers.receipt)
+    const job = jobOf(options, order, lines, { jobId, gifts, receipt, ...(isRefund && { isRefund }) })
+    const kick = printing.opensDrawer && movesCash
+    // A job without paper is recorded too, so that its drawer stays shut when the sale is repeated after a restart.
+    if (kick || piecesOf(job) > 0)
+      spool.add(job, { kick, order }).catch((error: unknown) => notPrinted(order, error))
+  }
+  const sold = (order: Order) => {
+    if (!hasValidTickets(order)) return
+    byItself(order, {
+      jobId: `${order.orderId}.sale`,
+      lines: keptLines(order),
+      gifts: giftsOf(order),
+      receipt: true,
+      movesCash: order.payments.some(
+        own => own.method === 'cash' && own.status === 'captured' && !own.isDeposit,
+      ),
+    })
+  }
+
+  // Preload the fonts, so that the first ticket of the day does not wait.
+  if (settings.current) void loadCanvas().catch(() => {})
+
+  return {
+    ...createDrawerPapers({ ...options, journal, spool, settings: () => settings.current }),
+    desk,
+    pdf: documents.pdf,
+    sheets: documents.sheets,
+    codedTickets: documents.codedTickets,
+    after({ order, operationId, isUnattended, swapped }) {
+      if (isUnattended) return
+      if (operationId === undefined) return sold(order)
+      const { isSale, hasReceipt, ...ofStep } = stepPaper(order, operationId)
+      if (isSale) return sold(order)
+      if (!swapped)
+        byItself(order, { jobId: `${order.orderId}.${operationId}`, receipt: hasReceipt, ...ofStep })
+      for (const { orderId, place } of swapped ?? []) {
+        const papers = { jobId: `${orderId}.${operationId}`, receipt: false, movesCash: false }
+        readOrder(orderId)
+          .then(own => byItself(own, { ...papers, lines: linesAt(own, [place]) }))
+          .catch((error: unknown) => notPrinted({ orderId }, error))
+      }
+    },
+    async recovered(order) {
+      const printing = settings.current
+      if (!printing || !hasValidTickets(order)) return
+      const job = saleOf(order, printing)
+      if (piecesOf(job) > 0 && !journal.jobs.has(job.jobId)) await spool.ask(job)
+    },
+    async print({ orderId, what, places }) {
+      requirePrinter(what === 'tickets' ? hasTicketPrinter : hasReceiptPrinter)
+      const order = await readOrder(orderId)
+      const lines = what === 'receipt' ? [] : documents.ticketsOf(order, places)
+      if (lines.some(line => isPrinted(order, line)))
+        throw new Refusal('ALREADY_PRINTED', { number: order.number })
+      const gifts = what === 'receipt' || places ? [] : giftsOf(order)
+      const job = jobOf(options, order, lines, { gifts, receipt: what !== 'tickets' })
+      await spool.add(job, { kick: false, order })
+      return { jobId: job.jobId }
+    },
+    async reprinted(order, places) {
+      if (!settings.current) return {}
+      // A retried reprint prints nothing: its issue is already printed or queued.
+      const lines = documents.ticketsOf(order, places).filter(line => !isPrinted(order, line))
+      if (lines.length === 0) return {}
+      const job = jobOf(options, order, lines, { receipt: false })
+      await spool.add(job, { kick: false, order })
+      return { jobId: job.jobId }
+    },
+    async handOver(order) {
+      const printing = settings.current
+      return (
+        printing !== undefined && printNow(spool, desk, saleOf(order, { ...printing, printsTickets: true }))
+      )
+    },
+    printReservation: (order, code) =>
+      printSlipNow(spool, { on: 'receipts', read: async () => documents.reservation(order, code) }).catch(
+        (error: unknown) => {
+          notPrinted(order, error)
+          return false
+        },
+      ),
+    retry: ({ jobId }) => spool.retry(jobId),
+    dismiss: ({ jobId }) => spool.dismiss(jobId),
+    async look() {
+      await spool.look()
+      return spool.printer()
+    },
+    printLines: async lines =>
+      hasReceiptPrinter(settings.current) && spool.slip(pieceOf({ is: 'lines', paper: lines })),
+    testPage() {
+      requirePrinter()
+      const { tickets, receipts } = settings.current?.systemPrinter ?? {}
+      if (tickets) printSlip({ is: 'ticket', paper: documents.testTicket(instantOf(clock)) })
+      if (hasReceiptPrinter(settings.current) && !(tickets && isDeepStrictEqual(tickets, receipts)))
+        printSlip(documents.testPage())
+    },
+    async testTicket() {
+      const paper = documents.testTicket(instantOf(clock))
+      if (['none', 'needs-desktop'].includes(spool.printer().state))
+        return { base64: (await ticketsPdf([paper])).toString('base64') }
+      printSlip({ is: 'ticket', paper })
+      return {}
+    },
+    async openDrawer(by, { operationId, reason }) {
+      requirePrinter(till => till?.printer !== undefined)
+      const { repeated } = await book.administer({
+        operationId,
+        compare: [],
+        success: [],
+        entry: {
+          actor: by.username,
+          action: 'drawer-opened',
+          subject: settings.key,
+          detail: { reason },
+        },
+      })
+      if (!repeated) drawers.set(operationId, spool.openDrawer())
+      for (const oldest of [...drawers.keys()].slice(0, -rememberedDrawers)) drawers.delete(oldest)
+      const outcome = (await drawers.get(operationId)) ?? 'unconfirmed'
+      return { opened: outcome === 'opened', outcome }
+    },
+    async setPrinter(by, step) {
+      await settings.set(by, step)
+      if (settings.current) void loadCanvas().catch(() => {})
+      spool.printersChanged()
+      publish()
+      return spool.printer()
+    },
+    async systemPrinters() {
+      const listed = await printers?.list()
+      return { printers: listed?.map(({ name, label }) => ({ name, label })) }
+    },
+    ticketKeys: async () => ({ terminals: ticketKeysOf(replica.state, options.terminalId) }),
+    revokeTicketKey: (by, step) => revokeTicketKey(options, by, step),
+    listTicketKey: ticketKey.list,
+    renewTicketKey: ticketKey.renew,
+    async close() {
+      await spool.close()
+      await journal.close()
+    },
+  }
+}

@@ -1,0 +1,26 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { Connection } from '../../cluster/model'
+import type { Warehouse } from '../../warehouse'
+
+type Copy = Pick<Warehouse, 'state' | 'changed'>
+
+/** Opens the reporting copy, and resolves when it has `revision`. @throws Refusal `REPORTS_NOT_READY` if it fails */
+export async function copyReached(warehouse: Copy, revision: number, signal?: AbortSignal): Promise<void> {
+  for (;;) {
+    signal?.throwIfAborted()
+    const copy = warehouse.state()
+    if (copy.phase === 'live' && copy.revision >= revision) return
+    if (copy.phase === 'failed')
+      throw new Refusal('REPORTS_NOT_READY', {}, { cause: new Error(copy.problem) })
+    await warehouse.changed(copy, signal)
+  }
+}
+
+/** Resolves when the copy has all that was sold up to now. In a quiet house that takes up to ten seconds. */
+export async function copyIsCurrent(
+  { connection, warehouse }: { connection: Pick<Connection, 'range'>; warehouse: Copy },
+  signal: AbortSignal,
+): Promise<void> {
+  const { revision } = await connection.range('', '\0', { limit: 1 })
+  await copyReached(warehouse, revision, signal)
+}

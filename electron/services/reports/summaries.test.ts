@@ -1,0 +1,164 @@
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { strFromU8, unzipSync } from 'fflate'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import type { ReportName } from '#shared/reports/reports'
+import { quietLog } from '../../testing/log'
+import type { Warehouse } from '../../warehouse'
+import { writeSummary } from '../../warehouse/summary'
+import { problemOf } from '../../warehouse/summary/write-new'
+import { keepSummaries, type Summaries, type Written } from './summaries'
+
+let home: string
+let folder: string
+let now: number
+let elapsedMs: number
+let written: Written | undefined
+let summaries: Summaries
+
+/** A house in Dublin whose day begins at four. On 16 December it sold in two currencies, else in one. */
+const read: Warehouse['read'] = async questions =>
+  questions.map(({ names, filter }) => {
+    const currency = filter.currency ?? 'EUR'
+    const sold = currency === 'EUR' || filter.from === '2026-12-16'
+    const rows = (name: ReportName) => {
+      if (name === 'overview') return [[2, 2_000, 0, 2_000, 1, 0]]
+      return name === 'by-method' && sold ? [['cash', 1, 2_000, 0, 2_000]] : []
+    }
+    return {
+      revision: 7,
+      at: new Date(now).toISOString(),
+      currency,
+      currencies: ['EUR', 'GBP'],
+      reports: names.map(name => ({ name, rows: rows(name) })),
+    }
+  })
+
+const write = async (next: Written) => {
+  written = next
+}
+const start = (into: string | undefined) => {
+  summaries?.close()
+  summaries = keepSummaries({
+    folder: into,
+    house: () => ({ timeZone: 'Europe/Dublin', businessDayStartsAt: '04:00' }),
+    written: { read: async () => written, write },
+    connection: { range: async () => ({ kvs: [], count: 0, more: false, revision: 7, clusterId: 'a' }) },
+    warehouse: {
+      writeSummary: plan => writeSummary(read, plan),
+      state: () => ({ phase: 'live', revision: 7 }),
+      changed: async () => {},
+    },
+    clock: { now: () => now, monotonic: () => elapsedMs, after: () => () => {} },
+    terminalId: 'T01',
+    log: quietLog,
+  })
+}
+const at = (instant: string) => {
+  now = Date.parse(instant)
+}
+const fileOf = (day: string) => `box-office ${day}.xlsx`
+
+beforeEach(async () => {
+  home = await mkdtemp(join(tmpdir(), 'box-office-summaries-'))
+  folder = join(home, 'summaries')
+  await mkdir(folder)
+  written = undefined
+  elapsedMs = 0
+  at('2026-12-17T12:00:00Z')
+  start(folder)
+})
+
+afterEach(async () => {
+  summaries.close()
+  await rm(home, { recursive: true, force: true })
+})
+
+describe('the summary of a day', () => {
+  it('is written when the business day is over for every till, and begins with yesterday’s', async () => {
+    await summaries.look()
+    expect(await readdir(folder)).toEqual([fileOf('2026-12-16')])
+    expect(summaries.state()).toEqual({ folder, writtenUntil: '2026-12-16' })
+    at('2026-12-18T04:04:00Z')
+    await summaries.look()
+    expect(await readdir(folder)).toHaveLength(1)
+    at('2026-12-18T04:05:00Z')
+    await summaries.look()
+    expect(await readdir(folder)).toEqual([fileOf('2026-12-16'), fileOf('2026-12-17')])
+  })
+
+  it('has a sheet for each question, and further ones for another currency of that day', async () => {
+    await summaries.look()
+    const parts = unzipSync(await readFile(join(folder, fileOf('2026-12-16'))))
+    const names = strFromU8(parts['xl/workbook.xml'] ?? new Uint8Array()).matchAll(
+      /<sheet [^>]*name="([^"]*)"/g,
+    )
+    const questions = [
+      'Overview',
+      'By event',
+      'By ticket type',
+      'By method',
+      'By seller',
+      'Corrections',
+      'Beside tickets',
+    ]
+    expect([...names].map(([, name]) => name)).toEqual([
+      ...questions,
+      ...questions.map(name => `${name} GBP`),
+    ])
+  })
+
+  it('is caught up with after days without this till, at most the last 31', async () => {
+    written = { folder, day: Date.parse('2026-12-13') / 86_400_000 }
+    await summaries.look()
+    expect(await readdir(folder)).toEqual(['2026-12-14', '2026-12-15', '2026-12-16'].map(fileOf))
+    at('2027-03-01T12:00:00Z')
+    start(folder)
+    await summaries.look()
+    const all = await readdir(folder)
+    expect(all).toHaveLength(3 + 31)
+    expect(all[3]).toBe(fileOf('2027-01-29'))
+  })
+
+  it('never takes the place of a file that is there', async () => {
+    await writeFile(join(folder, fileOf('2026-12-16')), 'somebody’s')
+    await summaries.look()
+    expect(await readFile(join(folder, fileOf('2026-12-16')), 'utf8')).toBe('somebody’s')
+    expect(summaries.state()).toMatchObject({ writtenUntil: '2026-12-16' })
+    expect(await readdir(folder)).toHaveLength(1)
+  })
+
+  it('waits for a folder that is not there, and is written when it is', async () => {
+    await rm(folder, { recursive: true })
+    await summaries.look()
+    expect(summaries.state()).toEqual({ folder, problem: 'missing' })
+    await mkdir(folder)
+    await summaries.look()
+    expect(await readdir(folder)).toEqual([])
+    elapsedMs = 60_000
+    await summaries.look()
+    expect(summaries.state()).toEqual({ folder, writtenUntil: '2026-12-16' })
+  })
+
+  it('goes where somebody says next, and nowhere without a folder', async () => {
+    const other = join(home, 'other')
+    await mkdir(other)
+    summaries.writeTo(undefined)
+    await summaries.look()
+    summaries.writeTo(other)
+    await summaries.look()
+    expect([await readdir(folder), await readdir(other)]).toEqual([[], [fileOf('2026-12-16')]])
+  })
+})
+
+it.each([
+  ['ENOSPC', 'full'],
+  ['EDQUOT', 'full'],
+  ['EACCES', 'denied'],
+  ['EROFS', 'denied'],
+  ['ENOTDIR', 'missing'],
+  ['EIO', 'failed'],
+])('takes %s for a folder that is %s', (code, problem) => {
+  expect(problemOf(Object.assign(new Error(), { code }))).toBe(problem)
+})

@@ -1,0 +1,140 @@
+import type { SummariesState, SummaryProblem } from '#shared/reports/summaries-contract'
+import type { Welcome } from '#shared/base/system-contract'
+import { businessDays, dayText } from '#shared/base/business-day'
+import { languageFor } from '#shared/base/house-languages'
+import type { Connection } from '../../cluster/model'
+import { type Told, toldState } from '../../replica'
+import type { Warehouse } from '../../warehouse'
+import { copyIsCurrent } from './copy-reached'
+import type { Kept } from '../../terminal/kept'
+import type { Uses } from '../../terminal/uses'
+
+/** The last summary that was written: of which day, in days since 1970-01-01, and where. */
+export interface Written {
+  folder: string
+  day: number
+}
+
+/** Writes a workbook of each business day that is over into this till's folder, if it has one. */
+export interface Summaries extends Told<SummariesState> {
+  /** Sets the folder for summaries; undefined turns them off. */
+  writeTo(folder: string | undefined): void
+  /** Looks once, now; resolves when all that is due is written or cannot be. The timer does it by itself. */
+  look(): Promise<void>
+  close(): void
+}
+
+/** How often to check whether a summary is due. */
+const lookEveryMs = 2_000
+/** The delay before a failed summary is retried. */
+const againMs = 60_000
+/** The wait after a day ends: a till whose clock is behind may still be selling on that day. */
+const settledMs = 5 * 60_000
+
+interface KeepSummariesOptions extends Uses<'terminalId' | 'clock' | 'log'> {
+  folder: string | undefined
+  house(): Pick<Welcome, 'timeZone' | 'businessDayStartsAt' | 'languages'>
+  written: Kept<Written>
+  connection: Pick<Connection, 'range'>
+  warehouse: Pick<Warehouse, 'writeSummary' | 'state' | 'changed'>
+}
+
+export function keepSummaries(options: KeepSummariesOptions): Summaries {
+  const { house, written, warehouse, terminalId, clock, log } = options
+  const closing = new AbortController()
+  let { folder } = options
+  const { set: setState, ...told } = toldState<SummariesState>(folder === undefined ? {} : { folder })
+  let last: Written | undefined
+  let notBefore = 0
+  let stop = () => {}
+
+  /** @returns why it was not written */
+  async function write(into: string, day: number): Promise<SummaryProblem | undefined> {
+    const { timeZone, languages } = house()
+    const plan = {
+      folder: into,
+      day: dayText(day),
+      timeZone,
+      language: languageFor('books', languages),
+      by: terminalId,
+    }
+    try {
+      await copyIsCurrent(options, closing.signal)
+      const problem = await warehouse.writeSummary(plan)
+      if (problem) return problem
+    } catch (error) {
+      if (!closing.signal.aborted)
+        log.warn(
+          { 'event.action': 'summary-not-written', err: error },
+          'could not write a daily summary: the reports cannot be read',
+        )
+      return 'unread'
+    }
+    last = { folder: into, day }
+    await written.write(last)
+    return undefined
+  }
+
+  async function look(): Promise<void> {
+    if (folder === undefined || clock.monotonic() < notBefore) return
+    const into = folder
+    const tell = (problem?: SummaryProblem) =>
+      setState({
+        folder: into,
+        ...(last?.folder === into && { writtenUntil: dayText(last.day) }),
+        ...(problem && { problem }),
+      })
+    last ??= await written.read()
+    if (last?.folder === into && !told.state().writtenUntil) tell()
+    const { timeZone, businessDayStartsAt } = house()
+    const today = businessDays(timeZone, businessDayStartsAt)(clock.now() - settledMs).day
+    for (const day of daysDue(last?.folder === into ? last.day : undefined, today)) {
+      const problem = await write(into, day)
+      if (closing.signal.aborted || folder !== into) return
+      tell(problem)
+      if (!problem) continue
+      notBefore = clock.monotonic() + againMs
+      return
+    }
+  }
+
+  const next = () => {
+    stop = clock.after(lookEveryMs, () => {
+      look()
+        .catch((error: unknown) => {
+          log.error(
+            { 'event.action': 'summaries-failed', err: error },
+            'could not write daily summaries; will try again',
+          )
+        })
+        .finally(() => closing.signal.aborted || next())
+    })
+  }
+  next()
+
+  return {
+    ...told,
+    writeTo(next) {
+      folder = next
+      notBefore = 0
+      setState(folder === undefined ? {} : { folder })
+    },
+    look,
+    close() {
+      closing.abort()
+      stop()
+    },
+  }
+}
+
+/** At most this many missed days are written afterwards. */
+const mostMissed = 31
+
+/**
+ * The business days whose summaries are to be written, the oldest first. All days are counted from 1970-01-01.
+ * @param writtenUntil undefined where none was written to this folder yet: it begins with yesterday
+ */
+function daysDue(writtenUntil: number | undefined, today: number): number[] {
+  const first = Math.max((writtenUntil ?? today - 2) + 1, today - mostMissed)
+  return Array.from({ length: Math.max(0, today - first) }, (_, n) => first + n)
+}

@@ -1,0 +1,87 @@
+import type { Connection, KeyValue, Op, Txn } from '../../cluster/model'
+import { absent, flattened, get, nested, packed, put, remove, unchanged } from '../../cluster/txn'
+import { claimKey, claimsOf, keyspace, type StoredLostSale } from '../../keyspace'
+import { placeAt, type ReplicaState, rivalsOf } from '../../replica'
+
+/*
+ * The places of a lost sale are kept from sale until somebody decides about it. Their claims are blocks, which every
+ * release understands. The sale's record owns them: a transaction that writes one of these claims also compares and
+ * writes the record.
+ */
+
+/** How many places one part of the transaction covers, taking the free ones. 2,000 places make forty parts. */
+const placesInPart = 50
+
+/**
+ * Writes the record of a lost sale, and blocks those of its places that are free, and have no claimed rival. Places
+ * that the house does not have any more are left out.
+ * @param record the record as it was read; undefined: there is none
+ * @param given claims that were kept for the sale, but turned out not to belong to it
+ */
+export function keepingTxn(
+  state: ReplicaState,
+  lost: StoredLostSale,
+  record: KeyValue | undefined,
+  given: readonly KeyValue[],
+): Txn {
+  const { terminalId, lostId, number } = lost
+  const key = keyspace.lost.key(terminalId, lostId)
+  const claim = keyspace.claim.encode({
+    state: 'block',
+    kind: 'house',
+    reason: [`kept for ${number}`, lost.customerName, 'a sale that is missing'].filter(Boolean).join(', '),
+    by: terminalId,
+    lostSale: { terminalId, lostId },
+  })
+  const areas = new Map<string, number>()
+  const free = placesOf(lost).flatMap((placeKey): Op[] => {
+    const [eventId = '', areaId = '', slot] = keyspace.claim.parts(placeKey) ?? []
+    const house = state.houses.get(eventId)
+    const area = house?.areas.get(areaId)?.area
+    const place = house && placeAt(state, house, { areaId, slot: Number(slot) })
+    if (!area || !place) return []
+    areas.set(keyspace.area.key(eventId, areaId), area.modRevision)
+    const rivals = rivalsOf(state, { ...place, eventId, areaId }).map(claimKey)
+    return [nested({ compare: [placeKey, ...rivals].map(absent), success: [put(placeKey, claim)] })]
+  })
+  const steps = [...given.map(kv => remove(kv.key)), ...free]
+  const parts = Array.from({ length: Math.ceil(steps.length / placesInPart) }, (_, n) =>
+    nested({ compare: [], success: steps.slice(n * placesInPart, (n + 1) * placesInPart) }),
+  )
+  return {
+    // An area that is made smaller at the same moment must not get a claim past its end.
+    compare: [unchanged(key, record?.modRevision ?? 0), ...[...areas].map(area => unchanged(...area))],
+    success: [put(key, keyspace.lost.encode({ ...lost, keepsPlaces: true })), ...parts],
+  }
+}
+
+/** The claims that are kept for a lost sale. The result holds as long as the sale's record is unchanged. */
+export async function keptFor(connection: Connection, lost: StoredLostSale): Promise<KeyValue[]> {
+  const places = placesOf(lost)
+  if (!lost.keepsPlaces || places.length === 0) return []
+  const { results } = await connection.txn(packed({ compare: [], success: places.map(get) }))
+  return flattened(results).flatMap(result => {
+    const kv = result.op === 'get' ? result.kvs[0] : undefined
+    const claim = kv && keyspace.claim.decode(kv.value)
+    const isItsOwn =
+      claim?.ok && claim.value.state === 'block' && claim.value.lostSale?.lostId === lost.lostId
+    return kv && isItsOwn ? [kv] : []
+  })
+}
+
+/** Writes a lost sale that somebody has decided about, and frees what was kept for it. */
+export async function freeingTxn(
+  connection: Connection,
+  record: KeyValue,
+  lost: StoredLostSale,
+): Promise<Txn> {
+  const kept = await keptFor(connection, lost)
+  const { keepsPlaces: _until, ...decided } = lost
+  return {
+    compare: [unchanged(record.key, record.modRevision)],
+    success: [put(record.key, keyspace.lost.encode(decided)), ...kept.map(({ key }) => remove(key))],
+  }
+}
+
+/** The keys of the lost order's claims. */
+const placesOf = ({ order }: StoredLostSale) => (order ? [...claimsOf(order).keys()] : [])

@@ -1,0 +1,117 @@
+import type { Order, Payment } from '#shared/orders/order'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { turnoverMinor } from '#shared/drawers/figures'
+import { figuresOf, handlesCash, type OrderChange, withMoneyMarked } from '#shared/drawers/posted-step'
+import type { Figures, Posting } from '#shared/drawers/posting'
+import { isSameShift, tillOf } from '#shared/drawers/shift'
+import { Refusal } from '#shared/contract/refusals'
+import type { Op } from '../../cluster/model'
+import { put } from '../../cluster/txn'
+import { drawerKey, keyspace, type Ledger } from '../../keyspace'
+import { drawerRulesOf, type ReplicaState } from '../../replica'
+import { dayAt, houseDay } from '../../terminal/house-day'
+import type { Uses } from '../../terminal/uses'
+
+export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'> {
+  /** Whether the shift was counted at this till while the cluster did not answer. */
+  isCounted?(shift: number): boolean
+}
+
+/**
+ * The shift that a sale or a step at this till belongs to. The ledger names the tray in the till, and every
+ * transaction compares the ledger. So nothing is sold into a tray after it was taken out, at whichever computer.
+ * @throws Refusal `NO_SHIFT` for cash that has no tray to go into
+ */
+export function shiftFor(
+  options: PostingOptions,
+  ledger: Ledger,
+  change: OrderChange & { isCashNext?: boolean | undefined },
+): ShiftMark | undefined {
+  const { state } = options.replica
+  const shift = ledger.shift && !options.isCounted?.(ledger.shift.number) ? ledger.shift : undefined
+  // A payment that began before the day's end is finished in its shift.
+  if (shift && (shift.day >= houseDay(state, options.clock.now()) || isSameShift(shift, begunIn(change))))
+    return shift
+  // A refusal compares nothing, so it would never notice that another computer has taken the old tray out.
+  const isOver = shift && tillOf(state.drawers.get(drawerKey(shift.drawer))?.shift) === options.terminalId
+  const needsShift = isOver || drawerRulesOf(state).isRequired || hasPausedTray(options)
+  if (needsShift && (change.isCashNext || handlesCash(change)))
+    throw new Refusal('NO_SHIFT', { why: isOver ? 'day-over' : 'none' })
+  return undefined
+}
+
+/** Whether a tray was taken out of this till today, and waits. Cash must not pass it by, even where it needs no shift. */
+function hasPausedTray({ replica: { state }, clock, terminalId }: PostingOptions): boolean {
+  return [...state.drawers.values()].some(
+    ({ shift }) =>
+      shift?.state === 'paused' &&
+      shift.stints.findLast(({ isCorrection }) => !isCorrection)?.terminalId === terminalId &&
+      shift.day >= houseDay(state, clock.now()),
+  )
+}
+
+/** The shift in which the payment began that an order is waiting for. */
+export const begunIn = ({ before }: OrderChange): ShiftMark | undefined =>
+  before?.status === 'paying' ? (before.steps?.at(-1) ?? before).shift : undefined
+
+/**
+ * Lets this till's next audit record join the shift in which a payment was taken, wherever its tray is now. That is
+ * for a payment that is finished late, booked to another method, or brought back after a restore. No record joins a closed shift.
+ * @returns the shift, and what the transaction must compare and write for it
+ */
+export async function joinShift(
+  { connection, terminalId }: Uses<'connection' | 'terminalId'>,
+  ledger: Ledger,
+  shift: ShiftMark | undefined,
+): Promise<{ shift?: ShiftMark | undefined; other?: { key: string; modRevision: number; ops: Op[] } }> {
+  if (!shift) return {}
+  if (isSameShift(shift, ledger.shift)) return { shift }
+  const kv = await connection.get(drawerKey(shift.drawer))
+  const drawer = kv && keyspace.drawer.edit(kv)
+  if (!kv || !drawer?.shift || !isSameShift(shift, drawer.shift)) return {}
+  const record = ledger.lastAudit + 1
+  const stints = [...drawer.shift.stints, { terminalId, from: record, to: record, isCorrection: true }]
+  const text = keyspace.drawer.encode({ ...drawer, shift: { ...drawer.shift, stints } })
+  return { shift, other: { key: kv.key, modRevision: kv.modRevision, ops: [put(kv.key, text)] } }
+}
+
+/** Books a sale or a step: marks its money with the shift, and works out its posting and the till's running total. */
+export function posted(
+  { replica: { state }, clock }: PostingOptions,
+  ledger: Ledger,
+  change: OrderChange & {
+    shift: ShiftMark | undefined
+    reprints?: number
+    corrects?: Payment | undefined
+    hasReceipt: boolean
+  },
+): { order: Order; ledger: Ledger; posting?: Posting } {
+  const { shift, after, reprints = 0, hasReceipt, corrects } = change
+  const day = shift?.day ?? houseDay(state, clock.now())
+  const figures = { ...figuresOf(change, start => dayAt(state, Date.parse(start)) > day), reprints }
+  if (isEmpty(figures)) return { order: after, ledger }
+  const { currency } = after
+  const runningMinor = (ledger.running?.[currency] ?? 0) + turnoverMinor(figures)
+  return {
+    order: shift ? withMoneyMarked(change, shift) : after,
+    ledger: { ...ledger, running: { ...ledger.running, [currency]: runningMinor } },
+    posting: {
+      day,
+      ...(shift && { shift }),
+      currency,
+      ...(hasReceipt && { receipt: ledger.lastReceipt }),
+      ...(corrects && { corrects: takenAt(state, corrects) }),
+      ...figures,
+      runningMinor,
+    },
+  }
+}
+
+/** A receipt's number begins with the id of its till. */
+const takenAt = (state: ReplicaState, { receipt = '', shift, at }: Payment) => ({
+  terminalId: receipt.slice(0, receipt.lastIndexOf('-')),
+  day: shift?.day ?? dayAt(state, Date.parse(at)),
+})
+
+const isEmpty = ({ money, tickets, goods, reprints }: Figures) =>
+  money.length + tickets.length + goods.length + reprints === 0

@@ -1,0 +1,184 @@
+import { randomInt, randomUUID } from 'node:crypto'
+import { join } from 'node:path'
+import type { Released, SaleReceipt, Till } from '#shared/selling/contract'
+import type { Service } from '#shared/contract/service'
+import type { Order } from '#shared/orders/order'
+import { ClusterFailure } from '../../cluster/model'
+import { Feed } from '../../replica'
+import type { DoneStep } from './done-step'
+import type { PostingOptions } from './posting'
+import type { TerminalParts } from '../../terminal/uses'
+import { type Baskets, createBaskets } from './baskets'
+import { createHoldLeases } from './baskets/hold-lease'
+import { createHolding, type HoldInput, type Holding } from './baskets/holding'
+import { createOpenBaskets, type OpenBasket } from './baskets/open-baskets'
+import { createRepricing, type Repricing } from './baskets/repricing'
+import { type Blocks, createBlocks } from './blocks'
+import { createUnblockIntoBasket, type UnblockIntoBasket } from './blocks/unblock-into-basket'
+import { createOrderChanges, type OrderChanges } from './changes'
+import { journalName, openJournal } from './journal'
+import { findSalesAhead, unlessIllegible } from './journal/recovering'
+import { untoldIn } from './journal/untold'
+import { createSales, type Sales } from './sales'
+import { createOpenPayments } from './sales/open-payments'
+import type { Seller } from './seller'
+import { createOverdue, type Overdue, placesAt } from './time/overdue'
+
+export type { Seller } from './seller'
+
+/** Everything a terminal does to sell. Refusals and cluster failures are thrown; the router puts them into words. */
+export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderChanges {
+  /** Takes places into a basket. Releases overdue reservations if needed, and reports each to `onReleased`. */
+  hold(
+    seller: Seller,
+    input: HoldInput,
+    onReleased?: (released: Released) => void,
+  ): ReturnType<Holding['hold']>
+  /** Calls `listener` after every sale and step, before the page gets its answer. The listener must not throw. */
+  onDone(listener: (done: DoneStep) => void): void
+  prepare(input: { orderId: string }): void
+  overduePlaces: Service<'selling'>['overdue']
+  readonly overdue: Pick<Overdue, 'list' | 'release'>
+  readonly till: Feed<Till, Till>
+  readonly blocks: Blocks & UnblockIntoBasket
+  readonly baskets: Baskets
+  view(basket: OpenBasket): Till['baskets'][number]
+  /** An open basket of this terminal; undefined once it has ended. */
+  basket(basketId: string): Till['baskets'][number] | undefined
+  /**
+   * Settles what an earlier run of this terminal left open: each begun sale is found or gets a tombstone, and leftover
+   * holds are freed. Call it before selling, and again if it fails. Until it succeeds nothing is held or sold, because
+   * new work would be mistaken for a leftover.
+   * @throws ClusterFailure
+   */
+  recover(): Promise<void>
+  /** The sales that recovery found completed. Cleared when the next customer is served. */
+  recovered(): readonly SaleReceipt[]
+  /** Records that a cashier has read the outcome of these interrupted sales and steps. */
+  told(ids: readonly string[]): void
+  /** Whether a restart interrupted this sale or step. The feed reports it until `told` is called. */
+  wasCutShort(id: string): boolean
+  close(): Promise<void>
+}
+
+export interface SellingOptions extends TerminalParts, PostingOptions {
+  dataDir: string
+  /** How long a basket holds its places. */
+  holdTtlMs: () => number
+  /** In [0, 1): which of the free numbers is taken. */
+  random?: () => number
+}
+
+/** Opens the terminal's journal and starts selling with it. */
+export async function createSelling(options: SellingOptions): Promise<Selling> {
+  const { dataDir, log } = options
+  const random = options.random ?? (() => randomInt(2 ** 32) / 2 ** 32)
+  const journal = await openJournal(join(dataDir, journalName), log)
+  options.book.goOnAfter(journal.lastNumbersOf(options.terminalId), journal.lastMark)
+  // A page that comes back always starts from a snapshot: the countdowns of the past are of no use.
+  const epoch = randomUUID()
+  let changes = 0
+  const publish = () => till.publish(++changes, now())
+  /** Why the last recovery failed, if it did. */
+  let unsettled: ClusterFailure | undefined
+  const requireSettled = () => {
+    if (!unsettled) return
+    const { message, reason } = unsettled
+    // Nothing was sent for this request, whatever happened to the recovery's messages.
+    throw new ClusterFailure('unavailable', message, reason, { cause: unsettled })
+  }
+  const leases = createHoldLeases({ ...options, requireSettled })
+  const baskets = createOpenBaskets({ ...options, leases, onChange: publish })
+  const openPayments = createOpenPayments({ ...options, onChange: publish })
+  const now = (): Till => ({ baskets: baskets.list(), ...untoldIn(journal), paying: openPayments.list() })
+  const till = new Feed<Till, Till>(() => ({ epoch, revision: changes, value: now() }))
+  const holding = createHolding({ ...options, random, leases, baskets })
+  const desk = createBaskets({ ...options, leases, baskets, holding })
+  const listeners = [({ order }: DoneStep) => openPayments.note(order)]
+  const onDone = (done: DoneStep) => {
+    for (const listener of listeners) listener(done)
+  }
+  const onMade = (order: Order) => {
+    // Once the next customer is served, the notices from before the restart are no longer needed.
+    told([...journal.untold.keys()])
+    onDone({ order })
+  }
+  const sales = createSales({ ...options, random, journal, baskets, requireSettled, onMade })
+  const blocks = {
+    ...createBlocks(options),
+    ...createUnblockIntoBasket({ ...options, random, leases, baskets }),
+  }
+  const steps = createOrderChanges({ ...options, journal, baskets, onDone })
+  const overdue = createOverdue({ ...options, releaseReservation: steps.releaseReservation })
+
+  const told = (ids: readonly string[]) => {
+    const untold = ids.filter(id => journal.untold.has(id))
+    if (untold.length === 0) return
+    journal.told(untold)
+    publish()
+  }
+
+  const settleLeftovers = async () => {
+    await findSalesAhead(journal, options)
+    for (const orderId of [...journal.open.keys()])
+      await unlessIllegible(log, orderId, async () => {
+        const receipt = await sales.settle(orderId)
+        log.info(
+          { 'event.action': 'sale-recovered', 'order.id': orderId, 'order.made': receipt !== undefined },
+          'found out what became of a sale',
+        )
+      })
+    await steps.recoverSteps()
+    await desk.takeLeftovers()
+    await openPayments.find()
+    // Read now, so that the first sale need not wait for it.
+    await options.book.latest()
+  }
+
+  return {
+    ...holding,
+    hold: (seller, input, onReleased = () => {}) =>
+      overdue.makingRoom(seller, input.wanted, () => holding.hold(seller, input), onReleased),
+    prepare({ orderId }) {
+      if (!unsettled) journal.writeAhead(orderId)
+    },
+    overdue,
+    overduePlaces: async ({ eventId }) => ({ places: placesAt(eventId, await overdue.list()) }),
+    ...createRepricing({ ...options, baskets }),
+    ...steps,
+    ...sales,
+    onDone: listener => void listeners.push(listener),
+    async settle(orderId) {
+      const receipt = await sales.settle(orderId)
+      if (receipt) onDone({ order: receipt.order })
+      return receipt
+    },
+    till,
+    blocks,
+    baskets: desk,
+    view: baskets.view,
+    basket(basketId) {
+      const open = baskets.get(basketId)
+      return open && baskets.view(open)
+    },
+    async recover() {
+      try {
+        await settleLeftovers()
+        unsettled = undefined
+      } catch (error) {
+        if (error instanceof ClusterFailure) unsettled = error
+        throw error
+      }
+      publish()
+    },
+    recovered: () => untoldIn(journal).recovered,
+    told,
+    wasCutShort: id => journal.cutShort.has(id),
+    async close() {
+      desk.close()
+      openPayments.close()
+      baskets.close()
+      await journal.close()
+    },
+  }
+}

@@ -1,0 +1,200 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Service } from '#shared/contract/service'
+import type { HouseSettings, SellingSettings } from '#shared/settings/contract'
+import { allEnglish } from '#shared/base/house-languages'
+import type { Venue } from '#shared/halls/venue'
+import { Refusal } from '#shared/contract/refusals'
+import { put, unchanged } from '../../cluster/txn'
+import { requireWritable } from '../../files/writable-folder'
+import { keyspace, levels } from '../../keyspace'
+import { houseCurrency, type ReplicaState, venueOf } from '../../replica'
+import type { Actor } from '../../terminal/book'
+import { withChangedFields } from '../../terminal/changed-fields'
+import { editRecord } from '../../terminal/edit-record'
+import { editTill } from '../../terminal/till-record'
+import type { Uses } from '../../terminal/uses'
+import { raiseFor, raiseLevel } from '../../terminal/raise-level'
+
+/** The settings of the house. Every till follows them, so a change holds at all of them at once. */
+export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill'> {
+  /** Raises a house that may rise by itself. @returns whether it is at that level now */
+  raiseFor(by: Actor, level: keyof typeof levels): Promise<boolean>
+  setSummaryFolder: Service<'summaries'>['setFolder']
+  setBackupFolder: Service<'backups'>['setFolder']
+}
+
+/** The values for settings that nobody has set. Each part of selling supplies its own default. */
+export type SellingDefaults = Pick<
+  SellingSettings,
+  'holdTtlMs' | 'maxExtensions' | 'asideTtlMs' | 'freeToAll' | 'voidWithinMs' | 'correctWithinMs'
+>
+
+/** The id of a house that is set up here, and not by the demonstration or an import. */
+const firstVenueId = 'house'
+const { config, venue: venueKind } = keyspace
+
+type StoredSelling = ReturnType<typeof config.selling.read>
+type StoredChoice = ReturnType<typeof config.venue.read>
+
+interface SettingsOptions extends Uses<'connection' | 'replica' | 'book' | 'terminalId'> {
+  /** The values in force at this till. */
+  inForce(): SellingDefaults
+}
+
+export function createSettings(options: SettingsOptions): Settings {
+  const { connection, replica, terminalId, inForce } = options
+
+  return {
+    raiseLevel: by => raiseLevel(options, by),
+    raiseFor: (by, level) => raiseFor(options, by, levels[level]),
+    async setCardDevice(by, { operationId, kind }) {
+      await editTill(options, by, { operationId, terminalId }, till => ({
+        value: { ...till, cardDevice: kind, cardTerminal: undefined },
+        action: 'card-device-set',
+        detail: { kind },
+      }))
+    },
+    async setSummaryFolder(by, { operationId, folder }) {
+      if (folder) await requireWritable(folder)
+      await editTill(options, by, { operationId, terminalId }, till => ({
+        value: { ...till, summaryFolder: folder ?? undefined },
+        action: 'summary-folder-set',
+        detail: { folder },
+      }))
+    },
+    async setBackupFolder(by, { operationId, folder }) {
+      if (folder) await requireWritable(folder)
+      await editTill(options, by, { operationId, terminalId }, till => ({
+        value: { ...till, backupFolder: folder ?? undefined },
+        action: 'backup-folder-set',
+        detail: { folder },
+      }))
+    },
+    async renameTill(by, { name, ...step }) {
+      await editTill(options, by, step, till => ({
+        value: { ...till, name },
+        action: 'till-renamed',
+        detail: { name },
+      }))
+    },
+    async giveUpTill(by, step) {
+      await editTill(options, by, step, till => ({
+        value: { ...till, comparedWith: undefined },
+        action: 'till-given-up',
+        detail: {},
+      }))
+    },
+    async read() {
+      const { venueId, choice } = await chosenHouse(options)
+      const venue = await connection.get(venueKind.key(venueId))
+      const rules = await connection.get(config.selling.key())
+      const selling = sellingOf(rules ? config.selling.read(rules) : {}, inForce())
+      return venue ? { house: houseOf(venueKind.read(venue), choice, replica.state), selling } : { selling }
+    },
+
+    async setHouse(by, { seen, wanted }) {
+      const { venueId } = await chosenHouse(options)
+      const edit = { kind: venueKind, key: venueKind.key(venueId), by, what: wanted.name }
+      let settled = wanted
+      await editRecord(options, edit, async venue => {
+        const chosen = await chosenHouse(options)
+        const now = venue && houseOf(venue, chosen.choice, replica.state)
+        // A retry after a lost answer.
+        if (isDeepStrictEqual(now, wanted)) return { value: venue }
+        // Somebody set the house up meanwhile, or took it away.
+        if ((now === undefined) !== (seen === undefined) || chosen.venueId !== venueId)
+          throw new Refusal('EDITED_MEANWHILE', { what: wanted.name })
+        const next = now && seen ? withChangedFields(now.name, { now, seen, wanted }) : wanted
+        settled = next ?? wanted
+        if (!next) return { value: venue }
+        const { paperNote, accent, currency, address, ...named } = next
+        const look = { paperNote: paperNote || undefined, accent: accent || undefined }
+        return {
+          value: {
+            venueId,
+            capacity: 0,
+            stages: [],
+            ...venue,
+            ...named,
+            address: address || undefined,
+          },
+          compare: [chosen.isSame],
+          also: [
+            put(config.venue.key(), config.venue.encode({ ...chosen.choice, venueId, currency, ...look })),
+          ],
+          action: 'house-set',
+          detail: { from: now ?? null, to: next },
+        }
+      })
+      return settled
+    },
+
+    async setLanguages(by, { seen, wanted }) {
+      const { venueId } = await chosenHouse(options)
+      const edit = { kind: config.venue, key: config.venue.key(), by, what: 'languages' }
+      await editRecord(options, edit, stored => {
+        const languages = withChangedFields(edit.what, { now: stored?.languages ?? allEnglish, seen, wanted })
+        if (!languages) return { value: stored }
+        const { books, tickets } = languages
+        return {
+          value: { venueId, ...stored, languages },
+          action: 'languages-set',
+          detail: { books, tickets },
+        }
+      })
+    },
+
+    async setSelling(by, { seen, wanted }) {
+      const edit = { kind: config.selling, key: config.selling.key(), by, what: 'selling rules' }
+      const rules = await editRecord(options, edit, stored => {
+        const now = sellingOf(stored ?? {}, inForce())
+        const next = withChangedFields(edit.what, { now, seen, wanted })
+        if (!next) return { value: stored }
+        const value = { ...stored, ...next, fee: next.fee ?? undefined, tax: next.tax ?? undefined }
+        return { value, action: 'selling-set', detail: { from: now, to: next } }
+      })
+      return sellingOf(rules ?? {}, inForce())
+    },
+  }
+}
+
+async function chosenHouse({ connection, replica }: SettingsOptions) {
+  const kv = await connection.get(config.venue.key())
+  const choice = kv && config.venue.edit(kv)
+  const venueId = choice?.venueId ?? venueOf(replica.state)?.venueId ?? firstVenueId
+  return { venueId, choice, isSame: unchanged(config.venue.key(), kv?.modRevision ?? 0) }
+}
+
+function houseOf(venue: Venue, choice: StoredChoice | undefined, state: ReplicaState): HouseSettings {
+  const { name, city, address = '', taxNumber = '', bankAccount = '', timeZone, businessDayStartsAt } = venue
+  const { paperNote = '', accent = '', currency = houseCurrency(state) } = choice ?? {}
+  return {
+    name,
+    city,
+    address,
+    taxNumber,
+    bankAccount,
+    paperNote,
+    accent,
+    currency,
+    timeZone,
+    businessDayStartsAt,
+  }
+}
+
+function sellingOf(stored: Partial<StoredSelling>, defaults: SellingDefaults): SellingSettings {
+  const { fee, tax } = stored
+  const said = <Name extends keyof SellingDefaults>(name: Name): SellingDefaults[Name] =>
+    (stored[name] as SellingDefaults[Name] | undefined) ?? defaults[name]
+  return {
+    holdTtlMs: said('holdTtlMs'),
+    maxExtensions: said('maxExtensions'),
+    asideTtlMs: said('asideTtlMs'),
+    fee: fee ? { name: fee.name, perTicketMinor: fee.perTicketMinor, currency: fee.currency } : null,
+    tax: tax ? { name: tax.name, basisPoints: tax.basisPoints } : null,
+    roundsEuro: stored.roundsEuro ?? false,
+    freeToAll: said('freeToAll'),
+    voidWithinMs: said('voidWithinMs'),
+    correctWithinMs: said('correctWithinMs'),
+  }
+}

@@ -1,0 +1,90 @@
+import { bulkhead } from 'cockatiel'
+import type { Service } from '#shared/contract/service'
+import { newId } from '#shared/base/ids'
+import type { Signature } from '#shared/signing/signing'
+import { keyspace } from '../../keyspace'
+import { editRecord } from '../../terminal/edit-record'
+import type { TerminalParts } from '../../terminal/uses'
+import { deviceOf, signTrail } from './sign-trail'
+
+/** Has this till's signing device sign each receipt and each Z report, and finds the signatures of every till. */
+export interface Signing extends Service<'signing'> {
+  /** Signs what is new. Nobody waits for it. */
+  wake(): void
+  /**
+   * Waits until this till has signed what it has made.
+   * @returns undefined if no device was switched on for that paper
+   * @throws ClusterFailure
+   */
+  signatureOf(terminalId: string, name: string): Promise<Signature | undefined>
+  /**
+   * Shares this till's device with the unattended terminal in its process, now and at each change. That terminal's
+   * receipts then wait for their signatures too. @throws ClusterFailure
+   */
+  shareWith(guest: Guest): Promise<void>
+  close(): Promise<void>
+}
+
+interface Guest {
+  terminalId: string
+  signing: Signing
+}
+
+/** @throws ClusterFailure */
+export async function createSigning(options: TerminalParts): Promise<Signing> {
+  const { connection, terminalId, book, log } = options
+  const { signer, signature } = keyspace
+  const key = signer.key(terminalId)
+  const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
+  const read = async () => {
+    const kv = await connection.get(key)
+    return kv && signer.read(kv)
+  }
+  /** A till that has never had a device asks the cluster nothing. */
+  let hasSigned = (await connection.get(key)) !== undefined
+  const signNew = () => queue.execute(() => signTrail(options))
+  const wake = () => {
+    if (!hasSigned) return
+    signNew().catch((err: unknown) =>
+      log.warn({ 'event.action': 'signing-failed', err }, 'could not sign; the next receipt tries again'),
+    )
+  }
+
+  const device = async () => ({ device: deviceOf(await read()) ?? null })
+  let guest: Guest | undefined
+
+  async function share() {
+    if (!guest) return
+    const [own, guests] = await Promise.all([device(), guest.signing.device({})])
+    if (own.device !== guests.device)
+      await guest.signing.setDevice({ username: guest.terminalId }, { operationId: newId(), ...own })
+  }
+
+  return {
+    wake,
+    device,
+    shareWith(unattended) {
+      guest = unattended
+      return queue.execute(share)
+    },
+    async signatureOf(till, name) {
+      if (till === guest?.terminalId) return guest.signing.signatureOf(till, name)
+      if (till === terminalId && !hasSigned) return undefined
+      if (till === terminalId) await signNew()
+      const kv = await connection.get(signature.key(till, name))
+      return kv && signature.read(kv)
+    },
+    setDevice: (by, { operationId, device }) =>
+      queue.execute(async () => {
+        hasSigned = true
+        await signTrail(options)
+        await editRecord(options, { kind: signer, key, by, what: terminalId, operationId }, async now => {
+          const lastRecord = now?.device ? now.lastRecord : (await book.latest()).ledger.lastAudit
+          const value = { lastCounter: 0, ...now, lastRecord, device: device ?? undefined }
+          return { value, action: 'signing-device-set', detail: { device } }
+        })
+        await share()
+      }),
+    close: () => queue.execute(async () => {}),
+  }
+}

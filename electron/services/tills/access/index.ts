@@ -1,0 +1,183 @@
+import { createHash } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import { bulkhead } from 'cockatiel'
+import type { AccessState, WantedAccess } from '#shared/tills/access-contract'
+import type { NodeTest } from '#shared/tills/connection-test'
+import { readCode } from '#shared/tills/invitation-code'
+import { Refusal } from '#shared/contract/refusals'
+import type { ClusterAccess } from '../../../cluster/access/model'
+import { isAdmitted, testConnection } from '../../../cluster/connection-test'
+import type { Log } from '../../../logging/log'
+import { acceptInvitation } from './accept-invitation'
+import { completed } from './kept-credentials'
+import { isKnownTo, type KnownTill } from './known-folder'
+import { refreshed, stayLetIn } from './stay-let-in'
+
+/** The non-secret details of a saved cluster. */
+interface SavedAccess extends Pick<ClusterAccess, 'endpoints' | 'namespace'> {
+  /** The subfolder of the data folder that holds the terminal's state for that cluster. */
+  folder: string
+  username?: string | undefined
+}
+
+/** Where a terminal remembers the cluster of its next starts. */
+export interface AccessStore {
+  read(): Promise<SavedAccess | undefined>
+  write(access: ClusterAccess, folder: string): Promise<void>
+  remove(): Promise<void>
+  secretsKeptBy(): Promise<'system' | 'file'>
+}
+
+/** Whether the access was saved, and the test result of each node. */
+type Saved = { saved: boolean; nodes: NodeTest[] }
+
+type Reached = ClusterAccess & { namespace: string }
+
+export type Access = ReturnType<typeof createAccess>
+
+/** Which cluster this terminal uses, now and from its next start on, and how it gets there. */
+export function createAccess(options: {
+  /** How to reach the cluster in use. No endpoints: the embedded cluster, which starts and stops with the terminal. */
+  inUse: Reached
+  /** The folder that holds the terminal's state for the cluster in use. */
+  folder: string
+  /** The id of the cluster in use, if this terminal knows it. */
+  clusterId(): Promise<string | undefined>
+  /** What other tills call this one before it is enrolled: its computer and its data folder. */
+  name: string
+  /** The unique id of this till's data folder. */
+  folderId(): Promise<string>
+  /** This till's identity in the cluster in use; undefined before enrolment. */
+  till(): Promise<KnownTill | undefined>
+  /** The code of this till's own open invitation. */
+  ownCode(): string | undefined
+  store: AccessStore
+  log: Log
+}) {
+  const { folder, clusterId, name, folderId, till, ownCode, store, log } = options
+  const isOwn = options.inUse.endpoints.length === 0
+  const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
+  const closing = new AbortController()
+  let inUse = options.inUse
+  const listeners = new Set<(access: Reached) => void>()
+
+  const known = ({ endpoints, namespace = inUse.namespace, username }: Omit<SavedAccess, 'folder'>) => ({
+    endpoints: [...endpoints],
+    namespace,
+    ...(username !== undefined && { username }),
+  })
+  /** @param isEdit fill in missing credentials from the ones in use, if these nodes may receive them */
+  const wanted = (access: WantedAccess | undefined, isEdit = false): Reached => {
+    if (!access) return inUse
+    const { endpoints, namespace, ...given } = access
+    return { endpoints, namespace, credentials: isEdit ? completed(access, inUse) : given }
+  }
+
+  /** A terminal has a separate identity in each cluster, with its own numbers and unfinished sales. */
+  const folderIn = async (id: string, given: Reached, here: string | undefined): Promise<string> => {
+    const { namespace, hosts, credentials } = given
+    // The CA identifies the same inviter, even if a restore gave its cluster a new id.
+    const isSameInviter = hosts && inUse.hosts && credentials?.authority === inUse.credentials?.authority
+    if (namespace === inUse.namespace) {
+      if (id === here || isSameInviter) return folder
+      const known = isOwn ? undefined : await till()
+      if (known && (await isKnownTo(given, known, log))) return folder
+    }
+    return `clusters/${createHash('sha256').update(`${id} ${namespace}`).digest('hex').slice(0, 12)}`
+  }
+
+  /** Saves the access if a node admits this terminal and no node rules it out. */
+  const save = async (given: Reached): Promise<Saved> => {
+    const nodes = await testConnection(given)
+    const id = nodes.find(({ problem }) => !problem)?.clusterId
+    if (id === undefined || !isAdmitted(nodes)) return { saved: false, nodes }
+    const here = await clusterId()
+    if (isOwn && id === here) {
+      const problem = { code: 'own-cluster', detail: '' } as const
+      return { saved: false, nodes: nodes.map(node => ({ ...node, problem })) }
+    }
+    const below = await folderIn(id, given, here)
+    await queue.execute(() => store.write(given, below))
+    log.info(
+      { 'event.action': 'access-saved', 'server.address': given.endpoints },
+      'saved another cluster for the next start',
+    )
+    return { saved: true, nodes }
+  }
+
+  /** Switches to new addresses or credentials for the same cluster. */
+  const use = async (next: Reached) => {
+    await queue.execute(async () => {
+      // An admin may have chosen another cluster for the next start.
+      if ((await store.read())?.folder === folder) await store.write(next, folder)
+    })
+    inUse = next
+    log.info(
+      { 'event.action': 'access-renewed', 'server.address': next.endpoints },
+      'the cluster is reached at new addresses',
+    )
+    for (const listener of listeners) listener(next)
+  }
+
+  return {
+    /** How the cluster in use is reached now. */
+    inUse: () => inUse,
+
+    async state(): Promise<AccessState> {
+      const next = await store.read()
+      return {
+        ...(!isOwn && { now: known({ ...inUse, username: inUse.credentials?.username }) }),
+        ...(next && { next: known(next) }),
+        ...(inUse.hosts && { isInvited: true }),
+        secretsKeptBy: await store.secretsKeptBy(),
+      }
+    },
+
+    test: (access: WantedAccess | undefined, isEdit?: boolean): Promise<NodeTest[]> =>
+      testConnection(wanted(access, isEdit)),
+
+    save: (access: WantedAccess | undefined, isEdit?: boolean): Promise<Saved> =>
+      save(wanted(access, isEdit)),
+
+    /** Accepts an invitation and saves the access that it grants. @throws Refusal `INVITATION_UNUSABLE` */
+    async join(code: string): Promise<Saved> {
+      if (isDeepStrictEqual(readCode(code), readCode(ownCode() ?? '')))
+        throw new Refusal('INVITATION_UNUSABLE', { reason: 'own' })
+      return save(await acceptInvitation(code, { folder: name, folderId: await folderId() }))
+    },
+
+    /**
+     * Looks for the computer that invited this till and switches to its current address.
+     * @param host an address that the user gave, in addition to the remembered ones
+     * @returns whether the inviter still admits this till; undefined if it was not found, or there is no inviter
+     */
+    async lookForInviter(host?: string): Promise<boolean | undefined> {
+      if (!inUse.hosts) return undefined
+      const at = host === undefined ? inUse : { ...inUse, hosts: [host, ...inUse.hosts] }
+      let next: Reached | undefined
+      try {
+        next = await refreshed(at, {}, closing.signal)
+      } catch {
+        return undefined
+      }
+      if (next && next !== inUse) await use(next)
+      return next !== undefined
+    },
+
+    /** Calls `listener` when the addresses or credentials of the cluster in use change. */
+    onMoved: (listener: (access: Reached) => void) => void listeners.add(listener),
+
+    /** Keeps an invited till's access valid while the terminal runs. */
+    stay(onShutOut: () => void) {
+      const { signal } = closing
+      if (inUse.hosts) void stayLetIn({ access: () => inUse, use, onShutOut, signal, log })
+    },
+
+    async forget(): Promise<void> {
+      await queue.execute(() => store.remove())
+      log.info({ 'event.action': 'access-forgotten' }, 'the next start uses this computer’s own cluster')
+    },
+
+    close: () => closing.abort(),
+  }
+}

@@ -1,0 +1,20 @@
+import type { WantedAccess } from '#shared/tills/access-contract'
+import type { ClusterAccess, Credentials } from '../../../cluster/access/model'
+
+/**
+ * The credentials to send when a user edits the cluster access: the given ones, completed with the ones in use. The
+ * ones in use go only to the current nodes, or to nodes certified by the same authority. Otherwise anybody at the till
+ * could have the password sent to a server of their own.
+ */
+export function completed(
+  { endpoints, namespace: _, ...given }: WantedAccess,
+  inUse: ClusterAccess,
+): Credentials {
+  const known = inUse.credentials?.authority
+  const authority = given.authority ?? known
+  const isMeantFor = (endpoint: string) =>
+    inUse.endpoints.includes(endpoint) || (known !== undefined && endpoint.startsWith('https:'))
+  const isKept = authority === known && endpoints.every(isMeantFor)
+  // `authority` comes last, so that an `undefined` in `given` cannot replace it with the public authorities.
+  return { ...(isKept && inUse.credentials), ...given, authority }
+}

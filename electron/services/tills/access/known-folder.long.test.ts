@@ -1,0 +1,61 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { prepareReplacement } from '../../../cluster/backup/replace-cluster'
+import { saveSnapshot } from '../../../cluster/backup/snapshot-file'
+import { obtainEtcd, startLocalCluster } from '../../../cluster/local'
+import { defaultCacheDir } from '../../../data-folder'
+import { startCluster } from '../../../testing/cluster'
+import { openSmallHouse } from '../../../testing/house'
+import { launchApp } from '../../../testing/launched-app'
+import { quietLog as log } from '../../../testing/log'
+import { cash, newSale, seats } from '../../../testing/terminal'
+
+const who = { username: 'ines', password: 'a long password' }
+
+it('is who it was in a house that was restored at other addresses, and lists what that has lost', {
+  timeout: 120_000,
+}, async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'box-office-known-'))
+  const [dataDir, elsewhere, path] = [join(folder, 'till'), join(folder, 'elsewhere'), join(folder, 'one.db')]
+  const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
+  await using before = await startCluster()
+  const keys = before.connection()
+  const { namespace } = keys
+  await openSmallHouse(keys)
+  const here = { endpoints: before.endpoints, namespace }
+  {
+    await using first = await launchApp(join(folder, 'other'), here)
+    await first.page.session.setUp({ operationId: newId(), name: 'Ines', ...who })
+  }
+  const sale = newSale()
+  {
+    await using till = await launchApp(dataDir, here)
+    await till.page.session.signIn(who)
+    expect(await till.page.system.welcome()).toMatchObject({ terminalId: 'T02' })
+    await saveSnapshot(keys, path)
+    await till.page.selling.hold({ ...sale, wanted: seats(1) })
+    await till.page.selling.commit({ ...sale, payments: cash(40_00) })
+  }
+
+  await prepareReplacement(path, { dataDir: elsewhere, binary, revision: 0, at: new Date(), log })
+  const after = await startLocalCluster({ dataDir: elsewhere, nodes: 1, binary, log })
+  try {
+    {
+      await using till = await launchApp(dataDir, here)
+      await till.page.session.signIn(who)
+      const access = { endpoints: [...after.endpoints], namespace }
+      expect(await till.page.access.save({ access })).toMatchObject({ saved: true })
+    }
+    await using till = await launchApp(dataDir)
+    await till.page.session.signIn(who)
+    expect(await till.page.system.welcome()).toMatchObject({ terminalId: 'T02' })
+    for await (const { lostSales } of await till.page.backups.state())
+      if (lostSales.some(({ orderId }) => orderId === sale.orderId)) break
+  } finally {
+    await after.stop()
+    await rm(folder, { recursive: true, force: true })
+  }
+})

@@ -1,0 +1,68 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
+import type { ClusterAccess } from '../../../cluster/access/model'
+import { askInviter, type InviterQuestion } from '../../../cluster/gateway/inviter'
+import type { Log } from '../../../logging/log'
+import { newKeys } from './keys'
+
+/** The pause after the inviter has answered, and the pause after a failed search for it. */
+const pauseMs = { answered: 200, searched: 5_000 }
+/** So many addresses and names are remembered. */
+const hostsKept = 20
+
+/**
+ * Asks the computer that invited this till how to reach it from now on, with a new certificate where one is due.
+ * @returns `access` itself where nothing changed; undefined where this till was shut out
+ * @throws when that computer is not found
+ */
+export async function refreshed<T extends ClusterAccess>(
+  access: T,
+  question: InviterQuestion,
+  signal: AbortSignal,
+): Promise<T | undefined> {
+  const said = await askInviter(access, question, signal)
+  if (!said) return undefined
+  const { endpoints } = said
+  const hosts = [...new Set([...said.hosts, ...(access.hosts ?? [])])].slice(0, hostsKept)
+  const there = { ...access, endpoints, hosts }
+  if (!said.isDue) return isDeepStrictEqual(there, access) ? access : there
+  const { publicKey, key } = newKeys()
+  const certificate = (await askInviter(there, { publicKey }, signal))?.certificate
+  return certificate === undefined
+    ? undefined
+    : { ...there, credentials: { ...access.credentials, certificate, key } }
+}
+
+/**
+ * Keeps an invited till's access valid until `signal` aborts. The till renews its certificate in time or on an admin's
+ * request, follows the inviter to a new address, and learns at once when it is shut out.
+ */
+export async function stayLetIn(options: {
+  access(): ClusterAccess
+  /** Switches to this access. */
+  use(access: ClusterAccess): Promise<void>
+  onShutOut(): void
+  signal: AbortSignal
+  log: Log
+}): Promise<void> {
+  const { access, use, onShutOut, signal, log } = options
+  for (let wait = true; !signal.aborted; ) {
+    try {
+      const known = access()
+      const next = await refreshed(known, { wait }, signal)
+      if (!next) return onShutOut()
+      if (next !== known) await use(next)
+      wait = true
+    } catch (error) {
+      if (signal.aborted) return
+      // Only logged: the till's status already shows that no node answers.
+      if (wait)
+        log.warn(
+          { 'event.action': 'inviter-not-asked', err: error },
+          'could not ask the inviting till; will try again',
+        )
+      wait = false
+    }
+    await pause(wait ? pauseMs.answered : pauseMs.searched, undefined, { signal }).catch(() => {})
+  }
+}

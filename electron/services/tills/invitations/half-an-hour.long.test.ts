@@ -1,0 +1,96 @@
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import type { InvitationsState } from '#shared/tills/invitations-contract'
+import type { InvitedRecord } from '../../../cluster/gateway/invited-record'
+import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { quietLog as log } from '../../../testing/log'
+import { acceptInvitation } from '../access/accept-invitation'
+import { createInvitations, type Invitations } from '.'
+
+const address = '127.0.0.2'
+const minuteMs = 60_000
+
+const house = houseForEachTest()
+let passedMs: number
+let timers: Set<{ at: number; callback(): void }>
+let invitations: Invitations
+let code: string
+
+const clock = {
+  now: () => Date.parse('2026-11-20T12:00:00Z') + passedMs,
+  monotonic: () => passedMs,
+  after(ms: number, callback: () => void) {
+    const timer = { at: passedMs + ms, callback }
+    timers.add(timer)
+    return () => void timers.delete(timer)
+  },
+}
+
+/** Fires all timers that are due. */
+const wake = () => {
+  for (const timer of timers) if (timer.at <= passedMs && timers.delete(timer)) timer.callback()
+}
+
+beforeEach(async () => {
+  passedMs = 0
+  timers = new Set()
+  let kept: InvitedRecord | undefined
+  const store = {
+    read: async () => kept,
+    write: async (next: InvitedRecord) => {
+      kept = next
+    },
+  }
+  const { replica, book } = await house.start('T01')
+  const { namespace, cluster } = house
+  const nodes = () => cluster.endpoints
+  invitations = createInvitations({
+    nodes,
+    dataDir: 'till',
+    store,
+    namespace,
+    terminalId: 'T01',
+    replica,
+    book,
+    clock,
+    log,
+  })
+  await invitations.invite({ username: 'ines' }, { address: address })
+  code = invitations.state().invitation?.code ?? ''
+})
+afterEach(() => invitations.close())
+
+const joinWith = (code: string) => acceptInvitation(code, { folder: 'bar:/till', folderId: 'bar' })
+
+const ended = async (): Promise<InvitationsState['ended']> => {
+  for (;;) {
+    const state = invitations.state()
+    if (state.ended) return state.ended
+    await invitations.changed(state, undefined)
+  }
+}
+
+it('is good for a till that comes a minute before its time is over', async () => {
+  passedMs = 29 * minuteMs
+  wake()
+  await expect(joinWith(code)).resolves.toMatchObject({ namespace: house.namespace })
+  expect(await ended()).toBe('joined')
+})
+
+it('is over after half an hour', async () => {
+  passedMs = 30 * minuteMs
+  wake()
+  expect(await ended()).toBe('over')
+  await expect(joinWith(code)).rejects.toMatchObject({
+    code: 'INVITATION_UNUSABLE',
+    data: { reason: 'over' },
+  })
+})
+
+it('is over where the computer slept through its end', async () => {
+  passedMs = 30 * minuteMs
+  await expect(joinWith(code)).rejects.toMatchObject({
+    code: 'INVITATION_UNUSABLE',
+    data: { reason: 'over' },
+  })
+  expect(await ended()).toBe('over')
+})

@@ -1,0 +1,48 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { InvitedRecord, InvitedTill } from '../../../cluster/gateway/invited-record'
+import type { Kept } from '../../../terminal/kept'
+import { withAllPorts } from './ports'
+import { tillWith, withChanged } from './tills'
+
+export type Invited = ReturnType<typeof keepInvited>
+
+/** The tills on other computers that may use this computer's nodes. A change is saved before it takes effect. */
+export function keepInvited(store: Kept<InvitedRecord>, onChange: () => void) {
+  let record: InvitedRecord | undefined
+  const write = async (next: InvitedRecord) => {
+    await store.write(next)
+    record = next
+    onChange()
+  }
+  /** @throws Refusal `NOT_FOUND` */
+  const known = (id: string) => {
+    const till = record?.tills.find(each => each.id === id)
+    if (!record || !till) throw new Refusal('NOT_FOUND', { what: 'invited till', id })
+    return { record, till }
+  }
+  return {
+    /** Undefined where nobody was ever invited. */
+    record: () => record,
+    async read() {
+      record = await store.read()
+      if (!record) return
+      const ports = await withAllPorts(record.ports)
+      if (ports !== record.ports) await write({ ...record, ports })
+    },
+    write,
+    /** The till whose certificate has this fingerprint. */
+    tillWith: (fingerprint: string): InvitedTill | undefined => tillWith(record, fingerprint),
+    /** @throws Refusal `NOT_FOUND` */
+    async change(id: string, changes: Partial<InvitedTill>): Promise<InvitedTill> {
+      const { record, till } = known(id)
+      await write(withChanged(record, id, changes))
+      return till
+    },
+    /** @throws Refusal `NOT_FOUND` */
+    async remove(id: string): Promise<InvitedTill> {
+      const { record, till } = known(id)
+      await write({ ...record, tills: record.tills.filter(each => each !== till) })
+      return till
+    },
+  }
+}

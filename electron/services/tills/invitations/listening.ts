@@ -1,0 +1,75 @@
+import type { Gateway } from '../../../cluster/gateway'
+import type { Log } from '../../../logging/log'
+import type { Clock } from '../../../terminal/clock'
+import { isOwnAddress, ownAddresses } from './own-addresses'
+
+/** A computer may be switched on before its network, and get another address or more nodes at any time. */
+const listenAgainMs = 5_000
+
+/** The gateways of this computer, one at each address that it listens at. */
+export function createListening(options: {
+  open(address: string): Promise<Gateway>
+  /** The addresses that somebody was invited to. */
+  invitedTo(): readonly string[]
+  inTurn(work: () => Promise<void>): Promise<void>
+  /** Called after each check of this computer's addresses. */
+  onLook(): void
+  clock: Clock
+  log: Log
+}) {
+  const { open, invitedTo, inTurn, onLook, clock, log } = options
+  const gateways = new Map<string, Gateway>()
+  /** The addresses that fail, so that each is logged once. */
+  const failing = new Set<string>()
+  let stopWaiting = () => {}
+
+  const listenAt = async (address: string) => {
+    try {
+      const gateway = gateways.get(address)
+      if (gateway) await gateway.followNodes()
+      else gateways.set(address, await open(address))
+      failing.delete(address)
+    } catch (error) {
+      if (!failing.has(address))
+        log.warn(
+          { 'event.action': 'gateway-closed', 'server.address': address, err: error },
+          'cannot accept tills from the network',
+        )
+      failing.add(address)
+    }
+  }
+
+  /** Listens at every address that a till was invited to. If one is gone, listens at all current addresses. */
+  const listen = async () => {
+    const addresses = invitedTo()
+    const isLost = addresses.some(address => !isOwnAddress(address))
+    const wanted = new Set([...addresses, ...(isLost ? ownAddresses() : [])])
+    for (const [address, gateway] of gateways) {
+      if (wanted.has(address)) continue
+      gateways.delete(address)
+      await gateway.close()
+    }
+    for (const address of wanted) await listenAt(address)
+    if (addresses.length > 0) listenIn(listenAgainMs)
+    else stopWaiting()
+    onLook()
+  }
+
+  const listenIn = (ms: number) => {
+    stopWaiting()
+    stopWaiting = clock.after(ms, () => void inTurn(listen))
+  }
+
+  return {
+    /** Call it inside `inTurn`. */
+    listen,
+    /** Runs `listen` after a delay, for the tills that are still invited then. */
+    listenIn,
+    /** The nodes' current ports at this address. */
+    portsAt: (address: string): readonly number[] => gateways.get(address)?.ports ?? [],
+    /** Closes the connections of tills that are no longer admitted. */
+    cutOffUninvited() {
+      for (const gateway of gateways.values()) gateway.cutOffUninvited()
+    },
+  }
+}

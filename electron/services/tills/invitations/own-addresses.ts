@@ -1,0 +1,31 @@
+import { isIPv4 } from 'node:net'
+import { hostname, networkInterfaces } from 'node:os'
+import type { Whereabouts } from '../../../cluster/gateway/inviter'
+
+/** The addresses at which other computers may reach this one. Self-assigned (link-local) addresses are useless. */
+export function ownAddresses(): string[] {
+  return Object.values(networkInterfaces())
+    .flatMap(addresses => addresses ?? [])
+    .filter(({ internal, address }) => !internal && isIPv4(address) && !address.startsWith('169.254.'))
+    .map(({ address }) => address)
+}
+
+/** Whether this computer has the address now. It has all of 127.0.0.0/8, though its interfaces list one address. */
+export const isOwnAddress = (address: string): boolean =>
+  address.startsWith('127.') || ownAddresses().includes(address)
+
+/** This computer's names, which a router, the system or multicast DNS may resolve for others. */
+function ownNames(): string[] {
+  const name = hostname()
+  return [...new Set([name, `${name.split('.')[0]}.local`])]
+}
+
+/**
+ * The endpoints and host names that an invited till gets.
+ * @param address the address at which the till reached this computer
+ * @param ports the ports that lead to the nodes
+ */
+export const whereabouts = (address: string, ports: readonly number[]): Whereabouts => ({
+  endpoints: ports.map(port => `https://${address}:${port}`),
+  hosts: [...new Set([address, ...ownAddresses(), ...ownNames()])],
+})

@@ -1,0 +1,15 @@
+import { drawPorts } from '../../../cluster/local'
+
+/** One port for each node of the largest embedded cluster, and one for accepting invitations. */
+const portCount = 5 + 1
+
+/**
+ * All ports of an inviting computer. They are drawn once, since tills on other computers know them.
+ * @param known the ports drawn so far; the same array is returned if none is missing
+ */
+export async function withAllPorts(known: number[] = []): Promise<number[]> {
+  if (known.length >= portCount) return known
+  const ports = new Set(known)
+  while (ports.size < portCount) for (const port of await drawPorts(portCount - ports.size)) ports.add(port)
+  return [...ports]
+}

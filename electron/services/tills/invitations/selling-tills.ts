@@ -1,0 +1,42 @@
+import type { SellingTill } from '#shared/tills/invitations-contract'
+import type { InvitedTill } from '../../../cluster/gateway/invited-record'
+import type { ReplicaState } from '../../../replica'
+
+/** Every till of the cluster, and those that were invited and did not start yet. */
+export function sellingTills(
+  { terminals, presences }: Pick<ReplicaState, 'terminals' | 'presences'>,
+  about: { invited: readonly InvitedTill[]; terminalId: string; isOwn(address: string): boolean },
+): SellingTill[] {
+  const invitation = ({ id, since, address, until, isToRenew = false, fingerprints }: InvitedTill) => ({
+    invited: {
+      id,
+      since,
+      address,
+      reachable: about.isOwn(address),
+      until,
+      isRenewing: isToRenew || fingerprints.length > 1,
+    },
+  })
+  const shown = new Set<InvitedTill>()
+  const enrolled = [...terminals.values()].map(terminal => {
+    const { terminalId, name, folder, hostedBy = terminalId } = terminal
+    const isOwn = terminalId === about.terminalId
+    const invited = isOwn ? undefined : about.invited.find(({ id }) => id === terminal.folderId)
+    if (invited) shown.add(invited)
+    return {
+      terminalId,
+      computer: computerOf(folder),
+      running: presences.has(hostedBy),
+      version: presences.get(hostedBy)?.version,
+      isOwn,
+      ...(name !== terminalId && { name }),
+      ...(invited && invitation(invited)),
+    }
+  })
+  const waiting = about.invited
+    .filter(till => !shown.has(till))
+    .map(till => ({ computer: computerOf(till.folder), running: false, isOwn: false, ...invitation(till) }))
+  return [...enrolled.sort((a, b) => a.terminalId.localeCompare(b.terminalId)), ...waiting]
+}
+
+const computerOf = (folder: string): string => folder.split(':')[0] ?? folder

@@ -1,0 +1,49 @@
+import type { KeyPair } from '../../../cluster/certificates'
+import type { InvitedRecord, InvitedTill } from '../../../cluster/gateway/invited-record'
+import type { Clock } from '../../../terminal/clock'
+
+const dayMs = 86_400_000
+/** The authority and this computer's certificate outlive the computer. */
+const lifelongMs = 20 * 365 * dayMs
+/** Certificates are renewed monthly, so a till can stay off for eleven months: longer than any summer break. */
+const tillValidMs = 365 * dayMs
+const renewedAfterMs = 30 * dayMs
+/** A clock on another computer may be behind. */
+const behindMs = dayMs
+
+/** Loaded on demand: its library is large, and most starts issue no certificate. */
+const certificates = () => import('../../../cluster/certificates')
+
+export type Vouching = ReturnType<typeof vouching>
+
+/** Issues all certificates for invitations, and sets their lifetimes. */
+export function vouching(clock: Clock) {
+  const validFor = (ms: number) => ({
+    from: new Date(clock.now() - behindMs),
+    until: new Date(clock.now() + ms),
+  })
+  return {
+    newAuthority: async (): Promise<KeyPair> =>
+      (await certificates()).makeAuthority('TickETCD Box Office', validFor(lifelongMs)),
+
+    /** This computer's certificate for one of its addresses, followed by the authority's. */
+    async forComputer({ authority }: InvitedRecord, address: string): Promise<KeyPair> {
+      const { makeNodeCertificate } = await certificates()
+      const { certificate, key } = await makeNodeCertificate(authority, [address], validFor(lifelongMs))
+      return { certificate: certificate + authority.certificate, key }
+    },
+
+    /** @param folder computer and data folder, as the till names them */
+    async forTill({ authority }: InvitedRecord, publicKey: string, folder: string): Promise<string> {
+      const [computer = ''] = folder.split(':')
+      const { certifyTill } = await certificates()
+      return certifyTill(authority, publicKey, computer.slice(0, 64), validFor(tillValidMs))
+    },
+
+    /** Whether a till that presents this certificate needs a new one. */
+    isDue: ({ isToRenew, fingerprints, until }: InvitedTill, shown: string): boolean =>
+      isToRenew === true ||
+      fingerprints.at(-1) !== shown ||
+      Date.parse(until) - clock.now() < tillValidMs - renewedAfterMs,
+  }
+}

@@ -1,0 +1,79 @@
+import type { Service } from '#shared/contract/service'
+import type { UpdatesState } from '#shared/tills/updates-contract'
+import { thisPlatform } from '../../../installation/release'
+import { isNewer } from '../../../installation/versions'
+import { type Told, toldState } from '../../../replica'
+import { instantOf } from '../../../terminal/clock'
+import type { Kept } from '../../../terminal/kept'
+import type { Uses } from '../../../terminal/uses'
+import { installUpdate, type Update } from './install'
+import { whyNotNow } from './quiet-time'
+import { readRelease } from './source'
+
+export interface Updates extends Told<UpdatesState>, Service<'updates', 'lookIn' | 'install'> {
+  close(): void
+}
+
+interface UpdatesOptions extends Uses<'replica' | 'terminalId' | 'clock' | 'log'> {
+  version: string
+  source: Kept<string | undefined>
+  /** Where updates are unpacked; undefined where this till cannot install one. */
+  versionsDir: (() => string) | undefined
+  runsNodes: boolean
+  onNewer(version: string | undefined): void
+  restart(): void
+}
+
+const lookEveryMs = 3_600_000
+
+/** Looks for a newer version at the start and every hour. It installs one only when an admin asks. */
+export async function createUpdates(options: UpdatesOptions): Promise<Updates> {
+  const { version, versionsDir, replica, terminalId, runsNodes, clock, log } = options
+  let source = await options.source.read()
+  let update: Update | undefined
+  let stop = () => {}
+  const { set, ...told } = toldState<UpdatesState>({ version, source })
+
+  async function look(): Promise<void> {
+    stop()
+    const from = source
+    if (from !== undefined) stop = clock.after(lookEveryMs, () => void look())
+    const found = from === undefined ? undefined : await readRelease(from)
+    if (from !== source || told.state().isInstalling) return
+    const newer = typeof found === 'object' && isNewer(found.version, version) ? found : undefined
+    const archive = versionsDir && newer?.isTrusted ? newer.archives[thisPlatform] : undefined
+    update = from && newer && archive ? { ...archive, source: from, version: newer.version } : undefined
+    options.onNewer(newer?.version)
+    set({
+      version,
+      source,
+      lookedAt: found && instantOf(clock),
+      newer: newer && { version: newer.version, canInstall: update !== undefined },
+      problem: typeof found === 'string' ? found : undefined,
+    })
+  }
+  void look()
+
+  return {
+    ...told,
+    async lookIn(input) {
+      await options.source.write(input.source ?? undefined)
+      source = input.source ?? undefined
+      await look()
+    },
+    async install() {
+      if (!update || !versionsDir || told.state().isInstalling) return
+      const folder = versionsDir()
+      set({ ...told.state(), isInstalling: true, problem: undefined })
+      const obstacle = () => whyNotNow(replica.state, runsNodes ? undefined : terminalId, clock.now())
+      const problem = await installUpdate(update, folder, obstacle).catch((error: unknown) => {
+        log.warn({ 'event.action': 'update-failed', err: error }, 'could not install an update')
+        return 'failed' as const
+      })
+      if (problem) return set({ ...told.state(), isInstalling: false, problem })
+      log.info({ 'event.action': 'update-installed' }, `installed version ${update.version}`)
+      options.restart()
+    },
+    close: () => stop(),
+  }
+}

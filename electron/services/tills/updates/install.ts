@@ -1,0 +1,64 @@
+import { mkdir, mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { UpdateProblem } from '#shared/tills/updates-contract'
+import { runTool } from '../../../cluster/local/obtain/run-tool'
+import { commandIn, programName } from '../../../installation'
+import { installedVersions } from '../../../installation/versions'
+import { fetchFile } from './source'
+
+export interface Update {
+  source: string
+  version: string
+  name: string
+  sha256: string
+}
+
+/** The new version, and the one to go back to. */
+const versionsKept = 2
+const draftLastsMs = 24 * 3_600_000
+
+/**
+ * Unpacks an update into a folder of its own below `versionsDir`. One rename makes it count, so a power cut leaves no half
+ * version, and the running version's files are never touched.
+ * @param whyNotNow asked before the download and again before the rename
+ */
+export async function installUpdate(
+  { source, version, name, sha256 }: Update,
+  versionsDir: string,
+  whyNotNow: () => UpdateProblem | undefined,
+): Promise<UpdateProblem | undefined> {
+  // Another till of this computer may have installed it already.
+  if (whyNotNow() || (await installedVersions(versionsDir)).includes(version)) return whyNotNow()
+  await mkdir(versionsDir, { recursive: true, mode: 0o700 })
+  const draft = await mkdtemp(join(versionsDir, 'draft-'))
+  try {
+    if ((await fetchFile(source, name, join(draft, name))) !== sha256) return 'damaged'
+    await runTool('tar', ['-xf', name, '--no-same-owner'], { cwd: draft })
+    const [node, script] = commandIn(join(draft, programName))
+    if ((await runTool(node, [script, '--version'], { timeoutMs: 60_000 })).trim() !== version)
+      return 'failed'
+    if (whyNotNow()) return whyNotNow()
+    await rename(join(draft, programName), join(versionsDir, version))
+    return undefined
+  } finally {
+    // A virus scanner may hold a file. A folder that stays only costs space.
+    await Promise.allSettled([draft, ...(await outdatedIn(versionsDir))].map(removeFolder))
+  }
+}
+
+/** Older versions, and the drafts of tills that ended while they installed. A young draft may be another till's. */
+async function outdatedIn(versionsDir: string): Promise<string[]> {
+  const names = (await installedVersions(versionsDir)).slice(versionsKept)
+  for (const name of await readdir(versionsDir)) {
+    const draft = name.startsWith('draft-') && (await stat(join(versionsDir, name)).catch(() => undefined))
+    if (draft && Date.now() - draft.mtimeMs > draftLastsMs) names.push(name)
+  }
+  return names.map(name => join(versionsDir, name))
+}
+
+/** Electron's file functions take a package's `app.asar` for a folder, and cannot delete it. */
+function removeFolder(folder: string): Promise<unknown> {
+  return process.versions.electron
+    ? runTool('rm', ['-rf', '--', folder])
+    : rm(folder, { recursive: true, force: true })
+}

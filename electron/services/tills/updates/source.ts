@@ -1,0 +1,60 @@
+import { copyFile, readFile, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
+import { download } from '../../../cluster/local/obtain/download'
+import { sha256Of } from '../../../files/sha256'
+import { type Release, release, releaseFileName } from '../../../installation/release'
+
+const answerWithinMs = 10_000
+
+const isAddress = (source: string) => /^https?:/i.test(source)
+const addressOf = (source: string, name: string) => `${source.replace(/\/+$/, '')}/${name}`
+
+/** Packages are not signed, and anybody on the way can replace what comes over plain http. */
+const isTrusted = (source: string): boolean => !/^http:/i.test(source)
+
+/** The release that a folder or an address offers, and whether it came by a trusted way. */
+export async function readRelease(
+  source: string,
+): Promise<(Release & { isTrusted: boolean }) | 'unreachable' | 'no-release'> {
+  const read = await readList(source).catch(() => undefined)
+  if (!read) return 'unreachable'
+  try {
+    // Trimming also drops a byte order mark.
+    return {
+      ...release.parse(JSON.parse(read.text.trim())),
+      isTrusted: isTrusted(source) && isTrusted(read.from),
+    }
+  } catch {
+    return 'no-release'
+  }
+}
+
+async function readList(source: string): Promise<{ text: string; from: string }> {
+  if (isAddress(source)) {
+    const answer = await fetch(addressOf(source, releaseFileName), {
+      signal: AbortSignal.timeout(answerWithinMs),
+    })
+    return { text: await answer.text(), from: answer.url }
+  }
+  const reading = readings.get(source) ?? readInFolder(source).finally(() => readings.delete(source))
+  readings.set(source, reading)
+  const text = await Promise.race([reading, delay(answerWithinMs, undefined, { ref: false })])
+  if (text === undefined) throw new Error(`${source} does not answer.`)
+  return { text, from: source }
+}
+
+/** A dead share blocks one of Node's four file threads for each read, and sales need them. So reads of a folder never overlap. */
+const readings = new Map<string, Promise<string>>()
+
+async function readInFolder(folder: string): Promise<string> {
+  await stat(folder)
+  return readFile(join(folder, releaseFileName), 'utf8').catch(() => '')
+}
+
+/** Copies a file of the source to `path`. @returns the copy's SHA-256 */
+export async function fetchFile(source: string, name: string, path: string): Promise<string> {
+  if (isAddress(source)) return download(addressOf(source, name), path, () => {})
+  await copyFile(join(source, name), path)
+  return sha256Of(path)
+}

@@ -1,0 +1,107 @@
+import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { keptIn } from '../../../data-folder'
+import { thisPlatform } from '../../../installation/release'
+import { noLog } from '../../../logging'
+import { smallHouse } from '../../../testing/house'
+import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { held } from '../../../testing/terminal'
+import { systemClock } from '../../../terminal/clock'
+import { createUpdates } from '.'
+import { readRelease } from './source'
+
+const house = houseForEachTest()
+const listOf = (version: string, name = 'new.tar') =>
+  JSON.stringify({ version, archives: { [thisPlatform]: { name, sha256: 'of another file' } } })
+
+/** A till of version 0.9.0, so many minutes before the show, that looks in a folder with this list. */
+async function looking(list: string, { minutes = 600, runsNodes = false } = {}) {
+  const folder = await mkdtemp(join(tmpdir(), 'ticketcd-updates-'))
+  await writeFile(join(folder, 'latest.json'), list)
+  await writeFile(join(folder, 'new.tar'), 'half a download')
+  const { replica } = await house.start()
+  const showMs = Date.parse(replica.state.houses.get(smallHouse.eventId)?.event?.value.start ?? '')
+  const updates = await createUpdates({
+    replica,
+    runsNodes,
+    terminalId: 'T01',
+    version: '0.9.0',
+    clock: { ...systemClock, now: () => showMs - minutes * 60_000 },
+    log: noLog,
+    source: keptIn(folder).updateSource,
+    versionsDir: () => join(folder, 'versions'),
+    onNewer() {},
+    restart: () => expect.unreachable(),
+  })
+  onTestFinished(async () => {
+    updates.close()
+    await rm(folder, { recursive: true })
+  })
+  await updates.lookIn({ source: folder })
+  return { updates, folder, replica }
+}
+
+it.each([
+  [`\uFEFF${listOf('0.10.0')}`, { newer: { version: '0.10.0', canInstall: true }, problem: undefined }],
+  [listOf('0.9.0'), { newer: undefined, problem: undefined }],
+  [listOf('0.8.12'), { newer: undefined, problem: undefined }],
+  [listOf('../1.0.0'), { newer: undefined, problem: 'no-release' }],
+  [listOf('1.0.0', '../new.tar'), { newer: undefined, problem: 'no-release' }],
+  ['<html>', { newer: undefined, problem: 'no-release' }],
+])('reads the list %s', async (list, state) => {
+  expect((await looking(list)).updates.state()).toMatchObject(state)
+})
+
+it('reports a version at a plain http address but does not install it, and says when the address is silent', async () => {
+  const server = createServer((_, answer) => answer.end(listOf('1.0.0'))).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const source = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+  const { updates } = await looking('')
+  await updates.lookIn({ source })
+  expect(updates.state().newer).toEqual({ version: '1.0.0', canInstall: false })
+  server.close().closeAllConnections()
+  await updates.lookIn({ source })
+  expect(updates.state()).toMatchObject({ newer: undefined, problem: 'unreachable' })
+})
+
+it.each([
+  [180, 'show'],
+  [1, 'show'],
+  [181, 'damaged'],
+])('installs nothing %i minutes before a show: %s', async (minutes, problem) => {
+  const { updates, folder } = await looking(listOf('1.0.0'), { minutes })
+  await updates.install({})
+  expect(updates.state()).toMatchObject({ problem, isInstalling: false })
+  expect(await readdir(join(folder, 'versions')).catch(() => [])).toEqual([])
+})
+
+it.each([
+  [true, 'baskets'],
+  [false, 'damaged'],
+])('waits for another till’s basket only if it runs the nodes (%s)', async (runsNodes, problem) => {
+  const { updates, replica } = await looking(listOf('1.0.0'), { runsNodes })
+  await held(await house.start('T02'), 0)
+  await expect.poll(() => replica.state.baskets.size).toBe(1)
+  await updates.install({})
+  expect(updates.state().problem).toBe(problem)
+})
+
+it.skipIf(process.platform === 'win32')(
+  'leaves the disk to selling while its folder hangs (a named pipe, which Windows lacks)',
+  async () => {
+    const { folder } = await looking('')
+    const list = join(folder, 'latest.json')
+    await rm(list)
+    execFileSync('mkfifo', [list])
+    const looks = Array.from({ length: 8 }, () => readRelease(folder))
+    await held(await house.start('T02'), 0)
+    await writeFile(list, listOf('1.0.0'))
+    for (const look of looks) expect(await look).toMatchObject({ version: '1.0.0' })
+  },
+)

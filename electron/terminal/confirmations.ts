@@ -1,0 +1,53 @@
+import type { Clock } from './clock'
+import type { Beat } from './presence'
+
+/** How long a confirmation counts in the admin's statistics. */
+const keptMs = 15 * 60_000
+/** How many recent confirmations make the figure on every screen. */
+const latest = 15
+
+/** How long the cluster took to confirm this terminal's guarded writes. */
+export interface Confirmations {
+  add(beat: Beat): void
+  /** The last confirmation. `at` is in milliseconds since the epoch. */
+  readonly last: { at: number; ms: number } | undefined
+  /** The median of the latest confirmations, in milliseconds. */
+  readonly nowMs: number | undefined
+  /** The median and the 99th percentile of the last fifteen minutes. */
+  readonly lately: { medianMs: number; slowMs: number; count: number } | undefined
+}
+
+export function createConfirmations(clock: Pick<Clock, 'now' | 'monotonic'>): Confirmations {
+  const confirmed: { at: number; ms: number }[] = []
+  let last: Confirmations['last']
+  /** Drops old confirmations even when no new ones arrive, because they say nothing about the present. */
+  const recent = () => {
+    const oldest = clock.monotonic() - keptMs
+    while (confirmed[0] && confirmed[0].at < oldest) confirmed.shift()
+    return confirmed
+  }
+  return {
+    add(beat) {
+      if (!beat.confirmed) return
+      last = { at: clock.now(), ms: beat.ms }
+      recent().push({ at: clock.monotonic(), ms: beat.ms })
+    },
+    get last() {
+      return last
+    },
+    get nowMs() {
+      return quantile(recent().slice(-latest), 0.5)
+    },
+    get lately() {
+      const medianMs = quantile(recent(), 0.5)
+      const slowMs = quantile(confirmed, 0.99)
+      if (medianMs === undefined || slowMs === undefined) return undefined
+      return { medianMs, slowMs, count: confirmed.length }
+    },
+  }
+}
+
+function quantile(of: readonly { ms: number }[], share: number): number | undefined {
+  const sorted = of.map(({ ms }) => ms).sort((a, b) => a - b)
+  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]
+}

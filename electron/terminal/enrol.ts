@@ -1,0 +1,178 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { type Connection, type KeyValue, needsMending } from '../cluster/model'
+import { absent, put, unchanged } from '../cluster/txn'
+import { keyspace, releaseLevel, type StoredPresence, type StoredTerminal } from '../keyspace'
+import { type Clock, instantOf } from './clock'
+import { readLevel } from './house-level'
+import type { Kept } from './kept'
+import { isUnanswered } from './refusing'
+import type { Uses } from './uses'
+
+/** This terminal cannot use the identity in its folder. The message is for the person at the machine. */
+export class EnrolmentFailure extends Error {
+  override readonly name = 'EnrolmentFailure'
+}
+
+/** A data folder: host and path, and an id that distinguishes computers with the same name. */
+type DataFolder = Pick<StoredTerminal, 'folder' | 'folderId' | 'hostedBy'>
+
+/** Where a terminal keeps its own id. */
+export interface TerminalFolder extends DataFolder {
+  id: Kept<string>
+}
+
+/**
+ * The id of this folder's terminal. A folder without one is enrolled under the next free number (`T01`, `T02`…);
+ * two that enrol at once get two numbers, because the key is only made where it is absent.
+ * @throws EnrolmentFailure where the house was raised above this release, before anything is written
+ */
+export async function enrol(
+  connection: Connection,
+  { id, ...folder }: TerminalFolder,
+  clock: Clock,
+): Promise<string> {
+  const v = await readLevel(connection)
+  if (v > releaseLevel)
+    throw new EnrolmentFailure(
+      'This house needs a newer version of the application. Install the version that its other tills have. ' +
+        'Keep the data folder as it is.',
+    )
+  const known = await id.read()
+  if (known) {
+    await ensureEnrolled(connection, { ...newTerminal(known, folder, clock), v })
+    return known
+  }
+  for (let number = (await lastNumber(connection)) + 1; ; number++) {
+    const terminalId = `T${String(number).padStart(2, '0')}`
+    if (!(await ensureEnrolled(connection, { ...newTerminal(terminalId, folder, clock), v }))) continue
+    await id.write(terminalId)
+    return terminalId
+  }
+}
+
+interface StayEnrolledOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
+  folder: DataFolder
+}
+
+/**
+ * Enrols a running terminal again, unchanged, after a restore from a backup older than its enrolment. Otherwise the
+ * next new terminal would get its number.
+ * @returns a function that stops this
+ */
+export function stayEnrolled(options: StayEnrolledOptions): () => void {
+  const { connection, replica, terminalId, folder, clock, log } = options
+  let last = replica.state.terminals.get(terminalId)
+  return replica.onChange(({ anew }) => {
+    const now = replica.state.terminals.get(terminalId)
+    last = now ?? last
+    if (!anew || now) return
+    ensureEnrolled(connection, last ?? newTerminal(terminalId, folder, clock)).catch((error: unknown) => {
+      log.error(
+        { 'event.action': 'not-enrolled-again', err: error },
+        'could not enrol this till again; the next start will',
+      )
+    })
+  })
+}
+
+async function lastNumber(connection: Connection): Promise<number> {
+  let last = 0
+  for await (const { kvs } of connection.pages(keyspace.terminal.prefix(), { keysOnly: true }))
+    for (const { key } of kvs) last = Math.max(last, Number(/^terminal:T(\d+)$/.exec(key)?.[1] ?? 0))
+  return last
+}
+
+const newTerminal = (terminalId: string, folder: DataFolder, clock: Clock): StoredTerminal => ({
+  terminalId,
+  name: terminalId,
+  ...folder,
+  enrolledAt: instantOf(clock),
+  firstLevel: releaseLevel,
+})
+
+/** Makes the terminal's key where it is absent. @returns whether the key is this folder's. */
+async function ensureEnrolled(connection: Connection, terminal: StoredTerminal): Promise<boolean> {
+  const key = keyspace.terminal.key(terminal.terminalId)
+  const value = keyspace.terminal.encode(terminal)
+  const isOurs = async () => {
+    const kv = await connection.get(key)
+    if (!kv) return undefined
+    const { folder, folderId } = keyspace.terminal.read(kv)
+    return folder === terminal.folder && folderId === terminal.folderId
+  }
+  // A full cluster refuses even a write whose condition does not hold.
+  const known = await isOurs()
+  if (known !== undefined) return known
+  try {
+    const { succeeded } = await connection.txn({ compare: [absent(key)], success: [put(key, value)] })
+    if (succeeded) return true
+  } catch (error) {
+    if (!isUnanswered(error)) throw error
+    // The key shows whether our write succeeded. If it is absent, a full cluster would refuse any other number too.
+    if (needsMending(error) && (await isOurs()) === undefined) throw error
+  }
+  return (await isOurs()) ?? false
+}
+
+/** How long another folder's leftover presence key under our id may take to expire. */
+const patienceMs = 20_000
+const againMs = 250
+
+/** The ids of this folder's current run and of its previous run, whose presence key may still exist. */
+interface Lives {
+  now: string
+  last: string | undefined
+}
+
+/**
+ * Waits until no other folder has a presence key under this terminal's id.
+ * @returns this folder's own earlier presence key, if it still exists
+ * @throws EnrolmentFailure when a copy of this folder runs elsewhere.
+ */
+export async function untilNobodyElse(
+  connection: Connection,
+  { terminalId, folder }: Pick<StoredPresence, 'terminalId' | 'folder'>,
+  lives: Lives,
+  clock: Clock,
+): Promise<KeyValue | undefined> {
+  const giveUpAt = clock.monotonic() + patienceMs
+  for (;;) {
+    const kv = await connection.get(keyspace.presence.key(terminalId))
+    const holder = kv && keyspace.presence.read(kv)
+    const isOwn = !holder?.life || holder.life === lives.now || holder.life === lives.last
+    if (!holder || (holder.folder === folder && isOwn)) return kv
+    if (clock.monotonic() >= giveUpAt)
+      throw new EnrolmentFailure(
+        `Terminal ${terminalId} is already running from ${holder.folder}. A data folder must not be copied: ` +
+          'close the other one, or start this one with an empty data folder.',
+      )
+    await pause(againMs)
+  }
+}
+
+/**
+ * Writes this terminal's presence key, if the key is absent or is this folder's own from before.
+ * @returns the key's revision
+ * @throws EnrolmentFailure when a copy of this folder runs elsewhere.
+ */
+export async function claimPresence(
+  connection: Connection,
+  presence: Pick<StoredPresence, 'terminalId' | 'folder' | 'runsNodes' | 'version' | 'level' | 'notifies'> & {
+    leaseId: string
+  },
+  lives: Lives,
+  clock: Clock,
+): Promise<number> {
+  const { leaseId, ...who } = presence
+  const key = keyspace.presence.key(who.terminalId)
+  for (;;) {
+    const before = await untilNobodyElse(connection, presence, lives, clock)
+    const sign = { ...who, life: lives.now, clock: instantOf(clock), beat: 0 }
+    const { succeeded, revision } = await connection.txn({
+      compare: [unchanged(key, before?.modRevision ?? 0)],
+      success: [put(key, keyspace.presence.encode(sign), { leaseId })],
+    })
+    if (succeeded) return revision
+    await pause(againMs)
+  }
+}

@@ -1,0 +1,337 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { Etcd3 } from 'etcd3'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import type { TerminalStatus } from '#shared/base/system-contract'
+import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
+import { auditKeyspace } from '../audit/audit-keyspace'
+import { watchHealth } from '../cluster/health'
+import { startCluster, type TestCluster } from '../testing/cluster'
+import { type FaultProxy, startFaultProxy } from '../testing/fault-proxy'
+import { makeDisk, mayMount } from '../testing/hanging-disk'
+import { openSmallHouse, smallHouse } from '../testing/house'
+import { keptInMemory } from '../testing/kept'
+import { quietLog } from '../testing/log'
+import { eventually, promisedMs } from '../testing/patience'
+import { cash, standing, startTerminal } from '../testing/terminal'
+import { systemClock } from './clock'
+import { keepPresence } from './presence'
+import { createStatusBoard } from './status'
+
+type Phase = TerminalStatus['phase']
+
+/** A till that sells on this cluster and reports the status that its screens would show. */
+async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
+  const namespace = cluster.freshNamespace()
+  const keys = cluster.connection(namespace)
+  await openSmallHouse(keys)
+  const till = await startTerminal(cluster, { namespace, endpoints })
+  const { connection, replica } = till
+  const health = watchHealth({ connection, nameOf: endpoint => endpoint })
+  const status = createStatusBoard(systemClock)
+  const shown = new Set<Phase>()
+  const look = () => void shown.add(status.current.phase)
+  const presence = await keepPresence({
+    connection,
+    terminalId: 'T01',
+    folder: 'here',
+    lastLife: keptInMemory(),
+    clock: systemClock,
+    log: quietLog,
+    onBeat(beat) {
+      status.beat(beat)
+      look()
+    },
+  })
+  status.attach({ health, replica, terminalId: 'T01' })
+  health.onChange(look)
+  const sold: string[] = []
+  return {
+    shown,
+    /** Sells one ticket, retrying under the same id until the outcome is known, and anew if the sale was not made. */
+    async sell() {
+      const { adultMinor } = smallHouse.floor
+      const sale = {
+        orderId: newId(),
+        wanted: standing(1),
+        expectedMinor: adultMinor,
+        payments: cash(adultMinor),
+      }
+      const once = () =>
+        till.selling.sellAtOnce(till.seller, sale).catch((error: unknown) => {
+          if (isRefusal(error) && error.code === 'ORDER_ABANDONED') sale.orderId = newId()
+          throw error
+        })
+      await vi.waitFor(once, { timeout: 15_000, interval: 50 })
+      sold.push(sale.orderId)
+    },
+    /** Resolves with how long it took until one of these is shown. */
+    async shows(...phases: Phase[]): Promise<number> {
+      const begun = performance.now()
+      await vi.waitFor(() => expect(phases).toContain(status.current.phase), {
+        timeout: 20_000,
+        interval: 20,
+      })
+      return performance.now() - begun
+    },
+    async expectAllKept() {
+      expect((await auditKeyspace(keys)).violations).toEqual([])
+      for (const orderId of sold) expect(await keys.get(`order:${orderId}`)).toBeDefined()
+    },
+    async [Symbol.asyncDispose]() {
+      status.close()
+      health.close()
+      await presence.close()
+      await till[Symbol.asyncDispose]()
+    },
+  }
+}
+
+async function nodesByRole(cluster: TestCluster) {
+  const members = await cluster.connection().members()
+  const leader = members.find(member => member.answers && member.leader)?.endpoint
+  const isLeader = ({ endpoint }: { endpoint: string }) => endpoint === leader
+  const [leading] = cluster.nodes.filter(isLeader)
+  const following = cluster.nodes.filter(node => !isLeader(node))
+  if (!leading) throw new Error('Nobody leads')
+  return { leading, following }
+}
+
+type Open = Awaited<ReturnType<typeof openTill>>
+
+/** These nodes fail; the till hardly notices, and never says that it does not sell. */
+async function goesOnWithout(
+  { cluster, till }: { cluster: TestCluster; till: Open },
+  failing: TestCluster['nodes'],
+  signal: 'SIGKILL' | 'SIGSTOP',
+) {
+  await till.sell()
+  for (const node of failing) node.signal(signal)
+  const begun = performance.now()
+  await till.sell()
+  expect(performance.now() - begun).toBeLessThan(promisedMs(4_000))
+  for (let n = 0; n < 5; n++) await till.sell()
+  await till.shows('selling')
+  expect(till.shown).not.toContain('no-quorum')
+  if (signal === 'SIGSTOP') for (const node of failing) node.signal('SIGCONT')
+  await till.sell()
+  await till.expectAllKept()
+  const witness = cluster.connection()
+  await eventually(async () => expect((await witness.members()).every(({ answers }) => answers)).toBe(true))
+}
+
+describe('a till goes on selling', () => {
+  let cluster: TestCluster
+  let till: Open
+  beforeAll(async () => {
+    cluster = await startCluster({ nodes: 3 })
+    till = await openTill(cluster)
+  }, 30_000)
+  afterAll(async () => {
+    await till[Symbol.asyncDispose]()
+    await cluster[Symbol.asyncDispose]()
+  })
+
+  it.each([
+    ['the leader of three is killed', 'leading', 'SIGKILL'],
+    ['a follower of three is killed', 'following', 'SIGKILL'],
+    ['the leader of three freezes', 'leading', 'SIGSTOP'],
+  ] as const)('when %s', { timeout: 60_000 }, async (_, role, signal) => {
+    const [failing] = [(await nodesByRole(cluster))[role]].flat()
+    if (!failing) throw new Error('There is no such node')
+    await goesOnWithout({ cluster, till }, [failing], signal)
+  })
+})
+
+it('row 1: a till goes on selling when two of five freeze or are killed, the leader among them', {
+  timeout: 60_000,
+}, async () => {
+  await using cluster = await startCluster({ nodes: 5 })
+  await using till = await openTill(cluster)
+  for (const signal of ['SIGSTOP', 'SIGKILL'] as const) {
+    const { leading, following } = await nodesByRole(cluster)
+    await goesOnWithout({ cluster, till }, [leading, ...following.slice(0, 1)], signal)
+  }
+})
+
+/** A proxy in front of each node. */
+async function startWays(cluster: TestCluster) {
+  const ways = await Promise.all(cluster.endpoints.map(endpoint => startFaultProxy(endpoint)))
+  return {
+    ways,
+    [Symbol.asyncDispose]: async () => {
+      for (const way of ways) await way.close()
+    },
+  }
+}
+
+describe('a till stops with the right word within three seconds, and goes on by itself', () => {
+  const stopped: [string, Phase, (cluster: TestCluster, ways: FaultProxy[]) => Promise<() => unknown>][] = [
+    [
+      'two of three nodes freeze',
+      'no-quorum',
+      async cluster => {
+        const frozen = cluster.nodes.slice(0, 2)
+        for (const node of frozen) node.signal('SIGSTOP')
+        return () => frozen.map(node => node.signal('SIGCONT'))
+      },
+    ],
+    [
+      'its network is cut',
+      'no-quorum',
+      async (_, ways) => {
+        for (const way of ways) {
+          way.refuse()
+          way.cut()
+        }
+        return () => Promise.all(ways.map(way => way.resume()))
+      },
+    ],
+    [
+      'its network swallows everything',
+      'no-quorum',
+      async (_, ways) => {
+        for (const way of ways) way.stall()
+        return () => Promise.all(ways.map(way => way.resume()))
+      },
+    ],
+    [
+      'the cluster is full',
+      'full',
+      async cluster => {
+        const client = new Etcd3({ hosts: cluster.endpoints })
+        await client.maintenance.alarm({ action: 'Activate', alarm: 'Nospace' })
+        return async () => {
+          await client.maintenance.alarm({ action: 'Deactivate', alarm: 'Nospace' })
+          client.close()
+        }
+      },
+    ],
+  ]
+  let cluster: TestCluster
+  let through: Awaited<ReturnType<typeof startWays>>
+  let till: Open
+  beforeAll(async () => {
+    cluster = await startCluster({ nodes: 3 })
+    through = await startWays(cluster)
+    till = await openTill(
+      cluster,
+      through.ways.map(way => way.address),
+    )
+  }, 30_000)
+  afterAll(async () => {
+    await till[Symbol.asyncDispose]()
+    await through[Symbol.asyncDispose]()
+    await cluster[Symbol.asyncDispose]()
+  })
+
+  it.each(stopped)('when %s', { timeout: 60_000 }, async (_, phase, fail) => {
+    await till.shows('selling')
+    await till.sell()
+    const mend = await fail(cluster, through.ways)
+    expect(await till.shows(phase)).toBeLessThan(promisedMs(3_000))
+    await mend()
+    await till.shows('selling')
+    await till.sell()
+    await till.expectAllKept()
+  })
+})
+
+it('a till keeps every sale when all nodes are killed at once, as when the power goes', {
+  timeout: 60_000,
+}, async () => {
+  await using cluster = await startCluster({ nodes: 3 })
+  await using till = await openTill(cluster)
+  for (let round = 0; round < 3; round++) {
+    await till.sell()
+    for (const node of cluster.nodes) node.signal('SIGKILL')
+    await till.sell()
+    await eventually(() => expect(cluster.nodes.every(({ pid }) => pid !== undefined)).toBe(true))
+  }
+  await till.shows('selling')
+  await till.expectAllKept()
+})
+
+it('a till sells over a slow link', { timeout: 60_000 }, async () => {
+  await using cluster = await startCluster({ nodes: 1 })
+  await using through = await startWays(cluster)
+  await using till = await openTill(
+    cluster,
+    through.ways.map(way => way.address),
+  )
+  for (const way of through.ways) way.delayAnswers(400)
+  const begun = performance.now()
+  for (let n = 0; n < 3; n++) await till.sell()
+  expect(performance.now() - begun).toBeGreaterThan(3 * 400)
+  await till.shows('selling')
+  await till.expectAllKept()
+})
+
+describe.skipIf(!mayMount)('a disk that hangs (only root may make such a disk)', () => {
+  it('costs a moment where one node is on it, even if it led', { timeout: 60_000 }, async () => {
+    await using disk = makeDisk()
+    await using cluster = await startCluster({ nodes: 3, prepare: disk.takes(['node-1']) })
+    await using till = await openTill(cluster)
+    const [first] = cluster.nodes
+    const care = cluster.connection().care
+    const member = (await care.members()).find(({ name }) => name === first?.name)
+    await care.moveLeader(member?.memberId ?? '')
+    await till.sell()
+    await disk.whileFrozen(async () => {
+      const begun = performance.now()
+      await till.sell()
+      expect(performance.now() - begun).toBeLessThan(promisedMs(6_000))
+      expect((await nodesByRole(cluster)).leading.name).not.toBe('node-1')
+      await till.shows('selling')
+    })
+    await till.sell()
+    await till.expectAllKept()
+  })
+
+  it('stops selling within three seconds where all nodes are on it, though each of them answers', {
+    timeout: 60_000,
+  }, async () => {
+    await using disk = makeDisk()
+    await using cluster = await startCluster({
+      nodes: 3,
+      prepare: disk.takes(['node-1', 'node-2', 'node-3']),
+    })
+    await using till = await openTill(cluster)
+    await till.sell()
+    await disk.whileFrozen(async () => expect(await till.shows('no-quorum')).toBeLessThan(promisedMs(3_000)))
+    await till.shows('selling')
+    await till.sell()
+    await till.expectAllKept()
+  })
+})
+
+it.skipIf(!mayMount)(
+  'a till sells, slowly, where the disk of all nodes stalls again and again (only root may make such a disk)',
+  { timeout: 60_000 },
+  async () => {
+    await using disk = makeDisk()
+    await using cluster = await startCluster({
+      nodes: 3,
+      prepare: disk.takes(['node-1', 'node-2', 'node-3']),
+    })
+    await using till = await openTill(cluster)
+    const over = new AbortController()
+    const stalling = (async () => {
+      while (!over.signal.aborted) {
+        await disk.whileFrozen(() => pause(200))
+        await pause(50)
+      }
+    })()
+    try {
+      const begun = performance.now()
+      for (let n = 0; n < 15; n++) await till.sell()
+      expect(performance.now() - begun).toBeGreaterThan(500)
+      expect(till.shown).not.toContain('no-quorum')
+    } finally {
+      over.abort()
+      await stalling
+    }
+    await till.shows('selling')
+    await till.expectAllKept()
+  },
+)

@@ -1,0 +1,57 @@
+import { needsMending } from '../cluster/model'
+import { untilAnswered } from '../cluster/until-answered'
+import type { Log } from '../logging/log'
+import type { StatusBoard } from './status'
+
+/** Settles like `promise`, but rejects if `signal` aborts first. */
+export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const abort = () => reject(signal.reason)
+    if (signal.aborted) abort()
+    signal.addEventListener('abort', abort, { once: true })
+    promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort))
+  })
+}
+
+/** Tries again for as long as the cluster does not answer: a till may be switched on before the machines it uses. */
+export function untilReached<T>(
+  work: () => Promise<T>,
+  { status, signal }: { status: StatusBoard; signal: AbortSignal },
+): Promise<T> {
+  const onWait = () => status.starting('Waiting for the cluster to answer')
+  return untilAnswered(() => unlessAborted(work(), signal), { signal, onWait })
+}
+
+/** The pause between two tries while the cluster needs repair. */
+const mendedAgainMs = 500
+
+/**
+ * Runs `work` during the terminal's start. If the cluster needs repair first, the start goes on and `work` runs after
+ * the repair, because an admin can see and fix the problem only on a running till.
+ */
+export function untilReachedOrMended(
+  work: () => Promise<void>,
+  options: { status: StatusBoard; signal: AbortSignal; log: Log },
+): Promise<void> {
+  const { signal, log } = options
+  const goOn = () =>
+    untilAnswered(() => unlessAborted(work(), signal), { signal, againMs: mendedAgainMs, evenRefused: true })
+  return untilReached(async () => {
+    try {
+      await work()
+    } catch (error) {
+      if (!needsMending(error)) throw error
+      log.warn(
+        { 'event.action': 'start-waits-for-mending', err: error },
+        'the cluster takes no changes; what the last start left open is settled when it does',
+      )
+      goOn().catch((failure: unknown) => {
+        if (!signal.aborted)
+          log.error(
+            { 'event.action': 'left-open', err: failure },
+            'could not settle what the last start left open; the next one will',
+          )
+      })
+    }
+  }, options)
+}

@@ -1,0 +1,136 @@
+import { newId } from '#shared/base/ids'
+import { type KeptLease, keepLease } from '../cluster/lease'
+import { ClusterFailure, needsMending } from '../cluster/model'
+import { put, unchanged } from '../cluster/txn'
+import { keyspace, releaseLevel } from '../keyspace'
+import { instantOf } from './clock'
+import type { Kept } from './kept'
+import type { Uses } from './uses'
+import { claimPresence, untilNobodyElse } from './enrol'
+
+/** A till that is silent for this long is taken for gone. */
+const leaseTtlSeconds = 15
+/** Every beat is a guarded write through the whole cluster. It also shows every till that its watch is alive. */
+const beatEveryMs = 2_000
+/** Retry sooner after an unconfirmed beat, because the beat decides the till's selling status. */
+const beatAgainMs = 500
+
+/** What the last beat said. */
+export type Beat =
+  | { confirmed: true; ms: number; revision: number }
+  | { confirmed: false; failure: ClusterFailure }
+
+export interface Presence {
+  close(): Promise<void>
+}
+
+interface KeepPresenceOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'log'> {
+  folder: string
+  /** The id of this run of the terminal. It stays the same across retries. */
+  life?: string
+  /** The id of the previous run. */
+  lastLife: Kept<string>
+  /** This application runs the nodes. */
+  runsNodes?: boolean
+  version?: string
+  onBeat(beat: Beat): void
+}
+
+/**
+ * Keeps this terminal's presence in the cluster, and tells after each beat whether the cluster confirmed it.
+ * @throws EnrolmentFailure when a copy of this folder runs elsewhere.
+ */
+export async function keepPresence(options: KeepPresenceOptions): Promise<Presence> {
+  const { connection, terminalId, folder, runsNodes, life = newId(), lastLife, clock, log, onBeat } = options
+  const key = keyspace.presence.key(terminalId)
+  const who = { terminalId, folder, runsNodes, version: options.version, level: releaseLevel, notifies: true }
+  const lives = { now: life, last: await lastLife.read() }
+  let closed = false
+  let beat = 0
+  let lease: KeptLease | undefined
+  let revision = 0
+  let stop = () => {}
+
+  const stand = async () => {
+    const kept = await keepLease(connection, {
+      ttlSeconds: leaseTtlSeconds,
+      log,
+      onLost: () => {
+        lease = undefined
+      },
+    })
+    try {
+      const claim = { ...who, leaseId: kept.leaseId }
+      revision = await claimPresence(connection, claim, lives, clock)
+    } catch (error) {
+      // Stop renewing the lease, or a presence key whose answer was lost would stay for ever.
+      void kept.close()
+      throw error
+    }
+    lease = kept
+  }
+
+  const once = async () => {
+    const startedAt = clock.monotonic()
+    try {
+      if (!lease) await stand()
+      else {
+        const sign = { ...who, life, clock: instantOf(clock), beat: ++beat }
+        const value = keyspace.presence.encode(sign)
+        const { leaseId } = lease
+        const result = await connection.txn({
+          compare: [unchanged(key, revision)],
+          success: [put(key, value, { leaseId })],
+        })
+        // An unanswered beat moved the key, or the lease ended. Claim the key again, which checks its owner.
+        if (result.succeeded) revision = result.revision
+        else await stand()
+      }
+      onBeat({ confirmed: true, ms: clock.monotonic() - startedAt, revision })
+      return true
+    } catch (error) {
+      if (!(error instanceof ClusterFailure)) throw error
+      onBeat({ confirmed: false, failure: error })
+      return false
+    }
+  }
+
+  const next = (afterMs = beatEveryMs) => {
+    stop = clock.after(afterMs, async () => {
+      const confirmed = await once().catch((error: unknown) => {
+        log.error(
+          { 'event.action': 'presence-failed', err: error },
+          'could not tell the other tills that this one runs',
+        )
+        return false
+      })
+      if (!closed) next(confirmed ? beatEveryMs : beatAgainMs)
+    })
+  }
+
+  await stand().catch(async (error: unknown) => {
+    // Start anyway: an admin needs a running till to see and repair the cluster's problem.
+    if (!needsMending(error)) throw error
+    await untilNobodyElse(connection, { terminalId, folder }, lives, clock)
+    onBeat({ confirmed: false, failure: error })
+  })
+  await lastLife.write(lives.now).catch((error: unknown) => {
+    log.warn(
+      { 'event.action': 'life-not-kept', err: error },
+      'could not save which start this is; the next one may take some seconds longer',
+    )
+  })
+  next()
+  return {
+    async close() {
+      closed = true
+      stop()
+      await lease?.close().catch((error: unknown) => {
+        log.info(
+          { 'event.action': 'presence-left-to-lease', err: error },
+          'could not sign off; the other tills will notice by themselves',
+        )
+      })
+    },
+  }
+}

@@ -1,0 +1,95 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { Compare, Connection } from '../cluster/model'
+import { put } from '../cluster/txn'
+import { keyspace, prefixEnd, releaseLevel } from '../keyspace'
+import { houseLevel } from '../replica'
+import { type Actor, type AdministrativeStep, emptyLedger } from './book'
+import { type EditOptions, editTries } from './edit-record'
+import { nativeLevel, olderTills, readLevel } from './house-level'
+import type { Uses } from './uses'
+
+const { presence, terminal, ledger, config } = keyspace
+
+/**
+ * Raises the house, by default to this release's level, in one transaction. It writes every till's record at the new `v`, which
+ * stops an older till's start before that till settles anything. It also writes every ledger, which refuses the sales
+ * of an older till that was only cut off.
+ * @throws Refusal `OLDER_TILLS`, `EDITED_MEANWHILE`
+ */
+export function raiseLevel(options: EditOptions, by: Actor, to = releaseLevel): Promise<void> {
+  return options.book.inTurn(async () => {
+    for (let tries = 0; tries < editTries; tries++) {
+      const from = await readLevel(options.connection)
+      if (from >= to) return
+      const { succeeded } = await options.book.administerInTurn({
+        ...(await raising(options, to)),
+        entry: {
+          actor: by.username,
+          subject: config.level.key(),
+          action: 'house-raised',
+          detail: { from, to },
+        },
+      })
+      if (succeeded) return
+    }
+    throw new Refusal('EDITED_MEANWHILE', { what: 'the list of tills' })
+  })
+}
+
+/**
+ * Raises a house that needs `level`, if all its tills have known that level from their first day.
+ * @returns whether the house is at that level now
+ * @throws Refusal as `raiseLevel`
+ */
+export async function raiseFor(
+  options: EditOptions & Uses<'replica'>,
+  by: Actor,
+  level: number,
+): Promise<boolean> {
+  const { connection, replica } = options
+  if (houseLevel(replica.state) >= level) return true
+  const native = nativeLevel(replica.state)
+  if (native < level) return false
+  await raiseLevel(options, by, native)
+  const raised = await connection.get(config.level.key())
+  if (raised) await replica.reached(raised.modRevision)
+  return true
+}
+
+async function raising(
+  { connection, book }: EditOptions,
+  v: number,
+): Promise<Omit<AdministrativeStep, 'entry'>> {
+  const [running, tills, ledgers] = await Promise.all([
+    readAll(connection, presence.prefix()),
+    readAll(connection, terminal.prefix()),
+    readAll(connection, ledger.prefix()),
+  ])
+  const terminalIds = olderTills(
+    running.kvs.map(presence.read).map(sign => [sign.terminalId, sign]),
+    v,
+  )
+  if (terminalIds.length > 0) throw new Refusal('OLDER_TILLS', { terminalIds })
+
+  const records = tills.kvs.map(terminal.edit)
+  const others = new Map(records.map(({ terminalId }) => [ledger.key(terminalId), emptyLedger]))
+  for (const kv of ledgers.kvs) others.set(kv.key, ledger.edit(kv))
+  others.delete(book.key)
+  return {
+    compare: [running.unwritten, tills.unwritten, ledgers.unwritten],
+    ledger: { v },
+    success: [
+      put(config.level.key(), config.level.encode({ level: v })),
+      ...records.map(till => put(terminal.key(till.terminalId), terminal.encode({ ...till, v }))),
+      ...[...others].map(([key, numbers]) => put(key, ledger.encode({ ...numbers, v }))),
+    ],
+  }
+}
+
+/** The keys under `prefix`, and the compare that none was made or written since. */
+async function readAll(connection: Connection, prefix: string) {
+  const rangeEnd = prefixEnd(prefix)
+  const { kvs, revision } = await connection.range(prefix, rangeEnd)
+  const unwritten: Compare = { key: prefix, rangeEnd, target: 'mod', is: '<', revision: revision + 1 }
+  return { kvs, unwritten }
+}

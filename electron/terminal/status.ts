@@ -1,0 +1,220 @@
+import { randomUUID } from 'node:crypto'
+import type { TerminalStatus } from '#shared/base/system-contract'
+import type { HealthWatch, Node } from '../cluster/health'
+import type { ReplicaState } from '../replica'
+import { Feed, type Replica } from '../replica'
+import type { Clock } from './clock'
+import { type Ahead, deviationsOf, differencesAfter } from './clock-deviations'
+import { type Confirmations, createConfirmations } from './confirmations'
+import type { Beat } from './presence'
+
+/** The replica is stale when it has not shown this terminal's own heartbeat for this long. */
+const staleAfterMs = 10_000
+const lookEveryMs = 1_000
+
+type Failing = Extract<Beat, { confirmed: false }>
+
+/** This terminal's status, as every window shows it. */
+export interface StatusBoard {
+  readonly feed: Feed<TerminalStatus, TerminalStatus>
+  readonly current: TerminalStatus
+  /** Still coming up: what is being done, as a sentence. */
+  starting(doing: string): void
+  /** Its own nodes do not start, for this reason; somebody has to decide what is done. */
+  notStarted(why: string): void
+  /** No node admits this terminal; `nodes` has each node's reason. Without `nodes`, it was shut out and stays so. */
+  keptOut(nodes?: TerminalStatus['nodes']): void
+  beat(beat: Beat): void
+  /**
+   * What the host does now that the last window is closed. A till that runs the nodes opens another window, which asks.
+   * If that window is closed without an answer, the till stays running in the background. The audience's window has no such
+   * question: it ends unless other tills sell through it, and never stays unseen.
+   */
+  afterLastWindow(isForAudience?: boolean): 'end' | 'ask' | 'stay'
+  /** For a host that can keep its last window open: puts the question to that window, if one is due. @returns whether it did */
+  askBeforeClosing(): boolean
+  stayOpen(): void
+  newerVersion(version: string | undefined): void
+  readonly confirmations: Confirmations
+  /** Starts following the cluster's state. */
+  attach(source: { health: HealthWatch; replica: Replica; terminalId: string }): void
+  close(): void
+}
+
+export function createStatusBoard(clock: Clock): StatusBoard {
+  const epoch = randomUUID()
+  let changes = 0
+  let status: TerminalStatus = {
+    phase: 'starting',
+    starting: 'Starting',
+    since: new Date(clock.now()).toISOString(),
+    nodes: [],
+    revision: 0,
+    welcomeRevision: 0,
+    unreadable: 0,
+    clockDeviations: [],
+  }
+  const feed = new Feed<TerminalStatus, TerminalStatus>(() => ({ epoch, revision: changes, value: status }))
+  const confirmations = createConfirmations(clock)
+  const stops: (() => void)[] = []
+  /** The last beat, if it failed, and the number of failures in a row. */
+  let failing: (Failing & { times: number }) | undefined
+  let differing: readonly Ahead[] = []
+  let wasLost = false
+  let isShutOut = false
+  let ownBeatSeenAt = clock.monotonic()
+  let look = () => {}
+  /** The other running tills; undefined unless this one runs their nodes. */
+  let sellingByUs = (): string[] | undefined => undefined
+
+  const set = (next: Partial<TerminalStatus>) => {
+    const since =
+      next.phase && next.phase !== status.phase ? new Date(clock.now()).toISOString() : status.since
+    const changed = { ...status, ...next, since }
+    if (JSON.stringify(changed) === JSON.stringify(status)) return
+    status = changed
+    feed.publish(++changes, status)
+  }
+
+  const every = (ms: number, work: () => void | Promise<void>) => {
+    let stop = () => {}
+    let ended = false
+    const next = () => {
+      stop = clock.after(ms, async () => {
+        await work()
+        if (!ended) next()
+      })
+    }
+    next()
+    stops.push(() => {
+      ended = true
+      stop()
+    })
+  }
+
+  return {
+    feed,
+    confirmations,
+    get current() {
+      return status
+    },
+    starting: doing => set({ phase: 'starting', starting: doing, nodes: [] }),
+    notStarted: why => set({ notStarted: why }),
+    keptOut(nodes) {
+      isShutOut = nodes === undefined
+      set({ phase: 'kept-out', starting: undefined, ...(nodes && { nodes }) })
+    },
+    beat(beat) {
+      failing = beat.confirmed ? undefined : { ...beat, times: (failing?.times ?? 0) + 1 }
+      confirmations.add(beat)
+      look()
+    },
+    afterLastWindow(isForAudience) {
+      const others = sellingByUs()
+      if (!others) return 'end'
+      if (isForAudience) return others.length > 0 ? 'ask' : 'end'
+      set({ closing: status.closing ? undefined : others })
+      return status.closing ? 'ask' : 'stay'
+    },
+    askBeforeClosing() {
+      const others = status.closing ? undefined : sellingByUs()
+      if (others) set({ closing: others })
+      return others !== undefined
+    },
+    newerVersion: newerVersion => set({ newerVersion }),
+    stayOpen: () => set({ closing: undefined }),
+    attach({ health, replica, terminalId }) {
+      ownBeatSeenAt = clock.monotonic()
+      sellingByUs = () =>
+        replica.state.presences.get(terminalId)?.runsNodes || status.nodesAt?.terminalId === terminalId
+          ? [...replica.state.presences.keys()].filter(id => id !== terminalId).sort()
+          : undefined
+      stops.push(
+        replica.onChange((touched, revision) => {
+          if (touched.presences.has(terminalId)) ownBeatSeenAt = clock.monotonic()
+          if (touched.presences.size > 0) {
+            const own = { terminalId, nowMs: clock.now() }
+            const { presences } = replica.state
+            differing = differencesAfter(differing, touched.presences, presences, own)
+            set({
+              clockDeviations: deviationsOf(differing, presences.keys(), terminalId),
+              nodesAt: nodesAtAfter(status.nodesAt, presences),
+            })
+          }
+          if (touched.welcome) set({ welcomeRevision: revision })
+          if (touched.unreadable) look()
+        }),
+      )
+      look = () => {
+        const stale = clock.monotonic() - ownBeatSeenAt > staleAfterMs
+        const syncedAt = new Date(clock.now() - (clock.monotonic() - ownBeatSeenAt)).toISOString()
+        const silent = health.nodes.filter(({ status }) => status?.answers === false).length
+        const phase = isShutOut ? 'kept-out' : phaseOf(health.quorum, failing, silent, stale)
+        const isFresh = phase === 'selling' || phase === 'electing'
+        const confirmMs = confirmations.nowMs
+        set({
+          phase,
+          starting: undefined,
+          ...(confirmMs !== undefined && { confirmMs: Math.round(confirmMs) }),
+          // Do not update a fresh replica's revision every second: nothing on the screen would change.
+          revision: isFresh ? status.revision : replica.state.revision,
+          syncedAt: isFresh ? undefined : (status.syncedAt ?? syncedAt),
+          unreadable: replica.state.unreadable.size,
+          nodes: health.nodes.flatMap(nodeOf),
+        })
+      }
+      stops.push(
+        health.onChange(() => {
+          // A write that failed without a quorum says nothing once the quorum is back. The next write decides.
+          if (health.quorum === 'lost') wasLost = true
+          else if (wasLost && health.quorum === 'there') {
+            wasLost = false
+            if (failing?.failure.kind !== 'refused') failing = undefined
+          }
+          look()
+        }),
+      )
+      look()
+      every(lookEveryMs, look)
+    },
+    close() {
+      for (const stop of stops) stop()
+    },
+  }
+}
+
+type Phase = TerminalStatus['phase']
+
+/** What a till can do now, the worst first. */
+function phaseOf(
+  quorum: HealthWatch['quorum'],
+  failing: (Failing & { times: number }) | undefined,
+  silent: number,
+  stale: boolean,
+): Phase {
+  if (quorum === 'lost') return 'no-quorum'
+  if (failing?.failure.reason === 'no-space') return 'full'
+  if (failing?.failure.reason === 'corrupt') return 'corrupt'
+  if (failing?.failure.kind === 'refused') return 'refused'
+  // Each lost answer may be due to one dead node. The other nodes take the next write.
+  if (quorum === 'electing' || (failing && failing.times <= Math.max(1, silent))) return 'electing'
+  if (failing) return 'no-quorum'
+  return stale ? 'stale' : 'selling'
+}
+
+/** Leaves out a node that has no vote or cannot be asked from here: selling does not depend on its answer. */
+function nodeOf({ name, endpoint, votes, status, findings }: Node): TerminalStatus['nodes'] {
+  if (endpoint === undefined || !status || !votes) return []
+  if (!status.answers) return [{ name, endpoint, answers: false, leader: false, problem: status.problem }]
+  const { leader = false, version } = status
+  return [{ name, endpoint, answers: true, leader, version, findings: [...findings] }]
+}
+
+/** The terminal that runs the nodes, according to the heartbeats. If it has signed off, the last known one. */
+function nodesAtAfter(
+  before: TerminalStatus['nodesAt'],
+  presences: ReplicaState['presences'],
+): TerminalStatus['nodesAt'] {
+  for (const [terminalId, { runsNodes }] of presences) if (runsNodes) return { terminalId, isClosed: false }
+  return before && { ...before, isClosed: true }
+}

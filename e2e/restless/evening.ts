@@ -1,4 +1,4 @@
-import { seededRandom } from '../../electron/demo/random'
+import { seededRandom } from '../../electron/services/demonstration/house/random'
 import { drawWalk } from './habits'
 import { type HouseOptions, prepareHouse } from './house'
 import { inWords, type Press } from './press'

@@ -1,4 +1,4 @@
-import type { Random } from '../../electron/demo/random'
+import type { Random } from '../../electron/services/demonstration/house/random'
 import { firstNames, surnames } from './names'
 import { doesOf, type Press } from './press'
 

@@ -2,7 +2,7 @@ import { keptIn } from '../data-folder'
 import { createDrawers } from '../services/drawers/service'
 import { createSecondCashier, type Desk, type SecondCashier } from '../services/demonstration/second-cashier'
 import type { Pins } from '../services/users/pins'
-import { folderOfHosted, type Host, keepHosted } from './open-unattended'
+import { folderOfHosted, type Host, keepHosted } from '../capabilities/hosting'
 import type { Running } from '../terminal/running'
 
 const name = 'second-cashier'

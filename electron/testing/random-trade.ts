@@ -10,7 +10,7 @@ import {
   withLinesInstead,
 } from '#shared/orders/order-rules'
 import { put } from '../cluster/txn'
-import type { Random } from '../demo/random'
+import type { Random } from '../services/demonstration/house/random'
 import { keyspace } from '../keyspace'
 import { levels } from '../keyspace/level'
 import type { Tender } from '../services/selling/changes'

@@ -18,7 +18,7 @@ import { joinCluster } from '../join-cluster'
 import { openAccess } from '../open-access'
 import { openCounter } from '../open-counter'
 import { Running } from '../../terminal/running'
-import { welcomeOf } from '../welcome'
+import { welcomeOf } from '../../services/settings/welcome'
 
 export interface OpenPractice extends Practice {
   readonly id: string

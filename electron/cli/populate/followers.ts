@@ -1,6 +1,6 @@
 import { v7 } from 'uuid'
 import type { Entry } from '../../cluster/bulk'
-import type { Random } from '../../demo/random'
+import type { Random } from '../../services/demonstration/house/random'
 import { keyspace } from '../../keyspace'
 import { type EventOnSale, leftOf } from './events'
 import type { People } from './people'

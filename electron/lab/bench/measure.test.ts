@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { seededRandom } from '../../demo/random'
+import { seededRandom } from '../../services/demonstration/house/random'
 import { estimate, interleavedPairs, report } from './measure'
 
 describe('an estimate', () => {

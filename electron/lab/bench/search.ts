@@ -1,7 +1,7 @@
 import { loadavg } from 'node:os'
 import type { Invocation } from '../../cli/command'
 import { put } from '../../cluster/txn'
-import { seededRandom } from '../../demo/random'
+import { seededRandom } from '../../services/demonstration/house/random'
 import { keyspace } from '../../keyspace'
 import { openDirectory } from '../../services/customers/directory'
 import { startCluster } from '../../testing/cluster'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { slotState } from '#shared/selling/occupancy'
-import { seededRandom } from '../../demo/random'
+import { seededRandom } from '../demonstration/house/random'
 import type { Replica } from '../../replica'
 import { areaOf } from '../../replica/kept-houses'
 import { setSlot } from '../../replica/packed-claims'

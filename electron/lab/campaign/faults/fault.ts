@@ -1,4 +1,4 @@
-import type { Random } from '../../../demo/random'
+import type { Random } from '../../../services/demonstration/house/random'
 import type { CampaignCluster } from '../cluster'
 import type { Observer } from '../observer'
 import type { CampaignTerminal } from '../terminals'

@@ -1,6 +1,6 @@
 import type { Txn } from '../../../cluster/model'
 import { ClusterFailure, type Connection } from '../../../cluster/model'
-import type { Random } from '../../../demo/random'
+import type { Random } from '../../../services/demonstration/house/random'
 import { tell } from '../../bench/processes'
 
 /**

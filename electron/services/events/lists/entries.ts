@@ -4,7 +4,7 @@ import { newIdFor } from '#shared/halls/ids'
 import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import { type ReplicaState, settingOf } from '../../../replica'
-import { firstNames } from '../../selling/first-names'
+import { firstNames } from '../../settings/first-names'
 import { type KnownEvent, knownEvents, openEvents } from '../known-events'
 
 /** The stored value of any list: event types and locations are names, the others are types with an id. */

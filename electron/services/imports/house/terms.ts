@@ -8,7 +8,7 @@ import type { Log } from '../../../logging/log'
 import { createReplica, houseCurrency, type ReplicaState, venueOf } from '../../../replica'
 import { systemClock } from '../../../terminal/clock'
 import { entriesOf, listSetting, withEntries } from '../../events/lists/entries'
-import { firstNames } from '../../selling/first-names'
+import { firstNames } from '../../settings/first-names'
 import type { Locale } from '../file/shapes'
 import type { Shop } from '../file/shop'
 

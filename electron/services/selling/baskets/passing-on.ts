@@ -4,7 +4,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Replica } from '../../../replica'
 import type { Seller } from '../seller'
 import { oneMore } from './extending'
-import { holdLimits } from './hold-limits'
+import { holdLimits } from '../../settings/hold-limits'
 import type { Moves } from './moving'
 import type { OpenBasket } from './open-baskets'
 

@@ -21,7 +21,7 @@ import {
   venueOf,
 } from '../../../replica'
 import { bestPlaces } from './best'
-import { freeToAll } from './free-to-all'
+import { freeToAll } from '../../settings/free-to-all'
 import { neededFree, requireNoRivals, rivalsAmong } from './rivals'
 
 /**

@@ -1,10 +1,10 @@
-import { untilAnswered } from '../cluster/until-answered'
-import type { Audience } from '../services/audience/service'
-import type { AudienceParts } from '../services/audience/parts'
-import { ensureCollectSecret } from '../services/audience/collect-code'
-import { readOrder } from '../services/orders/service'
-import { hostOf } from '../services/selling/unattended'
-import { createSignInPauses } from '../services/users/sign-in-pauses'
+import { untilAnswered } from '../../cluster/until-answered'
+import type { Audience } from './service'
+import type { AudienceParts } from './parts'
+import { ensureCollectSecret } from './collect-code'
+import { readOrder } from '../orders/service'
+import { hostOf } from '../selling/unattended'
+import { createSignInPauses } from '../users/sign-in-pauses'
 
 /**
  * Loads the audience's window when its first page asks. The sales that an earlier run left half done there are ended
@@ -17,7 +17,7 @@ export function keepAudience(till: Omit<AudienceParts, 'pauses' | 'readOrder'>):
     pauses: createSignInPauses(clock),
     readOrder: orderId => readOrder(connection, orderId),
   }
-  const load = () => import('../services/audience/service')
+  const load = () => import('./service')
   for (const { orderId, why, terminalId: servedAt } of replica.state.pickups.values())
     if (why !== 'not-printed' && hostOf(replica.state, servedAt) === terminalId)
       load()

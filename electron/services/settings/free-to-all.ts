@@ -1,6 +1,6 @@
-import type { ReplicaState } from '../../../replica'
-import { settingOf } from '../../../replica'
-import { firstNames } from '../first-names'
+import type { ReplicaState } from '../../replica'
+import { settingOf } from '../../replica'
+import { firstNames } from './first-names'
 
 /** The default price types whose free tickets go to everybody who qualifies. */
 const usually = ['Carer', 'Child', 'Infant']

@@ -1,9 +1,9 @@
 import type { Welcome } from '#shared/base/system-contract'
 import { cardDeviceOf } from '#shared/cards/card-device'
-import { cliCommand } from '../installation'
-import { levels, releaseLevel } from '../keyspace'
-import { houseCharges, type ReplicaState, settingOf, venueOf } from '../replica'
-import { reaches } from '../terminal/house-level'
+import { cliCommand } from '../../installation'
+import { levels, releaseLevel } from '../../keyspace'
+import { houseCharges, type ReplicaState, settingOf, venueOf } from '../../replica'
+import { reaches } from '../../terminal/house-level'
 
 /** The data that a page gets before sign-in. It includes passwords only for a cluster of demonstration data. */
 export function welcomeOf(state: ReplicaState, terminal: { version: string; terminalId: string }): Welcome {

@@ -1,8 +1,8 @@
 import { Refusal } from '#shared/contract/refusals'
-import { keyspace } from '../keyspace'
-import { settingOf } from '../replica'
-import type { StatusBoard } from '../terminal/status'
-import type { Enrolled } from './join-cluster'
+import { keyspace } from '../../keyspace'
+import { settingOf } from '../../replica'
+import type { StatusBoard } from '../../terminal/status'
+import type { Enrolled } from '../../app/join-cluster'
 
 /** A fixed seed makes the demonstration house the same everywhere, except for its dates. */
 const seed = 1
@@ -17,7 +17,7 @@ export async function fillWithDemo(
 ): Promise<number> {
   if (settingOf(replica.state, 'demo')?.users.length) return 0
   // Loaded on demand: a cluster needs the demo's texts and seat plans only once.
-  const { loadDemo } = await import('../demo')
+  const { loadDemo } = await import('./house')
   const onProgress = (sentence: string) => status.starting(sentence)
   const loaded = await loadDemo({ connection, now: clock.now(), seed, log, onProgress })
   if (loaded.outcome === 'not-empty') throw new Refusal('ALREADY_SET_UP', {})

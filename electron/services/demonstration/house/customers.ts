@@ -1,7 +1,7 @@
 import { folded } from '#shared/base/folded'
 import { consentSources, type Profile, purposes } from '#shared/customers/profile'
-import type { Entry } from '../cluster/bulk'
-import { keyspace } from '../keyspace'
+import type { Entry } from '../../../cluster/bulk'
+import { keyspace } from '../../../keyspace'
 import { demoCustomers, demoHouse } from './content'
 import type { Random } from './random'
 

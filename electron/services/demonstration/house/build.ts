@@ -1,9 +1,9 @@
 import { Temporal } from 'temporal-polyfill'
 import { allEnglish } from '#shared/base/house-languages'
 import type { Section, Venue } from '#shared/halls/venue'
-import translatedNames from '../../resources/demo/names.json' with { type: 'json' }
-import type { Entry } from '../cluster/bulk'
-import { keyspace, releaseLevel, slotPart } from '../keyspace'
+import translatedNames from '../../../../resources/demo/names.json' with { type: 'json' }
+import type { Entry } from '../../../cluster/bulk'
+import { keyspace, releaseLevel, slotPart } from '../../../keyspace'
 import { demoCustomers, demoHouse, managersTill } from './content'
 import { customerEntry, drawCustomers } from './customers'
 import { hallEntries } from './halls'

@@ -1,9 +1,9 @@
 import type { Action } from '#shared/contract/actions'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import type { Posting } from '#shared/drawers/posting'
-import type { Entry } from '../cluster/bulk'
-import { claimsOf, keyspace, type Ledger, purchasesOf } from '../keyspace'
-import { auditPart, chainHash, chainStart, numbersOf } from '../keyspace/audit-chain'
+import type { Entry } from '../../cluster/bulk'
+import { claimsOf, keyspace, type Ledger, purchasesOf } from '../../keyspace'
+import { auditPart, chainHash, chainStart, numbersOf } from '../../keyspace/audit-chain'
 
 /** A till's numbers and its chain of audit records, as they would have grown sale by sale. */
 export interface TillBooks {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { auditKeyspace } from '../audit/audit-keyspace'
-import { checkFigures } from '../book-keeper'
-import { quietLog as log } from '../testing/log'
-import { soaking } from '../testing/seed'
-import { workerCluster } from '../testing/worker-cluster'
+import { auditKeyspace } from '../../../audit/audit-keyspace'
+import { checkFigures } from '../../../book-keeper'
+import { quietLog as log } from '../../../testing/log'
+import { soaking } from '../../../testing/seed'
+import { workerCluster } from '../../../testing/worker-cluster'
 import { loadDemo } from '.'
 
 const moments = [

@@ -7,11 +7,11 @@ import { profile } from '#shared/customers/profile'
 import { role } from '#shared/users/roles'
 import { stage } from '#shared/halls/venue'
 import { madeKind } from '#shared/drawers/movement'
-import customersFile from '../../resources/demo/customers.json' with { type: 'json' }
-import houseFile from '../../resources/demo/house.json' with { type: 'json' }
-import lastSeasonFile from '../../resources/demo/last-season.json' with { type: 'json' }
-import programmeFile from '../../resources/demo/programme.json' with { type: 'json' }
-import weekFile from '../../resources/demo/week.json' with { type: 'json' }
+import customersFile from '../../../../resources/demo/customers.json' with { type: 'json' }
+import houseFile from '../../../../resources/demo/house.json' with { type: 'json' }
+import lastSeasonFile from '../../../../resources/demo/last-season.json' with { type: 'json' }
+import programmeFile from '../../../../resources/demo/programme.json' with { type: 'json' }
+import weekFile from '../../../../resources/demo/week.json' with { type: 'json' }
 
 /** Local wall-clock time of the venue, `19:30`. */
 const clockTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/)

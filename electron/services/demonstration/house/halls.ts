@@ -3,8 +3,8 @@ import type { Section } from '#shared/halls/venue'
 import { packPlan } from '#shared/halls/packed'
 import { placesOf, seatCountOf } from '#shared/halls/plan'
 import { planFromSections } from '#shared/halls/sections'
-import type { Entry } from '../cluster/bulk'
-import { keyspace, planKey } from '../keyspace'
+import type { Entry } from '../../../cluster/bulk'
+import { keyspace, planKey } from '../../../keyspace'
 import { demoHouse, managersTill } from './content'
 
 /** The plan on which the seated room's performances are sold. */

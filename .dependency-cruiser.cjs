@@ -13,7 +13,17 @@ const mayImport = {
   'electron/replica': ['electron/cluster', 'electron/keyspace'],
   'electron/audit': ['electron/cluster', 'electron/keyspace', 'electron/own-process'],
   'electron/warehouse': ['electron/cluster', 'electron/keyspace', 'electron/own-process', 'electron/replica'],
+  'electron/terminal': ['electron/cluster', 'electron/keyspace', 'electron/replica'],
+  'electron/capabilities': [
+    'electron/cluster',
+    'electron/data-folder',
+    'electron/services',
+    'electron/terminal',
+  ],
   'electron/services': [
+    'resources/demo',
+    'electron/terminal',
+    'electron/data-folder',
     'electron/audit',
     'electron/cluster',
     'electron/files',
@@ -32,14 +42,12 @@ const mayImport = {
     'electron/warehouse/store.ts',
     'electron/warehouse/summary/workbook.ts',
   ],
-  'electron/demo': ['electron/cluster', 'electron/keyspace', 'electron/services', 'resources/demo'],
-  // The router reads reports straight from the warehouse: a service between them would have nothing to do.
   'electron/router': [
+    'electron/capabilities',
     'electron/services',
+    'electron/terminal',
     'electron/replica',
-    'electron/warehouse',
     'electron/cluster/model.ts',
-    'electron/services/api/server/index.ts',
   ],
   'electron/house-server': [
     // The audience's window is served with the browser host's parts.
@@ -48,6 +56,8 @@ const mayImport = {
     'electron/browser-host/serve-files.ts',
     'electron/browser-host/serve-sockets.ts',
     'electron/hosting/page-files.ts',
+    'electron/capabilities',
+    'electron/terminal',
     'electron/replica',
     'electron/router',
     'electron/services',
@@ -58,12 +68,12 @@ const mayImport = {
     'electron/installation',
     'electron/cluster',
     'electron/data-folder',
-    'electron/demo',
+    'electron/capabilities',
+    'electron/terminal',
     'electron/keyspace',
     'electron/replica',
     'electron/router',
     'electron/services',
-    'electron/warehouse',
   ],
   // Hosting parses the command line, which includes the flags for reaching the cluster.
   'electron/hosting': [
@@ -122,7 +132,7 @@ const mayImport = {
     'electron/audit',
     'electron/cluster',
     'electron/data-folder',
-    'electron/demo',
+    'electron/terminal',
     // Commands read their flags as the hosts do.
     'electron/hosting/options.ts',
     'electron/keyspace',
@@ -174,6 +184,21 @@ const mayImport = {
   'renderer/testing': ['renderer/'],
 }
 
+/**
+ * The floors of `electron/services` and of `renderer/features`, from the ground up. A capability imports only the
+ * `index.ts` of those before it. For what it needs from above, it offers a subscription.
+ */
+const floors = {
+  'electron/services': [
+    ...['settings', 'users', 'halls', 'orders', 'codes', 'customers'],
+    ...['drawers', 'selling', 'signing', 'paper', 'cards'],
+    ...['events', 'moves', 'demonstration', 'training', 'imports'],
+    ...['reports', 'mail', 'notifications'],
+    ...['backups', 'cluster', 'tills', 'logs'],
+    ...['organisers', 'audience', 'api'],
+  ],
+}
+
 /** Packages that only the listed parts may import. */
 const packageHomes = {
   electron: ['electron/main.ts', 'electron/preload.ts', 'electron/desktop'],
@@ -208,6 +233,24 @@ const layers = Object.entries(mayImport).map(([layer, allowed]) => ({
   },
 }))
 
+const stairs = Object.entries(floors).flatMap(([house, names]) => [
+  ...names.map((name, n) => ({
+    name: `${house}/${name} imports only the index of a lower floor`,
+    severity: 'error',
+    from: { path: `^${house}/${name}/`, pathNot: test },
+    to: {
+      path: `^${house}/`,
+      pathNot: [`^${house}/${name}/`, ...names.slice(0, n).map(lower => `^${house}/${lower}/index\\.ts$`)],
+    },
+  })),
+  {
+    name: `every part of ${house} has its floor`,
+    severity: 'error',
+    from: { path: `^${house}/`, pathNot: `^${house}/(${names.join('|')})/` },
+    to: {},
+  },
+])
+
 const packages = Object.entries(packageHomes).map(([name, homes]) => ({
   name: `${name} is imported only in ${homes.join(', ')}`,
   severity: 'error',
@@ -219,6 +262,7 @@ const packages = Object.entries(packageHomes).map(([name, homes]) => ({
 module.exports = {
   forbidden: [
     ...layers,
+    ...stairs,
     ...packages,
     {
       name: 'every part has its row in the table',
@@ -240,12 +284,6 @@ module.exports = {
       severity: 'error',
       from: { path: '^(shared|renderer)/', pathNot: test },
       to: { dependencyTypes: ['core'] },
-    },
-    {
-      name: 'services do not import each other',
-      severity: 'error',
-      from: { path: '^electron/services/([^/]+)/', pathNot: test },
-      to: { path: '^electron/services/[^/]+/', pathNot: '^electron/services/$1/' },
     },
     {
       name: 'features do not import each other',
@@ -275,10 +313,10 @@ module.exports = {
       to: { path: test },
     },
     {
-      name: 'no circle of imports',
+      name: 'no circle of imports, not even of types',
       severity: 'error',
       from: {},
-      to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
+      to: { circular: true },
     },
     {
       name: 'every import leads somewhere',

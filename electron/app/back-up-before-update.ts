@@ -3,7 +3,8 @@ import { join } from 'node:path'
 import { saveSnapshot } from '../cluster/backup/snapshot-file'
 import type { Connection } from '../cluster/model'
 import { keptIn } from '../data-folder'
-import type { TerminalOptions } from './start-terminal'
+import type { StatusBoard } from '../terminal/status'
+import type { AppOptions } from './options'
 
 /** One for an update, and one for its rollback. */
 const backupsKept = 2
@@ -14,7 +15,7 @@ const backupsKept = 2
  */
 export async function backUpBeforeUpdate(
   connection: Connection,
-  { dataDir, version, status, log }: TerminalOptions,
+  { dataDir, version, status, log }: AppOptions & { status: StatusBoard },
 ): Promise<void> {
   const { lastVersion, terminalId } = keptIn(dataDir)
   if ((await lastVersion.read()) === version) return

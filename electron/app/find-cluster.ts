@@ -1,8 +1,8 @@
 import { obtainEtcd, type RestartableCluster, startLocalCluster, startRestartable } from '../cluster/local'
 import { defaultCacheDir, hadHouse } from '../data-folder'
-import type { StatusBoard } from '../terminal/status'
-import type { AppOptions } from '.'
 import type { Running } from '../terminal/running'
+import type { StatusBoard } from '../terminal/status'
+import type { AppOptions } from './options'
 
 /** The cluster that this terminal uses. */
 export interface FoundCluster {

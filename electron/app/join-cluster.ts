@@ -4,27 +4,34 @@ import { join } from 'node:path'
 import { newId } from '#shared/base/ids'
 import { keptIn } from '../data-folder'
 import { createReplica } from '../replica'
-import { createBook } from '../terminal/book'
-import { withinLevel } from '../terminal/house-level'
 import { answerProofs } from '../services/cluster/proof/answering'
+import type { Access } from '../services/tills/access'
+import { createBook } from '../terminal/book'
+import type { Terminal } from '../terminal/capability'
+import type { Clock } from '../terminal/clock'
 import { enrol, stayEnrolled } from '../terminal/enrol'
+import { withinLevel } from '../terminal/house-level'
+import { patient, unlessAborted } from '../terminal/patience'
 import { keepPresence } from '../terminal/presence'
-import type { TerminalParts } from '../terminal/uses'
-import { backUpBeforeUpdate } from './back-up-before-update'
-import { loadClient } from './find-cluster'
-import { unlessAborted, untilReached } from '../terminal/patience'
 import type { Running } from '../terminal/running'
-import type { TerminalOptions } from './start-terminal'
+import type { StatusBoard } from '../terminal/status'
+import { backUpBeforeUpdate } from './back-up-before-update'
+import { type FoundCluster, loadClient } from './find-cluster'
+import type { AppOptions } from './options'
 
-/** A terminal that is enrolled in the cluster. All its services are built on these parts. */
-export interface Enrolled extends TerminalParts {
-  /** The folder with the terminal's files for this cluster. */
-  ownDir: string
+export interface TerminalOptions extends AppOptions {
+  cluster: FoundCluster
+  clock: Clock
+  status: StatusBoard
+  access: Access
+  /** Aborts when the terminal is closed. */
+  signal: AbortSignal
 }
 
 /** Connects to the cluster, waiting for it if necessary, enrols this terminal and loads the replica. */
-export async function joinCluster(options: TerminalOptions, running: Running): Promise<Enrolled> {
+export async function joinCluster(options: TerminalOptions, running: Running): Promise<Terminal> {
   const { cluster, access, clock, status, log, signal } = options
+  const patience = patient(options)
   const ownDir = join(options.dataDir, options.folder ?? '')
   await mkdir(ownDir, { recursive: true, mode: 0o700 })
   if (!cluster.nodes) {
@@ -45,7 +52,7 @@ export async function joinCluster(options: TerminalOptions, running: Running): P
   const dataFolder = cluster.nodes
     ? { folder }
     : { folder, folderId: await keptIn(options.dataDir).folderId() }
-  const terminalId = await untilReached(() => enrol(connection, { ...dataFolder, id }, clock), options)
+  const terminalId = await patience.untilReached(() => enrol(connection, { ...dataFolder, id }, clock))
   const own = { connection, replica, terminalId, folder, clock, log }
   const runsNodes = cluster.nodes !== undefined
   const presence = {
@@ -56,11 +63,11 @@ export async function joinCluster(options: TerminalOptions, running: Running): P
     lastLife,
     onBeat: status.beat,
   }
-  running.add(await untilReached(() => keepPresence(presence), options))
+  running.add(await patience.untilReached(() => keepPresence(presence)))
   running.atEnd(answerProofs(own))
   await unlessAborted(replica.ready, signal)
   running.atEnd(stayEnrolled({ ...own, folder: dataFolder }))
   const guarded = withinLevel(connection, replica)
   const book = createBook({ connection: guarded, terminalId, clock, version: options.version })
-  return { terminalId, connection: guarded, replica, book, clock, log, ownDir }
+  return { terminalId, connection: guarded, replica, book, clock, log, ownDir, running, signal, patience }
 }

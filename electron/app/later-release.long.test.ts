@@ -87,7 +87,7 @@ it('leaves a later release’s kinds of key alone, and still names a key that no
   const { violations } = await auditKeyspace(keys)
   expect(violations).toMatchObject([{ rule: 'unknown-key', keys: ['cloakroom:2'] }])
   const listed = async () => {
-    const feed = await till.page.admin.unreadable({})
+    const feed = await till.page.keyspace.unreadable({})
     const { value } = await feed.next()
     await feed.return()
     return value

@@ -1,16 +1,17 @@
+import type { Services } from '../capabilities'
 import { LocalClusterFailure, type LocalClusterReason } from '../cluster/local'
 import { cliCommand } from '../installation'
-import type { Services, Training } from '../router'
-import type { Access } from '../services/tills/access'
+import type { Training } from '../router'
 import type { Rescue } from '../services/backups/rescue'
+import type { Access } from '../services/tills/access'
 import { systemClock } from '../terminal/clock'
-import { createStatusBoard, type StatusBoard } from '../terminal/status'
-import type { AppOptions } from '.'
-import { findCluster, loadClient } from './find-cluster'
-import { openAccess } from './open-access'
+import type { Computer } from '../terminal/computer'
 import { unlessAborted } from '../terminal/patience'
 import { Running } from '../terminal/running'
-import type { TerminalOptions } from './start-terminal'
+import { createStatusBoard, type StatusBoard } from '../terminal/status'
+import { findCluster, loadClient } from './find-cluster'
+import { openAccess } from './open-access'
+import type { AppOptions } from './options'
 import { createTraining } from './training'
 
 /** A terminal from its start until it ends, or is started again on another cluster. */
@@ -41,7 +42,7 @@ function loadAhead(): void {
   void Promise.allSettled([loadClient(), loadTerminal()])
 }
 
-export function beginLife(options: AppOptions & Pick<TerminalOptions, 'restart'>): Life {
+export function beginLife(options: AppOptions & Pick<Computer, 'restart'>): Life {
   const { clock = systemClock, onCluster = () => {}, log } = options
   const running = new Running()
   const status = running.add(createStatusBoard(clock))

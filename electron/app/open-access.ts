@@ -1,10 +1,10 @@
 import { hostname } from 'node:os'
 import { join } from 'node:path'
+import type { Services } from '../capabilities'
 import { fileSecrets, keptIn, readAccess, removeAccess, writeAccess } from '../data-folder'
 import { defaultNamespace } from '../keyspace'
-import type { Services } from '../router'
 import { type Access, createAccess } from '../services/tills/access'
-import type { AppOptions } from '.'
+import type { AppOptions } from './options'
 
 /**
  * Opens the service that shows and changes which cluster the terminal uses. It works even while that cluster refuses

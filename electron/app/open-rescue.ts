@@ -3,9 +3,9 @@ import { obtainEtcd } from '../cluster/local'
 import { defaultCacheDir, keptIn, putHouseAside } from '../data-folder'
 import { defaultNamespace } from '../keyspace'
 import { createRescue, type Rescue } from '../services/backups/rescue'
-import type { Clock } from '../terminal/clock'
 import { journalName, lastSalesIn } from '../services/selling/journal'
-import type { AppOptions } from '.'
+import type { Clock } from '../terminal/clock'
+import type { AppOptions } from './options'
 
 /** Opens the recovery actions for a till whose nodes do not start. */
 export function openRescue(options: AppOptions, clock: Clock): Rescue {

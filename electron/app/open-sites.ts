@@ -1,7 +1,7 @@
 import type { ServerSettings } from '#shared/api/house-server'
+import type { Services } from '../capabilities'
 import type { Site } from '../services/api/server'
-import type { Services } from '../router'
-import type { TerminalOptions } from './start-terminal'
+import type { AppOptions } from './options'
 
 /**
  * Everything that the house's server serves, in the order in which the sites are asked for a path. Whatever is not
@@ -10,7 +10,7 @@ import type { TerminalOptions } from './start-terminal'
 export async function openSites(
   settings: ServerSettings,
   services: Services,
-  { files, log }: TerminalOptions,
+  { files, log }: AppOptions,
 ): Promise<Site[]> {
   const sites: Site[] = []
   if (settings.servesApi) sites.push((await import('../house-server/api')).openApiSite(services, log))

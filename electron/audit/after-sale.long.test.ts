@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { keptLines } from '#shared/orders/order-rules'
 import { isRefusal, type RefusalCode } from '#shared/contract/refusals'
+import { keptLines } from '#shared/orders/order-rules'
 import { put } from '../cluster/txn'
 import { claimKey, keyspace } from '../keyspace'
 import type { TestCluster } from '../testing/cluster'

@@ -1,5 +1,5 @@
-import type { ProofResult } from '#shared/cluster/proof-contract'
 import { newId } from '#shared/base/ids'
+import type { ProofResult } from '#shared/cluster/proof-contract'
 import { ClusterFailure, type Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace, prefixEnd, type StoredShown } from '../keyspace'

@@ -1,8 +1,8 @@
-import type { Order } from '#shared/orders/order'
-import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Movement } from '#shared/drawers/movement'
 import type { Closing } from '#shared/drawers/report'
 import type { Drawer } from '#shared/drawers/shift'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
+import type { Order } from '#shared/orders/order'
 import { moneyEntries } from './money'
 
 /*

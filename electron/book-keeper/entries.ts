@@ -1,5 +1,5 @@
-import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
+import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
 
 /*
  * The second book-keeper's journal: what each order means, worked out from its stored fields. It shares no arithmetic

@@ -1,5 +1,5 @@
-import type { Order, OrderStep, Payment, Refund } from '#shared/orders/order'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
+import type { Order, OrderStep, Payment, Refund } from '#shared/orders/order'
 
 /** Money that changed hands, with its rounding, or was booked to another method. Negative if it went out. */
 interface MoneyEntry {

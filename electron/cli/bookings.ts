@@ -1,6 +1,6 @@
-import { bookingsCsv, bookingsOf } from '#shared/reports/bookings'
 import { languageFor } from '#shared/base/house-languages'
 import { catalogues } from '#shared/languages/all'
+import { bookingsCsv, bookingsOf } from '#shared/reports/bookings'
 import { keyspace } from '../keyspace'
 import { readAccounts } from '../services/reports/accounts'
 import { readNow } from '../warehouse/read-now'

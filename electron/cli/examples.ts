@@ -1,5 +1,5 @@
-import { adminText } from '#shared/languages/en/cluster/admin'
 import { type ExampleName, exampleNames, exampleSql, fieldsOf } from '#shared/imports/examples'
+import { adminText } from '#shared/languages/en/cluster/admin'
 import { withCluster } from './cluster-access'
 import { CommandFailure, type Invocation } from './command'
 import { statusOfFound } from './found'

@@ -1,6 +1,6 @@
 import { usualDayStart } from '#shared/base/business-day'
-import { type ReportName, reportNames, reports } from '#shared/reports/reports'
 import { booksText } from '#shared/languages/en/index'
+import { type ReportName, reportNames, reports } from '#shared/reports/reports'
 import { readNow } from '../warehouse/read-now'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'

@@ -1,8 +1,8 @@
 import { EventEmitter } from 'node:events'
 import { ipcMain, nativeTheme } from 'electron'
 import { z } from 'zod'
+import { knownLanguage } from '#shared/base/language'
 import { inSystemLanguage, translatorInto } from '#shared/languages/all'
-import { knownLanguage } from '#shared/languages/index'
 import { isFromOurPage } from './page-origin'
 
 const choice = z.object({ language: z.string(), theme: z.enum(['light', 'dark', 'system']) })

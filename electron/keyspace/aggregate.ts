@@ -3,6 +3,7 @@ import { decodeIdPart, encodeIdPart } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import type { KeyValue } from '../cluster/model'
 import { parseWithOthers } from './others'
+import type { AnyTraits, Traits } from './traits'
 
 export type Problem = 'not-json' | 'wrong-shape' | 'newer-version' | 'unknown-key'
 
@@ -15,6 +16,8 @@ export type Decoded<T> =
 export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly string[] = readonly string[]> {
   /** The part of the key before the first colon. */
   readonly name: string
+  readonly traits: AnyTraits
+  readonly partNames: readonly string[]
   /** `name:` and the leading parts given, each closed by a colon: everything under them. */
   prefix(...leading: string[]): string
   key(...parts: P): string
@@ -62,7 +65,7 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
   name: string,
   parts: N,
   schema: S,
-  format: Format<z.output<S>> = {},
+  format: Traits<NoInfer<N>[number]> & Format<z.output<S>>,
 ): Aggregate<S, { [K in keyof N]: string }> {
   const { version = 1, shorten = value => value } = format
   const start = `${name}:`
@@ -82,6 +85,8 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
   }
   return {
     name,
+    traits: format,
+    partNames: parts,
     prefix: (...leading) => start + leading.map(part => `${encodeIdPart(part)}:`).join(''),
     key: (...values) => start + values.map(encodeIdPart).join(':'),
     parts(key) {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { instant } from '#shared/events/event'
 import { id, nameId } from '#shared/base/ids'
+import { instant } from '#shared/events/event'
 import { aggregate } from './aggregate'
 
 const since = '0.10.0'
@@ -24,7 +24,7 @@ export const apiCall = aggregate(
     at: instant,
     outcome: outcome.optional(),
   }),
-  { since },
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', onLease: true, since },
 )
 export type StoredCall = ReturnType<typeof apiCall.read>
 
@@ -33,5 +33,13 @@ export const apiSession = aggregate(
   'api-session',
   ['keyId', 'session'],
   z.looseObject({ username: nameId, passwordMark: z.string(), until: instant }),
-  { since },
+  {
+    kept: false,
+    person: 'by-own-rule',
+    secrets: ['passwordMark'],
+    repeats: [],
+    training: 'none',
+    onLease: true,
+    since,
+  },
 )

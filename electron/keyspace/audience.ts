@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { leftWhy } from '#shared/audience/audience'
-import { instant } from '#shared/events/event'
 import { id } from '#shared/base/ids'
+import { instant } from '#shared/events/event'
 import { aggregate } from './aggregate'
 
 /**
@@ -19,6 +19,6 @@ export const pickup = aggregate(
     /** Set when the window has given up: the order stands open at the counter. */
     why: leftWhy.optional(),
   }),
-  { since: '0.10.0' },
+  { kept: true, person: 'nobody', secrets: [], repeats: ['orderId'], training: 'none', since: '0.10.0' },
 )
 export type Pickup = ReturnType<typeof pickup.read>

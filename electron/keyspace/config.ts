@@ -1,17 +1,18 @@
 import { z } from 'zod'
-import { article } from '#shared/codes/goods-contract'
 import { apiKey } from '#shared/api/api-keys'
 import { audienceRules } from '#shared/audience/audience'
 import { restoredCluster, verifiedBackup } from '#shared/backups/backups'
-import { fee, tax } from '#shared/selling/charges'
-import { instant, priceKind } from '#shared/events/event'
 import { houseLanguages } from '#shared/base/house-languages'
 import { id } from '#shared/base/ids'
-import { mailServer } from '#shared/mail/mail'
 import { currency } from '#shared/base/money'
+import { article } from '#shared/codes/goods-contract'
 import { retention } from '#shared/customers/profile'
 import { drawerRules } from '#shared/drawers/shift'
+import { instant, priceKind } from '#shared/events/event'
+import { mailServer } from '#shared/mail/mail'
+import { fee, tax } from '#shared/selling/charges'
 import { type Aggregate, aggregate, type Format } from './aggregate'
+import type { Traits } from './traits'
 
 const names = z.array(z.string().min(1).max(120))
 
@@ -20,28 +21,42 @@ export interface Setting<S extends z.ZodType> extends Omit<Aggregate<S, [string]
   key(): string
 }
 
-const setting = <S extends z.ZodType>(name: string, schema: S, format?: Format<z.output<S>>): Setting<S> => {
-  const kind = aggregate('config', ['name'], schema, format)
+/** Every till keeps every setting, and none has a customer's data. */
+function setting<S extends z.ZodType>(
+  name: string,
+  schema: S,
+  own: Pick<Traits, 'secrets'> & { training: 'none' | 'all' } & Format<z.output<S>>,
+): Setting<S> {
+  const kind = aggregate('config', ['name'], schema, { kept: true, person: 'nobody', repeats: [], ...own })
   return { ...kind, key: () => kind.key(name) }
 }
 
 /** Settings, each under `config:<name>`, where TickETCD kept its static lists. Each has its own schema. */
 export const config = {
-  eventTypes: setting('event-types', z.looseObject({ names })),
-  locations: setting('locations', z.looseObject({ names })),
+  eventTypes: setting('event-types', z.looseObject({ names }), { secrets: [], training: 'all' }),
+  locations: setting('locations', z.looseObject({ names }), { secrets: [], training: 'all' }),
   ticketTypes: setting(
     'ticket-types',
     z.looseObject({ types: z.array(z.looseObject({ type: id, name: z.string() })) }),
+    { secrets: [], training: 'all' },
   ),
   /** In the order of the counter's keys. It has every price type that an event uses which is not over. */
   priceTypes: setting(
     'price-types',
     z.looseObject({ types: z.array(priceKind.extend({ name: z.string() })) }),
+    { secrets: [], training: 'all' },
   ),
   /** In the order of the counter's keys. */
-  articles: setting('articles', z.looseObject({ articles: z.array(article.loose()) }), { since: '0.9.0' }),
+  articles: setting('articles', z.looseObject({ articles: z.array(article.loose()) }), {
+    secrets: [],
+    training: 'all',
+    since: '0.9.0',
+  }),
   /** The highest `v` that may be written. Absent, meaning 1, until an admin raises the level. */
-  level: setting('level', z.looseObject({ level: z.number().int().min(1) })),
+  level: setting('level', z.looseObject({ level: z.number().int().min(1) }), {
+    secrets: [],
+    training: 'none',
+  }),
   /** The house this cluster sells for. */
   venue: setting(
     'venue',
@@ -55,6 +70,7 @@ export const config = {
       accent: z.string().optional(),
       languages: houseLanguages.loose().optional(),
     }),
+    { secrets: [], training: 'all' },
   ),
   selling: setting(
     'selling',
@@ -81,28 +97,49 @@ export const config = {
         .max(30 * 86_400_000)
         .optional(),
     }),
+    { secrets: [], training: 'all' },
   ),
   /** Absent in a house that has updated, until a manager sets it. */
-  drawers: setting('drawers', drawerRules.loose(), { since: '0.9.0' }),
-  retention: setting('retention', retention.loose(), { since: '0.10.0' }),
+  drawers: setting('drawers', drawerRules.loose(), { secrets: [], training: 'all', since: '0.9.0' }),
+  retention: setting('retention', retention.loose(), { secrets: [], training: 'none', since: '0.10.0' }),
   /** The last day, in UTC, on which a till has looked for names whose time is over. */
-  swept: setting('swept', z.looseObject({ day: z.string() }), { since: '0.10.0' }),
+  swept: setting('swept', z.looseObject({ day: z.string() }), {
+    secrets: [],
+    training: 'none',
+    since: '0.10.0',
+  }),
   /** Every erasure writes it. Reporting copies and backups then get rid of what was deleted. */
-  erased: setting('erased', z.looseObject({ at: instant }), { since: '0.10.0' }),
+  erased: setting('erased', z.looseObject({ at: instant }), {
+    secrets: [],
+    training: 'none',
+    since: '0.10.0',
+  }),
   /** What the audience's window allows. Absent until a manager changes it. */
-  audience: setting('audience', audienceRules.loose(), { since: '0.10.0' }),
+  audience: setting('audience', audienceRules.loose(), { secrets: [], training: 'none', since: '0.10.0' }),
   /** The codes that collect orders are made with it. Written once, when the audience's window is first used. */
-  collectSecret: setting('collect-secret', z.looseObject({ collectSecret: z.string() }), { since: '0.10.0' }),
+  collectSecret: setting('collect-secret', z.looseObject({ collectSecret: z.string() }), {
+    secrets: ['collectSecret'],
+    training: 'none',
+    since: '0.10.0',
+  }),
   /** The house's own names for the accounts of its booking lines. */
   accounts: setting('accounts', z.looseObject({ names: z.record(z.string(), z.string()) }), {
+    secrets: [],
+    training: 'none',
     since: '0.9.0',
   }),
   /** The house's mail server. Every till signs in with the password, so it cannot be hashed. */
   mail: setting('mail', mailServer.extend({ mailPassword: z.string().optional() }).loose(), {
+    secrets: ['mailPassword'],
+    training: 'none',
     since: '0.10.0',
   }),
   /** The cluster in which the outbox's messages wait. Another id shows that they come from a backup. */
-  outbox: setting('outbox', z.looseObject({ clusterId: z.string() }), { since: '0.10.0' }),
+  outbox: setting('outbox', z.looseObject({ clusterId: z.string() }), {
+    secrets: [],
+    training: 'none',
+    since: '0.10.0',
+  }),
   /**
    * Present only in demonstration data, which is made from `seed` and `asOf`. The sign-in screen may show the passwords
    * of `users`. They are written last, so an empty list means that loading is unfinished.
@@ -121,20 +158,28 @@ export const config = {
         }),
       ),
     }),
+    { secrets: [], training: 'none' },
   ),
   /** Present only in a training's throw-away cluster. Every paper is marked then, and no cash drawer opens. */
-  training: setting('training', z.looseObject({ copiedAt: instant }), { since: '0.9.0' }),
+  training: setting('training', z.looseObject({ copiedAt: instant }), {
+    secrets: [],
+    training: 'none',
+    since: '0.9.0',
+  }),
   /** The keys of the API. A revoked key is removed. */
   apiKeys: setting(
     'api-keys',
     z.looseObject({ keys: z.array(apiKey.extend({ secretHash: z.string() }).loose()) }),
-    { since: '0.10.0' },
+    { secrets: ['secretHash'], training: 'none', since: '0.10.0' },
   ),
   /** Identifies this house's backups in a folder that several houses share. A restore keeps the id. */
-  backupOwner: setting('backup-owner', z.looseObject({ ownerId: id })),
-  backup: setting('backup', verifiedBackup),
+  backupOwner: setting('backup-owner', z.looseObject({ ownerId: id }), { secrets: [], training: 'none' }),
+  backup: setting('backup', verifiedBackup, { secrets: [], training: 'none' }),
   /** Written after a restore, since the cluster itself has forgotten what came after the backup. */
-  restored: setting('restored', restoredCluster),
+  restored: setting('restored', restoredCluster, { secrets: [], training: 'none' }),
   /** Present while `populate` runs or is interrupted: how many batches of this run are known to be stored. */
-  populate: setting('populate', z.looseObject({ run: z.string(), batchesDone: z.number().int().min(0) })),
+  populate: setting('populate', z.looseObject({ run: z.string(), batchesDone: z.number().int().min(0) }), {
+    secrets: [],
+    training: 'none',
+  }),
 }

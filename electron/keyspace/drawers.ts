@@ -1,39 +1,84 @@
 import { z } from 'zod'
 import * as cards from '#shared/cards/card-terminal'
-import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { type DoneAlone, doneAlone } from '#shared/drawers/alone'
 import { lastNumbers, noNumbers } from '#shared/drawers/last-numbers'
 import * as movements from '#shared/drawers/movement'
 import * as reports from '#shared/drawers/report'
 import * as settlements from '#shared/drawers/settlement'
 import * as shifts from '#shared/drawers/shift'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { aggregate } from './aggregate'
 import { auditPart, chainHash } from './audit-chain'
 
 const format = { since: '0.9.0' }
 
 /** A tray or the safe. It owns its shift: whatever adds to the shift's report writes this key, or its till's ledger. */
-export const drawer = aggregate('drawer', ['number'], shifts.drawer, format)
+export const drawer = aggregate('drawer', ['number'], shifts.drawer, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['number'],
+  training: 'none',
+  ...format,
+})
 export const drawerKey = (number: number) => drawer.key(String(number))
 
-export const movement = aggregate('movement', ['day', 'number'], movements.movement, format)
+export const movement = aggregate('movement', ['day', 'number'], movements.movement, {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['day', 'number'],
+  training: 'none',
+  digits: 10,
+  ...format,
+})
 export const movementKey = ({ day, number }: movements.Movement) => movement.key(day, auditPart(number))
 
 /** A closed shift with its Z report, under the shift's day and number. */
-export const closing = aggregate('closing', ['day', 'shift'], reports.closing, format)
+export const closing = aggregate('closing', ['day', 'shift'], reports.closing, {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+  digits: 10,
+  ...format,
+})
 export const closingKey = ({ day, number }: ShiftMark) => closing.key(day, auditPart(number))
 
 /** A closed settlement with a promoter, or a supplement to it. */
-export const settlement = aggregate('settlement', ['number', 'supplement'], settlements.settlement, format)
+export const settlement = aggregate('settlement', ['number', 'supplement'], settlements.settlement, {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['number', 'supplement'],
+  training: 'none',
+  digits: 10,
+  ...format,
+})
 export const settlementKey = ({ number, supplement }: { number: number; supplement: number }) =>
   settlement.key(auditPart(number), auditPart(supplement))
 
 /** An end of day of a till's card terminal. */
-export const cardDay = aggregate('card-day', ['day', 'terminalId', 'at'], cards.cardDay, format)
+export const cardDay = aggregate('card-day', ['day', 'terminalId', 'at'], cards.cardDay, {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+  ...format,
+})
 export const cardDayKey = ({ day, terminalId, at }: cards.CardDay) => cardDay.key(day, terminalId, at)
 
 /** What a cashier did without a supervisor. */
-export const alone = aggregate('alone', ['day', 'operationId'], doneAlone, { since: '0.11.0' })
+export const alone = aggregate('alone', ['day', 'operationId'], doneAlone, {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+  since: '0.11.0',
+})
 export const aloneKey = ({ day, operationId }: Pick<DoneAlone, 'day' | 'operationId'>) =>
   alone.key(day, operationId)
 
@@ -42,7 +87,7 @@ export const series = aggregate(
   'series',
   ['of'],
   z.looseObject({ ...lastNumbers.shape, zHash: z.string() }),
-  format,
+  { kept: true, person: 'nobody', secrets: [], repeats: [], training: 'none', ...format },
 )
 export type Series = ReturnType<typeof series.read>
 export const seriesKey = series.key('drawers')

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import * as domain from '#shared/events/event'
-import * as place from '#shared/halls/venue'
 import * as halls from '#shared/halls/halls'
+import * as place from '#shared/halls/venue'
 import { aggregate, type Format } from './aggregate'
 import { levels } from './level'
 
@@ -11,26 +11,65 @@ const ofOwnHalls = <Value>(needsLevel: (value: Value) => boolean): Format<Value>
   downgrade: stored => (needsLevel(stored as Value) ? undefined : stored),
 })
 
-export const venue = aggregate('venue', ['venueId'], place.venue)
-export const section = aggregate(
-  'section',
-  ['venueId', 'sectionId'],
-  place.section,
-  ofOwnHalls<place.Section>(({ rows }) => rows.some(row => row.seats.some(seat => seat.insteadOf))),
-)
-export const event = aggregate('event', ['eventId'], domain.event)
-export const area = aggregate('area', ['eventId', 'areaId'], domain.area)
-export const ticketType = aggregate(
-  'ticket',
-  ['eventId', 'type'],
-  domain.ticketType,
-  ofOwnHalls<domain.TicketType>(({ prices }) => domain.needsNewerTills(prices)),
-)
+export const venue = aggregate('venue', ['venueId'], place.venue, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['venueId'],
+  training: 'all',
+})
+export const section = aggregate('section', ['venueId', 'sectionId'], place.section, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['venueId', 'sectionId'],
+  training: 'all',
+  ...ofOwnHalls<place.Section>(({ rows }) => rows.some(row => row.seats.some(seat => seat.insteadOf))),
+})
+export const event = aggregate('event', ['eventId'], domain.event, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['eventId'],
+  training: 'by-own-rule',
+})
+export const area = aggregate('area', ['eventId', 'areaId'], domain.area, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['eventId', 'areaId'],
+  training: 'of-its-events',
+})
+export const ticketType = aggregate('ticket', ['eventId', 'type'], domain.ticketType, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['eventId', 'type'],
+  training: 'of-its-events',
+  ...ofOwnHalls<domain.TicketType>(({ prices }) => domain.needsNewerTills(prices)),
+})
 
-export const hall = aggregate('hall', ['hallId'], halls.hall)
-export const plan = aggregate('plan', ['hallId', 'layoutId', 'version'], halls.planVersion)
+export const hall = aggregate('hall', ['hallId'], halls.hall, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['hallId'],
+  training: 'all',
+})
+export const plan = aggregate('plan', ['hallId', 'layoutId', 'version'], halls.planVersion, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['hallId', 'layoutId', 'version'],
+  training: 'all',
+})
 /** One piece of a packed plan. Only the editor reads it. */
-export const planText = aggregate('plan-text', ['hallId', 'textId', 'n'], z.looseObject({ text: z.string() }))
+export const planText = aggregate(
+  'plan-text',
+  ['hallId', 'textId', 'n'],
+  z.looseObject({ text: z.string() }),
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none' },
+)
 
 export const planKey = ({ hallId, layoutId, version }: domain.PlanVersionId): string =>
   plan.key(hallId, layoutId, String(version))

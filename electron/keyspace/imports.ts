@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { instant } from '#shared/events/event'
 import { id } from '#shared/base/ids'
 import { currency } from '#shared/base/money'
+import { instant } from '#shared/events/event'
 import { aggregate } from './aggregate'
 
 /** One import of TickETCD's data. Each of its transactions compares and writes this key. */
@@ -28,6 +28,6 @@ export const importRun = aggregate(
     /** The command that wrote it last. After a lost answer, it shows whether the transaction was applied. */
     runId: id,
   }),
-  { since: '0.10.0' },
+  { kept: false, person: 'nobody', secrets: [], repeats: ['importId'], training: 'none', since: '0.10.0' },
 )
 export type StoredImport = ReturnType<typeof importRun.read>

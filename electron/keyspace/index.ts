@@ -1,17 +1,3 @@
-import type { Aggregate, Problem } from './aggregate'
-import { apiCall, apiSession } from './api'
-import { config } from './config'
-import { alone, cardDay, closing, drawer, movement, series, settlement } from './drawers'
-import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
-import { importRun } from './imports'
-import { basket, checkin, claim, gift, ledger, order, voucher } from './inventory'
-import { logAnswer, logQuestion } from './logs'
-import { mail, outbox } from './mail'
-import { inbox, notification, told } from './notifications'
-import { email, favourite, keptInvoice, purchase, user } from './people'
-import { signature, signer } from './signing'
-import { audit, lost, presence, proof, shown, step, task, terminal } from './terminals'
-
 export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
 export type { StoredCall } from './api'
 export type { Pickup } from './audience'
@@ -37,6 +23,16 @@ export {
   seatLeftFor,
   slotPart,
 } from './inventory'
+export {
+  allKinds,
+  defaultNamespace,
+  isOfLaterKind,
+  keyspace,
+  kindAndParts,
+  kindOf,
+  prefixEnd,
+  problemWith,
+} from './kinds'
 export { levels, releaseLevel } from './level'
 export { type LogQuestion, logsSince } from './logs'
 export { mailKey, outboxKey, type Shelf, type StoredMail } from './mail'
@@ -53,100 +49,4 @@ export type {
   StoredShown,
   StoredTerminal,
 } from './terminals'
-
-import { pickup } from './audience'
-
-/** Every kind of key there is. Nothing else is written under the namespace. */
-export const keyspace = {
-  user,
-  email,
-  venue,
-  section,
-  hall,
-  plan,
-  planText,
-  event,
-  area,
-  ticketType,
-  claim,
-  basket,
-  order,
-  purchase,
-  keptInvoice,
-  pickup,
-  voucher,
-  gift,
-  favourite,
-  notification,
-  inbox,
-  told,
-  mail,
-  outbox,
-  ledger,
-  drawer,
-  movement,
-  closing,
-  series,
-  settlement,
-  cardDay,
-  alone,
-  signer,
-  signature,
-  checkin,
-  terminal,
-  presence,
-  task,
-  proof,
-  shown,
-  logQuestion,
-  logAnswer,
-  audit,
-  lost,
-  step,
-  importRun,
-  apiCall,
-  apiSession,
-  config,
-}
-
-/** The end of the range of all keys under `prefix`, which ends in a colon. */
-export function prefixEnd(prefix: string): string {
-  // ';' is the character after ':'.
-  return `${prefix.slice(0, -1)};`
-}
-
-/** Where this application's keys live when nothing else is said. */
-export const defaultNamespace = 'ticketcd/'
-
-const byName = new Map<string, Aggregate>()
-for (const kind of Object.values(keyspace))
-  if ('name' in kind) byName.set(kind.name, kind as unknown as Aggregate)
-const settingByKey = new Map<string, Aggregate>()
-for (const kind of Object.values(config)) settingByKey.set(kind.key(), kind as unknown as Aggregate)
-
-/** The kind of `key`; undefined if this application writes no such key. */
-export function kindOf(key: string): Aggregate | undefined {
-  return kindAndParts(key)?.kind
-}
-
-/** The same, with the parts of the key. */
-export function kindAndParts(key: string): { kind: Aggregate; parts: string[] } | undefined {
-  const name = key.slice(0, key.indexOf(':'))
-  const kind = name === 'config' ? settingByKey.get(key) : byName.get(name)
-  const parts = kind?.parts(key)
-  return kind && parts && { kind, parts }
-}
-
-/**
- * Whether the value of a key of no known kind says which release brought its kind. That can only be a later release, so
- * the key is no mistake.
- */
-export const isOfLaterKind = (text: string): boolean => /^\{"v":\d+,"since":"\d+\.\d+\.\d+"/.test(text)
-
-/** What is wrong with a stored value, or undefined when its kind can read it. */
-export function problemWith(key: string, text: string): { problem: Problem; detail: string } | undefined {
-  const kind = kindOf(key)
-  if (!kind) return { problem: 'unknown-key', detail: 'no kind of key has this name' }
-  const decoded = kind.decode(text)
-  return decoded.ok ? undefined : { problem: decoded.problem, detail: decoded.detail }
-}
+export type { Traits } from './traits'

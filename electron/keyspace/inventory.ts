@@ -1,12 +1,12 @@
 import { z } from 'zod'
-import { blockReason, storedBlockKind } from '#shared/selling/block'
-import * as domain from '#shared/codes/discount'
-import { instant } from '#shared/events/event'
 import { id, nameId } from '#shared/base/ids'
 import { amountMinor, currency } from '#shared/base/money'
-import { goodsLine, type Order, place, order as settledOrder } from '#shared/orders/order'
-import { shiftMark } from '#shared/drawers/shift-mark'
+import * as domain from '#shared/codes/discount'
 import { basketEnd } from '#shared/contract/refusals'
+import { shiftMark } from '#shared/drawers/shift-mark'
+import { instant } from '#shared/events/event'
+import { goodsLine, type Order, place, order as settledOrder } from '#shared/orders/order'
+import { blockReason, storedBlockKind } from '#shared/selling/block'
 import { aggregate } from './aggregate'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
 import { levels, risesWithHouse } from './level'
@@ -60,6 +60,7 @@ export const claim = aggregate(
       keptInsteadOf: place.omit({ eventId: true }).optional(),
     }),
   ]),
+  { kept: true, person: 'nobody', secrets: [], repeats: [], training: 'by-own-rule', digits: 6 },
 )
 export type Claim = ReturnType<typeof claim.read>
 
@@ -98,7 +99,15 @@ export const basket = aggregate(
       })
       .optional(),
   }),
-  { shorten: value => ({ ...value, lines: packLines(value.lines) }) },
+  {
+    kept: true,
+    person: 'by-own-rule',
+    secrets: [],
+    repeats: ['terminalId', 'basketId'],
+    training: 'none',
+    onLease: true,
+    shorten: value => ({ ...value, lines: packLines(value.lines) }),
+  },
 )
 export type StoredBasket = ReturnType<typeof basket.read>
 
@@ -135,6 +144,11 @@ export const order = aggregate(
   ['orderId'],
   z.discriminatedUnion('status', [tombstone, storedOrder]),
   {
+    kept: false,
+    person: 'by-own-rule',
+    secrets: [],
+    repeats: ['orderId'],
+    training: 'none',
     version: levels.goods,
     downgrade: stored => (hasGoodsOrDeposits(stored) ? undefined : stored),
     shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)),
@@ -161,11 +175,17 @@ export const ledger = aggregate(
     /** The turnover of all its postings, by currency. */
     running: z.record(currency, z.number().int()).optional(),
   }),
-  risesWithHouse,
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', ...risesWithHouse },
 )
 export type Ledger = ReturnType<typeof ledger.read>
 
-export const voucher = aggregate('voucher', ['code'], domain.voucher)
+export const voucher = aggregate('voucher', ['code'], domain.voucher, {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+})
 
 /** A gift card. Its balance is always `issuedMinor`, less what orders paid with it, plus what they gave back to it. */
 export const gift = aggregate(
@@ -180,6 +200,7 @@ export const gift = aggregate(
     orderId: id.optional(),
     state: z.enum(['unpaid', 'cancelled', 'other']).optional(),
   }),
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none' },
 )
 
 /** A ticket that was admitted at the door. Created only if absent, so a ticket is admitted once. */
@@ -187,4 +208,5 @@ export const checkin = aggregate(
   'checkin',
   ['eventId', 'areaId', 'slot'],
   z.looseObject({ orderId: id, at: instant, terminalId: id, by: nameId }),
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', digits: 6 },
 )

@@ -19,6 +19,8 @@ const event = {
   currency: 'EUR',
 }
 
+const plain = { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none' } as const
+
 describe('keys', () => {
   it('come apart into the parts they were made of, whatever a name contains', () => {
     fc.assert(
@@ -70,6 +72,7 @@ describe('values', () => {
 
   it('of an older version of their kind are upgraded step by step, and written in the present one', () => {
     const kind = aggregate('note', ['id'], z.looseObject({ steps: z.string() }), {
+      ...plain,
       version: 3,
       upgrade: ({ steps = '', ...rest }, from) => ({ ...rest, steps: `${steps}${from}` }),
     })
@@ -81,6 +84,7 @@ describe('values', () => {
 
   it('are written in the oldest version that holds them, and never fall below their own', () => {
     const kind = aggregate('note', ['id'], z.looseObject({ tags: z.array(z.string()) }), {
+      ...plain,
       version: 2,
       upgrade: ({ tag, ...rest }) => ({ ...rest, tags: [tag] }),
       downgrade: ({ tags, ...rest }) =>

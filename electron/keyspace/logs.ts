@@ -11,7 +11,15 @@ export const logQuestion = aggregate(
   'log-question',
   ['questionId'],
   z.looseObject({ questionId: id, askedBy: id, filter: logFilter }),
-  { since: logsSince },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: ['questionId'],
+    training: 'none',
+    onLease: true,
+    since: logsSince,
+  },
 )
 export type LogQuestion = ReturnType<typeof logQuestion.read>
 
@@ -20,5 +28,13 @@ export const logAnswer = aggregate(
   'log-answer',
   ['questionId', 'terminalId'],
   z.looseObject({ questionId: id, terminalId: id, lines: z.array(logLine) }),
-  { since: logsSince },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: ['questionId', 'terminalId'],
+    training: 'none',
+    onLease: true,
+    since: logsSince,
+  },
 )

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { instant } from '#shared/events/event'
 import { id, nameId } from '#shared/base/ids'
+import { instant } from '#shared/events/event'
 import { mailProgress } from '#shared/mail/mail'
 import { aggregate } from './aggregate'
 
@@ -26,12 +26,24 @@ export const mail = aggregate(
     /** When a till next has to do something with it; absent once it is forgotten. */
     dueAt: instant.optional(),
   }),
-  { since: '0.10.0' },
+  {
+    kept: false,
+    person: 'in-key',
+    secrets: [],
+    repeats: ['about', 'mailId'],
+    training: 'none',
+    since: '0.10.0',
+  },
 )
 export type StoredMail = ReturnType<typeof mail.read>
 
 /** An index of the messages that are not forgotten yet, in the order in which they are due. */
 export const outbox = aggregate('outbox', ['shelf', 'dueAt', 'about', 'mailId'], z.looseObject({}), {
+  kept: false,
+  person: 'by-own-rule',
+  secrets: [],
+  repeats: [],
+  training: 'none',
   since: '0.10.0',
 })
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { instant } from '#shared/events/event'
 import { id } from '#shared/base/ids'
+import { instant } from '#shared/events/event'
 import { aggregate } from './aggregate'
 
 /** A user's subscription to an event. While it is `active`, they wait to hear that at most `limit` places are left. */
@@ -15,6 +15,7 @@ export const notification = aggregate(
     /** Reaching the limit is news. Without this, the limit may have been reached long before any till looked. */
     isArmed: z.boolean().optional(),
   }),
+  { kept: false, person: 'in-key', secrets: [], repeats: [], training: 'none' },
 )
 export type StoredSubscription = ReturnType<typeof notification.read>
 
@@ -34,6 +35,7 @@ export const inbox = aggregate(
     /** Its `News`, from which any language makes the text. A later release may have other kinds. */
     news: z.unknown().optional(),
   }),
+  { kept: false, person: 'in-key', secrets: [], repeats: [], training: 'none' },
 )
 
 /** Says that everybody has heard of a cause about an event, so that no till goes through its guests again. */
@@ -41,5 +43,5 @@ export const told = aggregate(
   'told',
   ['cause'],
   z.looseObject({ at: instant, people: z.number().int().min(0) }),
-  { since: '0.10.0' },
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', since: '0.10.0' },
 )

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { instant } from '#shared/events/event'
 import { id, nameId } from '#shared/base/ids'
-import { orderState } from '#shared/orders/order-states'
 import { profile } from '#shared/customers/profile'
+import { instant } from '#shared/events/event'
+import { orderState } from '#shared/orders/order-states'
 import { role } from '#shared/users/roles'
 import { aggregate } from './aggregate'
 
@@ -21,6 +21,13 @@ export const user = aggregate(
     /** Consecutive wrong PINs, counted across all terminals. */
     wrongPins: z.number().int().min(0).optional(),
   }),
+  {
+    kept: true,
+    person: 'by-own-rule',
+    secrets: ['passwordHash', 'pinHash'],
+    repeats: ['username'],
+    training: 'none',
+  },
 )
 export type User = ReturnType<typeof user.read>
 
@@ -33,7 +40,13 @@ export const passwordMark = (passwordHash = ''): string =>
   createHash('sha256').update(passwordHash).digest('base64url')
 
 /** The owner of a lower-case e-mail address. Created only if absent, so two tills never give it to two people. */
-export const email = aggregate('email', ['address'], z.looseObject({ username: nameId }))
+export const email = aggregate('email', ['address'], z.looseObject({ username: nameId }), {
+  kept: false,
+  person: 'by-own-rule',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+})
 
 /** An index of orders by buyer, with enough fields for a list. The order has the rest. */
 export const purchase = aggregate(
@@ -50,11 +63,23 @@ export const purchase = aggregate(
     /** How many of the tickets have been returned since. */
     givenBack: z.number().int().min(1).optional(),
   }),
+  { kept: false, person: 'by-own-rule', secrets: [], repeats: ['orderId'], training: 'none' },
 )
 
 /** An invoice of somebody who was erased. Its address goes when bookkeeping no longer needs it, and then this key. */
 export const keptInvoice = aggregate('kept-invoice', ['issuedAt', 'orderId'], z.looseObject({}), {
+  kept: false,
+  person: 'by-own-rule',
+  secrets: [],
+  repeats: [],
+  training: 'none',
   since: '0.10.0',
 })
 
-export const favourite = aggregate('favourite', ['username', 'eventId'], z.looseObject({ at: instant }))
+export const favourite = aggregate('favourite', ['username', 'eventId'], z.looseObject({ at: instant }), {
+  kept: false,
+  person: 'in-key',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+})

@@ -1,13 +1,8 @@
-/** Fields that are never shown, printed or exported, in any kind of value. */
-const secret = new Set([
-  'passwordHash',
-  'pinHash',
-  'mailPassword',
-  'secretHash',
-  'passwordMark',
-  'collectSecret',
-])
-const keysWithSecrets = /^(user:|config:(mail|collect-secret)$)/
+import { allKinds, rangeOf } from './kinds'
+
+/** A field that is secret in one kind is hidden in all, since one value may quote another. */
+const secret = new Set(allKinds.flatMap(({ traits }) => traits.secrets))
+const withSecrets = allKinds.filter(({ traits }) => traits.secrets.length > 0).map(rangeOf)
 
 /**
  * A stored value for display: parsed, and without secrets. Text that is not JSON is returned unchanged, unless its key
@@ -17,6 +12,6 @@ export function printable(key: string, text: string): unknown {
   try {
     return JSON.parse(text, (name, value: unknown) => (secret.has(name) ? '(hidden)' : value))
   } catch {
-    return keysWithSecrets.test(key) ? '(hidden: not JSON)' : text
+    return withSecrets.some(start => key.startsWith(start)) ? '(hidden: not JSON)' : text
   }
 }

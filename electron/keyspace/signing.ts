@@ -16,9 +16,16 @@ export const signer = aggregate(
     lastRecord: last,
     lastCounter: last,
   }),
-  format,
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', ...format },
 )
 export type StoredSigner = ReturnType<typeof signer.read>
 
 /** The signature of a receipt or a Z report, or the note that it has none. It is written once and never removed. */
-export const signature = aggregate('signature', ['terminalId', 'name'], signing.signature, format)
+export const signature = aggregate('signature', ['terminalId', 'name'], signing.signature, {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+  ...format,
+})

@@ -1,15 +1,15 @@
 import { z } from 'zod'
+import { serverSettings } from '#shared/api/house-server'
 import { backupFolder } from '#shared/backups/backups'
+import { lostSale } from '#shared/backups/lost-sale'
+import { id, nameId } from '#shared/base/ids'
 import { answeredDeviceKind } from '#shared/cards/card-device'
 import { cardTerminalSettings } from '#shared/cards/card-terminal'
-import { instant } from '#shared/events/event'
-import { serverSettings } from '#shared/api/house-server'
-import { id, nameId } from '#shared/base/ids'
-import { lostSale } from '#shared/backups/lost-sale'
-import { printerSettings } from '#shared/paper/printer'
-import { summaryFolder } from '#shared/reports/summaries'
-import { systemPrinterSettings } from '#shared/paper/system-printer'
 import { posting } from '#shared/drawers/posting'
+import { instant } from '#shared/events/event'
+import { printerSettings } from '#shared/paper/printer'
+import { systemPrinterSettings } from '#shared/paper/system-printer'
+import { summaryFolder } from '#shared/reports/summaries'
 import { aggregate } from './aggregate'
 import { shortOrder, storedOrder } from './inventory'
 import { risesWithHouse } from './level'
@@ -63,7 +63,7 @@ export const terminal = aggregate(
      */
     comparedWith: z.string().optional(),
   }),
-  risesWithHouse,
+  { kept: true, person: 'nobody', secrets: [], repeats: ['terminalId'], training: 'none', ...risesWithHouse },
 )
 export type StoredTerminal = ReturnType<typeof terminal.read>
 
@@ -92,6 +92,7 @@ export const presence = aggregate(
     clock: instant,
     beat: z.number().int().min(0),
   }),
+  { kept: true, person: 'nobody', secrets: [], repeats: ['terminalId'], training: 'none', onLease: true },
 )
 export type StoredPresence = ReturnType<typeof presence.read>
 
@@ -100,11 +101,19 @@ export const task = aggregate(
   'task',
   ['of'],
   z.looseObject({ terminalId: id, username: nameId, task: z.string(), since: instant }),
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', onLease: true },
 )
 export type RunningTask = ReturnType<typeof task.read>
 
 /** A question to every running till: what do you show at the revision that writes this? On a lease. */
-export const proof = aggregate('proof', ['proofId'], z.looseObject({ proofId: id }))
+export const proof = aggregate('proof', ['proofId'], z.looseObject({ proofId: id }), {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['proofId'],
+  training: 'none',
+  onLease: true,
+})
 
 const count = z.number().int().min(0)
 
@@ -118,6 +127,14 @@ export const shown = aggregate(
     /** By event and area: how many places are held, reserved, sold and blocked. Areas without any are left out. */
     taken: z.record(z.string(), z.record(z.string(), z.tuple([count, count, count, count]))),
   }),
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: ['proofId', 'terminalId'],
+    training: 'none',
+    onLease: true,
+  },
 )
 export type StoredShown = ReturnType<typeof shown.read>
 
@@ -133,7 +150,14 @@ export const lost = aggregate(
     /** The sale's places are blocked. Their claims name this record, and every write to them also writes it. */
     keepsPlaces: z.boolean().optional(),
   }),
-  { shorten: value => ({ ...value, ...(value.order && { order: shortOrder(value.order) }) }) },
+  {
+    kept: true,
+    person: 'by-own-rule',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    shorten: value => ({ ...value, ...(value.order && { order: shortOrder(value.order) }) }),
+  },
 )
 export type StoredLostSale = ReturnType<typeof lost.read>
 
@@ -160,6 +184,7 @@ export const audit = aggregate(
     previousHash: z.string(),
     hash: z.string(),
   }),
+  { kept: false, person: 'nobody', secrets: [], repeats: ['terminalId', 'n'], training: 'none', digits: 10 },
 )
 export type AuditRecord = ReturnType<typeof audit.read>
 
@@ -171,4 +196,5 @@ export const step = aggregate(
   'step',
   ['operationId'],
   z.looseObject({ terminalId: id, n: z.number().int().min(1) }),
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none' },
 )

@@ -1,11 +1,7 @@
-import type { z } from 'zod'
-import { basketEnded } from '#shared/contract/actions'
 import { keepNewest } from '#shared/base/keep-newest'
+import { basketEnded } from '#shared/contract/actions'
 import { keyspace, type StoredBasket } from '../keyspace'
-import type { ReplicaState } from './state'
-
-/** The `detail` of the audit record of a moved or freed basket. `terminalId`: the till that has it now, or freed it. */
-export type BasketEndDetail = z.infer<typeof basketEnded> & { byName: string }
+import type { BasketEndDetail, ReplicaState } from './state'
 
 /** How many ended baskets are remembered, for a till that asks late. */
 const remembered = 500

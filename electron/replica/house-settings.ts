@@ -1,6 +1,6 @@
 import { type AudienceRules, usualAudienceRules } from '#shared/audience/audience'
-import type { Charges } from '#shared/selling/charges'
 import { type DrawerRules, usualRules } from '#shared/drawers/shift'
+import type { Charges } from '#shared/selling/charges'
 import { keyspace, levels } from '../keyspace'
 import type { ReplicaState } from './state'
 

@@ -11,7 +11,6 @@ import { emptyState, nothingTouched, type ReplicaState, type Touched } from './s
 import { houseChange, houseView, summarise } from './views'
 
 export { withEventsNow } from './as-now'
-export type { BasketEndDetail } from './basket-ends'
 export { takenIn } from './counts'
 export { Feed, type FeedItem, type Resume } from './feed'
 export {
@@ -27,7 +26,8 @@ export { freeSlots, stateOf } from './packed-claims'
 export { type NeededFree, type PlaceFound, placeAt, rivalsOf } from './places'
 export { planOf, sectionOf, stagesOf } from './seating'
 export { lostToRivals, rivalSlots, shownState, shownText } from './shown-slots'
-export type { AreaState, HouseState, ReplicaState, Touched, Versioned } from './state'
+export type { AreaState, BasketEndDetail, HouseState, ReplicaState, Touched, Versioned } from './state'
+export { keptOf } from './state'
 export { type Told, toldState } from './told-state'
 export { eventRow, summarise, venueOf } from './views'
 

@@ -1,5 +1,4 @@
 import type { LostSale, MissingSales } from '#shared/backups/lost-sale'
-import type { Replica } from '.'
 import type { ReplicaState } from './state'
 
 /** The lost sales that a customer may ask about, settled or not, newest first. */
@@ -14,7 +13,7 @@ export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): Los
  * The unsettled lost sales, and the terminals that may have lost more: those that last compared their journals with
  * another cluster, or before this cluster lost data.
  */
-export function missingSalesIn({ state, epoch }: Pick<Replica, 'state' | 'epoch'>): MissingSales {
+export function missingSalesIn({ state, epoch }: { state: ReplicaState; epoch: string }): MissingSales {
   const tills = [...state.terminals.values()].filter(({ comparedWith = epoch }) => comparedWith !== epoch)
   return {
     sales: lostSalesIn(state).filter(({ settled }) => !settled),

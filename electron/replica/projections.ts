@@ -1,7 +1,8 @@
-import { type ClaimState, slotState } from '#shared/selling/occupancy'
 import type { Drawer } from '#shared/drawers/shift'
+import { type ClaimState, slotState } from '#shared/selling/occupancy'
 import type { Change, KeyValue } from '../cluster/model'
 import {
+  allKinds,
   type Claim,
   isOfLaterKind,
   keyspace,
@@ -10,7 +11,6 @@ import {
   type Pickup,
   passwordMark,
   presenterIn,
-  type Series,
   type StoredBasket,
   type StoredLostSale,
   type StoredPresence,
@@ -34,33 +34,16 @@ interface Projection {
   remove(state: ReplicaState, parts: string[], key: string, touched: Touched): void
 }
 
-/** The kinds the replica keeps; the snapshot reads only these. */
-export const keptKinds = [
-  keyspace.venue,
-  keyspace.section,
-  keyspace.hall,
-  keyspace.plan,
-  keyspace.event,
-  keyspace.area,
-  keyspace.ticketType,
-  keyspace.claim,
-  keyspace.basket,
-  keyspace.user,
-  keyspace.presence,
-  keyspace.terminal,
-  keyspace.drawer,
-  keyspace.series,
-  keyspace.lost,
-  keyspace.pickup,
-].map(kind => kind.prefix())
-keptKinds.push('config:')
+/** The prefixes of the kinds that the replica keeps; the snapshot reads only these. */
+export const keptKinds = [...new Set(allKinds.filter(({ traits }) => traits.kept).map(kind => kind.prefix()))]
 
 /** Takes one change into `state` and notes in `touched` what it touched. */
 export function apply(state: ReplicaState, change: Change, touched: Touched): void {
   state.revision = Math.max(state.revision, change.revision)
   const { kind, parts } = kindAndParts(change.key) ?? { parts: [] }
-  const projection = kind && projections[kind.name]
+  const projection = kind && (projections[kind.name] ?? (kind.traits.kept ? asStored : undefined))
   if (state.unreadable.size > 0 && state.unreadable.delete(change.key)) touched.unreadable = true
+  if (kind) touched.kinds.add(kind.name)
   if (kind === keyspace.mail) touched.mail.add(parts[0] ?? '')
   if (change.type === 'delete') {
     if (kind === keyspace.order) state.reservations.delete(change.key)
@@ -120,6 +103,17 @@ const touchDrawers = (_state: ReplicaState, _parts: string[], touched: Touched) 
 const touchHalls = (_state: ReplicaState, _parts: string[], touched: Touched) => {
   touched.halls = true
 }
+
+/** For a kind that is kept and has no projection of its own. `keptOf` reads it. */
+const asStored = record(
+  ({ kept }, _, key) => {
+    const name = key.slice(0, key.indexOf(':'))
+    if (!kept.has(name)) kept.set(name, new Map())
+    return { map: kept.get(name) ?? new Map<string, unknown>(), at: key }
+  },
+  value => value as unknown,
+  () => {},
+)
 
 const projections: Partial<Record<string, Projection>> = {
   [keyspace.venue.name]: record(
@@ -271,11 +265,6 @@ const projections: Partial<Record<string, Projection>> = {
   [keyspace.drawer.name]: record(
     (s, _, key) => ({ map: s.drawers, at: key }),
     value => value as Drawer,
-    touchDrawers,
-  ),
-  [keyspace.series.name]: record(
-    (s, _, key) => ({ map: s.series, at: key }),
-    value => value as Series,
     touchDrawers,
   ),
   [keyspace.lost.name]: record(

@@ -1,7 +1,7 @@
 import MiniSearch from 'minisearch'
 import { daysNamed } from '#shared/base/day-words'
-import { isListed } from '#shared/events/event'
 import { answersTo, typedWords, wordsOnwards } from '#shared/base/folded'
+import { isListed } from '#shared/events/event'
 import type { HouseState, ReplicaState } from './state'
 import { venueOf } from './views'
 

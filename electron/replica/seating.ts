@@ -1,6 +1,6 @@
 import type { Area, Event } from '#shared/events/event'
-import { type Section, type Stage, stagesAmong } from '#shared/halls/venue'
 import type { PlanVersion } from '#shared/halls/halls'
+import { type Section, type Stage, stagesAmong } from '#shared/halls/venue'
 import { keyspace, planKey } from '../keyspace'
 import type { ReplicaState } from './state'
 

@@ -1,19 +1,19 @@
+import type { z } from 'zod'
 import type { UnreadableValue } from '#shared/cluster/keyspace-contract'
-import type { UserSummary } from '#shared/users/contract'
-import type { Area, Event, TicketType } from '#shared/events/event'
-import type { Section, Venue } from '#shared/halls/venue'
+import type { basketEnded } from '#shared/contract/actions'
 import type { Drawer } from '#shared/drawers/shift'
+import type { Area, Event, TicketType } from '#shared/events/event'
 import type { Hall, PlanVersion } from '#shared/halls/halls'
+import type { Section, Venue } from '#shared/halls/venue'
+import type { UserSummary } from '#shared/users/contract'
 import type {
   LogQuestion,
   Pickup,
-  Series,
   StoredBasket,
   StoredLostSale,
   StoredPresence,
   StoredTerminal,
 } from '../keyspace'
-import type { BasketEndDetail } from './basket-ends'
 import type { PackedClaims } from './packed-claims'
 
 /** A value and the revision that wrote it: what a transaction compares. */
@@ -88,14 +88,20 @@ export interface ReplicaState {
   terminals: Map<string, StoredTerminal>
   /** By key. */
   drawers: Map<string, Drawer>
-  /** By key. */
-  series: Map<string, Series>
   /** What tills sold and a restored cluster has forgotten, by key. */
   lostSales: Map<string, StoredLostSale>
   /** What the audience's windows are selling or printing, or have left to the counter, by order id. */
   pickups: Map<string, Pickup>
+  /** The kinds that are kept as they are stored: by the kind's name, then by key. */
+  kept: Map<string, Map<string, unknown>>
   unreadable: Map<string, UnreadableValue>
 }
+
+/** All values of a kind that is `kept`, and has no field of its own in the state, by key. */
+export const keptOf = <Value>(
+  state: Pick<ReplicaState, 'kept'>,
+  kind: { name: string; read(kv: never): Value },
+): ReadonlyMap<string, Value> => (state.kept.get(kind.name) ?? new Map()) as Map<string, Value>
 
 export function emptyState(): ReplicaState {
   return {
@@ -117,9 +123,9 @@ export function emptyState(): ReplicaState {
     presences: new Map(),
     terminals: new Map(),
     drawers: new Map(),
-    series: new Map(),
     lostSales: new Map(),
     pickups: new Map(),
+    kept: new Map(),
     unreadable: new Map(),
   }
 }
@@ -128,6 +134,8 @@ export function emptyState(): ReplicaState {
 export interface Touched {
   /** The picture is new: anything may have changed, including keys that the replica does not keep. */
   anew: boolean
+  /** The names of the kinds of key that changed. */
+  kinds: Set<string>
   /** Events whose row in the list is different now. */
   events: Set<string>
   /** Slots by event and area. */
@@ -163,6 +171,7 @@ export interface Touched {
 export function nothingTouched(): Touched {
   return {
     anew: false,
+    kinds: new Set(),
     events: new Set(),
     slots: new Map(),
     edited: new Set(),
@@ -182,3 +191,6 @@ export function nothingTouched(): Touched {
     unreadable: false,
   }
 }
+
+/** The `detail` of the audit record of a moved or freed basket. `terminalId`: the till that has it now, or freed it. */
+export type BasketEndDetail = z.infer<typeof basketEnded> & { byName: string }

@@ -1,8 +1,8 @@
 import { Refusal } from '#shared/contract/refusals'
-import { type Base, type Routes, signedInAs } from './base'
+import { type Base, type Implemented, signedInAs } from './base'
 import { type RouterOptions, running } from './services'
 
-export const accessRoutes = (base: Base, options: RouterOptions): Routes<'access'> => {
+export const accessRoutes = (base: Base, options: RouterOptions): Implemented<'access'> => {
   /**
    * While the cluster keeps this till out, nobody can sign in, so anybody at the till may connect it to another
    * cluster. The computer's owner could do the same with command-line flags.

@@ -1,13 +1,14 @@
 import type { AnyContractProcedure } from '@orpc/contract'
 import { contract } from '#shared/contract/index'
 import { isRefusal, Refusal, type TakenPlace } from '#shared/contract/refusals'
+import type { Services } from '../capabilities'
 import type { Log } from '../logging/log'
 import type { Origin } from '../services/audience/service'
-import { type Base, createBase, type Routes } from './base'
+import type { Served } from '../terminal/routes'
+import { type Base, createBase, type Implemented } from './base'
 import { openPage, type Page } from './page'
-import type { Served } from './pass-on'
 import type { Pages } from './serve'
-import { type RouterOptions, running, type Services } from './services'
+import { type RouterOptions, running } from './services'
 
 type Name = keyof typeof contract.audience
 type Method = (input: unknown, signal: AbortSignal | undefined) => unknown
@@ -16,7 +17,13 @@ type Call = { input: unknown; context: Page; signal: AbortSignal | undefined }
 /** The compiler asks for a method for each procedure. None gets a user: the visit knows its own customer. */
 type Methods = {
   [Own in Name]: Served<'audience', never>[Own] extends (...given: infer Given) => infer Said
-    ? (...given: Given extends [unknown, infer Input, infer Signal] ? [Input, Signal] : Given) => Said
+    ? (
+        ...given: Given extends [unknown, infer Input, infer Signal, unknown]
+          ? [Input, Signal]
+          : Given extends [...infer Asked, unknown]
+            ? Asked
+            : never
+      ) => Said
     : never
 }
 
@@ -24,7 +31,10 @@ type Methods = {
 const unprompted: readonly string[] = ['welcome', 'events', 'house', 'visit', 'inbox'] satisfies Name[]
 
 /** Passes each procedure on to the page's own visit. The loop cannot be typed name by name. */
-export function audienceRoutes(base: Base, options: Pick<RouterOptions, 'services'>): Routes<'audience'> {
+export function audienceRoutes(
+  base: Base,
+  options: Pick<RouterOptions, 'services'>,
+): Implemented<'audience'> {
   const builders = base.audience as unknown as Record<
     string,
     { handler(serve: (call: Call) => unknown): unknown }

@@ -1,16 +1,16 @@
 import { ValidationError } from '@orpc/contract'
 import { type ImplementerInternalWithMiddlewares, implement, ORPCError, type Router } from '@orpc/server'
 import { contract } from '#shared/contract/index'
-import type { SessionUser } from '#shared/users/session-contract'
-import { mayCall, type RequiredRole, type Role } from '#shared/users/roles'
 import { isRefusal, Refusal, refusals } from '#shared/contract/refusals'
 import { asTrainee } from '#shared/training/trainee'
+import { mayCall, type RequiredRole, type Role } from '#shared/users/roles'
+import type { SessionUser } from '#shared/users/session-contract'
+import type { Services } from '../capabilities'
 import { ClusterFailure } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { refusalOf } from '../terminal/refusing'
 import type { Page } from './page'
 import { isFeed } from './serve'
-import type { Services } from './services'
 
 /** The contract, ready to be implemented, with the user behind the page in each procedure's context. */
 export type Base = ImplementerInternalWithMiddlewares<
@@ -20,7 +20,7 @@ export type Base = ImplementerInternalWithMiddlewares<
 >
 
 /** One domain's procedures, implemented. Named, because the inferred type is too long for a declaration file. */
-export type Routes<Domain extends keyof typeof contract> = Router<(typeof contract)[Domain], Page>
+export type Implemented<Domain extends keyof typeof contract> = Router<(typeof contract)[Domain], Page>
 
 /** The base of every procedure: checks the page's role and turns failures into the contract's errors. */
 export function createBase(services: () => Services | undefined, log: Log): Base {

@@ -1,7 +1,7 @@
 import { isDefinedError, safe } from '@orpc/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import { startApp, type TestApp } from '../testing/app'
 import { openSmallHouse, smallHouse } from '../testing/house'
 import { cash, newSale, seats, standing } from '../testing/terminal'

@@ -1,7 +1,7 @@
 import { isDefinedError, safe } from '@orpc/client'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import { startApp, type TestApp } from '../testing/app'
 import { everyTransport, type PageConnection } from '../testing/page-connections'
 import { eventually } from '../testing/patience'

@@ -1,9 +1,9 @@
 import { safe } from '@orpc/client'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { TerminalClient } from '#shared/contract/index'
-import type { Standing } from '#shared/users/session-contract'
-import type { StaffRecord } from '#shared/users/contract'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
+import type { StaffRecord } from '#shared/users/contract'
+import type { Standing } from '#shared/users/session-contract'
 import { type AuditRecord, keyspace } from '../keyspace'
 import { startApp, type TestApp } from '../testing/app'
 import type { TestCluster } from '../testing/cluster'
@@ -106,7 +106,7 @@ describe('a role', () => {
   it('row 5: a changed role holds at every till: what it does not allow any more ends, and is refused', async () => {
     await change(admin, username, mira, { role: 'admin' })
     const page = await signedIn(south, username)
-    const unreadable = (await page.admin.unreadable({}))[Symbol.asyncIterator]()
+    const unreadable = (await page.keyspace.unreadable({}))[Symbol.asyncIterator]()
     await unreadable.next()
     const cashierAgain = told(page, state => state.is === 'open' && state.user.role === 'cashier')
     await change(admin, username, { ...mira, role: 'admin' }, { role: 'cashier' })

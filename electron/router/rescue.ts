@@ -1,8 +1,8 @@
 import { Refusal } from '#shared/contract/refusals'
-import type { Base, Routes } from './base'
+import type { Base, Implemented } from './base'
 import type { RouterOptions } from './services'
 
-export const rescueRoutes = (base: Base, options: RouterOptions): Routes<'rescue'> => {
+export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'rescue'> => {
   /** Rescue is unavailable while the nodes are starting or running. */
   const rescue = () => {
     const ways = options.rescue()

@@ -1,9 +1,9 @@
 import { isDefinedError, safe } from '@orpc/client'
 import { isContractProcedure } from '@orpc/contract'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
 import { contract, type TerminalClient } from '#shared/contract/index'
 import type { ProcedureMeta } from '#shared/contract/procedure'
-import { newId } from '#shared/base/ids'
 import { mayCall } from '#shared/users/roles'
 import { startApp, type TestApp } from '../testing/app'
 import { workerCluster } from '../testing/worker-cluster'
@@ -177,7 +177,7 @@ describe('signing in', () => {
   it('never sends a hash to anybody', async () => {
     const answers = [
       await pages.get('admin')?.users.list(),
-      await pages.get('admin')?.admin.query({ prefix: 'user:' }),
+      await pages.get('admin')?.keyspace.query({ prefix: 'user:' }),
     ]
     const text = JSON.stringify(answers)
     expect(text).toContain('Ines Calder')

@@ -1,12 +1,12 @@
-import type { Standing } from '#shared/users/session-contract'
 import { Refusal } from '#shared/contract/refusals'
 import { asTrainee } from '#shared/training/trainee'
-import { type Base, type Routes, signedIn } from './base'
-import { type RouterOptions, running } from './services'
+import type { Standing } from '#shared/users/session-contract'
 import { statesOf } from '../terminal/states'
+import { type Base, type Implemented, signedIn } from './base'
+import { type RouterOptions, running } from './services'
 
 /** A session always belongs to the real house. While its page is in a training, it changes nothing there. */
-export const sessionRoutes = (base: Base, options: RouterOptions): Routes<'session'> =>
+export const sessionRoutes = (base: Base, options: RouterOptions): Implemented<'session'> =>
   base.session.router({
     signIn: base.session.signIn.handler(async ({ input, context }) => {
       const session = await running(options).users.signIn(input.username, input.password)

@@ -1,7 +1,7 @@
-import type { Base, Routes } from './base'
+import type { Base, Implemented } from './base'
 import { type RouterOptions, running } from './services'
 
-export const systemRoutes = (base: Base, options: RouterOptions): Routes<'system'> =>
+export const systemRoutes = (base: Base, options: RouterOptions): Implemented<'system'> =>
   base.system.router({
     welcome: base.system.welcome.handler(({ context }) =>
       (context.session.practice?.services ?? running(options)).welcome(),

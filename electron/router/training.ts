@@ -1,9 +1,9 @@
 import { Refusal } from '#shared/contract/refusals'
-import { type Base, type Routes, signedIn } from './base'
-import { type RouterOptions, running } from './services'
 import { statesOf } from '../terminal/states'
+import { type Base, type Implemented, signedIn } from './base'
+import { type RouterOptions, running } from './services'
 
-export const trainingRoutes = (base: Base, options: RouterOptions): Routes<'training'> =>
+export const trainingRoutes = (base: Base, options: RouterOptions): Implemented<'training'> =>
   base.training.router({
     prepare: base.training.prepare.handler(({ context }) =>
       options.training.prepare(running(options), signedIn(context).username),

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { NodeTest } from '#shared/tills/connection-test'
 import { connectionText } from '#shared/languages/en/index'
+import type { NodeTest } from '#shared/tills/connection-test'
 import type { ClusterAccess } from '../cluster/access/model'
 import { isAdmitted, testConnection } from '../cluster/connection-test'
 import type { Log } from '../logging/log'

@@ -13,8 +13,23 @@ export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Prom
   })
 }
 
+/** How a terminal's start deals with a cluster that does not answer, or takes no changes. */
+export interface Patience {
+  untilReached<T>(work: () => Promise<T>): Promise<T>
+  untilReachedOrMended(work: () => Promise<void>): Promise<void>
+}
+
+/** For a terminal whose start somebody is watching: it waits, and says so. */
+export const patient = (options: { status: StatusBoard; signal: AbortSignal; log: Log }): Patience => ({
+  untilReached: work => untilReached(work, options),
+  untilReachedOrMended: work => untilReachedOrMended(work, options),
+})
+
+/** For a terminal whose start fails with the cluster. Whoever needs it starts it again. */
+export const impatient: Patience = { untilReached: work => work(), untilReachedOrMended: work => work() }
+
 /** Tries again for as long as the cluster does not answer: a till may be switched on before the machines it uses. */
-export function untilReached<T>(
+function untilReached<T>(
   work: () => Promise<T>,
   { status, signal }: { status: StatusBoard; signal: AbortSignal },
 ): Promise<T> {
@@ -29,7 +44,7 @@ const mendedAgainMs = 500
  * Runs `work` during the terminal's start. If the cluster needs repair first, the start goes on and `work` runs after
  * the repair, because an admin can see and fix the problem only on a running till.
  */
-export function untilReachedOrMended(
+function untilReachedOrMended(
   work: () => Promise<void>,
   options: { status: StatusBoard; signal: AbortSignal; log: Log },
 ): Promise<void> {

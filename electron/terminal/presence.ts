@@ -4,9 +4,9 @@ import { ClusterFailure, needsMending } from '../cluster/model'
 import { put, unchanged } from '../cluster/txn'
 import { keyspace, releaseLevel } from '../keyspace'
 import { instantOf } from './clock'
+import { claimPresence, untilNobodyElse } from './enrol'
 import type { Kept } from './kept'
 import type { Uses } from './uses'
-import { claimPresence, untilNobodyElse } from './enrol'
 
 /** A till that is silent for this long is taken for gone. */
 const leaseTtlSeconds = 15

@@ -1,10 +1,10 @@
 import { on, once } from 'node:events'
 import { WebSocket } from 'ws'
-import type { News } from '#shared/api/http/programme'
-import type { TerminalClient } from '#shared/contract/index'
 import type { ApiTask } from '#shared/api/api-keys'
 import { apiPrefix } from '#shared/api/house-server'
+import type { News } from '#shared/api/http/programme'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 
 /** Turns a till's server on, for this computer only. @returns the address of its API */
 export async function serveApi(admin: TerminalClient): Promise<string> {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect } from 'vitest'
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'

@@ -1,5 +1,5 @@
-import type { NewCustomer } from '#shared/customers/contract'
 import { newId } from '#shared/base/ids'
+import type { NewCustomer } from '#shared/customers/contract'
 import { smallHouse } from './house'
 import { cash, newSale, seats, type TestTerminal } from './terminal'
 

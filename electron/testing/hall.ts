@@ -1,5 +1,5 @@
-import type { WantedBest } from '#shared/selling/wanted-best'
 import type { Seat } from '#shared/halls/venue'
+import type { WantedBest } from '#shared/selling/wanted-best'
 import type { Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'

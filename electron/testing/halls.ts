@@ -1,6 +1,6 @@
+import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { PlanVersionId } from '#shared/events/event'
-import { newId } from '#shared/base/ids'
 import type { HallPlan } from '#shared/halls/plan'
 import { savePlan } from '#shared/halls/save-plan'
 import type { Halls } from '../services/halls/service'

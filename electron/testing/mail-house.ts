@@ -5,10 +5,10 @@ import type { Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 import { createReplica } from '../replica'
+import { type Letter, mailKind } from '../services/mail/outbox'
+import { createMail } from '../services/mail/service'
 import { createBook } from '../terminal/book'
 import { type Clock, instantOf } from '../terminal/clock'
-import { createMail } from '../services/mail/service'
-import { type Letter, mailKind } from '../services/mail/outbox'
 import { caughtUp } from './caught-up'
 import { quietLog } from './log'
 import { account } from './mail-server'
@@ -58,6 +58,7 @@ export async function openMailHouse() {
     const replica = createReplica({ connection, log: quietLog, now: clock.now })
     await replica.ready
     const noOrders = () => Promise.reject(new Error('This house has no orders'))
+    const ending = new AbortController()
     const mail = createMail({
       connection: through(connection),
       replica,
@@ -66,20 +67,26 @@ export async function openMailHouse() {
       log: quietLog,
       silenceMs,
       book: createBook({ connection, terminalId, clock }),
-      readOrder: noOrders,
       pdf: noOrders,
-      writers: [
-        note.writer(async subject => ({ subject, body: [subject], ...(attachments && { attachments }) })),
-      ],
+      signal: ending.signal,
     })
+    mail.addWriter(
+      note.writer(async subject => ({ subject, body: [subject], ...(attachments && { attachments }) })),
+    )
+    for (const duty of mail.duties) duty.begin()
+    const close = async () => {
+      ending.abort()
+      await Promise.all(mail.duties.map(duty => duty.close()))
+    }
     /** From now on the till reaches the cluster no more. */
     const die = () => {
       replica.close()
       connection.close()
     }
-    stops.push(() => mail.close().then(die))
+    stops.push(() => close().then(die))
     return {
       mail,
+      close,
       die,
       async use(server: MailServer, password = account.password) {
         await mail.setServer(admin, { operationId: newId(), server, password })

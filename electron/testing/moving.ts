@@ -1,7 +1,7 @@
-import type { MoveChoices, MovePreview } from '#shared/moves/contract'
-import type { PlanVersionId } from '#shared/events/event'
 import { newId } from '#shared/base/ids'
+import type { PlanVersionId } from '#shared/events/event'
 import type { HallPlan } from '#shared/halls/plan'
+import type { MoveChoices, MovePreview } from '#shared/moves/contract'
 import { adultPrice, frontTicket, newPerformance, seatOf } from './performances'
 import { cash, type TestTerminal } from './terminal'
 

@@ -3,10 +3,11 @@ import { newId } from '#shared/base/ids'
 import { ClusterFailure, type Connection, type Op } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace, type User } from '../keyspace'
-import { type Clock, systemClock } from '../terminal/clock'
+import { createNotifier } from '../services/notifications/notifier'
 import { createNotifications } from '../services/notifications/service'
-import { type Notifier, startNotifier } from '../services/notifications/notifier'
 import type { Printing } from '../services/notifications/troubles'
+import { type Clock, systemClock } from '../terminal/clock'
+import type { Duty } from '../terminal/duty'
 import { smallHouse } from './house'
 import { houseForEachTest } from './house-for-each-test'
 import { quietLog as log } from './log'
@@ -57,19 +58,19 @@ export function notifyingHouse() {
     await write(person('ada'), person('ben', { language: 'de' }), ...staff)
   })
 
-  const notifierOf = (till: TestTerminal, wish: NotifierWish = {}): Notifier => {
+  const notifierOf = (till: TestTerminal, wish: NotifierWish = {}): Duty => {
     const { connection = till.connection, hasTimers = false } = wish
     const { paper = { desk: { current: { printer: noPrinter, jobs: [] } }, look: async () => noPrinter } } =
       wish
-    const timed = hasTimers ? clock : { ...clock, after: () => () => {} }
-    const notifier = startNotifier({
+    const notifier = createNotifier({
       connection,
       replica: till.replica,
       terminalId: till.id,
-      clock: timed,
+      clock,
       log,
       paper,
     })
+    if (hasTimers) notifier.begin()
     onTestFinished(notifier.close)
     return notifier
   }
@@ -99,7 +100,7 @@ export function notifyingHouse() {
       return (await tills.north.selling.commit(tills.north.seller, sale)).order
     },
     /** Lets these notifiers look at the same moment. */
-    async look(...notifiers: Notifier[]) {
+    async look(...notifiers: Duty[]) {
       await caughtUp()
       await Promise.all(notifiers.map(notifier => notifier.look()))
     },

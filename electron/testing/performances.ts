@@ -1,6 +1,6 @@
+import { newId } from '#shared/base/ids'
 import type { NewPrice } from '#shared/events/make-events'
 import type { Wanted } from '#shared/selling/contract'
-import { newId } from '#shared/base/ids'
 import type { NewEvent } from '../services/events/making'
 
 const loadedAt = Date.now()

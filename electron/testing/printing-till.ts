@@ -1,6 +1,6 @@
+import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { PaperDesk } from '#shared/paper/contract'
-import { newId } from '#shared/base/ids'
 import type { PrinterSettings } from '#shared/paper/printer'
 import { keyspace } from '../keyspace'
 import { verifyTicket } from '../services/codes/tickets/signature'

@@ -1,6 +1,6 @@
+import { newId } from '#shared/base/ids'
 import type { WantedPiece } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
-import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
 import {
   dueBackMinor,
@@ -10,9 +10,9 @@ import {
   withLinesInstead,
 } from '#shared/orders/order-rules'
 import { put } from '../cluster/txn'
-import type { Random } from '../services/demonstration/house/random'
 import { keyspace } from '../keyspace'
 import { levels } from '../keyspace/level'
+import type { Random } from '../services/demonstration/house/random'
 import type { Tender } from '../services/selling/changes'
 import { placeOf } from '../services/selling/changes/refunds'
 import { newSale, type TestTerminal } from './terminal'

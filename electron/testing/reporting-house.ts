@@ -1,5 +1,5 @@
-import type { ReportFilter } from '#shared/reports/contract'
 import { businessDays } from '#shared/base/business-day'
+import type { ReportFilter } from '#shared/reports/contract'
 import { type ReportName, reports } from '#shared/reports/reports'
 import { startLoader } from '../warehouse/loader'
 import { readReport } from '../warehouse/reports/read'

@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
-import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Closing } from '#shared/drawers/report'
 import { type CashSums, markOf } from '#shared/drawers/shift'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { TestTerminal } from './terminal'
 
 /** The user for steps that a cashier may not take. */

@@ -1,41 +1,34 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Wanted } from '#shared/selling/contract'
 import { newId } from '#shared/base/ids'
-import type { Connection } from '../cluster/model'
-import { keptIn } from '../data-folder'
-import { createReplica, type Replica } from '../replica'
-import { type Book, createBook } from '../terminal/book'
-import { type Clock, systemClock } from '../terminal/clock'
-import { type Customers, createCustomers } from '../services/customers/service'
-import { createDrawers, type Drawers } from '../services/drawers/service'
-import { createEvents, type Events } from '../services/events/service'
-import { planCapacity } from '../services/events/capacity'
-import { createHalls, type Halls } from '../services/halls/service'
-import { createMoves, type Moves } from '../services/moves/service'
-import { createSelling, type Selling } from '../services/selling/service'
+import type { Wanted } from '#shared/selling/contract'
+import { floors, type TrainingServices } from '../capabilities'
+import { createReplica } from '../replica'
+import { leftOrdersCapability } from '../services/audience'
+import { cardsCapability } from '../services/cards'
+import { paperCapability } from '../services/paper'
 import type { Approved } from '../services/selling/seller'
-import { type Expiry, keepTime } from '../services/selling/time/expiry'
-import { createPasswordKeeper } from '../services/users/password-keeper'
-import { createPins } from '../services/users/pins'
+import { createBook } from '../terminal/book'
+import { type Clock, systemClock } from '../terminal/clock'
+import { impatient } from '../terminal/patience'
+import { Running } from '../terminal/running'
+import { startCapabilities } from '../terminal/start'
 import { caughtUp, withHeartbeat } from './caught-up'
 import type { TestCluster } from './cluster'
 import { smallHouse } from './house'
 import { quietLog } from './log'
 
-export interface TestTerminal extends AsyncDisposable {
+/** Printer and card terminal need an enrolled till. Their tests start the whole application (`app.ts`). */
+const withDevices: unknown[] = [paperCapability, cardsCapability, leftOrdersCapability]
+const withoutDevices = floors.map(floor =>
+  floor.filter(one => !withDevices.includes(one)),
+) as unknown as typeof floors
+
+export interface TestTerminal
+  extends Omit<TrainingServices, 'paper' | 'cardTerminal' | 'leftOrders' | 'routes'>,
+    AsyncDisposable {
   readonly id: string
-  readonly connection: Connection
-  readonly replica: Replica
-  readonly book: Book
-  readonly selling: Selling
-  readonly drawers: Drawers
-  readonly expiry: Expiry
-  readonly events: Events
-  readonly customers: Customers
-  readonly halls: Halls
-  readonly moves: Moves
   /** A manager, who approves their own steps. */
   readonly seller: Approved
   /** Where it keeps its journal; a terminal started there again is the same one. */
@@ -60,7 +53,7 @@ export interface TestTerminalOptions {
   version?: string
 }
 
-/** A terminal without screens: replica, ledger and selling as the application wires them, recovered and ready. */
+/** A terminal without screens: the capabilities of a training, started as the application does. */
 export async function startTerminal(
   cluster: Pick<TestCluster, 'connection'>,
   options: TestTerminalOptions,
@@ -72,84 +65,33 @@ export async function startTerminal(
   const reached = replica.reached.bind(replica)
   replica.reached = revision => withHeartbeat(connection, reached(revision))
   const book = createBook({ connection, terminalId: id, clock, ...(version && { version }) })
-  const parts = { connection, replica, terminalId: id, clock, book, log: quietLog }
-  const { provisionalCounts, givenNumbers } = keptIn(dataDir)
-  const drawers = await createDrawers({
-    ...parts,
-    witnesses: createPins(parts),
-    provisionalCounts,
-    givenNumbers,
-  })
-  const selling = await createSelling({
-    connection,
-    replica,
-    terminalId: id,
-    dataDir,
-    clock,
-    book,
-    log: quietLog,
-    holdTtlMs: () => holdTtlMs,
-    isCounted: drawers.isCounted,
-  })
+  const running = new Running()
+  const ending = new AbortController()
   await replica.ready
-  await selling.recover()
-  const expiry = keepTime({
-    replica,
-    clock,
-    terminalId: id,
-    selling,
-    log: quietLog,
-    random: Math.random,
-  })
-  const events = createEvents({
-    connection,
-    replica,
-    terminalId: id,
-    clock,
-    book,
-    log: quietLog,
-    refundEvent: selling.refundEvent,
-  })
-  const customers = createCustomers({ ...parts, passwords: createPasswordKeeper(clock) })
-  const moves = createMoves({
-    ...parts,
-    buyers: customers,
-    planCapacity,
+  const terminal = await startCapabilities(withoutDevices, 'training', {
+    ...{ connection, replica, terminalId: id, clock, book, log: quietLog, ownDir: dataDir },
+    ...{ running, signal: ending.signal, patience: impatient },
+    holdTtlMs,
     ordersAtOnce: options.ordersAtOnce,
   })
   let crashed = false
   return {
+    ...terminal,
     id,
-    connection,
-    replica,
-    book,
-    selling,
-    drawers,
-    expiry,
     dataDir,
-    customers,
-    events,
-    moves,
-    halls: createHalls({ connection, replica, terminalId: id, clock, book }),
     seller: { username: `seller-${id}`, name: `Seller ${id}`, approvedBy: `seller-${id}` },
     crash() {
       crashed = true
-      void drawers.stop()
-      expiry.close()
-      customers.close()
-      events.close()
-      moves.close()
+      for (const duty of terminal.duties) void duty.close()
+      void terminal.drawers.stop()
+      terminal.customers.close()
       replica.close()
       connection.close()
     },
     caughtUp: () => caughtUp(connection, { reached }),
     async [Symbol.asyncDispose]() {
-      expiry.close()
-      customers.close()
-      events.close()
-      moves.close()
-      await drawers.stop()
-      await selling.close().catch((error: unknown) => {
+      ending.abort()
+      await running.close().catch((error: unknown) => {
         if (!crashed) throw error
       })
       replica.close()

@@ -1,6 +1,6 @@
 import { ClusterFailure, type Txn } from '../cluster/model'
-import { systemClock } from '../terminal/clock'
 import type { Unattended } from '../services/selling/unattended'
+import { systemClock } from '../terminal/clock'
 import type { TestCluster } from './cluster'
 import { quietLog } from './log'
 import { startTerminal, type TestTerminal } from './terminal'

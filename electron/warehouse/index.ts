@@ -1,5 +1,5 @@
-import type { WarehouseState } from '#shared/reports/contract'
 import { Refusal } from '#shared/contract/refusals'
+import type { WarehouseState } from '#shared/reports/contract'
 import type { Log } from '../logging/log'
 import { type OwnProcess, startProcess } from '../own-process'
 import { type Told, toldState } from '../replica'

@@ -1,6 +1,6 @@
+import type { Language } from '#shared/base/language'
 import type { QueryAnswer, ReportPage, ReportQuestion, WarehouseState } from '#shared/reports/contract'
 import type { SummaryProblem } from '#shared/reports/summaries-contract'
-import type { Language } from '#shared/languages/index'
 import type { Credentials } from '../cluster/access/model'
 
 /** The settings that the warehouse's process starts with. */

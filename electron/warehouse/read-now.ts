@@ -1,5 +1,5 @@
-import type { ReportPage, ReportQuestion } from '#shared/reports/contract'
 import type { Order } from '#shared/orders/order'
+import type { ReportPage, ReportQuestion } from '#shared/reports/contract'
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { factsOf, rowsByTable } from './facts/order-facts'

@@ -3,8 +3,8 @@
  * selling. It ends with the application.
  */
 import { rm } from 'node:fs/promises'
-import type { WarehouseState } from '#shared/reports/contract'
 import { isRefusal } from '#shared/contract/refusals'
+import type { WarehouseState } from '#shared/reports/contract'
 import { connect } from '../cluster/connection'
 import { log, workFor } from '../own-process/within'
 import { houseDays } from './house-days'

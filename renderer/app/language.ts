@@ -1,4 +1,4 @@
-import { knownLanguage, type Language } from '#shared/languages/index'
+import { knownLanguage, type Language } from '#shared/base/language'
 import { useSession } from '../stores/session'
 import { useTerminal } from '../stores/terminal'
 import { isCallFailure, terminal } from '../transport'

@@ -1,6 +1,6 @@
 import { type ComponentType, createElement, lazy } from 'react'
-import type { SessionUser } from '#shared/users/session-contract'
 import { mayCall, type RequiredRole } from '#shared/users/roles'
+import type { SessionUser } from '#shared/users/session-contract'
 import { CounterScreen } from '../features/counter/counter-screen'
 import { partsKept } from '../features/counter/tender/tender-store'
 import { appText } from '../ui/text'

@@ -1,7 +1,7 @@
 import { Suspense, useRef } from 'react'
 import { Redirect, Route, Switch, useRoute } from 'wouter'
-import type { SessionUser } from '#shared/users/session-contract'
 import { mayCall } from '#shared/users/roles'
+import type { SessionUser } from '#shared/users/session-contract'
 import { Exercises } from '../features/counter/training/exercises'
 import { useCardRefunds } from '../stores/card-refunds'
 import { useTerminal } from '../stores/terminal'

@@ -1,5 +1,5 @@
-import type { ReportQuestion } from '#shared/reports/contract'
 import { usualAudienceRules } from '#shared/audience/audience'
+import type { ReportQuestion } from '#shared/reports/contract'
 import recorded from './recorded.json?raw'
 import { type Recording, recordedAt } from './recording'
 import type { State } from './state'
@@ -29,13 +29,13 @@ export function answersIn(state: State): Record<string, unknown> {
         currencies: [basket.currency],
         reports: reports.filter(({ name }) => names.includes(name)),
       })),
-    'foyer.left': { orders: [] },
+    'audienceDesk.left': { orders: [] },
     ...answers,
     'events.programme': answers['events.feed'],
     'reports.settlements': { settlements: [] },
     'mail.server': { server: null },
     'mail.ofOrder': { hasServer: true, messages: [], count: 0 },
-    'foyer.rules': usualAudienceRules,
+    'audienceDesk.rules': usualAudienceRules,
     'signing.device': { device: null },
     'notifications.inbox': { notifications: [] },
     'notifications.subscriptions': { subscriptions: [] },

@@ -2,7 +2,7 @@ import '@fontsource-variable/inter/opsz.css'
 import '../ui/base.css'
 import { useState } from 'react'
 import { createRoot } from 'react-dom/client'
-import { languages } from '#shared/languages/index'
+import { languages } from '#shared/base/language'
 import { Select } from '../ui/select'
 import { sizes, states } from './states'
 

@@ -1,5 +1,5 @@
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import { markOf } from '#shared/drawers/shift'
 import { first } from './first'
 

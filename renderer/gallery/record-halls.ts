@@ -1,5 +1,5 @@
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import { unpackPlan } from '#shared/halls/packed'
 import type { HallPlan } from '#shared/halls/plan'
 import { savePlan } from '#shared/halls/save-plan'

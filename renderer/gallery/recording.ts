@@ -1,5 +1,5 @@
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import { reportNames } from '#shared/reports/reports'
 import { first } from './first'
 import { recordDay, recordDrawers } from './record-drawers'
@@ -106,7 +106,7 @@ async function ofCluster(till: TerminalClient) {
     'access.state': await till.access.state(),
     'invitations.state': { ...(await first(till.invitations.state())), addresses: ['192.0.2.7'] },
     'updates.state': await first(till.updates.state()),
-    'admin.unreadable': await snapshot(till.admin.unreadable({})),
+    'keyspace.unreadable': await snapshot(till.keyspace.unreadable({})),
     'system.welcome': await till.system.welcome(),
     'system.status': await snapshot(till.system.status({})),
   }

@@ -1,6 +1,6 @@
 /** The real page in one state: `screen.html?state=counter/full&theme=dark&language=de`. */
 import './fonts.css'
-import { knownLanguage } from '#shared/languages/index'
+import { knownLanguage } from '#shared/base/language'
 import type { Visitor } from '../features/audience/state/visit'
 import { connectBy } from '../transport'
 import { answersIn, recordingFor } from './answers'

@@ -1,6 +1,6 @@
-import type { Role } from '#shared/users/roles'
 import type { Refusal } from '#shared/contract/refusals'
 import type { Catalogue } from '#shared/languages/index'
+import type { Role } from '#shared/users/roles'
 import type { Visitor } from '../features/audience/state/visit'
 import type { Recording } from './recording'
 

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { planOf } from '../seat-plan/plan'
 import { hallSection, hallStage } from '../testing/hall'
 import { gridIndexOf } from './grid-index'
-import { labelsOf, type PlanLabel } from './labels'
+import { labelsOf } from './labels'
+import type { PlanLabel } from './section-names'
 
 function labels(
   ...[areas, stages = []]: Parameters<typeof planOf> | [Parameters<typeof planOf>[0]]

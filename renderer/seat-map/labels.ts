@@ -1,20 +1,9 @@
-import { distance } from '#shared/halls/seating-blocks'
 import { boxAround, middleOf, middleOfShape } from '#shared/halls/edits/geometry'
+import { distance } from '#shared/halls/seating-blocks'
 import { angleOf, type Plan, type PlanRow } from '../seat-plan/plan'
 import type { GridIndex } from './grid-index'
+import type { PlanLabel } from './section-names'
 import { roomyPitch, sectionNames } from './section-names'
-
-/** A label on the plan, centred on `x` and `y`. */
-export interface PlanLabel {
-  kind: 'row' | 'section'
-  text: string
-  x: number
-  y: number
-  /** Index into `Plan.rows` or `Plan.areas`. */
-  of: number
-  /** It is drawn from this pitch on, in CSS pixels. Below that, it would cover its neighbours. */
-  fromPitch: number
-}
 
 /** From the last seat of a row to its letter, in pitches. */
 const rowGap = 1.2

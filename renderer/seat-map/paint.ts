@@ -1,9 +1,9 @@
 import type { Box } from '../seat-plan/plan'
 import { named } from '../ui/text'
 import { grown, type Size, toPlan, toScreen } from './camera'
-import type { PlanLabel } from './labels'
 import { paintFixtures } from './paint-fixtures'
 import { type Context, isPlain, pitchOf, type Scene, sectionsInstead, wordPx } from './scene'
+import type { PlanLabel } from './section-names'
 import { leastPitch } from './section-names'
 
 /** The farthest a seat reaches from its middle, ring and turn included, in pitches. */

@@ -1,9 +1,9 @@
 import type { Plan } from '../seat-plan/plan'
 import type { Camera, Size } from './camera'
 import type { GridIndex } from './grid-index'
-import type { PlanLabel } from './labels'
 import type { SectionOutline } from './outlines'
 import type { Palette } from './palette'
+import type { PlanLabel } from './section-names'
 
 export type Context = CanvasRenderingContext2D
 

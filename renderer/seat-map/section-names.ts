@@ -5,7 +5,6 @@ import { named } from '../ui/text'
 import { catalogue } from '../ui/text/language'
 import { grown } from './camera'
 import type { GridIndex } from './grid-index'
-import type { PlanLabel } from './labels'
 
 /** From this pitch on (CSS pixels), a name is no higher than a row. Below it, the name keeps its size and needs more room. */
 export const roomyPitch = 11
@@ -116,4 +115,16 @@ function isClear(plan: Plan, grid: GridIndex, box: Box, taken: readonly Box[]): 
       own => own.right < box.left || own.left > box.right || own.bottom < box.top || own.top > box.bottom,
     )
   )
+}
+
+/** A label on the plan, centred on `x` and `y`. */
+export interface PlanLabel {
+  kind: 'row' | 'section'
+  text: string
+  x: number
+  y: number
+  /** Index into `Plan.rows` or `Plan.areas`. */
+  of: number
+  /** It is drawn from this pitch on, in CSS pixels. Below that, it would cover its neighbours. */
+  fromPitch: number
 }

@@ -1,5 +1,5 @@
-import type { Seat } from '#shared/halls/venue'
 import type { Box, Corners } from '#shared/halls/edits/geometry'
+import type { Seat } from '#shared/halls/venue'
 
 interface Seats {
   x: Float32Array

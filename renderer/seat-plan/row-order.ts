@@ -1,6 +1,6 @@
+import { runsBackwards } from '#shared/halls/edits/geometry'
 import { distance } from '#shared/halls/seating-blocks'
 import type { Seat, Section } from '#shared/halls/venue'
-import { runsBackwards } from '#shared/halls/edits/geometry'
 
 /** Whether the section comes from a hall's plan. Then its seats are 1 wide, and are listed as they stand. */
 export const isPlanned = (section: Omit<Section, 'rows'>): boolean => section.areaId !== undefined

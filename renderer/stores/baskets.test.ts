@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Basket } from '#shared/selling/contract'
 import type { TicketLine } from '#shared/orders/order'
+import type { Basket } from '#shared/selling/contract'
 import { basketsById } from './baskets'
 
 const line = (slot: number, priceMinor: number) => ({ slot, priceMinor }) as TicketLine

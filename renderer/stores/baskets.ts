@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import type { Basket, CutShort, SaleReceipt } from '#shared/selling/contract'
 import type { Order } from '#shared/orders/order'
+import type { Basket, CutShort, SaleReceipt } from '#shared/selling/contract'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 

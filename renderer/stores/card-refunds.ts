@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { newId } from '#shared/base/ids'
-import type { Order } from '#shared/orders/order'
 import { amountOf } from '#shared/drawers/figures'
+import type { Order } from '#shared/orders/order'
 import { drivesCards } from './card-terminal'
 
 /** Money that the cashier must key into the card terminal. `only` is the step that made it due. */

@@ -10,6 +10,6 @@ export const useLeftOrders = create<{ orders: LeftOrder[] }>(() => ({ orders: []
 /** @returns a function that stops following */
 export const followLeftOrders = (): (() => void) =>
   allOf([
-    followStates(signal => terminal.foyer.left(undefined, { signal }), useLeftOrders.setState),
+    followStates(signal => terminal.audienceDesk.left(undefined, { signal }), useLeftOrders.setState),
     () => useLeftOrders.setState({ orders: [] }),
   ])

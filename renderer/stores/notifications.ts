@@ -1,6 +1,6 @@
 import { create } from 'zustand'
+import type { Language } from '#shared/base/language'
 import type { Inbox, Notification } from '#shared/notifications/contract'
-import type { Language } from '#shared/languages/index'
 import { isCallFailure, terminal } from '../transport'
 import { allOf } from './follow-feed'
 import { followStates } from './follow-states'

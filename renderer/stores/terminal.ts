@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { TerminalStatus, Welcome } from '#shared/base/system-contract'
-import { coinOf, inCoins } from '#shared/selling/cash'
 import { isRefusal } from '#shared/contract/refusals'
+import { coinOf, inCoins } from '#shared/selling/cash'
 import { Disconnected, isCallFailure, pause, terminal } from '../transport'
 import { followFeed } from './follow-feed'
 

@@ -16,6 +16,6 @@ export const useUnreadable = create<UnreadableState>(() => nothingKnown)
 export const followUnreadable = () =>
   followInto(
     useUnreadable,
-    signal => terminal.admin.unreadable({}, { signal }),
+    signal => terminal.keyspace.unreadable({}, { signal }),
     ({ values }) => ({ known: true, values }),
   )

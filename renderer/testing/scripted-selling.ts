@@ -1,6 +1,6 @@
 import type { TerminalClient } from '#shared/contract/index'
-import type { Basket, SaleReceipt } from '#shared/selling/contract'
 import type { TicketLine } from '#shared/orders/order'
+import type { Basket, SaleReceipt } from '#shared/selling/contract'
 import { createOutcomes } from '../till/outcomes'
 
 type Selling = TerminalClient['selling']

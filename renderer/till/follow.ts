@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand'
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import type { Order } from '#shared/orders/order'
 import { useBaskets } from '../stores/baskets'
 import { useEvents } from '../stores/events'

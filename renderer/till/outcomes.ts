@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { TerminalClient } from '#shared/contract/index'
-import type { Order, StepId } from '#shared/orders/order'
 import { isRefusal } from '#shared/contract/refusals'
+import type { Order, StepId } from '#shared/orders/order'
 import { isCertain } from '../transport/failures'
 import { untilAnswered, type Waiting } from '../transport/until-answered'
 import { whyUnanswered } from '../ui/text/failures'

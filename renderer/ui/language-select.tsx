@@ -1,4 +1,4 @@
-import { type Language, languageNames, languages } from '#shared/languages/index'
+import { type Language, languageNames, languages } from '#shared/base/language'
 import { Select, type SelectProps } from './select'
 import { languagesText } from './text'
 import { chooseForComputer, language } from './text/language'

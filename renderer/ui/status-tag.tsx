@@ -9,8 +9,8 @@ import {
   TriangleAlert,
 } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { OrderRow } from '#shared/orders/find-orders'
 import { keptGoods } from '#shared/codes/goods'
+import type { OrderRow } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { Tag, type Tone } from './chip'

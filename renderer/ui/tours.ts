@@ -1,6 +1,6 @@
 import { Activity, ChartColumn, type LucideIcon, Ticket } from 'lucide-react'
-import type { AnnouncedEvent } from '#shared/events/contract'
 import type { Welcome } from '#shared/base/system-contract'
+import type { AnnouncedEvent } from '#shared/events/contract'
 import { counterPath } from './paths'
 
 export type DemoUser = Welcome['demoUsers'][number]

@@ -22,6 +22,7 @@ describe('the import rules', () => {
   it.each([
     ['electron/services/selling/hold.ts', 'electron/cluster/txn/index.ts'],
     ['electron/services/selling/hold.ts', 'electron/terminal/refusing.ts'],
+    ['electron/services/selling/hold.ts', 'electron/services/users/index.ts'],
     ['electron/services/selling/hold.ts', 'shared/base/money.ts'],
     ['electron/replica/index.ts', 'electron/keyspace/index.ts'],
     ['electron/router/selling.ts', 'electron/services/selling/hold.ts'],
@@ -58,7 +59,17 @@ describe('the import rules', () => {
     [
       'electron/services/selling/hold.ts',
       'electron/services/users/service.ts',
-      'services do not import each other',
+      'electron/services/selling imports only the index of a lower floor',
+    ],
+    [
+      'electron/services/selling/hold.ts',
+      'electron/services/paper/index.ts',
+      'electron/services/selling imports only the index of a lower floor',
+    ],
+    [
+      'electron/services/door/scan.ts',
+      'shared/base/money.ts',
+      'every part of electron/services has its floor',
     ],
     [
       'renderer/features/counter/pay.tsx',
@@ -95,10 +106,10 @@ describe('the import rules', () => {
       'every import leads somewhere',
     ])
     const { violations } = await cruiseFiles({
-      'shared/base/a.ts': "import { b } from './b'\nexport const a = () => b\n",
-      'shared/base/b.ts': "import { a } from './a'\nexport const b = () => a\n",
+      'shared/base/a.ts': "import type { B } from './b'\nexport type A = B[]\n",
+      'shared/base/b.ts': "import type { A } from './a'\nexport type B = { a: A }\n",
     })
-    expect(violations.map(({ rule }) => rule)).toContain('no circle of imports')
+    expect(violations.map(({ rule }) => rule)).toContain('no circle of imports, not even of types')
   })
 
   it.each([

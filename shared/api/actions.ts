@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { serverSettings } from './house-server'
 import { named, number, text } from '../base/action-fields'
+import { serverSettings } from './house-server'
 
 export const apiActions = {
   'server-set': z.object({ settings: serverSettings.nullable() }),

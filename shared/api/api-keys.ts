@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id, nameId } from '../base/ids'
+import { instant } from '../events/event'
 
 /** What a key of the API is for. A key has one task, and every task includes reading the programme. */
 export const apiTasks = ['sell', 'read-events', 'read-sales', 'customers', 'make-events'] as const

@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { apiKey, apiKeyWish } from './api-keys'
 import { id } from '../base/ids'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { apiKey, apiKeyWish } from './api-keys'
 
 /** The keys with which programs call the API. They are the house's, and work at every till that serves it. */
 export const apiKeysContract = {

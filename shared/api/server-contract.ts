@@ -1,9 +1,9 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
-import { serverSettings } from './house-server'
 import { id } from '../base/ids'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { serverSettings } from './house-server'
 
 /** Why the server does not listen: its port is taken or not allowed, its PEM files are unusable, or something else. */
 const serverProblem = z.enum(['port-taken', 'port-denied', 'certificate', 'failed'])

@@ -1,10 +1,10 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
-import { audienceRules, leftWhy } from './audience'
 import { id } from '../base/ids'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
 import { place } from '../selling/contract'
+import { audienceRules, leftWhy } from './audience'
 
 const leftOrder = z.looseObject({
   orderId: z.string(),
@@ -17,7 +17,7 @@ const leftOrder = z.looseObject({
 export type LeftOrder = z.infer<typeof leftOrder>
 
 /** What the staff have to do with the audience's window. */
-export const foyerContract = {
+export const audienceDeskContract = {
   /** The orders that a window could not finish, live. One goes when a cashier prints it, settles it or takes it back. */
   left: reads('cashier').output(eventIterator(z.looseObject({ orders: z.array(leftOrder) }))),
   rules: reads('manager').output(audienceRules),

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id } from '../base/ids'
 import { wholePath } from '../base/paths'
+import { instant } from '../events/event'
 
 /** With daily backups, the newest is never this old. */
 export const oldBackupMs = 26 * 3_600_000

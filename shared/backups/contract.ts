@@ -1,12 +1,12 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
-import { backupFolder, backupProblem, restoredCluster, verifiedBackup } from './backups'
-import { instant } from '../events/event'
 import { id } from '../base/ids'
-import { lostSale, missingSales } from './lost-sale'
 import { runBy } from '../cluster/run-by'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { instant } from '../events/event'
+import { backupFolder, backupProblem, restoredCluster, verifiedBackup } from './backups'
+import { lostSale, missingSales } from './lost-sale'
 
 /** The result of restoring a backup into a separate cluster and auditing it there. */
 const found = z.looseObject({

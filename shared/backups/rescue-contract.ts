@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { backupFolder } from './backups'
-import { instant } from '../events/event'
-import { refusing } from '../contract/refusals'
-import { backup } from './contract'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { instant } from '../events/event'
+import { backupFolder } from './backups'
+import { backup } from './contract'
 
 const done = z.looseObject({})
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { knownLanguage, type Language } from '../languages'
+import { knownLanguage, type Language } from './language'
 
 export const ownNamesAtMost = 1_000
 

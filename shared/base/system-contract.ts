@@ -1,12 +1,12 @@
 import { z } from 'zod'
 import { cardDeviceKind } from '../cards/card-device'
-import { charges } from '../selling/charges'
-import { connectionProblem } from '../tills/connection-test'
-import { houseLanguages } from './house-languages'
-import { role } from '../users/roles'
 import { finding } from '../cluster/contract'
 import { goodsOnSale } from '../codes/goods-contract'
 import { feedOf, reads, resume } from '../contract/procedure'
+import { charges } from '../selling/charges'
+import { connectionProblem } from '../tills/connection-test'
+import { role } from '../users/roles'
+import { houseLanguages } from './house-languages'
 
 /** What the sign-in screen needs before anybody is signed in. It has passwords only for demonstration users. */
 const welcome = z.looseObject({

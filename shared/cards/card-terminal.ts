@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id, nameId } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
 import { networkAddress } from '../base/network-address'
 import { businessDay } from '../drawers/shift-mark'
+import { instant } from '../events/event'
 
 /** How a till reaches the card terminal that it drives. */
 export const cardTerminalSettings = z.looseObject({

@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { cardOutcome, cardStatus, cardTerminalSettings, notDone } from './card-terminal'
 import { id } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
-import { refusing } from '../contract/refusals'
 import { feedOf, reads, resume, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { cardOutcome, cardStatus, cardTerminalSettings, notDone } from './card-terminal'
 
 /** Money that the books have given back, or that was charged for nothing, and that the card has not got yet. */
 const owed = z.looseObject({

@@ -1,8 +1,8 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
-import { runBy } from './run-by'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { runBy } from './run-by'
 
 /** A problem with a node. `value` is in milliseconds, a count over fifteen minutes, or a fraction. */
 export const finding = z.looseObject({

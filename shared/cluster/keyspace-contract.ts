@@ -29,7 +29,7 @@ const keyspaceRow = z.looseObject({
 })
 
 /** What only an admin sees. */
-export const adminContract = {
+export const keyspaceContract = {
   unreadable: reads('admin')
     .input(z.strictObject({ resume }))
     .output(

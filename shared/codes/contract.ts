@@ -1,11 +1,11 @@
 import { z } from 'zod'
-import { discount } from './discount'
-import { instant } from '../events/event'
 import { id, nameId } from '../base/ids'
 import { amountMinor, currency, priceMinor } from '../base/money'
-import { refusing } from '../contract/refusals'
-import { article } from './goods-contract'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { instant } from '../events/event'
+import { discount } from './discount'
+import { article } from './goods-contract'
 
 const gift = z.looseObject({
   code: z.string(),

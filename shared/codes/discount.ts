@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id } from '../base/ids'
 import { amountMinor } from '../base/money'
+import { instant } from '../events/event'
 import type { TicketLine } from '../orders/order'
 
 /** A voucher's discount: a percentage, a fixed amount, or a set price for each ticket. */

@@ -1,13 +1,13 @@
 import type { z } from 'zod'
 import { apiActions } from '../api/actions'
 import { clusterActions } from '../cluster/actions'
+import { peopleActions } from '../customers/actions'
 import { drawerActions } from '../drawers/actions'
 import { eventActions } from '../events/actions'
 import { hallActions } from '../halls/actions'
-import { houseActions } from '../settings/actions'
 import { orderActions } from '../orders/actions'
-import { peopleActions } from '../customers/actions'
 import { placeActions } from '../selling/actions'
+import { houseActions } from '../settings/actions'
 
 export { basketEnded } from '../selling/actions'
 

@@ -1,19 +1,26 @@
 import type { z } from 'zod'
-import { accessRefusals } from '../users/refusals'
 import { audienceRefusals } from '../audience/refusals'
 import { callRefusals } from '../base/refusals'
 import { clusterRefusals } from '../cluster/refusals'
 import { codeRefusals } from '../codes/refusals'
+import { peopleRefusals } from '../customers/refusals'
 import { drawerRefusals } from '../drawers/refusals'
 import { eventRefusals } from '../events/refusals'
 import { hallRefusals } from '../halls/refusals'
 import { orderRefusals } from '../orders/refusals'
 import { paperRefusals } from '../paper/refusals'
-import { peopleRefusals } from '../customers/refusals'
 import { reportRefusals } from '../reports/refusals'
 import { sellingRefusals } from '../selling/refusals'
+import { accessRefusals } from '../users/refusals'
 
-export { type BasketEnd, basketEnd, type PlacesLeft, placesLeft, type TakenPlace, takenPlace } from '../base/refusal-data'
+export {
+  type BasketEnd,
+  basketEnd,
+  type PlacesLeft,
+  placesLeft,
+  type TakenPlace,
+  takenPlace,
+} from '../base/refusal-data'
 
 /**
  * Every refusal of the application. The list is closed: a procedure names the refusals that it may return, the page has

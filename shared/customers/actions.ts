@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { role } from '../users/roles'
 import { fromTo, nothing, number, text } from '../base/action-fields'
+import { role } from '../users/roles'
 
 export const peopleActions = {
   'first-admin': z.object({ role }),

@@ -1,9 +1,9 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
-import { refusing } from '../contract/refusals'
-import { language } from '../languages'
-import { buyerName } from '../orders/find-orders'
+import { language } from '../base/language'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { buyerName } from '../orders/find-orders'
 
 /** A phone number as people write it: at least four digits, with the usual separators. */
 export const phoneNumber = z

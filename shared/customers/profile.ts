@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { nameId } from '../base/ids'
+import { instant } from '../events/event'
 
 /** What a customer can agree to. Tickets, receipts and news about their own orders need no consent. */
 export const purposes = ['newsletter', 'post', 'telephone', 'presenters'] as const

@@ -1,12 +1,12 @@
 import { z } from 'zod'
 import { id, nameId } from '../base/ids'
-import { order } from '../orders/order'
-import { consentSources, profile, purposes, retention } from './profile'
-import { refusing } from '../contract/refusals'
-import { language } from '../languages'
-import { emailAddress, personName, phoneNumber } from './contract'
-import { buyerName } from '../orders/find-orders'
+import { language } from '../base/language'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { buyerName } from '../orders/find-orders'
+import { order } from '../orders/order'
+import { emailAddress, personName, phoneNumber } from './contract'
+import { consentSources, profile, purposes, retention } from './profile'
 
 const orNothing = <S extends z.ZodType>(field: S) => field.or(z.literal(''))
 
@@ -66,7 +66,7 @@ const done = z.looseObject({})
 const editing = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
 
 /** The screen *People*. Where a procedure names a record that was merged, it means the customer who has it now. */
-export const peopleContract = {
+export const customerRecordsContract = {
   /** The customers that match, or all for an empty text, by name. */
   list: reads('cashier')
     .input(z.strictObject({ text: z.string().max(120), limit: z.number().int().min(1).max(500) }))

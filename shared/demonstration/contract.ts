@@ -1,8 +1,8 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { id } from '../base/ids'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
 
 /** Why she stopped by herself: she has served a shift's customers, has nothing left to sell, or cannot go on. */
 const stoppedBecause = z.enum(['enough', 'few-left', 'failed'])

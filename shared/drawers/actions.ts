@@ -1,8 +1,8 @@
 import { z } from 'zod'
+import { fromTo, number, text } from '../base/action-fields'
 import { cardDay } from '../cards/card-terminal'
 import { lastNumbers } from './last-numbers'
 import { drawerRules } from './shift'
-import { fromTo, number, text } from '../base/action-fields'
 
 const ofShift = z.object({ number, drawer: number, day: text })
 const cashCounted = ofShift.extend({ cash: z.record(text, number) })

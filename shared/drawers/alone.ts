@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id, nameId } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
+import { instant } from '../events/event'
 import { businessDay } from './shift-mark'
 
 /** A refund or a cash out that a cashier made without a supervisor. It waits for a manager's approval. */

@@ -1,18 +1,18 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
-import { cardDay } from '../cards/card-terminal'
-import { instant } from '../events/event'
 import { id, nameId } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
+import { cardDay } from '../cards/card-terminal'
+import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { instant } from '../events/event'
 import { paymentMethod } from '../orders/order'
-import { businessDay, drawerNumber, shiftMark } from './shift-mark'
 import { doneAlone } from './alone'
 import { cause } from './causes'
 import { madeKind, movement, witness } from './movement'
 import { closing, shiftReport } from './report'
 import { counted, drawer, drawerRules, shift, spotCount } from './shift'
-import { refusing } from '../contract/refusals'
-import { reads, writes } from '../contract/procedure'
+import { businessDay, drawerNumber, shiftMark } from './shift-mark'
 
 /** The names of the staff, by username. */
 const people = z.record(z.string(), z.string())

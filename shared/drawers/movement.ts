@@ -1,10 +1,10 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id, nameId } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
+import { instant } from '../events/event'
 import type { Role } from '../users/roles'
-import { businessDay, drawerNumber, shiftMark } from './shift-mark'
 import { type DrawerRules, usualCashOutMinor } from './shift'
+import { businessDay, drawerNumber, shiftMark } from './shift-mark'
 
 /** `drawer` is the one that the movement is made for; `outside` is no drawer of the house. */
 type End = 'drawer' | 'safe' | 'outside'

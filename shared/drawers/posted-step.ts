@@ -1,12 +1,12 @@
-import { movedMinor } from '../selling/cash'
 import { type GoodsFlow, goodsFlowsOf } from '../codes/goods'
 import type { Order, Payment, Refund } from '../orders/order'
 import { countsAsRevenue } from '../orders/order-states'
-import type { ShiftMark } from './shift-mark'
 import { flowsOf, type TicketFlow } from '../orders/ticket-flows'
 import { sum } from '../orders/worth'
+import { movedMinor } from '../selling/cash'
 import { amountOf, totalOf, turnoverMinor } from './figures'
 import type { Figures } from './posting'
+import type { ShiftMark } from './shift-mark'
 
 /** A sale, or a step on an order. */
 export interface OrderChange {

@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import type { ReportValue } from '../reports/contract'
-import { instant } from '../events/event'
 import { id, nameId } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
+import { instant } from '../events/event'
 import { columnsOf } from '../reports/reports'
+import type { ReportValue } from '../reports/value'
 import type { LastNumbers } from './last-numbers'
 
 const figure = z.number().int()

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id, nameId } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
+import { instant } from '../events/event'
 import { businessDay, drawerNumber, type ShiftMark, shiftMark } from './shift-mark'
 
 /** The number of the drawer that is the safe. */

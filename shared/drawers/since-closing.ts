@@ -1,5 +1,5 @@
-import type { ReportValue } from '../reports/contract'
 import { sum } from '../orders/worth'
+import type { ReportValue } from '../reports/value'
 import { amountOf, merged } from './figures'
 import type { Movement } from './movement'
 import { type Closing, differenceMinor } from './report'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { newTicketType } from './make-events'
 import { fromTo, named, nothing, number, text } from '../base/action-fields'
+import { newTicketType } from './make-events'
 
 const price = named.extend({ priceType: text, priceMinor: number })
 

@@ -1,14 +1,14 @@
 import { z } from 'zod'
-import { blockWhy } from '../selling/block'
-import { area, event, eventStatus, instant, price, ticketType } from './event'
 import { id } from '../base/ids'
 import { amountMinor, priceMinor } from '../base/money'
-import { slotState } from '../selling/occupancy'
-import { fixture, stage, zone } from '../halls/venue'
+import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { standingArea } from '../halls/plan'
+import { fixture, stage, zone } from '../halls/venue'
+import { blockWhy } from '../selling/block'
+import { slotState } from '../selling/occupancy'
+import { area, event, eventStatus, instant, price, ticketType } from './event'
 import { makeEventsContract } from './make-events'
-import { feedOf, reads, resume, writes } from '../contract/procedure'
 
 /**
  * A row of the events list, with its availability. Counts are slots: `left` = capacity − sold − reserved − held −

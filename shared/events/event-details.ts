@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { type Event, instant, type event as storedEvent } from './event'
 import { currency } from '../base/money'
+import { type Event, instant, type event as storedEvent } from './event'
 
 /**
  * All fields of an event's form; an unset field is an empty text or `null`. For `salesFrom` and `salesUntil`, `null`

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { listChange, listEntry, listedNames, listNames } from './house-lists'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { listChange, listEntry, listedNames, listNames } from './house-lists'
 
 /** `events`: how many events that are not over use the entry. */
 const usedEntry = listEntry.extend({ events: z.number() }).loose()

@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { instant, planVersionId, price, pricesAtMost, ticketTypesAtMost } from './event'
-import { eventDetails } from './event-details'
 import { id } from '../base/ids'
 import { priceMinor } from '../base/money'
 import { areasAtMost, zonesAtMost } from '../halls/plan'
+import { instant, planVersionId, price, pricesAtMost, ticketTypesAtMost } from './event'
+import { eventDetails } from './event-details'
 
 /** A standing area has its own id and name. */
 export const newStandingArea = z.strictObject({

@@ -1,6 +1,6 @@
 import { Refusal, type RefusalData } from '../contract/refusals'
-import type { Price } from './event'
 import type { TicketLine } from '../orders/order'
+import type { Price } from './event'
 
 type Ticket = Pick<
   TicketLine,

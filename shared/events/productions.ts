@@ -1,12 +1,12 @@
 import { z } from 'zod'
-import { event } from './event'
-import { eventDetails } from './event-details'
 import { id } from '../base/ids'
 import { currency } from '../base/money'
-import { performancesAtMost } from './schedule'
-import { refusing } from '../contract/refusals'
-import { newEvent, newPrice, newTicketType } from './new-event'
 import { writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { event } from './event'
+import { eventDetails } from './event-details'
+import { newEvent, newPrice, newTicketType } from './new-event'
+import { performancesAtMost } from './schedule'
 
 const { name, presenter, type, description } = eventDetails.shape
 

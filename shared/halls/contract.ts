@@ -1,10 +1,10 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
-import { planVersionId } from '../events/event'
 import { id } from '../base/ids'
-import { refusing } from '../contract/refusals'
-import { hall, hallName, licensedCapacity, pieceLength, piecesAtMost, planVersion } from './halls'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { planVersionId } from '../events/event'
+import { hall, hallName, licensedCapacity, pieceLength, piecesAtMost, planVersion } from './halls'
 
 /** `performances`: how many performances that are still to come use this version. */
 const versionRow = planVersion

@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { instant, planVersionId } from '../events/event'
 import { id, nameId } from '../base/ids'
-import { fixture, zone } from './venue'
+import { instant, planVersionId } from '../events/event'
 import { standingArea } from './plan'
+import { fixture, zone } from './venue'
 
 /** The characters of one piece of a packed plan, and the most pieces of one plan. */
 export const pieceLength = 600_000

@@ -1,6 +1,6 @@
-import { slugOf } from '../events/event-details'
 import { folded } from '../base/folded'
 import { newId } from '../base/ids'
+import { slugOf } from '../events/event-details'
 import { type HallPlan, type PlanSeat, type PlanSection, seatsIn } from './plan'
 
 const randomPart = () => newId().slice(-8)

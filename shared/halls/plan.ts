@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { holdKind } from '../selling/block'
 import { id } from '../base/ids'
+import { holdKind } from '../selling/block'
 import { coordinate, fixture, outline, seatKind, seatMarks, zone } from './venue'
 
 /** The most seats of one plan. */

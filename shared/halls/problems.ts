@@ -1,5 +1,5 @@
-import { blockedAtOnce } from '../selling/block'
 import { folded } from '../base/folded'
+import { blockedAtOnce } from '../selling/block'
 import {
   areasAtMost,
   type FoundSeat,

@@ -1,5 +1,5 @@
-import type { Input } from '../contract/service'
 import { newId } from '../base/ids'
+import type { Input } from '../contract/service'
 import { packPlan } from './packed'
 import type { HallPlan } from './plan'
 

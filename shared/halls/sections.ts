@@ -1,5 +1,5 @@
-import { areaIdOf, type Seat, type Section, type Stage, seatIdOf, stagesAmong } from './venue'
 import { emptyPlan, type HallPlan, type PlanSeat, type PlanSection } from './plan'
+import { areaIdOf, type Seat, type Section, type Stage, seatIdOf, stagesAmong } from './venue'
 
 /** Gives each seat of a section its slot. */
 export type SlotOf = (seatId: string) => number

@@ -1,4 +1,5 @@
-import { type Catalogue, knownLanguage, type Language } from '.'
+import { knownLanguage, type Language } from '../base/language'
+import type { Catalogue } from '.'
 import { translatorOf } from './core-text'
 import * as de from './de'
 import * as en from './en'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { daysNamed } from '../base/day-words'
-import { sheetOf } from '../reports/report-sheet'
 import { readLocal } from '../base/typed-time'
+import { sheetOf } from '../reports/report-sheet'
 import { catalogues } from './all'
 import { completed } from './compare'
 import { translatorOf } from './core-text'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { logFilter, logLine } from './log-lines'
 import { reads } from '../contract/procedure'
+import { logFilter, logLine } from './log-lines'
 
 /** `older`: the till's release does not share its log. `silent`: it runs, and did not answer in time. */
 const tillLog = z.looseObject({

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id } from '../base/ids'
+import { instant } from '../events/event'
 
 /** From the lowest to the highest. */
 export const logLevel = z.enum(['info', 'warn', 'error'])

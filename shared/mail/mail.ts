@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { hasPrintedGift } from '../codes/goods'
+import { instant } from '../events/event'
 import { seatOnPaper } from '../moves/moved-tickets'
 import type { Order, TicketLine } from '../orders/order'
 import { keptLines } from '../orders/order-rules'

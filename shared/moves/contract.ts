@@ -1,13 +1,13 @@
 import { z } from 'zod'
-import { planVersionId } from '../events/event'
 import { id } from '../base/ids'
+import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { planVersionId } from '../events/event'
+import { standingArea } from '../halls/plan'
+import { fixture, stage } from '../halls/venue'
 import { namedPlace } from '../orders/order'
 import { orderState } from '../orders/order-states'
-import { fixture, stage } from '../halls/venue'
-import { refusing } from '../contract/refusals'
 import { obstacle } from './obstacles'
-import { standingArea } from '../halls/plan'
-import { reads, writes } from '../contract/procedure'
 
 const toPlan = z.strictObject({ plan: z.strictObject(planVersionId.shape) })
 const ofEvent = z.strictObject({ eventId: id })

@@ -1,11 +1,11 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id, nameId } from '../base/ids'
-import { mailAddress } from '../mail/mail'
-import { refusing } from '../contract/refusals'
-import { language } from '../languages'
+import { language } from '../base/language'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { instant } from '../events/event'
+import { mailAddress } from '../mail/mail'
 
 /** A notification as its reader sees it. */
 export const notification = z.looseObject({

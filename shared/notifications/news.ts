@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
 import { businessDay } from '../drawers/shift-mark'
+import { instant } from '../events/event'
 
 const event = { eventId: id, name: z.string(), start: instant }
 const order = { ...event, orderId: id, number: z.string() }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { paymentMethod } from './order'
 import { number, text } from '../base/action-fields'
+import { paymentMethod } from './order'
 
 /** The engine adds these to every record about an order. The record that makes the order has no `operationId`. */
 const onOrder = z.object({ number: text, operationId: text, approvedBy: text, alone: text }).partial()

@@ -1,16 +1,16 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id } from '../base/ids'
 import { amountMinor } from '../base/money'
-import { order } from './order'
-import type { StepName } from '../users/yes'
-import { refusing } from '../contract/refusals'
-import { approval } from '../users/approvals-contract'
-import { findOrders, foundOrders, orderView, whichOrder } from './find-orders'
 import { goodsLimits, wantedArticle } from '../codes/goods-contract'
-import { openInvoice } from './invoices'
 import { feedOf, reads, writes, writesStep } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { instant } from '../events/event'
 import { collectTender, refundMethod, tender } from '../selling/tender'
+import { approval } from '../users/approvals-contract'
+import type { StepName } from '../users/yes'
+import { findOrders, foundOrders, orderView, whichOrder } from './find-orders'
+import { openInvoice } from './invoices'
+import { order } from './order'
 
 const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
 const places = z.array(place).min(1).max(2_000)

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { price } from '../events/event'
 import { id } from '../base/ids'
+import { price } from '../events/event'
 import { order } from './order'
 import { orderState } from './order-states'
 

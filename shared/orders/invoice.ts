@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { nameId } from '../base/ids'
+import { instant } from '../events/event'
 
 /** Who an invoice is made out to. `country` is its ISO 3166-1 code, such as `DE`. */
 export const invoiceBuyer = z.looseObject({

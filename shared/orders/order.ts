@@ -1,11 +1,11 @@
 import { z } from 'zod'
-import { instant } from '../events/event'
 import { id, nameId } from '../base/ids'
-import { invoice } from './invoice'
 import { amountMinor, currency } from '../base/money'
-import { orderState } from './order-states'
 import { shiftMark } from '../drawers/shift-mark'
+import { instant } from '../events/event'
 import { seatKind } from '../halls/venue'
+import { invoice } from './invoice'
+import { orderState } from './order-states'
 
 /** One place of an event: the key of a claim without its prefix. */
 export const place = z.looseObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })

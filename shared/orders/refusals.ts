@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { orderState } from './order-states'
 import { none, placeRef } from '../base/refusal-data'
+import { orderState } from './order-states'
 
 /** Steps on an order after its sale. */
 export const orderRefusals = {

@@ -1,5 +1,5 @@
-import { isAction } from '../contract/actions'
 import { ticketPartOf } from '../codes/goods'
+import { isAction } from '../contract/actions'
 import type { Exchange, Order, Refund, TicketLine } from './order'
 import { isSamePlace, taxIn } from './order-rules'
 import { countsAsRevenue } from './order-states'

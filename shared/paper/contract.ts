@@ -1,17 +1,11 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
+import { feedOf, reads, resume, writes, writesStep } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { businessDay, shiftMark } from '../drawers/shift-mark'
 import { order } from '../orders/order'
 import { printerAddress, printerSettings } from './printer'
-import { businessDay, shiftMark } from '../drawers/shift-mark'
-import {
-  installedPrinter,
-  rollPaper,
-  sheetPaper,
-  stockPaper,
-  systemPrinterSettings,
-} from './system-printer'
-import { refusing } from '../contract/refusals'
-import { feedOf, reads, resume, writes, writesStep } from '../contract/procedure'
+import { installedPrinter, rollPaper, sheetPaper, stockPaper, systemPrinterSettings } from './system-printer'
 
 /** What keeps a printer from printing. */
 const problem = z.enum([

@@ -1,8 +1,8 @@
-import type { ReportValue } from './contract'
+import { csvFile, csvText } from '../base/csv'
 import type { Catalogue } from '../languages'
 import type { Account, Accounts } from './accounts'
-import { csvFile, csvText } from '../base/csv'
 import { exportedDay } from './report-sheet'
+import type { ReportValue } from './value'
 
 /** One line for the accountant. The lines of each day add up to zero. */
 export interface Booking {

@@ -1,14 +1,15 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
-import { accounts } from './accounts'
 import { id, nameId } from '../base/ids'
 import { currency } from '../base/money'
-import { reportNames } from './reports'
+import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
 import { lastNumbers } from '../drawers/last-numbers'
 import { witness } from '../drawers/movement'
 import { draft, paidBy, settlement } from '../drawers/settlement'
-import { refusing } from '../contract/refusals'
-import { reads, writes } from '../contract/procedure'
+import { accounts } from './accounts'
+import { reportNames } from './reports'
+import { value } from './value'
 
 const day = z.iso.date()
 
@@ -41,9 +42,6 @@ const reportQuestion = z.strictObject({
   filter: reportFilter,
 })
 export type ReportQuestion = z.infer<typeof reportQuestion>
-
-const value = z.union([z.string(), z.number(), z.null()])
-export type ReportValue = z.infer<typeof value>
 
 const reportPage = z.looseObject({
   /** Everything on the page is true at this revision of the cluster, which was reached at this instant. */

@@ -1,7 +1,7 @@
 import type { SchemaElement } from 'hyparquet-writer'
-import type { ReportValue } from './contract'
 import type { ToldReport } from './report-sheet'
 import { columnsOf, type ReportColumnKind } from './reports'
+import type { ReportValue } from './value'
 
 /** How Parquet stores a column: the suffix of its name, its type, and the conversion of its values. */
 interface Stored {

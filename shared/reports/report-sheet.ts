@@ -1,9 +1,8 @@
 import type { CellObject, Sheet } from 'write-excel-file/universal'
-import type { ReportValue } from './contract'
-import type { Catalogue } from '../languages'
 import { currencyDigits } from '../base/currencies'
 import { localAt } from '../base/local-time'
 import { currencySymbol } from '../base/money'
+import type { Catalogue } from '../languages'
 import {
   columnsOf,
   type ReportColumnKind,
@@ -12,6 +11,7 @@ import {
   totalRow,
   valueInWords,
 } from './reports'
+import type { ReportValue } from './value'
 
 /** A report for export, with the context that its reader needs. */
 export interface ToldReport {

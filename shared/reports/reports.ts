@@ -1,6 +1,6 @@
-import type { ReportValue } from './contract'
-import type { Catalogue } from '../languages'
 import { saleRanges } from '../events/sale-ranges'
+import type { Catalogue } from '../languages'
+import type { ReportValue } from './value'
 
 /**
  * The reports of the house: the columns of each. The page, the command line and the exports

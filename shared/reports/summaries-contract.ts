@@ -1,9 +1,9 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { id } from '../base/ids'
-import { summaryFolder } from './summaries'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { summaryFolder } from './summaries'
 
 /**
  * Why a summary is not written yet: its folder is missing, not writable or full, the write failed for another reason,

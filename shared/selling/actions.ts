@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { basketEnd } from '../contract/refusals'
 import { number, text } from '../base/action-fields'
+import { basketEnd } from '../contract/refusals'
 
 const repriced = z.object({
   operationId: text,

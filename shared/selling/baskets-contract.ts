@@ -1,11 +1,11 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
-import { goodsLine } from '../orders/order'
-import { refusing } from '../contract/refusals'
 import { goodsLimits } from '../codes/goods-contract'
-import { groupWanted, heldGroup } from './group'
 import { feedOf, reads, resume, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { goodsLine } from '../orders/order'
 import { basket, place } from './contract'
+import { groupWanted, heldGroup } from './group'
 
 /** A one-line summary of the main part of a basket: how many of which tickets. */
 const placesOf = z.looseObject({

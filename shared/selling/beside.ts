@@ -1,3 +1,6 @@
+import { isForAnybody } from '../halls/seating-blocks'
+import type { Seat as PlanSeat } from '../halls/venue'
+import type { Place } from '../orders/order'
 import {
   aloneBeside,
   aloneCost,
@@ -9,10 +12,7 @@ import {
   seatsOf,
   take,
 } from './free-seats'
-import type { Place } from '../orders/order'
-import { isForAnybody } from '../halls/seating-blocks'
 import { splitSeats } from './split-group'
-import type { Seat as PlanSeat } from '../halls/venue'
 
 type Seat = Pick<Place, 'areaId' | 'slot'>
 

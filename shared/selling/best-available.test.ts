@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { aboutAsGood, type BestGroup, bestGroups, leftOf, type SeatedPart } from './best-available'
 import type { Seat, SeatKind, Section } from '../halls/venue'
+import { aboutAsGood, type BestGroup, bestGroups, leftOf, type SeatedPart } from './best-available'
 
 /** A seeded random number generator (mulberry32). */
 function chance(seed: number): () => number {

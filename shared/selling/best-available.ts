@@ -1,6 +1,6 @@
+import { isForAnybody } from '../halls/seating-blocks'
 import { type FreeBlock, freeBlocks, leastCost, type Run, runsOf, type SeatedPart, take } from './free-seats'
 import { type BestGroup, groupOf } from './seat-group'
-import { isForAnybody } from '../halls/seating-blocks'
 import { splitRuns } from './split-group'
 
 export type { SeatedPart } from './free-seats'

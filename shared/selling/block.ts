@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { place } from '../orders/order'
 import { holdKinds } from '../halls/venue'
+import { place } from '../orders/order'
 
 export const holdKind = z.enum(holdKinds)
 export type HoldKind = z.infer<typeof holdKind>

@@ -1,10 +1,10 @@
 import { z } from 'zod'
-import { blockedAtOnce, blockKind, blockReason, slotCount, slotRange } from './block'
-import { instant } from '../events/event'
 import { id } from '../base/ids'
-import { place } from '../orders/order'
-import { refusing } from '../contract/refusals'
 import { writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { instant } from '../events/event'
+import { place } from '../orders/order'
+import { blockedAtOnce, blockKind, blockReason, slotCount, slotRange } from './block'
 import { basket } from './contract'
 
 const ranges = z

@@ -1,6 +1,6 @@
 import { Refusal } from '../contract/refusals'
-import type { Charges } from './charges'
 import type { Order, Payment } from '../orders/order'
+import type { Charges } from './charges'
 
 /** The smallest coin in minor units, where that is more than one. */
 const coins: Record<string, number> = {

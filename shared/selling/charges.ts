@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { Price } from '../events/event'
 import { amountMinor, currency } from '../base/money'
+import type { Price } from '../events/event'
 import type { Order } from '../orders/order'
 import { feesOf, owedMinor, type Priced, taxesOf } from '../orders/order-rules'
 

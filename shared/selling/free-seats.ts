@@ -1,7 +1,7 @@
-import { rivalsIn } from './rivals'
 import type { Point } from '../halls/row-order'
 import { type Block, blocksOf, isForAnybody } from '../halls/seating-blocks'
 import type { Seat, Section, Stage } from '../halls/venue'
+import { rivalsIn } from './rivals'
 
 /** One seated part of an event's house. */
 export interface SeatedPart {

@@ -1,6 +1,6 @@
-import { type Span, seatsOf } from './free-seats'
 import { distance } from '../halls/row-order'
 import type { Seat } from '../halls/venue'
+import { type Span, seatsOf } from './free-seats'
 
 /** Seats at most so far apart, in pitches, are neighbours: side by side, in front or behind. An aisle is wider. */
 const neighboursWithin = 1.9

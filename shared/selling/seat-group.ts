@@ -1,7 +1,7 @@
-import { fromCentre, middleOf, type Run, seatsOf } from './free-seats'
-import { neighboursOf, patchesOf } from './patches'
 import { distance } from '../halls/row-order'
 import type { Seat } from '../halls/venue'
+import { fromCentre, middleOf, type Run, seatsOf } from './free-seats'
+import { neighboursOf, patchesOf } from './patches'
 
 /** The reasons that explain the choice of a group's seats. */
 export type BestReason =

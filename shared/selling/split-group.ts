@@ -1,7 +1,7 @@
+import { distance, isForAnybody, type Point } from '../halls/seating-blocks'
 import { type FreeBlock, middleOf, type Run, runsOf, type Span, take } from './free-seats'
 import { type Neighbours, neighboursOf, patchesOf } from './patches'
 import { spreadOf } from './seat-group'
-import { distance, isForAnybody, type Point } from '../halls/seating-blocks'
 
 /** Free ordinary seats, of which a group can get some or all. */
 interface Room {

@@ -1,5 +1,5 @@
-import { freeBlocks, fromCentre, type Run, runsOf, type SeatedPart } from './free-seats'
 import type { Place } from '../orders/order'
+import { freeBlocks, fromCentre, type Run, runsOf, type SeatedPart } from './free-seats'
 import { type BestGroup, groupOf } from './seat-group'
 
 /** Seats of a group that are side by side. */

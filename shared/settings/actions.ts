@@ -1,11 +1,11 @@
 import { z } from 'zod'
 import { audienceRules } from '../audience/audience'
-import { printerSettings } from '../paper/printer'
-import { systemPrinterSettings } from '../paper/system-printer'
+import { fromTo, named, nothing, number, text } from '../base/action-fields'
 import { voucherSettings } from '../codes/contract'
 import { article } from '../codes/goods-contract'
+import { printerSettings } from '../paper/printer'
+import { systemPrinterSettings } from '../paper/system-printer'
 import { houseSettings, sellingSettings } from './contract'
-import { fromTo, named, nothing, number, text } from '../base/action-fields'
 
 const folder = z.object({ folder: text.nullable() })
 

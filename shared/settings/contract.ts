@@ -1,12 +1,12 @@
 import { z } from 'zod'
 import { usualDayStart } from '../base/business-day'
-import { answeredDeviceKind } from '../cards/card-device'
 import { houseLanguages } from '../base/house-languages'
 import { id } from '../base/ids'
 import { isTimeZone } from '../base/local-time'
 import { currency, priceMinor } from '../base/money'
-import { refusing } from '../contract/refusals'
+import { answeredDeviceKind } from '../cards/card-device'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
 
 const minuteMs = 60_000
 const dayMs = 86_400_000

@@ -1,8 +1,8 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
-import { signingDeviceKinds } from './signing'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { signingDeviceKinds } from './signing'
 
 /** `null`: the till signs nothing. */
 const device = z.enum(signingDeviceKinds).nullable()

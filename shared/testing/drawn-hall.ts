@@ -1,5 +1,5 @@
-import type { SeatedPart } from '../selling/free-seats'
 import type { Seat, Section } from '../halls/venue'
+import type { SeatedPart } from '../selling/free-seats'
 
 /**
  * One row for each text: `.` is free, `x` is taken, `w` a free wheelchair place, `c` the companion seat after it, a

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { nodeTest } from './connection-test'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { nodeTest } from './connection-test'
 
 const pem = z.string().max(100_000)
 

@@ -1,9 +1,9 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { id } from '../base/ids'
+import { reads } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { sheet } from './sheet'
-import { reads } from '../contract/procedure'
 
 const prepared = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('ready'), trainingId: z.string() }),

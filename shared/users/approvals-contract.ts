@@ -1,9 +1,9 @@
 import { z } from 'zod'
 import { id, nameId } from '../base/ids'
-import { stepNames, stepsAlone } from './yes'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
 import { pin, presentPassword } from './session-contract'
+import { stepNames, stepsAlone } from './yes'
 
 /** The token that a page gets for a PIN and sends with its request. Valid for that one step, for some minutes. */
 export const approval = z.string().min(1).max(80)

@@ -1,8 +1,8 @@
 import { z } from 'zod'
 import { id, nameId } from '../base/ids'
-import { role } from './roles'
-import { refusing } from '../contract/refusals'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { role } from './roles'
 import { newPassword, newUser, pin } from './session-contract'
 
 const state = z.enum(['active', 'disabled'])

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { role } from './roles'
 import { none } from '../base/refusal-data'
+import { role } from './roles'
 
 /** Who may do something. */
 export const accessRefusals = {

@@ -1,10 +1,10 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { id, nameId } from '../base/ids'
-import { role } from './roles'
-import { refusing } from '../contract/refusals'
-import { language } from '../languages'
+import { language } from '../base/language'
 import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { role } from './roles'
 
 /** An existing password, which may be shorter than today's minimum. */
 export const presentPassword = z.string().min(1).max(200)

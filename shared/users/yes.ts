@@ -1,5 +1,5 @@
-import type { TicketType } from '../events/event'
 import { folded } from '../base/folded'
+import type { TicketType } from '../events/event'
 import type { Order, TicketLine } from '../orders/order'
 import { returnedMinor } from '../orders/order-rules'
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { Practice, Training } from '../../router'
-import type { AppOptions } from '..'
+import type { AppOptions } from '../options'
 import { removeTraining } from './remove'
 import type { OpenPractice } from './start-practice'
 

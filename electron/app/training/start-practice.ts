@@ -2,23 +2,23 @@ import { mkdir } from 'node:fs/promises'
 import { newId } from '#shared/base/ids'
 import { exercisesFor } from '#shared/training/exercises'
 import { practicePin } from '#shared/training/trainee'
+import { floors, type Services } from '../../capabilities'
 import { writeAll } from '../../cluster/bulk'
 import { watchHealth } from '../../cluster/health'
 import { keptIn } from '../../data-folder'
 import { defaultNamespace as namespace } from '../../keyspace'
-import type { Practice, Services } from '../../router'
-import { createStatusBoard } from '../../terminal/status'
+import type { Practice } from '../../router'
 import { copyOfHouse, offeredIn, performancesToCopy, trainingTill } from '../../services/training/copy'
 import { keepSheets } from '../../services/training/sheets'
 import { admitTrainee } from '../../services/training/staff'
 import { hashPassword } from '../../services/users/passwords'
-import type { AppOptions } from '..'
+import { Running } from '../../terminal/running'
+import { startCapabilities } from '../../terminal/start'
+import { createStatusBoard } from '../../terminal/status'
 import { findCluster, loadClient } from '../find-cluster'
 import { joinCluster } from '../join-cluster'
 import { openAccess } from '../open-access'
-import { openCounter } from '../open-counter'
-import { Running } from '../../terminal/running'
-import { welcomeOf } from '../../services/settings/welcome'
+import type { AppOptions } from '../options'
 
 export interface OpenPractice extends Practice {
   readonly id: string
@@ -28,19 +28,19 @@ export interface OpenPractice extends Practice {
 }
 
 /**
- * Starts a second terminal in `dataDir`, with a counter and nothing else, on an etcd node of its own that holds a copy
+ * Starts a second terminal in `dataDir`, with the capabilities of a training, on an etcd node of its own that holds a copy
  * of the house. None of its services gets anything of `real`.
  * @returns undefined if the house has nothing on sale
  */
 export async function startPractice(
-  real: Pick<Services, 'connection' | 'replica' | 'clock' | 'welcome'>,
+  real: Pick<Services, 'connection' | 'replica' | 'clock' | 'terminalId'>,
   { dataDir, version, log: realLog }: AppOptions,
   signal: AbortSignal,
 ): Promise<OpenPractice | undefined> {
   const { clock } = real
   const performances = performancesToCopy(real.replica.state, clock.now())
   if (performances.length === 0) return undefined
-  const entries = await copyOfHouse({ ...real, terminalId: real.welcome().terminalId }, performances)
+  const entries = await copyOfHouse(real, performances)
 
   const log = realLog.child({ 'labels.training': true })
   const own = { dataDir, version, log, clock, nodes: 1 } as const
@@ -56,19 +56,17 @@ export async function startPractice(
     await keptIn(dataDir).lastVersion.write(version)
 
     const access = running.add(openAccess(own, () => undefined))
-    const options = { ...own, cluster, status, access, signal, restart() {} }
-    const terminal = await joinCluster(options, running)
+    const terminal = await joinCluster({ ...own, cluster, status, access, signal }, running)
     const { replica, terminalId } = terminal
-    const counter = await openCounter(terminal, options, running)
+    const services = await startCapabilities(floors, 'training', terminal)
     const health = running.add(watchHealth({ connection: terminal.connection, nameOf: cluster.nameOf }))
     status.attach({ health, replica, terminalId })
-    const welcome = () => welcomeOf(replica.state, { version, terminalId })
     const pinHash = await hashPassword(practicePin)
     return {
       id: newId(),
       status,
-      services: { connection: terminal.connection, replica, clock, welcome, ...counter },
-      sheetOf: keepSheets(exercisesFor(offeredIn(replica.state, clock.now())), counter),
+      services,
+      sheetOf: keepSheets(exercisesFor(offeredIn(replica.state, clock.now())), services),
       admit: trainee => admitTrainee(terminal, real.replica.state.staff, { trainee, pinHash }),
       close: () => running.close(),
     }

@@ -1,6 +1,6 @@
-import type { Signature } from '#shared/signing/signing'
 import type { Settlement as StoredSettlement } from '#shared/drawers/settlement'
 import type { Stint } from '#shared/drawers/shift'
+import type { Signature } from '#shared/signing/signing'
 
 /** Amounts by name. What one key adds, another must take away again. */
 export type Sums = Record<string, number>

@@ -1,6 +1,6 @@
-import type { Order } from '#shared/orders/order'
 import type { Figures } from '#shared/drawers/posting'
 import type { Section } from '#shared/drawers/report'
+import type { Order } from '#shared/orders/order'
 import type { Sums } from './drawer-facts'
 
 /* Figures as lists of named amounts, so that any two can be compared by subtracting. */

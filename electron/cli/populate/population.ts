@@ -1,7 +1,7 @@
 import { faker } from '@faker-js/faker/locale/en'
 import type { Entry } from '../../cluster/bulk'
-import { openBooks, saleEntries } from '../../services/orders/past-sales'
 import { type Random, seededRandom } from '../../services/demonstration/house/random'
+import { openBooks, saleEntries } from '../../services/orders/past-sales'
 import { drawEvent, type EventOnSale, eventEntries } from './events'
 import { followerEntries } from './followers'
 import { createHouses, type House, houseEntries } from './houses'

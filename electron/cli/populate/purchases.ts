@@ -1,7 +1,7 @@
 import { v7 } from 'uuid'
 import type { TicketLine } from '#shared/orders/order'
-import type { PastSale } from '../../services/orders/past-sales'
 import type { Random } from '../../services/demonstration/house/random'
+import type { PastSale } from '../../services/orders/past-sales'
 import { type EventOnSale, leftOf, type Offer } from './events'
 import type { Till } from './people'
 

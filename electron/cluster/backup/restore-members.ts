@@ -1,6 +1,6 @@
 import { mkdir, stat } from 'node:fs/promises'
 import { delimiter, dirname, join } from 'node:path'
-import type { ClusterFile } from '../local/cluster-file'
+import type { ClusterFile } from '../local/cluster-shape'
 import { refuseOlderEtcd } from '../local/fit-etcd'
 import { nodeDataPath, peerUrl } from '../local/node-arguments'
 import type { EtcdBinary } from '../local/obtain/binary'

@@ -1,7 +1,7 @@
 import type { Finding } from '#shared/cluster/contract'
 import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 import type { MemberStatus } from '../model'
-import type { Node } from './nodes'
+import type { Node } from './node'
 
 /**
  * The thresholds of etcd's own alerts (etcd `contrib/mixin/mixin.libsonnet`): 99th percentiles in milliseconds, counts

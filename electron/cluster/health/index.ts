@@ -1,5 +1,6 @@
 import type { Connection } from '../model'
-import { type Node, NodeBook } from './nodes'
+import type { Node } from './node'
+import { NodeBook } from './nodes'
 import { type Quorum, watchQuorum } from './quorum'
 
 export type { Pace } from './pace'

@@ -1,5 +1,5 @@
 import type { Log } from '../../logging/log'
-import type { ClusterFile } from './cluster-file'
+import type { ClusterFile } from './cluster-shape'
 import { needsNewer, versionOfData } from './data-version'
 import { LocalClusterFailure } from './failure'
 import { nodeArguments } from './node-arguments'

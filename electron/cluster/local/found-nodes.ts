@@ -1,5 +1,6 @@
 import { join } from 'node:path'
-import { type ClusterFile, readOrDrawCluster } from './cluster-file'
+import { readOrDrawCluster } from './cluster-file'
+import type { ClusterFile } from './cluster-shape'
 import { dataFolderFailure } from './failure'
 import { type LogEnd, readLogEnd } from './log-end'
 import { missingAtEnd } from './log-search'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterFile } from './cluster-file'
+import type { ClusterFile } from './cluster-shape'
 import { nodeArguments } from './node-arguments'
 import type { StartsAs } from './who-starts'
 

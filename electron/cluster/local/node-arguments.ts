@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { ClusterFile, ClusterNode } from './cluster-file'
+import type { ClusterFile, ClusterNode } from './cluster-shape'
 import { logLimits, nodeLogPath } from './node-log'
 import { isAtLeast } from './obtain/versions'
 import { loopback } from './ports'

@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { ClusterFile, ClusterNode } from './cluster-file'
+import type { ClusterFile, ClusterNode } from './cluster-shape'
 import { dataFolderFailure } from './failure'
 import { nodeArguments, nodeDataPath, peerUrl, rotatesItsLog } from './node-arguments'
 import { nodeStderrPath, putAsideFullLog } from './node-log'

@@ -1,4 +1,4 @@
-import type { ClusterNode } from './cluster-file'
+import type { ClusterNode } from './cluster-shape'
 import { LocalClusterFailure } from './failure'
 import { compareLogs, type LogEnd } from './log-end'
 

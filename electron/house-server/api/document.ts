@@ -1,9 +1,9 @@
 import { type OpenAPI, OpenAPIGenerator } from '@orpc/openapi'
 import { ZodToJsonSchemaConverter } from '@orpc/zod/zod4'
+import { apiPrefix } from '#shared/api/house-server'
 import { errorBody } from '#shared/api/http/errors'
 import { apiContract, apiOperations } from '#shared/api/http/index'
 import { order } from '#shared/api/http/sales'
-import { apiPrefix } from '#shared/api/house-server'
 
 const idempotencyKey = {
   name: 'Idempotency-Key',

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
-import { apiError } from '#shared/api/http/errors'
 import type { ApiKey } from '#shared/api/api-keys'
+import { apiError } from '#shared/api/http/errors'
 import type { Api } from '../../services/api/service'
 
 /** What the door has learnt of a request. It is filled in also for a request that is refused. */

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto'
 import type { z } from 'zod'
+import { apiTasks } from '#shared/api/api-keys'
 import { apiErrors } from '#shared/api/http/errors'
 import { type ApiOperation, apiOperations } from '#shared/api/http/index'
-import { apiTasks } from '#shared/api/api-keys'
 import { exampleScript } from './example'
 
 const style = `

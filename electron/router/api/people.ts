@@ -1,5 +1,5 @@
-import type { peopleOperations } from '#shared/api/http/people'
 import { actorOf } from '#shared/api/api-keys'
+import type { peopleOperations } from '#shared/api/http/people'
 import type { Serving } from './serving'
 
 const shown = <Person extends { username: string }>(person: Person) => ({

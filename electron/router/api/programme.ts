@@ -1,5 +1,5 @@
-import type { programmeOperations } from '#shared/api/http/programme'
 import { actorOf } from '#shared/api/api-keys'
+import type { programmeOperations } from '#shared/api/http/programme'
 import { venueOf } from '../../replica'
 import { calendarOf } from '../../services/api/feeds/calendar'
 import { salesFeed } from '../../services/api/feeds/sales'

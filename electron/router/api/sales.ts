@@ -1,11 +1,11 @@
+import type { ApiKey } from '#shared/api/api-keys'
 import type { NewOrder, salesOperations } from '#shared/api/http/sales'
 import type { FindOrders } from '#shared/orders/find-orders'
-import type { ApiKey } from '#shared/api/api-keys'
 import type { Order } from '#shared/orders/order'
 import { withEventsNow } from '../../replica'
 import { hold, readHold, release } from '../../services/api/holds'
 import { cancelOrder, makeOrder, payOrder, requireOrder, shownOrder } from '../../services/api/orders'
-import { readOrder } from '../../services/orders/service'
+import { readOrder } from '../../services/orders/read'
 import type { Serving } from './serving'
 
 export const sales: Serving<typeof salesOperations> = (

@@ -1,8 +1,8 @@
-import type { Answer, Asked, OperationName } from '#shared/api/http/index'
 import type { ApiKey } from '#shared/api/api-keys'
-import type { Api } from '../../services/api/service'
+import type { Answer, Asked, OperationName } from '#shared/api/http/index'
+import type { Services } from '../../capabilities'
 import type { Attempt } from '../../services/api/calls'
-import type { Services } from '../services'
+import type { Api } from '../../services/api/service'
 
 /** Who calls. Only a writing call has an `Attempt`'s fields. */
 interface Call extends Attempt {

@@ -1,7 +1,7 @@
 import { createHmac, hash } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import { apiError } from '#shared/api/http/errors'
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
+import { apiError } from '#shared/api/http/errors'
 import { newId } from '#shared/base/ids'
 import type { KeyValue } from '../../cluster/model'
 import { get, put, unchanged } from '../../cluster/txn'

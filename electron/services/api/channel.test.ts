@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { slotState } from '#shared/selling/occupancy'
-import { seededRandom } from '../demonstration/house/random'
 import type { Replica } from '../../replica'
 import { areaOf } from '../../replica/kept-houses'
 import { setSlot } from '../../replica/packed-claims'
 import { emptyState, nothingTouched } from '../../replica/state'
+import { seededRandom } from '../demonstration/house/random'
 import { openChannel } from './channel'
 
 const capacity = 50_000

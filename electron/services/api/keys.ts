@@ -1,13 +1,13 @@
 import { hash, randomBytes } from 'node:crypto'
-import type { Service } from '#shared/contract/service'
 import { type ApiKey, actorOf, apiKeysAtMost } from '#shared/api/api-keys'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
 import { keyspace } from '../../keyspace'
 import { type ReplicaState, settingOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { editRecord } from '../../terminal/edit-record'
-import type { Approved, Unattended } from '../selling/unattended'
 import type { Uses } from '../../terminal/uses'
+import type { Approved, Unattended } from '../selling'
 
 export type ApiKeys = Service<'apiKeys', 'list' | 'create' | 'revoke', Omit<Approved, 'approvedBy'>>
 

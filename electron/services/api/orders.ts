@@ -1,16 +1,16 @@
-import type { ApiOrder, NewOrder, NewPayment } from '#shared/api/http/sales'
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
+import type { ApiOrder, NewOrder, NewPayment } from '#shared/api/http/sales'
+import { Refusal } from '#shared/contract/refusals'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
-import { Refusal } from '#shared/contract/refusals'
 import type { Connection } from '../../cluster/model'
-import { keyspace } from '../../keyspace'
 import { found } from '../../terminal/edit-record'
 import { houseClockMs } from '../../terminal/house-clock'
-import { wasHandedOut } from '../audience/pickups'
-import type { Approved, Unattended } from '../selling/unattended'
+import { wasHandedOut } from '../audience'
+import { readOrders } from '../orders'
+import type { Approved, Unattended } from '../selling'
 import type { Attempt } from './calls'
 import { fetchHold, hold, release } from './holds'
 
@@ -30,9 +30,8 @@ export const shownOrder = (order: Order): ApiOrder => ({
 })
 
 async function orderFor(connection: Connection, key: ApiKey, orderId: string): Promise<Order | undefined> {
-  const kv = await connection.get(keyspace.order.key(orderId))
-  const order = kv && keyspace.order.read(kv)
-  if (!order || order.status === 'abandoned') return undefined
+  const order = (await readOrders(connection, [orderId]))[0]?.order
+  if (!order) return undefined
   return key.task === 'read-sales' || order.seller === actorOf(key).username ? order : undefined
 }
 

@@ -1,10 +1,10 @@
 import type { Answer, Asked } from '#shared/api/http/index'
 import type { ListedEvent, OfferedEvent } from '#shared/api/http/programme'
-import { feeIn } from '#shared/selling/charges'
+import { Refusal } from '#shared/contract/refusals'
 import { type Event, placeCount, type TicketType, whyNotOnSale } from '#shared/events/event'
+import { feeIn } from '#shared/selling/charges'
 import { canBeTaken } from '#shared/selling/occupancy'
 import { isComp } from '#shared/users/yes'
-import { Refusal } from '#shared/contract/refusals'
 import {
   eventRow,
   type HouseState,

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { contract } from '#shared/contract/index'
 import { usualAudienceRules } from '#shared/audience/audience'
 import { newId } from '#shared/base/ids'
+import { contract } from '#shared/contract/index'
 import { makeKey, programAt, serveApi } from '../../testing/api-house'
 import { chosen, type Foyer, refusalOf, startFoyer, type Visitor, visitWhen } from '../../testing/foyer'
 import { smallHouse } from '../../testing/house'
@@ -48,7 +48,7 @@ it('row 4: a visitor registers once, and never gets the history of a customer wh
   const person = { operationId: newId(), name: '<b>Ζωή</b> =1+1 李', email: 'zoe@example.org', password }
   for (let time = 0; time < 3; time++)
     expect(await window.register(person)).toMatchObject({ name: person.name })
-  expect((await foyer.staff.people.list({ text: 'zoe', limit: 5 })).total).toBe(1)
+  expect((await foyer.staff.customerRecords.list({ text: 'zoe', limit: 5 })).total).toBe(1)
 
   await foyer.staff.customers.create({ username: newId(), name: 'Old Friend', email: 'old@example.org' })
   expect(await refusalOf(registered('OLD@example.org'))).toEqual({
@@ -105,7 +105,7 @@ it('signs a double out when it is merged, at the window and in a program, and sa
   const shop = programAt(await serveApi(foyer.staff), await makeKey(foyer.staff, 'sell'))
   const { customerId, session } = (await shop('POST /auth/sign-in', login)).body
   const into = (await foyer.staff.customers.create({ username: newId(), name: 'Mira Okafor' })).username
-  await foyer.staff.people.merge({ username: customerId, into, isConfirmed: true })
+  await foyer.staff.customerRecords.merge({ username: customerId, into, isConfirmed: true })
   await visitWhen(visitor, now => !now.customer)
   expect(await refusalOf(visitor.window.signIn(login))).toEqual({ code: 'ACCOUNT_MERGED' })
   expect((await shop('POST /auth/sign-in', login)).body.code).toBe('ACCOUNT_MERGED')
@@ -116,8 +116,8 @@ it('signs a double out when it is merged, at the window and in a program, and sa
 it('exports a customer’s orders without the staff’s names and words, and without gift card codes', async () => {
   const { staff } = foyer
   const { window } = await registered('export@example.org')
-  const buyer = (await staff.people.list({ text: 'export@', limit: 1 })).customers[0]?.username ?? ''
-  await staff.people.change({ username: buyer, wanted: { notes: 'Always late' } })
+  const buyer = (await staff.customerRecords.list({ text: 'export@', limit: 1 })).customers[0]?.username ?? ''
+  await staff.customerRecords.change({ username: buyer, wanted: { notes: 'Always late' } })
   const sale = newSale()
   const { lines } = await staff.selling.hold({ ...sale, wanted: seats(12) })
   const code = 'K7QXM2ABK7QXM2AB'
@@ -142,7 +142,7 @@ it('exports a customer’s orders without the staff’s names and words, and wit
       refunds: [{ amountMinor: 40_00 }],
     },
   ])
-  const whole = JSON.stringify(await staff.people.exportOf({ username: buyer }))
+  const whole = JSON.stringify(await staff.customerRecords.exportOf({ username: buyer }))
   for (const hidden of [`"${admin.username}"`, admin.name, 'Was rude', 'Always late', code]) {
     expect(whole).toContain(hidden)
     expect(json).not.toContain(hidden)

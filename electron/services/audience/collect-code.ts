@@ -1,6 +1,6 @@
 import { createHmac, randomBytes } from 'node:crypto'
-import type { Order } from '#shared/orders/order'
 import { textOf } from '#shared/codes/ticket-code'
+import type { Order } from '#shared/orders/order'
 import { absent, put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { settingOf } from '../../replica'

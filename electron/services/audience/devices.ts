@@ -1,10 +1,10 @@
 import { cardDeviceOf } from '#shared/cards/card-device'
 import type { CardOutcome } from '#shared/cards/card-terminal'
+import { Refusal } from '#shared/contract/refusals'
 import type { Order, Payment } from '#shared/orders/order'
 import { hasTicketPrinter } from '#shared/paper/till-printers'
-import { Refusal } from '#shared/contract/refusals'
-import type { AudienceParts } from './parts'
 import type { Uses } from '../../terminal/uses'
+import type { AudienceParts } from './parts'
 import type { Origin, Visit } from './visit'
 
 /**

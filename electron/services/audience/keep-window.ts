@@ -1,21 +1,19 @@
 import { untilAnswered } from '../../cluster/until-answered'
-import type { Audience } from './service'
-import type { AudienceParts } from './parts'
+import { hostOf } from '../../terminal/hosted'
+import { createSignInPauses } from '../users'
 import { ensureCollectSecret } from './collect-code'
-import { readOrder } from '../orders/service'
-import { hostOf } from '../selling/unattended'
-import { createSignInPauses } from '../users/sign-in-pauses'
+import type { AudienceParts } from './parts'
+import type { Audience } from './service'
 
 /**
  * Loads the audience's window when its first page asks. The sales that an earlier run left half done there are ended
  * at once, and its reservations expire on time, with or without a page.
  */
-export function keepAudience(till: Omit<AudienceParts, 'pauses' | 'readOrder'>): () => Promise<Audience> {
-  const { connection, replica, terminalId, clock, signal, log } = till
+export function keepWindow(till: Omit<AudienceParts, 'pauses'>): () => Promise<Audience> {
+  const { replica, terminalId, clock, signal, log } = till
   const parts: AudienceParts = {
     ...till,
     pauses: createSignInPauses(clock),
-    readOrder: orderId => readOrder(connection, orderId),
   }
   const load = () => import('./service')
   for (const { orderId, why, terminalId: servedAt } of replica.state.pickups.values())

@@ -6,14 +6,15 @@ import { keyspace, type Pickup } from '../../keyspace'
 import { audienceRulesOf, toldState } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { withChangedFields } from '../../terminal/changed-fields'
-import type { DoneStep } from '../selling/done-step'
 import { editRecord, found } from '../../terminal/edit-record'
-import { endPickup, handOut } from './pickups'
-import { hostOf, isPaidUnattended } from '../selling/unattended'
+import { hostOf, isPaidUnattended } from '../../terminal/hosted'
 import type { TerminalParts } from '../../terminal/uses'
+import { readOrder } from '../orders'
+import type { DoneStep } from '../selling'
+import { endPickup, handOut } from './pickups'
 
 /** What the staff have to do with the audience's window: its rules, and the orders that it leaves to the counter. */
-export interface Foyer extends Service<'foyer', 'rules' | 'setRules' | 'setCancelling'> {
+export interface LeftOrders extends Service<'audienceDesk', 'rules' | 'setRules' | 'setCancelling'> {
   left(nothing: unknown, signal: AbortSignal | undefined): AsyncGenerator<{ orders: LeftOrder[] }, void, void>
   /** An order is no longer left to the counter once a cashier has printed it, settled its card or taken it back. */
   after(done: DoneStep): void
@@ -22,8 +23,8 @@ export interface Foyer extends Service<'foyer', 'rules' | 'setRules' | 'setCance
   close(): void
 }
 
-export function createFoyer(options: TerminalParts & { readOrder(orderId: string): Promise<Order> }): Foyer {
-  const { replica, log, readOrder } = options
+export function createLeftOrders(options: TerminalParts): LeftOrders {
+  const { connection, replica, log } = options
   const onWritten = (revision: number) => replica.reached(revision)
   const failed = (err: unknown) =>
     log.warn({ 'event.action': 'pickup-not-ended', err }, 'could not note that an order was handed out')
@@ -42,7 +43,7 @@ export function createFoyer(options: TerminalParts & { readOrder(orderId: string
   })
 
   async function leftOrder({ orderId, terminalId }: Pickup): Promise<LeftOrder[]> {
-    const order = await readOrder(orderId).catch(() => undefined)
+    const order = await readOrder(connection, orderId).catch(() => undefined)
     if (order?.status !== 'sold' && order?.status !== 'paying') return []
     const places = keptLines(order).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
     const why = order.status === 'sold' ? 'not-printed' : 'card-unknown'
@@ -71,7 +72,7 @@ export function createFoyer(options: TerminalParts & { readOrder(orderId: string
       if (step && (isOut || order.status !== 'sold')) dealtWith({ username: step.by }, order).catch(failed)
     },
     printed: orderId =>
-      void readOrder(orderId)
+      void readOrder(connection, orderId)
         .then(order => dealtWith({ username: options.terminalId }, order))
         .catch(failed),
 

@@ -1,5 +1,5 @@
-import type { Wanted } from '#shared/selling/contract'
 import { Refusal } from '#shared/contract/refusals'
+import type { Wanted } from '#shared/selling/contract'
 import { audienceRulesOf, eventRow } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'

@@ -1,13 +1,14 @@
-import type { VisitorOrder } from '#shared/audience/contract'
 import { readCollectCode } from '#shared/audience/collect-code'
+import type { VisitorOrder } from '#shared/audience/contract'
+import { Refusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { keptLines, madeAt } from '#shared/orders/order-rules'
-import { Refusal } from '#shared/contract/refusals'
 import { withEventsNow } from '../../replica'
-import type { AudienceParts } from './parts'
-import { collectCode } from './collect-code'
 import type { Uses } from '../../terminal/uses'
+import { readOrder } from '../orders'
+import { collectCode } from './collect-code'
+import type { AudienceParts } from './parts'
 import { sellerOf } from './seller'
 import { shownTickets } from './shown'
 
@@ -30,13 +31,13 @@ export function shownOrder(parts: Uses<'replica'>, stored: Order): VisitorOrder 
   }
 }
 
-async function withNumber({ orders, readOrder }: AudienceParts, typed: string): Promise<Order | undefined> {
+async function withNumber({ connection, orders }: AudienceParts, typed: string): Promise<Order | undefined> {
   const number = typed.toUpperCase()
   // Any other text would search the customers' names.
   if (!/^T\d{2,4}-\d{6,9}$/.test(number)) return undefined
   const { rows } = await orders.find({ of: { by: 'text', text: number } })
   const row = rows.find(one => one.number === number)
-  return row && readOrder(row.orderId)
+  return row && readOrder(connection, row.orderId)
 }
 
 /** A wrong code and a code of no order get the same answer. */

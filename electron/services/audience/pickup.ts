@@ -1,14 +1,16 @@
 import type { LeftWhy } from '#shared/audience/audience'
 import type { CardOutcome } from '#shared/cards/card-terminal'
+import { isRefusal } from '#shared/contract/refusals'
 import type { Order, Payment } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
-import { isRefusal } from '#shared/contract/refusals'
 import { absent, put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import type { AudienceParts } from './parts'
 import { instantOf } from '../../terminal/clock'
+import { isPaidUnattended } from '../../terminal/hosted'
+import { readOrder } from '../orders'
+import type { Unattended } from '../selling'
+import type { AudienceParts } from './parts'
 import { endPickup } from './pickups'
-import { isPaidUnattended, type Unattended } from '../selling/unattended'
 import { sellerOf } from './seller'
 
 async function write(terminal: Unattended, orderId: string, why?: LeftWhy): Promise<boolean> {
@@ -62,14 +64,14 @@ export async function clearUp(parts: AudienceParts, orderId: string, operationId
   const terminal = await parts.unattended()
   // After these two, no late message can begin the payment or make the order.
   if (operationId) await terminal.selling.settleStep({ orderId, operationId })
-  let order = (await terminal.selling.settle(orderId)) && (await parts.readOrder(orderId))
+  let order = (await terminal.selling.settle(orderId)) && (await readOrder(parts.connection, orderId))
   const card = order && openCard(order)
   if (order && card?.askedAt === terminal.terminalId)
     order = await settle(terminal, order, card, await parts.cardTerminal.lastWord(card.paymentId)).catch(
       (error: unknown) => {
         // A supervisor was faster.
         if (!isRefusal(error, 'ORDER_IS')) throw error
-        return parts.readOrder(orderId)
+        return readOrder(parts.connection, orderId)
       },
     )
   if (card && order?.status === 'paying' && card.askedAt === terminal.terminalId)

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import { feeIn } from '#shared/selling/charges'
 import type { Event } from '#shared/events/event'
+import { feeIn } from '#shared/selling/charges'
 import { type Feed, type FeedItem, houseCharges, type Replica, summarise } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'

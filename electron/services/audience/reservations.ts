@@ -1,9 +1,9 @@
 import type { Order } from '#shared/orders/order'
 import { untilAnswered } from '../../cluster/until-answered'
-import { keyspace } from '../../keyspace'
-import type { AudienceParts } from './parts'
 import { houseClockMs } from '../../terminal/house-clock'
-import type { Unattended } from '../selling/unattended'
+import { orderIn, orderKey, readOrder } from '../orders'
+import type { Unattended } from '../selling'
+import type { AudienceParts } from './parts'
 import { sellerOf, windowSeller } from './seller'
 
 interface Kept {
@@ -30,7 +30,7 @@ const readAtOnce = 32
  * needed, but those of visitors would pile up and make the house look full.
  */
 export async function keepReservations(parts: AudienceParts, terminal: Unattended): Promise<Reservations> {
-  const { replica, clock, log, signal, readOrder } = parts
+  const { connection, replica, clock, log, signal } = parts
   const kept = new Map<string, Kept>()
 
   function forget(key: string) {
@@ -42,7 +42,7 @@ export async function keepReservations(parts: AudienceParts, terminal: Unattende
   async function look(key: string, isDue: boolean) {
     const { orderId, reservedUntil } = kept.get(key)?.order ?? {}
     if (!orderId || !reservedUntil) return
-    const order = await readOrder(orderId)
+    const order = await readOrder(connection, orderId)
     if (order.status === 'paying') return
     if (order.status !== 'reserved' || order.reservedUntil !== reservedUntil) return forget(key)
     if (!isDue && leftMs(order) > 0) return
@@ -64,17 +64,19 @@ export async function keepReservations(parts: AudienceParts, terminal: Unattende
     Date.parse(reservedUntil) - houseClockMs(replica.state.presences, clock.now())
 
   function note(order: Order, names: readonly string[]) {
-    const key = keyspace.order.key(order.orderId)
+    const key = orderKey(order.orderId)
     forget(key)
     kept.set(key, { order, names, stop: clock.after(Math.max(0, leftMs(order)), () => lookLater(key, true)) })
   }
 
   const keys = [...replica.state.reservations.keys()]
   while (keys.length > 0)
-    for (const kv of await Promise.all(keys.splice(0, readAtOnce).map(key => parts.connection.get(key)))) {
-      const decoded = kv && keyspace.order.decode(kv.value)
-      const order = decoded?.ok && decoded.value.status === 'reserved' ? decoded.value : undefined
-      const isOwn = order?.terminalId === terminal.terminalId && order.seller === windowSeller
+    for (const kv of await Promise.all(keys.splice(0, readAtOnce).map(key => connection.get(key)))) {
+      const order = orderIn(kv)
+      const isOwn =
+        order?.status === 'reserved' &&
+        order.terminalId === terminal.terminalId &&
+        order.seller === windowSeller
       const isExtended = order?.steps?.some(({ action }) => action === 'reservation-extended')
       if (isOwn && !isExtended) note(order, order.buyer ? [order.buyer] : [])
     }
@@ -82,7 +84,7 @@ export async function keepReservations(parts: AudienceParts, terminal: Unattende
     for (const key of orders) if (kept.has(key)) lookLater(key, false)
   })
   terminal.selling.onDone(({ order: { orderId, status } }) => {
-    if (status === 'sold' || status === 'released') forget(keyspace.order.key(orderId))
+    if (status === 'sold' || status === 'released') forget(orderKey(orderId))
   })
   signal.addEventListener('abort', () => {
     stopWatching()

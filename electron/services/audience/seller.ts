@@ -1,8 +1,8 @@
 import { languageFor } from '#shared/base/house-languages'
 import { catalogues } from '#shared/languages/all'
 import { settingOf } from '../../replica'
-import type { Approved } from '../selling/unattended'
 import type { Uses } from '../../terminal/uses'
+import type { Approved } from '../selling'
 
 /** Orders and audit records name this in place of a cashier. */
 export const windowSeller = 'self-service'

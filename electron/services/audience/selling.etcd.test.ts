@@ -12,15 +12,14 @@ import { smallHouse } from '../../testing/house'
 import { settingsFor } from '../../testing/printing-till'
 import { held, seats, standing } from '../../testing/terminal'
 import { startUnluckyTerminal, type UnluckyTerminal } from '../../testing/unlucky-terminal'
-import type { AudienceParts } from './parts'
-import { readOrder } from '../orders/service'
 import { openBaskets } from './baskets'
+import type { AudienceParts } from './parts'
 import { clearUp } from './pickup'
 import { Visit } from './visit'
 
 const { eventId } = smallHouse
 const phone = (address: string) => foyer.visitor({ at: 'network', address })
-const left = async () => (await firstOf(foyer.staff.foyer.left())).orders
+const left = async () => (await firstOf(foyer.staff.audienceDesk.left())).orders
 const placesLeft = async () => {
   const item = await firstOf(foyer.staff.events.feed({}))
   return item.kind === 'snapshot' && item.value.events[0]?.left
@@ -190,7 +189,7 @@ it('row 32: a visitor reserves in the network, collects by code only once, and c
   expect([other.hasSlip, foyer.printer.sheets[1]?.code]).toEqual([true, other.code])
   const cancel = () => screen.window.cancel({ codes: [other.code] })
   expect(await refusalOf(cancel())).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'staff-only' })
-  await foyer.staff.foyer.setCancelling({ eventId, isAllowed: true })
+  await foyer.staff.audienceDesk.setCancelling({ eventId, isAllowed: true })
   expect([await cancel(), await cancel()]).toMatchObject([{ status: 'released' }, { status: 'released' }])
   await expect.poll(placesLeft).toBe(39)
 })
@@ -214,7 +213,7 @@ it('knows an order by its number and its card, and slows down a guesser of digit
 
 it('lets nobody hold the house, and frees what a visitor has left behind', async () => {
   const wanted = { ...usualAudienceRules, placesAtMost: 4, reservedAtMost: 4, reserveForMs: 60_000 }
-  await foyer.staff.foyer.setRules({ seen: usualAudienceRules, wanted })
+  await foyer.staff.audienceDesk.setRules({ seen: usualAudienceRules, wanted })
   const [one, twin, second, third] = [
     phone('10.0.0.1'),
     phone('10.0.0.1'),
@@ -249,16 +248,13 @@ it('frees a reservation on time after a restart, before any visitor has come', a
 
 /** The parts of a window that sells at this terminal. It has no devices and no customers. */
 function windowAt({ parts }: UnluckyTerminal) {
-  const some: Partial<AudienceParts> = {
-    ...parts,
-    readOrder: orderId => readOrder(parts.connection, orderId),
-  }
+  const some: Partial<AudienceParts> = parts
   return some as AudienceParts
 }
 
 it('counts a reservation whose answer was lost, and frees it although the first try fails', async () => {
   const wanted = { ...usualAudienceRules, reservedAtMost: 1 }
-  await foyer.staff.foyer.setRules({ seen: usualAudienceRules, wanted })
+  await foyer.staff.audienceDesk.setRules({ seen: usualAudienceRules, wanted })
   await using unlucky = await startUnluckyTerminal(foyer.keys.namespace)
   const timers: (() => void)[] = []
   const after = (_: number, work: () => void) => {

@@ -1,11 +1,11 @@
 import type { ListedEvent, VisitorBasket, VisitorTicket } from '#shared/audience/contract'
 import type { EventSummary, House, HouseChange } from '#shared/events/contract'
-import type { Basket } from '#shared/selling/contract'
-import { type Charges, feeIn, withFeeMinor } from '#shared/selling/charges'
 import type { Event, Price, TicketType } from '#shared/events/event'
-import { canBeTaken, type SlotState, slotState } from '#shared/selling/occupancy'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { feesBorneMinor, paidPricesMinor } from '#shared/orders/order-rules'
+import { type Charges, feeIn, withFeeMinor } from '#shared/selling/charges'
+import type { Basket } from '#shared/selling/contract'
+import { canBeTaken, type SlotState, slotState } from '#shared/selling/occupancy'
 
 /* What visitors get to see of what the counter sees. The contract drops the other fields of rows and tickets. */
 

@@ -1,8 +1,8 @@
 import { bulkhead } from 'cockatiel'
 import type { VisitorProfile, Visit as VisitView } from '#shared/audience/contract'
-import type { Wanted } from '#shared/selling/contract'
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
+import type { Wanted } from '#shared/selling/contract'
 import { toldState } from '../../replica'
 
 /** Where a page of the audience runs. Its host decides that. `address` is that of the visitor's device. */

@@ -1,8 +1,8 @@
-import type { Order } from '#shared/orders/order'
 import { isSameShift } from '#shared/drawers/shift'
+import type { Order } from '#shared/orders/order'
 import { unchanged } from '../../cluster/txn'
-import { joinShift, posted } from '../selling/posting'
 import type { Uses } from '../../terminal/uses'
+import { joinShift, posted } from '../selling'
 
 /**
  * Books a lost sale into its shift again, since its cash is still in that tray. Call it in the book's turn. Nothing is

@@ -1,7 +1,7 @@
 import type { Backup, BackupLoss } from '#shared/backups/contract'
 import { capturedMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
-import type { Connection } from '../../cluster/model'
-import { keyspace } from '../../keyspace'
+import type { Connection, KeyValue } from '../../cluster/model'
+import { allOrders } from '../orders'
 
 /**
  * What a restore would lose: everything the cluster stored after the backup. Compares by revision if the backup was
@@ -12,21 +12,16 @@ export async function lossSince(connection: Connection, backup: Backup | undefin
   const { found, takenAt = '' } = backup ?? {}
   const isLater = (revision: number, at: string) => (found ? revision > found.revision : at > takenAt)
   const loss: BackupLoss = { orders: 0, tickets: 0, money: {}, changed: 0 }
-  for await (const { kvs } of connection.pages(keyspace.order.prefix())) {
-    for (const kv of kvs) {
-      if (found && kv.modRevision <= found.revision) continue
-      const decoded = keyspace.order.decode(kv.value)
-      if (!decoded.ok || decoded.value.status === 'abandoned') continue
-      const order = decoded.value
-      if (!isLater(kv.createRevision, order.startedAt)) {
-        if (isLater(kv.modRevision, order.steps?.at(-1)?.at ?? order.startedAt)) loss.changed++
-        continue
-      }
-      loss.orders++
-      loss.tickets += keptLines(order).length
-      loss.money[order.currency] =
-        (loss.money[order.currency] ?? 0) + capturedMinor(order) - returnedMinor(order)
+  const where = ({ modRevision }: KeyValue) => !found || modRevision > found.revision
+  for await (const { kv, order } of allOrders(connection, { where })) {
+    if (!isLater(kv.createRevision, order.startedAt)) {
+      if (isLater(kv.modRevision, order.steps?.at(-1)?.at ?? order.startedAt)) loss.changed++
+      continue
     }
+    loss.orders++
+    loss.tickets += keptLines(order).length
+    loss.money[order.currency] =
+      (loss.money[order.currency] ?? 0) + capturedMinor(order) - returnedMinor(order)
   }
   return loss
 }

@@ -3,13 +3,14 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { systemClock as clock } from '../../terminal/clock'
+import { begun } from '../../testing/begun'
 import { forgetfulFromNow } from '../../testing/forgetting'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog as log } from '../../testing/log'
 import { cash, newSale } from '../../testing/terminal'
-import { systemClock as clock } from '../../terminal/clock'
 import { journalName } from '../selling/journal'
 import { keepLostSales } from '../selling/journal/lost-sales'
 import { createLostSales } from './lost-sales'
@@ -38,7 +39,7 @@ it('keeps the 2,000 places of a group that was lost, and brings it back with the
 
   const journalPath = join(till.dataDir, journalName)
   const seen = keptInMemory<string>()
-  const keeping = keepLostSales({ ...till, terminalId: till.id, clock, journalPath, seen, log })
+  const keeping = begun(keepLostSales({ ...till, terminalId: till.id, clock, journalPath, seen, log }))
   const taken = () => till.replica.state.houses.get(eventId)?.areas.get('floor')?.claims.counts
   await expect.poll(taken, { timeout: 20_000 }).toMatchObject({ blocked: 2_000, sold: 0 })
   const lostSales = createLostSales({ ...till, terminalId: till.id, clock })
@@ -83,7 +84,7 @@ it.each([true, false])(
     const seen = keptInMemory<string>()
     const { bringBack } = createLostSales({ ...till, terminalId: till.id, clock })
     const stop = recoverLost({ replica: till.replica, terminalId: till.id, bringBack, log })
-    const keeping = keepLostSales({ ...till, terminalId: till.id, clock, journalPath, seen, log })
+    const keeping = begun(keepLostSales({ ...till, terminalId: till.id, clock, journalPath, seen, log }))
     const counts = () => till.replica.state.houses.get(eventId)?.areas.get('floor')?.claims.counts
     await expect.poll(counts).toMatchObject(recovers ? { blocked: 0, sold: 1 } : { blocked: 1, sold: 0 })
     const kv = await house.keys.get(keyspace.order.key(order.orderId))

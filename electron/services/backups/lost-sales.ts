@@ -1,14 +1,15 @@
+import { Refusal, type RefusalData } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines, openCard } from '#shared/orders/order-rules'
-import { Refusal, type RefusalData } from '#shared/contract/refusals'
 import type { KeyValue } from '../../cluster/model'
 import { absent, get, put, unchanged } from '../../cluster/txn'
 import { claimKey, claimsOf, keyspace, purchasesOf, type StoredLostSale } from '../../keyspace'
 import { placeAt, rivalsOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
-import { freeingTxn, keptFor } from '../selling/lost-places'
 import type { Uses } from '../../terminal/uses'
+import { orderKey, putOrder } from '../orders'
+import { freeingTxn, keptFor } from '../selling'
 import { bookedAgain } from './booked-again'
 
 /** What people decide about sales that the cluster has forgotten. */
@@ -89,7 +90,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
       if (others.length > placesAtMost) refuse('group')
       const at = instantOf(clock)
       const settled = { at, by, broughtBack: true }
-      const orderKey = keyspace.order.key(order.orderId)
+      const key = orderKey(order.orderId)
       const action = 'brought-back'
       const { succeeded, results } = await book.inTurn(async () => {
         const booked = await bookedAgain(options, order)
@@ -98,7 +99,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
           ...(booked && { ledger: booked.ledger }),
           compare: [
             ...(booked?.compare ?? []),
-            ...[unchanged(kv.key, kv.modRevision), absent(orderKey)],
+            ...[unchanged(kv.key, kv.modRevision), absent(key)],
             ...others.map(absent),
             ...ticketTypesOf(order),
           ],
@@ -111,13 +112,13 @@ export function createLostSales(options: LostSalesOptions): LostSales {
             // The audit records of the earlier steps were lost with the old cluster.
             const steps = [{ operationId, action, at, by, terminalId, record, shift: booked?.shift }]
             const operations = [...order.operations, operationId]
-            return [put(orderKey, keyspace.order.encode({ ...order, operations, steps }))]
+            return [putOrder({ ...order, operations, steps })]
           },
           failure: others.map(key => get(key)),
           entry: {
             actor: by,
             action,
-            subject: orderKey,
+            subject: key,
             detail: { number, operationId },
             posting: booked?.posting,
           },

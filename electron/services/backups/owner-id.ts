@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
-import type { Backup } from '#shared/backups/contract'
 import { isOfAnotherHouse } from '#shared/backups/backups'
+import type { Backup } from '#shared/backups/contract'
 import type { Connection, Op } from '../../cluster/model'
 import { absent, put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { actions } from '#shared/contract/actions'
 import type { restoredCluster } from '#shared/backups/backups'
 import { id, newId } from '#shared/base/ids'
+import { actions } from '#shared/contract/actions'
 import { settleOwed } from '../../cluster/backup/replace-cluster'
 import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'

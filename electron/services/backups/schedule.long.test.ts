@@ -24,8 +24,8 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog as log } from '../../testing/log'
 import { demandSignIn, root, startSecuredNode } from '../../testing/secured-node'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
-import { type Backups, createBackups } from './service'
 import type { OwnCluster } from './acts'
+import { type Backups, createBackups } from './service'
 
 const house = houseForEachTest({ ownNode: true })
 const minute = 60_000
@@ -70,6 +70,7 @@ async function start(own?: OwnCluster, at?: TestTerminal, checkWithinMs = 60_000
       },
     },
   })
+  backups.schedule.begin()
 }
 
 async function until(found: (state: BackupsState) => unknown): Promise<BackupsState> {

@@ -1,18 +1,19 @@
 import { stat } from 'node:fs/promises'
 import { bulkhead } from 'cockatiel'
-import type { Backup, BackupsState, BackupTask } from '#shared/backups/contract'
-import type { Service } from '#shared/contract/service'
 import { isOfAnotherHouse } from '#shared/backups/backups'
-import { businessDays } from '#shared/base/business-day'
+import type { Backup, BackupsState, BackupTask } from '#shared/backups/contract'
 import type { MissingSales } from '#shared/backups/lost-sale'
+import { businessDays } from '#shared/base/business-day'
 import type { RunBy } from '#shared/cluster/run-by'
 import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
 import type { HealthWatch } from '../../cluster/health'
 import { lostSalesIn, settingOf, type Told, toldState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
+import { type Duty, duty } from '../../terminal/duty'
 import { type ActsOptions, createActs, type OwnCluster, type Way } from './acts'
 import { restoreCommands } from './commands'
 import { listBackups } from './folder'
@@ -33,6 +34,8 @@ export interface Backups
     Service<'backups', 'lossOf' | 'commands' | 'restore'> {
   /** The lost sales, shown to every cashier. */
   readonly missing: Told<MissingSales>
+  /** Takes the backups that are due. */
+  readonly schedule: Duty
   /** Takes and verifies a backup. Also resolves on failure; the state then has the reason. */
   backUp(by: string): Promise<void>
   /** Sets the backup folder; undefined selects the default. */
@@ -41,8 +44,6 @@ export interface Backups
   close(): Promise<void>
 }
 
-/** How often to check whether a backup is due. */
-const lookEveryMs = 10_000
 /** How often to check that the backups are still in their folder. */
 const listEveryMs = 60_000
 /** The delay before a failed backup is retried. */
@@ -71,7 +72,6 @@ export function createBackups(
   let problem: BackupsState['problem']
   if (own?.cluster.undone !== undefined)
     problem = { reason: 'undone', detail: own.cluster.undone, at: instantOf(clock) }
-  let stop = () => {}
   let listedAt = startedAt
 
   const folder = () => wanted ?? defaultFolder
@@ -171,15 +171,17 @@ export function createBackups(
     })
   const backUp = (by: string) => inTurn('backup', by, way => acts.backUp(way, dayOf))
 
-  const next = () => {
-    stop = clock.after(lookEveryMs, async () => {
+  const schedule = duty(options, {
+    name: 'backup-schedule',
+    does: 'look whether a backup is due',
+    everyMs: 10_000,
+    async work() {
       const due = nextAt()
       if (due !== undefined && clock.now() >= due) await backUp(terminalId)
       else if (wanted !== undefined && !task && !problem && clock.now() - listedAt >= listEveryMs)
         await look().catch(fail)
-      if (!closing.signal.aborted) next()
-    })
-  }
+    },
+  })
   /** Runs in the background: a restored cluster may still lack a quorum, or space. */
   const finishRestore = ({ dataDir }: OwnCluster) =>
     void acts.finishRestore(dataDir, closing.signal).catch((error: unknown) => {
@@ -191,7 +193,6 @@ export function createBackups(
     })
   if (own) finishRestore(own)
   look().catch(fail)
-  next()
 
   const find = (name: string): Backup => {
     const backup = backups.find(one => one.name === name)
@@ -203,6 +204,7 @@ export function createBackups(
     ...told,
     ...lostSales,
     missing,
+    schedule,
     backUp,
     async keepIn(next) {
       wanted = next
@@ -232,7 +234,6 @@ export function createBackups(
       }).finally(endTurn)
     },
     async close() {
-      stop()
       stopListening()
       stopWatching()
       stopRecovering()

@@ -1,5 +1,5 @@
-import { isAction } from '#shared/contract/actions'
 import type { CardDesk, OwedToCard } from '#shared/cards/contract'
+import { isAction } from '#shared/contract/actions'
 import type { Order, Payment } from '#shared/orders/order'
 import { cardOf } from './day'
 import { type Entry, isDone, isOwed } from './journal'

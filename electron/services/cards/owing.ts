@@ -1,15 +1,14 @@
 import { isAction, orderActionNames } from '#shared/contract/actions'
-import type { Order } from '#shared/orders/order'
 import { isRefusal } from '#shared/contract/refusals'
-import { keyspace } from '../../keyspace'
+import type { Order } from '#shared/orders/order'
 import { lastRecords } from '../../terminal/last-records'
 import type { Uses } from '../../terminal/uses'
+import { orderIdIn, readOrder } from '../orders'
 import { type CardJournal, isDone, keptMs } from './journal'
 import { backOfPayment, type MoneyBack, moneyBackOf } from './money-back'
 
 interface OwingOptions extends Uses<'book' | 'connection' | 'terminalId' | 'clock'> {
   journal: CardJournal
-  readOrder(orderId: string): Promise<Order>
   onChange(): void
 }
 
@@ -18,7 +17,7 @@ const recordsRead = 200
 
 /** Notes in the journal what cards are to get back, each amount once. It sends nothing to the terminal. */
 export function createOwing(options: OwingOptions) {
-  const { journal, clock, readOrder, onChange } = options
+  const { connection, journal, clock, onChange } = options
 
   /** @returns the ids of the tasks that the journal did not have yet */
   async function owe({ orderId, number, currency }: Order, all: MoneyBack[]): Promise<string[]> {
@@ -55,8 +54,7 @@ export function createOwing(options: OwingOptions) {
       const { operationId } = detail
       const isStep = isAction(action, ...orderActionNames) && typeof operationId === 'string'
       if (!isStep || Date.parse(at) < clock.now() - keptMs) continue
-      const [orderId = ''] = keyspace.order.parts(subject) ?? []
-      const order = await readOrder(orderId).catch(unlessRefused)
+      const order = await readOrder(connection, orderIdIn(subject)).catch(unlessRefused)
       if (order) await Promise.all([disowned(order), booked(order, operationId)])
     }
   }

@@ -1,20 +1,20 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
-import type { CardDesk } from '#shared/cards/contract'
-import type { ProcedureName, Service } from '#shared/contract/service'
 import { cardDeviceOf } from '#shared/cards/card-device'
 import type { CardOutcome, CardTerminalSettings } from '#shared/cards/card-terminal'
-import type { Order } from '#shared/orders/order'
+import type { CardDesk } from '#shared/cards/contract'
+import { Refusal } from '#shared/contract/refusals'
+import type { ProcedureName, Service } from '#shared/contract/service'
 import { openCard } from '#shared/orders/order-rules'
 import { hasReceiptPrinter } from '#shared/paper/till-printers'
-import { Refusal } from '#shared/contract/refusals'
 import { Feed, houseCurrency } from '../../replica'
 import type { Actor } from '../../terminal/book'
-import type { DoneStep } from '../selling/done-step'
+import { hostOf } from '../../terminal/hosted'
 import { houseDay } from '../../terminal/house-day'
 import { editTill } from '../../terminal/till-record'
-import { hostOf } from '../selling/unattended'
 import type { TerminalParts } from '../../terminal/uses'
+import { readOrder } from '../orders'
+import type { DoneStep } from '../selling'
 import { recordDays } from './closed-days'
 import { lastMovedAt, openDayMinor, reversible, withSignOf } from './day'
 import { type Entry, isOwed, openCardJournal } from './journal'
@@ -42,7 +42,6 @@ export interface CardTerminal
 
 export interface CardTerminalOptions extends TerminalParts {
   dataDir: string
-  readOrder(orderId: string): Promise<Order>
   /** Prints a receipt on the till's printer. @returns whether it came out */
   print(lines: readonly string[]): Promise<boolean>
 }
@@ -52,7 +51,7 @@ const pausesMs = [250, 1_000, 2_000, 4_000]
 
 /** Opens the journal of the card terminal's tasks. The terminal itself is not asked before the first task. */
 export async function createCardTerminal(options: CardTerminalOptions): Promise<CardTerminal> {
-  const { replica, terminalId, dataDir, clock, log, readOrder } = options
+  const { connection, replica, terminalId, dataDir, clock, log } = options
   const journal = await openCardJournal(join(dataDir, 'cards.ndjson'), log, () => clock.now())
   const closing = new AbortController()
   const epoch = randomUUID()
@@ -88,7 +87,8 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     onReceipt: receipts.add,
     onDone(entry) {
       const { task, order } = entry
-      if (task.does === 'charge' && order) readOrder(order.orderId).then(owing.disowned).catch(failed)
+      if (task.does === 'charge' && order)
+        readOrder(connection, order.orderId).then(owing.disowned).catch(failed)
       if (task.does === 'close-day') record([entry])
     },
   })
@@ -100,7 +100,7 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
   const desk = new Feed<CardDesk, CardDesk>(() => ({ epoch, revision: changes, value: now() }))
 
   async function chargeOf(orderId: string, paymentId: string) {
-    const order = await readOrder(orderId)
+    const order = await readOrder(connection, orderId)
     const { number, status, currency } = order
     const card = openCard(order)
     // Only the till that asked for a card can know whether it was charged.

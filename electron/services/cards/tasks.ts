@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { CardDesk } from '#shared/cards/contract'
 import type { CardOutcome, CardStatus } from '#shared/cards/card-terminal'
+import type { CardDesk } from '#shared/cards/contract'
 import type { Driver, Listener } from './driver'
 import type { CardJournal, Entry } from './journal'
 

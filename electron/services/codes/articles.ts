@@ -1,6 +1,6 @@
 import { type Article, goodsLimits } from '#shared/codes/goods-contract'
-import type { Service } from '#shared/contract/service'
 import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
 import { keyspace } from '../../keyspace'
 import { type EditOptions, editRecord } from '../../terminal/edit-record'
 

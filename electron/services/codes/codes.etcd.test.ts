@@ -1,13 +1,13 @@
 import { beforeAll, beforeEach, expect, it } from 'vitest'
-import type { VoucherSettings } from '#shared/codes/contract'
 import { newId } from '#shared/base/ids'
+import type { VoucherSettings } from '#shared/codes/contract'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import type { TestCluster } from '../../testing/cluster'
-import { workerCluster } from '../../testing/worker-cluster'
 import { createBook } from '../../terminal/book'
 import { systemClock } from '../../terminal/clock'
+import type { TestCluster } from '../../testing/cluster'
+import { workerCluster } from '../../testing/worker-cluster'
 import { type Codes, createCodes } from './service'
 
 let cluster: TestCluster

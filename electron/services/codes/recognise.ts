@@ -1,5 +1,5 @@
-import type { KnownCode } from '#shared/codes/contract'
 import { nameId } from '#shared/base/ids'
+import type { KnownCode } from '#shared/codes/contract'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 import { storedCode } from './stored-code'

@@ -1,15 +1,15 @@
-import type { VoucherSettings } from '#shared/codes/contract'
-import type { Input, Service } from '#shared/contract/service'
 import { joined } from '#shared/base/folded'
+import type { VoucherSettings } from '#shared/codes/contract'
 import { Refusal } from '#shared/contract/refusals'
+import type { Input, Service } from '#shared/contract/service'
 import type { Compare, Connection } from '../../cluster/model'
 import { type Decoded, keyspace, prefixEnd } from '../../keyspace'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { type EditOptions, editRecord, found } from '../../terminal/edit-record'
-import { isBlank, type StoredGift } from './gift-card'
-import { allCodes, type CodeKind, storedCode } from './stored-code'
 import { createArticles } from './articles'
+import { isBlank, type StoredGift } from './gift-card'
 import { type RecogniseOptions, recognise } from './recognise'
+import { allCodes, type CodeKind, storedCode } from './stored-code'
 
 /**
  * Vouchers and gift cards, as a manager makes them. Selling spends them. A step sent again with its `operationId` is

@@ -1,6 +1,6 @@
 import { validate as isGenerated } from 'uuid'
-import type { BuyerName } from '#shared/orders/find-orders'
 import { searchText, seeker, typedWords } from '#shared/base/folded'
+import type { BuyerName } from '#shared/orders/find-orders'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'

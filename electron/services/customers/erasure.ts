@@ -1,10 +1,10 @@
 import { validate as isGenerated } from 'uuid'
-import type { Erasure } from '#shared/customers/records-contract'
-import type { Service } from '#shared/contract/service'
 import { newId } from '#shared/base/ids'
-import type { Order } from '#shared/orders/order'
-import { noName, usualRetention } from '#shared/customers/profile'
 import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import { noName, usualRetention } from '#shared/customers/profile'
+import type { Erasure } from '#shared/customers/records-contract'
+import type { Order } from '#shared/orders/order'
 import type { Compare, Connection, Op } from '../../cluster/model'
 import { put, remove } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'
@@ -31,7 +31,7 @@ import {
 } from './records'
 
 /** A customer's rights to see their data, and to have them deleted. */
-export type Rights = Service<'people', 'exportOf' | 'erasureOf' | 'erase'>
+export type Rights = Service<'customerRecords', 'exportOf' | 'erasureOf' | 'erase'>
 
 export async function momentOf({ connection, clock }: Parts): Promise<Moment> {
   const { retention } = keyspace.config

@@ -3,6 +3,7 @@ import type { Connection, KeyValue } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
+import { readOrders } from '../orders'
 import type { Parts } from './options'
 import { allUnder } from './personal-keys'
 import { livingPerson, personOf, withDoubles } from './records'
@@ -44,13 +45,10 @@ async function keysOf(
 /** The orders of these buyers, the newest first. @throws Refusal `UNREADABLE` */
 export async function ordersOf(connection: Connection, usernames: readonly string[]): Promise<OrderRecord[]> {
   const index = await keysOf(connection, keyspace.purchase, usernames)
-  const keys = [...new Set(index.map(kv => keyspace.order.key(keyspace.purchase.read(kv).orderId)))]
-  const records: OrderRecord[] = []
-  for (let from = 0; from < keys.length; from += readAtOnce)
-    for (const kv of await Promise.all(keys.slice(from, from + readAtOnce).map(key => connection.get(key)))) {
-      const order = kv && keyspace.order.read(kv)
-      if (kv && order && order.status !== 'abandoned') records.push({ kv, order })
-    }
+  const records = await readOrders(
+    connection,
+    index.map(kv => keyspace.purchase.read(kv).orderId),
+  )
   return records.sort((one, other) => other.order.startedAt.localeCompare(one.order.startedAt))
 }
 

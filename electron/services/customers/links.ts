@@ -1,5 +1,5 @@
-import type { Service } from '#shared/contract/service'
 import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
 import { found } from '../../terminal/edit-record'
 import type { Parts } from './options'
 import {
@@ -16,7 +16,7 @@ import {
 } from './records'
 
 /** Households and merges. Both ends of a link name each other, and one transaction writes both. */
-export type Links = Service<'people', 'joinHousehold' | 'leaveHousehold' | 'merge' | 'split'>
+export type Links = Service<'customerRecords', 'joinHousehold' | 'leaveHousehold' | 'merge' | 'split'>
 
 function requireFew(records: readonly PersonRecord[]): void {
   if (records.length > linkedAtMost) throw new Refusal('TOO_MANY_LINKED', { most: linkedAtMost })

@@ -1,11 +1,12 @@
+import { invoiceKeptUntil, noName, type Retention } from '#shared/customers/profile'
 import { noPostalCode } from '#shared/orders/invoice'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, openCard } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
-import { invoiceKeptUntil, noName, type Retention } from '#shared/customers/profile'
 import type { Connection, KeyValue, Op } from '../../cluster/model'
 import { packed, put, remove } from '../../cluster/txn'
 import { keyspace, purchasesOf } from '../../keyspace'
+import { allOrders, isOfLaterRelease, putOrder } from '../orders'
 import type { OrderRecord } from './history'
 import { mailAbout, removal } from './personal-keys'
 import { asRead } from './records'
@@ -52,10 +53,9 @@ export async function makeNameless(
   moment: Moment,
   buyer = order.buyer,
 ): Promise<boolean> {
-  keyspace.order.edit(kv)
   const after = { ...nameless(order, moment), buyer }
   const mail = await mailAbout(connection, order.orderId)
-  const success: Op[] = [put(kv.key, keyspace.order.encode(after)), ...mail.flatMap(removal)]
+  const success: Op[] = [putOrder(after, kv), ...mail.flatMap(removal)]
   if (buyer !== order.buyer)
     success.push(
       ...[...purchasesOf(order).keys()].map(key => remove(key)),
@@ -69,14 +69,11 @@ export async function makeNameless(
 
 /** The orders without a customer record that have a name typed on them. It reads all orders, and parses only these. */
 export async function* withTypedNames(connection: Connection): AsyncGenerator<OrderRecord> {
-  const mayHaveName = ({ value }: KeyValue) => /"(customerName|customerPhone|note|invoice)":/.test(value)
-  for await (const { kvs } of connection.pages(keyspace.order.prefix()))
-    for (const kv of kvs.filter(mayHaveName)) {
-      const decoded = keyspace.order.decode(kv.value)
-      if (!decoded.ok || decoded.readOnly || decoded.value.status === 'abandoned') continue
-      const order = decoded.value
-      if (order.buyer === undefined && order.erasedAt === undefined) yield { kv, order }
-    }
+  const where = ({ value }: KeyValue) => /"(customerName|customerPhone|note|invoice)":/.test(value)
+  for await (const record of allOrders(connection, { where })) {
+    const { buyer, erasedAt } = record.order
+    if (buyer === undefined && erasedAt === undefined && !isOfLaterRelease(record)) yield record
+  }
 }
 
 /** Tells the reporting copies and the backups that they must forget what was deleted. */

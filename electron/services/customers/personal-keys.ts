@@ -1,6 +1,6 @@
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
 import { remove } from '../../cluster/txn'
-import { keyspace, outboxKey, prefixEnd } from '../../keyspace'
+import { allKinds, keyspace, outboxKey, prefixEnd } from '../../keyspace'
 
 /** Every key under `prefix`, or those that `fits` chooses. */
 export async function allUnder(
@@ -13,11 +13,8 @@ export async function allUnder(
   return all
 }
 
-/**
- * The kinds of keys that belong to a customer, beside their record and their orders. An export has these keys, and an
- * erasure deletes them. Every new kind that names a customer joins this list; its keys begin with the username.
- */
-const personalKinds = [keyspace.favourite, keyspace.notification, keyspace.inbox, keyspace.mail]
+/** The kinds of keys that belong to a customer, beside their record and their orders. */
+const personalKinds = allKinds.filter(({ traits }) => traits.person === 'in-key')
 
 const personalPrefixes = (usernames: readonly string[]) =>
   usernames.flatMap(username => personalKinds.map(kind => kind.prefix(username)))

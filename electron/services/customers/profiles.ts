@@ -1,7 +1,7 @@
-import type { PersonFields } from '#shared/customers/records-contract'
+import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { Profile } from '#shared/customers/profile'
-import { Refusal } from '#shared/contract/refusals'
+import type { PersonFields } from '#shared/customers/records-contract'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, type User } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
@@ -22,7 +22,7 @@ import {
 } from './records'
 
 /** Reads and edits one customer, without the directory. */
-export interface Profiles extends Service<'people', 'read' | 'change' | 'setConsent'> {
+export interface Profiles extends Service<'customerRecords', 'read' | 'change' | 'setConsent'> {
   /** It has the staff's `notes`. @throws Refusal `NOT_FOUND`, also for somebody who was erased */
   profile(username: string): Promise<Profile>
   /** Makes a customer the organiser of a presenter, or with `undefined` an ordinary customer again. */

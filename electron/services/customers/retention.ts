@@ -1,11 +1,12 @@
 import type { Service } from '#shared/contract/service'
-import type { Order } from '#shared/orders/order'
 import { invoiceKeptUntil } from '#shared/customers/profile'
+import type { Order } from '#shared/orders/order'
 import { ClusterFailure } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
 import { editRecord, editTries } from '../../terminal/edit-record'
+import { readOrders } from '../orders'
 import { dossierOf, erasureOf } from './dossier'
 import { eraseAsRead, momentOf } from './erasure'
 import { withDatesNow } from './history'
@@ -15,7 +16,7 @@ import type { Parts } from './options'
 import { asRead, changed, type PersonRecord, recordOf } from './records'
 
 /** Lets names go by themselves. */
-export interface Retaining extends Service<'people', 'retention' | 'setRetention'> {
+export interface Retaining extends Service<'customerRecords', 'retention' | 'setRetention'> {
   /**
    * Erases what is due, unless a till has looked already today. Each write compares what was read, so nobody is erased
    * twice, and nobody who has come back meanwhile.
@@ -67,15 +68,8 @@ export function createRetention(parts: Parts): Retaining {
   }
 
   async function forgetAddress({ key, orderId }: { key: string; orderId: string }, moment: Moment) {
-    const kv = await connection.get(keyspace.order.key(orderId))
-    const order = kv && keyspace.order.read(kv)
-    if (
-      kv &&
-      order &&
-      order.status !== 'abandoned' &&
-      !(await makeNameless(connection, { kv, order }, moment))
-    )
-      return
+    const [record] = await readOrders(connection, [orderId])
+    if (record && !(await makeNameless(connection, record, moment))) return
     await connection.txn({ compare: [], success: [remove(key), erasedMark(moment.at)] })
   }
 

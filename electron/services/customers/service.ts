@@ -1,5 +1,5 @@
-import type { BuyerName } from '#shared/orders/find-orders'
 import type { Service } from '#shared/contract/service'
+import type { BuyerName } from '#shared/orders/find-orders'
 import { keyspace } from '../../keyspace'
 import { type Accounts, createAccounts } from './accounts'
 import { type Directory, openDirectory } from './directory'
@@ -22,7 +22,7 @@ export interface Customers
     Links,
     Rights,
     Retaining,
-    Service<'people', 'list'>,
+    Service<'customerRecords', 'list'>,
     Service<'customers', 'likelyDoubles'> {
   /** By the beginnings of the words of name, e-mail, telephone number or username. */
   find(text: string, limit: number): Promise<BuyerName[]>

@@ -1,6 +1,6 @@
-import type { Wanted } from '#shared/selling/contract'
 import { type TicketType, whyNotOnSale } from '#shared/events/event'
 import { isForOne } from '#shared/events/price-terms'
+import type { Wanted } from '#shared/selling/contract'
 import { freeSlots, type HouseState, type ReplicaState, summarise, venueOf } from '../../replica'
 
 const partySizes = [1, 2, 2, 2, 3, 4]

@@ -1,5 +1,5 @@
 import type { Service } from '#shared/contract/service'
-import type { Unattended } from '../selling/unattended'
+import type { Unattended } from '../selling'
 
 export const cashier = { username: 'second.cashier', name: 'Róisín Furlong', role: 'cashier' } as const
 

@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { keyspace } from '../../keyspace'
 import { settingOf } from '../../replica'
 import type { StatusBoard } from '../../terminal/status'
-import type { Enrolled } from '../../app/join-cluster'
+import type { TerminalParts } from '../../terminal/uses'
 
 /** A fixed seed makes the demonstration house the same everywhere, except for its dates. */
 const seed = 1
@@ -12,7 +12,7 @@ const seed = 1
  * @throws Refusal `ALREADY_SET_UP` when the cluster has data of its own.
  */
 export async function fillWithDemo(
-  { connection, replica, clock, log }: Enrolled,
+  { connection, replica, clock, log }: TerminalParts,
   status: StatusBoard,
 ): Promise<number> {
   if (settingOf(replica.state, 'demo')?.users.length) return 0

@@ -1,6 +1,6 @@
-import type { SecondCashierState, StoppedBecause } from '#shared/demonstration/contract'
-import type { Service } from '#shared/contract/service'
 import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import type { SecondCashierState, StoppedBecause } from '#shared/demonstration/contract'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace } from '../../keyspace'
 import { settingOf, type Told, toldState } from '../../replica'

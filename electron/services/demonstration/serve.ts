@@ -1,5 +1,5 @@
-import { coinOf, inCoins } from '#shared/selling/cash'
 import { newId } from '#shared/base/ids'
+import { coinOf, inCoins } from '#shared/selling/cash'
 import { houseCharges } from '../../replica'
 import type { Customer } from './customer'
 import { cashier, type Desk } from './desk'

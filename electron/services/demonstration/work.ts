@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { SecondCashierState, StoppedBecause } from '#shared/demonstration/contract'
 import { Refusal } from '#shared/contract/refusals'
+import type { SecondCashierState, StoppedBecause } from '#shared/demonstration/contract'
 import { ClusterFailure } from '../../cluster/model'
 import { untilAnswered } from '../../cluster/until-answered'
 import { nextCustomer } from './customer'

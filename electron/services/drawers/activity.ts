@@ -1,7 +1,7 @@
 import type { Activity, Interim } from '#shared/drawers/contract'
-import { sum } from '#shared/orders/worth'
 import { amountOf } from '#shared/drawers/figures'
 import type { ShiftRecords } from '#shared/drawers/report'
+import { sum } from '#shared/orders/worth'
 
 const salesShown = 8
 

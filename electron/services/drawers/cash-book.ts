@@ -1,7 +1,7 @@
-import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { Refusal } from '#shared/contract/refusals'
 import type { Movement } from '#shared/drawers/movement'
 import { type Drawer, markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
-import { Refusal } from '#shared/contract/refusals'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Ledger, Series } from '../../keyspace'
 
 /** Who does a step, where and when. */

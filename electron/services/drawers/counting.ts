@@ -1,17 +1,18 @@
-import type { CountResult, Interim, ToCount } from '#shared/drawers/contract'
-import type { Input, Service } from '#shared/contract/service'
 import { cardDeviceOf } from '#shared/cards/card-device'
-import { openCard } from '#shared/orders/order-rules'
-import { mayCall } from '#shared/users/roles'
-import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { Refusal } from '#shared/contract/refusals'
+import type { Input, Service } from '#shared/contract/service'
 import { causesOf } from '#shared/drawers/causes'
+import type { CountResult, Interim, ToCount } from '#shared/drawers/contract'
 import { amountOf } from '#shared/drawers/figures'
 import { blinded, differenceMinor, reportOf } from '#shared/drawers/report'
 import { type Count, markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
-import { Refusal } from '#shared/contract/refusals'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { openCard } from '#shared/orders/order-rules'
+import { mayCall } from '#shared/users/roles'
 import { drawerKey, keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import { found } from '../../terminal/edit-record'
+import { readOrders } from '../orders'
 import { activityOf } from './activity'
 import { carryOut } from './carry-out'
 import { labelsOf } from './labels'
@@ -78,10 +79,8 @@ export function createCounting(options: DrawerOptions): Counting {
   async function openPaymentsAt(till: string): Promise<ToCount['openPayments']> {
     const ledger = await connection.get(keyspace.ledger.key(till))
     const asked = (ledger && keyspace.ledger.read(ledger).asked) ?? []
-    const kvs = await Promise.all(asked.map(orderId => connection.get(keyspace.order.key(orderId))))
-    return kvs.flatMap(kv => {
-      const order = kv && keyspace.order.read(kv)
-      const card = order && order.status !== 'abandoned' && openCard(order)
+    return (await readOrders(connection, asked)).flatMap(({ order }) => {
+      const card = openCard(order)
       if (!card || card.askedAt !== till) return []
       const { orderId, number, currency } = order
       return [{ orderId, number, currency, terminalId: till, amountMinor: card.amountMinor }]

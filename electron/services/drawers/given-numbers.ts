@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import { highest, type LastNumbers, noNumbers } from '#shared/drawers/last-numbers'
 import { put, unchanged } from '../../cluster/txn'
-import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace, noSeries, seriesKey } from '../../keyspace'
+import { keptOf } from '../../replica'
+import { type Duty, duty } from '../../terminal/duty'
 import type { Kept } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 
@@ -20,8 +21,8 @@ export interface GivenNumbers {
    * @throws ClusterFailure
    */
   skipLost(): Promise<void>
-  /** Notes what other tills give, and skips what is lost. Call it once the book knows the till's journal. */
-  follow(): { close(): Promise<void> }
+  /** Notes what other tills give, and skips what is lost. It must begin after the book knows the till's journal. */
+  follow(): Duty
 }
 
 const isAhead = (one: LastNumbers, other: LastNumbers) =>
@@ -56,28 +57,26 @@ export async function openGivenNumbers(options: TerminalParts, kept: Kept<LastNu
       }
     },
     follow() {
-      const closing = new AbortController()
-      const { signal } = closing
-      let turn = Promise.resolve()
-      const look = () => {
-        const series = replica.state.series.get(seriesKey) ?? noNumbers
-        void given.note(series)
-        if (!isAhead(known, series)) return
-        turn = turn
-          .then(() => untilAnswered(given.skipLost, { signal, evenRefused: true }))
-          .catch((err: unknown) => (signal.aborted ? undefined : failed('could not skip lost numbers')(err)))
-      }
-      look()
-      const stopListening = replica.onChange(({ anew, drawers }) => {
-        if (anew || drawers) look()
-      })
-      return {
-        close() {
+      const stopListening = replica.onChange(
+        ({ anew, kinds }) => (anew || kinds.has(keyspace.series.name)) && following.soon(),
+      )
+      const following = duty(options, {
+        name: 'numbers',
+        does: 'skip lost numbers',
+        everyMs: Number.POSITIVE_INFINITY,
+        againMs: 500,
+        atOnce: true,
+        async work() {
+          const series = keptOf(replica.state, keyspace.series).get(seriesKey) ?? noNumbers
+          void given.note(series)
+          if (isAhead(known, series)) await given.skipLost()
+        },
+        onClose() {
           stopListening()
-          closing.abort()
           return written
         },
-      }
+      })
+      return following
     },
   }
   return given

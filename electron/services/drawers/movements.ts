@@ -1,5 +1,5 @@
+import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
-import { mayCall } from '#shared/users/roles'
 import {
   isAboveCashOutLimit,
   isReversible,
@@ -10,7 +10,7 @@ import {
 } from '#shared/drawers/movement'
 import { reportOf } from '#shared/drawers/report'
 import { type Drawer, safe, tillOf } from '#shared/drawers/shift'
-import { Refusal } from '#shared/contract/refusals'
+import { mayCall } from '#shared/users/roles'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { aloneKey, closingKey, drawerKey, keyspace, levels } from '../../keyspace'

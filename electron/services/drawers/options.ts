@@ -1,6 +1,6 @@
 import type { Role } from '#shared/users/roles'
-import type { DrawerDone } from './drawer-done'
 import type { TerminalParts } from '../../terminal/uses'
+import type { DrawerDone } from './drawer-done'
 import type { GivenNumbers } from './given-numbers'
 
 export interface DrawerOptions extends TerminalParts {

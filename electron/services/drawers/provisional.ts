@@ -1,6 +1,6 @@
+import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { ProvisionalCount } from '#shared/drawers/contract'
 import { markOf } from '#shared/drawers/shift'
-import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { untilAnswered } from '../../cluster/until-answered'
 import { drawerKey } from '../../keyspace'
 import type { Kept } from '../../terminal/kept'

@@ -5,6 +5,7 @@ import type { Shift, Stint } from '#shared/drawers/shift'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { type Aggregate, type AuditRecord, keyspace, prefixEnd } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
+import { orderIdIn } from '../orders'
 
 /** How many keys one request reads. */
 const pageSize = 2_000
@@ -77,7 +78,7 @@ export async function readRange(connection: Connection, from: string, to: string
 }
 
 function postedIn({ posting, terminalId, actor, subject, detail, hash, action, at }: AuditRecord): Posted[] {
-  const [orderId = ''] = keyspace.order.parts(subject) ?? []
+  const orderId = orderIdIn(subject)
   return posting
     ? [{ posting, terminalId, actor, orderId, orderNumber: String(detail.number), hash, action, at }]
     : []

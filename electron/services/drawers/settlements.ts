@@ -1,8 +1,15 @@
+import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { highest } from '#shared/drawers/last-numbers'
-import { type Draft, draftOf, hasNews, lineOf, markOfPaper, type Settlement } from '#shared/drawers/settlement'
+import {
+  type Draft,
+  draftOf,
+  hasNews,
+  lineOf,
+  markOfPaper,
+  type Settlement,
+} from '#shared/drawers/settlement'
 import { safe } from '#shared/drawers/shift'
-import { Refusal } from '#shared/contract/refusals'
 import { put } from '../../cluster/txn'
 import { keyspace, prefixEnd, seriesKey, settlementKey } from '../../keyspace'
 import { chainHash } from '../../keyspace/audit-chain'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Input } from '#shared/contract/service'
-import { newId } from '#shared/base/ids'
 import { markOf, usualRules } from '#shared/drawers/shift'
 import { put, remove } from '../../cluster/txn'
 import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'

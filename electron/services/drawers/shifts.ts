@@ -1,10 +1,10 @@
-import type { Service } from '#shared/contract/service'
-import { mayCall } from '#shared/users/roles'
-import { markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import { Refusal } from '#shared/contract/refusals'
-import type { DrawerDone } from './drawer-done'
+import type { Service } from '#shared/contract/service'
+import { markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
+import { mayCall } from '#shared/users/roles'
 import { carryOut } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
+import type { DrawerDone } from './drawer-done'
 import type { DrawerOptions, Staff } from './options'
 
 /** Opens shifts, and moves their trays into tills and out of them. */

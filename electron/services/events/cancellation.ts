@@ -1,9 +1,9 @@
-import type { Event } from '#shared/events/event'
 import { isRefusal } from '#shared/contract/refusals'
+import type { Event } from '#shared/events/event'
 import type { KeyValue, Op } from '../../cluster/model'
-import { ClusterFailure } from '../../cluster/model'
 import { packed, put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, slotPart } from '../../keyspace'
+import { type Duty, duty } from '../../terminal/duty'
 import { editTries } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 
@@ -13,28 +13,21 @@ export type RefundEvent = (
   step: { orderId: string; operationId: string; eventId: string },
 ) => Promise<unknown>
 
-/** Completes cancellations: frees baskets, refunds order by order, and marks the cancellation as done. */
-export interface Cancellations {
-  /** Goes on with every cancellation that is this terminal's, or whose terminal is gone. */
-  look(): Promise<void>
+/**
+ * Completes every cancellation that is this terminal's, or whose terminal is gone: frees baskets, refunds order by
+ * order, and marks the cancellation as done.
+ */
+export interface Cancellations extends Duty {
   /** Frees every basket that has a place of this event, including its other places. */
   freeBaskets(eventId: string): Promise<void>
-  close(): void
 }
 
-/** How often a terminal looks for cancellations to go on with; drawn anew each time. */
-const lookEveryMs = { least: 2_000, most: 5_000 }
-
 interface CancellationsOptions extends TerminalParts {
-  random: () => number
   refundEvent: RefundEvent
 }
 
 export function createCancellations(options: CancellationsOptions): Cancellations {
-  const { connection, replica, terminalId, clock, random, refundEvent, log } = options
-  let running: Promise<void> | undefined
-  let closed = false
-  let stop = () => {}
+  const { connection, replica, terminalId, refundEvent, log } = options
 
   /** Repeats until a scan finds no basket with places of the event: a basket that moves meanwhile gets a new key. */
   const freeBaskets = async (eventId: string) => {
@@ -45,15 +38,15 @@ export function createCancellations(options: CancellationsOptions): Cancellation
     }
   }
 
-  const goOn = async ({
-    eventId,
-    cancellation,
-  }: Event & { cancellation: { operationId: string; by: string } }) => {
+  const goOn = async (
+    { eventId, cancellation }: Event & { cancellation: { operationId: string; by: string } },
+    signal: AbortSignal,
+  ) => {
     await freeBaskets(eventId)
     const by = { username: cancellation.by, name: cancellation.by }
     let refunded = 0
     for (const orderId of await ordersOf(options, eventId)) {
-      if (closed) return
+      if (signal.aborted) return
       try {
         await refundEvent(by, { orderId, eventId, operationId: `${cancellation.operationId}.${orderId}` })
         refunded++
@@ -78,52 +71,26 @@ export function createCancellations(options: CancellationsOptions): Cancellation
   const isOurs = (one: { terminalId: string }) =>
     one.terminalId === terminalId || !replica.state.presences.has(one.terminalId)
 
-  const look = async () => {
+  async function work(signal: AbortSignal) {
     for (const { event } of replica.state.houses.values()) {
       const { cancellation } = event?.value ?? {}
-      if (!event || !cancellation || cancellation.done || !isOurs(cancellation)) continue
-      try {
-        await goOn({ ...event.value, cancellation })
-      } catch (error) {
-        if (!(error instanceof ClusterFailure) && !isRefusal(error)) throw error
-        log.info(
-          { 'event.action': 'event-refund-stopped', err: error },
-          'stopped refunding a cancelled event; will continue',
-        )
-      }
+      if (event && cancellation && !cancellation.done && isOurs(cancellation))
+        await goOn({ ...event.value, cancellation }, signal).catch((error: unknown) => {
+          // One event that cannot be finished must not hold up the others.
+          if (!isRefusal(error)) throw error
+          log.info(
+            { 'event.action': 'event-refund-stopped', err: error },
+            'stopped refunding a cancelled event; will continue',
+          )
+        })
     }
   }
 
-  const next = () => {
-    const { least, most } = lookEveryMs
-    stop = clock.after(least + random() * (most - least), () => {
-      cancellations
-        .look()
-        .catch((error: unknown) => {
-          log.error(
-            { 'event.action': 'cancellation-failed', err: error },
-            'could not look for cancelled events; will try again',
-          )
-        })
-        .finally(() => closed || next())
-    })
-  }
-
-  const cancellations: Cancellations = {
+  const everyMs = { least: 2_000, most: 5_000 }
+  return {
+    ...duty(options, { name: 'cancellation', does: 'refund a cancelled event', everyMs, work }),
     freeBaskets,
-    look() {
-      running ??= look().finally(() => {
-        running = undefined
-      })
-      return running
-    },
-    close() {
-      closed = true
-      stop()
-    },
   }
-  next()
-  return cancellations
 }
 
 async function finish(options: CancellationsOptions, eventId: string, operationId: string) {

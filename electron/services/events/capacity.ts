@@ -1,7 +1,7 @@
+import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import type { Area } from '#shared/events/event'
 import { slotState } from '#shared/selling/occupancy'
-import { Refusal } from '#shared/contract/refusals'
 import type { Connection } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { claimKey, keyspace, prefixEnd } from '../../keyspace'

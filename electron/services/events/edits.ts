@@ -1,5 +1,5 @@
-import { type Event, type TicketType, ticketTypesAtMost } from '#shared/events/event'
 import { Refusal } from '#shared/contract/refusals'
+import { type Event, type TicketType, ticketTypesAtMost } from '#shared/events/event'
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'

@@ -5,11 +5,11 @@ import { auditKeyspace } from '../../audit/audit-keyspace'
 import { ClusterFailure } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, slotPart } from '../../keyspace'
+import { systemClock } from '../../terminal/clock'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../../terminal/clock'
 import { createCancellations } from './cancellation'
 import { readTypes } from './edits'
 
@@ -329,7 +329,6 @@ describe('a cancelled event', () => {
       terminalId: 'T01',
       clock: systemClock,
       book: north.book,
-      random: () => 1,
       log: quietLog,
       async refundEvent(who, step) {
         // Done, and its answer never heard: what a crash in the middle leaves behind.
@@ -337,7 +336,7 @@ describe('a cancelled event', () => {
         await north.selling.refundEvent(who, step)
       },
     })
-    north.events.close()
+    north.events.cancellations.close()
     const kv = await house.keys.get(keyspace.event.key(eventId))
     const event = keyspace.event.read(kv ?? never())
     const operationId = newId()

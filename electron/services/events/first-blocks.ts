@@ -1,15 +1,15 @@
-import { blockedAtOnce } from '#shared/selling/block'
-import type { Event } from '#shared/events/event'
 import { Refusal } from '#shared/contract/refusals'
+import type { Event } from '#shared/events/event'
+import { blockedAtOnce } from '#shared/selling/block'
 import type { Connection, Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { type Claim, claimKey, keyspace } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
 import { found } from '../../terminal/edit-record'
-import { heldBack } from './seated-area'
 import type { Uses } from '../../terminal/uses'
 import { houseBlockIn } from './claimed'
 import type { MadeArea } from './new-areas'
+import { heldBack } from './seated-area'
 
 type BlocksByArea = Map<string, Map<number, Claim>>
 

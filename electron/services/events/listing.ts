@@ -1,5 +1,5 @@
-import type { ManagedEvent } from '#shared/events/make-events'
 import { isListed } from '#shared/events/event'
+import type { ManagedEvent } from '#shared/events/make-events'
 import { eventRow, type ReplicaState } from '../../replica'
 
 /** One page of drafts (the next first) or of past events (the latest first). */

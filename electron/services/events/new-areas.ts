@@ -1,13 +1,13 @@
-import type { NewArea } from '#shared/events/make-events'
-import type { Area, Event, PlanVersionId, TicketType } from '#shared/events/event'
-import type { Section } from '#shared/halls/venue'
 import { Refusal } from '#shared/contract/refusals'
+import type { Area, Event, PlanVersionId, TicketType } from '#shared/events/event'
+import type { NewArea } from '#shared/events/make-events'
+import type { Section } from '#shared/halls/venue'
 import type { Compare, Connection } from '../../cluster/model'
 import { present, unchanged } from '../../cluster/txn'
 import { keyspace, planKey } from '../../keyspace'
 import { found } from '../../terminal/edit-record'
-import { seatedArea } from './seated-area'
 import type { Uses } from '../../terminal/uses'
+import { seatedArea } from './seated-area'
 
 /** An area as it is stored. A seated area comes with its section. */
 export interface MadeArea {

@@ -1,6 +1,6 @@
+import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { type Event, type TicketType, ticketTypesAtMost } from '#shared/events/event'
-import { Refusal } from '#shared/contract/refusals'
 import type { KeyValue } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'

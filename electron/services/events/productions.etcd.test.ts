@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
 import type { PlanVersionId } from '#shared/events/event'
 import { detailsOf } from '#shared/events/event-details'
-import { newId } from '#shared/base/ids'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { keyspace } from '../../keyspace'
+import { systemClock } from '../../terminal/clock'
 import { publishPlan } from '../../testing/halls'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { adultPrice, frontTicket, inDays, newPerformance, seatOf } from '../../testing/performances'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../../terminal/clock'
 
 const house = houseForEachTest()
 const by = { username: 'marta' }

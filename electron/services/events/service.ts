@@ -1,6 +1,6 @@
-import type { Input, ProcedureName, Service } from '#shared/contract/service'
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
+import type { Input, ProcedureName, Service } from '#shared/contract/service'
 import { keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import { found } from '../../terminal/edit-record'
@@ -19,17 +19,15 @@ type ReadFromReplica = 'feed' | 'programme' | 'house' | 'search' | 'list' | 'cho
 /** Creates and edits events while selling goes on. No hold can miss an edit. */
 export interface Events extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {
   readonly cancellations: Cancellations
-  close(): void
 }
 
 interface EventsOptions extends TerminalParts {
-  random?: () => number
   refundEvent: RefundEvent
 }
 
 export function createEvents(options: EventsOptions): Events {
-  const { connection, replica, terminalId, clock, book, log, random = Math.random } = options
-  const cancellations = createCancellations({ ...options, random })
+  const { connection, replica, terminalId, clock, book } = options
+  const cancellations = createCancellations(options)
 
   return {
     cancellations,
@@ -103,20 +101,10 @@ export function createEvents(options: EventsOptions): Events {
       })
       await cancellations.freeBaskets(eventId)
       const kv = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
-      // The refunds take time, so they run in the background.
-      replica
-        .reached(kv.modRevision)
-        .then(() => cancellations.look())
-        .catch((error: unknown) => {
-          log.error(
-            { 'event.action': 'cancellation-failed', err: error },
-            'could not continue with a cancelled event; will try again',
-          )
-        })
+      // The refunds take time, so they run in the background. If the replica fails, the duty's next look begins them.
+      replica.reached(kv.modRevision).then(cancellations.look, () => {})
       return cancelled
     },
-
-    close: () => cancellations.close(),
   }
 }
 

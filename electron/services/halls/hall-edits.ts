@@ -1,5 +1,5 @@
-import type { Service } from '#shared/contract/service'
 import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
 import type { Hall } from '#shared/halls/halls'
 import { removePrefix } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { PlanVersionId } from '#shared/events/event'
-import { newId } from '#shared/base/ids'
 import { unpackPlan } from '#shared/halls/packed'
 import type { HallPlan } from '#shared/halls/plan'
 import { savePlan } from '#shared/halls/save-plan'

@@ -1,8 +1,8 @@
-import type { HallList, HallRow } from '#shared/halls/contract'
 import { type Event, isListed, type PlanVersionId } from '#shared/events/event'
-import type { Section } from '#shared/halls/venue'
+import type { HallList, HallRow } from '#shared/halls/contract'
 import type { Hall } from '#shared/halls/halls'
 import { seatCountOf } from '#shared/halls/plan'
+import type { Section } from '#shared/halls/venue'
 import { type ReplicaState, venueOf } from '../../replica'
 
 /** All halls by name, as this terminal knows them. */

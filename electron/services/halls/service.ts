@@ -1,5 +1,5 @@
-import type { HallList } from '#shared/halls/contract'
 import type { ProcedureName, Service } from '#shared/contract/service'
+import type { HallList } from '#shared/halls/contract'
 import { packPlan } from '#shared/halls/packed'
 import { planFromSections } from '#shared/halls/sections'
 import { type Told, toldState, venueOf } from '../../replica'

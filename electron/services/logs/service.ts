@@ -1,5 +1,5 @@
-import type { TillLog } from '#shared/logs/contract'
 import type { Service } from '#shared/contract/service'
+import type { TillLog } from '#shared/logs/contract'
 import { logLinesAtMost } from '#shared/logs/log-lines'
 import { put } from '../../cluster/txn'
 import { isNewer } from '../../installation/versions'

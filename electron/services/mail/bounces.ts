@@ -1,5 +1,6 @@
 import type { MailHost, MailProblem } from '#shared/mail/mail'
 import { settingOf } from '../../replica'
+import { duty } from '../../terminal/duty'
 import { keyIn } from './compose'
 import { type Courier, pauseMs } from './deliver'
 import { type Failure, oneLine, problemOf, type Server, trustOf } from './failures'
@@ -31,8 +32,6 @@ export function watchMailbox({ connection, replica, clock, log, silenceMs }: Omi
   /** How far this till has read which mailbox. Reading a report again does no harm. */
   let read = { mailbox: '', uid: 0 }
   let looks = 0
-  let cancel: (() => void) | undefined
-  let isClosed = false
   const open = new Set<{ close(): void }>()
 
   async function readReports(server: Server, { host, port, encryption }: MailHost): Promise<void> {
@@ -89,41 +88,45 @@ export function watchMailbox({ connection, replica, clock, log, silenceMs }: Omi
   }
 
   /** Reads the mailbox now, if there is one. @returns why that failed */
-  const look = async (server: Server | undefined): Promise<MailProblem | undefined> =>
+  const readNow = async (server: Server | undefined): Promise<MailProblem | undefined> =>
     server?.mailbox &&
     readReports(server, server.mailbox).then(
       () => undefined,
       (failure: Failure) => problemOf(failure),
     )
 
-  function lookLater(): void {
-    cancel?.()
-    cancel = undefined
-    if (isClosed || !settingOf(replica.state, 'mail')?.mailbox) return
-    cancel = clock.after(pauseMs(++looks), async () => {
-      lookLater()
-      const problem = await look(settingOf(replica.state, 'mail'))
-      if (problem && !isClosed)
-        log.warn(
-          { 'event.action': 'mailbox-failed', 'labels.cause': problem.cause },
-          'could not read the mailbox',
-        )
-    })
-  }
-  lookLater()
+  const reading = duty(
+    { clock, log },
+    {
+      name: 'mailbox',
+      does: 'read the mailbox',
+      everyMs: pauseMs(1),
+      async work(signal) {
+        const server = settingOf(replica.state, 'mail')
+        if (!server?.mailbox) return Number.POSITIVE_INFINITY
+        // The next look is due from the beginning of this one, however long the mailbox takes.
+        reading.soon(pauseMs(++looks + 1))
+        const problem = await readNow(server)
+        if (problem && !signal.aborted)
+          log.warn(
+            { 'event.action': 'mailbox-failed', 'labels.cause': problem.cause },
+            'could not read the mailbox',
+          )
+        return pauseMs(looks + 1)
+      },
+      onClose() {
+        for (const imap of open) imap.close()
+      },
+    },
+  )
 
   return {
-    look,
-    /** Makes sure that the mailbox is read within a minute. */
-    soon() {
-      if (cancel && looks === 1) return
+    ...reading,
+    readNow,
+    /** Something was sent: makes sure that the mailbox is read within a minute. */
+    expect() {
       looks = 0
-      lookLater()
-    },
-    close() {
-      isClosed = true
-      cancel?.()
-      for (const imap of open) imap.close()
+      reading.soon(pauseMs(1))
     },
   }
 }

@@ -1,8 +1,8 @@
 import { catalogues } from '#shared/languages/all'
 import { type ReplicaState, venueOf } from '../../replica'
-import type { Letter } from './outbox'
 import { oneLine } from './failures'
 import { asHtml, asText } from './layout'
+import type { Letter } from './outbox'
 import type { Addressee } from './readers'
 
 /** The letter between a greeting and the house's name and address. */

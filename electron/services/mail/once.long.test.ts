@@ -5,6 +5,7 @@ import { drawPorts } from '../../cluster/local/ports'
 import { ClusterFailure, type Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { instantOf } from '../../terminal/clock'
 import { admin, openMailHouse } from '../../testing/mail-house'
 import {
   hasMailServers,
@@ -13,7 +14,6 @@ import {
   type TestMailServer,
 } from '../../testing/mail-server'
 import { type Cut, startCuttingLine } from '../../testing/mail-server/cutting-line'
-import { instantOf } from '../../terminal/clock'
 import { pauseMs, turnMs } from './deliver'
 import { keptMs } from './store'
 
@@ -76,7 +76,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     const message = await house.queue()
     await poll(async () => hasDied).toBe(true)
     if (!goesOn) line.hangUp()
-    await first.mail.close()
+    await first.close()
 
     house.clock.pass(turnMs)
     const second = await house.startTill()
@@ -124,7 +124,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     await house.startTill()
     await poll(message.stored).toMatchObject({ state: 'sent', tries: 2 })
     goOn?.([])
-    await slow.mail.close()
+    await slow.close()
     expect(await message.stored()).toMatchObject({ state: 'sent', tries: 2 })
     expect(await server.taken(message.address)).toBe(1)
   })
@@ -182,7 +182,7 @@ describe.skipIf(!hasMailServers)(`the outbox ${needsMailServers}`, () => {
     const inBackup = await house.queue()
     const { outbox } = keyspace.config
     await poll(() => house.keys.get(outbox.key())).toBeDefined()
-    await before.mail.close()
+    await before.close()
     await before.use(server.settings)
     await house.keys.txn({
       compare: [],

@@ -1,28 +1,27 @@
-import type { Service } from '#shared/contract/service'
-import { depositedMinor } from '#shared/orders/deposits'
 import { namesIn } from '#shared/base/house-languages'
-import { type LetterBlock, mailedPapers, mailedTickets } from '#shared/mail/mail'
-import type { Order, TicketLine } from '#shared/orders/order'
-import { keptLines } from '#shared/orders/order-rules'
-import { hasValidTickets, stateOf } from '#shared/orders/order-states'
+import type { Service } from '#shared/contract/service'
 import { seatOf } from '#shared/halls/place-label'
 import { catalogues } from '#shared/languages/all'
+import { type LetterBlock, mailedPapers, mailedTickets } from '#shared/mail/mail'
+import { depositedMinor } from '#shared/orders/deposits'
+import type { TicketLine } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { settingOf, withEventsNow } from '../../replica'
+import type { Uses } from '../../terminal/uses'
+import { readOrder } from '../orders'
 import { orderMail } from './order-mail'
 import type { Reader, Writer } from './outbox'
-import type { Uses } from '../../terminal/uses'
 
-export interface OrderSources extends Uses<'replica'>, Service<'paper', 'pdf'> {
-  readOrder(orderId: string): Promise<Order>
-}
+export type OrderSources = Uses<'connection' | 'replica'> & Service<'paper', 'pdf'>
 
 /** A group's seats are counted, and not listed. */
 const seatsListed = 12
 
 /** Writes the message that carries an order's documents, as the order stands when it is sent. */
-export const orderWriter = ({ replica, readOrder, pdf }: OrderSources): Writer =>
+export const orderWriter = ({ connection, replica, pdf }: OrderSources): Writer =>
   orderMail.writer(async ({ orderId }, reader) => {
-    const order = withEventsNow(replica.state, await readOrder(orderId))
+    const order = withEventsNow(replica.state, await readOrder(connection, orderId))
     const papers = mailedPapers(order)
     if (papers.length === 0) return undefined
     const text = catalogues[reader.language].mailText.letter

@@ -1,13 +1,14 @@
 import type { Email } from 'postal-mime'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { MailRow } from '#shared/mail/contract'
-import { newId } from '#shared/base/ids'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { createReplica } from '../../replica'
+import { systemClock } from '../../terminal/clock'
 import { startApp, type TestApp } from '../../testing/app'
 import { openSmallHouse } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
@@ -23,7 +24,6 @@ import { admin, seatMinor } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 import { createWarehouse } from '../../warehouse'
-import { systemClock } from '../../terminal/clock'
 import { keepOrganiserPages } from '../organisers/pages'
 import { forgotten, mailAbout } from './store'
 
@@ -219,7 +219,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
   })
 
   it('shows the password nowhere, and gives it to no other server', async () => {
-    const answers = [await page.mail.server({}), await page.admin.query({ range: ['a', 'z'], limit: 500 })]
+    const answers = [await page.mail.server({}), await page.keyspace.query({ range: ['a', 'z'], limit: 500 })]
     expect(JSON.stringify(answers)).toContain('mail-server-set')
     expect(JSON.stringify(answers)).not.toContain(account.password)
     const save = (port: number) =>

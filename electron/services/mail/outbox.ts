@@ -1,6 +1,6 @@
 import type { z } from 'zod'
+import type { Language } from '#shared/base/language'
 import type { LetterBlock } from '#shared/mail/mail'
-import type { Language } from '#shared/languages/index'
 import type { Op } from '../../cluster/model'
 import { absent, nested, put, remove } from '../../cluster/txn'
 import { keyspace, mailKey, outboxKey, type StoredMail } from '../../keyspace'

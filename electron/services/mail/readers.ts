@@ -1,11 +1,11 @@
 import { languageFor } from '#shared/base/house-languages'
+import { knownLanguage } from '#shared/base/language'
 import { mailAddress } from '#shared/mail/mail'
-import { knownLanguage } from '#shared/languages/index'
 import type { Connection } from '../../cluster/model'
 import { keyspace, type StoredMail, type User } from '../../keyspace'
 import { settingOf, venueOf } from '../../replica'
-import type { Reader } from './outbox'
 import type { Uses } from '../../terminal/uses'
+import type { Reader } from './outbox'
 
 export interface Addressee extends Reader {
   /** Absent where the person has no usable address. */

@@ -1,13 +1,14 @@
+import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { mailedPapers } from '#shared/mail/mail'
-import { Refusal } from '#shared/contract/refusals'
 import { mailKey } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
-import { orderMail } from './order-mail'
 import type { TerminalParts } from '../../terminal/uses'
+import { readOrder } from '../orders'
 import { newestFirst } from './lists'
 import type { OrderSources } from './order-letter'
+import { orderMail } from './order-mail'
 import { readerOf } from './readers'
 import { changeMail, settled } from './store'
 
@@ -18,7 +19,7 @@ export async function sendOrder(
   { operationId, orderId, address: typed }: Input<'mail', 'send'>,
 ): Promise<void> {
   const { book, clock, terminalId } = options
-  const order = await options.readOrder(orderId)
+  const order = await readOrder(options.connection, orderId)
   const { number, status, buyer: username, language } = order
   if (mailedPapers(order).length === 0) throw new Refusal('ORDER_IS', { number, status })
 

@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { MailProblem } from '#shared/mail/mail'
 import type { Shelf, StoredMail } from '../../keyspace'
 import { settingOf } from '../../replica'
+import { duty } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
 import { doubtRestored } from './after-restore'
 import { type Courier, deliver } from './deliver'
@@ -23,16 +24,13 @@ const ownCauses: readonly MailProblem['cause'][] = ['later', 'unwritable']
  * when the next message is due.
  */
 export function keepSending(options: Omit<Courier, 'signal'>, onSent: () => void) {
-  const { connection, replica, clock, terminalId, writers, log } = options
+  const { connection, replica, clock, terminalId, writers } = options
   const stopped = new AbortController()
   const courier = { ...options, signal: stopped.signal }
   let server = settingOf(replica.state, 'mail')
   let restUntilMs = 0
   let isClosing = false
-  let isWorking = false
-  let isWanted = false
   let onItsWay: Promise<unknown> | undefined
-  let cancelSleep = () => {}
 
   /** What cannot be undone goes by the slowest clock, so that one wrong clock drops nothing early. */
   const aheadMs = () => clock.now() - slowestClockMs(replica.state.presences, clock.now())
@@ -99,44 +97,32 @@ export function keepSending(options: Omit<Courier, 'signal'>, onSent: () => void
     )
   }
 
-  async function wake(): Promise<void> {
-    isWanted = true
-    if (isWorking) return
-    isWorking = true
-    while (isWanted && !isClosing) {
-      isWanted = false
-      cancelSleep()
-      const nextMs = await round().catch((error: unknown) => {
-        if (!isClosing)
-          log.warn({ 'event.action': 'outbox-failed', err: error }, 'could not work on the outbox')
-        return clock.now() + restMs
-      })
-      if (Number.isFinite(nextMs) && !isClosing)
-        cancelSleep = clock.after(Math.min(Math.max(nextMs - clock.now(), 0), longestSleepMs), wake)
-    }
-    isWorking = false
-  }
-
   const stopListening = replica.onChange(({ anew, mail, welcome }) => {
     const isOtherServer = welcome && settingOf(replica.state, 'mail') !== server
     if (isOtherServer) [server, restUntilMs] = [settingOf(replica.state, 'mail'), 0]
-    if (anew || isOtherServer || mail.size > 0) void wake()
+    if (anew || isOtherServer || mail.size > 0) sending.soon()
   })
-  void wake()
-
-  return {
-    /** Ends this till's rest: somebody has asked for a try. */
-    hurry() {
-      restUntilMs = 0
-      void wake()
-    },
-    async close() {
+  const sending = duty(options, {
+    name: 'outbox',
+    does: 'work on the outbox',
+    everyMs: restMs,
+    atOnce: true,
+    work: async () => Math.min(Math.max((await round()) - clock.now(), 0), longestSleepMs),
+    async onClose() {
       isClosing = true
       stopListening()
-      cancelSleep()
       if (onItsWay) await Promise.race([onItsWay, pause(farewellMs, undefined, { ref: false })])
       stopped.abort()
       await onItsWay
+    },
+  })
+
+  return {
+    ...sending,
+    /** Ends this till's rest: somebody has asked for a try. */
+    hurry() {
+      restUntilMs = 0
+      sending.soon()
     },
   }
 }

@@ -1,13 +1,14 @@
-import type { MailList } from '#shared/mail/contract'
 import type { Service } from '#shared/contract/service'
+import type { MailList } from '#shared/mail/contract'
 import { mailKey } from '../../keyspace'
+import type { Duty } from '../../terminal/duty'
 import { found } from '../../terminal/edit-record'
-import type { Writer } from './outbox'
 import type { TerminalParts } from '../../terminal/uses'
 import { watchMailbox } from './bounces'
 import { framed } from './compose'
 import { follow, orderList, outboxList } from './lists'
 import { type OrderSources, orderWriter } from './order-letter'
+import type { Writer } from './outbox'
 import { readerOf } from './readers'
 import { sendOrder } from './send-order'
 import { keepSending } from './sender'
@@ -19,23 +20,25 @@ export interface Mail
   extends Service<'mail', 'send' | 'letter' | 'again' | 'settle' | 'server' | 'setServer' | 'test'> {
   ofOrder(input: { orderId: string }, signal: AbortSignal | undefined): AsyncGenerator<MailList, void, void>
   outbox(input: unknown, signal: AbortSignal | undefined): AsyncGenerator<MailList, void, void>
-  close(): Promise<void>
+  /** Teaches the till to write a kind of message that another service queues. */
+  addWriter(writer: Writer): void
+  /** Reading the mailbox, and sending. */
+  readonly duties: readonly Duty[]
 }
 
 export interface MailOptions extends TerminalParts, OrderSources {
-  /** One for each kind of message that other services queue. */
-  writers: readonly Writer[]
+  /** Aborts when the till ends. */
+  signal: AbortSignal
   /** How long a server may be silent. */
   silenceMs?: number | undefined
 }
 
 export function createMail(given: MailOptions): Mail {
   const { connection, replica, clock, silenceMs = 45_000 } = given
-  const writers = [orderWriter(given), ...given.writers]
-  const closing = new AbortController()
-  const options = { ...given, writers, silenceMs, signal: closing.signal }
+  const writers = [orderWriter(given)]
+  const options = { ...given, writers, silenceMs }
   const mailbox = watchMailbox(options)
-  const sender = keepSending(options, mailbox.soon)
+  const sender = keepSending(options, mailbox.expect)
   return {
     ...serverSettings(options, mailbox),
     send: (by, input) => sendOrder(options, by, input).then(sender.hurry),
@@ -77,10 +80,10 @@ export function createMail(given: MailOptions): Mail {
         return settled(now)
       }),
 
-    async close() {
-      closing.abort()
-      mailbox.close()
-      await sender.close()
+    addWriter(writer) {
+      writers.push(writer)
+      sender.soon()
     },
+    duties: [mailbox, sender],
   }
 }

@@ -1,7 +1,7 @@
-import type { Service } from '#shared/contract/service'
-import { keepsPassword, mailServer } from '#shared/mail/mail'
 import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
 import { catalogues } from '#shared/languages/all'
+import { keepsPassword, mailServer } from '#shared/mail/mail'
 import { keyspace } from '../../keyspace'
 import { editRecord, found } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
@@ -16,7 +16,7 @@ const setting = keyspace.config.mail
 /** The house's server: reading, changing and trying its setting. No answer has the password. */
 export function serverSettings(
   options: TerminalParts & { silenceMs: number; signal: AbortSignal },
-  mailbox: Pick<ReturnType<typeof watchMailbox>, 'look'>,
+  mailbox: Pick<ReturnType<typeof watchMailbox>, 'readNow'>,
 ): Service<'mail', 'server' | 'setServer' | 'test'> {
   const { connection, replica, clock, silenceMs, signal } = options
   const saved = async () => {
@@ -52,7 +52,7 @@ export function serverSettings(
       const content = () => compose({ subject, body: [body] }, envelope)
       const [{ problem }, ofMailbox] = await Promise.all([
         handOver(server, { address, content, silenceMs, signal }),
-        mailbox.look(server),
+        mailbox.readNow(server),
       ])
       return { sending: problem, mailbox: ofMailbox }
     },

@@ -1,5 +1,5 @@
-import type { MailProblem, MailState } from '#shared/mail/mail'
 import { Refusal } from '#shared/contract/refusals'
+import type { MailProblem, MailState } from '#shared/mail/mail'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { unchanged } from '../../cluster/txn'
 import { keyspace, mailKey, type Shelf, type StoredMail } from '../../keyspace'

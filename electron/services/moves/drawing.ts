@@ -1,5 +1,5 @@
-import type { MoveDrawing } from '#shared/moves/contract'
 import { stagesAmong } from '#shared/halls/venue'
+import type { MoveDrawing } from '#shared/moves/contract'
 import type { Survey } from './survey'
 
 /** The new plan with its taken seats, and the seats of the old plan that vanish. */

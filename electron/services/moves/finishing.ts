@@ -1,32 +1,26 @@
-import type { EventMove } from '#shared/events/event'
 import { isRefusal } from '#shared/contract/refusals'
+import type { EventMove } from '#shared/events/event'
 import { type Slot, slotKey } from '#shared/moves/seating'
 import { ClusterFailure } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, seatLeftFor } from '../../keyspace'
+import { type Duty, duty } from '../../terminal/duty'
 import { editTries } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 import { fitTogether, type Limits, type OrderMove, orderMoves } from './order-steps'
 import { type Claimed, ownerOf, type Performance, readOwners, readPerformance } from './reading'
 
-/** Completes the moves that had too many orders for one transaction. */
-export interface Finishing {
+/** Completes the moves that had too many orders for one transaction: this terminal's, and those of one that is gone. */
+export interface Finishing extends Duty {
   /** Moves the parties that are left, and closes the event's move. What it cannot do now, a later `look` does. */
   finish(eventId: string): Promise<void>
-  /** Goes on with every open move that is this terminal's, or whose terminal is gone. */
-  look(): Promise<void>
-  close(): void
 }
 
 type FinishingOptions = TerminalParts & Limits
 
-/** How often a terminal looks for open moves; drawn anew each time. */
-const lookEveryMs = { least: 2_000, most: 5_000 }
-
 export function createFinishing(options: FinishingOptions): Finishing {
-  const { replica, terminalId, clock, log } = options
+  const { replica, terminalId, log } = options
   let closed = false
-  let stop = () => {}
 
   async function untilDone(eventId: string): Promise<void> {
     for (let inVain = 0; !closed && inVain < editTries; ) {
@@ -53,7 +47,7 @@ export function createFinishing(options: FinishingOptions): Finishing {
     return run
   }
 
-  async function look(): Promise<void> {
+  async function work(): Promise<void> {
     for (const [eventId, { event }] of replica.state.houses) {
       const move = event?.value.move
       if (!move || move.done) continue
@@ -62,25 +56,11 @@ export function createFinishing(options: FinishingOptions): Finishing {
     }
   }
 
-  const next = () => {
-    const { least, most } = lookEveryMs
-    stop = clock.after(least + Math.random() * (most - least), () => {
-      look()
-        .catch((error: unknown) =>
-          log.error({ 'event.action': 'move-failed', err: error }, 'could not move guests; will try again'),
-        )
-        .finally(() => closed || next())
-    })
+  const onClose = () => {
+    closed = true
   }
-  next()
-  return {
-    finish,
-    look,
-    close() {
-      closed = true
-      stop()
-    },
-  }
+  const everyMs = { least: 2_000, most: 5_000 }
+  return { ...duty(options, { name: 'move', does: 'move guests', everyMs, work, onClose }), finish }
 }
 
 /**

@@ -1,15 +1,12 @@
-import type { BuyerName } from '#shared/orders/find-orders'
 import type { MovedGuests, TicketOwner } from '#shared/moves/contract'
 import { movesOf, namedPlaceOf, seatOnPaper } from '#shared/moves/moved-tickets'
 import type { Order } from '#shared/orders/order'
 import { keptLines, nameOn } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
+import type { Customers } from '../customers'
 import { type Performance, type Reading, readOwners } from './reading'
 
-/** Looks up buyers. Another service provides this when the terminal is wired. */
-export interface Buyers {
-  named(usernames: Iterable<string>): Promise<Map<string, BuyerName>>
-}
+export type Buyers = Pick<Customers, 'named'>
 
 /** Returns a function that says whose each of these orders is. */
 export async function ownersOf(

@@ -4,13 +4,14 @@ import { newId } from '#shared/base/ids'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { systemClock as clock } from '../../terminal/clock'
+import { begun } from '../../testing/begun'
 import { forgetfulFromNow } from '../../testing/forgetting'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog as log } from '../../testing/log'
 import { grid, movingHouse, only, sell, withoutRows } from '../../testing/moving-house'
 import { refusedWith } from '../../testing/refused'
 import { createLostSales } from '../backups/lost-sales'
-import { systemClock as clock } from '../../terminal/clock'
 import { journalName } from '../selling/journal'
 import { keepLostSales } from '../selling/journal/lost-sales'
 
@@ -31,11 +32,13 @@ describe('a sale that the cluster has lost', () => {
     await cashier.caughtUp()
     const parts = { ...cashier, terminalId: 'T02', clock, log }
     const report = async () => {
-      const keeping = keepLostSales({
-        ...parts,
-        journalPath: join(cashier.dataDir, journalName),
-        seen: keptInMemory(),
-      })
+      const keeping = begun(
+        keepLostSales({
+          ...parts,
+          journalPath: join(cashier.dataDir, journalName),
+          seen: keptInMemory(),
+        }),
+      )
       await expect.poll(() => cashier.replica.state.lostSales.size).toBe(1)
       await keeping.close()
     }

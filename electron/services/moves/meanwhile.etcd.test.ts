@@ -101,7 +101,7 @@ describe('while a performance moves', () => {
   it('a till that dies half way leaves the rest to another, whatever happens to the orders meanwhile', async () => {
     const after = grid(seat => (rowOf(seat) <= 9 ? null : rowOf(seat) === 20 ? { door: '2' } : undefined), 20)
     const { till, cashier, move, meddling } = await open(after, grid(undefined, 20))
-    cashier.moves.close()
+    cashier.moves.finishing.close()
     const orders: string[] = []
     for (const slot of [...Array(90).keys(), 198, 199]) orders.push(await sell(cashier, slot))
     const die: Meddle = () => {
@@ -126,7 +126,7 @@ describe('while a performance moves', () => {
       with: { orderId: waiting, place: at(85) },
     }
     await cashier.selling.swap(cashier.seller, swap)
-    await (await house.start('T03')).moves.look()
+    await (await house.start('T03')).moves.finishing.look()
     expect(await cashier.moves.guests({ eventId })).toMatchObject({ isMoving: false })
     expect(Object.values(await claims())).toEqual(Array(91).fill('sale'))
     expect((await orderOf(orders[91] ?? '')).lines).toMatchObject([{ door: '2' }])
@@ -137,7 +137,7 @@ it('every till counts the guests who still sit in a section that is gone', async
   const both = gridPlan({ sections: 2, rows: 1, seats: 10 })
   const second = { ...both, sections: both.sections.slice(1) }
   const { cashier, move, meddling } = await open(second, both, { ordersAtOnce: 1 })
-  cashier.moves.close()
+  cashier.moves.finishing.close()
   for (const slot of [0, 5]) await sell(cashier, slot)
   const counted: unknown[] = []
   meddling.push(

@@ -1,13 +1,14 @@
 import { newId } from '#shared/base/ids'
 import { type Reseating, saySame, withSeatsMoved } from '#shared/moves/moved-tickets'
-import { keptLines } from '#shared/orders/order-rules'
 import { type Slot, slotKey, slotOf } from '#shared/moves/seating'
+import { keptLines } from '#shared/orders/order-rules'
 import type { Compare, Op } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
-import { claimsOf, keyspace } from '../../keyspace'
+import { claimsOf } from '../../keyspace'
 import type { Actor, Entry } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
+import { putOrder } from '../orders'
 import type { Arrangement, ReadOrder } from './reading'
 import { wordsAt } from './survey'
 
@@ -77,27 +78,25 @@ export function orderMoves(
       return [{ from: line, to: { ...slotOf(newSeat ?? line), ...words } }]
     })
     if (changes.length === 0) return []
-    // Refuses an order that a later release wrote.
-    keyspace.order.edit(kv)
     const operationId = newId()
     const action = 'seats-moved'
     const step = { operationId, action, at: instantOf(clock), by: by.username, terminalId }
     const moved = withSeatsMoved(order, operationId, changes)
     const claims = claimsOf(moved)
     const writes = claimWrites(claimsOf(order), claims)
-    const putOrder = (record: number) => {
+    const write = (record: number) => {
       const steps = [...(order.steps ?? []), { ...step, record }]
       const operations = [...order.operations, operationId]
-      return put(kv.key, keyspace.order.encode({ ...moved, operations, steps }))
+      return putOrder({ ...moved, operations, steps }, kv)
     }
     const detail = { number: order.number, operationId, eventId, tickets: changes.length }
-    const asStored = putOrder(1)
+    const asStored = write(1)
     const written = weightOf([asStored, ...writes])
     const whole = weightOf([asStored, ...[...claims].map(([key, text]) => put(key, text))])
     return {
       compare: unchanged(kv.key, kv.modRevision),
       entry: { actor: by.username, subject: kv.key, action, detail },
-      ops: record => [putOrder(record), ...writes],
+      ops: record => [write(record), ...writes],
       weight: { ops: written.ops + 1, bytes: written.bytes + bytesBeside.record },
       staysWritable: whole.bytes <= atMost.orderWithClaims,
     }

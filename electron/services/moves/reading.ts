@@ -1,13 +1,14 @@
 import type { Area, Event, PlanVersionId } from '#shared/events/event'
-import type { Order } from '#shared/orders/order'
-import type { Section } from '#shared/halls/venue'
 import type { PlanVersion } from '#shared/halls/halls'
+import type { Section } from '#shared/halls/venue'
 import { type Seating, type Slot, seatingOf, slotKey } from '#shared/moves/seating'
+import type { Order } from '#shared/orders/order'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { type Claim, keyspace, planKey } from '../../keyspace'
 import { planOf, type ReplicaState, sectionOf, venueOf } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
+import { readOrders } from '../orders'
 
 export type Reading = Uses<'connection' | 'replica'>
 
@@ -103,16 +104,11 @@ export async function readOwners(
   { revision }: Performance,
   claims: Iterable<Claimed>,
 ): Promise<ReadOrder[]> {
-  const keys = [...new Set([...claims].flatMap(one => ownerOf(one) ?? []))].map(id => keyspace.order.key(id))
-  const orders: ReadOrder[] = []
-  for (let from = 0; from < keys.length; from += ordersAtOnce) {
-    const asked = keys.slice(from, from + ordersAtOnce).map(key => connection.get(key, { revision }))
-    for (const kv of await Promise.all(asked)) {
-      const order = kv && keyspace.order.read(kv)
-      if (kv && order && order.status !== 'abandoned') orders.push({ kv, order })
-    }
-  }
-  return orders
+  return readOrders(
+    connection,
+    [...claims].flatMap(one => ownerOf(one) ?? []),
+    { revision },
+  )
 }
 
 /** The id of the order that has a place. */

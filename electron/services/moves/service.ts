@@ -1,6 +1,6 @@
+import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { type Event, isListed, type PlanVersionId } from '#shared/events/event'
-import { Refusal } from '#shared/contract/refusals'
 import { obstacleOf } from '#shared/moves/obstacles'
 import { planKey } from '../../keyspace'
 import type { HouseState } from '../../replica'
@@ -14,32 +14,32 @@ import { moveStep } from './move-step'
 import type { Limits } from './order-steps'
 import { readOwners, readPerformance, readTarget, type Target } from './reading'
 import { chosenSeats, previewOf } from './seating-guests'
-import type { PlanCapacity } from './standing'
 import { surveyOf } from './survey'
 
 /** Moves performances to another plan, with everybody who has a ticket. */
-export interface Moves extends Service<'moves'>, Pick<Finishing, 'look' | 'close'> {}
+export interface Moves extends Service<'moves'> {
+  readonly finishing: Finishing
+}
 
 interface MovesOptions extends TerminalParts, Limits {
   buyers: Buyers
-  planCapacity: PlanCapacity
 }
 
 /** How often a move is planned anew because a till sold or changed something that it relies on. */
 const tries = 12
 
 export function createMoves(options: MovesOptions): Moves {
-  const { replica, book, clock, terminalId, buyers, planCapacity } = options
-  const { finish, look, close } = createFinishing(options)
+  const { replica, book, clock, terminalId, buyers } = options
+  const finishing = createFinishing(options)
+  const { finish } = finishing
 
   async function survey(eventId: string, target: Target, by: Actor = { username: terminalId }) {
     const performance = await readPerformance(options, eventId)
-    return surveyOf({ state: replica.state, by, planCapacity }, performance, target)
+    return surveyOf({ state: replica.state, by }, performance, target)
   }
 
   return {
-    look,
-    close,
+    finishing,
 
     async candidates({ plan }) {
       const target = await readTarget(options, plan)

@@ -1,22 +1,16 @@
-import type { MoveEffects } from '#shared/moves/contract'
 import { type Area, placeCount } from '#shared/events/event'
+import type { StandingArea } from '#shared/halls/plan'
+import type { MoveEffects } from '#shared/moves/contract'
 import { type Obstacle, obstacleOf } from '#shared/moves/obstacles'
 import { slotKey } from '#shared/moves/seating'
-import type { StandingArea } from '#shared/halls/plan'
 import type { Op } from '../../cluster/model'
 import { put, remove } from '../../cluster/txn'
 import { claimKey, keyspace } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
+import { planCapacity } from '../events'
 import type { Claimed, Performance, Target } from './reading'
 
 type Standing = Area & { kind: 'general-admission' }
-
-/** Plans how a standing area gets `wanted` places; undefined if more are claimed. The events' service provides it. */
-export type PlanCapacity = (
-  area: { capacity: number; withdrawn: readonly number[] },
-  wanted: number,
-  isClaimed: (slot: number) => boolean,
-) => { capacity: number; withdraw: number[]; restore: number[] } | undefined
 
 /** What a move makes of a performance's standing areas. `ops` writes their blocks. */
 export interface StandingChange {
@@ -30,12 +24,7 @@ export interface StandingChange {
  * A standing area follows the plan only where the two plans differ. So an area that a manager added, resized or renamed
  * for this performance stays as it is.
  */
-export function standingChange(
-  by: Actor,
-  performance: Performance,
-  { plan }: Target,
-  planCapacity: PlanCapacity,
-): StandingChange {
+export function standingChange(by: Actor, performance: Performance, { plan }: Target): StandingChange {
   const { eventId } = performance.event
   const change: StandingChange = { areas: [], ops: [], effects: [], obstacles: [] }
   const claimsIn = ({ areaId }: Standing) =>

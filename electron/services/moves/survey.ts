@@ -1,14 +1,14 @@
 import type { Area } from '#shared/events/event'
-import { saySame } from '#shared/moves/moved-tickets'
 import { areaIdOf } from '#shared/halls/venue'
+import { saySame } from '#shared/moves/moved-tickets'
 import type { Room } from '#shared/moves/proposals'
 import { type HouseSeat, isWheelchair, type Slot, slotKey, ticketWords } from '#shared/moves/seating'
 import { keyspace } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
 import type { Actor } from '../../terminal/book'
-import { seatedArea } from '../events/seated-area'
+import { seatedArea } from '../events'
 import { type Arrangement, arrangementOf, type Claimed, type Performance, type Target } from './reading'
-import { drawnAs, isPlainBlock, type PlanCapacity, type StandingChange, standingChange } from './standing'
+import { drawnAs, isPlainBlock, type StandingChange, standingChange } from './standing'
 
 /** What becomes of a place: it stays as it is, it stays under other words, or whoever has it must leave it. */
 export type Fate = 'stays' | 'relabelled' | 'displaced'
@@ -38,11 +38,11 @@ export function wordsAt({ areas, seating, plan }: Arrangement, place: Slot) {
 }
 
 export function surveyOf(
-  { state, by, planCapacity }: { state: ReplicaState; by: Actor; planCapacity: PlanCapacity },
+  { state, by }: { state: ReplicaState; by: Actor },
   before: Performance,
   target: Target,
 ): Survey {
-  const standing = standingChange(by, before, target, planCapacity)
+  const standing = standingChange(by, before, target)
   const after = arrangementOf(state, target.plan, [...standing.areas, ...seatedAreas(state, before, target)])
   const claimAt = (place: Slot) => before.claims.get(slotKey(place))
 

@@ -1,5 +1,5 @@
-import { rangesOf, type SlotRange } from '#shared/selling/block'
 import type { Slot } from '#shared/moves/seating'
+import { rangesOf, type SlotRange } from '#shared/selling/block'
 import type { Compare } from '../../cluster/model'
 import { claimKey } from '../../keyspace'
 

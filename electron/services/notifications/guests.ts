@@ -3,7 +3,8 @@ import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
-import { orderIn, readEach } from './reading'
+import { orderIn, orderKey } from '../orders'
+import { readEach } from './reading'
 
 /** The orders with a buyer that have a place of the event, or had one when it was cancelled. */
 export async function* ordersFor(
@@ -12,7 +13,7 @@ export async function* ordersFor(
 ): AsyncGenerator<Order & { buyer: string }> {
   const { eventId, cancellation } = event
   const orderIds = await (cancellation ? purchased : claiming)(connection, eventId)
-  const keys = [...orderIds].map(orderId => keyspace.order.key(orderId))
+  const keys = [...orderIds].map(orderKey)
   for await (const [, kv] of readEach(connection, keys)) {
     const order = orderIn(kv)
     if (order?.buyer === undefined) continue

@@ -1,6 +1,6 @@
+import type { Language } from '#shared/base/language'
 import type { Inbox, Notification } from '#shared/notifications/contract'
 import { news as newsShape } from '#shared/notifications/news'
-import type { Language } from '#shared/languages/index'
 import type { KeyValue, Op } from '../../cluster/model'
 import { maxOps, nested, put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, noEvent } from '../../keyspace'

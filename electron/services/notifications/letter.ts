@@ -1,10 +1,9 @@
 import { z } from 'zod'
 import { type News, news } from '#shared/notifications/news'
-import { keyspace } from '../../keyspace'
-import { mailKind, type Writer } from '../mail/outbox'
 import type { Uses } from '../../terminal/uses'
+import { mailKind, type Writer } from '../mail'
+import { orderIn, orderKey } from '../orders'
 import { orderCauses } from './order-causes'
-import { orderIn } from './reading'
 import { wordingIn } from './wording'
 
 /** The e-mail that goes with one or more notifications. */
@@ -14,7 +13,7 @@ export const newsMail = mailKind('news', z.array(news))
 export function newsWriter({ connection, replica }: Uses<'connection' | 'replica'>): Writer {
   const isStillSo = async (told: News): Promise<boolean> => {
     if (typeof told.orderId === 'string') {
-      const order = orderIn(await connection.get(keyspace.order.key(told.orderId)))
+      const order = orderIn(await connection.get(orderKey(told.orderId)))
       const causes = order ? orderCauses(order) : []
       return causes.some(({ news: now }) => now.is === told.is && now.until === told.until)
     }

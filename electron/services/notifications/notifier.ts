@@ -1,5 +1,5 @@
-import { ClusterFailure } from '../../cluster/model'
 import { type ReplicaState, settingOf } from '../../replica'
+import { type Duty, duty } from '../../terminal/duty'
 import { houseClockMs } from '../../terminal/house-clock'
 import { dayAt } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
@@ -9,13 +9,6 @@ import { followOpenOrders } from './open-orders'
 import { followSilentTills } from './silent-tills'
 import { followSubscribers } from './subscribers'
 import { followTroubles, houseTroubles, type Printing, paperTroubles } from './troubles'
-
-/** Finds what people are to be told, and tells them. */
-export interface Notifier {
-  /** Looks at everything once, now. The timer does it again and again by itself. */
-  look(): Promise<void>
-  close(): void
-}
 
 /** A round looks at what this till has in memory. It asks the cluster only about what has changed or is due. */
 const roundEveryMs = 10_000
@@ -35,12 +28,13 @@ function isOnDuty(state: ReplicaState, terminalId: string): boolean {
   return ![...state.presences].some(([other, { notifies }]) => notifies && other < terminalId)
 }
 
-export function startNotifier(options: NotifierOptions): Notifier {
-  const { replica, clock, terminalId, paper, log } = options
+/** Finds what people are to be told, and tells them. */
+export function createNotifier(options: NotifierOptions): Duty {
+  const { replica, clock, terminalId, paper } = options
   const deliver = createDeliver(options)
   const troubles = followTroubles(options, deliver)
   const silentTills = followSilentTills(options)
-  const beginDuty = () => {
+  const followHouse = () => {
     const subscribers = followSubscribers(options, deliver)
     return {
       subscribers,
@@ -48,15 +42,14 @@ export function startNotifier(options: NotifierOptions): Notifier {
       orders: followOpenOrders(options, deliver),
     }
   }
-  let duty: ReturnType<typeof beginDuty> | undefined
-  let queue = Promise.resolve()
-  const timers = new Map<'round' | 'limits' | 'edit', () => void>()
-  let isClosed = false
+  /** Defined while this till is on duty. */
+  let house: ReturnType<typeof followHouse> | undefined
+  let roundAtMs = 0
 
-  const lookAt = async (what: 'round' | 'limits') => {
+  async function lookAt(what: 'round' | 'limits') {
     const nowMs = houseClockMs(replica.state.presences, clock.now())
-    duty = isOnDuty(replica.state, terminalId) ? (duty ?? beginDuty()) : undefined
-    const own = duty
+    house = isOnDuty(replica.state, terminalId) ? (house ?? followHouse()) : undefined
+    const own = house
     await own?.subscribers.look(nowMs)
     if (what === 'limits') return
     const ofHouse = own ? [...silentTills.troubles(), ...houseTroubles(replica.state, nowMs)] : []
@@ -65,46 +58,35 @@ export function startNotifier(options: NotifierOptions): Notifier {
     await own?.events.look(nowMs)
   }
 
-  const look = (what: 'round' | 'limits' = 'round') => {
-    queue = queue
-      .then(() => (isClosed ? undefined : lookAt(what)))
-      .catch((error: unknown) => {
+  const notifier = duty(options, {
+    name: 'notifications',
+    does: 'deliver notifications',
+    everyMs: roundEveryMs,
+    async work() {
+      const isRound = clock.monotonic() >= roundAtMs - afterChangeMs
+      if (isRound) roundAtMs = clock.monotonic() + roundEveryMs
+      await lookAt(isRound ? 'round' : 'limits').catch((error: unknown) => {
         // What was in memory may be half updated, so the next round begins from what is stored.
-        duty = undefined
-        log[error instanceof ClusterFailure ? 'debug' : 'error'](
-          { 'event.action': 'notifications-failed', err: error },
-          'could not deliver notifications; will try again',
-        )
+        house = undefined
+        throw error
       })
-    return queue
-  }
-
-  const later = (name: 'round' | 'limits' | 'edit', ms: number, run: () => unknown) => {
-    if (isClosed || timers.has(name)) return
-    const stop = clock.after(ms, () => {
-      timers.delete(name)
-      run()
-    })
-    timers.set(name, stop)
-  }
-  const nextRound = (): void => later('round', roundEveryMs, () => look().then(nextRound))
-  nextRound()
-
-  const stopListening = replica.onChange(touched => {
-    silentTills.note(touched)
-    if (touched.anew) duty = undefined
-    duty?.orders.note(touched)
-    const isOfLimits = duty ? duty.subscribers.note(touched) : touched.subscriptions.size > 0
-    if (isOfLimits) later('limits', afterChangeMs, () => look('limits'))
-    if (touched.edited.size > 0) later('edit', afterChangeMs, look)
+      return Math.max(roundAtMs - clock.monotonic(), afterChangeMs)
+    },
+    onClose: replica.onChange(touched => {
+      silentTills.note(touched)
+      if (touched.anew) house = undefined
+      house?.orders.note(touched)
+      const isOfLimits = house ? house.subscribers.note(touched) : touched.subscriptions.size > 0
+      if (touched.edited.size > 0) roundAtMs = 0
+      if (isOfLimits || touched.edited.size > 0) notifier.soon(afterChangeMs)
+    }),
   })
 
   return {
-    look: () => look(),
-    close() {
-      isClosed = true
-      stopListening()
-      for (const stop of timers.values()) stop()
+    ...notifier,
+    look() {
+      roundAtMs = 0
+      return notifier.look()
     },
   }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { detailsOf } from '#shared/events/event-details'
 import { newId } from '#shared/base/ids'
+import { detailsOf } from '#shared/events/event-details'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { put, remove } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'

@@ -3,10 +3,11 @@ import { unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import type { Touched } from '../../replica'
 import type { Uses } from '../../terminal/uses'
+import { orderIn, orderKey } from '../orders'
 import { hourMs, isDue, type TimedCause } from './cause'
 import { causesAtOnce, type Deliver, forAll } from './deliver'
 import { orderCauses } from './order-causes'
-import { orderIn, readEach } from './reading'
+import { readEach } from './reading'
 
 /** A buyer's other reminders of the same kind go into the same e-mail if they are due this soon. */
 const gatheredMs = 12 * hourMs
@@ -30,7 +31,7 @@ export function followOpenOrders({ connection, replica }: Uses<'connection' | 'r
     for await (const { kvs } of connection.pages(keyspace.ledger.prefix()))
       for (const { value } of kvs) {
         const decoded = keyspace.ledger.decode(value)
-        if (decoded.ok) keys.push(...(decoded.value.asked ?? []).map(id => keyspace.order.key(id)))
+        if (decoded.ok) keys.push(...(decoded.value.asked ?? []).map(orderKey))
       }
     return keys
   }

@@ -1,7 +1,5 @@
-import type { Order } from '#shared/orders/order'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { get, maxOps, valueAt } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
 
 /** Yields each key with what it holds. A request reads many keys, and the counter gets its turn between two. */
 export async function* readEach(
@@ -14,10 +12,4 @@ export async function* readEach(
     const { results } = await connection.txn({ compare: [], success: some.map(get) })
     for (const [index, key] of some.entries()) yield [key, valueAt(results, index)]
   }
-}
-
-/** Undefined for an order that is missing, unreadable or abandoned. */
-export function orderIn(kv: KeyValue | undefined): Order | undefined {
-  const decoded = kv && keyspace.order.decode(kv.value)
-  return decoded?.ok && decoded.value.status !== 'abandoned' ? (decoded.value as Order) : undefined
 }

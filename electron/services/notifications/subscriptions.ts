@@ -1,6 +1,6 @@
-import type { Subscription } from '#shared/notifications/contract'
-import { type Event, isListed } from '#shared/events/event'
 import { Refusal } from '#shared/contract/refusals'
+import { type Event, isListed } from '#shared/events/event'
+import type { Subscription } from '#shared/notifications/contract'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredSubscription } from '../../keyspace'
 import { eventRow, type ReplicaState } from '../../replica'

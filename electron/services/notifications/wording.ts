@@ -1,7 +1,7 @@
 import { languageFor, namesIn } from '#shared/base/house-languages'
-import type { News } from '#shared/notifications/news'
+import { knownLanguage, type Language } from '#shared/base/language'
 import { catalogues } from '#shared/languages/all'
-import { knownLanguage, type Language } from '#shared/languages/index'
+import type { News } from '#shared/notifications/news'
 import { type ReplicaState, settingOf, venueOf } from '../../replica'
 
 /** The language that a person has chosen, or else that of the house's tickets. */

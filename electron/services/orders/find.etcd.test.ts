@@ -1,16 +1,14 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { FindOrders } from '#shared/orders/find-orders'
 import { newId } from '#shared/base/ids'
 import { packTicket, signatureBytes, textOf } from '#shared/codes/ticket-code'
+import type { FindOrders } from '#shared/orders/find-orders'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
-import { quietLog } from '../../testing/log'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../../terminal/clock'
 import type { Customers } from '../customers/service'
-import { createOrders, type Orders } from './service'
+import type { Orders } from './service'
 
 const { eventId, hall, floor } = smallHouse
 const manager = { username: 'mira', name: 'Mira', role: 'manager' as const }
@@ -25,15 +23,7 @@ beforeEach(async () => {
   north = await house.start('T01')
   south = await house.start('T02')
   customers = north.customers
-  orders = createOrders({
-    connection: north.connection,
-    replica: north.replica,
-    terminalId: 'T01',
-    clock: systemClock,
-    buyers: customers,
-    log: quietLog,
-    limits: () => ({ voidWithinMs: 60_000, correctWithinMs: 60_000 }),
-  })
+  orders = north.orders
 })
 
 const sellSeats = async (till: TestTerminal, slots: number[], buyer?: string) => {

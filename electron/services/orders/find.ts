@@ -1,6 +1,6 @@
+import { scannedTicket } from '#shared/codes/ticket-code'
 import type { FindOrders, FoundOrders, OrderRow } from '#shared/orders/find-orders'
 import type { Order, Place } from '#shared/orders/order'
-import { scannedTicket } from '#shared/codes/ticket-code'
 import type { KeyValue } from '../../cluster/model'
 import { claimKey, keyspace, prefixEnd, type StoredOrder } from '../../keyspace'
 import { withEventsNow } from '../../replica'
@@ -11,7 +11,7 @@ import { orderRow } from './rows'
 import { type SeatsFound, seatsNamed } from './seats'
 import { type Made, type NumberKind, numberText, ordersMadeBefore, recordThatGave, trailEnds } from './trail'
 
-/** Looks up buyers. Another service provides this when the terminal is wired. */
+/** Looks up buyers. The customers' service provides this. */
 export interface Buyers {
   find(text: string, limit: number): Promise<BuyerNames>
   named(usernames: Iterable<string>): Promise<Map<string, BuyerNames[number]>>
@@ -20,7 +20,7 @@ export interface Buyers {
 }
 type BuyerNames = NonNullable<OrderRow['buyer']>[]
 
-export interface FindOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
+interface FindOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
   buyers: Buyers
 }
 

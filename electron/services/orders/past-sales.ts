@@ -1,6 +1,6 @@
 import type { Action } from '#shared/contract/actions'
-import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import type { Posting } from '#shared/drawers/posting'
+import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import type { Entry } from '../../cluster/bulk'
 import { claimsOf, keyspace, type Ledger, purchasesOf } from '../../keyspace'
 import { auditPart, chainHash, chainStart, numbersOf } from '../../keyspace/audit-chain'

@@ -1,12 +1,87 @@
-import type { Order } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
-import type { Connection } from '../../cluster/model'
+import type { Order } from '#shared/orders/order'
+import type { Connection, KeyValue, Op } from '../../cluster/model'
+import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 
-/** The order as the cluster has it now. @throws Refusal `NOT_FOUND`, also for one that was given up */
+/*
+ * Other services get at stored orders only through this file. Selling, which makes and changes them, is the exception.
+ * A try that was given up is no order here.
+ */
+
+/** An order with its key as it was read. */
+export interface OrderRecord {
+  kv: KeyValue
+  order: Order
+}
+
+/** How many orders are asked for at once. */
+const readAtOnce = 100
+
+/** For comparing an order in a transaction, and for naming it in the audit trail. */
+export const orderKey = (orderId: string): string => keyspace.order.key(orderId)
+
+/** The id of the order that a key or an audit record's subject names; empty if it names none. */
+export const orderIdIn = (key: string): string => keyspace.order.parts(key)?.[0] ?? ''
+
+/** The order as the cluster has it now. @throws Refusal `NOT_FOUND` */
 export async function readOrder(connection: Connection, orderId: string): Promise<Order> {
-  const kv = await connection.get(keyspace.order.key(orderId))
-  const order = kv && keyspace.order.read(kv)
-  if (!order || order.status === 'abandoned') throw new Refusal('NOT_FOUND', { what: 'order', id: orderId })
-  return order
+  const [found] = await readOrders(connection, [orderId])
+  if (!found) throw new Refusal('NOT_FOUND', { what: 'order', id: orderId })
+  return found.order
+}
+
+/** Those of these orders that exist, now or at a revision. @throws Refusal `UNREADABLE` */
+export async function readOrders(
+  connection: Connection,
+  orderIds: Iterable<string>,
+  at?: { revision: number },
+): Promise<OrderRecord[]> {
+  const keys = [...new Set(orderIds)].map(orderKey)
+  const records: OrderRecord[] = []
+  while (keys.length > 0)
+    for (const kv of await Promise.all(keys.splice(0, readAtOnce).map(key => connection.get(key, at)))) {
+      const order = kv && keyspace.order.read(kv)
+      if (kv && order && order.status !== 'abandoned') records.push({ kv, order })
+    }
+  return records
+}
+
+/** Whether a sale with this id was given up for good. @throws Refusal `UNREADABLE` */
+export async function wasGivenUp(connection: Connection, orderId: string): Promise<boolean> {
+  const kv = await connection.get(orderKey(orderId))
+  return kv !== undefined && keyspace.order.read(kv).status === 'abandoned'
+}
+
+/** The order in a key that was read in another way. Undefined also where it is unreadable: the audit reports that. */
+export function orderIn(kv: KeyValue | undefined): Order | undefined {
+  const decoded = kv && keyspace.order.decode(kv.value)
+  return decoded?.ok && decoded.value.status !== 'abandoned' ? decoded.value : undefined
+}
+
+/**
+ * Every readable order of the house.
+ * @param options.where chooses keys before they are parsed, which is most of the cost
+ */
+export async function* allOrders(
+  connection: Connection,
+  { where = () => true, ...at }: { where?(kv: KeyValue): boolean; revision?: number } = {},
+): AsyncGenerator<OrderRecord> {
+  for await (const { kvs } of connection.pages(keyspace.order.prefix(), at))
+    for (const kv of kvs.filter(where)) {
+      const order = orderIn(kv)
+      if (order) yield { kv, order }
+    }
+}
+
+/** Whether a later release wrote the order, so that this one must not change it. */
+export function isOfLaterRelease({ kv }: OrderRecord): boolean {
+  const decoded = keyspace.order.decode(kv.value)
+  return decoded.ok && decoded.readOnly
+}
+
+/** @param before the record that `order` replaces @throws Refusal `UPDATE_NEEDED` if a later release wrote that */
+export function putOrder(order: Order, before?: KeyValue): Op {
+  if (before) keyspace.order.edit(before)
+  return put(orderKey(order.orderId), keyspace.order.encode(order))
 }

@@ -1,5 +1,5 @@
-import type { BuyerName, OrderRow } from '#shared/orders/find-orders'
 import { keptGoods } from '#shared/codes/goods'
+import type { BuyerName, OrderRow } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, madeAt, nameOn, returnedMinor } from '#shared/orders/order-rules'
 

@@ -1,7 +1,7 @@
-import type { SeatNotSold } from '#shared/orders/find-orders'
 import { answersTo } from '#shared/base/folded'
-import { slotState } from '#shared/selling/occupancy'
+import type { SeatNotSold } from '#shared/orders/find-orders'
 import type { Place } from '#shared/orders/order'
+import { slotState } from '#shared/selling/occupancy'
 import { type ReplicaState, sectionOf, shownState } from '../../replica'
 
 /** How many events are looked through for a seat: those that are on, the nearest first. */

@@ -1,17 +1,27 @@
 import type { FindOrders, FoundOrders, OrderView } from '#shared/orders/find-orders'
 import type { FeedItem } from '../../replica'
-import { createOrderSearch, type FindOptions } from './find'
-import { createOrderViews, type ViewOptions } from './view'
-
-export { readOrder } from './read'
+import type { TerminalParts } from '../../terminal/uses'
+import { type Buyers, createOrderSearch } from './find'
+import { createOrderViews } from './view'
 
 /** Finds and shows orders. The selling service changes them. */
 export interface Orders {
   find(asked: FindOrders): Promise<FoundOrders>
   /** One order, live. @throws Refusal `NOT_FOUND` */
   follow(orderId: string, signal: AbortSignal | undefined): AsyncIterable<FeedItem<OrderView, OrderView>>
+  /** From now on, orders are found by their buyers' names, and show them. */
+  askForBuyers(buyers: Buyers): void
 }
 
-export function createOrders(options: FindOptions & ViewOptions): Orders {
-  return { find: createOrderSearch(options), follow: createOrderViews(options).follow }
+/** A hosted terminal has no customers' service. */
+const nobody: Buyers = { find: async () => [], named: async () => new Map(), usernamesOf: async one => [one] }
+
+export function createOrders(terminal: Omit<TerminalParts, 'book'>): Orders {
+  const buyers = { ...nobody }
+  const options = { ...terminal, buyers }
+  return {
+    find: createOrderSearch(options),
+    follow: createOrderViews(options).follow,
+    askForBuyers: ({ find, named, usernamesOf }) => void Object.assign(buyers, { find, named, usernamesOf }),
+  }
 }

@@ -6,20 +6,20 @@ import { keyspace } from '../../keyspace'
 import type { FeedItem, ReplicaState } from '../../replica'
 import { withEventsNow } from '../../replica'
 import type { Uses } from '../../terminal/uses'
+import { changeLimits } from '../settings'
 import type { Buyers } from './find'
 import { readOrder } from './read'
 import { recordAt } from './trail'
 
-export interface ViewOptions extends Uses<'connection' | 'replica' | 'log'> {
+interface ViewOptions extends Uses<'connection' | 'replica' | 'log'> {
   buyers: Buyers
-  limits: () => OrderView['limits']
 }
 
 /** Steps whose audit records are read for a page: the last ones. */
 const stepsAtMost = 60
 
 /** Follows one order: what it is now, then what it is after each change, wherever that was made. */
-export function createOrderViews({ connection, replica, buyers, limits, log }: ViewOptions) {
+export function createOrderViews({ connection, replica, buyers, log }: ViewOptions) {
   const viewOf = async (order: Order): Promise<OrderView> => {
     const steps = (order.steps ?? []).slice(-stepsAtMost)
     const [names, said] = await Promise.all([
@@ -43,7 +43,7 @@ export function createOrderViews({ connection, replica, buyers, limits, log }: V
         }),
       ),
       priceLists: priceListsOf(replica.state, order),
-      limits: limits(),
+      limits: { ...changeLimits(replica) },
     }
   }
 

@@ -1,11 +1,11 @@
-import type { OwnEvent, Sales } from '#shared/organisers/contract'
-import type { ReportPage } from '#shared/reports/contract'
 import { dayNumber, dayText } from '#shared/base/business-day'
 import type { Event } from '#shared/events/event'
+import type { OwnEvent, Sales } from '#shared/organisers/contract'
+import type { ReportPage } from '#shared/reports/contract'
 import { columnsOf, type ReportName } from '#shared/reports/reports'
 import { eventRow } from '../../replica'
-import type { Warehouse } from '../../warehouse'
 import type { Uses } from '../../terminal/uses'
+import type { Warehouse } from '../../warehouse'
 
 export interface FiguresOptions extends Uses<'replica'> {
   warehouse: Pick<Warehouse, 'read' | 'state' | 'changed'>

@@ -1,7 +1,7 @@
-import type { OwnEvent, Sales } from '#shared/organisers/contract'
 import { dayNumber, dayText } from '#shared/base/business-day'
 import { catalogues } from '#shared/languages/all'
-import type { Letter, Reader } from '../mail/outbox'
+import type { OwnEvent, Sales } from '#shared/organisers/contract'
+import type { Letter, Reader } from '../mail'
 
 interface Page {
   presenter: string

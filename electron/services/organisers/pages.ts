@@ -1,11 +1,11 @@
 import { z } from 'zod'
 import { id } from '#shared/base/ids'
-import { ClusterFailure } from '../../cluster/model'
-import { copyIsCurrent } from '../reports/copy-reached'
+import { type Duty, duty } from '../../terminal/duty'
 import { houseClockMs } from '../../terminal/house-clock'
 import { dayAt } from '../../terminal/house-day'
-import { mailKind, type Writer } from '../mail/outbox'
 import type { Uses } from '../../terminal/uses'
+import { mailKind, type Writer } from '../mail'
+import { copyIsCurrent } from '../reports'
 import { type FiguresOptions, withSales } from './figures'
 import { letterOf } from './letter'
 import { currentOn, pagesDue } from './pages-due'
@@ -13,27 +13,21 @@ import { eventsOf, presenterOf } from './right'
 
 const organiserPage = mailKind('organiser-page', z.object({ day: z.iso.date(), eventId: id.optional() }))
 
-const lookEveryMs = 60_000
-
 /** Queues the organisers' e-mails. Every till does, and the outbox takes each message once. */
-export interface OrganiserPages {
+export interface OrganiserPages extends Duty {
   /** Only the till that sends a page reads its figures, so only that one opens its reporting copy. */
   writer: Writer
-  /** Looks once, now. The timer does it by itself. */
-  look(): Promise<void>
-  close(): void
 }
 
 export function keepOrganiserPages(
   options: FiguresOptions & Uses<'connection' | 'clock' | 'log'>,
 ): OrganiserPages {
-  const { connection, replica, clock, log } = options
+  const { connection, replica, clock } = options
   const closing = new AbortController()
   /** The pages that are due, and that this till has seen into the outbox. */
   let queued = new Set<string>()
-  let stop = () => {}
 
-  async function look(): Promise<void> {
+  async function work(): Promise<void> {
     const { state } = replica
     const nowMs = houseClockMs(state.presences, clock.now())
     const at = new Date(nowMs).toISOString()
@@ -52,23 +46,15 @@ export function keepOrganiserPages(
     queued = due
   }
 
-  const next = () => {
-    stop = clock.after(lookEveryMs, () => {
-      look()
-        .catch((err: unknown) => {
-          // The next look tries again, and the page already says that the cluster fails.
-          if (!(err instanceof ClusterFailure))
-            log.error(
-              { 'event.action': 'organiser-pages-failed', err },
-              'could not queue an organiser’s page',
-            )
-        })
-        .finally(() => closing.signal.aborted || next())
-    })
-  }
-  next()
-
+  const onClose = () => closing.abort()
   return {
+    ...duty(options, {
+      name: 'organiser-pages',
+      does: 'queue an organiser’s page',
+      everyMs: 60_000,
+      work,
+      onClose,
+    }),
     writer: organiserPage.writer(async ({ day, eventId }, reader) => {
       const presenter = reader.username && (await presenterOf(connection, reader.username))
       if (!presenter) return undefined
@@ -79,10 +65,5 @@ export function keepOrganiserPages(
       const figures = await withSales(options, events, day)
       return letterOf({ presenter, day, events: figures, isAfterPerformance: eventId !== undefined }, reader)
     }),
-    look,
-    close() {
-      closing.abort()
-      stop()
-    },
   }
 }

@@ -1,10 +1,10 @@
-import { rangesOf } from '#shared/selling/block'
-import type { Place } from '#shared/orders/order'
 import { isRefusal } from '#shared/contract/refusals'
+import type { Place } from '#shared/orders/order'
+import { rangesOf } from '#shared/selling/block'
 import { ClusterFailure } from '../../cluster/model'
 import { claimKey, keyspace } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
-import type { Unattended } from '../selling/unattended'
+import type { Unattended } from '../selling'
 
 /**
  * Ends a sale from the quota that has failed. Unless its order was made after all, its places are blocked again: all

@@ -1,16 +1,17 @@
-import type { QuotaOrder, QuotaPart } from '#shared/organisers/contract'
+import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import type { Event, TicketType } from '#shared/events/event'
-import type { Order } from '#shared/orders/order'
 import { isForOne } from '#shared/events/price-terms'
-import { isRefusal, Refusal } from '#shared/contract/refusals'
+import type { Order } from '#shared/orders/order'
+import type { QuotaOrder, QuotaPart } from '#shared/organisers/contract'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace, prefixEnd } from '../../keyspace'
 import { type PlaceFound, placeAt, type ReplicaState } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import { isUnanswered } from '../../terminal/refusing'
-import type { Unattended } from '../selling/unattended'
 import type { Uses } from '../../terminal/uses'
+import { readOrders, wasGivenUp } from '../orders'
+import type { Unattended } from '../selling'
 import { putBack } from './put-back'
 
 export interface QuotaOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
@@ -64,10 +65,8 @@ async function ownOrder(
   username: string,
   orderId: string,
 ): Promise<QuotaOrder[]> {
-  const kv = await connection.get(keyspace.order.key(orderId))
-  if (!kv) return []
-  const order = keyspace.order.read(kv)
-  return order.status !== 'abandoned' && order.buyer === username ? shown(order) : []
+  const [found] = await readOrders(connection, [orderId])
+  return found?.order.buyer === username ? shown(found.order) : []
 }
 
 /** The organiser's own orders on invoices for an event, the newest first. */
@@ -95,8 +94,7 @@ export async function sellFromQuota(
   const { username } = seller
   const [made] = await ownOrder(options, username, orderId)
   if (made) return made
-  const kv = await options.connection.get(keyspace.order.key(orderId))
-  if (kv && keyspace.order.read(kv).status === 'abandoned') throw new Refusal('ORDER_ABANDONED', { orderId })
+  if (await wasGivenUp(options.connection, orderId)) throw new Refusal('ORDER_ABANDONED', { orderId })
   requirePrice(options.replica.state, event, { ticketType, priceType, priceMinor })
   const terminal = await options.unattended()
   const { selling } = terminal

@@ -1,5 +1,5 @@
-import type { Event } from '#shared/events/event'
 import { Refusal } from '#shared/contract/refusals'
+import type { Event } from '#shared/events/event'
 import type { Connection } from '../../cluster/model'
 import { keyspace, presenterIn } from '../../keyspace'
 import type { ReplicaState } from '../../replica'

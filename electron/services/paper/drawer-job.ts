@@ -1,6 +1,6 @@
-import type { DrawerPaperName } from '#shared/paper/contract'
 import type { PaperSubject } from '#shared/drawers/paper/index'
 import { markOf } from '#shared/drawers/shift'
+import type { DrawerPaperName } from '#shared/paper/contract'
 import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
 import { certainMs, type PrintJournal, type StoredJob } from './journal'

@@ -1,5 +1,5 @@
-import type { Place } from '#shared/orders/order'
 import type { PaperSubject } from '#shared/drawers/paper/index'
+import type { Place } from '#shared/orders/order'
 import { cutTornLine, linesOf, openJournalFile } from '../../files/journal-file'
 import { writeWhole } from '../../files/write-whole'
 import type { Log } from '../../logging/log'

@@ -165,7 +165,7 @@ describe('a printer', () => {
     const reason = 'Change for the bar'
     expect(await till.page.paper.openDrawer({ operationId: newId(), reason })).toMatchObject({ opened: true })
     await till.printer.kicked(1)
-    const { rows } = await till.page.admin.query({ prefix: 'audit:' })
+    const { rows } = await till.page.keyspace.query({ prefix: 'audit:' })
     const trail = JSON.stringify(rows)
     for (const said of ['printer-set', 'drawer-opened', reason]) expect(trail).toContain(said)
   })
@@ -234,7 +234,7 @@ describe('after a crash', () => {
     await page.session.signIn({ username: admin.username, password: admin.password })
     await sellSeats(page, 2)
     await till.printer.printed(2)
-    const { rows } = await page.admin.query({ prefix: 'terminal:' })
+    const { rows } = await page.keyspace.query({ prefix: 'terminal:' })
     expect(JSON.stringify(rows).match(/publicKey/g)).toHaveLength(1)
     const door = await doorOf(till.namespace)
     expect(till.printer.sheets.map(({ code }) => door(code).outcome)).toEqual(['genuine', 'genuine'])
@@ -263,7 +263,7 @@ describe('a second paper', () => {
     expect(sheet?.lines.join('\n')).toContain('REPRINT 2')
     const door = await doorOf(till.namespace)
     expect(door(sheet?.code)).toMatchObject({ outcome: 'genuine', ticket: { slot: 4, issue: 2 } })
-    const { rows } = await page.admin.query({ prefix: 'audit:' })
+    const { rows } = await page.keyspace.query({ prefix: 'audit:' })
     expect(JSON.stringify(rows).match(/"reprint\b/g)).toHaveLength(1)
   })
 

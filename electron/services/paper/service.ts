@@ -1,21 +1,22 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import type { DrawerOutcome, PaperDesk, PrinterView } from '#shared/paper/contract'
+import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
-import type { SessionUser } from '#shared/users/session-contract'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
+import type { DrawerOutcome, PaperDesk, PrinterView } from '#shared/paper/contract'
 import { hasReceiptPrinter, hasTicketPrinter, type TillPrinters } from '#shared/paper/till-printers'
-import { Refusal } from '#shared/contract/refusals'
+import type { SessionUser } from '#shared/users/session-contract'
 import { Feed, settingOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
-import type { DoneStep } from '../selling/done-step'
 import type { Kept } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
+import { revokeTicketKey, ticketKeysOf } from '../codes'
+import { readOrder } from '../orders'
+import type { DoneStep } from '../selling'
 import { openTerminalKey } from './code/terminal-key'
-import { revokeTicketKey, ticketKeysOf } from '../codes/tickets/ticket-keys'
 import { type Documents, documentsOf } from './documents'
 import { headedPaper } from './documents/drawer'
 import { giftsOf } from './documents/gift'
@@ -46,6 +47,8 @@ export interface Paper
    * waits for it, and the same step is never printed again.
    */
   after(done: DoneStep): void
+  /** Calls `listener` when a cashier has sent an order's tickets to the printer by hand. */
+  onPrinted(listener: (orderId: string) => void): void
   /** Asks the cashier whether to print an interrupted sale that a restart found completed. */
   recovered(order: Order): Promise<void>
   /** Prints tickets whose issue was raised; nothing without a printer. */
@@ -69,7 +72,6 @@ export interface PaperOptions extends TerminalParts {
   dataDir: string
   /** The private key that signs tickets. */
   ticketKey: Kept<string>
-  readOrder(orderId: string): Promise<Order>
   drawers: DrawerSources
   signing: Signatures
   printers?: SystemPrinters | undefined
@@ -80,7 +82,8 @@ const rememberedDrawers = 100
 
 /** Opens the print journal and the printer's settings. The cashier is asked about an earlier run's unfinished jobs. */
 export async function createPaper(options: PaperOptions): Promise<Paper> {
-  const { replica, dataDir, clock, book, readOrder, printers, log } = options
+  const { connection, replica, dataDir, clock, book, printers, log } = options
+  const listeners: ((orderId: string) => void)[] = []
   const ticketKey = await openTerminalKey(options)
   const settings = await createSettings(options)
   const journal = await openPrintJournal(join(dataDir, 'paper.ndjson'), log, clock.now())
@@ -108,7 +111,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     read: async (job, piece, order) =>
       job.drawer
         ? { is: 'drawer', paper: await headedPaper(options, job.drawer.subject, wasOut(journal, job.jobId)) }
-        : documents.piece(job, piece, order ?? (await readOrder(job.orderId))),
+        : documents.piece(job, piece, order ?? (await readOrder(connection, job.orderId))),
   })
   const now = (): PaperDesk => ({
     printer: spool.printer(),
@@ -204,7 +207,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
         byItself(order, { jobId: `${order.orderId}.${operationId}`, receipt: hasReceipt, ...ofStep })
       for (const { orderId, place } of swapped ?? []) {
         const papers = { jobId: `${orderId}.${operationId}`, receipt: false, movesCash: false }
-        readOrder(orderId)
+        readOrder(connection, orderId)
           .then(own => byItself(own, { ...papers, lines: linesAt(own, [place]) }))
           .catch((error: unknown) => notPrinted({ orderId }, error))
       }
@@ -217,15 +220,17 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     },
     async print({ orderId, what, places }) {
       requirePrinter(what === 'tickets' ? hasTicketPrinter : hasReceiptPrinter)
-      const order = await readOrder(orderId)
+      const order = await readOrder(connection, orderId)
       const lines = what === 'receipt' ? [] : documents.ticketsOf(order, places)
       if (lines.some(line => isPrinted(order, line)))
         throw new Refusal('ALREADY_PRINTED', { number: order.number })
       const gifts = what === 'receipt' || places ? [] : giftsOf(order)
       const job = jobOf(options, order, lines, { gifts, receipt: what !== 'tickets' })
       await spool.add(job, { kick: false, order })
+      if (what !== 'receipt') for (const listener of listeners) listener(orderId)
       return { jobId: job.jobId }
     },
+    onPrinted: listener => void listeners.push(listener),
     async reprinted(order, places) {
       if (!settings.current) return {}
       // A retried reprint prints nothing: its issue is already printed or queued.

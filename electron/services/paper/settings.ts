@@ -1,6 +1,6 @@
 import type { Input } from '#shared/contract/service'
-import type { SessionUser } from '#shared/users/session-contract'
 import { hasReceiptPrinter, type TillPrinters } from '#shared/paper/till-printers'
+import type { SessionUser } from '#shared/users/session-contract'
 import { keyspace } from '../../keyspace'
 import { editTill } from '../../terminal/till-record'
 import type { Uses } from '../../terminal/uses'

@@ -1,13 +1,14 @@
-import type { SummariesState, SummaryProblem } from '#shared/reports/summaries-contract'
-import type { Welcome } from '#shared/base/system-contract'
 import { businessDays, dayText } from '#shared/base/business-day'
 import { languageFor } from '#shared/base/house-languages'
+import type { Welcome } from '#shared/base/system-contract'
+import type { SummariesState, SummaryProblem } from '#shared/reports/summaries-contract'
 import type { Connection } from '../../cluster/model'
 import { type Told, toldState } from '../../replica'
-import type { Warehouse } from '../../warehouse'
-import { copyIsCurrent } from './copy-reached'
+import { type Duty, duty } from '../../terminal/duty'
 import type { Kept } from '../../terminal/kept'
 import type { Uses } from '../../terminal/uses'
+import type { Warehouse } from '../../warehouse'
+import { copyIsCurrent } from './copy-reached'
 
 /** The last summary that was written: of which day, in days since 1970-01-01, and where. */
 export interface Written {
@@ -16,16 +17,11 @@ export interface Written {
 }
 
 /** Writes a workbook of each business day that is over into this till's folder, if it has one. */
-export interface Summaries extends Told<SummariesState> {
+export interface Summaries extends Told<SummariesState>, Duty {
   /** Sets the folder for summaries; undefined turns them off. */
   writeTo(folder: string | undefined): void
-  /** Looks once, now; resolves when all that is due is written or cannot be. The timer does it by itself. */
-  look(): Promise<void>
-  close(): void
 }
 
-/** How often to check whether a summary is due. */
-const lookEveryMs = 2_000
 /** The delay before a failed summary is retried. */
 const againMs = 60_000
 /** The wait after a day ends: a till whose clock is behind may still be selling on that day. */
@@ -41,15 +37,13 @@ interface KeepSummariesOptions extends Uses<'terminalId' | 'clock' | 'log'> {
 
 export function keepSummaries(options: KeepSummariesOptions): Summaries {
   const { house, written, warehouse, terminalId, clock, log } = options
-  const closing = new AbortController()
   let { folder } = options
   const { set: setState, ...told } = toldState<SummariesState>(folder === undefined ? {} : { folder })
   let last: Written | undefined
   let notBefore = 0
-  let stop = () => {}
 
   /** @returns why it was not written */
-  async function write(into: string, day: number): Promise<SummaryProblem | undefined> {
+  async function write(into: string, day: number, signal: AbortSignal): Promise<SummaryProblem | undefined> {
     const { timeZone, languages } = house()
     const plan = {
       folder: into,
@@ -59,11 +53,11 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
       by: terminalId,
     }
     try {
-      await copyIsCurrent(options, closing.signal)
+      await copyIsCurrent(options, signal)
       const problem = await warehouse.writeSummary(plan)
       if (problem) return problem
     } catch (error) {
-      if (!closing.signal.aborted)
+      if (!signal.aborted)
         log.warn(
           { 'event.action': 'summary-not-written', err: error },
           'could not write a daily summary: the reports cannot be read',
@@ -75,7 +69,7 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
     return undefined
   }
 
-  async function look(): Promise<void> {
+  async function work(signal: AbortSignal): Promise<void> {
     if (folder === undefined || clock.monotonic() < notBefore) return
     const into = folder
     const tell = (problem?: SummaryProblem) =>
@@ -89,8 +83,8 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
     const { timeZone, businessDayStartsAt } = house()
     const today = businessDays(timeZone, businessDayStartsAt)(clock.now() - settledMs).day
     for (const day of daysDue(last?.folder === into ? last.day : undefined, today)) {
-      const problem = await write(into, day)
-      if (closing.signal.aborted || folder !== into) return
+      const problem = await write(into, day, signal)
+      if (signal.aborted || folder !== into) return
       tell(problem)
       if (!problem) continue
       notBefore = clock.monotonic() + againMs
@@ -98,31 +92,13 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
     }
   }
 
-  const next = () => {
-    stop = clock.after(lookEveryMs, () => {
-      look()
-        .catch((error: unknown) => {
-          log.error(
-            { 'event.action': 'summaries-failed', err: error },
-            'could not write daily summaries; will try again',
-          )
-        })
-        .finally(() => closing.signal.aborted || next())
-    })
-  }
-  next()
-
   return {
     ...told,
+    ...duty(options, { name: 'summaries', does: 'write the daily summaries', everyMs: 2_000, work }),
     writeTo(next) {
       folder = next
       notBefore = 0
       setState(folder === undefined ? {} : { folder })
-    },
-    look,
-    close() {
-      closing.abort()
-      stop()
     },
   }
 }

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
-import type { Wanted } from '#shared/selling/contract'
 import { newId } from '#shared/base/ids'
-import type { Order } from '#shared/orders/order'
 import { isRefusal } from '#shared/contract/refusals'
+import type { Order } from '#shared/orders/order'
+import type { Wanted } from '#shared/selling/contract'
 import { ClusterFailure, type Connection, type Op } from '../../cluster/model'
 import { put, shapeOf } from '../../cluster/txn'
-import { seededRandom } from '../demonstration/house/random'
 import { keyspace } from '../../keyspace'
 import { hallTicket, openHall } from '../../testing/hall'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { seeds } from '../../testing/seed'
 import { newSale, type TestTerminal } from '../../testing/terminal'
+import { seededRandom } from '../demonstration/house/random'
 
 /*
  * No transaction may exceed etcd's limits, whatever the basket, the payment or the later steps. A seeded random walk

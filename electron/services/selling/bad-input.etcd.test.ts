@@ -3,10 +3,10 @@ import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { systemClock } from '../../terminal/clock'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../../terminal/clock'
 
 const { eventId, hall } = smallHouse
 const hourMs = 3_600_000

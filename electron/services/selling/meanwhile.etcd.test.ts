@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
-import { largestGroup } from '#shared/selling/group'
 import { newId } from '#shared/base/ids'
+import { largestGroup } from '#shared/selling/group'
 import { keyspace } from '../../keyspace'
 import type { TestCluster } from '../../testing/cluster'
 import { smallHouse } from '../../testing/house'

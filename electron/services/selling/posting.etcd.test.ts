@@ -2,11 +2,11 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { systemClock } from '../../terminal/clock'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { closeShift, openShift } from '../../testing/shifts'
 import { cash, seats, type TestTerminal } from '../../testing/terminal'
-import { systemClock } from '../../terminal/clock'
 
 const house = houseForEachTest()
 const { adultMinor } = smallHouse.hall

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
-import type { Wanted } from '#shared/selling/contract'
 import { newId } from '#shared/base/ids'
 import type { TicketLine } from '#shared/orders/order'
+import type { Wanted } from '#shared/selling/contract'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { checkFigures } from '../../book-keeper'
 import { put } from '../../cluster/txn'

@@ -1,5 +1,5 @@
-import { type Given, type StepName, takesYes } from '#shared/users/yes'
 import { Refusal } from '#shared/contract/refusals'
+import { type Given, type StepName, takesYes } from '#shared/users/yes'
 
 /** Who is selling. */
 export interface Seller {

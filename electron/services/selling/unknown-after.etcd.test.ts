@@ -3,11 +3,11 @@ import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { ClusterFailure } from '../../cluster/model'
+import { systemClock } from '../../terminal/clock'
 import type { TestCluster } from '../../testing/cluster'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
-import { systemClock } from '../../terminal/clock'
 
 const { hall } = smallHouse
 

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { Service } from '#shared/contract/service'
-import type { HouseSettings, SellingSettings } from '#shared/settings/contract'
 import { allEnglish } from '#shared/base/house-languages'
-import type { Venue } from '#shared/halls/venue'
 import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import type { Venue } from '#shared/halls/venue'
+import type { HouseSettings, SellingSettings } from '#shared/settings/contract'
 import { put, unchanged } from '../../cluster/txn'
 import { requireWritable } from '../../files/writable-folder'
 import { keyspace, levels } from '../../keyspace'
@@ -11,9 +11,12 @@ import { houseCurrency, type ReplicaState, venueOf } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { editRecord } from '../../terminal/edit-record'
+import { raiseFor, raiseLevel } from '../../terminal/raise-level'
 import { editTill } from '../../terminal/till-record'
 import type { Uses } from '../../terminal/uses'
-import { raiseFor, raiseLevel } from '../../terminal/raise-level'
+import { changeLimits } from './change-limits'
+import { freeToAll } from './free-to-all'
+import { holdLimits } from './hold-limits'
 
 /** The settings of the house. Every till follows them, so a change holds at all of them at once. */
 export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill'> {
@@ -23,8 +26,8 @@ export interface Settings extends Service<'settings'>, Service<'backups', 'giveU
   setBackupFolder: Service<'backups'>['setFolder']
 }
 
-/** The values for settings that nobody has set. Each part of selling supplies its own default. */
-export type SellingDefaults = Pick<
+/** The values for settings that nobody has set. */
+type SellingDefaults = Pick<
   SellingSettings,
   'holdTtlMs' | 'maxExtensions' | 'asideTtlMs' | 'freeToAll' | 'voidWithinMs' | 'correctWithinMs'
 >
@@ -36,13 +39,15 @@ const { config, venue: venueKind } = keyspace
 type StoredSelling = ReturnType<typeof config.selling.read>
 type StoredChoice = ReturnType<typeof config.venue.read>
 
-interface SettingsOptions extends Uses<'connection' | 'replica' | 'book' | 'terminalId'> {
-  /** The values in force at this till. */
-  inForce(): SellingDefaults
-}
+type SettingsOptions = Uses<'connection' | 'replica' | 'book' | 'terminalId'>
 
 export function createSettings(options: SettingsOptions): Settings {
-  const { connection, replica, terminalId, inForce } = options
+  const { connection, replica, terminalId } = options
+  const inForce = () => ({
+    ...holdLimits(replica),
+    ...changeLimits(replica),
+    freeToAll: freeToAll(replica.state),
+  })
 
   return {
     raiseLevel: by => raiseLevel(options, by),

@@ -2,8 +2,8 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import { startApp, type TestApp } from '../../testing/app'
 import type { TestCluster } from '../../testing/cluster'
 import { openSmallHouse, smallHouse } from '../../testing/house'
@@ -109,7 +109,7 @@ describe('the settings of the house', () => {
       fee,
       holdTtlMs: 120_000,
     })
-    const { rows } = await page.admin.query({ prefix: 'audit:' })
+    const { rows } = await page.keyspace.query({ prefix: 'audit:' })
     const actions = rows.map(row => (row.value as { action: string }).action)
     expect(actions.filter(action => action === 'selling-set')).toHaveLength(2)
   })

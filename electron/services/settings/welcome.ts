@@ -2,15 +2,21 @@ import type { Welcome } from '#shared/base/system-contract'
 import { cardDeviceOf } from '#shared/cards/card-device'
 import { cliCommand } from '../../installation'
 import { levels, releaseLevel } from '../../keyspace'
-import { houseCharges, type ReplicaState, settingOf, venueOf } from '../../replica'
+import { houseCharges, settingOf, venueOf } from '../../replica'
 import { reaches } from '../../terminal/house-level'
+import type { Uses } from '../../terminal/uses'
 
 /** The data that a page gets before sign-in. It includes passwords only for a cluster of demonstration data. */
-export function welcomeOf(state: ReplicaState, terminal: { version: string; terminalId: string }): Welcome {
+export function welcomeOf({
+  replica: { state },
+  book,
+  terminalId,
+}: Uses<'replica' | 'book' | 'terminalId'>): Welcome {
   const venue = venueOf(state)
   const demo = settingOf(state, 'demo')
   return {
-    ...terminal,
+    terminalId,
+    version: book.version ?? '',
     cliCommand: cliCommand(),
     venueName: venue?.name,
     timeZone: venue?.timeZone ?? 'UTC',
@@ -23,7 +29,7 @@ export function welcomeOf(state: ReplicaState, terminal: { version: string; term
       articles: settingOf(state, 'articles')?.articles ?? [],
     },
     isSwitchedOn: reaches(state, releaseLevel),
-    cardDevice: cardDeviceOf(state.terminals.get(terminal.terminalId)),
+    cardDevice: cardDeviceOf(state.terminals.get(terminalId)),
     empty: state.staff.size === 0,
     demoUsers: (demo?.users ?? []).flatMap(({ username, password }) => {
       const user = state.staff.get(username)

@@ -1,6 +1,6 @@
 import { bulkhead } from 'cockatiel'
-import type { Service } from '#shared/contract/service'
 import { newId } from '#shared/base/ids'
+import type { Service } from '#shared/contract/service'
 import type { Signature } from '#shared/signing/signing'
 import { keyspace } from '../../keyspace'
 import { editRecord } from '../../terminal/edit-record'

@@ -3,7 +3,7 @@ import { slotState } from '#shared/selling/occupancy'
 import type { Offered } from '#shared/training/exercises'
 import type { Entry } from '../../cluster/bulk'
 import type { KeyValue } from '../../cluster/model'
-import { type Claim, keyspace, releaseLevel } from '../../keyspace'
+import { allKinds, type Claim, keyspace, releaseLevel, type Traits } from '../../keyspace'
 import { type AreaState, type HouseState, type ReplicaState, stateOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
@@ -16,16 +16,7 @@ const performancesAtLeast = 6
 const dayMs = 86_400_000
 
 const { config, claim, terminal } = keyspace
-const settings = [
-  config.venue,
-  config.selling,
-  config.drawers,
-  config.eventTypes,
-  config.locations,
-  config.ticketTypes,
-  config.priceTypes,
-  config.articles,
-]
+const copied = (how: Traits['training']) => allKinds.filter(({ traits }) => traits.training === how)
 
 function typesOnSale({ event, ticketTypes }: HouseState, nowMs: number) {
   const types = [...ticketTypes.values()].map(({ value }) => value)
@@ -63,10 +54,10 @@ export async function copyOfHouse(
   const ofEach = async (kind: { prefix(eventId: string): string }) =>
     (await Promise.all(performances.map(({ eventId }) => under(kind.prefix(eventId))))).flat()
   const asTheyAre = await Promise.all([
-    ...[keyspace.venue, keyspace.hall, keyspace.plan, keyspace.section].map(kind => under(kind.prefix())),
-    ...settings.map(async kind => (await connection.get(kind.key())) ?? []),
-    ofEach(keyspace.area),
-    ofEach(keyspace.ticketType),
+    ...copied('all').map(async kind =>
+      kind.name === 'config' ? ((await connection.get(kind.key())) ?? []) : under(kind.prefix()),
+    ),
+    ...copied('of-its-events').map(ofEach),
   ])
   const now = instantOf(clock)
   const printer = replica.state.terminals.get(terminalId)?.printer

@@ -1,8 +1,8 @@
 import type { Exercise } from '#shared/training/exercises'
 import { afterOrder, emptySheet, type Sheet, ticked } from '#shared/training/sheet'
 import { type Told, toldState } from '../../replica'
-import type { DoneStep } from '../selling/done-step'
-import type { DrawerDone } from '../drawers/drawer-done'
+import type { DrawerDone } from '../drawers'
+import type { DoneStep } from '../selling'
 
 interface Done<Step> {
   onDone(listener: (done: Step) => void): unknown

@@ -1,5 +1,5 @@
-import { mayCall } from '#shared/users/roles'
 import { Refusal } from '#shared/contract/refusals'
+import { mayCall } from '#shared/users/roles'
 import type { Compare, Connection, KeyValue } from '../../cluster/model'
 import { unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd, type User } from '../../keyspace'

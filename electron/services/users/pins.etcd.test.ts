@@ -1,10 +1,10 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import type { TestCluster } from '../../testing/cluster'
-import { workerCluster } from '../../testing/worker-cluster'
 import { createBook } from '../../terminal/book'
 import { systemClock } from '../../terminal/clock'
+import type { TestCluster } from '../../testing/cluster'
+import { workerCluster } from '../../testing/worker-cluster'
 import { hashPassword } from './passwords'
 import { createPins, type Pins } from './pins'
 

@@ -1,6 +1,6 @@
-import type { SessionUser } from '#shared/users/session-contract'
-import { mayCall } from '#shared/users/roles'
 import { Refusal } from '#shared/contract/refusals'
+import { mayCall } from '#shared/users/roles'
+import type { SessionUser } from '#shared/users/session-contract'
 import type { Connection } from '../../cluster/model'
 import { keyspace, type User } from '../../keyspace'
 import type { Actor, Book } from '../../terminal/book'

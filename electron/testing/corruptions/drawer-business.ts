@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import { closingKey } from '../../keyspace'
-import { systemClock } from '../../terminal/clock'
 import { createSigning } from '../../services/signing/service'
+import { systemClock } from '../../terminal/clock'
 import type { TestCluster } from '../cluster'
 import { openSmallHouse, smallHouse } from '../house'
 import { quietLog } from '../log'

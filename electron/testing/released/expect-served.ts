@@ -1,7 +1,7 @@
 import { createRouterClient } from '@orpc/server'
 import { expect } from 'vitest'
-import type { TerminalClient } from '#shared/contract/index'
 import { apiPrefix } from '#shared/api/house-server'
+import type { TerminalClient } from '#shared/contract/index'
 import type { App } from '../../app'
 import { programAt } from '../api-house'
 import { firstOf } from '../foyer'
@@ -17,16 +17,16 @@ export async function expectServed(app: App, page: TerminalClient, served: Serve
 }
 
 async function expectCustomers(page: TerminalClient, { customer, erased }: Served) {
-  expect(await page.people.read({ username: customer.username })).toMatchObject({
+  expect(await page.customerRecords.read({ username: customer.username })).toMatchObject({
     person: { name: 'Ada', accessNeeds: 'No stairs', consents: { newsletter: { isGiven: true } } },
     household: [{ name: 'Ben' }],
     doubles: [{ name: 'Adah' }],
   })
-  expect((await page.people.erasureOf({ username: customer.username })).orders).toHaveLength(2)
+  expect((await page.customerRecords.erasureOf({ username: customer.username })).orders).toHaveLength(2)
   expect((await firstOf(page.mail.ofOrder({ orderId: customer.mailedOrderId }))).messages).toMatchObject([
     { address: 'ada@example.org', state: 'waiting' },
   ])
-  expect((await page.people.read({ username: erased })).person).toHaveProperty('erasedAt')
+  expect((await page.customerRecords.read({ username: erased })).person).toHaveProperty('erasedAt')
 }
 
 async function expectVisitors(app: App, { visitor, imported }: Served) {

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { createRouterClient } from '@orpc/server'
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import type { App } from '../../app'
 import { answerOf } from '../../cli/testing'
 import { openPage } from '../../router/page'
@@ -61,11 +61,11 @@ async function lookAfterCustomer(page: TerminalClient) {
     notes: 'Aisle',
     language: 'de',
   } as const
-  await page.people.change({ username, wanted })
-  await page.people.setConsent({ username, purpose: 'newsletter', isGiven: true, source: 'counter' })
-  await page.people.joinHousehold({ username, with: partner.username })
+  await page.customerRecords.change({ username, wanted })
+  await page.customerRecords.setConsent({ username, purpose: 'newsletter', isGiven: true, source: 'counter' })
+  await page.customerRecords.joinHousehold({ username, with: partner.username })
   await sellTo(page, double.username)
-  await page.people.merge({ username: double.username, into: username })
+  await page.customerRecords.merge({ username: double.username, into: username })
   const mailedOrderId = await sellTo(page, username)
   await page.mail.send({ operationId: newId(), orderId: mailedOrderId })
   return { username, mailedOrderId }
@@ -77,8 +77,8 @@ async function eraseCustomer(page: TerminalClient): Promise<string> {
   const { orderId, basketId } = await held(page)
   await page.selling.invoice({ orderId, basketId, buyer: username, to: address, dueAt: inDays(1) })
   await page.orders.collect({ orderId, operationId: newId(), payments: cash(floor.adultMinor) })
-  await page.people.setRetention({ months: 36, invoiceYears: 10 })
-  await page.people.erase({ username, operationId: newId() })
+  await page.customerRecords.setRetention({ months: 36, invoiceYears: 10 })
+  await page.customerRecords.erase({ username, operationId: newId() })
   return username
 }
 

@@ -1,5 +1,5 @@
-import { depositFlowsOf } from '#shared/orders/deposits'
 import { goodsFlowsOf, ticketPartOf } from '#shared/codes/goods'
+import { depositFlowsOf } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { debtsOf } from '#shared/orders/ticket-flows'
 import type { DepositRow, GoodsRow } from '../schema/books'

@@ -1,7 +1,7 @@
-import { isAction } from '#shared/contract/actions'
 import { type HouseMoment, onDay } from '#shared/base/business-day'
-import type { Order, OrderStep } from '#shared/orders/order'
+import { isAction } from '#shared/contract/actions'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
+import type { Order, OrderStep } from '#shared/orders/order'
 
 export type MomentOf = (at: number) => HouseMoment
 

@@ -1,12 +1,12 @@
 import type { HouseMoment } from '#shared/base/business-day'
-import type { Area, Event, TicketType } from '#shared/events/event'
-import { placeCount } from '#shared/events/event'
-import { orderStates } from '#shared/orders/order-states'
-import { rivalsIn } from '#shared/selling/rivals'
-import type { Section, Venue } from '#shared/halls/venue'
 import type { Movement } from '#shared/drawers/movement'
 import type { Closing } from '#shared/drawers/report'
 import type { Settlement } from '#shared/drawers/settlement'
+import type { Area, Event, TicketType } from '#shared/events/event'
+import { placeCount } from '#shared/events/event'
+import type { Section, Venue } from '#shared/halls/venue'
+import { orderStates } from '#shared/orders/order-states'
+import { rivalsIn } from '#shared/selling/rivals'
 import {
   type Aggregate,
   type AuditRecord,

@@ -1,6 +1,6 @@
-import { type Account, accountNames, owedAccounts } from '#shared/reports/accounts'
 import { actorOf } from '#shared/api/api-keys'
 import type { PaymentMethod } from '#shared/orders/order'
+import { type Account, accountNames, owedAccounts } from '#shared/reports/accounts'
 
 /*
  * The books; docs/ACCOUNTING.md has their rules. Everything that happens is a transfer from one account to another, so

@@ -1,6 +1,6 @@
+import { saleRanges } from '#shared/events/sale-ranges'
 import type { ReportFilter } from '#shared/reports/contract'
 import type { BlockWhy } from '#shared/selling/block'
-import { saleRanges } from '#shared/events/sale-ranges'
 
 /** The label of each kind of block in the reports. */
 const heldFor: Record<BlockWhy['kind'], string> = {

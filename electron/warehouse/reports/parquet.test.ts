@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DuckDBInstance } from '@duckdb/node-api'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { catalogues } from '#shared/languages/all'
 import { parquetOf } from '#shared/reports/report-parquet'
 import type { ToldReport } from '#shared/reports/report-sheet'
-import { catalogues } from '#shared/languages/all'
 
 /* A report exported as Parquet, as another program reads it. */
 

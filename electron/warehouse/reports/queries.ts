@@ -1,5 +1,5 @@
-import type { ReportFilter } from '#shared/reports/contract'
 import { orderState, orderStates } from '#shared/orders/order-states'
+import type { ReportFilter } from '#shared/reports/contract'
 import type { ReportName } from '#shared/reports/reports'
 import { bookQueries } from './book-queries'
 import { houseQueries, lostToWheelchairs } from './house-queries'

@@ -1,6 +1,6 @@
 import { type DuckDBConnection, type DuckDBPreparedStatement, StatementType } from '@duckdb/node-api'
-import type { QueryAnswer } from '#shared/reports/contract'
 import { Refusal } from '#shared/contract/refusals'
+import type { QueryAnswer } from '#shared/reports/contract'
 import type { Store } from '../store'
 import { inCell, readable } from './readable'
 

@@ -6,7 +6,7 @@ import {
   type Json,
   JsonDuckDBValueConverter,
 } from '@duckdb/node-api'
-import type { ReportValue } from '#shared/reports/contract'
+import type { ReportValue } from '#shared/reports/value'
 
 const { TIMESTAMP, TIMESTAMP_S, TIMESTAMP_MS, TIMESTAMP_NS, TIMESTAMP_TZ, FLOAT, INTERVAL } = DuckDBTypeId
 const instants = new Set([TIMESTAMP, TIMESTAMP_S, TIMESTAMP_MS, TIMESTAMP_NS, TIMESTAMP_TZ])

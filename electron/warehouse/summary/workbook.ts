@@ -1,8 +1,8 @@
+import type { Language } from '#shared/base/language'
+import { catalogues } from '#shared/languages/all'
 import type { ReportPage } from '#shared/reports/contract'
 import { sheetOf } from '#shared/reports/report-sheet'
 import type { ReportName } from '#shared/reports/reports'
-import { catalogues } from '#shared/languages/all'
-import type { Language } from '#shared/languages/index'
 import type { WarehouseCalls } from '../protocol'
 
 /** The sheets of a summary, in their order. */

@@ -1,6 +1,7 @@
 /* The window changes its language without a reload, which would end the visit. Read these while rendering. */
+
+import type { Language } from '#shared/base/language'
 import * as english from '#shared/languages/en/audience'
-import type { Language } from '#shared/languages/index'
 import { daysBetween } from '../../ui/dates'
 import { catalogue, inPageLanguage, speak } from '../../ui/text/language'
 

@@ -1,7 +1,7 @@
-import type { Price, TicketType } from '#shared/events/event'
 import { amountText } from '#shared/base/money'
-import { isSamePlace } from '#shared/orders/order-rules'
 import { Refusal } from '#shared/contract/refusals'
+import type { Price, TicketType } from '#shared/events/event'
+import { isSamePlace } from '#shared/orders/order-rules'
 import { inCash } from '../../stores/terminal'
 import {
   currentBasket,

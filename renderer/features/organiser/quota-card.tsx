@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { type EventInDetail, type QuotaOrder, quotaPlacesAtOnce } from '#shared/organisers/contract'
 import { isRefusal } from '#shared/contract/refusals'
+import { type EventInDetail, type QuotaOrder, quotaPlacesAtOnce } from '#shared/organisers/contract'
 import { useTimeZone } from '../../stores/terminal'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'

@@ -1,6 +1,6 @@
-import type { EventInDetail, QuotaOrder } from '#shared/organisers/contract'
-import { orderStates } from '#shared/orders/order-states'
 import { markOfPaper } from '#shared/drawers/settlement'
+import { orderStates } from '#shared/orders/order-states'
+import type { EventInDetail, QuotaOrder } from '#shared/organisers/contract'
 import { useTimeZone } from '../../stores/terminal'
 import { Card } from '../../ui/card'
 import { dayAndYear } from '../../ui/dates'

@@ -1,5 +1,5 @@
+import { languageNames, languages } from '#shared/base/language'
 import { personFields } from '#shared/customers/records-contract'
-import { languageNames, languages } from '#shared/languages/index'
 import { TextField } from '../../ui/field'
 import { Select } from '../../ui/select'
 import { buyerText } from '../../ui/text'

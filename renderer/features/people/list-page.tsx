@@ -48,7 +48,7 @@ export function ListPage() {
   const isManager = useIsManager()
   const typed = useSearched()
   const [limit, setLimit] = useState(shownAtFirst)
-  const ask = useCallback(() => terminal.people.list({ text: typed, limit }), [typed, limit])
+  const ask = useCallback(() => terminal.customerRecords.list({ text: typed, limit }), [typed, limit])
   const { answer, state } = useAnswer(ask)
 
   async function openFirst(): Promise<boolean> {

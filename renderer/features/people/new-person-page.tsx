@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { newId } from '#shared/base/ids'
-import { knownLanguage } from '#shared/languages/index'
+import { knownLanguage } from '#shared/base/language'
 import { useLikelyDoubles } from '../../stores/likely-doubles'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { AnnouncedEvent } from '#shared/events/contract'
 import type { Welcome } from '#shared/base/system-contract'
+import type { AnnouncedEvent } from '#shared/events/contract'
 import { inOrder, useProgramme } from '../../stores/events'
 import { useTerminal } from '../../stores/terminal'
 import { Brand } from '../../ui/brand'

@@ -54,7 +54,7 @@ export const audienceStates: Record<string, State> = {
         left('not-printed', 'T02-000017', recording),
         left('card-unknown', 'T02-000018', recording),
       ]
-      Object.assign(recording.answers, { 'foyer.left': { orders } })
+      Object.assign(recording.answers, { 'audienceDesk.left': { orders } })
     },
     shows: ({ cutShortText }) => cutShortText.left.why['card-unknown'],
   },

@@ -1,5 +1,5 @@
-import type { MailRow } from '#shared/mail/contract'
 import { Refusal } from '#shared/contract/refusals'
+import type { MailRow } from '#shared/mail/contract'
 import type { State } from '../state'
 
 const at = '2026-11-20T17:00:00.000Z'

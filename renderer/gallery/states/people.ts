@@ -1,5 +1,5 @@
-import type { Erasure, PersonView } from '#shared/customers/records-contract'
 import { Refusal } from '#shared/contract/refusals'
+import type { Erasure, PersonView } from '#shared/customers/records-contract'
 import type { State } from '../state'
 
 const at = '2026-02-03T10:00:00.000Z'
@@ -31,28 +31,28 @@ const erasure: Erasure = {
 export const peopleStates: Record<string, State> = {
   'people/full': {
     path: '/people',
-    answers: { 'people.list': { customers: [zoe, partner], total: 2 } },
+    answers: { 'customerRecords.list': { customers: [zoe, partner], total: 2 } },
     shows: () => zoe.name,
   },
   'people/empty': {
     path: '/people',
     role: 'cashier',
-    answers: { 'people.list': { customers: [], total: 0 } },
+    answers: { 'customerRecords.list': { customers: [], total: 0 } },
     shows: ({ peopleText }) => peopleText.nobodyYet,
   },
   'people/failing': {
     path: '/people',
-    answers: { 'people.list': new Refusal('STARTING', {}) },
+    answers: { 'customerRecords.list': new Refusal('STARTING', {}) },
     shows: ({ refusalText }) => refusalText.STARTING({}).what,
   },
   'person/full': {
     path: '/people/of/zoe',
-    answers: { 'people.read': view, 'customers.likelyDoubles': { customers: [] } },
+    answers: { 'customerRecords.read': view, 'customers.likelyDoubles': { customers: [] } },
     shows: ({ peopleText }) => peopleText.doubles.undo,
   },
   'person/erasure': {
     path: '/people/of/zoe/erasure',
-    answers: { 'people.read': view, 'people.erasureOf': erasure },
+    answers: { 'customerRecords.read': view, 'customerRecords.erasureOf': erasure },
     shows: ({ peopleText }) => peopleText.erasure.kept,
   },
 }

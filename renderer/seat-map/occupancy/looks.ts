@@ -1,6 +1,6 @@
 import type { HouseArea } from '#shared/events/contract'
-import { slotState } from '#shared/selling/occupancy'
 import type { Place } from '#shared/orders/order'
+import { slotState } from '#shared/selling/occupancy'
 
 /** How a seat is drawn. Small numbers, so that a house of them is one byte array. */
 export const look = {

@@ -1,32 +1,14 @@
-import { z } from 'zod'
+import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
-import { movedMinor } from '#shared/selling/cash'
-import { id, newId } from '#shared/base/ids'
-import { currency } from '#shared/base/money'
-import type { Order } from '#shared/orders/order'
 import { isRefusal } from '#shared/contract/refusals'
+import type { Order } from '#shared/orders/order'
+import { movedMinor } from '#shared/selling/cash'
 import { askForShift } from '../../stores/drawers'
 import { lacksShift, type Outcomes, type StepEnd } from '../outcomes'
-import { canBeUndone, type MoneyBack, moneyBack } from '../payment/sale'
+import { canBeUndone, type MoneyBack } from '../payment/sale'
 import type { AskedYes } from '../prompts'
 import type { TillStore } from '../till-store'
-
-/**
- * The undo of the last sale. The cashier confirms it once (`asking`). It has one id, so it is never done twice. The
- * money to return stays on the screen until the cashier has returned it.
- */
-export const undone = z.object({
-  orderId: id,
-  operationId: id,
-  number: z.string(),
-  /** What was sold, in a few words. */
-  about: z.string().default(''),
-  currency,
-  is: z.enum(['asking', 'sending', 'done']),
-  /** The money to return to the customer, shown before the cashier confirms. */
-  back: z.array(moneyBack),
-})
-export type Undo = z.infer<typeof undone>
+import type { Undo } from './undone'
 
 export interface UndoingOptions {
   till: TillStore

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { TicketLine } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
+import type { TicketLine } from '#shared/orders/order'
 import { memoryStorage } from '../../testing/memory'
 import { basketWith, scriptedSelling, settled } from '../../testing/scripted-selling'
 import { heldPlace, heldSeat, picked } from '../../testing/tickets'

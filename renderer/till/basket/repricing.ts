@@ -1,6 +1,6 @@
 import type { TerminalClient } from '#shared/contract/index'
-import type { Basket } from '#shared/selling/contract'
 import type { Place } from '#shared/orders/order'
+import type { Basket } from '#shared/selling/contract'
 import { createTryIds } from '../../stores/try-ids'
 import type { TillStore } from '../till-store'
 import { createAlone } from './alone'

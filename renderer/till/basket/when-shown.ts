@@ -1,6 +1,6 @@
-import type { Basket } from '#shared/selling/contract'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
+import type { Basket } from '#shared/selling/contract'
 import { type BasketsState, useBaskets } from '../../stores/baskets'
 
 type Baskets = BasketsState['byId']

@@ -1,11 +1,11 @@
 import { z } from 'zod'
 import { create } from 'zustand'
-import { refundMethod, tender } from '#shared/selling/tender'
 import { id } from '#shared/base/ids'
 import { amountMinor, currency } from '#shared/base/money'
 import { type Order, paymentMethod, place, type TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
+import { refundMethod, tender } from '#shared/selling/tender'
 import { recalled, type TillMemory } from '../till-store'
 
 /** Epoch milliseconds. */

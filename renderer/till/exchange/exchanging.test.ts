@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
-import type { Order } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
+import type { Order } from '#shared/orders/order'
 import { memoryStorage } from '../../testing/memory'
 import { withOutcomes } from '../../testing/scripted-selling'
 import { Disconnected } from '../../transport/failures'

@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
 import type { Order, StepId, TicketLine } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
-import { isRefusal } from '#shared/contract/refusals'
 import type { OpenBasket } from '../../stores/baskets'
 import { askForShift } from '../../stores/drawers'
 import { tillText } from '../../ui/text'

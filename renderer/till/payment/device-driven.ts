@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import type { TerminalClient } from '#shared/contract/index'
 import type { CardOutcome, NotDone } from '#shared/cards/card-terminal'
+import type { TerminalClient } from '#shared/contract/index'
 import { isRefusal } from '#shared/contract/refusals'
 import { Disconnected } from '../../transport/failures'
 import type { AskedCard, DeviceWord } from './card-device'

@@ -1,11 +1,11 @@
 import { z } from 'zod'
-import { handedMinor, movedMinor } from '#shared/selling/cash'
-import { depositedMinor } from '#shared/orders/deposits'
-import { instant } from '#shared/events/event'
 import { id } from '#shared/base/ids'
 import { amountMinor, currency } from '#shared/base/money'
+import { instant } from '#shared/events/event'
+import { depositedMinor } from '#shared/orders/deposits'
 import { goodsLine, type Order, ticketLine } from '#shared/orders/order'
 import { isCollected, openCard } from '#shared/orders/order-rules'
+import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { billOfOrder, labelOf } from '../rules/bill'
 
 /** The details that the cashier needs of an order that waits for a card device. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { CardOutcome } from '#shared/cards/card-terminal'
-import type { Order } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
+import type { Order } from '#shared/orders/order'
 import { memoryStorage } from '../../testing/memory'
 import { receiptOf, settled, withOutcomes } from '../../testing/scripted-selling'
 import { heldSeat } from '../../testing/tickets'

@@ -1,11 +1,10 @@
-import { type Charges, charged } from '#shared/selling/charges'
 import { goodsRows } from '#shared/codes/goods'
+import { type UnmetPrice, unmetPrice } from '#shared/events/price-terms'
+import { seatOf } from '#shared/halls/place-label'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { owedMinor, taxesIn } from '#shared/orders/order-rules'
-import { seatOf } from '#shared/halls/place-label'
-import { type UnmetPrice, unmetPrice } from '#shared/events/price-terms'
+import { type Charges, charged } from '#shared/selling/charges'
 import { named, placeText, tillText } from '../../ui/text'
-import type { ExchangePart } from './exchange-bill'
 import { goodsName, type Piece } from './goods'
 import { type Picked, sameKind, ticketsOf } from './picks'
 
@@ -185,4 +184,15 @@ export function countByPriceType(
   for (const ticket of [...lines.map(line => ({ ...line, count: 1 })), ...picks])
     if (belongs(ticket)) counts.set(ticket.priceType, (counts.get(ticket.priceType) ?? 0) + ticket.count)
   return counts
+}
+
+/** The exchange details of a bill. The bill's total is then the amount due, or the refund if negative. */
+export interface ExchangePart {
+  /** The tickets that come back. */
+  given: readonly TicketLine[]
+  givenMinor: number
+  /** The change in fees and discounts. */
+  besidesMinor: number
+  /** For a reservation: what it costs afterwards. Nothing is paid now. */
+  reservedMinor?: number
 }

@@ -1,5 +1,5 @@
-import { bestGroups, leftOf } from '#shared/selling/best-available'
 import type { TicketType } from '#shared/events/event'
+import { bestGroups, leftOf } from '#shared/selling/best-available'
 import type { PlannedHouse } from '../../stores/house'
 import { named } from '../../ui/text'
 import { type Offer, placesOf } from './offers'

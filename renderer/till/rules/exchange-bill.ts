@@ -1,18 +1,7 @@
+import { unmetPrice, withSharesOf } from '#shared/events/price-terms'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/orders/order-rules'
-import { unmetPrice, withSharesOf } from '#shared/events/price-terms'
 import { type Bill, ticketsIn } from './bill'
-
-/** The exchange details of a bill. The bill's total is then the amount due, or the refund if negative. */
-export interface ExchangePart {
-  /** The tickets that come back. */
-  given: readonly TicketLine[]
-  givenMinor: number
-  /** The change in fees and discounts. */
-  besidesMinor: number
-  /** For a reservation: what it costs afterwards. Nothing is paid now. */
-  reservedMinor?: number
-}
 
 /**
  * The bill for exchanging the tickets `given` of `order`, using the order's own discounts and fees. The total is

@@ -1,6 +1,6 @@
 import type { z } from 'zod'
-import type { WantedPiece } from '#shared/codes/goods-contract'
 import { currency } from '#shared/base/money'
+import type { WantedPiece } from '#shared/codes/goods-contract'
 import { type GoodsLine, goodsLine } from '#shared/orders/order'
 import { basketText, named } from '../../ui/text'
 

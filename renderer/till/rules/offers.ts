@@ -1,7 +1,7 @@
 import type { House } from '#shared/events/contract'
 import { type Price, placeCount, type TicketType, whyNotOnSale } from '#shared/events/event'
-import { countSlots, slotState } from '#shared/selling/occupancy'
 import { isForOne } from '#shared/events/price-terms'
+import { countSlots, slotState } from '#shared/selling/occupancy'
 
 /** A ticket type as the counter offers it now: `whyNot` says why it cannot be sold. */
 export interface Offer {

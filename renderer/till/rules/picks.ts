@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import type { Wanted } from '#shared/selling/contract'
-import { type Event, instant, type Price, price, type TicketType } from '#shared/events/event'
 import { id } from '#shared/base/ids'
 import { amountMinor, currency } from '#shared/base/money'
+import { type Event, instant, type Price, price, type TicketType } from '#shared/events/event'
 import { termsOf, withPartyShares } from '#shared/events/price-terms'
+import type { Wanted } from '#shared/selling/contract'
 
 /**
  * Places of general admission that are chosen but not held; payment sells them in one step. The price is the one quoted

@@ -1,5 +1,5 @@
-import { invoiceTo as taken } from '#shared/orders/invoices'
 import { needsPostalCode, noPostalCode } from '#shared/orders/invoice'
+import { invoiceTo as taken } from '#shared/orders/invoices'
 import { textProblem } from '../text-problem'
 
 /** The invoice fields that the cashier types. */

@@ -1,6 +1,7 @@
+import { knownLanguage, type Language } from '#shared/base/language'
 import { completed } from '#shared/languages/compare'
 import * as english from '#shared/languages/en/first'
-import { type Catalogue, knownLanguage, type Language } from '#shared/languages/index'
+import type { Catalogue } from '#shared/languages/index'
 import { pretended } from '#shared/languages/pretend'
 
 /** This page's language and its words. The staff's page sets both once, before any screen is loaded. */

@@ -1,6 +1,7 @@
 /** The words of screens that load when they are opened. Nothing in the page's first script may import this. */
-import { type ConnectionProblem, stepOfProblem } from '#shared/tills/connection-test'
+
 import * as english from '#shared/languages/en/later'
+import { type ConnectionProblem, stepOfProblem } from '#shared/tills/connection-test'
 import { inPageLanguage } from './language'
 
 export const {

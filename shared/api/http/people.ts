@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { instant } from '../../events/event'
 import { id, nameId } from '../../base/ids'
 import { newCustomer } from '../../customers/contract'
+import { instant } from '../../events/event'
 import { notification, placesLimit, subscription } from '../../notifications/contract'
 import { newPassword, presentPassword } from '../../users/session-contract'
 import { nothing, numberInQuery, operation } from './operation'

@@ -1,10 +1,10 @@
 import { z } from 'zod'
-import { apiTasks } from '../api-keys'
-import { eventStatus, instant } from '../../events/event'
 import { id } from '../../base/ids'
 import { currency } from '../../base/money'
-import { seatKind } from '../../halls/venue'
+import { eventStatus, instant } from '../../events/event'
 import { newEvent, newPrice } from '../../events/new-event'
+import { seatKind } from '../../halls/venue'
+import { apiTasks } from '../api-keys'
 import { numberInQuery, operation } from './operation'
 
 const listedEvent = z.object({

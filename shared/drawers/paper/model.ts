@@ -1,5 +1,5 @@
-import type { Interim, ProvisionalCount } from '../contract'
 import type { Catalogue } from '../../languages'
+import type { Interim, ProvisionalCount } from '../contract'
 import type { Movement } from '../movement'
 import type { Closing } from '../report'
 

@@ -1,5 +1,5 @@
-import type { Interim } from '../contract'
 import { sum } from '../../orders/worth'
+import type { Interim } from '../contract'
 import type { Closing, ShiftReport } from '../report'
 import type { CashSums, Shift } from '../shift'
 import { cardDaySections } from './card-days'

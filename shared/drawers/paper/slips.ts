@@ -1,6 +1,6 @@
 import type { ProvisionalCount } from '../contract'
-import type { ShiftMark } from '../shift-mark'
 import type { Movement } from '../movement'
+import type { ShiftMark } from '../shift-mark'
 import { otherCountSections, pieceLines } from './cash'
 import type { DrawerPaper, PaperWords } from './model'
 import { fact, section, writerOf } from './writer'

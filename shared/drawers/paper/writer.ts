@@ -1,7 +1,7 @@
-import type { ShiftMark } from '../shift-mark'
 import { sum } from '../../orders/worth'
 import { amountOf } from '../figures'
 import { safe } from '../shift'
+import type { ShiftMark } from '../shift-mark'
 import type { PaperLine, PaperSection, PaperWords } from './model'
 
 type Tally = { count: number; amountMinor: number }

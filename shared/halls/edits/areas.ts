@@ -1,7 +1,7 @@
 import { folded } from '../../base/folded'
-import type { Fixture } from '../venue'
 import { newIdFor, newSeatIds } from '../ids'
 import type { HallPlan, PlanRow, PlanSeat, PlanSection, StandingArea } from '../plan'
+import type { Fixture } from '../venue'
 import { moved, sizeOf } from './arrange'
 import { inserted, patched, tidied, withRows, withSections } from './change'
 import { usualStep } from './geometry'

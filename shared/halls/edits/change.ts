@@ -1,5 +1,5 @@
-import { distance } from '../seating-blocks'
 import type { HallPlan, PlanRow, PlanSeat, PlanSection } from '../plan'
+import { distance } from '../seating-blocks'
 import type { Selection } from './selection'
 
 /** Maps a list, and returns the same list if nothing changed. */

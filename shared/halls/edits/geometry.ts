@@ -1,6 +1,6 @@
+import { rounded } from '../plan'
 import { distance, type Point } from '../seating-blocks'
 import { coordinate } from '../venue'
-import { rounded } from '../plan'
 
 export type { Point }
 

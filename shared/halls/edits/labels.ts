@@ -1,6 +1,6 @@
-import { aisleFrom, distance } from '../seating-blocks'
 import { type Lettering, type Numbering, rowLabels, seatLabels } from '../numbering'
 import { type HallPlan, labelLength, type PlanRow, type PlanSeat, type PlanSection } from '../plan'
+import { aisleFrom, distance } from '../seating-blocks'
 import { patched, withRows, withSections } from './change'
 import { origin, runsBackwards } from './geometry'
 import type { Selection } from './selection'

@@ -1,4 +1,3 @@
-import { distance } from '../seating-blocks'
 import { newSeatIds } from '../ids'
 import { type Lettering, type Numbering, seatLabels } from '../numbering'
 import {
@@ -9,6 +8,7 @@ import {
   type PlanSection,
   seatsIn,
 } from '../plan'
+import { distance } from '../seating-blocks'
 import { newArea, withRowsIn } from './areas'
 import {
   behind,

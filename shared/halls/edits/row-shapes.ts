@@ -1,5 +1,5 @@
-import { distance } from '../seating-blocks'
 import type { HallPlan, PlanRow, PlanSeat } from '../plan'
+import { distance } from '../seating-blocks'
 import { withMovedSeats } from './change'
 import { behind, dot, heading, minus, origin, type Point, placedAt, plus, runsBackwards } from './geometry'
 import { type Selection, selectedSeats } from './selection'

@@ -1,5 +1,5 @@
-import { distance } from '../seating-blocks'
 import { type FoundSeat, type HallPlan, type PlanRow, type PlanSeat, seatsIn } from '../plan'
+import { distance } from '../seating-blocks'
 import { type Box, boxAround, type Corners, isWithin, middleOf, middleOfShape, pointsOf } from './geometry'
 
 /** What an edit applies to: seats by `seatId`, and fixtures, standing areas or the picture by their ids. */

@@ -1,6 +1,6 @@
+import { type PlanSeat, seatsAtMost } from '../plan'
 import type { Point } from '../seating-blocks'
 import type { Fixture } from '../venue'
-import { type PlanSeat, seatsAtMost } from '../plan'
 import { UnreadableFile } from './unreadable'
 
 export type Marks = Partial<

@@ -1,5 +1,5 @@
-import { distance } from '../seating-blocks'
 import { type Numbering, rowLabels, seatLabels } from '../numbering'
+import { distance } from '../seating-blocks'
 import type { DraftSeat } from './draft'
 import { pairsOf } from './geometry'
 import type { AnswerTo, Reading } from './reading'

@@ -1,7 +1,7 @@
 import { folded } from '../../base/folded'
-import type { Fixture } from '../venue'
 import { newIdFor, withIdsOf } from '../ids'
 import { type HallPlan, type PlanSection, rounded, type StandingArea, seatsIn } from '../plan'
+import type { Fixture } from '../venue'
 import { lineReader, type Vocabulary } from './lines'
 import { type LineProblem, readHall, type TypedHall, type UsualNames } from './reading'
 import { laidOut, placed } from './rows'

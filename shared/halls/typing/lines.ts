@@ -1,7 +1,7 @@
-import { holdKinds } from '../venue'
 import type { Catalogue } from '../../languages'
 import type { Numbering } from '../numbering'
 import type { PlanSeat } from '../plan'
+import { holdKinds } from '../venue'
 
 /** The phrases that a language has for each thing that can be typed, separated by `|`. */
 export type Vocabulary = Catalogue['typingText']['word']

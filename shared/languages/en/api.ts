@@ -1,5 +1,5 @@
-import type { ServerProblem } from '../../api/server-contract'
 import type { ApiKey, ApiTask } from '../../api/api-keys'
+import type { ServerProblem } from '../../api/server-contract'
 import { count, isOne } from './format'
 
 export const programsText = {

@@ -1,6 +1,6 @@
-import type { HallRow } from '#shared/halls/contract'
-import type { Input } from '#shared/contract/service'
 import { newId } from '#shared/base/ids'
+import type { Input } from '#shared/contract/service'
+import type { HallRow } from '#shared/halls/contract'
 import { newIdFor } from '#shared/halls/ids'
 import { emptyPlan, type HallPlan } from '#shared/halls/plan'
 import { savePlan } from '#shared/halls/save-plan'

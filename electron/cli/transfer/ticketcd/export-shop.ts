@@ -1,11 +1,11 @@
 import { writeFile } from 'node:fs/promises'
 import { counted } from '#shared/languages/en/format'
+import { aggregatesOf } from '../../../services/imports/export/aggregates'
+import { storedNow } from '../../../services/imports/export/stored'
 import { withCluster } from '../../cluster-access'
 import { CommandFailure } from '../../command'
 import { checkTarget, whyNot } from '../../file-argument'
 import type { Kind } from '../kind'
-import { aggregatesOf } from '../../../services/imports/export/aggregates'
-import { storedNow } from '../../../services/imports/export/stored'
 
 export const exportShop: Kind['export'] = {
   takesId: false,

@@ -1,6 +1,6 @@
 import { isTimeZone } from '#shared/base/local-time'
-import { type Command, CommandFailure, type Invocation } from '../../command'
 import type { Locale } from '../../../services/imports/file/shapes'
+import { type Command, CommandFailure, type Invocation } from '../../command'
 
 export const shopOptions = {
   'allow-rejected': { type: 'boolean' },

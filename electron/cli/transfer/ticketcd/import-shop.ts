@@ -6,20 +6,22 @@ import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { StoredImport } from '../../../keyspace/imports'
 import type { Log } from '../../../logging/log'
-import { withCluster } from '../../cluster-access'
-import { CommandFailure, type Invocation } from '../../command'
-import { whyNot } from '../../file-argument'
-import type { Imported, Kind } from '../kind'
+import { ImportFailure } from '../../../services/imports/failure'
 import { type Line, linesOf, noAggregates } from '../../../services/imports/file/lines'
 import { readShop } from '../../../services/imports/file/read-shop'
 import { kindOfKey } from '../../../services/imports/file/shapes'
-import { type ShopFlags, shopFlags, shopOptions } from './flags'
 import { bringIn } from '../../../services/imports/house/bring-in'
 import { fullHashesAtMost } from '../../../services/imports/house/people'
 import { allUnder, openRun } from '../../../services/imports/house/run'
 import { type Missing, missingOf } from '../../../services/imports/house/survey'
 import { takeBack } from '../../../services/imports/house/take-back'
 import { houseNow, prepareHouse, termsOf } from '../../../services/imports/house/terms'
+import { withCluster } from '../../cluster-access'
+import { CommandFailure, type Invocation } from '../../command'
+import { whyNot } from '../../file-argument'
+import { commandActor, commandBook } from '../../trail'
+import type { Imported, Kind } from '../kind'
+import { type ShopFlags, shopFlags, shopOptions } from './flags'
 import { type Checked, plainReport, reportOf } from './report'
 
 const bytesAtMost = 200_000_000
@@ -49,7 +51,7 @@ With --json the last line is {"kind":"ticketcd","read","written","rejected","use
         importInto({ connection, log, signal: invocation.signal }, lines, flags),
       )
     } catch (error) {
-      if (error instanceof CommandFailure && error.exitStatus === 1)
+      if (error instanceof ImportFailure || (error instanceof CommandFailure && error.exitStatus === 1))
         return plainReport([error.message], false)
       throw error
     }
@@ -74,6 +76,12 @@ function fingerprintOf(lines: readonly Line[]): string {
     JSON.stringify(pairs, (name, value) => (name === 'password' ? undefined : value)),
   )
 }
+
+const importerAt = (connection: Connection) => ({
+  connection,
+  book: commandBook(connection),
+  by: commandActor(),
+})
 
 const mustAsk = ({ questions }: Checked, flags: ShopFlags) => questions.length > 0 && !flags.allowsRejected
 
@@ -108,7 +116,7 @@ async function importInto(
   const startedAt = new Date().toISOString()
   const terms = termsOf(house, flags.locale)
   const fresh = { importId, fingerprint, state: 'writing' as const, startedAt, terms, revisions: [] }
-  const run = openRun(connection, kv ? { kv } : { fresh }, signal)
+  const run = openRun(importerAt(connection), kv ? { kv } : { fresh }, signal)
   const shop = readShop(lines, run.record.terms)
   const missing = await missingOf(shop, run)
   const checked = { read: lines.length, shop, questions: [...shop.questions, ...missing.questions] }
@@ -146,7 +154,7 @@ async function takeBackFile(path: string, invocation: Invocation): Promise<Impor
     const { kv } = await findImport(connection, one => one.importId === id || one.fingerprint === fingerprint)
     if (!kv)
       throw new CommandFailure(`The house has no import ${id ?? 'of this file'}, or it was taken back.`)
-    const run = openRun(connection, { kv }, invocation.signal)
+    const run = openRun(importerAt(connection), { kv }, invocation.signal)
     const { importId } = run.record
     const builtOn = await takeBack(run)
     if (builtOn.length === 0) return plainReport([`Import ${importId} is taken back.`], true)

@@ -1,6 +1,6 @@
 import { counted } from '#shared/languages/en/format'
-import type { Imported } from '../kind'
 import type { Question, Shop } from '../../../services/imports/file/shop'
+import type { Imported } from '../kind'
 
 /** A file, and all that does not add up in it or beside the house. */
 export interface Checked {

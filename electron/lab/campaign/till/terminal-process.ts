@@ -5,9 +5,9 @@ import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { connect } from '../../../cluster/connection'
 import { ClusterFailure } from '../../../cluster/model'
 import { keptIn } from '../../../data-folder'
-import { type Random, seededRandom } from '../../../services/demonstration/house/random'
 import { keyspace, slotPart } from '../../../keyspace'
 import { stateOf } from '../../../replica'
+import { type Random, seededRandom } from '../../../services/demonstration/house/random'
 import { type Clock, systemClock } from '../../../terminal/clock'
 import { keepPresence, type Presence } from '../../../terminal/presence'
 import { quietLog } from '../../../testing/log'
@@ -162,8 +162,8 @@ const tasks = {
     await Promise.all(work)
     await terminal?.drawers.stop()
     terminal?.expiry.close()
-    terminal?.events.close()
-    terminal?.moves.close()
+    terminal?.events.cancellations.close()
+    terminal?.moves.finishing.close()
     await presence?.close()
   },
 

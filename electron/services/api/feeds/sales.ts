@@ -1,10 +1,11 @@
 import type { Asked } from '#shared/api/http/index'
-import type { ReportFilter, ReportPage, ReportValue } from '#shared/reports/contract'
 import { dayNumber, dayText } from '#shared/base/business-day'
 import { csvFile, csvLines, csvText } from '#shared/base/csv'
 import { amountText } from '#shared/base/money'
-import { columnsOf, type ReportColumn, type ReportName } from '#shared/reports/reports'
 import { Refusal } from '#shared/contract/refusals'
+import type { ReportFilter, ReportPage } from '#shared/reports/contract'
+import { columnsOf, type ReportColumn, type ReportName } from '#shared/reports/reports'
+import type { ReportValue } from '#shared/reports/value'
 import type { Warehouse } from '../../../warehouse'
 
 type Copy = Pick<Warehouse, 'read' | 'state' | 'changed'>

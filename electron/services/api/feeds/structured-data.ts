@@ -1,7 +1,7 @@
 import type { OfferedEvent } from '#shared/api/http/programme'
-import { withFeeMinor } from '#shared/selling/charges'
 import { amountText } from '#shared/base/money'
 import { isForOne } from '#shared/events/price-terms'
+import { withFeeMinor } from '#shared/selling/charges'
 
 const schema = 'https://schema.org'
 

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { ServerSettings } from '#shared/api/house-server'
 import type { ServerState } from '#shared/api/server-contract'
 import type { Service } from '#shared/contract/service'
-import type { ServerSettings } from '#shared/api/house-server'
 import { type Told, toldState } from '../../../replica'
 import { editTill } from '../../../terminal/till-record'
 import type { TerminalParts } from '../../../terminal/uses'
@@ -15,16 +15,14 @@ export interface HouseServer extends Told<ServerState>, Service<'houseServer', '
   close(): Promise<void>
 }
 
-interface HouseServerOptions extends TerminalParts {
-  /** Called each time the server begins to listen, so that a till without a server loads none of them. */
-  openSites(settings: ServerSettings): Promise<Site[]>
-}
+/** Called each time the server begins to listen, so that a till without a server loads no site. */
+export type OpenSites = (settings: ServerSettings) => Promise<Site[]>
 
 /** The port may be free by then, or the files readable. */
 const againMs = 10_000
 
 /** Keeps the server as this till's record says, also when the record is changed or restored. */
-export function keepHouseServer(options: HouseServerOptions): HouseServer {
+export function keepHouseServer(options: TerminalParts & { openSites: OpenSites }): HouseServer {
   const { terminalId, replica, clock, log, openSites } = options
   const { set: setState, ...told } = toldState<ServerState>({ addresses: [] })
   let listener: Listener | undefined

@@ -1,4 +1,9 @@
 import { missingSalesIn } from '../../../replica'
+import type { Terminal } from '../../../terminal/capability'
+import type { StatusBoard } from '../../../terminal/status'
+import type { Warehouse } from '../../../warehouse'
+import type { Drawers } from '../../drawers'
+import type { Paper } from '../../paper'
 import type { ClusterPanel } from '../service'
 import { lookAtAll } from '.'
 import { clusterChecks } from './cluster-checks'
@@ -6,14 +11,17 @@ import { eventsAhead } from './event-check'
 import { missingChecks } from './missing-checks'
 import { shiftChecks } from './shift-checks'
 import { tillChecks } from './till-checks'
-import type { StatusBoard } from '../../../terminal/status'
-import type { Enrolled } from '../../../app/join-cluster'
-import type { Counter } from '../../../app/open-counter'
-import type { Reports } from '../../../app/start-reports'
 
-/** Runs every check that must pass before the doors open. Each domain supplies its own checks. */
+/** The services that the checks ask. */
+export interface Checked {
+  drawers: Drawers
+  paper: Paper
+  warehouse: Warehouse
+}
+
+/** Runs every check that must pass before the doors open. */
 export function checkReadiness(
-  terminal: Enrolled & Counter & Reports & { cluster: ClusterPanel },
+  terminal: Terminal & Checked & { cluster: ClusterPanel },
   status: StatusBoard,
 ) {
   const { connection, replica, terminalId, paper, warehouse, cluster, ownDir, clock } = terminal

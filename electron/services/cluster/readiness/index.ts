@@ -1,4 +1,8 @@
-import { type ReadinessCheck, type ReadinessFinding, readinessChecks } from '#shared/cluster/readiness-contract'
+import {
+  type ReadinessCheck,
+  type ReadinessFinding,
+  readinessChecks,
+} from '#shared/cluster/readiness-contract'
 import type { Log } from '../../../logging/log'
 import { type Clock, instantOf } from '../../../terminal/clock'
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import type { ReadinessCheck, ReadinessFinding } from '#shared/cluster/readiness-contract'
 import { newId } from '#shared/base/ids'
+import type { ReadinessCheck, ReadinessFinding } from '#shared/cluster/readiness-contract'
 import { put } from '../../../cluster/txn'
 import { startApp } from '../../../testing/app'
 import { startFaultProxy } from '../../../testing/fault-proxy'

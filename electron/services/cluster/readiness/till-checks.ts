@@ -1,6 +1,6 @@
+import type { CardDeviceKind } from '#shared/cards/card-device'
 import type { PrinterView } from '#shared/paper/contract'
 import type { WarehouseState } from '#shared/reports/contract'
-import type { CardDeviceKind } from '#shared/cards/card-device'
 import { freeBytes } from '../../../files/free-bytes'
 import type { Checks } from '.'
 

@@ -1,8 +1,8 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import { startApp } from '../../../testing/app'
 import { admin, doorOf, jobIs, sellSeats, startPrintingTill, until } from '../../../testing/printing-till'
 import { workerCluster } from '../../../testing/worker-cluster'
@@ -46,7 +46,7 @@ it('of a stolen computer is revoked from another till, and lets nobody in that i
   const step = { operationId: newId(), terminalId: 'T01', publicKey, reason }
   await page.paper.revokeTicketKey(step)
   await page.paper.revokeTicketKey(step)
-  const { rows } = await page.admin.query({ prefix: 'audit:' })
+  const { rows } = await page.keyspace.query({ prefix: 'audit:' })
   expect(JSON.stringify(rows).match(/ticket-key-revoked/g)).toHaveLength(1)
   expect(JSON.stringify(rows)).toContain(reason)
   // Each till hears of it by its own watch.

@@ -1,12 +1,12 @@
 import { z } from 'zod'
-import { article } from '#shared/codes/goods-contract'
-import { pin } from '#shared/users/session-contract'
 import { id, nameId } from '#shared/base/ids'
 import { amountMinor, currency } from '#shared/base/money'
+import { article } from '#shared/codes/goods-contract'
 import { profile } from '#shared/customers/profile'
-import { role } from '#shared/users/roles'
-import { stage } from '#shared/halls/venue'
 import { madeKind } from '#shared/drawers/movement'
+import { stage } from '#shared/halls/venue'
+import { role } from '#shared/users/roles'
+import { pin } from '#shared/users/session-contract'
 import customersFile from '../../../../resources/demo/customers.json' with { type: 'json' }
 import houseFile from '../../../../resources/demo/house.json' with { type: 'json' }
 import lastSeasonFile from '../../../../resources/demo/last-season.json' with { type: 'json' }

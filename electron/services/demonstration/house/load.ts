@@ -3,7 +3,7 @@ import type { Compare, Connection } from '../../../cluster/model'
 import { get, packed, put, unchanged, valueAt } from '../../../cluster/txn'
 import { keyspace, passwordMark, prefixEnd, type User } from '../../../keyspace'
 import type { Log } from '../../../logging/log'
-import { hashPassword } from '../../users/passwords'
+import { hashPassword } from '../../users'
 import { buildDemo } from './build'
 import { demoHouse } from './content'
 

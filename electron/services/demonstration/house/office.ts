@@ -1,16 +1,16 @@
-import type { Action } from '#shared/contract/actions'
 import { businessDays, dayText } from '#shared/base/business-day'
-import type { Order } from '#shared/orders/order'
+import type { Action } from '#shared/contract/actions'
 import { turnoverMinor } from '#shared/drawers/figures'
 import type { Movement } from '#shared/drawers/movement'
 import { figuresOf, type OrderChange, withMoneyMarked } from '#shared/drawers/posted-step'
 import type { Posting } from '#shared/drawers/posting'
 import type { Closing, Posted } from '#shared/drawers/report'
 import type { Drawer } from '#shared/drawers/shift'
+import type { Order } from '#shared/orders/order'
 import type { Entry } from '../../../cluster/bulk'
 import { closingKey, drawerKey, keyspace, movementKey, noSeries, seriesKey } from '../../../keyspace'
-import { CashBook } from '../../drawers/cash-book'
-import { openBooks, orderEntries, type TillBooks } from '../../orders/past-sales'
+import { CashBook } from '../../drawers'
+import { openBooks, orderEntries, orderKey, type TillBooks } from '../../orders'
 import { demoHouse, type Till } from './content'
 import { mapInSlices } from './in-slices'
 
@@ -70,7 +70,7 @@ export class Office {
     const { terminalId, by: actor } = occasion
     const { state: ledger } = this.booksOf(terminalId)
     const { orderId, number: orderNumber, status } = change.after
-    const subject = keyspace.order.key(orderId)
+    const subject = orderKey(orderId)
     const { shift } = ledger
     if (!shift || status !== 'sold') {
       this.orders.set(orderId, change.after)

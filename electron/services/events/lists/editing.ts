@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import {
   changedList,
@@ -8,7 +9,6 @@ import {
   type ListEntry,
   type ListName,
 } from '#shared/events/house-lists'
-import { Refusal } from '#shared/contract/refusals'
 import type { Compare } from '../../../cluster/model'
 import { keyspace, prefixEnd } from '../../../keyspace'
 import type { Actor } from '../../../terminal/book'

@@ -1,10 +1,10 @@
-import type { UsedEntry } from '#shared/events/lists-contract'
 import { keyOfEntry, type ListEntry, type ListName } from '#shared/events/house-lists'
+import type { UsedEntry } from '#shared/events/lists-contract'
 import { newIdFor } from '#shared/halls/ids'
 import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import { type ReplicaState, settingOf } from '../../../replica'
-import { firstNames } from '../../settings/first-names'
+import { firstNames } from '../../settings'
 import { type KnownEvent, knownEvents, openEvents } from '../known-events'
 
 /** The stored value of any list: event types and locations are names, the others are types with an id. */

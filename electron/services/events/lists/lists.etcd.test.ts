@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { houseListsContract } from '#shared/events/lists-contract'
 import type { ListChange, ListName } from '#shared/events/house-lists'
+import { houseListsContract } from '#shared/events/lists-contract'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { put } from '../../../cluster/txn'
 import { keyspace, levels } from '../../../keyspace'

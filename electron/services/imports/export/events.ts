@@ -1,6 +1,6 @@
-import { type Area, type Event, placeCount, type TicketType } from '#shared/events/event'
 import { localAt } from '#shared/base/local-time'
 import { amountText } from '#shared/base/money'
+import { type Area, type Event, placeCount, type TicketType } from '#shared/events/event'
 import { keptLines } from '#shared/orders/order-rules'
 import { dateIn } from '../file/dates'
 import { eventIdOf } from '../file/ids'

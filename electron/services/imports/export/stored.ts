@@ -3,7 +3,8 @@ import type { Connection } from '../../../cluster/model'
 import { type Decoded, keyspace } from '../../../keyspace'
 import type { Log } from '../../../logging/log'
 import { venueOf } from '../../../replica'
-import { entriesOf } from '../../events/lists/entries'
+import { entriesOf } from '../../events'
+import { allOrders } from '../../orders'
 import { listKeys } from '../file/shapes'
 import { allUnder } from '../house/run'
 import { houseNow } from '../house/terms'
@@ -27,6 +28,9 @@ export async function storedNow(connection: Connection, log: Log) {
     })
   const values = async <Value>(kind: Kind<Value>) => (await keyed(kind)).map(({ value }) => value)
   const timeZone = venueOf(house)?.timeZone ?? 'UTC'
+  const orders: Order[] = []
+  for await (const { order } of allOrders(connection, { revision }))
+    if (order.status === 'sold') orders.push(order)
   return {
     timeZone,
     /** Those in which imported dates were read. */
@@ -36,7 +40,7 @@ export async function storedNow(connection: Connection, log: Log) {
     areas: await values(keyspace.area),
     sections: await values(keyspace.section),
     ticketTypes: await values(keyspace.ticketType),
-    orders: (await values(keyspace.order)).filter((order): order is Order => order.status === 'sold'),
+    orders,
     favourites: await keyed(keyspace.favourite),
     notifications: await keyed(keyspace.notification),
     lists: Object.entries(listKeys).map(([list, key]): [string, string[]] => [

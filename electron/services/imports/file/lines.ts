@@ -1,6 +1,6 @@
 import { textOf } from '#shared/halls/files/text'
 import { UnreadableFile } from '#shared/halls/files/unreadable'
-import { CommandFailure } from '../../../cli/command'
+import { ImportFailure } from '../failure'
 
 /** One aggregate of a file. */
 export interface Line {
@@ -21,11 +21,11 @@ const jsonString = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"/.source
 const codeFence = /^```\w*$/gm
 
 export const noAggregates = () =>
-  new CommandFailure('The file has no keys of TickETCD, such as "user:johndoe" or "event:…".')
+  new ImportFailure('The file has no keys of TickETCD, such as "user:johndoe" or "event:…".')
 
 /**
  * Reads one JSON object, a list of pairs, JSON lines, or what `etcdctl get` prints. A value may be JSON in a string.
- * @throws CommandFailure, whose sentence never quotes the file: it holds passwords
+ * @throws ImportFailure, whose sentence never quotes the file: it holds passwords
  */
 export function linesOf(bytes: Uint8Array): Line[] {
   const plain = decoded(bytes).replace(/\r\n?/g, '\n').replace(codeFence, '').trimEnd()
@@ -99,7 +99,7 @@ function documentsIn(text: string): unknown[] {
   })
 }
 
-function broken(text: string, { message }: Error): CommandFailure {
+function broken(text: string, { message }: Error): ImportFailure {
   const at = /end of JSON/.test(message) ? text.length : Number(/at position (\d+)/.exec(message)?.[1])
   if (Number.isNaN(at)) return noJson('The file')
   const line = text.slice(0, at).split('\n').length
@@ -107,8 +107,8 @@ function broken(text: string, { message }: Error): CommandFailure {
 }
 
 const cutOff = (line: number) =>
-  new CommandFailure(`The file is cut off in line ${line}. Copy or save it again, to its end.`)
-const noJson = (what: string) => new CommandFailure(`${what} is not JSON. Check its quotes and commas.`)
+  new ImportFailure(`The file is cut off in line ${line}. Copy or save it again, to its end.`)
+const noJson = (what: string) => new ImportFailure(`${what} is not JSON. Check its quotes and commas.`)
 
 function pairsIn(json: unknown): Pair[] {
   if (Array.isArray(json))
@@ -117,7 +117,7 @@ function pairsIn(json: unknown): Pair[] {
   const { key, value, kvs, more } = json as Record<string, unknown>
   if (typeof key === 'string') return [{ key, value }]
   if (!Array.isArray(kvs)) return Object.entries(json).map(([key, value]) => ({ key, value }))
-  if (more) throw new CommandFailure('The file has only the first keys. Run etcdctl get without --limit.')
+  if (more) throw new ImportFailure('The file has only the first keys. Run etcdctl get without --limit.')
   const plain = (base64: unknown) => Buffer.from(String(base64 ?? ''), 'base64').toString()
   return kvs.flatMap(pairsIn).map(kv => ({ key: plain(kv.key), value: plain(kv.value), spelled: kv.key }))
 }

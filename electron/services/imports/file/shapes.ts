@@ -1,8 +1,8 @@
 import { z } from 'zod'
 import { currencyDigits } from '#shared/base/currencies'
+import { typedPrice } from '#shared/base/money'
 import { event } from '#shared/events/event'
 import { listedNames } from '#shared/events/house-lists'
-import { typedPrice } from '#shared/base/money'
 import { dateIn, type SlashOrder } from './dates'
 
 /** TickETCD stores neither. */

@@ -1,6 +1,5 @@
 import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
-import { commandActor, commandBook } from '../../../cli/trail'
 import { draftUnit, withStatus } from './events'
 import { orderUnits } from './orders'
 import { peopleUnits, wishUnits } from './people'
@@ -24,15 +23,15 @@ export async function bringIn(run: Run, missing: Missing, hashesFully: boolean):
   await finish(run, 'done')
 }
 
-/** Notes the end in the audit trail of the commands, once, and then in the import's record. */
+/** Notes the end in the importer's audit trail, once, and then in the import's record. */
 export async function finish(run: Run, state: 'done' | 'taken-back'): Promise<void> {
   const { importId } = run.record
-  await commandBook(run.connection).administer({
+  await run.importer.book.administer({
     operationId: `${importId}.${state}`,
     compare: [],
     success: [],
     entry: {
-      actor: commandActor().username,
+      actor: run.importer.by.username,
       subject: keyspace.importRun.key(importId),
       action: state === 'done' ? 'imported' : 'import-taken-back',
       detail: {},

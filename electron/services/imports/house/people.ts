@@ -1,6 +1,6 @@
 import { absent, put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { hashPassword, hashQuickly } from '../../users/passwords'
+import { hashPassword, hashQuickly } from '../../users'
 import type { Shop, ShopUser } from '../file/shop'
 import type { Unit } from './batches'
 

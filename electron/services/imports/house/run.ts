@@ -5,8 +5,15 @@ import type { Compare, Connection, KeyValue, Op } from '../../../cluster/model'
 import { packed, put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { StoredImport } from '../../../keyspace/imports'
-import { CommandFailure } from '../../../cli/command'
+import type { Actor, Book } from '../../../terminal/book'
+import { ImportFailure } from '../failure'
 import { batchesOf, type Unit } from './batches'
+
+interface Importer {
+  connection: Connection
+  book: Book
+  by: Actor
+}
 
 /**
  * Writes for one import, one transaction after another. Each leaves a house that passes the audit, so a run may die
@@ -14,39 +21,42 @@ import { batchesOf, type Unit } from './batches'
  */
 export interface Run {
   readonly connection: Connection
+  /** Who imports, and the audit trail that says so. */
+  readonly importer: Importer
   readonly record: StoredImport
   /** Whether this import wrote at that revision. */
   wroteAt(revision: number): boolean
-  /** @throws CommandFailure if a guard does not hold, or after Ctrl+C */
+  /** @throws ImportFailure if a guard does not hold, or after Ctrl+C */
   write(units: Iterable<Unit>): Promise<void>
   enter(state: StoredImport['state']): Promise<void>
 }
 
 /** @param kv the stored record; none for an import that has written nothing yet */
 export function openRun(
-  connection: Connection,
+  importer: Importer,
   from: { kv: KeyValue } | { fresh: Omit<StoredImport, 'runId'> },
   signal: AbortSignal,
 ): Run {
+  const { connection } = importer
   const runId = newId()
   let record = { ...('kv' in from ? keyspace.importRun.edit(from.kv) : from.fresh), runId } as StoredImport
   let last = 'kv' in from ? from.kv.modRevision : 0
   const revisions = new Set(last ? [...record.revisions, last] : [])
   const key = keyspace.importRun.key(record.importId)
   if ('kv' in from && !revisions.has(from.kv.createRevision))
-    throw new CommandFailure(
+    throw new ImportFailure(
       `The import ${record.importId} was copied from another cluster, and stays as it is.`,
     )
 
   async function send(guards: readonly Compare[], ops: readonly Op[], state = record.state) {
-    if (signal.aborted) throw new CommandFailure('Stopped. Run the same command again to continue.')
+    if (signal.aborted) throw new ImportFailure('Stopped. Run the same command again to continue.')
     const next = { ...record, state, revisions: [...revisions] }
     const value = keyspace.importRun.encode(next)
     const txn = packed({ compare: [unchanged(key, last), ...guards], success: [...ops, put(key, value)] })
     const { succeeded, revision } = await sendUntilAnswered(connection, txn)
     const stored = succeeded ? { value, modRevision: revision } : await connection.get(key)
     if (stored?.value !== value)
-      throw new CommandFailure('Somebody else changed the same data meanwhile. Run the same command again.')
+      throw new ImportFailure('Somebody else changed the same data meanwhile. Run the same command again.')
     record = next
     last = stored.modRevision
     revisions.add(last)
@@ -54,6 +64,7 @@ export function openRun(
 
   return {
     connection,
+    importer,
     get record() {
       return record
     },

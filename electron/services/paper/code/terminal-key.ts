@@ -1,11 +1,11 @@
-import type { SessionUser } from '#shared/users/session-contract'
 import { Refusal } from '#shared/contract/refusals'
+import type { SessionUser } from '#shared/users/session-contract'
 import type { StoredTerminal } from '../../../keyspace'
 import { type Clock, instantOf } from '../../../terminal/clock'
 import type { Kept } from '../../../terminal/kept'
 import { editTill } from '../../../terminal/till-record'
 import type { TerminalParts } from '../../../terminal/uses'
-import { createSigner, newPrivateKey, type Signer } from '../../codes/tickets/signature'
+import { createSigner, newPrivateKey, type Signer } from '../../codes'
 
 /** The key that this terminal's tickets are signed with. */
 export interface TerminalKey {

@@ -1,6 +1,6 @@
 import { allEnglish, type HouseLanguages, languageFor } from '#shared/base/house-languages'
+import type { Language } from '#shared/base/language'
 import { catalogues } from '#shared/languages/all'
-import type { Language } from '#shared/languages/index'
 import { type ReplicaState, settingOf, venueOf } from '../../../replica'
 
 /** The house's details, printed on every paper. */

@@ -1,16 +1,18 @@
-import type { DocumentKind } from '#shared/paper/contract'
-import type { Service } from '#shared/contract/service'
 import { languageFor } from '#shared/base/house-languages'
+import { knownLanguage } from '#shared/base/language'
+import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import { catalogues } from '#shared/languages/all'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
-import { Refusal } from '#shared/contract/refusals'
-import { catalogues } from '#shared/languages/all'
-import { knownLanguage } from '#shared/languages/index'
+import type { DocumentKind } from '#shared/paper/contract'
+import type { Connection } from '../../../cluster/model'
 import type { Replica } from '../../../replica'
 import { withEventsNow } from '../../../replica'
 import type { Book } from '../../../terminal/book'
-import type { Signer } from '../../codes/tickets/signature'
+import type { Signer } from '../../codes'
+import { readOrder } from '../../orders'
 import { billPdf, ticketsPdf } from '../drawing/pdf'
 import type { StoredJob } from '../journal'
 import type { Printable } from '../printable'
@@ -47,18 +49,18 @@ export interface Documents extends Service<'paper', 'sheets'> {
 }
 
 export function documentsOf(options: {
+  connection: Connection
   replica: Replica
   book: Pick<Book, 'version'>
   signing: Signatures
   /** @throws Refusal `TICKET_KEY_REVOKED` */
   signer(): Signer
-  readOrder(orderId: string): Promise<Order>
   /** Whether the order's receipt has to be marked as a copy. */
   isCopy(order: Order, refund: OfRefund | undefined): boolean
   /** Notes that the original of the order's receipt leaves the till as a document. */
   handOut(order: Order, refund: OfRefund | undefined): Promise<void>
 }): Documents {
-  const { replica, book, signing, signer, readOrder, isCopy, handOut } = options
+  const { connection, replica, book, signing, signer, isCopy, handOut } = options
   const houseOf = (order: Order) => {
     const event = replica.state.houses.get(order.lines[0]?.eventId ?? '')?.event?.value
     return paperHouse(replica.state, event?.venueId)
@@ -145,7 +147,7 @@ export function documentsOf(options: {
     async sheets({ orders }) {
       const papers: TicketPaper[] = []
       for (const { orderId, places } of orders) {
-        const order = withEventsNow(replica.state, await readOrder(orderId))
+        const order = withEventsNow(replica.state, await readOrder(connection, orderId))
         const paid = paidPricesMinor(order)
         papers.push(...ticketsOf(order, places).map(line => ticketOf(order, line, paid)))
       }
@@ -153,7 +155,7 @@ export function documentsOf(options: {
       return { fileName: `tickets-${papers[0]?.orderNumber}-etc.pdf`, base64: bytes.toString('base64') }
     },
     async pdf({ orderId, what, places, receipt }) {
-      const order = withEventsNow(replica.state, await readOrder(orderId))
+      const order = withEventsNow(replica.state, await readOrder(connection, orderId))
       if (what === 'tickets' || what === 'sheets') {
         const paid = paidPricesMinor(order)
         const papers = [

@@ -1,5 +1,5 @@
-import type { TicketLine } from '#shared/orders/order'
 import { seatOf } from '#shared/halls/place-label'
+import type { TicketLine } from '#shared/orders/order'
 import type { PaperHouse } from './house'
 import { wordingOf } from './wording'
 

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { PDFDocument, SvgCanvas } from '@napi-rs/canvas'
+import type { CanvasLibrary } from './fallback'
 import { createFallback, type Fallback } from './fallback'
 import type { FontFile } from './font-file'
 import { cssFont, isSimple, registerOwnFonts } from './own-fonts'
@@ -8,7 +9,6 @@ import { directionOf, plain } from './words'
 
 /** What is drawn on: a page of a PDF or a picture. */
 export type Sheet = ReturnType<PDFDocument['beginPage']>
-export type CanvasLibrary = typeof import('@napi-rs/canvas')
 
 export interface Font {
   /** In the sheet's units. */

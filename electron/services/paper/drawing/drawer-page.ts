@@ -1,5 +1,5 @@
-import { sum } from '#shared/orders/worth'
 import type { PaperLine } from '#shared/drawers/paper/index'
+import { sum } from '#shared/orders/worth'
 import type { HeadedPaper } from '../documents/drawer'
 import { billPage } from './bill-page'
 import { ink, type Pen, type Style } from './pen'

@@ -1,4 +1,3 @@
-import type { CanvasLibrary } from './canvas'
 import type { FontFile } from './font-file'
 import { cssFont, isOfOwnScript, isSimple, ownFamilies, unlikeFamilies } from './own-fonts'
 import { fontsFor } from './system-fonts'
@@ -60,3 +59,5 @@ export function createFallback(
     return { families: [...families], shown: shown.join('') }
   }
 }
+
+export type CanvasLibrary = typeof import('@napi-rs/canvas')

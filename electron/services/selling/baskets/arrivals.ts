@@ -3,7 +3,7 @@ import { keyspace } from '../../../keyspace'
 import type { Clock } from '../../../terminal/clock'
 import type { Uses } from '../../../terminal/uses'
 import type { HoldLeases } from './hold-lease'
-import type { OpenBaskets } from './open-baskets'
+import type { OpenBaskets } from './open-basket'
 
 interface WatchArrivalsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
   leases: HoldLeases

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
+import { systemClock } from '../../../terminal/clock'
+import { keepPresence } from '../../../terminal/presence'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { keptInMemory } from '../../../testing/kept'
 import { quietLog } from '../../../testing/log'
 import { refusedWith } from '../../../testing/refused'
 import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
-import { systemClock } from '../../../terminal/clock'
-import { keepPresence } from '../../../terminal/presence'
 
 const { eventId, hall } = smallHouse
 

@@ -3,7 +3,7 @@ import { keyspace } from '../../../keyspace'
 import { type Clock, instantOf } from '../../../terminal/clock'
 import type { Seller } from '../seller'
 import type { HoldLeases } from './hold-lease'
-import type { OpenBasket } from './open-baskets'
+import type { OpenBasket } from './open-basket'
 
 /** Makes empty baskets, each with a lease. The first step on a basket writes it to the cluster. */
 export function blankBaskets(options: {

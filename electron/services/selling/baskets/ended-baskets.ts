@@ -1,6 +1,6 @@
 import { keepNewest } from '#shared/base/keep-newest'
-import type { TicketLine } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
+import type { TicketLine } from '#shared/orders/order'
 import type { BasketEndDetail, Replica } from '../../../replica'
 import { holdExpired } from '../places/conflicts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { GroupWanted } from '#shared/selling/group'
 import { newId } from '#shared/base/ids'
+import type { GroupWanted } from '#shared/selling/group'
 import { keyspace } from '../../../keyspace'
 import { openSmallHouse, smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'

@@ -1,7 +1,3 @@
-import { type GroupPart, type GroupWanted, largestGroup } from '#shared/selling/group'
-import type { Wanted } from '#shared/selling/contract'
-import { placeCount, withdrawnOf } from '#shared/events/event'
-import type { Place } from '#shared/orders/order'
 import {
   isRefusal,
   type PlacesLeft,
@@ -9,12 +5,16 @@ import {
   type RefusalCode,
   type TakenPlace,
 } from '#shared/contract/refusals'
+import { placeCount, withdrawnOf } from '#shared/events/event'
+import type { Place } from '#shared/orders/order'
+import type { Wanted } from '#shared/selling/contract'
+import { type GroupPart, type GroupWanted, largestGroup } from '#shared/selling/group'
 import type { Connection } from '../../../cluster/model'
 import { claimKey, keyspace } from '../../../keyspace'
 import { lostToRivals, type Replica, rivalsOf } from '../../../replica'
 import type { Seller } from '../seller'
 import type { HoldingInTurn } from './holding'
-import type { OpenBasket, OpenBaskets } from './open-baskets'
+import type { OpenBasket, OpenBaskets } from './open-basket'
 
 /** One compare for each place, and one for each of its rivals. This leaves a few compares for the basket and the ticket types. */
 const placesPerStep = 100

@@ -4,7 +4,7 @@ import { keyspace, type StoredBasket } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { adopt } from './arrivals'
 import type { HoldLeases } from './hold-lease'
-import type { OpenBaskets } from './open-baskets'
+import type { OpenBaskets } from './open-basket'
 import { dropTxn } from './transactions'
 
 interface TakeLeftoversOptions extends Uses<'connection' | 'terminalId' | 'clock' | 'log'> {

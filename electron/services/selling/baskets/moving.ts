@@ -9,7 +9,7 @@ import type { Seller } from '../seller'
 import { adopt } from './arrivals'
 import type { HoldLeases } from './hold-lease'
 import { type Found, moveStep, nameForOlderTills } from './move-transactions'
-import type { OpenBasket, OpenBaskets } from './open-baskets'
+import type { OpenBasket, OpenBaskets } from './open-basket'
 
 /** Where a basket goes, and what is different about it there. */
 export interface Destination {

@@ -1,12 +1,12 @@
-import type { Input } from '#shared/contract/service'
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
+import type { Input } from '#shared/contract/service'
 import type { Replica } from '../../../replica'
+import { holdLimits } from '../../settings'
 import type { Seller } from '../seller'
 import { oneMore } from './extending'
-import { holdLimits } from '../../settings/hold-limits'
 import type { Moves } from './moving'
-import type { OpenBasket } from './open-baskets'
+import type { OpenBasket } from './open-basket'
 
 /** What a cashier does with a basket that is not to be sold here and now. The page draws `newBasketId`. */
 export interface PassingOn {

@@ -1,12 +1,12 @@
+import { Refusal } from '#shared/contract/refusals'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { Refusal } from '#shared/contract/refusals'
 import { get, put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { Book } from '../../../terminal/book'
 import { isUnanswered } from '../../../terminal/refusing'
 import { type Approved, approvalOf } from '../seller'
-import type { OpenBasket, OpenBaskets } from './open-baskets'
+import type { OpenBasket, OpenBaskets } from './open-basket'
 
 export interface RepriceInput {
   /** Stored in the basket. A retry with the same id is the same step. */

@@ -1,14 +1,14 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { Wanted } from '#shared/selling/contract'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
+import type { Wanted } from '#shared/selling/contract'
 import { claimKey, keyspace } from '../../../keyspace'
 import type { TestCluster } from '../../../testing/cluster'
 import type { FaultProxy } from '../../../testing/fault-proxy'
 import { openSmallHouse, smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, type TestTerminal } from '../../../testing/terminal'
-import type { OpenBasket } from './open-baskets'
+import type { OpenBasket } from './open-basket'
 
 const { eventId, hall, floor } = smallHouse
 const { areaId, ticketType } = hall

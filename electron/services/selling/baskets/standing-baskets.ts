@@ -1,9 +1,9 @@
+import { goodsMinor } from '#shared/orders/order-rules'
 import type { StandingBasket, StandingBaskets } from '#shared/selling/baskets-contract'
 import { basketSums } from '#shared/selling/charges'
-import { goodsMinor } from '#shared/orders/order-rules'
 import type { StoredBasket } from '../../../keyspace'
 import { Feed, houseCharges, type Replica, type ReplicaState } from '../../../replica'
-import { hostOf } from '../unattended'
+import { hostOf } from '../../../terminal/hosted'
 
 type StandingFeed = Feed<StandingBaskets, StandingBaskets>
 

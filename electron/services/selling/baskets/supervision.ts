@@ -1,14 +1,14 @@
 import { newId } from '#shared/base/ids'
-import type { Place } from '#shared/orders/order'
-import { withPartyShares } from '#shared/events/price-terms'
 import { Refusal } from '#shared/contract/refusals'
+import { withPartyShares } from '#shared/events/price-terms'
+import type { Place } from '#shared/orders/order'
 import { claimKey } from '../../../keyspace'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
 import type { Seller } from '../seller'
 import { freeStep, nameForOlderTills } from './move-transactions'
 import type { Moves } from './moving'
-import type { OpenBasket, OpenBaskets } from './open-baskets'
+import type { OpenBasket, OpenBaskets } from './open-basket'
 import { orChanged } from './passing-on'
 
 interface BasketName {

@@ -1,6 +1,6 @@
-import { rangesOf, slotsOf } from '#shared/selling/block'
 import type { Area, TicketType } from '#shared/events/event'
 import type { Place, TicketLine } from '#shared/orders/order'
+import { rangesOf, slotsOf } from '#shared/selling/block'
 import type { Compare, KeyValue } from '../../../cluster/model'
 import { absent, get, put, remove, unchanged } from '../../../cluster/txn'
 import { type Claim, claimKey, claimTextsOf, keyspace, type StoredBasket } from '../../../keyspace'

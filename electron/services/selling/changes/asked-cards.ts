@@ -1,6 +1,6 @@
+import { Refusal } from '#shared/contract/refusals'
 import type { Order, Payment } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
-import { Refusal } from '#shared/contract/refusals'
 import type { Ledger } from '../../../keyspace'
 import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'

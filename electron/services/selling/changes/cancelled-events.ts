@@ -1,7 +1,7 @@
 import { leftForTicketsMinor } from '#shared/codes/goods'
+import { Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
 import { feesBorneMinor, keptLines, refundableMinor, withoutLines } from '#shared/orders/order-rules'
-import { Refusal } from '#shared/contract/refusals'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
 import { withDepositsBack } from './deposits'

@@ -1,6 +1,6 @@
-import type { Deal } from '#shared/selling/deal'
-import type { Order, StepId } from '#shared/orders/order'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
+import type { Order, StepId } from '#shared/orders/order'
+import type { Deal } from '#shared/selling/deal'
 import { ClusterFailure, type KeyValue, type Txn } from '../../../cluster/model'
 import { put, unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'

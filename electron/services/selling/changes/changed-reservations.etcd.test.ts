@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import { restMinor } from '#shared/orders/deposits'
-import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
 import { checkFigures } from '../../../book-keeper'

@@ -1,7 +1,5 @@
-import { largestGroup } from '#shared/selling/group'
+import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
-import type { Order, TicketLine } from '#shared/orders/order'
-import { withLinesInstead } from '#shared/orders/order-rules'
 import {
   atPrice,
   requirePricesMet,
@@ -9,12 +7,14 @@ import {
   withPartyShares,
   withSharesOf,
 } from '#shared/events/price-terms'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { withLinesInstead } from '#shared/orders/order-rules'
+import { largestGroup } from '#shared/selling/group'
 import { isComp } from '#shared/users/yes'
-import { Refusal } from '#shared/contract/refusals'
 import type { ReplicaState } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
-import type { OpenBasket, OpenBaskets } from '../baskets/open-baskets'
-import { freeToAll } from '../../settings/free-to-all'
+import { freeToAll } from '../../settings'
+import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'
 import type { Seller } from '../seller'
 import { withDepositsBack } from './deposits'
 import { basketOf } from './exchanges'

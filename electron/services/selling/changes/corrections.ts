@@ -1,7 +1,7 @@
-import { handedMinor, movedMinor } from '#shared/selling/cash'
-import type { Order, Payment, PaymentMethod } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
-import type { AgoMs } from '../../settings/change-limits'
+import type { Order, Payment, PaymentMethod } from '#shared/orders/order'
+import { handedMinor, movedMinor } from '#shared/selling/cash'
+import type { AgoMs } from '../../settings'
 import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 

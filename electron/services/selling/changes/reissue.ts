@@ -1,6 +1,6 @@
 import { isAction } from '#shared/contract/actions'
-import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
+import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { claimKey } from '../../../keyspace'
 import { requireKept, requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'

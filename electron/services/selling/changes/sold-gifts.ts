@@ -1,12 +1,11 @@
 import { keptGoods } from '#shared/codes/goods'
+import { Refusal } from '#shared/contract/refusals'
 import type { GoodsLine, Order } from '#shared/orders/order'
 import { hasValidTickets } from '#shared/orders/order-states'
-import { Refusal } from '#shared/contract/refusals'
 import type { Connection, KeyValue } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { isBlank, type StoredGift } from '../../codes/gift-card'
-import { storedCode } from '../../codes/stored-code'
+import { isBlank, type StoredGift, storedCode } from '../../codes'
 import type { Other } from './step-plan'
 
 /*

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
-import type { collectTender, refundMethod } from '#shared/selling/tender'
-import type { Payment } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
+import type { Payment } from '#shared/orders/order'
+import type { collectTender, refundMethod } from '#shared/selling/tender'
 
 /** One part of a payment. `amountMinor` is the amount settled; any extra cash is returned as change. */
 export type Tender = z.infer<typeof collectTender>

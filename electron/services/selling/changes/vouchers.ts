@@ -1,11 +1,11 @@
 import { discountMinor, type Voucher, whyNotUsable } from '#shared/codes/discount'
+import { Refusal } from '#shared/contract/refusals'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
-import { Refusal } from '#shared/contract/refusals'
 import type { Connection, KeyValue } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { storedCode } from '../../codes/stored-code'
+import { storedCode } from '../../codes'
 import type { Other } from './step-plan'
 
 /** The vouchers' discounts, and the writes that count their uses in the same transaction. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import { dueBackMinor } from '#shared/orders/order-rules'
 import { checkFigures } from '../../../book-keeper'
 import { aProgramme, holdSeats, startGoodsHouse, stepOn } from '../../../testing/goods-house'

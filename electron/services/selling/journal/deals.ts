@@ -1,7 +1,7 @@
-import { handedMinor, movedMinor } from '#shared/selling/cash'
-import type { Deal, DealPart } from '#shared/selling/deal'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
+import { handedMinor, movedMinor } from '#shared/selling/cash'
+import type { Deal, DealPart } from '#shared/selling/deal'
 import { actionOf, type Making } from '../sales/order-transactions'
 
 /** What changes hands when these tickets become an order. */

@@ -1,6 +1,6 @@
-import type { Deal } from '#shared/selling/deal'
 import { keepNewest } from '#shared/base/keep-newest'
 import type { Order } from '#shared/orders/order'
+import type { Deal } from '#shared/selling/deal'
 import type { LastNumbers, TrailMark } from '../../../terminal/book'
 
 /** `untold` marks the end of a sale or step from an earlier run, whose windows closed before showing the outcome. */

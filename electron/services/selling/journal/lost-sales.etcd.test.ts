@@ -4,13 +4,14 @@ import { newId } from '#shared/base/ids'
 import type { Connection } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { claimKey, keyspace } from '../../../keyspace'
+import { systemClock as clock } from '../../../terminal/clock'
+import { begun } from '../../../testing/begun'
 import { forgetfulFromNow } from '../../../testing/forgetting'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { keptInMemory } from '../../../testing/kept'
 import { quietLog as log } from '../../../testing/log'
 import { cash, newSale, seats, type TestTerminal } from '../../../testing/terminal'
-import { systemClock as clock } from '../../../terminal/clock'
 import { journalName } from './index'
 import { keepLostSales } from './lost-sales'
 
@@ -37,7 +38,7 @@ const comparedWith = async (id: string) => {
 function keep(till: TestTerminal, connection: Connection = till.connection) {
   const journalPath = join(till.dataDir, journalName)
   const seen = keptInMemory<string>()
-  return keepLostSales({ ...till, connection, terminalId: till.id, clock, journalPath, seen, log })
+  return begun(keepLostSales({ ...till, connection, terminalId: till.id, clock, journalPath, seen, log }))
 }
 /** Settles when the terminal has compared its journal with the cluster. */
 const compared = ({ id, replica }: TestTerminal) => expect.poll(() => comparedWith(id)).toBe(replica.epoch)
@@ -172,7 +173,7 @@ it('asks as little of the cluster at a start, however long the journal is', asyn
   const atStart = reads
   const seen = keptInMemory<string>()
   const journalPath = join(till.dataDir, journalName)
-  const keeping = keepLostSales({ ...again, terminalId: 'T01', clock, journalPath, seen, log })
+  const keeping = begun(keepLostSales({ ...again, terminalId: 'T01', clock, journalPath, seen, log }))
   await expect.poll(() => reads).toBe(atStart + 2)
   // Time enough to begin with the orders of the journal.
   for (let n = 0; n < 3; n++) await again.caughtUp()

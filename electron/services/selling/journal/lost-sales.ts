@@ -1,15 +1,11 @@
 import { put, unchanged } from '../../../cluster/txn'
-import { untilAnswered } from '../../../cluster/until-answered'
 import { keyspace, type StoredLostSale } from '../../../keyspace'
+import { type Duty, duty } from '../../../terminal/duty'
 import type { Kept } from '../../../terminal/kept'
-import { keepingTxn, keptFor } from '../lost-places'
 import type { TerminalParts } from '../../../terminal/uses'
+import { keepingTxn, keptFor } from '../lost-places'
 import { finishForOlder } from './finish-for-older'
 import { missingSales } from './missing-sales'
-
-const againMs = 5_000
-/** A running watch can miss that the cluster was rolled back. The ledger shows it, so read that regularly. */
-const lookEveryMs = 60_000
 
 interface KeepLostSalesOptions extends TerminalParts {
   journalPath: string
@@ -23,10 +19,8 @@ interface KeepLostSalesOptions extends TerminalParts {
  * ones in the cluster and blocks their places until somebody decides about them. Finally it notes the comparison in its
  * permanent record; until then, other terminals know that they are waiting for it.
  */
-export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise<void> } {
-  const { connection, replica, terminalId, book, clock, journalPath, seen, log } = options
-  const closing = new AbortController()
-  const { signal } = closing
+export function keepLostSales(options: KeepLostSalesOptions): Duty {
+  const { connection, replica, terminalId, book, journalPath, seen, log } = options
   const ownKey = keyspace.terminal.key(terminalId)
   let noted = Promise.resolve()
   /** A cluster that knows nothing of what was sold here, and so may be another house's. */
@@ -40,7 +34,7 @@ export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise
 
   const wasRestored = () => replica.state.settings.has(keyspace.config.restored.key())
 
-  async function compare(): Promise<void> {
+  async function compare(signal: AbortSignal): Promise<void> {
     // Rereading the ledger requests the comparison if the cluster has lost data.
     await book.inTurn(() => {
       book.forget()
@@ -76,54 +70,37 @@ export function keepLostSales(options: KeepLostSalesOptions): { close(): Promise
       success: [put(ownKey, done)],
     })
     // The terminal may have been asked to compare again meanwhile.
-    if (!succeeded) await compare()
+    if (!succeeded) await compare(signal)
   }
 
-  let turn = Promise.resolve()
-  const begin = (work: () => Promise<unknown>) => {
-    turn = turn
-      .then(() => untilAnswered(work, { signal, againMs, evenRefused: true }))
-      .then(
-        () => {},
-        (error: unknown) => {
-          if (!signal.aborted)
-            log.error(
-              { 'event.action': 'lost-sales-failed', err: error },
-              'could not compare the journal with the cluster',
-            )
-        },
-      )
-  }
   let last = compared()
   const stopListening = replica.onChange(({ anew, lostSales }) => {
     const now = compared()
     const isAsked = now !== last && now !== replica.epoch
     last = now
     // The record of a restore, which proves that the cluster is ours, arrives just after the cluster is back.
-    if (anew || isAsked || (stranger !== undefined && wasRestored())) {
-      stranger = undefined
-      begin(compare)
-    }
-    if (anew || lostSales) begin(() => finishForOlder(connection, replica))
+    const isDue = anew || isAsked || (stranger !== undefined && wasRestored())
+    if (isDue) stranger = undefined
+    if (isDue || lostSales) comparing.soon()
   })
-  let stop = () => {}
-  const next = () => {
-    stop = clock.after(lookEveryMs, () => {
-      begin(compare)
-      next()
-    })
-  }
-  begin(compare)
-  next()
-  return {
+  const comparing = duty(options, {
+    name: 'lost-sales',
+    does: 'compare the journal with the cluster',
+    // A running watch can miss that the cluster was rolled back. The ledger shows it, so read that regularly.
+    everyMs: 60_000,
+    againMs: 5_000,
+    atOnce: true,
+    async work(signal) {
+      await compare(signal)
+      await finishForOlder(connection, replica)
+    },
     /** Nothing is written into the data folder after it. */
-    async close() {
+    async onClose() {
       stopListening()
-      stop()
-      closing.abort()
       await noted.catch(() => {})
     },
-  }
+  })
+  return comparing
 }
 
 /** Another terminal may know more of an order, since it changed it later. */

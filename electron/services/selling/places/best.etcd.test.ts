@@ -1,7 +1,7 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import type { TicketLine } from '#shared/orders/order'
 import { isRefusal } from '#shared/contract/refusals'
+import type { TicketLine } from '#shared/orders/order'
 import { auditKeyspace } from '../../../audit/audit-keyspace'
 import type { Connection, Txn } from '../../../cluster/model'
 import { put, remove } from '../../../cluster/txn'

@@ -1,4 +1,6 @@
-import type { WantedBest } from '#shared/selling/wanted-best'
+import { Refusal } from '#shared/contract/refusals'
+import type { Area, TicketType } from '#shared/events/event'
+import type { Place } from '#shared/orders/order'
 import {
   aboutAsGood,
   type BestGroup,
@@ -7,11 +9,9 @@ import {
   leftOf,
   type SeatedPart,
 } from '#shared/selling/best-available'
-import type { Area, TicketType } from '#shared/events/event'
 import { slotState } from '#shared/selling/occupancy'
-import type { Place } from '#shared/orders/order'
 import { freeOfRivals } from '#shared/selling/rivals'
-import { Refusal } from '#shared/contract/refusals'
+import type { WantedBest } from '#shared/selling/wanted-best'
 import {
   type HouseState,
   type PlaceFound,

@@ -1,12 +1,12 @@
-import { largestGroup } from '#shared/selling/group'
-import type { Wanted } from '#shared/selling/contract'
+import { Refusal } from '#shared/contract/refusals'
 import { type Event, type TicketType, whyNotOnSale } from '#shared/events/event'
-import { slotState } from '#shared/selling/occupancy'
+import { termsOf } from '#shared/events/price-terms'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { termsOf } from '#shared/events/price-terms'
+import type { Wanted } from '#shared/selling/contract'
+import { largestGroup } from '#shared/selling/group'
+import { slotState } from '#shared/selling/occupancy'
 import { isComp } from '#shared/users/yes'
-import { Refusal } from '#shared/contract/refusals'
 import { keyspace } from '../../../keyspace'
 import {
   type AreaState,
@@ -20,8 +20,8 @@ import {
   type Versioned,
   venueOf,
 } from '../../../replica'
+import { freeToAll } from '../../settings'
 import { bestPlaces } from './best'
-import { freeToAll } from '../../settings/free-to-all'
 import { neededFree, requireNoRivals, rivalsAmong } from './rivals'
 
 /**

@@ -1,5 +1,5 @@
-import { rangesOf } from '#shared/selling/block'
 import type { Place } from '#shared/orders/order'
+import { rangesOf } from '#shared/selling/block'
 import type { Connection, KeyValue } from '../../../cluster/model'
 import { claimKey, keyspace } from '../../../keyspace'
 import type { Block } from '../blocks/block-transactions'

@@ -1,6 +1,6 @@
-import { slotState } from '#shared/selling/occupancy'
-import type { Place, TicketLine } from '#shared/orders/order'
 import { Refusal, type TakenPlace } from '#shared/contract/refusals'
+import type { Place, TicketLine } from '#shared/orders/order'
+import { slotState } from '#shared/selling/occupancy'
 import type { KeyValue, OpResult } from '../../../cluster/model'
 import { flattened } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'

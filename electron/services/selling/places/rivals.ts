@@ -1,6 +1,6 @@
+import { Refusal } from '#shared/contract/refusals'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { Refusal } from '#shared/contract/refusals'
 import { type NeededFree, type ReplicaState, rivalsOf } from '../../../replica'
 
 /** The rivals of `wanted` that are among `places`. */

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
 import type { WantedPiece } from '#shared/codes/goods-contract'
 import type { TerminalClient } from '#shared/contract/index'
-import { newId } from '#shared/base/ids'
 import { goodsMinor, openCard, taxesIn } from '#shared/orders/order-rules'
 import { keyspace, releaseLevel, versionOf } from '../../../keyspace'
+import { readLevel } from '../../../terminal/house-level'
 import { closeWith, openShift, sellFor } from '../../../testing/drawer-house'
 import {
   aGift,
@@ -15,7 +16,6 @@ import {
 } from '../../../testing/goods-house'
 import { enrolOlderTill } from '../../../testing/older-till'
 import { cash } from '../../../testing/terminal'
-import { readLevel } from '../../../terminal/house-level'
 
 const refused = (work: Promise<unknown>, code: string) => expect(work).rejects.toMatchObject({ code })
 const to = { method: 'cash' } as const

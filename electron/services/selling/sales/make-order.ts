@@ -1,6 +1,6 @@
-import type { Deal } from '#shared/selling/deal'
-import type { Order } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
+import type { Order } from '#shared/orders/order'
+import type { Deal } from '#shared/selling/deal'
 import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import type { LedgerSnapshot } from '../../../terminal/book'

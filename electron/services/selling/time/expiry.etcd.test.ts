@@ -3,11 +3,11 @@ import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import { put, remove } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
+import { systemClock } from '../../../terminal/clock'
+import { slowestClockMs } from '../../../terminal/house-clock'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, type TestTerminal } from '../../../testing/terminal'
-import { systemClock } from '../../../terminal/clock'
-import { slowestClockMs } from '../../../terminal/house-clock'
 
 const { eventId, hall } = smallHouse
 const by = { username: 'ines' }

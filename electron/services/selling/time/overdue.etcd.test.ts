@@ -1,12 +1,12 @@
 import { beforeEach, expect, it } from 'vitest'
-import type { Released, Wanted } from '#shared/selling/contract'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
+import type { Released, Wanted } from '#shared/selling/contract'
+import { systemClock } from '../../../terminal/clock'
 import { buyingAt, newCustomerAt } from '../../../testing/buying'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { newSale, seats, standing, type TestTerminal } from '../../../testing/terminal'
-import { systemClock } from '../../../terminal/clock'
 
 const hourMs = 3_600_000
 const house = houseForEachTest({ floor: 6 })

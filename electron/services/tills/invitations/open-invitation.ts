@@ -1,6 +1,6 @@
 import { randomBytes, X509Certificate } from 'node:crypto'
-import { codeOf } from '#shared/tills/invitation-code'
 import { Refusal } from '#shared/contract/refusals'
+import { codeOf } from '#shared/tills/invitation-code'
 import { type ArrivalEnd, openArrival } from '../../../cluster/gateway/arrival'
 import type { InvitedRecord } from '../../../cluster/gateway/invited-record'
 import { type Clock, instantOf } from '../../../terminal/clock'

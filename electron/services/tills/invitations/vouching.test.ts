@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { newKeys } from '../access/keys'
 import { systemClock } from '../../../terminal/clock'
+import { newKeys } from '../access/keys'
 import { withTill } from './tills'
 import { vouching } from './vouching'
 

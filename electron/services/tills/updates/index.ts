@@ -4,15 +4,14 @@ import { thisPlatform } from '../../../installation/release'
 import { isNewer } from '../../../installation/versions'
 import { type Told, toldState } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
+import { type Duty, duty } from '../../../terminal/duty'
 import type { Kept } from '../../../terminal/kept'
 import type { Uses } from '../../../terminal/uses'
 import { installUpdate, type Update } from './install'
 import { whyNotNow } from './quiet-time'
 import { readRelease } from './source'
 
-export interface Updates extends Told<UpdatesState>, Service<'updates', 'lookIn' | 'install'> {
-  close(): void
-}
+export interface Updates extends Told<UpdatesState>, Service<'updates', 'lookIn' | 'install'>, Duty {}
 
 interface UpdatesOptions extends Uses<'replica' | 'terminalId' | 'clock' | 'log'> {
   version: string
@@ -24,20 +23,15 @@ interface UpdatesOptions extends Uses<'replica' | 'terminalId' | 'clock' | 'log'
   restart(): void
 }
 
-const lookEveryMs = 3_600_000
-
 /** Looks for a newer version at the start and every hour. It installs one only when an admin asks. */
 export async function createUpdates(options: UpdatesOptions): Promise<Updates> {
   const { version, versionsDir, replica, terminalId, runsNodes, clock, log } = options
   let source = await options.source.read()
   let update: Update | undefined
-  let stop = () => {}
   const { set, ...told } = toldState<UpdatesState>({ version, source })
 
-  async function look(): Promise<void> {
-    stop()
+  async function work(): Promise<void> {
     const from = source
-    if (from !== undefined) stop = clock.after(lookEveryMs, () => void look())
     const found = from === undefined ? undefined : await readRelease(from)
     if (from !== source || told.state().isInstalling) return
     const newer = typeof found === 'object' && isNewer(found.version, version) ? found : undefined
@@ -52,14 +46,21 @@ export async function createUpdates(options: UpdatesOptions): Promise<Updates> {
       problem: typeof found === 'string' ? found : undefined,
     })
   }
-  void look()
+  const looking = duty(options, {
+    name: 'updates',
+    does: 'look for updates',
+    everyMs: 3_600_000,
+    atOnce: true,
+    work,
+  })
 
   return {
     ...told,
+    ...looking,
     async lookIn(input) {
       await options.source.write(input.source ?? undefined)
       source = input.source ?? undefined
-      await look()
+      await looking.look()
     },
     async install() {
       if (!update || !versionsDir || told.state().isInstalling) return
@@ -74,6 +75,5 @@ export async function createUpdates(options: UpdatesOptions): Promise<Updates> {
       log.info({ 'event.action': 'update-installed' }, `installed version ${update.version}`)
       options.restart()
     },
-    close: () => stop(),
   }
 }

@@ -16,7 +16,7 @@ const text = adminText.keyspace
 export function KeyspacePage() {
   const [answer, setAnswer] = useState<Answer>()
   const { state, busy, run } = useAction(async (draft: QueryDraft) =>
-    setAnswer(await terminal.admin.query(queryOf(draft))),
+    setAnswer(await terminal.keyspace.query(queryOf(draft))),
   )
   const named = new URLSearchParams(useSearch()).get('key')
   // Opens with the key that a link names, or else with the previous query.

@@ -13,9 +13,9 @@ export interface QueryDraft {
   limit: number
 }
 
-export type KeyspaceQuery = Parameters<TerminalClient['admin']['query']>[0]
+export type KeyspaceQuery = Parameters<TerminalClient['keyspace']['query']>[0]
 
-export type Answer = Awaited<ReturnType<TerminalClient['admin']['query']>>
+export type Answer = Awaited<ReturnType<TerminalClient['keyspace']['query']>>
 export type Row = Answer['rows'][number]
 
 const emptyDraft: QueryDraft = { kind: 'prefix', key: '', to: '', revision: '', limit: 100 }

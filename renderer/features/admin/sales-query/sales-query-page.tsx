@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useState } from 'react'
-import type { QueryAnswer } from '#shared/reports/contract'
 import { exampleNames, exampleSql } from '#shared/imports/examples'
+import type { QueryAnswer } from '#shared/reports/contract'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

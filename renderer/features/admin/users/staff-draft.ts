@@ -1,6 +1,6 @@
-import { pin as pinRule } from '#shared/users/session-contract'
 import { type StaffRecord, staffRecord, type UserSummary } from '#shared/users/contract'
 import { mayCall } from '#shared/users/roles'
+import { pin as pinRule } from '#shared/users/session-contract'
 import { accountProblems } from '../../../ui/account'
 import { pinText } from '../../../ui/text'
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { UserSummary } from '#shared/users/contract'
 import { isRefusal } from '#shared/contract/refusals'
+import type { UserSummary } from '#shared/users/contract'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { useAction } from '../../../ui/use-action'

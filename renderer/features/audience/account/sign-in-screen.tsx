@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { z } from 'zod'
 import type { VisitorProfile } from '#shared/audience/contract'
-import { knownLanguage } from '#shared/languages/index'
+import { knownLanguage } from '#shared/base/language'
 import { createTryIds } from '../../../stores/try-ids'
 import { useForm } from '../../../ui/use-form'
 import { Heading, Sheet } from '../parts/controls'

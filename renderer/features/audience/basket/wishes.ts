@@ -1,8 +1,8 @@
 /* Each function takes the basket's tickets, and gives all that the basket is to hold after one touch. */
 import type { VisitorTicket } from '#shared/audience/contract'
-import type { Wanted } from '#shared/selling/contract'
 import type { Price, TicketType } from '#shared/events/event'
 import { seatOf } from '#shared/halls/place-label'
+import type { Wanted } from '#shared/selling/contract'
 
 export type Line = Pick<
   VisitorTicket,

@@ -1,5 +1,5 @@
 import { CalendarDays, Languages, type LucideIcon, RotateCcw, ScanLine, UserRound } from 'lucide-react'
-import { languageNames, languages } from '#shared/languages/index'
+import { languageNames, languages } from '#shared/base/language'
 import { classes } from '../../../ui/classes'
 import { go, leave, showIn, tellFailure, useVisit, useWelcome, useWindow } from '../state/visit'
 import { text } from '../words'

@@ -1,5 +1,5 @@
-import type { Backup, BackupsState } from '#shared/backups/contract'
 import { isOfAnotherHouse } from '#shared/backups/backups'
+import type { Backup, BackupsState } from '#shared/backups/contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'

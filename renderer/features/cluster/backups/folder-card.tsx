@@ -1,6 +1,6 @@
 import { type FormEvent, useState } from 'react'
-import type { BackupsState } from '#shared/backups/contract'
 import { backupFolder } from '#shared/backups/backups'
+import type { BackupsState } from '#shared/backups/contract'
 import { newId } from '#shared/base/ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

@@ -1,5 +1,5 @@
-import type { ClusterHealth } from '#shared/cluster/contract'
 import type { TerminalStatus } from '#shared/base/system-contract'
+import type { ClusterHealth } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
 import type { Tone } from '../../../ui/chip'
 import { dayAndTime, timeOfDay } from '../../../ui/dates'

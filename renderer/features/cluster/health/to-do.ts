@@ -1,6 +1,6 @@
-import type { ClusterHealth, ClusterTask, Finding } from '#shared/cluster/contract'
-import type { TerminalStatus } from '#shared/base/system-contract'
 import type { MissingSales } from '#shared/backups/lost-sale'
+import type { TerminalStatus } from '#shared/base/system-contract'
+import type { ClusterHealth, ClusterTask, Finding } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
 import { findingSentence, findingText } from '../../../ui/text'
 import { healthText } from '../../../ui/text/later'

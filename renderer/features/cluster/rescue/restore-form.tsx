@@ -1,6 +1,6 @@
 import { type FormEvent, useEffect, useState } from 'react'
-import type { Backup } from '#shared/backups/contract'
 import { backupFolder } from '#shared/backups/backups'
+import type { Backup } from '#shared/backups/contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

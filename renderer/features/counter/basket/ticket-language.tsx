@@ -1,5 +1,5 @@
 import { languageFor } from '#shared/base/house-languages'
-import { knownLanguage, languageNames, languages } from '#shared/languages/index'
+import { knownLanguage, languageNames, languages } from '#shared/base/language'
 import { useTerminal } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
 import { Button } from '../../../ui/button'

@@ -1,6 +1,6 @@
 import { LoaderCircle, Undo2 } from 'lucide-react'
 import type { ReactNode, RefObject } from 'react'
-import type { Undo } from '../../../till/after-sale/undo'
+import type { Undo } from '../../../till/after-sale/undone'
 import { undoing, useAsking } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { counterText, tenderText } from '../../../ui/text'

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'react'
-import type { DrawersState } from '#shared/drawers/contract'
 import { typedMinor } from '#shared/base/money'
+import type { DrawersState } from '#shared/drawers/contract'
 import { isOddFloat } from '#shared/drawers/plausible'
 import { type Drawer, markOf } from '#shared/drawers/shift'
 import { useUser } from '../../../stores/session'

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
-import { isListed } from '#shared/events/event'
 import { answersTo } from '#shared/base/folded'
+import { isListed } from '#shared/events/event'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'

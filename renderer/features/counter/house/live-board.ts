@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo } from 'react'
 import type { HouseArea } from '#shared/events/contract'
-import { slotState } from '#shared/selling/occupancy'
 import { isSamePlace } from '#shared/orders/order-rules'
+import { slotState } from '#shared/selling/occupancy'
 import type { Board } from '../../../seat-map/occupancy/board'
 import type { AreaPlace, MapView } from '../../../seat-map/occupancy/looks'
 import { useBaskets } from '../../../stores/baskets'

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import type { DocumentKind, PaperJob } from '#shared/paper/contract'
 import { newId } from '#shared/base/ids'
+import type { DocumentKind, PaperJob } from '#shared/paper/contract'
 import { notify, useExchange, useTill } from '../../../till/page-till'
 import type { LastSale } from '../../../till/payment/sale'
 import { noticeOf } from '../../../till/rules/notices'

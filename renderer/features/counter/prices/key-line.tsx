@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { isSamePlace } from '#shared/orders/order-rules'
 import type { UnmetPrice } from '#shared/events/price-terms'
+import { isSamePlace } from '#shared/orders/order-rules'
 import { useEvent } from '../../../stores/events'
 import type { HouseFacts } from '../../../stores/house'
 import { inCash } from '../../../stores/terminal'

@@ -1,6 +1,6 @@
 import type { Price } from '#shared/events/event'
-import type { TicketLine } from '#shared/orders/order'
 import { partyOf } from '#shared/events/price-terms'
+import type { TicketLine } from '#shared/orders/order'
 import { isNumbered } from '../../../till/rules/bill'
 import { sameKind } from '../../../till/rules/picks'
 

@@ -1,5 +1,5 @@
-import { slotState } from '#shared/selling/occupancy'
 import type { Zone } from '#shared/halls/venue'
+import { slotState } from '#shared/selling/occupancy'
 import type { Board } from '../../../seat-map/occupancy/board'
 import { type AreaView, look } from '../../../seat-map/occupancy/looks'
 import type { SeatWords } from '../../../seat-map/seat-words'

@@ -1,5 +1,5 @@
-import { type BestGroup, bestGroups } from '#shared/selling/best-available'
 import { isSamePlace } from '#shared/orders/order-rules'
+import { type BestGroup, bestGroups } from '#shared/selling/best-available'
 import type { PlannedHouse } from '../../../stores/house'
 import type { PlaceId } from '../../../till/rules/places'
 import { seatedParts } from '../../../till/rules/seat-parts'

@@ -1,6 +1,6 @@
-import type { Wanted } from '#shared/selling/contract'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
+import type { Wanted } from '#shared/selling/contract'
 import { type Seating, seatingOf } from '#shared/selling/why-best'
 import type { PlannedHouse } from '../../../stores/house'
 import { currentBasket } from '../../../till/page-till'

@@ -1,5 +1,5 @@
-import type { TicketLine } from '#shared/orders/order'
 import { seatOf } from '#shared/halls/place-label'
+import type { TicketLine } from '#shared/orders/order'
 import type { Seating } from '#shared/selling/why-best'
 import { numbersInWords } from '../../../till/rules/bill'
 import { counterText, named } from '../../../ui/text'

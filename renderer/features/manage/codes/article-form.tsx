@@ -1,7 +1,7 @@
 import { useState } from 'react'
-import { type Article, article } from '#shared/codes/goods-contract'
 import { newId } from '#shared/base/ids'
 import { typedPrice } from '#shared/base/money'
+import { type Article, article } from '#shared/codes/goods-contract'
 import { useTerminal } from '../../../stores/terminal'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'

@@ -1,7 +1,7 @@
-import { type VoucherSettings, type VoucherView, voucherSettings } from '#shared/codes/contract'
 import { id } from '#shared/base/ids'
 import { instantAt, localAt } from '#shared/base/local-time'
 import { typedMinor, typedPrice } from '#shared/base/money'
+import { type VoucherSettings, type VoucherView, voucherSettings } from '#shared/codes/contract'
 import { drawCode } from '../../../ui/draw-code'
 import { momentProblem } from '../../../ui/moment-problem'
 import { typedCount } from '../../../ui/number-field'

@@ -1,8 +1,8 @@
+import { instantAt } from '#shared/base/local-time'
 import type { House } from '#shared/events/contract'
-import type { EventChoices } from '#shared/events/make-events'
 import { type PlanVersionId, type PriceKind, placeCount } from '#shared/events/event'
 import { detailsOf, type EventField, freeId } from '#shared/events/event-details'
-import { instantAt } from '#shared/base/local-time'
+import type { EventChoices } from '#shared/events/make-events'
 import { amountText, commonText } from '../../../ui/text'
 import { byField, fieldKinds } from './field-kinds'
 

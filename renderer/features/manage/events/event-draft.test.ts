@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { House } from '#shared/events/contract'
 import type { TerminalClient } from '#shared/contract/index'
+import type { House } from '#shared/events/contract'
 import { copyOf, draftOf, type EventDraft, emptyDraft, type TicketDraft } from './draft'
 import { draftProblems } from './problems'
 import { areaFrom, detailsFrom, ticketFrom } from './reading'

@@ -1,5 +1,5 @@
-import { type EventDetails, type EventField, eventDetails, eventFields } from '#shared/events/event-details'
 import { instantAt, localAt } from '#shared/base/local-time'
+import { type EventDetails, type EventField, eventDetails, eventFields } from '#shared/events/event-details'
 import { momentProblem } from '../../../ui/moment-problem'
 import { eventsText } from '../../../ui/text/later'
 import { textProblem } from '../../../ui/text-problem'

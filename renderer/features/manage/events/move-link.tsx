@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
-import type { EventChoices } from '#shared/events/make-events'
 import type { Event } from '#shared/events/event'
+import type { EventChoices } from '#shared/events/make-events'
 import { Callout } from '../../../ui/banner'
 import { eventsText, moveText } from '../../../ui/text/later'
 import { planIn, publishedIn } from './on-plan'

@@ -1,6 +1,6 @@
-import type { EventChoices, PlanChoice } from '#shared/events/make-events'
 import type { PlanVersionId } from '#shared/events/event'
 import { freeId } from '#shared/events/event-details'
+import type { EventChoices, PlanChoice } from '#shared/events/make-events'
 import { eventsText } from '../../../ui/text/later'
 import {
   type AreaDraft,

@@ -3,7 +3,7 @@ import { Kbd } from '../../../ui/kbd'
 import { eventsText } from '../../../ui/text/later'
 import type { TicketDraft } from './draft'
 import { keyAt, ruleOf } from './price-kinds'
-import type { TicketFieldsProps } from './ticket-fields'
+import type { TicketFieldsProps } from './ticket-row'
 import { cellLooks, TicketRow } from './ticket-row'
 
 /** A row for each ticket, and a column for each price type in the order of the counter's keys. */

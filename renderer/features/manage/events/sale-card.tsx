@@ -40,7 +40,7 @@ export function SaleCard({ house }: { house: House }) {
     navigate('/manage/events')
   })
   const setCancellable = useAction(
-    async (isAllowed: boolean) => void (await terminal.foyer.setCancelling({ eventId, isAllowed })),
+    async (isAllowed: boolean) => void (await terminal.audienceDesk.setCancelling({ eventId, isAllowed })),
   )
   const isOpen = status === 'on-sale'
   const { cancellation } = event

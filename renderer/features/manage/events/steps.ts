@@ -1,7 +1,7 @@
+import { typedMinor } from '#shared/base/money'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Input } from '#shared/contract/service'
 import { slugOf } from '#shared/events/event-details'
-import { typedMinor } from '#shared/base/money'
 import { typedCount } from '../../../ui/number-field'
 import { type EventDraft, saysTheSame, type TicketDraft } from './draft'
 import { areaFrom, detailsFrom, priceFrom, ticketFrom } from './reading'

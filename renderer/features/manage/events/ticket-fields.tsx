@@ -1,31 +1,21 @@
 import { Plus } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import type { EventChoices } from '#shared/events/make-events'
 import { needsNewerTills, type PriceKind } from '#shared/events/event'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Select } from '../../../ui/select'
 import { eventsText } from '../../../ui/text/later'
 import { LevelCallout } from '../level-callout'
-import { blankTicket, type EventDraft, type TicketDraft } from './draft'
+import { blankTicket, type TicketDraft } from './draft'
 import { NewPriceKind } from './new-price-kind'
 import { unsoldIn, withTicketsFor } from './on-plan'
 import { focusPrice, PriceGrid } from './price-grid'
-import type { Problems } from './problems'
+import type { TicketFieldsProps } from './ticket-row'
 
 const text = eventsText.tickets
 /** No price type has this id. */
 const newKind = '+'
-
-export interface TicketFieldsProps {
-  draft: EventDraft
-  choices: EventChoices
-  problems: Problems
-  /** Ticket types that are already saved. Their area or zones cannot change. */
-  made: ReadonlySet<string>
-  onDraft(draft: EventDraft): void
-}
 
 /** The tickets of an event with their prices, and the means to add tickets and price types. */
 export function TicketFields(props: TicketFieldsProps) {

@@ -1,15 +1,16 @@
 import { ArrowUp, ChevronRight, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import type { PriceKind } from '#shared/events/event'
+import type { EventChoices } from '#shared/events/make-events'
 import { IconButton } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
 import { NumberField } from '../../../ui/number-field'
 import { SuggestField } from '../../../ui/suggest-field'
 import { eventsText } from '../../../ui/text/later'
-import type { TicketDraft } from './draft'
+import type { EventDraft, TicketDraft } from './draft'
+import type { Problems } from './problems'
 import { SellsChips } from './sells-chips'
-import type { TicketFieldsProps } from './ticket-fields'
 
 const text = eventsText.tickets
 
@@ -128,4 +129,13 @@ function TicketDetails({
       />
     </div>
   )
+}
+
+export interface TicketFieldsProps {
+  draft: EventDraft
+  choices: EventChoices
+  problems: Problems
+  /** Ticket types that are already saved. Their area or zones cannot change. */
+  made: ReadonlySet<string>
+  onDraft(draft: EventDraft): void
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { Scheduled } from '#shared/events/make-events'
 import type { Event } from '#shared/events/event'
+import type { Scheduled } from '#shared/events/make-events'
 import { overlapsOf } from '#shared/events/schedule'
 import { useHouse } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'

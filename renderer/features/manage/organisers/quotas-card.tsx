@@ -1,7 +1,7 @@
 import { useState } from 'react'
+import { newId } from '#shared/base/ids'
 import type { QuotaRow } from '#shared/organisers/contract'
 import { blockedAtOnce } from '#shared/selling/block'
-import { newId } from '#shared/base/ids'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

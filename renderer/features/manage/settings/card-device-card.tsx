@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
+import { newId } from '#shared/base/ids'
 import type { CardDeviceKind } from '#shared/cards/card-device'
 import { type CardTerminalSettings, cardTerminalSettings } from '#shared/cards/card-terminal'
-import { newId } from '#shared/base/ids'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { CardTerminalDay } from '../../../ui/card-terminal-day'

@@ -1,5 +1,5 @@
-import { type SellingSettings, sellingSettings } from '#shared/settings/contract'
 import { typedMinor, typedPrice } from '#shared/base/money'
+import { type SellingSettings, sellingSettings } from '#shared/settings/contract'
 import { terminal } from '../../../transport'
 import { CheckBox } from '../../../ui/check-box'
 import { TextField } from '../../../ui/field'

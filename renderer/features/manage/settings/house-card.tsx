@@ -1,6 +1,6 @@
-import { type HouseSettings, houseSettings } from '#shared/settings/contract'
 import { usualDayStart } from '#shared/base/business-day'
 import { isTimeZone } from '#shared/base/local-time'
+import { type HouseSettings, houseSettings } from '#shared/settings/contract'
 import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../../stores/session'
 import { terminal } from '../../../transport'

@@ -1,5 +1,5 @@
 import { allEnglish, type HouseLanguages, languageFor, ownNamesAtMost } from '#shared/base/house-languages'
-import { knownLanguage, languageNames, languages } from '#shared/languages/index'
+import { knownLanguage, languageNames, languages } from '#shared/base/language'
 import { refreshWelcome, useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { LanguageSelect } from '../../../ui/language-select'

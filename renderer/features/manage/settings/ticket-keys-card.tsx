@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { revocationReason, type TicketKeysOf } from '#shared/paper/contract'
 import { newId } from '#shared/base/ids'
+import { revocationReason, type TicketKeysOf } from '#shared/paper/contract'
 import { useTerminal, useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

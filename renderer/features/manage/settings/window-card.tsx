@@ -39,14 +39,14 @@ function problemsOf(rules: AudienceRules) {
 /** Sets what visitors may hold and reserve at the audience's window. */
 export function WindowCard() {
   const [now, setNow] = useState(usualAudienceRules)
-  const load = useAction(async () => setNow(await terminal.foyer.rules()))
+  const load = useAction(async () => setNow(await terminal.audienceDesk.rules()))
   const changedAt = useTerminal(state => state.status?.welcomeRevision)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again
   useEffect(() => void load.run(), [load.run, changedAt])
   const { draft, seen, isDirty, set, forget } = useDraft(each((name, factor) => String(now[name] / factor)))
   const save = useAction(async () => {
-    await terminal.foyer.setRules({ seen: rulesOf(seen), wanted: rulesOf(draft) })
-    setNow(await terminal.foyer.rules())
+    await terminal.audienceDesk.setRules({ seen: rulesOf(seen), wanted: rulesOf(draft) })
+    setNow(await terminal.audienceDesk.rules())
     forget()
   })
   return (

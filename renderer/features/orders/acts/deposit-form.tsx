@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useState } from 'react'
-import { restMinor } from '#shared/orders/deposits'
 import { typedMinor } from '#shared/base/money'
+import { restMinor } from '#shared/orders/deposits'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'

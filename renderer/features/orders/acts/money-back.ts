@@ -1,5 +1,5 @@
-import { movedMinor } from '#shared/selling/cash'
 import type { Order, Refund } from '#shared/orders/order'
+import { movedMinor } from '#shared/selling/cash'
 import { drivesCards } from '../../../stores/card-terminal'
 import { ordersText } from '../../../ui/text/later'
 

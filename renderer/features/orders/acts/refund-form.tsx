@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { leftForTicketsMinor } from '#shared/codes/goods'
 import { typedMinor } from '#shared/base/money'
+import { leftForTicketsMinor } from '#shared/codes/goods'
 import type { PaymentMethod } from '#shared/orders/order'
 import { feesBorneMinor, goodsMinor, refundableMinor } from '#shared/orders/order-rules'
 import { waysBack } from '#shared/orders/way-back'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
+import { amountOf } from '#shared/drawers/figures'
 import { isCollected, openCard } from '#shared/orders/order-rules'
 import { mayCall } from '#shared/users/roles'
-import { amountOf } from '#shared/drawers/figures'
 import { useUser } from '../../../stores/session'
 import { terminal } from '../../../transport'
 import { TextField } from '../../../ui/field'

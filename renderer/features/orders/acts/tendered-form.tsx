@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { typedMinor } from '#shared/base/money'
+import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { terminal } from '../../../transport'
 import { TextField } from '../../../ui/field'
 import { Money } from '../../../ui/money'

@@ -1,7 +1,7 @@
 import { ArrowLeft, FileQuestion } from 'lucide-react'
 import { Link } from 'wouter'
-import type { OrderView } from '#shared/orders/find-orders'
 import { depositedMinor } from '#shared/orders/deposits'
+import type { OrderView } from '#shared/orders/find-orders'
 import { dueBackMinor, keptLines, madeAt, nameOn } from '#shared/orders/order-rules'
 import { useOrderMail } from '../../../stores/mail'
 import { useTimeZone } from '../../../stores/terminal'

@@ -1,7 +1,7 @@
+import { scannedTicket } from '#shared/codes/ticket-code'
 import { scannedPaper, seatOnPaper } from '#shared/moves/moved-tickets'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import { scannedTicket } from '#shared/codes/ticket-code'
 import { Callout } from '../../../ui/banner'
 import { ordersText } from '../../../ui/text/later'
 import { placeWords } from '../rules/place-words'

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
 import { keptGoods } from '#shared/codes/goods'
+import { scannedTicket } from '#shared/codes/ticket-code'
 import { scannedPaper } from '#shared/moves/moved-tickets'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import { scannedTicket } from '#shared/codes/ticket-code'
 import { steps } from '../acts/steps'
 import { ticketKey } from '../rules/ticket-key'
 

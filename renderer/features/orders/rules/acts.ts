@@ -1,6 +1,6 @@
-import type { OrderView } from '#shared/orders/find-orders'
-import { depositedMinor } from '#shared/orders/deposits'
 import { keptGoods } from '#shared/codes/goods'
+import { depositedMinor } from '#shared/orders/deposits'
+import type { OrderView } from '#shared/orders/find-orders'
 import type { Order, Payment } from '#shared/orders/order'
 import { dueBackMinor, keptLines, openCard } from '#shared/orders/order-rules'
 import type { Chord } from '../../../ui/chord'

@@ -1,7 +1,7 @@
+import { isForOne, shortfallMinor } from '#shared/events/price-terms'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import { isForOne, shortfallMinor } from '#shared/events/price-terms'
 
 export const placesOf = (lines: readonly Place[]) =>
   lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))

@@ -21,7 +21,7 @@ export function ConsentCard({ person, reload }: { person: Profile; reload(): Pro
   const timeZone = useTimeZone()
   const [source, setSource] = useState<ConsentSource>('counter')
   const { state, run } = useAction(async (purpose: Purpose, isGiven: boolean) => {
-    await terminal.people.setConsent({ username: person.username, purpose, isGiven, source })
+    await terminal.customerRecords.setConsent({ username: person.username, purpose, isGiven, source })
     await reload()
   })
   const how = (

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import type { PersonFields } from '#shared/customers/records-contract'
 import type { Profile } from '#shared/customers/profile'
+import type { PersonFields } from '#shared/customers/records-contract'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -43,7 +43,7 @@ export function DetailsCard(props: {
 
   const { state, busy, run } = useAction(async () => {
     const wanted = Object.fromEntries(changes.map(([field, value]) => [field, value.trim()]))
-    await terminal.people.change({ username: person.username, seen, wanted }).finally(reload)
+    await terminal.customerRecords.change({ username: person.username, seen, wanted }).finally(reload)
     // What was typed while the answer was on its way stays.
     setTyped(now => (now === typed ? {} : now))
     setSaved(true)

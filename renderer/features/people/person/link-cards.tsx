@@ -1,9 +1,9 @@
 import { X } from 'lucide-react'
 import { useCallback, useState } from 'react'
 import { Link } from 'wouter'
-import type { BuyerName } from '#shared/orders/find-orders'
-import type { PersonView } from '#shared/customers/records-contract'
 import { isRefusal } from '#shared/contract/refusals'
+import type { PersonView } from '#shared/customers/records-contract'
+import type { BuyerName } from '#shared/orders/find-orders'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
@@ -56,7 +56,9 @@ export function HouseholdCard({ view: { person, household }, reload }: LinkCardP
             <IconButton
               label={text.remove(member.name)}
               size="small"
-              onClick={() => void run(() => terminal.people.leaveHousehold({ username: member.username }))}
+              onClick={() =>
+                void run(() => terminal.customerRecords.leaveHousehold({ username: member.username }))
+              }
             >
               <X size={16} aria-hidden />
             </IconButton>
@@ -68,7 +70,7 @@ export function HouseholdCard({ view: { person, household }, reload }: LinkCardP
             label={text.who}
             without={[person, ...household]}
             onChoose={other =>
-              void run(() => terminal.people.joinHousehold({ username, with: other.username }))
+              void run(() => terminal.customerRecords.joinHousehold({ username, with: other.username }))
             }
             onClose={() => setSearching(false)}
           />
@@ -93,7 +95,7 @@ export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps
   const merge = (double: BuyerName, isConfirmed = false) =>
     void run(() => {
       setChosen(double)
-      return terminal.people.merge({ username: double.username, into: username, isConfirmed })
+      return terminal.customerRecords.merge({ username: double.username, into: username, isConfirmed })
     })
   const question = state.status === 'failed' && isRefusal(state.failure, 'MERGE_UNCONFIRMED') && state.failure
   const add = (
@@ -105,7 +107,7 @@ export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps
     <Card title={text.title} aside={add}>
       <div className={body}>
         {doubles.map(double => {
-          const split = () => void run(() => terminal.people.split({ username: double.username }))
+          const split = () => void run(() => terminal.customerRecords.split({ username: double.username }))
           const said = [double.email, double.phone, double.address, double.accessNeeds, double.notes]
           return (
             <div key={double.username} className="flex items-center justify-between gap-2">

@@ -1,5 +1,5 @@
-import type { BuyerName } from '#shared/orders/find-orders'
 import type { Refusal } from '#shared/contract/refusals'
+import type { BuyerName } from '#shared/orders/find-orders'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { KeyedButton } from '../../../ui/keyed-button'

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react'
 import { useLocation } from 'wouter'
-import { knownLanguage } from '#shared/languages/index'
+import { knownLanguage } from '#shared/base/language'
 import { useTimeZone } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
 import { isTillInUse } from '../../../till/till-store'
@@ -36,7 +36,7 @@ export function PersonPage({ username }: { username: string }) {
     answer: view,
     state,
     reload,
-  } = useAnswer(useCallback(() => terminal.people.read({ username }), [username]))
+  } = useAnswer(useCallback(() => terminal.customerRecords.read({ username }), [username]))
   if (!view || view.person.erasedAt) {
     const erasedAt = view?.person.erasedAt
     return (

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react'
-import type { Erasure } from '#shared/customers/records-contract'
 import { newId } from '#shared/base/ids'
+import type { Erasure } from '#shared/customers/records-contract'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { dayAndYear } from '../../../ui/dates'
@@ -26,12 +26,16 @@ export function ErasurePage({ username }: { username: string }) {
   const [operationId] = useState(newId)
   const [done, setDone] = useState<Erasure>()
   const ask = useCallback(
-    () => Promise.all([terminal.people.read({ username }), terminal.people.erasureOf({ username })]),
+    () =>
+      Promise.all([
+        terminal.customerRecords.read({ username }),
+        terminal.customerRecords.erasureOf({ username }),
+      ]),
     [username],
   )
   const { answer: [view, plan] = [], state } = useAnswer(ask)
   const erasing = useAction(async () => {
-    const told = await terminal.people.erase({ username, operationId })
+    const told = await terminal.customerRecords.erase({ username, operationId })
     setSearched('')
     // After a lost answer, or after another till, nothing was left to erase.
     setDone(told.fields.length > 0 ? told : plan && { ...plan, at: told.at })

@@ -1,10 +1,10 @@
 import { Download } from 'lucide-react'
 import { useCallback } from 'react'
+import { languageNames } from '#shared/base/language'
+import type { Profile } from '#shared/customers/profile'
 import type { PersonExport } from '#shared/customers/records-contract'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
-import type { Profile } from '#shared/customers/profile'
-import { languageNames } from '#shared/languages/index'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { dayAndYear } from '../../../ui/dates'
@@ -31,7 +31,7 @@ const tally = (words: readonly string[]) =>
 export function ExportPage({ username }: { username: string }) {
   const timeZone = useTimeZone()
   const { answer: all, state } = useAnswer(
-    useCallback(() => terminal.people.exportOf({ username }), [username]),
+    useCallback(() => terminal.customerRecords.exportOf({ username }), [username]),
   )
   const actions = all && (
     <>

@@ -12,7 +12,7 @@ import { SubPage } from '../sub-page'
 import { useAnswer } from '../use-answer'
 
 const text = peopleText.retention
-const ask = () => terminal.people.retention()
+const ask = () => terminal.customerRecords.retention()
 
 /** The house's rule for how long names are kept. */
 export function RetentionPage() {
@@ -33,7 +33,7 @@ function RetentionForm({ stored, reload }: { stored: Retention; reload(): Promis
     invoiceYears: typedCount(years) ?? 0,
   }
   const { state, busy, run } = useAction(async () => {
-    await terminal.people.setRetention(wanted)
+    await terminal.customerRecords.setRetention(wanted)
     await reload()
   })
   const { problems, submit } = useChecked(

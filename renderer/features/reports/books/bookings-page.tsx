@@ -1,6 +1,6 @@
 import { Download } from 'lucide-react'
-import { type Booking, bookingsCsv, bookingsOf, rateText } from '#shared/reports/bookings'
 import { languageFor } from '#shared/base/house-languages'
+import { type Booking, bookingsCsv, bookingsOf, rateText } from '#shared/reports/bookings'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'

@@ -1,6 +1,6 @@
-import type { ReportValue } from '#shared/reports/contract'
-import type { Account } from '#shared/reports/accounts'
 import { sum } from '#shared/orders/worth'
+import type { Account } from '#shared/reports/accounts'
+import type { ReportValue } from '#shared/reports/value'
 import { accountsText, booksText } from '../../../ui/text/later'
 import { dayText } from '../rules/value-text'
 import { SumsCard } from '../table/table-card'

@@ -1,9 +1,9 @@
-import type { ReportName, TableColumn } from '#shared/reports/reports'
+import type { TableColumn } from '#shared/reports/reports'
 import { booksText, reportsText } from '../../../ui/text/later'
-import type { ChartPlan } from '../pages'
 import { placeInDay } from '../rules/days'
-import { columnOf, type ReportRow } from '../rules/table'
-import { type Telling, valueText, wholeMoneyText } from '../rules/value-text'
+import { columnOf } from '../rules/table'
+import { valueText, wholeMoneyText } from '../rules/value-text'
+import type { ChartSource } from './points'
 import { type ChartPoint, pointsOf } from './points'
 
 /** What was sold in an hour of a weekday; 1 is Monday. */
@@ -47,19 +47,6 @@ export interface Heat extends Described {
 export type ChartData = Points | Heat
 
 export const cutOf = (data: ChartData) => (data.as === 'heat' ? undefined : data.cut)
-
-export interface ChartSource {
-  name: ReportName
-  plan: ChartPlan
-  rows: readonly ReportRow[]
-  /** The rows of the same report for the compared period or event. */
-  before?: readonly ReportRow[] | undefined
-  /** The last day shown. */
-  until: string
-  told: Telling
-  /** Where a row leads, as an address. */
-  hrefOf?: ((row: ReportRow) => string | undefined) | undefined
-}
 
 /** More bars would not make the chart clearer; the table has all rows. */
 const mostBars = 10

@@ -1,8 +1,9 @@
-import type { ReportValue } from '#shared/reports/contract'
-import type { TableColumn } from '#shared/reports/reports'
+import type { ReportName, TableColumn } from '#shared/reports/reports'
+import type { ReportValue } from '#shared/reports/value'
+import type { ChartPlan } from '../pages'
 import { columnOf, type ReportRow, sortRows } from '../rules/table'
+import type { Telling } from '../rules/value-text'
 import { valueText } from '../rules/value-text'
-import type { ChartSource } from './chart-data'
 import { everyDay, everyDayToGo } from './gaps'
 
 /** One bar, or one point of a line. */
@@ -67,3 +68,16 @@ function daysToGo({ rows, before = [] }: ChartSource, by: TableColumn, value: Ta
 
 const valuesBy = <Key extends ReportValue>(rows: readonly ReportRow[], by: TableColumn, value: TableColumn) =>
   new Map(rows.map(row => [row[by.at] as Key, Number(row[value.at])]))
+
+export interface ChartSource {
+  name: ReportName
+  plan: ChartPlan
+  rows: readonly ReportRow[]
+  /** The rows of the same report for the compared period or event. */
+  before?: readonly ReportRow[] | undefined
+  /** The last day shown. */
+  until: string
+  told: Telling
+  /** Where a row leads, as an address. */
+  hrefOf?: ((row: ReportRow) => string | undefined) | undefined
+}

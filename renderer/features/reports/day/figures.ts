@@ -1,11 +1,11 @@
 import type { CardDay } from '#shared/cards/card-terminal'
-import { sum } from '#shared/orders/worth'
 import type { DoneAlone } from '#shared/drawers/alone'
 import { amountOf } from '#shared/drawers/figures'
 import type { Movement } from '#shared/drawers/movement'
 import { type Closing, differenceMinor } from '#shared/drawers/report'
 import { type Shift, safe } from '#shared/drawers/shift'
 import { sinceClosing, type Taken } from '#shared/drawers/since-closing'
+import { sum } from '#shared/orders/worth'
 
 /** Everything that the page knows of one business day. `taken` is in `currency`. */
 export interface Day {

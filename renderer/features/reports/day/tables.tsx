@@ -1,7 +1,7 @@
-import { valueInWords } from '#shared/reports/reports'
 import { isReversible, type Movement } from '#shared/drawers/movement'
 import { safe } from '#shared/drawers/shift'
 import type { Taken } from '#shared/drawers/since-closing'
+import { valueInWords } from '#shared/reports/reports'
 import { ReverseButton } from '../../../ui/reverse-button'
 import {
   accountsText,

@@ -1,8 +1,8 @@
-import type { ReportValue } from '#shared/reports/contract'
 import { csvFile, csvText } from '#shared/base/csv'
 import { localAt } from '#shared/base/local-time'
 import { exportedDay, type ToldReport } from '#shared/reports/report-sheet'
 import { columnsOf, type ReportName, type TableColumn, totalRow, valueInWords } from '#shared/reports/reports'
+import type { ReportValue } from '#shared/reports/value'
 import type { ReportRow } from '../rules/table'
 
 /** A table as CSV: column names, rows and sums, with amounts without a currency sign. */

@@ -1,5 +1,5 @@
-import type { ReportName } from '#shared/reports/reports'
 import type { FileEnding, FileName } from '#shared/base/saved-files'
+import type { ReportName } from '#shared/reports/reports'
 import { namePartOf } from '../../../ui/name-part'
 import { booksText } from '../../../ui/text/later'
 import type { Days } from '../rules/days'

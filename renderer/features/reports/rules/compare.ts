@@ -1,4 +1,4 @@
-import type { ReportValue } from '#shared/reports/contract'
+import type { ReportValue } from '#shared/reports/value'
 import {
   type Days,
   daysBefore,

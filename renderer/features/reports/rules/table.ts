@@ -1,5 +1,5 @@
-import type { ReportValue } from '#shared/reports/contract'
 import { columnsOf, type ReportName, type TableColumn } from '#shared/reports/reports'
+import type { ReportValue } from '#shared/reports/value'
 import { format } from '../../../ui/text'
 
 /** A row as the terminal returns it, with its values in the order of the report's columns. */

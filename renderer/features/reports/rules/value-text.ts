@@ -1,6 +1,6 @@
-import type { ReportValue } from '#shared/reports/contract'
 import { currencyDigits } from '#shared/base/currencies'
 import { type ReportColumnKind, valueInWords } from '#shared/reports/reports'
+import type { ReportValue } from '#shared/reports/value'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { count, format, formatMoney, named } from '../../../ui/text'
 import { booksText } from '../../../ui/text/later'

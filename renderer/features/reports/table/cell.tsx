@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
-import type { ReportValue } from '#shared/reports/contract'
 import type { TableColumn } from '#shared/reports/reports'
+import type { ReportValue } from '#shared/reports/value'
 import { Meter } from '../../../ui/meter'
 import { type Telling, valueText } from '../rules/value-text'
 

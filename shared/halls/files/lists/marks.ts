@@ -1,5 +1,5 @@
-import { type HoldKind, holdKind } from '../../../selling/block'
 import { folded } from '../../../base/folded'
+import { type HoldKind, holdKind } from '../../../selling/block'
 import type { Marks } from '../draft'
 import type { Reading } from '../reading'
 import { kindNamedBy } from '../words'

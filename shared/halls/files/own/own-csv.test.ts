@@ -1,10 +1,10 @@
 import { dsvFormat } from 'd3-dsv'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { holdKinds } from '../../venue'
 import { gridPlan } from '../../../testing/grid-plan'
 import { askedIn, rowsIn, tried } from '../../../testing/plan-files'
 import { type HallPlan, rounded } from '../../plan'
+import { holdKinds } from '../../venue'
 import { csvOf } from './write-csv'
 
 const awkward = [

@@ -1,5 +1,5 @@
-import type { Fixture } from '../../venue'
 import type { PlanSeat } from '../../plan'
+import type { Fixture } from '../../venue'
 
 /* pretix's format has no fields for some things that a plan has. The writer puts them into names and colours. */
 

@@ -1,6 +1,6 @@
+import { type HallPlan, type PlanSeat, rounded, seatsIn } from '../../plan'
 import type { Point } from '../../seating-blocks'
 import type { Fixture } from '../../venue'
-import { type HallPlan, type PlanSeat, rounded, seatsIn } from '../../plan'
 import { boxOf, middleOf } from '../geometry'
 import { guidOf } from '../guids'
 import { kindNamedBy } from '../words'

@@ -1,5 +1,5 @@
-import { distance } from '../../seating-blocks'
 import { labelLength } from '../../plan'
+import { distance } from '../../seating-blocks'
 import { type Draft, type DraftSeat, groupsOf } from '../draft'
 import type { Reading } from '../reading'
 

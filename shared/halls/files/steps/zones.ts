@@ -1,6 +1,6 @@
-import type { Zone } from '../../venue'
 import { newIdFor } from '../../ids'
 import { zonesAtMost } from '../../plan'
+import type { Zone } from '../../venue'
 import { type Draft, groupsOf } from '../draft'
 import type { Reading } from '../reading'
 import { UnreadableFile } from '../unreadable'

@@ -9,8 +9,8 @@ import {
   type Matrix,
   translate,
 } from 'transformation-matrix'
-import type { Point } from '../../seating-blocks'
 import { seatsAtMost } from '../../plan'
+import type { Point } from '../../seating-blocks'
 import { boxOf, ellipse, middleOf, rectangle } from '../geometry'
 import { UnreadableFile } from '../unreadable'
 import { childrenOf, elementsIn, tagOf } from '../xml'

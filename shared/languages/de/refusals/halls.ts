@@ -1,5 +1,5 @@
-import type { hallRefusals } from '../../../halls/refusals'
 import type { RefusalData } from '../../../contract/refusals'
+import type { hallRefusals } from '../../../halls/refusals'
 import type { Sentences } from '../../sentence'
 import { counted, isOne, listOf } from '../format'
 import { says, unchanged } from './phrases'

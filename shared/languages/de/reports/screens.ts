@@ -1,6 +1,6 @@
 import type { Catalogue } from '../..'
-import { booksText } from './books'
 import { count, counted } from '../format'
+import { booksText } from './books'
 
 const hourText = (weekday: number, hour: number) =>
   `${booksText.weekdays[weekday - 1]} ${hour}–${(hour + 1) % 24}`

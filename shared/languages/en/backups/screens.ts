@@ -1,5 +1,5 @@
-import type { BackupTask } from '../../../backups/contract'
 import type { BackupProblem } from '../../../backups/backups'
+import type { BackupTask } from '../../../backups/contract'
 import { count, counted, formatMoney, isOne } from '../format'
 
 const size = (bytes: number) => `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`

@@ -1,6 +1,6 @@
-import type { HoldKind } from '../../../selling/block'
 import type { PlanSeat } from '../../../halls/plan'
 import type { ProblemKind } from '../../../halls/problems'
+import type { HoldKind } from '../../../selling/block'
 import { count, counted, isOne, seats } from '../format'
 
 /** `where` names the first seat or the area that has the problem. */

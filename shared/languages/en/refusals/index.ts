@@ -1,18 +1,18 @@
 import type { refusals } from '../../../contract/refusals'
 import type { Sentences } from '../../sentence'
-import { accessSentences } from './users'
 import { audienceSentences } from './audience'
 import { callSentences } from './base'
 import { clusterSentences } from './cluster'
 import { codeSentences } from './codes'
+import { peopleSentences } from './customers'
 import { drawerSentences } from './drawers'
 import { eventSentences } from './events'
 import { hallSentences } from './halls'
 import { orderSentences } from './orders'
 import { paperSentences } from './paper'
-import { peopleSentences } from './customers'
 import { reportSentences } from './reports'
 import { sellingSentences } from './selling'
+import { accessSentences } from './users'
 
 export const refusalText: Sentences<typeof refusals> = {
   ...accessSentences,

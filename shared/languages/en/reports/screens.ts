@@ -1,5 +1,5 @@
-import { booksText } from './books'
 import { count, counted } from '../format'
+import { booksText } from './books'
 
 /** `Fri 18–19`: 1 is Monday. */
 const hourText = (weekday: number, hour: number) =>

@@ -1,5 +1,5 @@
-import type { ConnectionProblem, ConnectionStep } from '../../../tills/connection-test'
 import { floorsWithUsers } from '../../../cluster/etcd-floor'
+import type { ConnectionProblem, ConnectionStep } from '../../../tills/connection-test'
 
 /** `detail` comes from the node or this computer: a name, a day, a version. */
 const problems: Record<ConnectionProblem['code'], { what(detail: string): string; next: string }> = {

@@ -1,7 +1,7 @@
-import type { Wanted } from '#shared/selling/contract'
 import { newId } from '#shared/base/ids'
-import type { TicketLine } from '#shared/orders/order'
 import { isRefusal } from '#shared/contract/refusals'
+import type { TicketLine } from '#shared/orders/order'
+import type { Wanted } from '#shared/selling/contract'
 import { house } from '../../house'
 import type { Told } from '../recorder'
 import {

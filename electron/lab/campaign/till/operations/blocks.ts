@@ -1,5 +1,5 @@
-import type { SlotRange } from '#shared/selling/block'
 import { newId } from '#shared/base/ids'
+import type { SlotRange } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../replica'
 import { house } from '../../house'

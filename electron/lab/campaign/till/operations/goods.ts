@@ -1,6 +1,6 @@
+import { newId } from '#shared/base/ids'
 import type { WantedPiece } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
-import { newId } from '#shared/base/ids'
 import { type Order, ticketsMinor } from '#shared/orders/order'
 import { goodsMinor } from '#shared/orders/order-rules'
 import { levels } from '../../../../keyspace'

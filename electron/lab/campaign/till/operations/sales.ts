@@ -1,6 +1,6 @@
-import type { SaleReceipt, Wanted } from '#shared/selling/contract'
-import { type Order, ticketsMinor } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
+import { type Order, ticketsMinor } from '#shared/orders/order'
+import type { SaleReceipt, Wanted } from '#shared/selling/contract'
 import { cash } from '../../../../testing/terminal'
 import { house } from '../../house'
 import type { Told } from '../recorder'

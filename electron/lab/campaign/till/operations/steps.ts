@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
-import type { Order, StepId } from '#shared/orders/order'
 import { Refusal } from '#shared/contract/refusals'
+import type { Order, StepId } from '#shared/orders/order'
 import type { KeyValue } from '../../../../cluster/model'
 import { keyspace } from '../../../../keyspace'
 import { remember, type Sold, type Window } from '../window'

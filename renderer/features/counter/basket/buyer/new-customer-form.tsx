@@ -1,7 +1,7 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { newId } from '#shared/base/ids'
 import { newCustomer } from '#shared/customers/contract'
 import type { BuyerName } from '#shared/orders/find-orders'
-import { newId } from '#shared/base/ids'
 import { useLikelyDoubles } from '../../../../stores/likely-doubles'
 import { useTill } from '../../../../till/page-till'
 import { terminal } from '../../../../transport'

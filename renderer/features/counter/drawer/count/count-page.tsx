@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import type { CountResult, DrawersState, ToCount } from '#shared/drawers/contract'
 import { newId } from '#shared/base/ids'
+import type { CountResult, DrawersState, ToCount } from '#shared/drawers/contract'
 import { isOddFloat } from '#shared/drawers/plausible'
 import { type Counted, markOf, type Shift, safe } from '#shared/drawers/shift'
 import { useBaskets } from '../../../../stores/baskets'

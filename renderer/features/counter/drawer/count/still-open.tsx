@@ -1,6 +1,6 @@
 import { useLocation } from 'wouter'
-import type { ToCount } from '#shared/drawers/contract'
 import { newId } from '#shared/base/ids'
+import type { ToCount } from '#shared/drawers/contract'
 import { markOf, type Shift } from '#shared/drawers/shift'
 import { useAside } from '../../../../stores/aside'
 import { useBaskets } from '../../../../stores/baskets'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { DrawerPaperName } from '#shared/paper/contract'
 import { newId } from '#shared/base/ids'
+import type { DrawerPaperName } from '#shared/paper/contract'
 import { hasReceiptPrinter } from '#shared/paper/till-printers'
 import { usePaper } from '../../../../stores/paper'
 import { terminal } from '../../../../transport'

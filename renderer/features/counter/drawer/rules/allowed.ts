@@ -1,8 +1,8 @@
 import type { DrawersState } from '#shared/drawers/contract'
-import type { SessionUser } from '#shared/users/session-contract'
-import { mayCall } from '#shared/users/roles'
 import { type MadeKind, madeKind, movementWays } from '#shared/drawers/movement'
 import { type Drawer, safe, tillOf } from '#shared/drawers/shift'
+import { mayCall } from '#shared/users/roles'
+import type { SessionUser } from '#shared/users/session-contract'
 import { standingOf } from './trays'
 
 type User = Pick<SessionUser, 'username' | 'role'>

@@ -1,5 +1,5 @@
-import type { ToCount } from '#shared/drawers/contract'
 import { typedMinor } from '#shared/base/money'
+import type { ToCount } from '#shared/drawers/contract'
 import { kindOfPiece, piecesOf } from '#shared/drawers/pieces'
 import type { Counted } from '#shared/drawers/shift'
 import { typedCount } from '../../../../ui/number-field'

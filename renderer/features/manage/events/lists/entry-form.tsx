@@ -1,5 +1,4 @@
 import { useState } from 'react'
-import type { UsedEntry } from '#shared/events/lists-contract'
 import {
   isSameName,
   keyOfEntry,
@@ -8,6 +7,7 @@ import {
   listEntry,
   listedNames,
 } from '#shared/events/house-lists'
+import type { UsedEntry } from '#shared/events/lists-contract'
 import { Button } from '../../../../ui/button'
 import { TextField } from '../../../../ui/field'
 import { eventsText, listsText } from '../../../../ui/text/later'

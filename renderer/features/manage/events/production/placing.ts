@@ -1,7 +1,7 @@
-import type { Scheduled } from '#shared/events/make-events'
+import { instantAt } from '#shared/base/local-time'
 import type { Event } from '#shared/events/event'
 import { isSameName } from '#shared/events/house-lists'
-import { instantAt } from '#shared/base/local-time'
+import type { Scheduled } from '#shared/events/make-events'
 import { type Booking, isSameHall } from '#shared/events/schedule'
 import type { EventDraft } from '../draft'
 

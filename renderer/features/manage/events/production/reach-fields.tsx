@@ -1,6 +1,6 @@
-import type { Scheduled } from '#shared/events/make-events'
-import type { Event } from '#shared/events/event'
 import { localAt } from '#shared/base/local-time'
+import type { Event } from '#shared/events/event'
+import type { Scheduled } from '#shared/events/make-events'
 import { useTimeZone } from '../../../../stores/terminal'
 import { CheckBox } from '../../../../ui/check-box'
 import { Chip } from '../../../../ui/chip'

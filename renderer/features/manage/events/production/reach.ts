@@ -1,6 +1,6 @@
+import type { Event } from '#shared/events/event'
 import type { Scheduled } from '#shared/events/make-events'
 import { type PriceChange, productionWords } from '#shared/events/productions'
-import type { Event } from '#shared/events/event'
 import type { EventDraft } from '../draft'
 import { ticketFrom } from '../reading'
 import { parted } from '../steps'

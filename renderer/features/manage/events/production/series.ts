@@ -1,5 +1,5 @@
-import { datesOf } from '#shared/events/date-pattern'
 import { isSkipped, localAt } from '#shared/base/local-time'
+import { datesOf } from '#shared/events/date-pattern'
 import { readPattern } from '#shared/events/read-pattern'
 import { performancesAtMost } from '#shared/events/schedule'
 import { typedCount } from '../../../../ui/number-field'

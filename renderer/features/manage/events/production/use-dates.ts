@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
-import type { Scheduled } from '#shared/events/make-events'
 import type { Event } from '#shared/events/event'
 import { isSameName } from '#shared/events/house-lists'
+import type { Scheduled } from '#shared/events/make-events'
 import { overlapsOf } from '#shared/events/schedule'
 import { useTimeZone } from '../../../../stores/terminal'
 import { productionText } from '../../../../ui/text/later'

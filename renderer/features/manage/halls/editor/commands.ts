@@ -1,4 +1,3 @@
-import { holdKinds } from '#shared/halls/venue'
 import { duplicated, freeName, movedToSection, removed } from '#shared/halls/edits/areas'
 import { flipped, turned } from '#shared/halls/edits/arrange'
 import {
@@ -21,6 +20,7 @@ import {
   wholeSections,
 } from '#shared/halls/edits/selection'
 import type { FoundSeat, HallPlan } from '#shared/halls/plan'
+import { holdKinds } from '#shared/halls/venue'
 import { editorText } from '../../../../ui/text/later'
 import { thePicture } from './tools/picture'
 import type { Editor } from './use-editor'

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand'
-import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import { unpackPlan } from '#shared/halls/packed'
 import { emptyPlan, type HallPlan, seatCountOf } from '#shared/halls/plan'
 import { savePlan } from '#shared/halls/save-plan'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { HallRow } from '#shared/halls/contract'
 import { folded } from '#shared/base/folded'
+import type { HallRow } from '#shared/halls/contract'
 import { licensedCapacity } from '#shared/halls/halls'
 import { Button } from '../../../../ui/button'
 import { FailureCallout } from '../../../../ui/failure-callout'

@@ -1,6 +1,6 @@
+import type { Section } from '#shared/halls/venue'
 import type { MoveDrawing, MoveParty } from '#shared/moves/contract'
 import type { NamedPlace } from '#shared/orders/order'
-import type { Section } from '#shared/halls/venue'
 import { gridIndexOf } from '../../../../seat-map/grid-index'
 import type { Palette } from '../../../../seat-map/palette'
 import { isPlain, type SeatDrawing } from '../../../../seat-map/scene'

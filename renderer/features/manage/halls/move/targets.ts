@@ -1,5 +1,5 @@
-import type { HallList } from '#shared/halls/contract'
 import type { PlanVersionId } from '#shared/events/event'
+import type { HallList } from '#shared/halls/contract'
 import { moveText } from '../../../../ui/text/later'
 import { titleOf } from '../layout/plan-page'
 import { hallsPath, type LayoutId } from '../paths'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
-import type { MoveCandidate } from '#shared/moves/contract'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
+import type { MoveCandidate } from '#shared/moves/contract'
 import { terminal } from '../../../../transport'
 import { useAction } from '../../../../ui/use-action'
 import { useRead } from '../../../../ui/use-latest'

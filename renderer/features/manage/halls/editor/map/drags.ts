@@ -1,4 +1,3 @@
-import { distance } from '#shared/halls/seating-blocks'
 import { moved, resized } from '#shared/halls/edits/arrange'
 import {
   type Box,
@@ -11,6 +10,7 @@ import {
   plus,
 } from '#shared/halls/edits/geometry'
 import { boxOf, includes, nothing, type Selection, united, within } from '#shared/halls/edits/selection'
+import { distance } from '#shared/halls/seating-blocks'
 import { toPlan } from '../../../../../seat-map/camera'
 import type { MapView } from '../../../../../seat-map/map-view'
 import type { Drag } from '../../../../../seat-map/use-gestures'

@@ -1,6 +1,6 @@
-import { type Section, stagesAmong } from '#shared/halls/venue'
 import { emptyPlan, type FoundSeat, type HallPlan, type PlanSection, seatsIn } from '#shared/halls/plan'
 import { sectionFrom } from '#shared/halls/sections'
+import { type Section, stagesAmong } from '#shared/halls/venue'
 import { type GridIndex, gridIndexOf } from '../../../../../seat-map/grid-index'
 import { type Plan, planOf, rowOf } from '../../../../../seat-plan/plan'
 

@@ -8,10 +8,10 @@ import {
   wholeShape,
 } from '#shared/halls/edits/selection'
 import type { FoundSeat } from '#shared/halls/plan'
-import type { PlanLabel } from '../../../../../seat-map/labels'
 import type { MapView } from '../../../../../seat-map/map-view'
 import { distanceToShape } from '../../../../../seat-map/outlines'
 import { meansSeats } from '../../../../../seat-map/scene'
+import type { PlanLabel } from '../../../../../seat-map/section-names'
 import { labelBox } from '../../../../../seat-map/section-names'
 import type { DrawnPlan } from './drawn-plan'
 import { seatUnder } from './use-hover'

@@ -1,5 +1,11 @@
 import { useMemo } from 'react'
-import { type Selection, seatsWhere, shapesOf, wholeSections, wholeShape } from '#shared/halls/edits/selection'
+import {
+  type Selection,
+  seatsWhere,
+  shapesOf,
+  wholeSections,
+  wholeShape,
+} from '#shared/halls/edits/selection'
 import { seatCountOf } from '#shared/halls/plan'
 import { Kbd } from '../../../../../ui/kbd'
 import { count, planText } from '../../../../../ui/text'

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { holdKinds } from '#shared/halls/venue'
 import { marked, withRestrictedView } from '#shared/halls/edits/marks'
 import type { PlanSeat } from '#shared/halls/plan'
+import { holdKinds } from '#shared/halls/venue'
 import { Kbd } from '../../../../../ui/kbd'
 import { Select } from '../../../../../ui/select'
 import { planText } from '../../../../../ui/text'

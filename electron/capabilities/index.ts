@@ -1,0 +1,80 @@
+import type { OpenSites } from '../services/api'
+import { apiCapability } from '../services/api'
+import { audienceCapability, leftOrdersCapability } from '../services/audience'
+import { backupsCapability } from '../services/backups'
+import { cardsCapability } from '../services/cards'
+import { clusterCapability } from '../services/cluster'
+import { codesCapability } from '../services/codes'
+import { customersCapability } from '../services/customers'
+import { demonstrationCapability } from '../services/demonstration'
+import { drawersCapability } from '../services/drawers'
+import { eventsCapability } from '../services/events'
+import { hallsCapability } from '../services/halls'
+import { logsCapability } from '../services/logs'
+import { mailCapability } from '../services/mail'
+import { movesCapability } from '../services/moves'
+import { notificationsCapability, notifierCapability } from '../services/notifications'
+import { ordersCapability } from '../services/orders'
+import { organisersCapability } from '../services/organisers'
+import type { SystemPrinters } from '../services/paper'
+import { paperCapability } from '../services/paper'
+import { reportsCapability } from '../services/reports'
+import { expiryCapability, lostSalesCapability, sellingCapability } from '../services/selling'
+import { settingsCapability } from '../services/settings'
+import { signingCapability } from '../services/signing'
+import { tillsCapability } from '../services/tills'
+import { usersCapability } from '../services/users'
+import type { Terminal } from '../terminal/capability'
+import type { Computer } from '../terminal/computer'
+import { type Started, startCapabilities } from '../terminal/start'
+import { hosting } from './hosting'
+
+const lowerFloors = [
+  [
+    settingsCapability,
+    usersCapability,
+    hallsCapability,
+    ordersCapability,
+    codesCapability,
+    customersCapability,
+  ],
+  [
+    drawersCapability,
+    sellingCapability,
+    expiryCapability,
+    lostSalesCapability,
+    signingCapability,
+    paperCapability,
+    cardsCapability,
+  ],
+] as const
+
+/**
+ * Every capability of the core, in the order of its start. A capability uses those before it. The counter, a training,
+ * the hosted terminals and the tests' terminals all start from this list.
+ */
+export const floors = [
+  ...lowerFloors,
+  [
+    eventsCapability,
+    movesCapability,
+    hosting(terminal => startCapabilities(lowerFloors, 'hosted', terminal)),
+    demonstrationCapability,
+  ],
+  [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
+  [backupsCapability, clusterCapability, tillsCapability, logsCapability],
+  [organisersCapability, leftOrdersCapability, audienceCapability, apiCapability],
+] as const
+
+/** What the application adds to its own terminal. */
+export interface Counter extends Terminal {
+  computer: Computer
+  printers: SystemPrinters | undefined
+  openSites: OpenSites
+}
+
+/** The counter, once it is up. */
+export type Services = Started<typeof floors, 'counter', Counter>
+
+/** What a training has of it. */
+export type TrainingServices = Started<typeof floors, 'training', Terminal>

@@ -1,0 +1,20 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import { statesOf } from '../../terminal/states'
+import type { Selling } from '../selling'
+import { createApiKeys } from './keys'
+import { keepHouseServer, type OpenSites } from './server'
+
+export type { OpenSites } from './server'
+
+/** It starts last and stops first, because the server's sites use the other services. */
+export const apiCapability = capability({
+  start: (terminal: Terminal & { selling: Selling; openSites: OpenSites }) => ({
+    apiKeys: createApiKeys({ ...terminal, baskets: terminal.selling.baskets }),
+    houseServer: terminal.running.add(keepHouseServer(terminal)),
+  }),
+  routes: ({ apiKeys, houseServer }): Routes<'apiKeys' | 'houseServer'> => ({
+    apiKeys,
+    houseServer: { ...houseServer, state: (_, signal) => statesOf(houseServer, signal) },
+  }),
+})

@@ -1,0 +1,26 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import type { Paper } from '../paper'
+import type { Selling } from '../selling'
+import { keepWindow } from './keep-window'
+import { createLeftOrders } from './left-orders'
+import type { AudienceParts } from './parts'
+
+export { wasHandedOut } from './pickups'
+
+/** What the staff have to do with the audience's window. */
+export const leftOrdersCapability = capability({
+  alsoIn: ['training'],
+  start(terminal: Terminal & { selling: Selling; paper: Paper }) {
+    const leftOrders = terminal.running.add(createLeftOrders(terminal))
+    terminal.selling.onDone(leftOrders.after)
+    terminal.paper.onPrinted(leftOrders.printed)
+    return { leftOrders }
+  },
+  routes: ({ leftOrders }): Routes<'audienceDesk'> => ({ audienceDesk: leftOrders }),
+})
+
+/** The window itself. The router passes a guest's calls on to that guest's visit. */
+export const audienceCapability = capability({
+  start: (terminal: Terminal & Omit<AudienceParts, 'pauses'>) => ({ audience: keepWindow(terminal) }),
+})

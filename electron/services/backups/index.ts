@@ -1,0 +1,42 @@
+import { join } from 'node:path'
+import type { Welcome } from '#shared/base/system-contract'
+import { obtainEtcd } from '../../cluster/local'
+import { defaultCacheDir } from '../../data-folder'
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Computer } from '../../terminal/computer'
+import type { Routes } from '../../terminal/routes'
+import { statesOf } from '../../terminal/states'
+import type { Settings } from '../settings'
+import { createBackups } from './service'
+
+export type { Backups } from './service'
+
+export const backupsCapability = capability({
+  start(terminal: Terminal & { computer: Computer; settings: Settings; welcome(): Welcome }) {
+    const { dataDir, nodes, runBy, health } = terminal.computer
+    const backups = createBackups({
+      ...terminal,
+      runBy,
+      health,
+      own: nodes && { dataDir, cluster: nodes },
+      house: terminal.welcome,
+      defaultFolder: join(terminal.ownDir, 'backups'),
+      binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log: terminal.log }),
+    })
+    return { backups: terminal.running.add(backups) }
+  },
+  duties: ({ backups }) => [backups.schedule],
+  routes: ({ backups, settings }): Routes<'backups'> => ({
+    backups: {
+      ...backups,
+      state: (_, signal) => statesOf(backups, signal),
+      missing: (_, signal) => statesOf(backups.missing, signal),
+      backUp: by => void backups.backUp(by.username),
+      giveUpTill: settings.giveUpTill,
+      async setFolder(by, input) {
+        await settings.setBackupFolder(by, input)
+        await backups.keepIn(input.folder ?? undefined)
+      },
+    },
+  }),
+})

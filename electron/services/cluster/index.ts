@@ -1,0 +1,71 @@
+import { keptIn } from '../../data-folder'
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Computer } from '../../terminal/computer'
+import type { Routes } from '../../terminal/routes'
+import { statesOf } from '../../terminal/states'
+import type { Backups } from '../backups'
+import { keepWhole } from './keep-whole'
+import { createProof } from './proof'
+import { queryKeyspace } from './query-keyspace'
+import { type Checked, checkReadiness } from './readiness/all-checks'
+import { lookAtComputer } from './readiness/computer'
+import { createClusterPanel } from './service'
+
+export const clusterCapability = capability({
+  start(terminal: Terminal & Checked & { computer: Computer; backups: Backups }) {
+    const { connection, replica, ownDir, running, backups, log } = terminal
+    const { dataDir, nodes, runBy, health, status } = terminal.computer
+    const kept = keptIn(ownDir)
+    const cluster = createClusterPanel({
+      ...terminal,
+      health,
+      local: nodes,
+      runBy,
+      dataDir,
+      fillings: kept.fillings,
+      diary: kept.diary,
+      confirmations: status.confirmations,
+      openBaskets: () => replica.state.baskets.size,
+      closedTill() {
+        const { nodesAt } = status.current
+        return nodesAt?.isClosed ? nodesAt.terminalId : undefined
+      },
+      backups: backups.state,
+    })
+    return {
+      cluster: running.add(cluster),
+      proof: running.add(createProof({ access: () => connection.access, kept: kept.proof, log })),
+    }
+  },
+  duties({ cluster: { clearLeftovers }, computer: { nodes }, clock, log }) {
+    return nodes ? [keepWhole({ clearLeftovers, isNeeded: () => nodes.leftOut.length > 0, clock, log })] : []
+  },
+  routes(terminal): Routes<'cluster' | 'proof' | 'readiness' | 'keyspace'> {
+    const { cluster, proof, replica, connection, computer, ownDir } = terminal
+    return {
+      cluster: {
+        ...cluster,
+        async *health(_, signal) {
+          const stopLooking = cluster.lookClosely()
+          try {
+            yield* statesOf(cluster, signal)
+          } finally {
+            stopLooking()
+          }
+        },
+      },
+      proof: {
+        ...proof,
+        state: (_, signal) => statesOf(proof, signal),
+      },
+      keyspace: {
+        unreadable: ({ resume }, signal) => replica.unreadable.follow(resume, signal),
+        query: input => queryKeyspace(connection, input),
+      },
+      readiness: {
+        look: () => checkReadiness(terminal, computer.status),
+        computer: () => lookAtComputer(ownDir),
+      },
+    }
+  },
+})

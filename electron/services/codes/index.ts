@@ -1,0 +1,17 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import { createCodes } from './service'
+import { isSignedIn } from './tickets/ticket-keys'
+
+export { isBlank, type StoredGift } from './gift-card'
+export { storedCode } from './stored-code'
+export { createSigner, newPrivateKey, type Signer } from './tickets/signature'
+export { revokeTicketKey, ticketKeysOf } from './tickets/ticket-keys'
+
+export const codesCapability = capability({
+  alsoIn: ['training'],
+  start: ({ connection, book, replica }: Terminal) => ({
+    codes: createCodes({ connection, book, isSigned: text => isSignedIn(replica.state, text) }),
+  }),
+  routes: ({ codes }): Routes<'codes'> => ({ codes }),
+})

@@ -1,0 +1,37 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import { duty } from '../../terminal/duty'
+import type { Routes } from '../../terminal/routes'
+import type { Orders } from '../orders'
+import { createPasswordKeeper } from '../users'
+import { createCustomers } from './service'
+
+export { removal } from './personal-keys'
+export type { Customers } from './service'
+
+export const customersCapability = capability({
+  alsoIn: ['training'],
+  start(terminal: Terminal & { orders: Orders }) {
+    const passwords = createPasswordKeeper(terminal.clock)
+    const customers = terminal.running.add(createCustomers({ ...terminal, passwords }))
+    terminal.orders.askForBuyers(customers)
+    return { customers }
+  },
+  duties: ({ customers, terminalId, clock, log }) => [
+    duty(
+      { clock, log },
+      {
+        name: 'retention',
+        does: 'erase the names whose time is over',
+        everyMs: 30 * 60_000,
+        work: async signal => void (await customers.eraseDue({ username: terminalId }, signal)),
+      },
+    ),
+  ],
+  routes: ({ customers }): Routes<'customers' | 'customerRecords'> => ({
+    customers: {
+      ...customers,
+      find: async ({ text, limit }) => ({ customers: await customers.find(text, limit) }),
+    },
+    customerRecords: customers,
+  }),
+})

@@ -1,0 +1,22 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Computer } from '../../terminal/computer'
+import type { Routes } from '../../terminal/routes'
+import { statesOf } from '../../terminal/states'
+import type { Desk } from './desk'
+import { fillWithDemo } from './fill'
+import { createSecondCashier } from './second-cashier'
+
+export const demonstrationCapability = capability({
+  async start(terminal: Terminal & { computer: Computer; secondDesk(): Promise<Desk> }) {
+    const { computer, patience, running } = terminal
+    const setUpDemo = () => fillWithDemo(terminal, computer.status)
+    if (computer.fillsDemo) await patience.untilReached(setUpDemo)
+    return {
+      setUpDemo,
+      secondCashier: running.add(createSecondCashier({ ...terminal, desk: terminal.secondDesk })),
+    }
+  },
+  routes: ({ secondCashier: { turn, watch } }): Routes<'secondCashier'> => ({
+    secondCashier: { turn, state: ({ eventInView }, signal) => statesOf(watch(eventInView, signal), signal) },
+  }),
+})

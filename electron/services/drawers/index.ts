@@ -1,0 +1,30 @@
+import { keptIn } from '../../data-folder'
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Settings } from '../settings'
+import type { Pins } from '../users'
+import { drawerRoutes } from './routes'
+import { createDrawers } from './service'
+
+export { CashBook } from './cash-book'
+export { handOver } from './closing'
+export type { DrawerDone } from './drawer-done'
+export { movementDetail } from './movements'
+export type { Drawers } from './service'
+export { createSettlements, type Settlements } from './settlements'
+
+export const drawersCapability = capability({
+  alsoIn: ['training', 'hosted'],
+  async start(terminal: Terminal & { settings: Settings; pins: Pins }) {
+    const { provisionalCounts, givenNumbers } = keptIn(terminal.ownDir)
+    const drawers = await createDrawers({
+      ...terminal,
+      witnesses: terminal.pins,
+      provisionalCounts,
+      givenNumbers,
+    })
+    terminal.running.atEnd(drawers.stop)
+    return { drawers }
+  },
+  duties: ({ drawers }) => [drawers.forSteps.given.follow()],
+  routes: drawerRoutes,
+})

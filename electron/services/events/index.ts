@@ -1,0 +1,17 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Selling } from '../selling'
+import { eventRoutes } from './routes'
+import { createEvents } from './service'
+
+export { planCapacity } from './capacity'
+export { entriesOf, listSetting, withEntries } from './lists/entries'
+export { heldBack, seatedArea } from './seated-area'
+
+export const eventsCapability = capability({
+  alsoIn: ['training'],
+  start: (terminal: Terminal & { selling: Selling }) => ({
+    events: createEvents({ ...terminal, refundEvent: terminal.selling.refundEvent }),
+  }),
+  duties: ({ events }) => [events.cancellations],
+  routes: eventRoutes,
+})

@@ -1,0 +1,15 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import type { Paper } from '../paper'
+import { createMail } from './service'
+
+export { type Letter, mailKind, type Reader, type Writer } from './outbox'
+export type { Mail } from './service'
+
+export const mailCapability = capability({
+  start: (terminal: Terminal & { paper: Paper }) => ({
+    mail: createMail({ ...terminal, pdf: terminal.paper.pdf }),
+  }),
+  duties: ({ mail }) => mail.duties,
+  routes: ({ mail }): Routes<'mail'> => ({ mail }),
+})

@@ -1,0 +1,14 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import type { Customers } from '../customers'
+import type { Limits } from './order-steps'
+import { createMoves } from './service'
+
+export const movesCapability = capability({
+  alsoIn: ['training'],
+  start: (terminal: Terminal & Limits & { customers: Customers }) => ({
+    moves: createMoves({ ...terminal, buyers: terminal.customers }),
+  }),
+  duties: ({ moves }) => [moves.finishing],
+  routes: ({ moves }): Routes<'moves'> => ({ moves }),
+})

@@ -1,0 +1,22 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import { createOrders } from './service'
+
+export { openBooks, orderEntries, type PastSale, saleEntries, type TillBooks } from './past-sales'
+export {
+  allOrders,
+  isOfLaterRelease,
+  orderIdIn,
+  orderIn,
+  orderKey,
+  putOrder,
+  readOrder,
+  readOrders,
+  wasGivenUp,
+} from './read'
+export type { Orders } from './service'
+
+/** The contract's `orders` is served by selling, which changes them. */
+export const ordersCapability = capability({
+  alsoIn: ['training', 'hosted'],
+  start: (terminal: Terminal) => ({ orders: createOrders(terminal) }),
+})

@@ -1,0 +1,44 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import type { Warehouse } from '../../warehouse'
+import type { Customers } from '../customers'
+import type { Settlements } from '../drawers'
+import type { Mail } from '../mail'
+import type { Selling, Unattended } from '../selling'
+import { createAllotting } from './allotting'
+import { createAppointing } from './appointing'
+import { createOwnEvents } from './own-events'
+import { keepOrganiserPages } from './pages'
+
+type Needs = {
+  customers: Customers
+  selling: Selling
+  unattended(): Promise<Unattended>
+  warehouse: Warehouse
+  settlements: Settlements
+  mail: Mail
+}
+
+export const organisersCapability = capability({
+  start(terminal: Terminal & Needs) {
+    const organiserPages = keepOrganiserPages(terminal)
+    terminal.mail.addWriter(organiserPages.writer)
+    return {
+      organiserPages,
+      organisers: {
+        ...createAppointing(terminal),
+        ...createAllotting({ ...terminal, blocks: terminal.selling.blocks }),
+      },
+      ownEvents: createOwnEvents(terminal),
+    }
+  },
+  duties: ({ organiserPages }) => [organiserPages],
+  routes: ({ organisers, ownEvents }): Routes<'organisers' | 'ownEvents'> => ({
+    organisers,
+    ownEvents: {
+      list: (_, _signal, asker) => ownEvents.list(asker()),
+      read: (input, _signal, asker) => ownEvents.read(asker(), input),
+      sell: ownEvents.sell,
+    },
+  }),
+})

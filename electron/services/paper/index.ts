@@ -1,0 +1,48 @@
+import { keptIn } from '../../data-folder'
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import type { Drawers } from '../drawers'
+import type { Selling } from '../selling'
+import type { Signing } from '../signing'
+import { createPaper } from './service'
+import type { SystemPrinters } from './system/host'
+
+export type { Paper } from './service'
+export type { SystemPrinters } from './system/host'
+
+type Needs = {
+  selling: Selling
+  drawers: Drawers
+  signing: Signing
+  /** The printers that the system lists, where the host can print on them. */
+  printers?: SystemPrinters | undefined
+}
+
+export const paperCapability = capability({
+  alsoIn: ['training'],
+  async start(terminal: Terminal & Needs) {
+    const { running, patience, selling, drawers, ownDir: dataDir } = terminal
+    const { ticketKey } = keptIn(dataDir)
+    const paper = running.add(
+      await patience.untilReached(() => createPaper({ ...terminal, dataDir, ticketKey })),
+    )
+    selling.onDone(paper.after)
+    drawers.onDone(paper.afterDrawer)
+    await patience.untilReachedOrMended(paper.listTicketKey)
+    return { paper }
+  },
+  async recover({ selling, paper }) {
+    for (const { order } of selling.recovered()) await paper.recovered(order)
+    await paper.recoverClosings()
+  },
+  routes: ({ paper, selling }): Routes<'paper'> => ({
+    paper: {
+      ...paper,
+      jobs: (_, signal) => paper.desk.follow(undefined, signal),
+      async reprint(by, step) {
+        const order = await selling.reissue(by, step)
+        return { order, ...(await paper.reprinted(order, step.places)) }
+      },
+    },
+  }),
+})

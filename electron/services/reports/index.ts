@@ -1,0 +1,44 @@
+import { join } from 'node:path'
+import type { Welcome } from '#shared/base/system-contract'
+import { keptIn } from '../../data-folder'
+import { capability, type Terminal } from '../../terminal/capability'
+import { createWarehouse } from '../../warehouse'
+import type { Drawers } from '../drawers'
+import { createSettlements } from '../drawers'
+import type { Settings } from '../settings'
+import type { Pins } from '../users'
+import { createAccounts } from './accounts'
+import { reportRoutes } from './routes'
+import { keepSummaries } from './summaries'
+
+export { copyIsCurrent, copyReached } from './copy-reached'
+
+type Needs = {
+  settings: Settings
+  welcome(): Welcome
+  pins: Pins
+  drawers: Drawers
+}
+
+/** The reporting copy works in a process of its own, so that the counter does not wait for it. */
+export const reportsCapability = capability({
+  start(terminal: Terminal & Needs) {
+    const { connection, replica, terminalId, ownDir, running, drawers, pins, welcome: house, log } = terminal
+    const warehouse = running.add(
+      createWarehouse(() => ({ file: join(ownDir, 'warehouse.duckdb'), ...connection.access }), log),
+    )
+    const parts = { ...terminal, warehouse, house }
+    return {
+      warehouse,
+      accounts: createAccounts(terminal),
+      settlements: createSettlements({ ...parts, ...drawers.forSteps, witnesses: pins }),
+      summaries: keepSummaries({
+        ...parts,
+        written: keptIn(ownDir).summary,
+        folder: replica.state.terminals.get(terminalId)?.summaryFolder,
+      }),
+    }
+  },
+  duties: ({ summaries }) => [summaries],
+  routes: reportRoutes,
+})

@@ -1,0 +1,64 @@
+import { join } from 'node:path'
+import { keptIn } from '../../data-folder'
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Drawers } from '../drawers'
+import type { Orders } from '../orders'
+import type { Settings } from '../settings'
+import { holdLimits } from '../settings'
+import { journalName } from './journal'
+import { keepLostSales } from './journal/lost-sales'
+import { sellingRoutes } from './routes'
+import { createSelling, type Selling } from './service'
+import { keepTime } from './time/expiry'
+
+export { placeOf } from './changes/refunds'
+export type { Tender } from './changes/tenders'
+export type { DoneStep } from './done-step'
+export { freeingTxn, keptFor } from './lost-places'
+export { joinShift, posted } from './posting'
+export { actionOf, type Making, numbered } from './sales/order-transactions'
+export type { Selling } from './service'
+export type { Approved, Unattended } from './unattended'
+
+type Needs = {
+  settings: Settings
+  orders: Orders
+  drawers: Drawers
+  /** How long a basket holds its places, if not as the house has set it. */
+  holdTtlMs?: number
+}
+
+export const sellingCapability = capability({
+  alsoIn: ['training', 'hosted'],
+  async start(terminal: Terminal & Needs) {
+    const selling = await createSelling({
+      ...terminal,
+      dataDir: terminal.ownDir,
+      isCounted: terminal.drawers.isCounted,
+      holdTtlMs: () => terminal.holdTtlMs ?? holdLimits(terminal.replica).holdTtlMs,
+    })
+    return { selling: terminal.running.add(selling) }
+  },
+  recover: ({ selling }) => selling.recover(),
+  routes: sellingRoutes,
+})
+
+/** One terminal of a process frees what has expired. */
+export const expiryCapability = capability({
+  alsoIn: ['training'],
+  start: (terminal: Terminal & { selling: Selling }) => ({ expiry: keepTime(terminal) }),
+  duties: ({ expiry }) => [expiry],
+})
+
+/** A training's cluster is never restored, so it loses no sales. */
+export const lostSalesCapability = capability({
+  alsoIn: ['hosted'],
+  start: (_: Terminal) => ({}),
+  duties: terminal => [
+    keepLostSales({
+      ...terminal,
+      journalPath: join(terminal.ownDir, journalName),
+      seen: keptIn(terminal.ownDir).clusterSeen,
+    }),
+  ],
+})

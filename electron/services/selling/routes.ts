@@ -1,0 +1,122 @@
+import { cardDeviceOf } from '#shared/cards/card-device'
+import { Refusal } from '#shared/contract/refusals'
+import type { Released } from '#shared/selling/contract'
+import { mayCall } from '#shared/users/roles'
+import type { Actor } from '../../terminal/book'
+import type { Routes } from '../../terminal/routes'
+import type { Uses } from '../../terminal/uses'
+import type { Orders } from '../orders'
+import { readOrder } from '../orders'
+import type { Settings } from '../settings'
+import { onceSwitchedOn } from '../settings'
+import type { Selling } from './service'
+
+type Parts = Uses<'connection' | 'replica' | 'terminalId'> & {
+  selling: Selling
+  orders: Orders
+  settings: Settings
+}
+
+/** These feeds never resume: a page that comes back starts from a snapshot, since past countdowns are of no use. */
+export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blocks' | 'orders'> {
+  const { selling, orders, settings, connection } = parts
+  const { baskets, blocks, view } = selling
+  return {
+    selling: {
+      ...selling,
+      commit: withGoods(settings, selling.commit),
+      reserve: withGoods(settings, selling.reserve),
+      invoice: withGoods(settings, selling.invoice),
+      beginPayment: withGoods(settings, selling.beginPayment),
+      sellGoods: withGoods(settings, selling.sellGoods),
+      baskets: (_, signal) => selling.till.follow(undefined, signal),
+      async hold(by, input) {
+        const released: Released[] = []
+        const basket = await selling.hold(by, input, own => released.push(own))
+        return { ...view(basket), ...(released.length > 0 && { released }) }
+      },
+      overdue: selling.overduePlaces,
+      retype: (_, input) => selling.retype(input).then(view),
+      reprice: (by, input) => selling.reprice(by, input).then(view),
+      drop: (_, { basketId, places }) =>
+        selling.drop(basketId, places).then(left => ({ basket: left && view(left) })),
+      release: (_, { basketId }) => selling.release(basketId),
+      told: ({ ids }) => selling.told(ids),
+      async settle(_, { orderId }) {
+        const receipt = await selling.settle(orderId)
+        return receipt
+          ? { outcome: 'sold', receipt }
+          : { outcome: 'not-sold', wasCutShort: selling.wasCutShort(orderId) }
+      },
+    },
+    baskets: {
+      ...baskets,
+      aside: (_, signal) => baskets.aside.follow(undefined, signal),
+      everywhere: (_, signal) => baskets.everywhere.follow(undefined, signal),
+      extend: (by, input) => baskets.extend(by, input).then(view),
+      putAside: (by, input) => withGoods(settings, baskets.putAside)(by, input).then(view),
+      recall: (by, input) =>
+        baskets.recall(by, input).then(own => ({ ...view(own), goods: own.stored.goods })),
+      takeOver: (by, input) => baskets.takeOver(by, input).then(view),
+      holdGroup: (by, input) =>
+        baskets.holdGroup(by, input).then(held => ({ ...held, basket: view(held.basket) })),
+    },
+    blocks: {
+      ...blocks,
+      unblockIntoBasket: (by, input) => blocks.unblockIntoBasket(by, input).then(view),
+    },
+    orders: {
+      ...selling,
+      refund: givingBack(parts, selling.refund),
+      void: givingBack(parts, selling.void),
+      exchange: givingBack(parts, selling.exchange),
+      collect: withGoods(settings, selling.collect),
+      deposit: (by, step) => settings.raiseFor(by, 'goods').then(() => selling.deposit(by, step)),
+      changeReservation: onceSwitchedOn(settings, selling.changeReservation),
+      splitReservation: onceSwitchedOn(settings, selling.splitReservation),
+      setNote: onceSwitchedOn(settings, selling.setNote),
+      find: orders.find,
+      async *view({ orderId }, signal) {
+        yield* orders.follow(orderId, signal)
+      },
+      get: ({ orderId }) => readOrder(connection, orderId),
+      releaseReservation: (by, step) => selling.releaseReservation(by, { ...step, why: 'let-go' }),
+      openInvoices: async () => ({ invoices: await selling.openInvoices() }),
+      settlePayment(user, word) {
+        if (word.by === 'supervisor' && !mayCall('manager', user.role))
+          throw new Refusal('FORBIDDEN', { needs: 'manager' })
+        return selling.settlePayment(user, word)
+      },
+      async settleStep(_, step) {
+        const order = await selling.settleStep(step)
+        return order ? { outcome: 'done', order } : { outcome: 'not-done' }
+      },
+    },
+  }
+}
+
+/** A sale or a basket with goods first raises a house that may rise by itself. */
+const withGoods =
+  <By extends Actor, Sale extends { goods?: unknown }, Sold>(
+    settings: Settings,
+    sell: (by: By, sale: Sale) => Promise<Sold>,
+  ) =>
+  async (by: By, sale: Sale) => {
+    if (sale.goods) await settings.raiseFor(by, 'goods')
+    return sell(by, sale)
+  }
+
+/** Where the till does not drive its card terminal, money for a card is due until the cashier has keyed it in. */
+const givingBack =
+  <By extends Actor, Step extends { orderId: string; to?: { method: string } | undefined }, Done>(
+    { settings, connection, replica, terminalId }: Parts,
+    act: (by: By & { refundsByHand: boolean }, step: Step) => Promise<Done>,
+  ) =>
+  async (by: By, step: Step) => {
+    const ways = async () => (step.to ? [step.to] : (await readOrder(connection, step.orderId)).payments)
+    const refundsByHand =
+      cardDeviceOf(replica.state.terminals.get(terminalId)) === 'manual' &&
+      (await ways()).some(({ method }) => method === 'card') &&
+      (await settings.raiseFor(by, 'changes'))
+    return act({ ...by, refundsByHand }, step)
+  }

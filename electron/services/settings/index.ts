@@ -1,0 +1,17 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import { createSettings } from './service'
+import { welcomeOf } from './welcome'
+
+export { type AgoMs, changeLimits } from './change-limits'
+export { firstNames } from './first-names'
+export { freeToAll } from './free-to-all'
+export { holdLimits } from './hold-limits'
+export { onceSwitchedOn } from './raising'
+export type { Settings } from './service'
+
+export const settingsCapability = capability({
+  alsoIn: ['training', 'hosted'],
+  start: (terminal: Terminal) => ({ settings: createSettings(terminal), welcome: () => welcomeOf(terminal) }),
+  routes: ({ settings }): Routes<'settings'> => ({ settings }),
+})

@@ -1,0 +1,12 @@
+import type { Order } from '#shared/orders/order'
+import type { ReplicaState } from '../replica'
+
+/** The till in whose process a terminal runs: its host if it is unattended, or else the terminal itself. */
+export const hostOf = ({ terminals }: Pick<ReplicaState, 'terminals'>, terminalId: string): string =>
+  terminals.get(terminalId)?.hostedBy ?? terminalId
+
+/** Whether an order was paid without a cashier, so that no counter has printed its tickets with the sale. */
+export function isPaidUnattended(state: Pick<ReplicaState, 'terminals'>, order: Order): boolean {
+  const paidAt = order.settledBy ?? order.terminalId
+  return order.status === 'sold' && hostOf(state, paidAt) !== paidAt
+}

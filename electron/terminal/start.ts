@@ -1,0 +1,54 @@
+import type { Capability, Terminal, TerminalKind } from './capability'
+import type { Duty } from './duty'
+
+type AnyCapability = Capability<unknown, unknown, unknown, TerminalKind>
+export type Floors = readonly (readonly AnyCapability[])[]
+
+type Flat<List> = List extends readonly [infer Floor extends readonly unknown[], ...infer Above]
+  ? [...Floor, ...Flat<Above>]
+  : []
+
+type Add<List, Kind, Has> = List extends readonly [
+  Capability<infer Needs, infer Gives, infer Routes, infer AlsoIn>,
+  ...infer Rest,
+]
+  ? Kind extends AlsoIn | 'counter'
+    ? Has extends Needs
+      ? Add<Rest, Kind, Has & Gives & { routes: Routes }>
+      : { startsBeforeWhatItNeeds: Exclude<keyof Needs, keyof Has> }
+    : Add<Rest, Kind, Has>
+  : Has
+
+/** A terminal with the services and routes of its capabilities. It is an error's name if one stands too low. */
+export type Started<List extends Floors, Kind extends TerminalKind, Base extends Terminal> = Add<
+  Flat<List>,
+  Kind,
+  Base & { duties: readonly Duty[] }
+>
+
+/**
+ * Starts the capabilities of a kind of terminal, floor by floor. A floor makes its services, settles what an earlier
+ * run left open and begins its duties, before the next one starts.
+ */
+export async function startCapabilities<
+  List extends Floors,
+  Kind extends TerminalKind,
+  Base extends Terminal,
+>(floors: List, kind: Kind, base: Base): Promise<Started<List, Kind, Base>> {
+  const terminal = { ...base, routes: {}, duties: [] as Duty[] }
+  for (const floor of floors) {
+    const own = floor.filter(({ alsoIn }) => kind === 'counter' || alsoIn?.includes(kind))
+    for (const { start } of own) Object.assign(terminal, await start(terminal))
+    await base.patience.untilReachedOrMended(async () => {
+      for (const { recover } of own) await recover?.(terminal)
+    })
+    for (const { duties, routes } of own) {
+      Object.assign(terminal.routes, routes?.(terminal))
+      for (const duty of duties?.(terminal) ?? []) {
+        terminal.duties.push(base.running.add(duty))
+        duty.begin()
+      }
+    }
+  }
+  return terminal as unknown as Started<List, Kind, Base>
+}

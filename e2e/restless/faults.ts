@@ -39,12 +39,12 @@ export const faults: Readonly<Record<string, Fault>> = {
     foundAs: /card is "declined"/,
     edits: [
       {
-        file: 'renderer/features/counter/tender/card-panel.tsx',
+        file: 'renderer/features/selling/tender/card-panel.tsx',
         now: "'Alt+N': devicePayments.declined",
         was: "'Alt+U': devicePayments.declined",
       },
       {
-        file: 'renderer/features/counter/keys/one-press.ts',
+        file: 'renderer/ui/one-press.ts',
         now: 'const onePressMs = 500',
         was: 'const onePressMs = 0',
       },
@@ -60,7 +60,7 @@ export const faults: Readonly<Record<string, Fault>> = {
         was: 'if (isStrayLetter(event) && !location.hash.includes("counter")) {',
       },
       {
-        file: 'renderer/features/counter/keys/key-table.ts',
+        file: 'renderer/features/selling/keys/key-table.ts',
         now: "row('best', 'places', ['Alt+B']",
         was: "row('best', 'places', ['Alt+B', 'B', 'b', 'e']",
       },
@@ -70,7 +70,7 @@ export const faults: Readonly<Record<string, Fault>> = {
     tells: 'F9 does nothing at a pick-up, and Enter books the card’s money as cash',
     foundAs: /asked for no card/,
     edits: [
-      { file: 'renderer/features/counter/tender/pay-panel.tsx', now: "[keyOf('card')]: payByCard,", was: '' },
+      { file: 'renderer/features/selling/tender/pay-panel.tsx', now: "[keyOf('card')]: payByCard,", was: '' },
     ],
   },
   'split-lost': {
@@ -78,7 +78,7 @@ export const faults: Readonly<Record<string, Fault>> = {
     foundAs: /a part of the payment is gone/,
     edits: [
       {
-        file: 'renderer/features/counter/tender/tender-store.ts',
+        file: 'renderer/features/selling/tender/tender-store.ts',
         now: 'if (isOver) useTender.end()',
         was: 'if (isOver || now.vouchers !== before.vouchers) useTender.end()',
       },
@@ -89,12 +89,12 @@ export const faults: Readonly<Record<string, Fault>> = {
     foundAs: /outlived their sale/,
     edits: [
       {
-        file: 'renderer/features/counter/tender/split-panel.tsx',
+        file: 'renderer/features/selling/tender/split-panel.tsx',
         now: 'clearDigits()\n        onPay(parts)',
         was: 'onPay(parts)',
       },
       {
-        file: 'renderer/features/counter/desk.ts',
+        file: 'renderer/features/selling/desk.ts',
         now: 'if (isTillInUse(before) && !isTillInUse(now)) clearDigits()',
         was: '',
       },
@@ -106,7 +106,7 @@ export const faults: Readonly<Record<string, Fault>> = {
     foundAs: /(field|made|card) is|was typed/,
     edits: [
       {
-        file: 'renderer/features/counter/keys/in-turn.ts',
+        file: 'renderer/features/selling/keys/in-turn.ts',
         now: 'const awaitedAll = () => awaitedBefore() ?? awaitedBasket()',
         was: 'const awaitedAll = awaitedBefore',
       },

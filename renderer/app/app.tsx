@@ -1,8 +1,8 @@
 import { CSPProvider } from '@base-ui/react/csp-provider'
 import { lazy, Suspense } from 'react'
 import { Router } from 'wouter'
-import { SignInScreen } from '../features/sign-in/sign-in-screen'
-import { StartingScreen } from '../features/starting/starting-screen'
+import { SignInScreen } from '../features/users/sign-in/sign-in-screen'
+import { StartingScreen } from './starting-screen'
 import { useSession } from '../stores/session'
 import { useTerminal } from '../stores/terminal'
 import { hasAccess, useConnection } from '../transport'
@@ -16,17 +16,17 @@ import { Shell } from './shell'
 
 /** Needed once in the life of a house. */
 const FirstStartScreen = lazy(async () => ({
-  default: (await import('../features/first-start/first-start-screen')).FirstStartScreen,
+  default: (await import('../features/settings/first-start/first-start-screen')).FirstStartScreen,
 }))
 
 /** Seldom needed, and it pulls in the forms of the cluster's screens. */
 const KeptOutScreen = lazy(async () => ({
-  default: (await import('../features/cluster/kept-out/kept-out-screen')).KeptOutScreen,
+  default: (await import('../features/tills/kept-out/kept-out-screen')).KeptOutScreen,
 }))
 
 /** Needed even more seldom. */
 const RescueScreen = lazy(async () => ({
-  default: (await import('../features/cluster/rescue/rescue-screen')).RescueScreen,
+  default: (await import('../features/backups/rescue/rescue-screen')).RescueScreen,
 }))
 
 const ClosingQuestion = lazy(async () => ({
@@ -34,7 +34,7 @@ const ClosingQuestion = lazy(async () => ({
 }))
 
 /** A page in a training shows nothing before its mark has loaded. */
-const TrainingFrame = loadedLater(async () => (await import('./training/training-frame')).TrainingFrame)
+const TrainingFrame = loadedLater(async () => (await import('../features/training/training-frame')).TrainingFrame)
 
 /** The page: the shell with its screens, or a screen that comes before them, such as sign-in. */
 export function App() {

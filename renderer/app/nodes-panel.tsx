@@ -5,7 +5,7 @@ import { Dot, Tag } from '../ui/chip'
 import { clockTime } from '../ui/dates'
 import { appText, count } from '../ui/text'
 import type { ClusterState } from './cluster-state'
-import { warningsOf } from './warnings'
+import { warningsOf } from '../features/cluster/alerts/warnings'
 
 /** Lists the nodes, and says how fresh this till's data is. */
 export function NodesPanel({ state }: { state: ClusterState }) {

@@ -1,21 +1,21 @@
 import { type ComponentType, createElement, lazy } from 'react'
 import { mayCall, type RequiredRole } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
-import { CounterScreen } from '../features/counter/counter-screen'
-import { partsKept } from '../features/counter/tender/tender-store'
+import { CounterScreen } from '../features/selling/counter-screen'
+import { partsKept } from '../features/selling/tender/tender-store'
 import { appText } from '../ui/text'
 
 /** Fetched when it is first opened: a cashier never needs it. */
 const AdminScreen = lazy(async () => ({
-  default: (await import('../features/admin/admin-screen')).AdminScreen,
+  default: (await import('./offices/admin-screen')).AdminScreen,
 }))
 
 /** An order's steps take money and ask for a shift with the counter's forms. */
 const OrdersScreen = lazy(async () => {
   const [{ OrdersScreen: Orders }, { DrawerQuestion }, { PayPanel }] = await Promise.all([
     import('../features/orders/orders-screen'),
-    import('../features/counter/drawer/drawer-question'),
-    import('../features/counter/tender/pay-panel'),
+    import('../features/selling/drawer/drawer-question'),
+    import('../features/selling/tender/pay-panel'),
   ])
   const hasParts = (about: string) => partsKept(about).length > 0
   const fromCounter = { ShiftForm: DrawerQuestion, PayPanel, hasParts }
@@ -23,15 +23,15 @@ const OrdersScreen = lazy(async () => {
 })
 
 const PeopleScreen = lazy(async () => ({
-  default: (await import('../features/people/people-screen')).PeopleScreen,
+  default: (await import('../features/customers/customers-screen')).PeopleScreen,
 }))
 
 const DrawerScreen = lazy(async () => ({
-  default: (await import('../features/counter/drawer/drawer-screen')).DrawerScreen,
+  default: (await import('../features/drawers/drawer-screen')).DrawerScreen,
 }))
 
 const ManageScreen = lazy(async () => ({
-  default: (await import('../features/manage/manage-screen')).ManageScreen,
+  default: (await import('./offices/manage-screen')).ManageScreen,
 }))
 
 const ReportsScreen = lazy(async () => ({
@@ -39,11 +39,11 @@ const ReportsScreen = lazy(async () => ({
 }))
 
 const ClusterScreen = lazy(async () => ({
-  default: (await import('../features/cluster/cluster-screen')).ClusterScreen,
+  default: (await import('./offices/cluster-screen')).ClusterScreen,
 }))
 
 const OrganiserScreen = lazy(async () => ({
-  default: (await import('../features/organiser/organiser-screen')).OrganiserScreen,
+  default: (await import('../features/organisers/own/organiser-screen')).OrganiserScreen,
 }))
 
 export interface Screen {

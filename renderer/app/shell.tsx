@@ -2,16 +2,16 @@ import { Suspense, useRef } from 'react'
 import { Redirect, Route, Switch, useRoute } from 'wouter'
 import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
-import { Exercises } from '../features/counter/training/exercises'
+import { Exercises } from '../features/training/exercises'
 import { useCardRefunds } from '../stores/card-refunds'
 import { useTerminal } from '../stores/terminal'
 import { trainingId } from '../transport/training-memory'
 import { loadedLater } from '../ui/loaded-later'
 import { KeysWait } from '../ui/next-screen'
 import { appText, commonText } from '../ui/text'
-import { Alerts } from './alerts/alerts'
+import { Alerts } from '../features/cluster/alerts/alerts'
 import { Banners } from './banners'
-import { BarSlot } from './demonstration/bar-slot'
+import { BarSlot } from '../features/demonstration/bar-slot'
 import { ErrorBoundary } from './error-boundary'
 import { Overlays } from './keys/overlays'
 import { useAppKeys } from './keys/use-app-keys'
@@ -20,11 +20,11 @@ import { Scans } from './scans/scans'
 import { screensFor } from './screens'
 import { TopBar } from './top-bar'
 
-const CardTerminalStrip = loadedLater(async () => (await import('./card-terminal-strip')).CardTerminalStrip)
-const CardRefundStrip = loadedLater(async () => (await import('./card-refund-strip')).CardRefundStrip)
-const SwitchOnBanner = loadedLater(async () => (await import('./switch-on-banner')).SwitchOnBanner)
+const CardTerminalStrip = loadedLater(async () => (await import('../features/cards/card-terminal-strip')).CardTerminalStrip)
+const CardRefundStrip = loadedLater(async () => (await import('../features/cards/card-refund-strip')).CardRefundStrip)
+const SwitchOnBanner = loadedLater(async () => (await import('../features/tills/switch-on-banner')).SwitchOnBanner)
 const NotificationLine = loadedLater(
-  async () => (await import('./notifications/notification-line')).NotificationLine,
+  async () => (await import('../features/notifications/notification-line')).NotificationLine,
 )
 
 /** The frame around every screen: the top bar and the banners, with the screen in the remaining space. */

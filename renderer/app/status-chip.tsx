@@ -9,7 +9,7 @@ import { appText } from '../ui/text'
 import { answering, type ClusterState, useClusterState } from './cluster-state'
 import { NodesPanel } from './nodes-panel'
 import { ReadyFooter } from './ready-footer'
-import { warningsOf } from './warnings'
+import { warningsOf } from '../features/cluster/alerts/warnings'
 import { WellPanel } from './well-panel'
 
 const stopped = { tone: 'danger', box: 'border-danger-fill bg-danger-fill text-on-accent' } as const

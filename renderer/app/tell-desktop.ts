@@ -1,4 +1,4 @@
-import { leaveBasket } from '../features/counter/leave-basket'
+import { leaveBasket } from '../features/selling/leave-basket'
 import { language } from '../ui/text/language'
 import { useTheme } from './theme'
 

@@ -1,6 +1,6 @@
 import { AlertDialog } from '@base-ui/react/alert-dialog'
 import { leavingMs } from '#shared/base/leaving'
-import { leaveBasket } from '../../features/counter/leave-basket'
+import { leaveBasket } from '../../features/selling/leave-basket'
 import { useBaskets } from '../../stores/baskets'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'

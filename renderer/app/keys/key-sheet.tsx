@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { type KeyGroup, type KeyRow, keyTable } from '../../features/counter/keys/key-table'
+import { type KeyGroup, type KeyRow, keyTable } from '../../features/selling/keys/key-table'
 import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'

@@ -6,17 +6,17 @@ import type { Screen } from '../screens'
 const loadPalette = () => import('../palette/palette')
 const Palette = lazy(async () => ({ default: (await loadPalette()).Palette }))
 const PasswordDialog = lazy(async () => ({
-  default: (await import('../account/password-dialog')).PasswordDialog,
+  default: (await import('../../features/users/account/password-dialog')).PasswordDialog,
 }))
 const TrainingDialog = lazy(async () => ({
-  default: (await import('../training/training-dialog')).TrainingDialog,
+  default: (await import('../../features/training/training-dialog')).TrainingDialog,
 }))
 const NotificationsDialog = lazy(async () => ({
-  default: (await import('../notifications/notifications-dialog')).NotificationsDialog,
+  default: (await import('../../features/notifications/notifications-dialog')).NotificationsDialog,
 }))
-const PinDialog = lazy(async () => ({ default: (await import('../account/pin-dialog')).PinDialog }))
+const PinDialog = lazy(async () => ({ default: (await import('../../features/users/account/pin-dialog')).PinDialog }))
 const CashierDialog = lazy(async () => ({
-  default: (await import('../account/cashier-dialog')).CashierDialog,
+  default: (await import('../../features/users/account/cashier-dialog')).CashierDialog,
 }))
 const KeySheet = lazy(async () => ({ default: (await import('./key-sheet')).KeySheet }))
 

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import { carryOut } from '../../features/counter/keys/commands'
-import { commandOf, focusPlace, isKeptFromBrowser, rowOf } from '../../features/counter/keys/keys'
+import { carryOut } from '../../features/selling/keys/commands'
+import { commandOf, focusPlace, isKeptFromBrowser, rowOf } from '../../features/selling/keys/keys'
 import { leaveTraining } from '../../stores/training'
 import { trainingId } from '../../transport/training-memory'
 import { hearKeys } from '../../ui/heard-keys'

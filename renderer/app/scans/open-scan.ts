@@ -1,5 +1,5 @@
 import { flushSync } from 'react-dom'
-import { possibleNow } from '../../features/counter/keys/commands'
+import { possibleNow } from '../../features/selling/keys/commands'
 import { terminal } from '../../transport'
 import { foundOrderPath } from '../../ui/paths'
 import type { Scan } from '../../ui/scanner/bursts'

@@ -1,0 +1,38 @@
+import { useState } from 'react'
+import { useHouseServer } from '../../stores/shown-states'
+import { terminal } from '../../transport'
+import { Page } from '../../ui/page'
+import { programsText as text } from '../../ui/text/later'
+import { useRead } from '../../ui/use-latest'
+import { KeysCard } from './keys-card'
+import { type MadeKey, NewKeyForm } from './new-key-form'
+import { ServerCard } from './server-card'
+
+/** This till's server, and the house's keys for the API. */
+export function ProgramsPage() {
+  const server = useHouseServer()
+  const [changes, setChanges] = useState(0)
+  const { answer, state } = useRead(() => terminal.apiKeys.list(), changes)
+  // Its secret is shown until it is revoked, the next key is made, or the page is left.
+  const [made, setMade] = useState<MadeKey>()
+  const readAgain = () => setChanges(before => before + 1)
+  const onMade = (key: MadeKey) => {
+    setMade(key)
+    readAgain()
+  }
+  const onRevoked = (keyId: string) => {
+    setMade(shown => (shown?.key.keyId === keyId ? undefined : shown))
+    readAgain()
+  }
+  return (
+    <Page title={text.title} intro={text.intro}>
+      <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(72)] items-start gap-3 overflow-y-auto">
+        <div className="grid grid-cols-[minmax(0,1fr)] gap-3">
+          {server && <ServerCard server={server} />}
+          <KeysCard keys={answer?.keys} reading={state} onRevoked={onRevoked} />
+        </div>
+        <NewKeyForm keys={answer?.keys ?? []} made={made} onMade={onMade} />
+      </div>
+    </Page>
+  )
+}

@@ -1,0 +1,78 @@
+import { useEffect, useState } from 'react'
+import { type AudienceRules, audienceRules, usualAudienceRules } from '#shared/audience/audience'
+import { useTerminal } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { NumberField } from '../../ui/number-field'
+import { settingsText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { SettingsCard } from '../settings/parts/settings-card'
+import { useDraft } from '../settings/parts/use-draft'
+
+const text = settingsText.window
+type Name = keyof AudienceRules
+
+/** Each rule's unit on the card, and how many of the stored unit that is. */
+const units = {
+  placesAtMost: [text.places, 1],
+  reservedAtMost: [text.places, 1],
+  reserveForMs: [settingsText.times.minutes, 60_000],
+  sharePercent: ['%', 1],
+  idleMs: [text.seconds, 1_000],
+} as const satisfies Record<Name, unknown>
+const names = Object.keys(units) as Name[]
+
+const each = <T,>(make: (name: Name, factor: number) => T) =>
+  Object.fromEntries(names.map(name => [name, make(name, units[name][1])])) as Record<Name, T>
+
+const rulesOf = (typed: Record<Name, string>): AudienceRules =>
+  each((name, factor) => (/^\d+$/.test(typed[name].trim()) ? Number(typed[name]) * factor : Number.NaN))
+
+function problemsOf(rules: AudienceRules) {
+  const wrong = names.filter(name => !audienceRules.shape[name].safeParse(rules[name]).success)
+  const say = each((name, factor) => {
+    const { minValue, maxValue } = audienceRules.shape[name]
+    return text.range(Number(minValue) / factor, Number(maxValue) / factor)
+  })
+  return Object.fromEntries(wrong.map(name => [name, say[name]]))
+}
+
+/** Sets what visitors may hold and reserve at the audience's window. */
+export function WindowCard() {
+  const [now, setNow] = useState(usualAudienceRules)
+  const load = useAction(async () => setNow(await terminal.audienceDesk.rules()))
+  const changedAt = useTerminal(state => state.status?.welcomeRevision)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again
+  useEffect(() => void load.run(), [load.run, changedAt])
+  const { draft, seen, isDirty, set, forget } = useDraft(each((name, factor) => String(now[name] / factor)))
+  const save = useAction(async () => {
+    await terminal.audienceDesk.setRules({ seen: rulesOf(seen), wanted: rulesOf(draft) })
+    setNow(await terminal.audienceDesk.rules())
+    forget()
+  })
+  return (
+    <SettingsCard
+      title={text.title}
+      isDirty={isDirty}
+      state={save.state.status === 'idle' && load.state.status === 'failed' ? load.state : save.state}
+      findProblems={() => problemsOf(rulesOf(draft))}
+      onSave={save.run}
+    >
+      {problems => (
+        <>
+          {names.map(name => (
+            <NumberField
+              key={name}
+              name={name}
+              label={text[name]}
+              unit={units[name][0]}
+              value={draft[name]}
+              error={problems[name]}
+              onValue={value => set({ [name]: value })}
+            />
+          ))}
+          <p className="col-span-2 text-ink-soft text-meta">{text.hint}</p>
+        </>
+      )}
+    </SettingsCard>
+  )
+}

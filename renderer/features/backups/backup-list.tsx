@@ -1,0 +1,79 @@
+import { isOfAnotherHouse } from '#shared/backups/backups'
+import type { Backup, BackupsState } from '#shared/backups/contract'
+import { useTimeZone } from '../../stores/terminal'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { Tag } from '../../ui/chip'
+import { dayAndTime } from '../../ui/dates'
+import { Table } from '../../ui/table'
+import { count } from '../../ui/text'
+import { backupsText } from '../../ui/text/later'
+import { useNow } from '../../ui/use-now'
+
+const text = backupsText.list
+
+interface BackupListProps extends Pick<BackupsState, 'backups' | 'ownerId' | 'task'> {
+  /** Absent if backups cannot be restored from here. */
+  onRestore: ((backup: Backup) => void) | undefined
+}
+
+/** The backups in this till's folder, each with the result of its check. */
+export function BackupList({ backups, ownerId, task, onRestore }: BackupListProps) {
+  const timeZone = useTimeZone()
+  const now = useNow(60_000)
+  const taken = ({ takenAt }: Backup) => dayAndTime(takenAt, now, timeZone)
+  return (
+    <Card title={text.title} className="min-h-27 overflow-hidden">
+      <Table<Backup>
+        caption={text.caption}
+        rows={backups}
+        rowKey={({ name }) => name}
+        empty={text.empty}
+        columns={[
+          { id: 'taken', title: text.taken, cell: taken, className: 'figures whitespace-nowrap' },
+          {
+            id: 'by',
+            title: text.by,
+            cell: backup => text.till(backup.terminalId, isOfAnotherHouse(backup, ownerId)),
+          },
+          { id: 'size', title: text.size, align: 'end', cell: ({ bytes }) => backupsText.size(bytes) },
+          {
+            id: 'orders',
+            title: text.orders,
+            align: 'end',
+            cell: ({ found }) => (found ? count(found.orders) : '–'),
+          },
+          { id: 'state', title: text.state, cell: ({ found }) => <Found found={found} /> },
+          {
+            id: 'restore',
+            title: '',
+            align: 'end',
+            cell: backup =>
+              onRestore && (
+                <Button
+                  size="small"
+                  kind="quiet"
+                  className="-my-1 -mr-2.5"
+                  disabled={task !== undefined}
+                  aria-label={text.restoreOf(taken(backup))}
+                  onClick={() => onRestore(backup)}
+                >
+                  {text.restore}
+                </Button>
+              ),
+          },
+        ]}
+      />
+    </Card>
+  )
+}
+
+function Found({ found }: Pick<Backup, 'found'>) {
+  if (!found) return <Tag>{text.untried}</Tag>
+  const { violations } = found
+  return violations > 0 ? (
+    <Tag tone="warn">{text.violations(violations)}</Tag>
+  ) : (
+    <Tag tone="ok">{text.verified}</Tag>
+  )
+}

@@ -1,0 +1,91 @@
+import type { BackupsState, BackupTask } from '#shared/backups/contract'
+import { useTimeZone } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { dayAndTime } from '../../ui/dates'
+import { FailureCallout } from '../../ui/failure-callout'
+import { Meter } from '../../ui/meter'
+import { translated } from '../../ui/text'
+import { backupsText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { useNow } from '../../ui/use-now'
+import { isStillTold } from './still-told'
+
+const text = backupsText.last
+const forbidden = backupsText.problems['not-root']
+const minuteMs = 60_000
+
+/** How old the last good backup is, what is being done, and what went wrong. */
+export function LastBackup({ now }: { now: BackupsState }) {
+  const { lastVerified, nextAt, task, problem, restored, isForbidden } = now
+  const time = useNow(minuteMs / 4)
+  const timeZone = useTimeZone()
+  const when = (instant: string) => dayAndTime(instant, time, timeZone)
+  const backUp = useAction(async () => void (await terminal.backups.backUp()))
+  return (
+    <Card title={text.title} className="shrink-0">
+      <div className="grid gap-3 p-4">
+        <div className="flex items-center gap-4">
+          <div className="min-w-0 grow">
+            <p className="text-figure">{lastVerified ? age(time, lastVerified.takenAt) : text.never}</p>
+            <p className="text-ink-soft">
+              {lastVerified
+                ? text.more(
+                    when(lastVerified.takenAt),
+                    lastVerified.bytes,
+                    lastVerified.keys,
+                    lastVerified.terminalId,
+                  )
+                : text.neverMore}{' '}
+              {nextAt ? text.next(when(nextAt)) : !isForbidden && text.notHere}
+            </p>
+          </div>
+          {!isForbidden && (
+            <Button kind="primary" busy={backUp.busy || task !== undefined} onClick={() => void backUp.run()}>
+              {text.backUp}
+            </Button>
+          )}
+        </div>
+        {isForbidden && problem?.reason !== 'not-root' && (
+          <Callout tone="warn" title={forbidden.what}>
+            {forbidden.next}
+          </Callout>
+        )}
+        {task && <Progress task={task} />}
+        <FailureCallout state={backUp.state} />
+        {problem && !task && (
+          <Callout tone="danger" title={backupsText.problems[problem.reason].what}>
+            {translated(problem.detail)} {backupsText.problems[problem.reason].next}
+          </Callout>
+        )}
+        {restored && !task && !problem && isStillTold(restored.at, time) && (
+          <Callout tone="ok" title={backupsText.restored.what(when(restored.at), when(restored.takenAt))}>
+            {restored.aside && (
+              <span className="break-words">
+                {backupsText.restored.aside(restored.aside, restored.terminalId)}
+              </span>
+            )}
+          </Callout>
+        )}
+      </div>
+    </Card>
+  )
+}
+
+function age(now: number, takenAt: string): string {
+  const minutes = Math.floor((now - Date.parse(takenAt)) / minuteMs)
+  return minutes < 1 ? text.now : text.ago(minutes)
+}
+
+function Progress({ task: { step, share } }: { task: BackupTask }) {
+  return (
+    <div className="grid gap-1.5">
+      <p role="status" className="text-ink-soft">
+        {backupsText.steps[step]}…
+      </p>
+      {share !== undefined && <Meter share={share} tone="accent" />}
+    </div>
+  )
+}

@@ -1,0 +1,105 @@
+import { Popover } from '@base-ui/react/popover'
+import { CircleAlert } from 'lucide-react'
+import { Link } from 'wouter'
+import type { LostSale } from '#shared/backups/lost-sale'
+import { mayCall } from '#shared/users/roles'
+import { useMissing } from '../../stores/missing'
+import { useUser } from '../../stores/session'
+import { useTimeZone } from '../../stores/terminal'
+import { Button } from '../../ui/button'
+import { classes } from '../../ui/classes'
+import { dayAndTime } from '../../ui/dates'
+import { floatingLook } from '../../ui/floating-look'
+import { backupsPath } from '../../ui/paths'
+import { missingText as text } from '../../ui/text'
+import { lostPlaces, tillName } from '../../ui/text/lost-sales'
+import { useNow } from '../../ui/use-now'
+import { useLasting } from '../../ui/use-lasting'
+
+/**
+ * After a restore, every running till compares its sales with the cluster. That needs no banner if it is this quick.
+ */
+const comparedWithinMs = 5_000
+
+/** A banner while the cluster lacks sales, or may lack some: their customers may turn up with valid tickets. */
+export function MissingStrip() {
+  const { sales, tills } = useMissing()
+  const mayDecide = mayCall('admin', useUser()?.role)
+  const isAwaited = useLasting(tills.length > 0, comparedWithinMs)
+  if (sales.length === 0 && !isAwaited) return null
+  return (
+    <section
+      aria-label={text.title}
+      className="flex min-h-11 items-center gap-2.5 border-warn-line border-b bg-warn-soft py-1 pr-3 pl-4"
+    >
+      <CircleAlert size={18} aria-hidden className="shrink-0 text-warn" />
+      <div role="status" className="min-w-0 grow">
+        {sales.length > 0 && <Line says={text.sales(sales.length)} more={sales.map(inWords).join('; ')} />}
+        {isAwaited && <Line says={text.tills(tills.map(tillName))} more={text.tillsWhy(tills.length)} />}
+      </div>
+      {sales.length > 0 && <SalesButton sales={sales} />}
+      {mayDecide && (
+        <Link href={backupsPath} className="shrink-0 px-1 text-accent text-label underline">
+          {text.decide}
+        </Link>
+      )}
+    </section>
+  )
+}
+
+const inWords = (sale: LostSale) =>
+  [sale.number, sale.customerName ?? sale.buyer, lostPlaces(sale)].filter(Boolean).join(', ')
+
+function Line({ says, more }: { says: string; more: string }) {
+  return (
+    <p className="truncate" title={`${says}. ${more}`}>
+      <strong className="text-label text-warn">{says}</strong>
+      <span className="text-ink-soft"> · {more}</span>
+    </p>
+  )
+}
+
+function SalesButton({ sales }: { sales: readonly LostSale[] }) {
+  return (
+    <Popover.Root>
+      <Popover.Trigger render={<Button>{text.show}</Button>} />
+      <Popover.Portal>
+        <Popover.Positioner align="end" sideOffset={6} className="z-20">
+          {/* The next Enter sells, and does not open the list once more. */}
+          <Popover.Popup
+            finalFocus={false}
+            className={classes(floatingLook, 'max-h-[min(--spacing(120),70vh)] w-110 overflow-auto')}
+          >
+            <div className="border-line border-b px-4 py-3">
+              <Popover.Title className="text-panel">{text.title}</Popover.Title>
+              <Popover.Description className="text-ink-soft">{text.kept}</Popover.Description>
+            </div>
+            <ul>
+              {sales.map(sale => (
+                <Sale key={`${sale.terminalId} ${sale.lostId}`} sale={sale} />
+              ))}
+            </ul>
+          </Popover.Popup>
+        </Popover.Positioner>
+      </Popover.Portal>
+    </Popover.Root>
+  )
+}
+
+function Sale({ sale }: { sale: LostSale }) {
+  const { number, at, customerName, buyer, action } = sale
+  const timeZone = useTimeZone()
+  const now = useNow(60_000)
+  return (
+    <li className="border-line border-b px-4 py-2 last:border-b-0">
+      <p className="flex justify-between gap-3">
+        <span className="figures text-label">
+          {number}
+          {action && ` · ${text.changed}`}
+        </span>
+        <span className="text-ink-soft">{dayAndTime(at, now, timeZone)}</span>
+      </p>
+      <p>{[customerName ?? buyer, lostPlaces(sale)].filter(Boolean).join(' · ')}</p>
+    </li>
+  )
+}

@@ -1,0 +1,112 @@
+import { useEffect, useState } from 'react'
+import { newId } from '#shared/base/ids'
+import type { CardDeviceKind } from '#shared/cards/card-device'
+import { type CardTerminalSettings, cardTerminalSettings } from '#shared/cards/card-terminal'
+import { useTerminal } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { CardTerminalDay } from '../../ui/card-terminal-day'
+import { CheckBox } from '../../ui/check-box'
+import { TextField } from '../../ui/field'
+import { Select } from '../../ui/select'
+import { cardTerminalText, settingsText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import type { Problems } from '../../ui/use-form'
+import { AddressFields, addressFrom, addressProblems } from '../settings/parts/address-fields'
+import { CardTerminalTrial } from './card-terminal-trial'
+import { SettingsCard } from '../settings/parts/settings-card'
+import { useDraft } from '../settings/parts/use-draft'
+
+const text = { ...settingsText.cardDevice, ...cardTerminalText.settings }
+const kinds = (['manual', 'driven', 'simulated'] as const).map(value => ({ value, label: text.kinds[value] }))
+const usual = { host: '', port: 20_007, password: '000000', printsAtTill: true }
+
+function draftOf(kind: CardDeviceKind, saved: CardTerminalSettings | undefined) {
+  const { host, port, password, printsAtTill } = saved ?? usual
+  return { kind, host, port: String(port), password, printsAtTill }
+}
+type Draft = ReturnType<typeof draftOf>
+
+const terminalFrom = ({ password, printsAtTill, ...address }: Draft) => ({
+  protocol: 'zvt' as const,
+  ...addressFrom(address),
+  password: password.trim(),
+  printsAtTill,
+})
+
+function problemsOf(draft: Draft): Problems {
+  if (draft.kind !== 'driven') return {}
+  const { success } = cardTerminalSettings.shape.password.safeParse(terminalFrom(draft).password)
+  return { ...addressProblems(draft), ...(!success && { password: text.badPassword }) }
+}
+
+/** Chooses this till's card device, and sets up a terminal that the till drives. */
+export function CardDeviceCard() {
+  const now = useTerminal(state => state.welcome?.cardDevice ?? 'manual')
+  const [saved, setSaved] = useState<CardTerminalSettings>()
+  const { draft, isDirty, set, forget } = useDraft(draftOf(now, saved))
+  const load = useAction(async () => setSaved((await terminal.cardTerminal.settings({})).terminal))
+  useEffect(() => {
+    if (now === 'driven') void load.run()
+  }, [now, load.run])
+  const save = useAction(async () => {
+    const operationId = newId()
+    if (draft.kind === 'driven') {
+      await terminal.cardTerminal.set({ operationId, terminal: terminalFrom(draft) })
+      setSaved(terminalFrom(draft))
+    } else await terminal.settings.setCardDevice({ operationId, kind: draft.kind })
+    forget()
+  })
+  const isValid = Object.keys(problemsOf(draft)).length === 0
+  return (
+    <SettingsCard
+      title={text.title}
+      ofTill
+      isDirty={isDirty}
+      state={save.state.status === 'idle' && load.state.status === 'failed' ? load.state : save.state}
+      findProblems={() => problemsOf(draft)}
+      onSave={save.run}
+    >
+      {problems => (
+        <>
+          <Select label={text.kind} value={draft.kind} options={kinds} onValue={kind => set({ kind })} />
+          <p className="self-end text-ink-soft text-meta">{text.hints[draft.kind]}</p>
+          {draft.kind === 'driven' && (
+            <>
+              <TerminalFields {...{ draft, problems, set }} />
+              <CardTerminalTrial
+                key={JSON.stringify(draft)}
+                settings={isValid ? terminalFrom(draft) : undefined}
+              />
+              {!isDirty && <CardTerminalDay />}
+            </>
+          )}
+        </>
+      )}
+    </SettingsCard>
+  )
+}
+
+function TerminalFields(props: { draft: Draft; problems: Problems; set(part: Partial<Draft>): void }) {
+  const { draft, problems, set } = props
+  return (
+    <>
+      <AddressFields hint={text.hostHint} {...props} />
+      <TextField
+        label={text.password}
+        name="password"
+        inputMode="numeric"
+        value={draft.password}
+        onValue={password => set({ password })}
+        error={problems.password}
+        hint={text.passwordHint}
+      />
+      <div className="self-center">
+        <CheckBox
+          label={text.printsAtTill}
+          checked={draft.printsAtTill}
+          onChecked={printsAtTill => set({ printsAtTill })}
+        />
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,58 @@
+import { useEffect } from 'react'
+import type { OrderView } from '#shared/orders/find-orders'
+import { type CardRefund, dueToCardsMinor, forgetCardRefund, useCardRefunds } from '../../stores/card-refunds'
+import { followFeed } from '../../stores/follow-feed'
+import { terminal } from '../../transport'
+import { Banner } from '../../ui/banner'
+import { KeyedButton } from '../../ui/keyed-button'
+import { formatMoney } from '../../ui/text'
+import { failureSentence } from '../../ui/text/failures'
+import { cardTerminalText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+
+const text = cardTerminalText.byHandTask
+
+/** A second press within this time is a bounce, and must not confirm the next customer's refund. */
+const bounceMs = 1_500
+let confirmedAt = Number.NEGATIVE_INFINITY
+
+/** On every screen: a refund that the cashier must key into the card terminal, until she confirms it or leaves it due. */
+export function CardRefundStrip({ refund }: { refund: CardRefund }) {
+  const { orderId, operationId, only, number, amountMinor, currency } = refund
+  const more = useCardRefunds(({ refunds }) => refunds.length - 1)
+  useEffect(() => {
+    // It may be confirmed on the order's page, at any till.
+    const look = ({ order }: OrderView) => void (dueToCardsMinor(order, only) === 0 && forgetCardRefund(only))
+    return followFeed({
+      open: (_resume, signal) => terminal.orders.view({ orderId }, { signal }),
+      onSnapshot: look,
+      onChange: look,
+      onRefused: () => forgetCardRefund(only),
+    })
+  }, [orderId, only])
+  const { state, busy, run } = useAction(async () => {
+    if (performance.now() - confirmedAt < bounceMs) return
+    await terminal.orders.paidBack({ orderId, operationId, only })
+    confirmedAt = performance.now()
+    forgetCardRefund(only)
+  })
+  return (
+    <Banner
+      tone="warn"
+      title={text.title(formatMoney(amountMinor, currency))}
+      actions={
+        <>
+          <KeyedButton keys="Shift+F9" onPress={() => forgetCardRefund(only)}>
+            {text.later}
+          </KeyedButton>
+          <KeyedButton kind="primary" keys="Shift+F10" busy={busy} onPress={() => void run()}>
+            {text.done}
+          </KeyedButton>
+        </>
+      }
+    >
+      {state.status === 'failed' ? failureSentence(state.failure).what : text.why(number)}
+      {more > 0 && ` ${cardTerminalText.more(more)}`}
+    </Banner>
+  )
+}

@@ -1,0 +1,21 @@
+import type { TerminalStatus } from '#shared/base/system-contract'
+import { foundAt } from '../health/findings'
+import { appText } from '../../../ui/text'
+
+/** A problem that needs an admin but does not stop selling. */
+export interface Warning {
+  /** Identifies the warning, even when the figures in its sentence change. */
+  about: string
+  says: string
+}
+
+/** Warnings about the nodes that answer, and about clocks that are or may be wrong. */
+export const warningsOf = ({ nodes, clockDeviations }: TerminalStatus): Warning[] => [
+  ...foundAt(nodes).map(({ is, names, says }) => ({ about: `${is} ${names}`, says })),
+  ...clockDeviations.map(({ terminalId, aheadMs, isSure }) => ({
+    about: `clock ${terminalId}`,
+    says: isSure
+      ? appText.clocks.wrong(terminalId, aheadMs)
+      : `${appText.clocks.differ(terminalId, aheadMs)}.`,
+  })),
+]

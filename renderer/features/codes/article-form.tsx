@@ -1,0 +1,109 @@
+import { useState } from 'react'
+import { newId } from '#shared/base/ids'
+import { typedPrice } from '#shared/base/money'
+import { type Article, article } from '#shared/codes/goods-contract'
+import { useTerminal } from '../../stores/terminal'
+import { createTryIds } from '../../stores/try-ids'
+import { terminal } from '../../transport'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { FailureCallout } from '../../ui/failure-callout'
+import { TextField } from '../../ui/field'
+import { MoneyField } from '../../ui/money-field'
+import { amountText, count } from '../../ui/text'
+import { codesText, settingsText } from '../../ui/text/later'
+import { textProblem } from '../../ui/text-problem'
+import { useAction } from '../../ui/use-action'
+import { type Problems, useForm } from '../../ui/use-form'
+import { typedBasisPoints } from '../settings/parts/numbers'
+
+const text = codesText.articles
+const { problems: say } = settingsText
+
+/** A new article begins with the tax of the house's tickets. */
+function draftOf(edited: Article | undefined) {
+  const { tax } = edited ?? useTerminal.getState().welcome?.charges ?? {}
+  return {
+    articleId: edited?.articleId ?? newId(),
+    name: edited?.name ?? '',
+    price: edited ? amountText(edited.priceMinor, edited.currency) : '',
+    rate: tax ? count(tax.basisPoints / 100) : '',
+    taxName: tax?.name ?? '',
+  }
+}
+type Draft = ReturnType<typeof draftOf>
+
+/** Adds an article, or changes or removes the `edited` one. */
+export function ArticleForm(props: { edited: Article | undefined; currency: string; onDone(): void }) {
+  const { edited, currency, onDone } = props
+  const [tries] = useState(createTryIds)
+  const { field, draft, set, action, submit } = useForm({
+    blank: () => draftOf(edited),
+    problemsOf: typed => problemsOf(typed, currency),
+    async send(typed) {
+      await tries.send(terminal.codes.setArticle, { article: articleOf(typed, currency) })
+      onDone()
+    },
+  })
+  const removal = useAction(async () => {
+    await tries.send(terminal.codes.removeArticle, { articleId: draft.articleId })
+    onDone()
+  })
+  // Receipts print the tax's name alone, so a name that says the old rate must not stay.
+  const onRate = (rate: string) => set({ rate, taxName: rate.trim() && text.taxNamed(rate.trim()) })
+
+  return (
+    <Card title={edited ? text.changeTitle : text.newTitle}>
+      <form
+        onSubmit={submit}
+        noValidate
+        autoComplete="off"
+        className="grid grid-cols-2 items-start gap-3 p-4"
+      >
+        <div className="col-span-2">
+          <TextField label={text.name} {...field('name')} dir="auto" autoFocus={edited !== undefined} />
+        </div>
+        <MoneyField label={text.price} {...field('price')} currency={currency} />
+        <TextField
+          label={text.rate}
+          {...field('rate')}
+          onValue={onRate}
+          unit="%"
+          inputMode="decimal"
+          className="figures text-right"
+        />
+        <div className="col-span-2 grid gap-3">
+          {draft.rate.trim() && <TextField label={text.taxName} {...field('taxName')} dir="auto" />}
+          <FailureCallout state={action.state} />
+          <FailureCallout state={removal.state} />
+          <Button type="submit" kind="primary" busy={action.busy}>
+            {edited ? text.save : text.add}
+          </Button>
+        </div>
+        {edited && <Button onClick={onDone}>{text.leave}</Button>}
+        {edited && (
+          <Button kind="danger" busy={removal.busy} onClick={() => void removal.run()}>
+            {text.remove}
+          </Button>
+        )}
+      </form>
+    </Card>
+  )
+}
+
+function articleOf({ articleId, name, price, rate, taxName }: Draft, currency: string): Article {
+  const basisPoints = typedBasisPoints(rate)
+  const tax = basisPoints === undefined ? undefined : { name: taxName.trim(), basisPoints }
+  return { articleId, name: name.trim(), priceMinor: typedPrice(price.trim(), currency) ?? 0, currency, tax }
+}
+
+function problemsOf({ name, price, rate, taxName }: Draft, currency: string): Problems {
+  const isTaxed = rate.trim() !== ''
+  const found = {
+    name: textProblem(article.shape.name, name, say),
+    price: !typedPrice(price.trim(), currency) && codesText.problems.amount,
+    rate: isTaxed && typedBasisPoints(rate) === undefined && say.rate,
+    taxName: isTaxed && textProblem(article.shape.name, taxName, say),
+  }
+  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as Problems
+}

@@ -1,0 +1,77 @@
+import { useState } from 'react'
+import type { Article } from '#shared/codes/goods-contract'
+import { useTerminal } from '../../stores/terminal'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { Money } from '../../ui/money'
+import { Page } from '../../ui/page'
+import { Table } from '../../ui/table'
+import { codesText } from '../../ui/text/later'
+import { useHouseCurrency } from '../settings/parts/use-house-currency'
+import { ArticleForm } from './article-form'
+import { GoodsLevel } from './goods-level'
+
+const text = codesText.articles
+
+/** What the counter sells beside tickets, and a form that adds or changes one article. */
+export function ArticlesPage() {
+  const articles = useTerminal(state => state.welcome?.goods?.articles) ?? []
+  const currency = useHouseCurrency()
+  const [edited, setEdited] = useState<Article>()
+  return (
+    <Page title={text.title} intro={text.intro}>
+      <GoodsLevel />
+      <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(80)] items-start gap-3">
+        <Card title={text.listTitle} className="max-h-full min-h-0 overflow-hidden">
+          <Table<Article>
+            caption={text.title}
+            rows={articles}
+            rowKey={({ articleId }) => articleId}
+            empty={text.none}
+            columns={[
+              {
+                id: 'name',
+                title: text.name,
+                cell: ({ name }) => name,
+                className: '[overflow-wrap:anywhere]',
+              },
+              {
+                id: 'price',
+                title: text.price,
+                align: 'end',
+                cell: own => <Money minor={own.priceMinor} currency={own.currency} />,
+              },
+              {
+                id: 'tax',
+                title: text.tax,
+                cell: ({ tax }) => tax?.name ?? text.noTax,
+                className: 'whitespace-nowrap text-ink-soft',
+              },
+              {
+                id: 'change',
+                title: '',
+                align: 'end',
+                cell: own => (
+                  <Button
+                    kind="quiet"
+                    size="small"
+                    aria-label={text.changeOne(own.name)}
+                    onClick={() => setEdited(own)}
+                  >
+                    {text.change}
+                  </Button>
+                ),
+              },
+            ]}
+          />
+        </Card>
+        <ArticleForm
+          key={edited?.articleId}
+          edited={edited}
+          currency={edited?.currency ?? currency}
+          onDone={() => setEdited(undefined)}
+        />
+      </div>
+    </Page>
+  )
+}

@@ -1,0 +1,89 @@
+import { useEffect } from 'react'
+import type { GiftCard } from '#shared/codes/contract'
+import { terminal } from '../../transport'
+import { Tag } from '../../ui/chip'
+import { Money } from '../../ui/money'
+import { Page } from '../../ui/page'
+import { Table } from '../../ui/table'
+import { formatMoney, listOf } from '../../ui/text'
+import { codesText } from '../../ui/text/later'
+import { useLatest } from '../../ui/use-latest'
+import { useHouseCurrency } from '../settings/parts/use-house-currency'
+import { GiftForm } from './gift-form'
+import { GiftUndoing } from './gift-undoing'
+import { GoodsLevel } from './goods-level'
+import { ListCard } from './list-card'
+import { useCodeList } from './use-code-list'
+
+const text = codesText.gifts
+
+const askGifts = async (part: { startsWith: string; after?: string; limit: number }) => {
+  const { gifts, more } = await terminal.codes.gifts(part)
+  return { found: gifts, more }
+}
+
+const askOwed = () => terminal.codes.giftsOwed({})
+
+/** The gift cards with what is left on them, and a form for one more. */
+export function GiftsPage() {
+  const { list, state, startsWith, find, showMore, reload: reloadList } = useCodeList<GiftCard>(askGifts)
+  const currency = useHouseCurrency()
+  const { answer: owed, run: readOwed } = useLatest(askOwed)
+  useEffect(() => void readOwed(), [readOwed])
+  const reload = () => Promise.all([reloadList(), readOwed()])
+  const sums = Object.entries(owed?.owedMinor ?? {}).map(([code, minor]) => formatMoney(minor, code))
+  return (
+    <Page title={text.title} intro={text.intro}>
+      <GoodsLevel />
+      {sums.length > 0 && <p className="text-label">{text.owed(listOf(sums))}</p>}
+      <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(80)] items-start gap-3">
+        <ListCard
+          {...{ title: text.listTitle, startsWith, state }}
+          more={list?.more ?? false}
+          onFind={find}
+          onMore={showMore}
+        >
+          {list && (
+            <Table<GiftCard>
+              caption={text.title}
+              rows={list.found}
+              rowKey={({ code }) => code}
+              empty={startsWith === '' ? text.none : text.noneFound(startsWith)}
+              columns={[
+                {
+                  id: 'code',
+                  title: text.columns.code,
+                  cell: gift => (
+                    <div className="flex flex-wrap items-center justify-between gap-x-3 py-1">
+                      <span className="whitespace-nowrap font-mono">{gift.code}</span>
+                      <GiftUndoing gift={gift} onDone={reload} />
+                    </div>
+                  ),
+                },
+                {
+                  id: 'left',
+                  title: text.columns.left,
+                  align: 'end',
+                  cell: ({ balanceMinor, currency, state: stands }) =>
+                    balanceMinor === 0 ? (
+                      <Tag>{stands === 'unpaid' || stands === 'cancelled' ? text[stands] : text.usedUp}</Tag>
+                    ) : (
+                      <Money minor={balanceMinor} currency={currency} />
+                    ),
+                },
+                {
+                  id: 'issued',
+                  title: text.columns.issued,
+                  align: 'end',
+                  className: 'text-ink-soft',
+                  cell: ({ issuedMinor, currency }) => <Money minor={issuedMinor} currency={currency} />,
+                },
+              ]}
+            />
+          )}
+        </ListCard>
+        <GiftForm key={currency} currency={currency} onDone={() => void reload()} />
+      </div>
+    </Page>
+  )
+}

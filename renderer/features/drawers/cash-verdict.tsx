@@ -1,0 +1,62 @@
+import { Link } from 'wouter'
+import type { Cause } from '#shared/drawers/causes'
+import { differenceMinor, type Section } from '#shared/drawers/report'
+import type { Shift } from '#shared/drawers/shift'
+import { Callout } from '../../ui/banner'
+import { orderPath } from '../../ui/paths'
+import { formatMoney } from '../../ui/text'
+import { drawerPaperText, drawerText } from '../../ui/text/later'
+
+const text = drawerText.verdict
+
+/** Names each card terminal whose total differs from what its till took by card. */
+export function CardsVerdict({ shift }: { shift: Shift }) {
+  const { cardMachines = [], cardsExpected = {} } = shift.counts.at(-1) ?? {}
+  return cardMachines.map(({ terminalId, amountMinor }) => {
+    const minor = amountMinor - (cardsExpected[terminalId] ?? amountMinor)
+    const sum = text[minor < 0 ? 'short' : 'over'](formatMoney(Math.abs(minor), shift.currency))
+    return (
+      minor !== 0 && (
+        <Callout key={terminalId} tone="warn" title={`${drawerPaperText.cardMachine(terminalId)}: ${sum}`} />
+      )
+    )
+  })
+}
+
+/** Says whether the cash of one currency is right. With `causes`, also what may explain a difference. */
+export function CashVerdict(props: { shift: Shift; section: Section; causes?: readonly Cause[] }) {
+  const { shift, section, causes } = props
+  const { currency } = section
+  const minor = differenceMinor(shift, section)
+  if (minor === 0)
+    return <Callout tone="ok" title={text.right(currency === shift.currency ? '' : currency)} />
+  const sum = formatMoney(Math.abs(minor), currency)
+  return (
+    <Callout tone="warn" title={minor < 0 ? text.short(sum) : text.over(sum)}>
+      {causes?.length === 0 && text.noCause}
+      {causes?.map((cause, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: one order can be a cause twice, and none ever moves
+        <p key={at} className="pt-1">
+          <Likely cause={cause} currency={currency} />
+        </p>
+      ))}
+    </Callout>
+  )
+}
+
+function Likely({ cause, currency }: { cause: Cause; currency: string }) {
+  if (cause.is === 'piece') return text.piece(formatMoney(cause.valueMinor, currency, 'short'))
+  if (cause.is === 'outside-shift')
+    return text[cause.amountMinor > 0 ? 'takenOutside' : 'paidOutside'](
+      formatMoney(Math.abs(cause.amountMinor), currency),
+    )
+  if (cause.is === 'movement') return text.movement(cause.number)
+  return (
+    <>
+      <Link href={orderPath(cause.orderId)} className="text-accent underline">
+        {cause.orderNumber}
+      </Link>
+      : {text.orders[cause.is]}
+    </>
+  )
+}

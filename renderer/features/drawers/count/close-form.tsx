@@ -1,0 +1,92 @@
+import { useLayoutEffect, useState } from 'react'
+import { useLocation } from 'wouter'
+import { typedMinor } from '#shared/base/money'
+import { markOf, type Shift, safe } from '#shared/drawers/shift'
+import { createTryIds } from '../../../stores/try-ids'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { TextField } from '../../../ui/field'
+import { MoneyField } from '../../../ui/money-field'
+import { closedShiftPath } from '../../../ui/paths'
+import { amountText, formatMoney } from '../../../ui/text'
+import { drawerPaperText, drawerText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { useChecked } from '../../../ui/use-form'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+
+const text = drawerText.closing
+const closeKey = 'Alt+Z'
+
+/** Closes a counted shift. Enter, which led through the count, does not: a closed shift never opens again. */
+export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: boolean; onAgain(): void }) {
+  const { currency } = shift
+  const [, navigate] = useLocation()
+  const cashMinor = shift.counts.at(-1)?.cash[currency] ?? 0
+  const [rest, setRest] = useState(amountText(Math.min(shift.float[currency] ?? 0, cashMinor), currency))
+  const restMinor = typedMinor(rest.trim(), currency)
+  const isRestGood = restMinor !== undefined && restMinor <= cashMinor
+  const [note, setNote] = useState('')
+
+  const [tries] = useState(createTryIds)
+  const { state, busy, run } = useAction(async () => {
+    await tries.send(terminal.drawers.close, { shift: markOf(shift), restMinor, note })
+    navigate(closedShiftPath(shift), { replace: true })
+  })
+  const { problems, submit } = useChecked(
+    () => (isRestGood ? {} : { rest: text.badRest(formatMoney(cashMinor, currency)) }),
+    () => unlessDoubtful(!isRight && !note.trim() && text.withoutNote, run),
+  )
+  const root = useOwnKeys<HTMLFormElement>({
+    F2: onAgain,
+    [closeKey]: () => busy || root.current?.requestSubmit(),
+    Enter: () => root.current?.querySelector<HTMLElement>('[name=note]')?.focus(),
+  })
+  useLayoutEffect(() => {
+    const field = root.current?.querySelector<HTMLInputElement>(isRight ? 'input' : '[name=note]')
+    field?.focus()
+    field?.select()
+  }, [root, isRight])
+
+  return (
+    <Card className="p-4">
+      <form ref={root} onSubmit={submit} noValidate aria-label={text.close} className="grid gap-3">
+        {shift.drawer !== safe && (
+          <MoneyField
+            name="rest"
+            label={drawerPaperText.stays}
+            hint={isRestGood && text.toSafe(formatMoney(cashMinor - restMinor, currency))}
+            size="touch"
+            currency={currency}
+            value={rest}
+            error={problems.rest}
+            onValue={setRest}
+          />
+        )}
+        <TextField
+          name="note"
+          label={drawerPaperText.note}
+          size="touch"
+          maxLength={300}
+          autoComplete="off"
+          dir="auto"
+          value={note}
+          onValue={setNote}
+        />
+        <p className="text-ink-soft">{text.forGood}</p>
+        <Doubt />
+        <FailureCallout state={state} />
+        <div className="flex flex-wrap justify-end gap-1.5">
+          <Button size="touch" keys="F2" onClick={onAgain}>
+            {text.again}
+          </Button>
+          <Button type="submit" kind="primary" size="touch" keys={closeKey} busy={busy}>
+            {text.close}
+          </Button>
+        </div>
+      </form>
+    </Card>
+  )
+}

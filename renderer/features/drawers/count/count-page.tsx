@@ -1,0 +1,118 @@
+import { useEffect, useRef, useState } from 'react'
+import { newId } from '#shared/base/ids'
+import type { CountResult, DrawersState, ToCount } from '#shared/drawers/contract'
+import { isOddFloat } from '#shared/drawers/plausible'
+import { type Counted, markOf, type Shift, safe } from '#shared/drawers/shift'
+import { useBaskets } from '../../../stores/baskets'
+import { drivesCards } from '../../../stores/card-terminal'
+import { useTerminal } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { CardTerminalDay } from '../../../ui/card-terminal-day'
+import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { formatMoney } from '../../../ui/text'
+import { cardTerminalText, drawerPaperText, drawerText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { useSelling } from '../../../stores/use-selling'
+import { ScrollingPage } from '../scrolling-page'
+import { useAnswer } from '../use-answer'
+import { dayInWords, drawerName } from '../words'
+import { Comparison } from './comparison'
+import { CountForm } from './count-form'
+import { ProvisionalNote } from './provisional-note'
+import { StillOpen } from './still-open'
+import { type CountDraft, useCountDraft } from './use-count-draft'
+
+const text = drawerText.counting
+
+/** Counts a shift blind, then compares and closes it. */
+export function CountPage({ house, shift }: { house: DrawersState; shift: Shift }) {
+  const mark = markOf(shift)
+  const { draft, change } = useCountDraft(shift)
+  const isLive = useSelling().is === 'possible'
+  const here = useTerminal(state => state.welcome?.terminalId)
+  const paying = useBaskets(state => state.paying.length)
+  // Without the cluster, only the cash is counted.
+  const cashOnly: ToCount = {
+    currencies: [shift.currency],
+    hasVouchers: false,
+    cardMachines: [],
+    openPayments: [],
+  }
+  const asked = useAnswer(
+    () => terminal.drawers.toCount({ shift: mark }),
+    `${isLive} ${paying} ${shift.state}`,
+  )
+  const toCount = asked.answer ?? cashOnly
+
+  const [result, setResult] = useState<CountResult>()
+  const { state, busy, run } = useAction(async (sent: NonNullable<CountDraft['sent']>) =>
+    setResult(await terminal.drawers.count({ shift: mark, ...sent })),
+  )
+  const [sentBefore] = useState(draft.sent)
+  useEffect(() => void (sentBefore && run(sentBefore)), [sentBefore, run])
+  function send(counted: Counted) {
+    const sent = draft.sent ?? { operationId: newId(), counted }
+    change({ sent })
+    void run(sent)
+  }
+
+  // From the first figure on, the shift is paused, so it can still be resumed. If this fails, the count itself takes the tray out.
+  const isTakenOut = useRef(shift.drawer === safe || shift.state !== 'open')
+  function onType(part: Partial<CountDraft>) {
+    change({ ...part, sent: undefined })
+    if (isTakenOut.current || !isLive || !part.typed) return
+    isTakenOut.current = true
+    terminal.drawers.takeOut({ operationId: newId(), shift: mark, to: 'paused' }).catch(() => {})
+  }
+  function countAgain() {
+    change({ sent: undefined })
+    setResult(undefined)
+  }
+
+  const provisional = house.provisional.find(count => count.shift.number === shift.number)
+  const isCardOpen = toCount.openPayments.length > 0 && shift.state !== 'counting'
+  function doubtOf({ cash }: Counted) {
+    const minor = cash[shift.currency] ?? 0
+    const isOdd = shift.drawer !== safe && isOddFloat(minor, undefined, shift.currency)
+    return [
+      isOdd && drawerText.opening.doubt(formatMoney(minor, shift.currency)),
+      isCardOpen && drawerText.stillOpen.doubt,
+    ]
+      .filter(Boolean)
+      .join(' ')
+  }
+  const stillOpen = <StillOpen shift={shift} payments={toCount.openPayments} />
+  return (
+    <ScrollingPage
+      title={text.title(drawerName(shift.drawer))}
+      intro={`${drawerPaperText.shiftNumbered(shift.number)} · ${dayInWords(shift.day)}`}
+    >
+      {provisional ? (
+        <ProvisionalNote count={provisional} />
+      ) : result?.is === 'counted' ? (
+        <Comparison house={house} result={result} onAgain={countAgain}>
+          {stillOpen}
+          {drivesCards() && shift.stints.some(stint => stint.terminalId === here) && (
+            <CardTerminalDay hint={cardTerminalText.day.first} />
+          )}
+        </Comparison>
+      ) : (
+        <CountForm
+          toCount={toCount}
+          draft={draft}
+          busy={busy}
+          onType={onType}
+          onCounted={counted => unlessDoubtful(doubtOf(counted), () => send(counted))}
+        >
+          <Doubt />
+          {shift.drawer !== safe && shift.state !== 'counting' && (
+            <p className="text-ink-soft">{text.endsSelling}</p>
+          )}
+          <FailureCallout state={state} />
+          {stillOpen}
+        </CountForm>
+      )}
+    </ScrollingPage>
+  )
+}

@@ -1,0 +1,18 @@
+import type { ProvisionalCount } from '#shared/drawers/contract'
+import { Callout } from '../../../ui/banner'
+import { formatMoney, listOf } from '../../../ui/text'
+import { drawerPaperText, drawerText } from '../../../ui/text/later'
+import { PaperButtons } from '../report/paper-buttons'
+
+/** A count that waits in this till until the cluster answers. */
+export function ProvisionalNote({ count: { counted, shift } }: { count: ProvisionalCount }) {
+  const sums = Object.entries(counted.cash).map(([currency, minor]) => formatMoney(minor, currency))
+  return (
+    <>
+      <Callout tone="warn" title={`${drawerPaperText.titles.provisional}: ${listOf(sums)}`}>
+        {drawerText.counting.provisional}
+      </Callout>
+      <PaperButtons paper={{ is: 'provisional', shift }} />
+    </>
+  )
+}

@@ -1,0 +1,91 @@
+import { useLocation } from 'wouter'
+import { newId } from '#shared/base/ids'
+import type { ToCount } from '#shared/drawers/contract'
+import { markOf, type Shift } from '#shared/drawers/shift'
+import { useAside } from '../../../stores/aside'
+import { useBaskets } from '../../../stores/baskets'
+import { useDrawers } from '../../../stores/drawers'
+import { usePaper } from '../../../stores/paper'
+import { useTerminal } from '../../../stores/terminal'
+import { devicePayments } from '../../../till/page-till'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { orderPath } from '../../../ui/paths'
+import { formatMoney, printingText } from '../../../ui/text'
+import { drawerText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { toggleTool } from '../../selling/basket/basket-tool'
+import { mayPrint } from '../../paper/shown-job'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+
+const text = drawerText.stillOpen
+
+/** What a shift's tills have left unfinished. Each kind has a key, which settles the first of its kind. */
+export function StillOpen({ shift, payments }: { shift: Shift; payments: ToCount['openPayments'] }) {
+  const [, navigate] = useLocation()
+  const ownTill = useTerminal(state => state.welcome?.terminalId)
+  const paying = useBaskets(state => state.paying)
+  const paper = usePaper()
+  const soldAt = (till: string | undefined) => shift.stints.some(({ terminalId }) => terminalId === till)
+  const baskets = useAside(state => state.baskets).filter(({ terminalId }) => soldAt(terminalId))
+  const jobs = paper.known && soldAt(ownTill) ? paper.jobs.filter(mayPrint) : []
+  const printing = useAction(async (jobId: string) => void (await terminal.paper.retry({ jobId })))
+
+  const isTillEmpty = useDrawers()?.here === undefined
+  const answering = useAction(async (orderId: string) => {
+    // The payment belongs on this shift's Z report, so its tray goes back in first.
+    if (shift.state === 'paused' && soldAt(ownTill) && isTillEmpty)
+      await terminal.drawers.putIn({ operationId: newId(), shift: markOf(shift) })
+    const order = paying.find(own => own.orderId === orderId && own.status === 'paying')
+    navigate(order ? '/counter' : orderPath(orderId))
+    if (order) void devicePayments.takeUp(order)
+  })
+  function recall() {
+    navigate('/counter')
+    toggleTool('recall')
+  }
+  const things = [
+    ...payments.map(({ orderId, number, amountMinor, currency }) => ({
+      id: orderId,
+      says: text.payment(number, formatMoney(amountMinor, currency)),
+      does: text.answer,
+      key: 'F6',
+      settle: () => void answering.run(orderId),
+    })),
+    ...baskets.map(({ basketId, customerName = '' }) => ({
+      id: basketId,
+      says: text.basket(customerName),
+      does: text.recall,
+      key: 'F7',
+      settle: recall,
+    })),
+    ...jobs.map(job => ({
+      id: job.jobId,
+      says: printingText.title(job),
+      does: drawerText.print,
+      key: 'F8',
+      settle: () => void printing.run(job.jobId),
+    })),
+  ]
+  const firsts = things.filter(({ key }, at) => things[at - 1]?.key !== key)
+  useOwnKeys(Object.fromEntries(firsts.map(({ key, settle }) => [key, settle])))
+  if (things.length === 0) return null
+  return (
+    <Card title={text.title}>
+      <ul className="grid gap-1.5 px-4 py-3">
+        {things.map(thing => (
+          <li key={thing.id} className="flex items-center justify-between gap-3">
+            <span className="min-w-0 wrap-anywhere">{thing.says}</span>
+            <Button keys={firsts.includes(thing) ? thing.key : undefined} onClick={thing.settle}>
+              {thing.does}
+            </Button>
+          </li>
+        ))}
+      </ul>
+      <FailureCallout state={printing.state} />
+      <FailureCallout state={answering.state} />
+    </Card>
+  )
+}

@@ -1,0 +1,65 @@
+import type { DrawersState } from '#shared/drawers/contract'
+import { type CashSums, type Drawer, safe, tillOf } from '#shared/drawers/shift'
+import { useTimeZone } from '../../stores/terminal'
+import { Callout } from '../../ui/banner'
+import { Card } from '../../ui/card'
+import { dayAndTime } from '../../ui/dates'
+import { formatMoney, listOf } from '../../ui/text'
+import { drawerText, drawerPaperText as words } from '../../ui/text/later'
+import { useNow } from '../../ui/use-now'
+import { ProvisionalNote } from './count/provisional-note'
+import { daysUnclosed } from './rules/trays'
+import { dayInWords, personName } from './words'
+
+const text = drawerText.facts
+
+/** What is known of a drawer without giving its cash away, and what is overdue. */
+export function DrawerFacts({ house, drawer }: { house: DrawersState; drawer: Drawer }) {
+  const { number, shift, rest } = drawer
+  const timeZone = useTimeZone()
+  const now = useNow(60_000)
+  const inWords = (sums: CashSums) =>
+    listOf(Object.entries({ [house.currency]: 0, ...sums }).map(([code, minor]) => formatMoney(minor, code)))
+  const till = tillOf(shift)
+  const facts = shift
+    ? [
+        [words.shift, String(shift.number)],
+        [words.day, dayInWords(shift.day)],
+        ...(number === safe ? [] : [[words.cashier, personName(house, shift.cashier)]]),
+        [words.opened, dayAndTime(shift.openedAt, now, timeZone)],
+        // Only managers handle the safe, and everybody sees this page.
+        ...(number === safe ? [] : [[words.float, inWords(shift.float)]]),
+        ...(till ? [[words.till, till]] : []),
+      ]
+    : number === safe
+      ? []
+      : [[text.rest, inWords(rest)]]
+  const provisional = house.provisional.find(count => count.shift.number === shift?.number)
+  const days = shift && number !== safe ? daysUnclosed(shift, house) : 0
+  return (
+    <>
+      {number === safe && <p className="text-ink-soft">{text.safe}</p>}
+      {facts.length > 0 && (
+        <Card>
+          <dl className="flex flex-wrap gap-x-8 gap-y-2 p-4">
+            {facts.map(([name, value]) => (
+              <div key={name} className="min-w-0">
+                <dt className="text-ink-soft text-meta">{name}</dt>
+                <dd className="truncate text-panel">{value}</dd>
+              </div>
+            ))}
+          </dl>
+        </Card>
+      )}
+      {provisional ? (
+        <ProvisionalNote count={provisional} />
+      ) : (
+        days > 0 && (
+          <Callout tone="warn" title={text.unclosed(days)}>
+            {text.unclosedNext}
+          </Callout>
+        )
+      )}
+    </>
+  )
+}

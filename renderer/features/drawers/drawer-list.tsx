@@ -1,0 +1,98 @@
+import type { ReactNode } from 'react'
+import { Link, useLocation } from 'wouter'
+import type { DrawersState } from '#shared/drawers/contract'
+import { safe } from '#shared/drawers/shift'
+import { mayCall } from '#shared/users/roles'
+import type { SessionUser } from '#shared/users/session-contract'
+import { terminal } from '../../transport'
+import { Tag } from '../../ui/chip'
+import { classes } from '../../ui/classes'
+import { closedShiftPath, drawerPath } from '../../ui/paths'
+import { drawerText as text } from '../../ui/text/later'
+import { useOwnKeys } from '../../ui/use-own-keys'
+import { drawerAt, newNumber } from './rules/trays'
+import { StandingTag } from './standing-tag'
+import { useAnswer } from './use-answer'
+import { dayInWords, drawerName, personName } from './words'
+
+const weekMs = 7 * 86_400_000
+
+/** The trays, a new one, and the safe. The arrows go from one to the next. */
+export function DrawerList({ house, user }: { house: DrawersState; user: SessionUser }) {
+  const [path, navigate] = useLocation()
+  const fresh = newNumber(house)
+  const numbers = [...house.drawers.map(({ number }) => number).filter(own => own !== safe), fresh, safe]
+  const at = numbers.findIndex(number => drawerPath(number) === path)
+  const step = (by: number) =>
+    navigate(drawerPath(numbers[at + by] ?? numbers[at] ?? fresh), { replace: true })
+  const root = useOwnKeys(at < 0 ? {} : { ArrowDown: () => step(1), ArrowUp: () => step(-1) })
+  return (
+    <nav
+      ref={root}
+      aria-label={text.drawers}
+      className="overflow-y-auto border-line border-r bg-surface p-2 print:hidden"
+    >
+      {numbers.map(number => {
+        const drawer = drawerAt(house, number)
+        return (
+          <Entry
+            key={number}
+            path={drawerPath(number)}
+            name={number === fresh ? text.newDrawer : drawerName(number)}
+            more={number === safe ? undefined : drawer.shift && personName(house, drawer.shift.cashier)}
+          >
+            {number !== fresh && number !== safe && <StandingTag drawer={drawer} house={house} />}
+          </Entry>
+        )
+      })}
+      {mayCall('manager', user.role) && <ClosedShifts house={house} path={path} />}
+    </nav>
+  )
+}
+
+/** The Z reports of the last week, the newest first. */
+function ClosedShifts({ house, path }: { house: DrawersState; path: string }) {
+  const { today: until, drawers } = house
+  const from = new Date(Date.parse(until) - weekMs).toISOString().slice(0, 10)
+  const about = [until, path, ...drawers.map(({ shift }) => shift?.number)].join()
+  const closings = useAnswer(() => terminal.drawers.days({ from, until }), about).answer?.closings ?? []
+  if (closings.length === 0) return null
+  return (
+    <>
+      <h2 className="mt-3 px-2 py-1 text-ink-faint text-meta">{text.closedShifts}</h2>
+      {closings
+        .toSorted((one, other) => other.z - one.z)
+        .map(({ z, shift }) => (
+          <Entry
+            key={z}
+            path={closedShiftPath(shift)}
+            name={drawerName(shift.drawer)}
+            more={dayInWords(shift.day)}
+          >
+            <Tag>{text.z(z)}</Tag>
+          </Entry>
+        ))}
+    </>
+  )
+}
+
+function Entry(props: { path: string; name: string; more: string | undefined; children: ReactNode }) {
+  const { path, name, more, children } = props
+  const isHere = useLocation()[0] === path
+  return (
+    <Link
+      href={path}
+      aria-current={isHere ? 'page' : undefined}
+      className={classes(
+        'grid min-h-11 content-center rounded-control px-2 py-1 transition-colors',
+        isHere ? 'bg-accent-soft' : 'hover:bg-hover',
+      )}
+    >
+      <span className="flex flex-wrap items-center justify-between gap-x-2 text-label">
+        {name}
+        {children}
+      </span>
+      {more && <span className="truncate text-ink-soft text-meta">{more}</span>}
+    </Link>
+  )
+}

@@ -1,0 +1,152 @@
+import { useEffect, useEffectEvent, useState } from 'react'
+import { useLocation } from 'wouter'
+import type { DrawersState, Interim } from '#shared/drawers/contract'
+import { type Drawer, markOf, safe, tillOf } from '#shared/drawers/shift'
+import type { SessionUser } from '#shared/users/session-contract'
+import { useDrawerWish } from '../../stores/drawers'
+import { createTryIds } from '../../stores/try-ids'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import type { Chord } from '../../ui/chord'
+import { FailureCallout } from '../../ui/failure-callout'
+import { countPath } from '../../ui/paths'
+import { drawerText as text } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { useOwnKeys } from '../../ui/use-own-keys'
+import { DrawerFacts } from './drawer-facts'
+import { type Moved, MovedNote } from './moved-note'
+import { MovementForm } from './movement-form'
+import { NoSaleForm } from './no-sale-form'
+import { OpeningForm } from './opening-form'
+import { InterimReport } from './report/interim-report'
+import { type Act, allowedWith, bringsCash, movementKinds } from './rules/allowed'
+import { ScrollingPage } from './scrolling-page'
+import { ShiftActivity } from './shift-activity'
+import { SpotCountForm } from './spot-count-form'
+import { StandingTag } from './standing-tag'
+import { useStarted } from './started'
+import { drawerName } from './words'
+
+/** The key of each act, in the order of the buttons. The first that is allowed is the main one. Those that share a key exclude each other. */
+const keys: Record<Act, Chord> = {
+  open: 'Alt+S',
+  putIn: 'Alt+S',
+  count: 'Alt+C',
+  takeOut: 'Alt+S',
+  cashIn: 'Alt+I',
+  cashOut: 'Alt+M',
+  spot: 'Alt+K',
+  interim: 'Alt+X',
+  noSale: 'Alt+O',
+  takeOver: 'Alt+T',
+}
+
+/** What stands below the buttons. */
+type Shown =
+  | { is: 'open' | 'cashIn' | 'cashOut' | 'spot' | 'noSale' }
+  | { is: 'moved'; moved: Moved }
+  | { is: 'x'; interim: Interim }
+
+/** One drawer: its shift, and all that can be done with it. */
+export function DrawerPage({
+  house,
+  user,
+  drawer,
+}: {
+  house: DrawersState
+  user: SessionUser
+  drawer: Drawer
+}) {
+  const [, navigate] = useLocation()
+  const [shown, show] = useState<Shown>()
+  const leave = () => show(undefined)
+  const [tries] = useState(createTryIds)
+  const { state, run } = useAction(async (act: Act) => {
+    leave()
+    if (act === 'open' || act === 'cashIn' || act === 'cashOut' || act === 'spot' || act === 'noSale')
+      return show({ is: act })
+    if (!drawer.shift) return
+    const shift = markOf(drawer.shift)
+    const step = { shift, operationId: tries.idFor([act, shift]) }
+    if (act === 'count') navigate(countPath(shift))
+    else if (act === 'interim') show({ is: 'x', interim: await terminal.drawers.interim(step) })
+    else if (act === 'takeOut') await terminal.drawers.takeOut({ ...step, to: 'paused' })
+    else await terminal.drawers[act](step)
+    tries.done()
+  })
+  const isNew = drawer.number !== safe && !house.drawers.some(({ number }) => number === drawer.number)
+  const allowed = allowedWith(drawer, house, user)
+  const acts = (Object.keys(keys) as Act[]).filter(act => allowed[act])
+  useOwnKeys(Object.fromEntries(acts.map(act => [keys[act], () => void run(act)])))
+  const wished = useDrawerWish(wish => wish.act)
+  const beginWished = useEffectEvent((act: Act) => {
+    useDrawerWish.setState({ act: undefined })
+    if (allowed[act]) void run(act)
+  })
+  useEffect(() => wished && beginWished(wished), [wished])
+  const started = useStarted(now => now.says)
+
+  const form =
+    shown?.is === 'open' && allowed.open ? (
+      <OpeningForm house={house} trays={[drawer]} onLeave={leave} onDone={leave} />
+    ) : shown?.is === 'spot' && drawer.shift ? (
+      <SpotCountForm shift={drawer.shift} onLeave={leave} />
+    ) : (shown?.is === 'cashIn' || shown?.is === 'cashOut') && allowed[shown.is] ? (
+      <MovementForm
+        key={shown.is}
+        title={text.acts[shown.is]}
+        house={house}
+        drawer={drawer}
+        kinds={movementKinds(drawer, house, user).filter(
+          kind => bringsCash(kind, drawer) === (shown.is === 'cashIn'),
+        )}
+        onLeave={leave}
+        onDone={moved => show({ is: 'moved', moved })}
+      />
+    ) : (
+      shown?.is === 'noSale' && <NoSaleForm onLeave={leave} />
+    )
+  return (
+    <ScrollingPage
+      title={drawerName(drawer.number)}
+      actions={!isNew && <StandingTag drawer={drawer} house={house} />}
+    >
+      {isNew ? (
+        <p className="text-ink-soft">{text.facts.isNew}</p>
+      ) : (
+        <DrawerFacts house={house} drawer={drawer} />
+      )}
+      <div className="flex flex-wrap gap-1.5">
+        {acts.map((act, n) => (
+          <Button
+            key={act}
+            {...(n === 0 && !form
+              ? { kind: 'primary', size: 'touch' }
+              : { size: 'touch-tight', className: 'px-2.5' })}
+            keys={keys[act]}
+            onClick={() => void run(act)}
+          >
+            {text.acts[act]}
+          </Button>
+        ))}
+      </div>
+      {drawer.number !== safe && tillOf(drawer.shift) && acts.length === 0 && (
+        <p className="text-ink-soft">{text.elsewhere}</p>
+      )}
+      <FailureCallout state={state} />
+      {started && <Callout tone="ok" title={started} />}
+      {form && <Card className="max-w-120 p-4">{form}</Card>}
+      {shown?.is === 'moved' && <MovedNote moved={shown.moved} />}
+      {shown?.is === 'x' && <InterimReport house={house} interim={shown.interim} />}
+      {drawer.shift && drawer.number !== safe && shown?.is !== 'x' && (
+        <ShiftActivity
+          moved={shown?.is === 'moved' ? shown.moved.number : undefined}
+          shift={drawer.shift}
+          mayReverse={allowed.cashOut}
+        />
+      )}
+    </ScrollingPage>
+  )
+}

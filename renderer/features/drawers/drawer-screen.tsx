@@ -1,0 +1,61 @@
+import { Redirect, Route, Switch } from 'wouter'
+import type { DrawersState } from '#shared/drawers/contract'
+import { drawerNumber, type ShiftMark, shiftMark } from '#shared/drawers/shift-mark'
+import { useDrawers } from '../../stores/drawers'
+import { useUser } from '../../stores/session'
+import { KeysWait } from '../../ui/next-screen'
+import { closedShiftPath, drawerPath } from '../../ui/paths'
+import { CountPage } from './count/count-page'
+import { DrawerList } from './drawer-list'
+import { DrawerPage } from './drawer-page'
+import { ClosingPage } from './report/closing-page'
+import { drawerAt, traysToPutIn } from './rules/trays'
+
+type ShiftParams = Record<'day' | 'number' | 'drawer', string>
+
+const markIn = ({ day, number, drawer }: ShiftParams): ShiftMark | undefined =>
+  shiftMark.safeParse({ day, number: Number(number), drawer: Number(drawer) }).data
+
+/** The house's drawers at the left, and beside them one drawer, its count, or a closed shift. */
+export function DrawerScreen() {
+  const house = useDrawers()
+  const user = useUser()
+  if (!house || !user) return <KeysWait />
+  const own = house.drawers.find(({ number, shift }) => number > 0 && shift?.cashier === user.username)
+  const usual = house.here ?? own?.number ?? traysToPutIn(house, user.username)[0].number
+  const home = <Redirect to={drawerPath(usual)} replace />
+  return (
+    <div className="grid h-full grid-cols-[var(--list-width)_minmax(0,1fr)] print:block">
+      <DrawerList house={house} user={user} />
+      <Switch>
+        <Route<ShiftParams> path="/drawer/closed/:day/:number/:drawer">
+          {params => {
+            const mark = markIn(params)
+            return mark ? <ClosingPage key={mark.number} house={house} mark={mark} /> : home
+          }}
+        </Route>
+        <Route<ShiftParams> path="/drawer/count/:day/:number/:drawer">
+          {params => {
+            const mark = markIn(params)
+            return mark ? <CountOrClosed key={mark.number} house={house} mark={mark} /> : home
+          }}
+        </Route>
+        <Route path="/drawer/:number">
+          {params => {
+            const number = drawerNumber.safeParse(Number(params.number)).data
+            if (number === undefined) return home
+            return <DrawerPage key={number} house={house} user={user} drawer={drawerAt(house, number)} />
+          }}
+        </Route>
+        <Route>{home}</Route>
+      </Switch>
+    </div>
+  )
+}
+
+/** A count ends in its Z report, whoever closes the shift: this window, another till, or the provisional count. */
+function CountOrClosed({ house, mark }: { house: DrawersState; mark: ShiftMark }) {
+  const { shift } = drawerAt(house, mark.drawer)
+  if (shift?.number !== mark.number) return <Redirect to={closedShiftPath(mark)} replace />
+  return <CountPage house={house} shift={shift} />
+}

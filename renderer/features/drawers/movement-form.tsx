@@ -1,0 +1,176 @@
+import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+import { typedMinor } from '#shared/base/money'
+import { isRefusal } from '#shared/contract/refusals'
+import type { DrawersState } from '#shared/drawers/contract'
+import { isAboveCashOutLimit, type MadeKind, type Witness } from '#shared/drawers/movement'
+import { type Drawer, markOf, safe } from '#shared/drawers/shift'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { mayCall } from '#shared/users/roles'
+import { pin } from '#shared/users/session-contract'
+import { nobody } from '#shared/users/yes'
+import { useUser } from '../../stores/session'
+import { useTerminal } from '../../stores/terminal'
+import { createTryIds } from '../../stores/try-ids'
+import { terminal } from '../../transport'
+import { ApprovalFields } from '../../ui/approval-fields'
+import { Button } from '../../ui/button'
+import { unlessDoubtful } from '../../ui/doubt'
+import { TextField } from '../../ui/field'
+import { MoneyField } from '../../ui/money-field'
+import { Select } from '../../ui/select'
+import { approvalText, counterText } from '../../ui/text'
+import { failureSentence } from '../../ui/text/failures'
+import { drawerPaperText, drawerText } from '../../ui/text/later'
+import { useForm } from '../../ui/use-form'
+import { FormFoot } from '../../ui/form-foot'
+import { useOwnKeys } from '../../ui/use-own-keys'
+import type { Moved } from './moved-note'
+import { useAnswer } from './use-answer'
+
+const text = drawerText.movement
+
+interface MovementProps {
+  title?: string
+  house: DrawersState
+  drawer: Drawer
+  kinds: readonly MadeKind[]
+  /** The closed shift that the movement corrects. */
+  corrects?: ShiftMark
+  /** Default: that of the drawer's shift. */
+  currency?: string
+  onLeave(): void
+  onDone(moved: Moved): void
+}
+
+/** Records cash that goes into or out of a drawer without a sale. The arrows choose the kind. */
+export function MovementForm(props: MovementProps) {
+  const { title = text.title, house, drawer, kinds, corrects, onLeave, onDone } = props
+  const { number, shift } = drawer
+  const currency = props.currency ?? shift?.currency ?? house.currency
+  const { witnessFromMinor } = house.rules
+  const { username: own, role } = useUser() ?? {}
+  const isSwitchedOn = useTerminal(state => state.welcome?.isSwitchedOn)
+  const { answer: approvers = [] } = useAnswer(() => terminal.approvals.approvers(), '')
+  const witnesses = approvers.filter(({ username }) => username !== own)
+  const minorOf = (amount: string) => typedMinor(amount.trim(), currency) ?? 0
+  const needsWitness = (amount: string) => witnessFromMinor !== null && minorOf(amount) >= witnessFromMinor
+  const needsYes = ({ kind, amount }: { kind: MadeKind; amount: string }) =>
+    isSwitchedOn &&
+    !mayCall('manager', role) &&
+    isAboveCashOutLimit({ kind, amountMinor: minorOf(amount) }, house.rules)
+  const mayBeAlone = (amount: string) => house.rules.goesOnAlone && !needsWitness(amount)
+  const witnessOf = ({ amount, witness: by }: { amount: string; witness: Witness }) => ({
+    pin: by.pin,
+    username: by.username || (witnesses[0]?.username ?? (mayBeAlone(amount) ? nobody : '')),
+  })
+  /** Who stands behind the movement: a supervisor, the cashier alone, or nobody in particular. */
+  const backingOf = (typed: { kind: MadeKind; amount: string; witness: Witness }) => {
+    if (!needsWitness(typed.amount) && !needsYes(typed)) return {}
+    const witness = witnessOf(typed)
+    return witness.username === nobody && mayBeAlone(typed.amount) ? { isAlone: true } : { witness }
+  }
+
+  const [tries] = useState(createTryIds)
+  /** The kind and the amount that the user has confirmed, although the books have less. */
+  const sureOf = useRef('')
+  const { draft, field, set, problems, submit, action } = useForm({
+    blank: () => ({
+      kind: kinds.find(kind => kind === 'petty-cash') ?? kinds[0] ?? 'drop',
+      amount: '',
+      reason: '',
+      witness: { username: '', pin: '' },
+    }),
+    problemsOf(typed) {
+      const { witness } = backingOf(typed)
+      return {
+        ...(minorOf(typed.amount) === 0 && { amount: text.noAmount }),
+        ...(!typed.reason.trim() && { reason: drawerText.noReason }),
+        ...(witness && !pin.safeParse(witness.pin).success && { witness: approvalText.missing }),
+      }
+    },
+    async send(typed) {
+      const { kind, amount, reason } = typed
+      const amountMinor = minorOf(amount)
+      const slip = await tries.send(terminal.drawers.move, {
+        unlessShort: sureOf.current !== `${kind} ${amount}`,
+        ...(corrects && { corrects }),
+        ...(shift && number !== safe && { shift: markOf(shift) }),
+        ...backingOf(typed),
+        kind,
+        amountMinor,
+        currency,
+        reason,
+      })
+      onDone({ day: slip.day, number: slip.number, kind, amountMinor, currency })
+    },
+  })
+  const failure = action.state.status === 'failed' ? action.state.failure : undefined
+  const isShort = isRefusal(failure, 'HOLDS_LESS')
+  const askAgain = useEffectEvent(() => {
+    const { what, next } = failureSentence(failure)
+    unlessDoubtful(`${what} ${next}`, () => {
+      sureOf.current = `${draft.kind} ${draft.amount}`
+      root.current?.requestSubmit()
+    })
+  })
+  useEffect(() => {
+    if (isRefusal(failure, 'HOLDS_LESS')) askAgain()
+  }, [failure])
+  const step = (by: number) => set({ kind: kinds[kinds.indexOf(draft.kind) + by] ?? draft.kind })
+  const root = useOwnKeys<HTMLFormElement>({ Escape: onLeave })
+  useLayoutEffect(() => root.current?.querySelector('input')?.focus(), [root])
+
+  return (
+    <form ref={root} onSubmit={submit} noValidate aria-label={title} className="grid gap-2">
+      <h2 className="text-panel">{title}</h2>
+      <div className="grid grid-cols-2 items-start gap-1.5">
+        <Select
+          {...field('kind')}
+          label={text.kind}
+          size="touch"
+          options={kinds.map(value => ({ value, label: drawerPaperText.movements[value] }))}
+        />
+        <MoneyField
+          {...field('amount')}
+          label={text.amount}
+          size="touch"
+          currency={currency}
+          onKeyDown={({ key }) => step(key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0)}
+        />
+      </div>
+      <TextField
+        {...field('reason')}
+        label={drawerPaperText.reason}
+        size="touch"
+        maxLength={300}
+        dir="auto"
+      />
+      {(needsWitness(draft.amount) || needsYes(draft)) && (
+        <>
+          <p className="text-ink-soft">
+            {needsWitness(draft.amount)
+              ? witnesses.length > 0
+                ? text.witness
+                : text.noWitness
+              : text.needsYes}
+          </p>
+          {(witnesses.length > 0 || !needsWitness(draft.amount)) && (
+            <ApprovalFields
+              hasReason
+              mayBeAlone={mayBeAlone(draft.amount)}
+              approvers={witnesses}
+              value={witnessOf(draft)}
+              error={problems.witness}
+              onValue={witness => set({ witness })}
+            />
+          )}
+        </>
+      )}
+      <FormFoot failure={failure && !isShort ? failureSentence(failure) : undefined} onLeave={onLeave}>
+        <Button type="submit" kind="primary" size="touch" keys={counterText.keys.enter} busy={action.busy}>
+          {text.record}
+        </Button>
+      </FormFoot>
+    </form>
+  )
+}

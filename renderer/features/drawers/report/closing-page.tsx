@@ -1,0 +1,88 @@
+import { useState } from 'react'
+import type { DrawersState } from '#shared/drawers/contract'
+import { drawerPaper } from '#shared/drawers/paper/index'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { mayCall } from '#shared/users/roles'
+import { useUser } from '../../../stores/session'
+import { useTerminal } from '../../../stores/terminal'
+import { createTryIds } from '../../../stores/try-ids'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { CardTerminalDay } from '../../../ui/card-terminal-day'
+import { Tag } from '../../../ui/chip'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { drawerPaperText, drawerText as text } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { useSelling } from '../../../stores/use-selling'
+import { CardsVerdict, CashVerdict } from '../cash-verdict'
+import { ScrollingPage } from '../scrolling-page'
+import { useAnswer } from '../use-answer'
+import { dayInWords, drawerName, paperWords } from '../words'
+import { Correction } from './correction'
+import { LaterCardDays } from './later-card-days'
+import { LaterCorrections } from './later-corrections'
+import { PaperButtons } from './paper-buttons'
+import { PaperView } from './paper-view'
+
+/** A closed shift's Z report, which a manager approves or corrects here. */
+export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark: ShiftMark }) {
+  const read = useAnswer(() => terminal.drawers.closing({ shift }), useSelling().is)
+  const closing = read.answer
+  const [tries] = useState(createTryIds)
+  const { state, busy, run } = useAction(async () =>
+    read.setAnswer(await tries.send(terminal.drawers.approve, { shift })),
+  )
+  const [isCorrecting, setCorrecting] = useState(false)
+  const isManager = mayCall('manager', useUser()?.role)
+  const mayCorrect = isManager && closing && !isCorrecting
+  const mayApprove = mayCorrect && !closing.approved
+  const correct = () => setCorrecting(true)
+  useOwnKeys({
+    'Alt+A': mayApprove ? () => void run() : undefined,
+    'Alt+M': mayCorrect ? correct : undefined,
+  })
+  const isDriven = useTerminal(({ welcome }) => welcome?.cardDevice === 'driven')
+  const { titles, numbered } = drawerPaperText
+  return (
+    <ScrollingPage
+      title={closing ? `${titles.z} ${numbered(closing.z)}` : titles.z}
+      intro={`${drawerName(shift.drawer)} · ${dayInWords(shift.day)}`}
+      actions={
+        closing && (closing.approved ? <Tag tone="ok">{text.approved}</Tag> : <Tag>{text.notApproved}</Tag>)
+      }
+    >
+      {closing ? (
+        <>
+          {closing.report.sections.map(section => (
+            <CashVerdict key={section.currency} shift={closing.shift} section={section} />
+          ))}
+          <CardsVerdict shift={closing.shift} />
+          {isManager && <LaterCorrections key={String(isCorrecting)} closing={closing} today={house.today} />}
+          {isCorrecting ? (
+            <Correction house={house} closing={closing} onLeave={() => setCorrecting(false)} />
+          ) : (
+            <PaperButtons paper={{ is: 'z', shift }}>
+              {mayApprove && (
+                <Button kind="primary" size="touch" keys="Alt+A" busy={busy} onClick={() => void run()}>
+                  {text.approve}
+                </Button>
+              )}
+              {mayCorrect && (
+                <Button size="touch" keys="Alt+M" onClick={correct}>
+                  {text.movement.correct}
+                </Button>
+              )}
+            </PaperButtons>
+          )}
+          <FailureCallout state={state} />
+          {isManager && <LaterCardDays closing={closing} />}
+          {isDriven && <CardTerminalDay />}
+          <PaperView paper={drawerPaper({ is: 'z', closing }, paperWords(house))} />
+        </>
+      ) : (
+        <FailureCallout state={read.state} />
+      )}
+    </ScrollingPage>
+  )
+}

@@ -1,0 +1,43 @@
+import { useState } from 'react'
+import type { DrawersState } from '#shared/drawers/contract'
+import type { Closing } from '#shared/drawers/report'
+import { markOf, safe } from '#shared/drawers/shift'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { counterText } from '../../../ui/text'
+import { drawerText } from '../../../ui/text/later'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { type Moved, MovedNote } from '../moved-note'
+import { MovementForm } from '../movement-form'
+import { drawerAt } from '../rules/trays'
+
+/** Corrects a closed shift with a movement of the safe, where its takings went. Then it offers the slip. */
+export function Correction(props: { house: DrawersState; closing: Closing; onLeave(): void }) {
+  const { house, closing, onLeave } = props
+  const [moved, setMoved] = useState<Moved>()
+  useOwnKeys({ Escape: onLeave })
+  return (
+    <Card className="grid max-w-120 gap-2 p-4">
+      {moved ? (
+        <MovedNote moved={moved}>
+          <Button size="touch" keys={counterText.keys.escape} onClick={onLeave}>
+            {drawerText.movement.back}
+          </Button>
+        </MovedNote>
+      ) : (
+        <>
+          <p className="text-ink-soft">{drawerText.movement.corrects(closing.z)}</p>
+          <MovementForm
+            house={house}
+            drawer={drawerAt(house, safe)}
+            kinds={['correction-in', 'correction-out']}
+            corrects={markOf(closing.shift)}
+            currency={closing.shift.currency}
+            onLeave={onLeave}
+            onDone={setMoved}
+          />
+        </>
+      )}
+    </Card>
+  )
+}

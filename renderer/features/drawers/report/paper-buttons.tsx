@@ -1,0 +1,52 @@
+import type { ReactNode } from 'react'
+import { newId } from '#shared/base/ids'
+import type { DrawerPaperName } from '#shared/paper/contract'
+import { hasReceiptPrinter } from '#shared/paper/till-printers'
+import { usePaper } from '../../../stores/paper'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { showDocument } from '../../../ui/documents'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { printingText } from '../../../ui/text'
+import { drawerText as text } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { needsHelp } from '../../paper/shown-job'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+
+const numberOf = (paper: DrawerPaperName) => (paper.is === 'slip' ? paper.number : paper.shift.number)
+
+/** Prints a paper of the drawer or opens it as a PDF, and says how its last print went. */
+export function PaperButtons({ paper, children }: { paper: DrawerPaperName; children?: ReactNode }) {
+  const desk = usePaper()
+  const hasPrinter =
+    desk.known &&
+    hasReceiptPrinter({ printer: desk.printer.settings, systemPrinter: desk.printer.systemPrinter })
+  const job = (desk.known ? desk.jobs : []).find(
+    ({ drawerPaper: own }) => own?.is === paper.is && numberOf(own) === numberOf(paper),
+  )
+  const { state, run } = useAction(async (as: 'roll' | 'pdf') => {
+    const step = { operationId: newId(), paper }
+    if (as === 'roll') await terminal.paper.printDrawerPaper(step)
+    else showDocument(await terminal.paper.drawerPdf(step))
+  })
+  useOwnKeys({ 'Alt+P': hasPrinter ? () => void run('roll') : undefined, 'Alt+V': () => void run('pdf') })
+  return (
+    <>
+      <div className="flex flex-wrap items-center gap-1.5 print:hidden">
+        {children}
+        {hasPrinter && (
+          <Button size="touch" keys="Alt+P" onClick={() => void run('roll')}>
+            {text.print}
+          </Button>
+        )}
+        <Button size="touch" keys="Alt+V" onClick={() => void run('pdf')}>
+          {printingText.document}
+        </Button>
+        <p role="status" className={job && needsHelp(job) ? 'pl-2 text-warn' : 'pl-2 text-ink-soft'}>
+          {job && [printingText.title(job), printingText.detail(job)].filter(Boolean).join('. ')}
+        </p>
+      </div>
+      <FailureCallout state={state} />
+    </>
+  )
+}

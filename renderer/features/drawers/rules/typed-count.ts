@@ -1,0 +1,107 @@
+import { typedMinor } from '#shared/base/money'
+import type { ToCount } from '#shared/drawers/contract'
+import { kindOfPiece, piecesOf } from '#shared/drawers/pieces'
+import type { Counted } from '#shared/drawers/shift'
+import { typedCount } from '../../../ui/number-field'
+
+/** A line of the counting form. `name` is its field's. */
+export type Line = { name: string; currency: string } & (
+  | { is: 'piece'; valueMinor: number }
+  | { is: 'sum' }
+  | { is: 'vouchers' }
+  | { is: 'machine'; terminalId: string }
+)
+
+/** What was typed, by the name of its line. */
+export type Typed = Record<string, string>
+
+const mostPieces = 99_999
+
+/** The lines to fill in. Card machines count in the first currency, which is the shift's own. */
+export function linesOf(
+  asked: Pick<ToCount, 'currencies' | 'hasVouchers' | 'cardMachines'>,
+  isSum: boolean,
+): Line[] {
+  const { currencies, hasVouchers, cardMachines } = asked
+  const [own = ''] = currencies
+  const cash = currencies.flatMap((currency): Line[] => {
+    const pieces = isSum ? [] : piecesOf(currency)
+    if (pieces.length === 0) return [{ is: 'sum', name: currency, currency }]
+    return pieces.map(valueMinor => ({
+      is: 'piece',
+      name: `${currency} ${valueMinor}`,
+      currency,
+      valueMinor,
+    }))
+  })
+  return [
+    ...cash,
+    ...(hasVouchers ? [{ is: 'vouchers', name: 'vouchers', currency: own } as const] : []),
+    ...cardMachines.map(
+      (terminalId): Line => ({ is: 'machine', name: `machine ${terminalId}`, currency: own, terminalId }),
+    ),
+  ]
+}
+
+const kindOf = (line: Line) => (line.is === 'piece' ? kindOfPiece(line.valueMinor, line.currency) : undefined)
+
+/** A count begins below the notes that a counter hardly ever sees. */
+export const isRare = (line: Line): boolean => kindOf(line) === 'rare-note'
+
+/** The lines in their order, cut into notes, coins and the rest. */
+export function groupsOf(lines: readonly Line[]) {
+  const groups: { name: 'notes' | 'coins' | 'other'; own: Line[] }[] = []
+  for (const line of lines) {
+    const name = kindOf(line) === undefined ? 'other' : kindOf(line) === 'coin' ? 'coins' : 'notes'
+    const last = groups.at(-1)
+    if (last?.name === name) last.own.push(line)
+    else groups.push({ name, own: [line] })
+  }
+  return groups
+}
+
+const textOf = ({ name }: Line, typed: Typed) => typed[name]?.trim() ?? ''
+
+/** A line's quantity or amount; 0 if it is empty, undefined if it cannot be read. */
+export function figureOf(line: Line, typed: Typed): number | undefined {
+  const text = textOf(line, typed)
+  if (text === '') return 0
+  if (line.is === 'sum') return typedMinor(text, line.currency)
+  if (line.is === 'machine') {
+    // Refunds can make a card machine's total negative.
+    const minor = typedMinor(text.replace(/^-/, ''), line.currency)
+    return minor && text.startsWith('-') ? -minor : minor
+  }
+  const count = typedCount(text)
+  return count !== undefined && count <= mostPieces ? count : undefined
+}
+
+/** The cash that a line stands for. */
+export function cashMinorOf(line: Line, typed: Typed): number {
+  const figure = figureOf(line, typed) ?? 0
+  return line.is === 'piece' ? figure * line.valueMinor : line.is === 'sum' ? figure : 0
+}
+
+/** Whether no cash was typed at all. An empty drawer is counted with a 0. */
+export const isBlank = (lines: readonly Line[], typed: Typed): boolean =>
+  lines.every(line => line.is === 'vouchers' || line.is === 'machine' || textOf(line, typed) === '')
+
+/** The count that the lines make. Vouchers and card machines that were left empty count as not counted. */
+export function countedOf(lines: readonly Line[], typed: Typed): Counted {
+  const counted: Counted = { cash: {} }
+  for (const line of lines) {
+    const { currency } = line
+    const figure = figureOf(line, typed) ?? 0
+    counted.cash[currency] = (counted.cash[currency] ?? 0) + cashMinorOf(line, typed)
+    if (textOf(line, typed) === '') continue
+    if (line.is === 'vouchers') counted.vouchers = figure
+    if (line.is === 'piece' && figure > 0)
+      counted.pieces = [...(counted.pieces ?? []), { currency, valueMinor: line.valueMinor, count: figure }]
+    if (line.is === 'machine')
+      counted.cardMachines = [
+        ...(counted.cardMachines ?? []),
+        { terminalId: line.terminalId, amountMinor: figure },
+      ]
+  }
+  return counted
+}

@@ -1,0 +1,119 @@
+import { useReducer } from 'react'
+import { Link } from 'wouter'
+import type { Activity } from '#shared/drawers/contract'
+import { isReversible, type Movement, movedInto } from '#shared/drawers/movement'
+import { markOf, type Shift } from '#shared/drawers/shift'
+import { useTimeZone } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { Card } from '../../ui/card'
+import { timeOfDay } from '../../ui/dates'
+import { FailureCallout } from '../../ui/failure-callout'
+import { orderPath } from '../../ui/paths'
+import { ReverseButton } from '../../ui/reverse-button'
+import { Table } from '../../ui/table'
+import { format, formatMoney, methodWords } from '../../ui/text'
+import { drawerPaperText, drawerText } from '../../ui/text/later'
+import { Tiles } from '../../ui/tiles'
+import { useNow } from '../../ui/use-now'
+import { useAnswer } from './use-answer'
+
+const text = drawerText.activity
+const readEveryMs = 5_000
+const signed = (minor: number, currency: string, plus = '') =>
+  `${minor < 0 ? '−' : plus}${formatMoney(Math.abs(minor), currency)}`
+
+/** A shift's last sales and its movements. The cash that it holds stays unsaid until it is counted. */
+export function ShiftActivity({
+  shift,
+  moved,
+  mayReverse,
+}: {
+  shift: Shift
+  /** The number of the movement that the page has just recorded. */
+  moved: number | undefined
+  mayReverse: boolean
+}) {
+  const [readings, readAgain] = useReducer((n: number) => n + 1, 0)
+  const timeZone = useTimeZone()
+  const { answer, state } = useAnswer(
+    () => terminal.drawers.activity({ shift: markOf(shift) }),
+    `${useNow(readEveryMs)} ${readings} ${moved}`,
+  )
+  if (!answer) return <FailureCallout state={state} />
+  const { sales, tickets, cardsMinor, lastSales, movements } = answer
+  const time = {
+    id: 'at',
+    title: drawerPaperText.time,
+    className: 'figures whitespace-nowrap',
+    cell: ({ at }: { at: string }) => timeOfDay(at, timeZone),
+  }
+  const amount = {
+    id: 'amount',
+    title: drawerText.movement.amount,
+    align: 'end',
+    className: 'whitespace-nowrap',
+  } as const
+  return (
+    <>
+      <Tiles
+        tiles={[
+          { name: text.sales, value: format.count(sales) },
+          { name: drawerPaperText.tickets, value: format.count(tickets) },
+          { name: text.cards, value: signed(cardsMinor, shift.currency) },
+        ]}
+      />
+      <Card title={text.moved} className="overflow-hidden">
+        <Table<Movement>
+          caption={text.movedAll}
+          rows={movements.toReversed()}
+          rowKey={({ number }) => String(number)}
+          empty={text.noneMoved}
+          columns={[
+            time,
+            { id: 'what', title: drawerPaperText.reason, className: 'wrap-anywhere', cell: whatMoved },
+            { ...amount, cell: row => signed(movedInto(shift.number, row), row.currency, '+') },
+            {
+              id: 'reverse',
+              title: '',
+              align: 'end',
+              cell: row =>
+                mayReverse &&
+                isReversible(row, movements) && (
+                  <ReverseButton day={row.day} number={row.number} onDone={readAgain} />
+                ),
+            },
+          ]}
+        />
+      </Card>
+      <Card title={text.lastSales} className="overflow-hidden">
+        <Table<Activity['lastSales'][number]>
+          caption={text.lastSalesAll}
+          rows={lastSales}
+          rowKey={({ orderId, at }) => `${orderId} ${at}`}
+          empty={text.noSales}
+          columns={[
+            time,
+            {
+              id: 'order',
+              title: text.order,
+              cell: ({ orderId, number }) => (
+                <Link href={orderPath(orderId)} className="text-accent hover:underline">
+                  {number}
+                </Link>
+              ),
+            },
+            {
+              id: 'methods',
+              title: text.method,
+              cell: ({ methods }) => methods.map(method => methodWords[method]).join(', '),
+            },
+            { ...amount, cell: row => signed(row.amountMinor, row.currency) },
+          ]}
+        />
+      </Card>
+    </>
+  )
+}
+
+const whatMoved = ({ kind, reverses, reason }: Movement) =>
+  [reverses && drawerPaperText.reversal, drawerPaperText.movements[kind], reason].filter(Boolean).join(' · ')

@@ -1,0 +1,22 @@
+import type { DrawersState } from '#shared/drawers/contract'
+import { type Drawer, tillOf } from '#shared/drawers/shift'
+import { Tag, type Tone } from '../../ui/chip'
+import { drawerText as text } from '../../ui/text/later'
+import { type Standing, standingOf } from './rules/trays'
+
+const tones: Record<Standing, Tone> = {
+  open: 'ok',
+  paused: 'accent',
+  counting: 'warn',
+  over: 'danger',
+  provisional: 'warn',
+  closed: 'neutral',
+}
+
+/** A drawer's state, or the till that it sells in. */
+export function StandingTag({ drawer, house }: { drawer: Drawer; house: DrawersState }) {
+  const standing = standingOf(drawer, house)
+  const till = standing === 'open' ? tillOf(drawer.shift) : undefined
+  const place = till && (house.here === drawer.number ? text.inThisTill : text.inTill(till))
+  return <Tag tone={tones[standing]}>{place ?? text.standings[standing]}</Tag>
+}

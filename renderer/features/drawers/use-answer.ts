@@ -1,0 +1,28 @@
+import { useEffect, useEffectEvent, useState } from 'react'
+import type { ActionState } from '../../ui/use-action'
+
+/**
+ * Asks the terminal when the component mounts, and again whenever `about` changes. The last answer stays until the
+ * next one is there.
+ */
+export function useAnswer<Answer>(ask: () => Promise<Answer>, about: string) {
+  const [answer, setAnswer] = useState<Answer>()
+  const [state, setState] = useState<ActionState>({ status: 'busy' })
+  const askNow = useEffectEvent(ask)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `about` says when to ask again
+  useEffect(() => {
+    let isCurrent = true
+    askNow().then(
+      given => {
+        if (!isCurrent) return
+        setAnswer(given)
+        setState({ status: 'idle' })
+      },
+      (failure: unknown) => isCurrent && setState({ status: 'failed', failure }),
+    )
+    return () => {
+      isCurrent = false
+    }
+  }, [about])
+  return { answer, setAnswer, state }
+}

@@ -1,0 +1,131 @@
+import { ChevronRight } from 'lucide-react'
+import { Fragment, type ReactNode } from 'react'
+import { instantAt } from '#shared/base/local-time'
+import type { EventField } from '#shared/events/event-details'
+import type { EventChoices } from '#shared/events/make-events'
+import { useTimeZone } from '../../stores/terminal'
+import { Card } from '../../ui/card'
+import { CheckBox } from '../../ui/check-box'
+import { CurrencySelect } from '../../ui/currency-select'
+import { DateTimeField } from '../../ui/date-time-field'
+import { TextField } from '../../ui/field'
+import { SuggestField } from '../../ui/suggest-field'
+import { eventsText, productionText } from '../../ui/text/later'
+import { TextArea } from '../../ui/text-area'
+import type { EventDraft } from './draft'
+import type { Problems } from './problems'
+
+const text = eventsText.details
+
+const inSight: readonly EventField[] = ['name', 'type', 'location', 'start', 'doors']
+
+type Details = EventDraft['details']
+
+export interface SeveralDates {
+  isSeveral: boolean
+  onSeveral(isSeveral: boolean): void
+}
+
+export interface DetailsFieldsProps {
+  details: Details
+  choices: EventChoices
+  problems: Problems
+  /** Places are claimed, so the currency cannot change. */
+  currencyFixed: boolean
+  /** Shown beside the name. */
+  hall?: ReactNode
+  dates: SeveralDates | undefined
+  onDetails(details: Details): void
+}
+
+/** The event's details and times. Rarely changed fields are in a collapsed section. */
+export function DetailsFields(props: DetailsFieldsProps) {
+  const { details, choices, problems, currencyFixed, hall, dates, onDetails } = props
+  const timeZone = useTimeZone()
+  const field = (name: keyof Details) => ({
+    name,
+    label: text[name],
+    value: details[name],
+    error: problems[name],
+    onValue: (value: string) => onDetails({ ...details, [name]: value }),
+  })
+  const ofFirst = dates?.isSeveral ? productionText.firstDoors : undefined
+  const near = instantAt(details.start, timeZone) === undefined ? '' : details.start
+  const time = (name: keyof Details, hint: string) => (
+    <DateTimeField
+      {...field(name)}
+      {...{ timeZone, near }}
+      hint={details[name] === '' ? hint : (ofFirst ?? hint)}
+    />
+  )
+  const controls: Record<EventField, ReactNode> = {
+    name: (
+      <>
+        <div className={hall ? undefined : 'col-span-2'}>
+          <TextField
+            {...field('name')}
+            autoComplete="off"
+            dir="auto"
+            autoFocus={dates && details.name === ''}
+          />
+        </div>
+        {hall}
+      </>
+    ),
+    type: <SuggestField {...field('type')} offers={choices.types} hint={text.typeHint} />,
+    location: <SuggestField {...field('location')} offers={choices.locations} hint={text.locationHint} />,
+    start: (
+      <DateTimeField
+        {...field('start')}
+        timeZone={timeZone}
+        {...(dates?.isSeveral && { disabled: true, hint: productionText.firstStart })}
+      />
+    ),
+    doors: time('doors', ofFirst ?? text.doorsHint),
+    presenter: <TextField {...field('presenter')} autoComplete="off" dir="auto" />,
+    currency: (
+      <div className="grid content-start gap-1">
+        <CurrencySelect
+          label={text.currency}
+          value={details.currency}
+          disabled={currencyFixed}
+          onValue={currency => onDetails({ ...details, currency })}
+        />
+        {currencyFixed && <p className="text-ink-faint text-meta">{text.currencyFixed}</p>}
+      </div>
+    ),
+    salesFrom: time('salesFrom', text.salesFromHint),
+    salesUntil: time('salesUntil', text.salesUntilHint),
+    end: time('end', text.endHint),
+    description: (
+      <div className="col-span-2">
+        <TextArea {...field('description')} />
+      </div>
+    ),
+  }
+  const hidden = (Object.keys(controls) as EventField[]).filter(name => !inSight.includes(name))
+  const control = (name: EventField) => <Fragment key={name}>{controls[name]}</Fragment>
+  return (
+    <Card title={text.title}>
+      <div className="grid grid-cols-2 gap-x-3 gap-y-3 p-4">
+        {inSight.map(control)}
+        {dates && (
+          <div className="-my-2 col-span-2 justify-self-start">
+            <CheckBox label={productionText.several} checked={dates.isSeveral} onChecked={dates.onSeveral} />
+          </div>
+        )}
+      </div>
+      <details
+        className="group border-line border-t"
+        // The section opens if one of its fields has a problem.
+        open={hidden.some(name => problems[name] !== undefined) || undefined}
+      >
+        <summary className="flex h-10 list-none items-center gap-1.5 px-4 text-ink-soft hover:text-ink">
+          <ChevronRight size={14} aria-hidden className="transition-transform group-open:rotate-90" />
+          {text.more}
+        </summary>
+        <div className="grid grid-cols-2 gap-x-3 gap-y-3 px-4 pb-4">{hidden.map(control)}</div>
+      </details>
+    </Card>
+  )
+}

@@ -1,0 +1,156 @@
+import { useEffect, useState } from 'react'
+import type { House } from '#shared/events/contract'
+import type { EventChoices } from '#shared/events/make-events'
+import { countSlots, slotState } from '#shared/selling/occupancy'
+import { showHouse, useHouse } from '../../stores/house'
+import { useTimeZone } from '../../stores/terminal'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { dayAndTime } from '../../ui/dates'
+import { FailureCallout } from '../../ui/failure-callout'
+import { Page } from '../../ui/page'
+import { eventsText, productionText } from '../../ui/text/later'
+import { BackLink } from '../settings/parts/back-link'
+import { SaveBar } from '../settings/parts/save-bar'
+import { draftOf, saysTheSame } from './draft'
+import { EventForm } from './event-form'
+import { HoldersCard } from './holders-card'
+import { MoveLink, NewerPlanCallout } from './move-link'
+import { planIn } from './on-plan'
+import { OverlapQuestion } from './production/overlap-question'
+import { ProductionCard } from './production/production-card'
+import { sharedChanges, stillToCome } from './production/reach'
+import { ReachFields } from './production/reach-fields'
+import { SaleCard } from './sale-card'
+import { hasBuyers, totalsOf } from './totals'
+import { useChoices } from './use-choices'
+import { useSaving } from './use-saving'
+
+const text = eventsText
+
+/** One event, live: its form and its sales. */
+export function EventPage({ eventId }: { eventId: string }) {
+  const house = useHouse()
+  useEffect(() => showHouse(eventId), [eventId])
+  const shown = house.status === 'shown' && house.eventId === eventId ? house.house : undefined
+  const { choices, state, again } = useChoices(JSON.stringify(shown?.event.plan))
+  const timeZone = useTimeZone()
+  const when = shown && dayAndTime(shown.event.start, Date.now(), timeZone)
+  const plan = choices && planIn(choices, shown?.event.plan)
+  const where = plan ? text.plan.name(plan.hallName, plan.layoutName, plan.version) : shown?.event.location
+  return (
+    <Page
+      title={shown?.event.name ?? text.title}
+      // The name is not enough: the same play runs on many evenings.
+      intro={shown ? `${when} · ${where}` : ''}
+      before={<BackLink href="/manage/events" label={text.back} />}
+    >
+      <FailureCallout state={state} />
+      {house.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
+      {shown && choices && <LiveEvent key={eventId} house={shown} choices={choices} reload={again} />}
+    </Page>
+  )
+}
+
+function LiveEvent({ house, choices, reload }: { house: House; choices: EventChoices; reload(): void }) {
+  const timeZone = useTimeZone()
+  const { event } = house
+  const now = draftOf(house, timeZone)
+  const others = stillToCome(event, choices.schedule, Date.now()).filter(one => one.eventId !== event.eventId)
+  const { action, edited, edit, reach, setReach, overlaps, saved } = useSaving(event, others, reload)
+  // The ticket holders stay listed after a new start time is saved: they still have to be told.
+  const [firstStart] = useState(now.details.start)
+  // Without edits, the form follows the live event.
+  const draft = edited?.wanted ?? now
+  const isDirty = edited !== undefined && !saysTheSame(edited.seen, edited.wanted)
+  const isCancelled = event.status === 'cancelled'
+  // After a failure, the event may differ because a part of the changes is saved.
+  const isMeanwhile = isDirty && action.state.status === 'idle' && !saysTheSame(edited.seen, now)
+
+  return (
+    <EventForm
+      {...{ draft, choices }}
+      standing={{
+        start: now.details.start,
+        claimed: claimedOf(house),
+        hasBuyers: hasBuyers(totalsOf(house)),
+      }}
+      notice={!isCancelled && <NewerPlanCallout {...{ event, choices }} />}
+      aboutPlan={!isCancelled && <MoveLink {...{ event, choices }} />}
+      made={new Set(house.ticketTypes.map(({ type }) => type))}
+      onDraft={wanted => edit({ seen: edited?.seen ?? now, wanted })}
+      onSend={() => void action.run(false)}
+      locked={isCancelled}
+      aside={
+        <div className="sticky top-0 grid grid-cols-1 gap-3">
+          {draft.details.start !== firstStart && <HoldersCard eventId={event.eventId} />}
+          <SaleCard house={house} />
+          {others.length > 0 && <ProductionCard {...{ event, others }} onChanged={reload} />}
+        </div>
+      }
+      bar={
+        <SaveBar
+          label={text.bar.label}
+          state={action.state}
+          says={
+            action.busy ? productionText.bar.saving : barSays({ isCancelled, isMeanwhile, isDirty, saved })
+          }
+          above={
+            isDirty && (
+              <>
+                {others.length > 0 && (
+                  <ReachFields
+                    {...{ event, others, reach }}
+                    changes={sharedChanges(edited.seen, edited.wanted)}
+                    onReach={setReach}
+                  />
+                )}
+                {overlaps.length > 0 && (
+                  <OverlapQuestion overlaps={overlaps} onBack={() => edit(edited)}>
+                    <Button size="small" onClick={() => void action.run(true)}>
+                      {productionText.overlap.save}
+                    </Button>
+                  </OverlapQuestion>
+                )}
+              </>
+            )
+          }
+        >
+          <Button disabled={!isDirty || action.busy} onClick={() => edit(undefined)}>
+            {text.bar.discard}
+          </Button>
+          <Button type="submit" kind="primary" disabled={!isDirty} busy={action.busy}>
+            {text.bar.save}
+          </Button>
+        </SaveBar>
+      }
+    />
+  )
+}
+
+/** The form's state, as a sentence. */
+function barSays(form: {
+  isCancelled: boolean
+  isMeanwhile: boolean
+  isDirty: boolean
+  saved: { skipped: number } | undefined
+}): string {
+  const { bar } = text
+  if (form.isCancelled) return bar.cancelled
+  if (form.isMeanwhile) return `${bar.meanwhile} ${bar.theirs}`
+  if (form.isDirty) return bar.dirty
+  if (form.saved?.skipped) return productionText.bar.skipped(form.saved.skipped)
+  return form.saved ? bar.saved : bar.clean
+}
+
+/** The number of claimed places in each area, not counting withdrawn slots. */
+function claimedOf({ areas }: House): Map<string, number> {
+  return new Map(
+    areas.map(({ area, states }) => {
+      const withdrawn = area.kind === 'general-admission' ? (area.withdrawn ?? []) : []
+      const blocked = withdrawn.filter(slot => states[slot] === slotState.blocked).length
+      const claimed = [slotState.held, slotState.reserved, slotState.sold, slotState.blocked]
+      return [area.areaId, claimed.reduce((sum, state) => sum + countSlots(states, state), 0) - blocked]
+    }),
+  )
+}

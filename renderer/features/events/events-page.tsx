@@ -1,0 +1,95 @@
+import { Plus, Search } from 'lucide-react'
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { answersTo } from '#shared/base/folded'
+import { useEvents } from '../../stores/events'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { Chip } from '../../ui/chip'
+import { FailureCallout } from '../../ui/failure-callout'
+import { TextField } from '../../ui/field'
+import { Page } from '../../ui/page'
+import { eventsText } from '../../ui/text/later'
+import { EventTable } from './event-table'
+import { useChoices } from './use-choices'
+import { useEventList, type Which } from './use-event-list'
+
+const text = eventsText
+const kinds: readonly Which[] = ['coming', 'drafts', 'over']
+
+/** Every event of the house. The list of upcoming events is live. */
+export function EventsPage() {
+  const [which, setWhich] = useState<Which>('coming')
+  const [wanted, setWanted] = useState('')
+  const [, navigate] = useLocation()
+  const coming = useEvents(state => state.ids.length)
+  const { events, state, more, showMore } = useEventList(which)
+  const { choices, state: reading } = useChoices(String(coming))
+  const sought = wanted.trim()
+  const rows = events?.filter(({ name, location, type }) => answersTo(sought, `${name} ${location} ${type}`))
+  return (
+    <Page
+      title={text.title}
+      intro={text.intro}
+      actions={
+        <Button
+          kind="primary"
+          icon={<Plus size={16} aria-hidden />}
+          onClick={() => navigate('/manage/events/new')}
+        >
+          {text.newEvent}
+        </Button>
+      }
+    >
+      <div className="flex shrink-0 items-center justify-between gap-3">
+        <fieldset className="flex gap-1.5">
+          <legend className="sr-only">{text.whichLabel}</legend>
+          {kinds.map(kind => (
+            <Chip key={kind} pressed={which === kind} onClick={() => setWhich(kind)}>
+              {text.which[kind]}
+              {kind === 'coming' && <span className="figures opacity-80">{coming}</span>}
+            </Chip>
+          ))}
+        </fieldset>
+        <div className="relative w-64">
+          <Search
+            size={14}
+            aria-hidden
+            className="pointer-events-none absolute top-1/2 left-2.5 z-1 -translate-y-1/2 text-ink-faint"
+          />
+          <TextField
+            label={text.search}
+            labelShown={false}
+            placeholder={text.search}
+            value={wanted}
+            onValue={setWanted}
+            maxLength={120}
+            className="pl-8"
+          />
+        </div>
+      </div>
+      <Card className="min-h-0 overflow-hidden">
+        {rows && (choices || reading.status === 'failed') && (
+          <EventTable
+            events={rows}
+            schedule={choices?.schedule ?? []}
+            empty={sought === '' ? text.none[which] : text.none.found(wanted.trim())}
+            isOver={which === 'over'}
+          />
+        )}
+        {state.status === 'failed' && (
+          <div className="p-4">
+            <FailureCallout state={state} />
+          </div>
+        )}
+        {more && (
+          <div className="p-2">
+            <Button kind="quiet" onClick={showMore} busy={state.status === 'busy'}>
+              {text.more}
+            </Button>
+          </div>
+        )}
+      </Card>
+    </Page>
+  )
+}

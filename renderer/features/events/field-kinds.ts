@@ -1,0 +1,52 @@
+import { instantAt, localAt } from '#shared/base/local-time'
+import { type EventDetails, type EventField, eventDetails, eventFields } from '#shared/events/event-details'
+import { momentProblem } from '../../ui/moment-problem'
+import { eventsText } from '../../ui/text/later'
+import { textProblem } from '../../ui/text-problem'
+
+/** Converts a value to the text of its field, and back. */
+interface FieldKind<Value> {
+  typed: (value: Value, timeZone: string) => string
+  /** Only called with a text that has no `problem`. */
+  read: (typed: string, timeZone: string) => Value
+  problem: (typed: string, timeZone: string) => string | undefined
+}
+
+const words = (shape: Parameters<typeof textProblem>[0]): FieldKind<string> => ({
+  typed: value => value,
+  read: typed => typed,
+  problem: typed => textProblem(shape, typed, eventsText.problems),
+})
+
+const moment: FieldKind<string | null> = {
+  typed: (instant, timeZone) => (instant ? localAt(Date.parse(instant), timeZone) : ''),
+  read(typed, timeZone) {
+    const instant = instantAt(typed, timeZone)
+    return instant === undefined ? null : new Date(instant).toISOString()
+  },
+  problem: momentProblem,
+}
+
+const { shape } = eventDetails
+
+/** The kind of each field of an event. The form is filled, checked and read by this table. */
+export const fieldKinds: { [Field in EventField]: FieldKind<EventDetails[Field]> } = {
+  name: words(shape.name),
+  presenter: words(shape.presenter),
+  type: words(shape.type),
+  location: words(shape.location),
+  description: words(shape.description),
+  start: { ...moment, read: (typed, timeZone) => moment.read(typed, timeZone) ?? '' },
+  end: moment,
+  doors: moment,
+  salesFrom: moment,
+  salesUntil: moment,
+  currency: words(shape.currency),
+}
+
+/** A value for each field of an event. */
+export function byField<Value>(
+  make: <Field extends EventField>(field: Field) => Value,
+): Record<EventField, Value> {
+  return Object.fromEntries(eventFields.map(field => [field, make(field)])) as Record<EventField, Value>
+}

@@ -1,0 +1,87 @@
+import { useState } from 'react'
+import {
+  isSameName,
+  keyOfEntry,
+  type ListChange,
+  type ListName,
+  listEntry,
+  listedNames,
+} from '#shared/events/house-lists'
+import type { UsedEntry } from '#shared/events/lists-contract'
+import { Button } from '../../../ui/button'
+import { TextField } from '../../../ui/field'
+import { eventsText, listsText } from '../../../ui/text/later'
+import { textProblem } from '../../../ui/text-problem'
+import type { ActionState } from '../../../ui/use-action'
+import { type Problems, useChecked } from '../../../ui/use-form'
+import { PriceKindFields } from '../price-kind-fields'
+import { kindDraftOf, kindFrom, kindProblems } from '../price-kinds'
+
+interface EntryFormProps {
+  list: ListName
+  entries: readonly UsedEntry[]
+  /** The entry to change. Without it, the form adds one. */
+  seen?: UsedEntry
+  state: ActionState
+  send(change: ListChange): Promise<boolean>
+  onClose?(): void
+}
+
+/** Adds an entry to a list, or changes one. */
+export function EntryForm({ list, entries, seen, state, send, onClose }: EntryFormProps) {
+  const [draft, setDraft] = useState(() => kindDraftOf(seen))
+  const name = draft.name.trim()
+  const others = entries.filter(entry => !seen || keyOfEntry(entry) !== keyOfEntry(seen))
+  const isPrice = list === 'priceTypes'
+  const findProblems = (): Problems => {
+    if (isPrice) return kindProblems(draft, others)
+    // A name that is changed to another one of the list merges with it.
+    const isTaken = !seen && others.some(other => isSameName(other.name, name))
+    const problem = isTaken
+      ? eventsText.problems.sameName
+      : textProblem(listedNames[list], name, eventsText.problems)
+    return problem ? { kindName: problem } : {}
+  }
+  const { problems, submit } = useChecked(findProblems, async () => {
+    const typed = isPrice ? kindFrom(draft, others) : { name }
+    const wanted = seen?.priceType ? { ...typed, priceType: seen.priceType } : typed
+    if (!(await send(seen ? { kind: 'edit', seen: listEntry.parse(seen), wanted } : { kind: 'add', wanted })))
+      return
+    // The next name may have been begun meanwhile.
+    setDraft(now => (now === draft ? kindDraftOf() : now))
+    onClose?.()
+  })
+  return (
+    <form
+      onSubmit={submit}
+      onKeyDown={({ key }) => key === 'Escape' && onClose?.()}
+      noValidate
+      autoComplete="off"
+      className="flex items-start gap-2"
+    >
+      {isPrice ? (
+        <PriceKindFields {...{ draft, problems }} isRuleFixed={(seen?.events ?? 0) > 0} onDraft={setDraft} />
+      ) : (
+        <div className="grow">
+          <TextField
+            label={listsText.name}
+            name="kindName"
+            value={draft.name}
+            onValue={typed => setDraft({ ...draft, name: typed })}
+            error={problems.kindName}
+            dir="auto"
+            autoFocus
+          />
+        </div>
+      )}
+      <Button type="submit" keys="Enter" busy={state.status === 'busy'} className="mt-5.5">
+        {seen ? listsText.save : eventsText.priceTypes.add}
+      </Button>
+      {onClose && (
+        <Button kind="quiet" keys="Esc" onClick={onClose} className="mt-5.5">
+          {eventsText.priceTypes.cancel}
+        </Button>
+      )}
+    </form>
+  )
+}

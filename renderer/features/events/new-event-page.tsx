@@ -1,0 +1,60 @@
+import { useEffect } from 'react'
+import { Link } from 'wouter'
+import type { EventChoices } from '#shared/events/make-events'
+import { showHouse, useHouse } from '../../stores/house'
+import { useTimeZone } from '../../stores/terminal'
+import { Callout } from '../../ui/banner'
+import { FailureCallout } from '../../ui/failure-callout'
+import { Page } from '../../ui/page'
+import { eventsText, productionText } from '../../ui/text/later'
+import { BackLink } from '../settings/parts/back-link'
+import { copyOf, draftOf } from './draft'
+import { NewEvent } from './new-event'
+import { firstDraft, fittingItsPlan, type LayoutId } from './on-plan'
+import { useChoices } from './use-choices'
+
+const text = eventsText
+
+interface NewEventPageProps {
+  /** The id of an event to copy. */
+  copied?: string | undefined
+  /** The copy gets a pattern of dates, and keeps the distance of the original's other times. */
+  isSeries?: boolean
+  /** The layout to begin with. */
+  layout?: LayoutId
+}
+
+/** The form for a new event. */
+export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageProps) {
+  const { choices, state, again } = useChoices()
+  const timeZone = useTimeZone()
+  const house = useHouse()
+  useEffect(() => showHouse(copied), [copied])
+  const original = house.status === 'shown' && house.eventId === copied ? house.house : undefined
+  const isReady = choices && (copied === undefined || original)
+  const titleOf = isSeries ? productionText.addTitle : text.copyTitle
+  const first = (offered: EventChoices) => {
+    if (!original) return firstDraft(offered, layout)
+    const draft = draftOf(original, timeZone)
+    return fittingItsPlan({ ...copyOf(draft, offered), ...(isSeries && { details: draft.details }) }, offered)
+  }
+  return (
+    <Page
+      title={original ? titleOf(original.event.name) : text.newTitle}
+      before={<BackLink href="/manage/events" label={text.back} />}
+    >
+      <FailureCallout state={state} />
+      {copied !== undefined && house.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
+      {choices && choices.venueId === undefined ? (
+        <Callout tone="warn" title={text.noHouse.title}>
+          {text.noHouse.body}{' '}
+          <Link href="/manage/settings" className="text-accent underline">
+            {text.noHouse.link}
+          </Link>
+        </Callout>
+      ) : (
+        isReady && <NewEvent {...{ choices, original, isSeries }} first={first(choices)} onFailed={again} />
+      )}
+    </Page>
+  )
+}

@@ -1,0 +1,142 @@
+import { useState } from 'react'
+import type { House } from '#shared/events/contract'
+import type { EventChoices } from '#shared/events/make-events'
+import { useTimeZone } from '../../stores/terminal'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { CheckBox } from '../../ui/check-box'
+import { dayKey } from '../../ui/dates'
+import { eventsText, productionText } from '../../ui/text/later'
+import { SaveBar } from '../settings/parts/save-bar'
+import type { EventDraft } from './draft'
+import { EventForm } from './event-form'
+import { isSameLayout, onPublished } from './on-plan'
+import { DatesCard } from './production/dates-card'
+import { OverlapQuestion } from './production/overlap-question'
+import { isDay, type Series } from './production/series'
+import { useCreation, type Wish } from './production/use-creation'
+import { useDates } from './production/use-dates'
+import { totalsOf } from './totals'
+
+const text = eventsText
+const nothingStands = { claimed: new Map<string, number>() }
+const nothingMade = new Set<string>()
+
+interface NewEventProps {
+  choices: EventChoices
+  first: EventDraft
+  original: House | undefined
+  /** The form begins with a pattern of dates. */
+  isSeries: boolean
+  /** Called after a failure: the choices may be out of date. */
+  onFailed(): void
+}
+
+/** The form of a new event, or of several performances of one production. */
+export function NewEvent({ choices, first, original, isSeries, onFailed }: NewEventProps) {
+  const timeZone = useTimeZone()
+  const today = dayKey(Date.now(), timeZone)
+  const [edited, setEdited] = useState(first)
+  const [firstPlan] = useState(first.plan)
+  const [pattern, setPattern] = useState<Series>({ pattern: '', first: today, until: '', dropped: [] })
+  const [isSeveral, setSeveral] = useState(isSeries)
+  const [keepsBlocks, setKeepsBlocks] = useState(true)
+  const { question, dismiss, done, hasSent, ...creation } = useCreation()
+  const series = isSeveral ? pattern : undefined
+  const typed = onPublished(edited, choices)
+  const { schedule } = choices
+  const { drafts, isProduction, ...dates } = useDates({
+    typed,
+    series,
+    schedule,
+    original: original?.event,
+    hasSent,
+  })
+  const draft = drafts[0] ?? typed
+  const blocked = original ? totalsOf(original).blocked : 0
+  const blocksOf = keepsBlocks && blocked > 0 ? original?.event.eventId : undefined
+
+  const send = async (wish: Wish, isAnswered = false) => (await creation.run(wish, isAnswered)) || onFailed()
+  const onSeries = (next: Series) => {
+    dismiss()
+    setPattern(next)
+  }
+  const onSeveral = (isOn: boolean) => {
+    const day = draft.details.start.slice(0, 10)
+    onSeries(isOn && pattern.pattern === '' && isDay(day) ? { ...pattern, first: day } : pattern)
+    setEdited(draft)
+    setSeveral(isOn)
+  }
+  const { plan } = draft
+  const isReplaced = firstPlan && plan && isSameLayout(firstPlan, plan) && firstPlan.version !== plan.version
+  const progress = creation.busy ? productionText.bar.making : productionText.bar.stopped
+  return (
+    <EventForm
+      {...{ draft, choices }}
+      standing={nothingStands}
+      made={nothingMade}
+      onDraft={next => {
+        dismiss()
+        setEdited(next)
+      }}
+      onSend={how => {
+        const status = how === 'draft' ? 'draft' : 'on-sale'
+        void send({ drafts, isProduction, status, original: original?.event, blocksOf })
+      }}
+      dates={{
+        isSeveral,
+        onSeveral,
+        problems: dates.problems,
+        card: problems => series && <DatesCard {...dates} {...{ series, problems, today, onSeries }} />,
+      }}
+      notice={
+        isReplaced && <Callout tone="warn" title={text.plan.replaced(firstPlan.version, plan.version)} />
+      }
+      aboutPlan={
+        blocked > 0 && (
+          <CheckBox label={text.plan.keepBlocks(blocked)} checked={keepsBlocks} onChecked={setKeepsBlocks} />
+        )
+      }
+      bar={
+        <SaveBar
+          label={text.bar.label}
+          says={
+            done?.made
+              ? progress(done.made, done.of)
+              : series
+                ? productionText.dates.count(drafts.length)
+                : ''
+          }
+          state={creation.state}
+          above={
+            question && (
+              <OverlapQuestion overlaps={question.overlaps} onBack={dismiss}>
+                {series && (
+                  <Button
+                    size="small"
+                    onClick={() => {
+                      const dropped = question.overlaps.flatMap(({ own }) => own.local ?? [])
+                      onSeries({ ...series, dropped: [...series.dropped, ...dropped] })
+                    }}
+                  >
+                    {productionText.overlap.drop(question.overlaps.length)}
+                  </Button>
+                )}
+                <Button size="small" onClick={() => void send({ ...question.wish, blocksOf }, true)}>
+                  {productionText.overlap.create}
+                </Button>
+              </OverlapQuestion>
+            )
+          }
+        >
+          <Button type="submit" value="draft" busy={creation.busy}>
+            {text.bar.saveDraft}
+          </Button>
+          <Button type="submit" value="on-sale" kind="primary" busy={creation.busy}>
+            {text.bar.create}
+          </Button>
+        </SaveBar>
+      }
+    />
+  )
+}

@@ -1,0 +1,51 @@
+import { type PriceKind, price } from '#shared/events/event'
+import { freeId, slugOf } from '#shared/events/event-details'
+import { isSameName, keyOfEntry, type ListEntry } from '#shared/events/house-lists'
+import { newIdFor } from '#shared/halls/ids'
+import { typedCount } from '../../ui/number-field'
+import { eventsText } from '../../ui/text/later'
+import { textProblem } from '../../ui/text-problem'
+import type { Problems } from './problems'
+
+const text = eventsText.priceTypes
+/** So many price types have a key at the counter. */
+const keys = 8
+
+/** A price type as it is typed. */
+export interface KindDraft {
+  name: string
+  rule: 'each' | 'party' | 'fromCount'
+  count: string
+}
+
+export const kindDraftOf = ({ name, party, fromCount }: ListEntry = { name: '' }): KindDraft => ({
+  name,
+  rule: party ? 'party' : fromCount ? 'fromCount' : 'each',
+  count: String(party ?? fromCount ?? ''),
+})
+
+export function kindProblems({ name, rule, count }: KindDraft, others: readonly ListEntry[]): Problems {
+  const isTaken = others.some(other => isSameName(other.name, name))
+  const ofName = textProblem(price.shape.name, name.trim(), eventsText.problems)
+  const number = rule === 'each' ? undefined : price.shape[rule].unwrap()
+  const isWrong = number && !number.safeParse(typedCount(count)).success
+  return {
+    ...((ofName || isTaken) && { kindName: ofName ?? eventsText.problems.sameName }),
+    ...(isWrong && { kindCount: text.range(number.minValue ?? 0, number.maxValue ?? 0) }),
+  }
+}
+
+/** A new price type, from a draft without problems. Two managers who type the same name get the same id. */
+export function kindFrom({ name, rule, count }: KindDraft, others: readonly ListEntry[]): PriceKind {
+  const taken = others.map(keyOfEntry)
+  const priceType = freeId(slugOf(name) || newIdFor(name), taken)
+  return { priceType, name: name.trim(), ...(rule !== 'each' && { [rule]: typedCount(count) }) }
+}
+
+/** The key of the price type at this position of the house's list. */
+export const keyAt = (position: number): string | undefined =>
+  position < keys ? `F${position + 1}` : undefined
+
+/** What a price of this type is for, unless it is for any one ticket. */
+export const ruleOf = ({ party, fromCount }: ListEntry): string | undefined =>
+  party ? text.party(party) : fromCount ? text.fromCount(fromCount) : undefined

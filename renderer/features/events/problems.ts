@@ -1,0 +1,102 @@
+import { instantAt } from '#shared/base/local-time'
+import { typedMinor, typedPrice } from '#shared/base/money'
+import { pricesAtMost } from '#shared/events/event'
+import { eventFields } from '#shared/events/event-details'
+import { isSameName } from '#shared/events/house-lists'
+import { newStandingArea, newTicketType } from '#shared/events/make-events'
+import { typedCount } from '../../ui/number-field'
+import { eventsText } from '../../ui/text/later'
+import { textProblem } from '../../ui/text-problem'
+import type { EventDraft, TicketDraft } from './draft'
+import { daysOf } from './draft'
+import { fieldKinds } from './field-kinds'
+
+/** What is wrong with an event's form, by the name of the field. */
+export type Problems = Partial<Record<string, string>>
+
+/** Limits from the saved event: a past start may stay, and an area cannot have fewer places than are claimed. */
+export interface Standing {
+  start?: string
+  claimed: ReadonlyMap<string, number>
+  /** A place is sold, reserved or held. */
+  hasBuyers?: boolean
+}
+
+const text = eventsText.problems
+const { shape: area } = newStandingArea
+const { shape: type } = newTicketType
+
+export function draftProblems(
+  draft: EventDraft,
+  { nowMs, timeZone, standing }: { nowMs: number; timeZone: string; standing: Standing },
+): Problems {
+  const problems: Problems = {}
+  const { details, areas, tickets } = draft
+  const say = (field: string, sentence: string | undefined) => {
+    if (sentence) problems[field] ??= sentence
+  }
+  for (const field of eventFields) say(field, fieldKinds[field].problem(details[field], timeZone))
+
+  const at = (local: string) => instantAt(local, timeZone)
+  const start = at(details.start)
+  const [doors, from, until] = [at(details.doors), at(details.salesFrom), at(details.salesUntil)]
+  if (start === undefined) say('start', text.start)
+  else if (start <= nowMs && details.start !== standing.start) say('start', text.past)
+  if (start !== undefined && doors !== undefined && doors > start) say('doors', text.doors)
+  if (start !== undefined && (at(details.end) ?? Infinity) <= start) say('end', text.end)
+  const days = daysOf(details, timeZone)
+  if (tickets.some(({ validOn }) => validOn?.some(day => !days.includes(day)))) say('end', text.passDays)
+  if (from !== undefined && until !== undefined && until <= from) say('salesUntil', text.window)
+
+  for (const [n, { areaId, kind, name, capacity }] of areas.entries()) {
+    if (kind === 'seated') continue
+    const places = typedCount(capacity)
+    const claimed = standing.claimed.get(areaId) ?? 0
+    say(`area.${n}.name`, textProblem(area.name, name, text) ?? namedBefore(areas, n))
+    if (places === undefined || !area.capacity.safeParse(places).success)
+      say(`area.${n}.capacity`, text.capacity)
+    else if (places < claimed) say(`area.${n}.capacity`, text.claimed(claimed))
+  }
+  if (areas.length === 0 && !draft.plan) say('areas', text.areas)
+
+  for (const [n, ticket] of tickets.entries()) {
+    say(`ticket.${n}.name`, textProblem(type.name, ticket.name, text) ?? namedBefore(tickets, n))
+    say(`ticket.${n}.note`, textProblem(type.note, ticket.note, text))
+    if (!ticket.sells || (ticket.sells.by === 'zones' && ticket.sells.zones.length === 0))
+      say(`ticket.${n}.sells`, text.sells)
+    const limit = ticket.limit.trim()
+    if (limit !== '' && !type.perOrder.safeParse(typedCount(limit)).success)
+      say(`ticket.${n}.limit`, text.limit)
+    priceProblems(problems, n, ticket, draft)
+  }
+  return problems
+}
+
+function priceProblems(
+  problems: Problems,
+  n: number,
+  ticket: TicketDraft,
+  { columns, details }: EventDraft,
+): void {
+  let offered = 0
+  for (const { priceType } of columns) {
+    const typed = ticket.prices[priceType]?.trim() ?? ''
+    if (typed === '') continue
+    offered++
+    if (typed.startsWith('-') || typed.startsWith('−'))
+      problems[`ticket.${n}.price.${priceType}`] = text.negative
+    else if (typedMinor(typed, details.currency) === undefined)
+      problems[`ticket.${n}.price.${priceType}`] = text.amount(details.currency)
+    else if (typedPrice(typed, details.currency) === undefined)
+      problems[`ticket.${n}.price.${priceType}`] = text.tooDear
+  }
+  const first = columns[0]
+  if (offered === 0 && first) problems[`ticket.${n}.price.${first.priceType}`] = text.price
+  if (offered > pricesAtMost && first)
+    problems[`ticket.${n}.price.${first.priceType}`] = text.prices(pricesAtMost)
+}
+
+/** Rejects a duplicate name, since a cashier could not tell the two apart. */
+function namedBefore(all: readonly { name: string }[], n: number): string | undefined {
+  return all.slice(0, n).some(one => isSameName(one.name, all[n]?.name ?? '')) ? text.sameName : undefined
+}

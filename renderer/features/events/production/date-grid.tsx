@@ -1,0 +1,104 @@
+import { daysAfter, weekdayOf } from '#shared/events/date-pattern'
+import { classes } from '../../../ui/classes'
+import { shortDay } from '../../../ui/dates'
+import { format } from '../../../ui/text'
+import { moveAmongButtons } from './arrow-keys'
+import { groupedBy } from './grouped'
+import { weekdayNames } from './write-pattern'
+
+/** A date that can be chosen. `local` is on the venue's clock. */
+export interface GridDate {
+  key: string
+  local: string
+  isChosen: boolean
+  /** Why it cannot be changed. */
+  fixed?: string | undefined
+  /** What is wrong with it. */
+  warning?: string | undefined
+}
+
+interface DateGridProps {
+  label: string
+  dates: readonly GridDate[]
+  onChosen(keys: string[], isChosen: boolean): void
+}
+
+/** Dates as a calendar, a row for each week that has one. A weekday's name chooses all of its dates, or none. */
+export function DateGrid({ label, dates, onChosen }: DateGridProps) {
+  const weeks = groupedBy(dates, ({ local }) => daysAfter(local.slice(0, 10), -weekdayOf(local)))
+  const on = (day: number, among: readonly GridDate[]) =>
+    among.filter(({ local }) => weekdayOf(local) === day)
+  const open = dates.filter(date => !date.fixed)
+  const toggle = (some: readonly GridDate[]) =>
+    onChosen(
+      some.map(({ key }) => key),
+      !some.every(date => date.isChosen),
+    )
+  return (
+    <fieldset onKeyDown={moveAmongButtons} className="grid min-w-0 grid-cols-7 gap-1">
+      <legend className="sr-only">{label}</legend>
+      {weekdayNames.map((name, day) => (
+        <button
+          key={name}
+          type="button"
+          tabIndex={-1}
+          disabled={on(day, open).length === 0}
+          onClick={() => toggle(on(day, open))}
+          className="h-6 rounded-key font-[550] text-ink-soft text-meta enabled:hover:bg-hover"
+        >
+          {name}
+        </button>
+      ))}
+      {[...weeks].flatMap(([monday, ofWeek]) =>
+        weekdayNames.map((name, day) => (
+          <div key={`${monday} ${name}`} className="grid content-start gap-0.5 border-line border-t pt-1">
+            {on(day, ofWeek).map(date => (
+              <DateButton
+                key={date.key}
+                date={date}
+                isFirst={date === open[0]}
+                onClick={() => toggle([date])}
+              />
+            ))}
+          </div>
+        )),
+      )}
+    </fieldset>
+  )
+}
+
+function DateButton({ date, isFirst, onClick }: { date: GridDate; isFirst: boolean; onClick(): void }) {
+  const { local, isChosen, fixed, warning } = date
+  const [day, time] = [local.slice(0, 10), local.slice(11)]
+  const look = fixed
+    ? 'border-line bg-sunken text-ink-soft'
+    : !isChosen
+      ? 'border-line-strong border-dashed text-ink-faint line-through hover:bg-hover'
+      : warning
+        ? 'border-warn-line bg-warn-soft text-warn'
+        : 'border-transparent bg-accent-soft text-accent hover:border-accent-fill'
+  return (
+    <button
+      type="button"
+      aria-label={`${shortDay(day, 'UTC')} ${time}`}
+      aria-pressed={isChosen}
+      title={fixed ?? warning}
+      disabled={fixed !== undefined}
+      tabIndex={isFirst ? 0 : -1}
+      onClick={onClick}
+      className={classes(
+        'figures flex min-h-6 flex-wrap items-center justify-center gap-x-1 rounded-key border text-meta',
+        look,
+      )}
+    >
+      <span>{format.date(day, 'UTC', { day: 'numeric', month: 'short' })}</span>
+      <span className="font-[550]">{time}</span>
+    </button>
+  )
+}
+
+/** `keys` with some added or taken out. */
+export const withKeys = (keys: readonly string[], some: readonly string[], isIn: boolean): string[] => [
+  ...keys.filter(key => !some.includes(key)),
+  ...(isIn ? some : []),
+]

@@ -1,0 +1,105 @@
+import type { KeyboardEvent } from 'react'
+import { readPattern } from '#shared/events/read-pattern'
+import { Card } from '../../../ui/card'
+import { dayAndYear, weekday } from '../../../ui/dates'
+import { TextField } from '../../../ui/field'
+import { typedCount } from '../../../ui/number-field'
+import { productionText } from '../../../ui/text/later'
+import { TypedDay } from '../../../ui/typed-day'
+import { readTyped } from '../../../ui/typed-moment'
+import type { Problems } from '../problems'
+import { DateGrid, type GridDate, withKeys } from './date-grid'
+import { isDay, type Series } from './series'
+import { WeekPicker } from './week-picker'
+import { writePattern } from './write-pattern'
+
+const text = productionText.dates
+
+interface DatesCardProps {
+  series: Series
+  dates: readonly GridDate[]
+  problems: Problems
+  /** On the venue's clock. */
+  today: string
+  /** How many performances the production has already. */
+  earlier: number
+  onSeries(series: Series): void
+}
+
+/** The pattern of a production's dates, typed or clicked, and the dates that it makes. */
+export function DatesCard({ series, dates, problems, today, earlier, onSeries }: DatesCardProps) {
+  const pattern = readPattern(series.pattern)
+  const isRead = !('problem' in pattern)
+  const set = (part: Partial<Series>) => onSeries({ ...series, ...part })
+  const day = (name: 'first' | 'until', after: string) => {
+    const value = series[name]
+    return {
+      name,
+      value,
+      label: text[name],
+      error: problems[name],
+      least: after,
+      day: isDay(value) ? value : '',
+      written: isDay(value) ? `${weekday(value, 'UTC')} ${dayAndYear(value, 'UTC')}` : value,
+      read: (typed: string) =>
+        typedCount(typed) === undefined ? readTyped(typed, after)?.slice(0, 10) : undefined,
+      onValue: (typed: string) => set({ [name]: typed }),
+    }
+  }
+  const chosen = dates.filter(date => date.isChosen && !date.fixed)
+  const overlapping = chosen.filter(date => date.warning).length
+  return (
+    <Card
+      title={text.title}
+      aside={
+        <p role="status" className="text-label">
+          {text.count(chosen.length)}
+        </p>
+      }
+    >
+      <fieldset onKeyDown={keepEnter} className="grid min-w-0 grid-cols-1 gap-3 p-4">
+        <TextField
+          label={text.pattern}
+          name="pattern"
+          value={series.pattern}
+          onValue={typed => set({ pattern: typed })}
+          error={problems.pattern}
+          hint={isRead ? text.example : productionText.problems[pattern.problem](pattern.text)}
+          maxLength={1_000}
+          spellCheck={false}
+          autoFocus
+        />
+        <div className="grid grid-cols-2 gap-3">
+          <TypedDay {...day('first', today)} />
+          <TypedDay {...day('until', isDay(series.first) ? series.first : today)} hint={text.untilHint} />
+        </div>
+        <WeekPicker
+          pattern={isRead ? pattern : undefined}
+          onPattern={next => set({ pattern: writePattern(next) })}
+        />
+        {dates.length > 0 && (
+          <>
+            <DateGrid
+              label={text.grid}
+              dates={dates}
+              onChosen={(keys, isChosen) => set({ dropped: withKeys(series.dropped, keys, !isChosen) })}
+            />
+            <p className="text-ink-faint text-meta">{text.gridHint}</p>
+          </>
+        )}
+        {overlapping > 0 && <p className="text-warn">{text.overlapping(overlapping)}</p>}
+        {earlier > 0 && <p className="text-ink-soft">{text.joins(earlier)}</p>}
+      </fieldset>
+    </Card>
+  )
+}
+
+/** Enter after a pattern must not create forty dates that nobody has looked at. It goes on to the next field. */
+function keepEnter(event: KeyboardEvent<HTMLElement>): void {
+  if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return
+  event.preventDefault()
+  const fields = [...event.currentTarget.querySelectorAll<HTMLInputElement>('input[name]')]
+  const next = fields.includes(event.target) ? fields[fields.indexOf(event.target) + 1] : undefined
+  next?.focus()
+  next?.select()
+}

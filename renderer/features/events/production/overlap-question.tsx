@@ -1,0 +1,46 @@
+import type { ReactNode } from 'react'
+import { usualHours } from '#shared/events/schedule'
+import { useTimeZone } from '../../../stores/terminal'
+import { Callout } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { shortDay, timeOfDay } from '../../../ui/dates'
+import { productionText } from '../../../ui/text/later'
+import type { Named } from './placing'
+
+const text = productionText.overlap
+const shownAtMost = 3
+
+export type Overlap = Record<'own' | 'other', Named>
+
+export const whenOf = ({ start }: { start: string }, timeZone: string): string =>
+  `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`
+
+interface OverlapQuestionProps {
+  overlaps: readonly Overlap[]
+  /** The buttons that go on. */
+  children: ReactNode
+  onBack(): void
+}
+
+/** Asks about performances that need one hall at the same time. A second Enter goes back, and saves nothing. */
+export function OverlapQuestion({ overlaps, children, onBack }: OverlapQuestionProps) {
+  const timeZone = useTimeZone()
+  return (
+    <Callout tone="warn" title={text.title(overlaps.length)}>
+      <ul>
+        {overlaps.slice(0, shownAtMost).map(({ own, other }) => (
+          <li key={own.start} className="truncate">
+            {text.line(whenOf(own, timeZone), other.name, other.location, whenOf(other, timeZone))}
+          </li>
+        ))}
+      </ul>
+      <p className="text-meta">{text.rule(usualHours)}</p>
+      <div className="flex flex-wrap gap-2 pt-2">
+        <Button size="small" autoFocus onClick={onBack}>
+          {text.back}
+        </Button>
+        {children}
+      </div>
+    </Callout>
+  )
+}

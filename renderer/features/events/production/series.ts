@@ -1,0 +1,71 @@
+import { isSkipped, localAt } from '#shared/base/local-time'
+import { datesOf } from '#shared/events/date-pattern'
+import { readPattern } from '#shared/events/read-pattern'
+import { performancesAtMost } from '#shared/events/schedule'
+import { typedCount } from '../../../ui/number-field'
+import { commonText } from '../../../ui/text'
+import { productionText } from '../../../ui/text/later'
+import type { EventDraft } from '../draft'
+import type { Problems } from '../problems'
+
+const text = productionText.problems
+
+/** Several dates, as they are typed. */
+export interface Series {
+  pattern: string
+  /** A day, such as `2027-01-05`. */
+  first: string
+  /** The last day, or the number of dates. */
+  until: string
+  /** The dates that were taken out one by one. */
+  dropped: string[]
+}
+
+export const isDay = (typed: string): boolean => /^\d{4}-\d\d-\d\d$/.test(typed)
+
+/** The dates of a series on the venue's clock, the dropped ones included, or why it has none. Past times are left out. */
+export function datesIn(
+  series: Series,
+  nowMs: number,
+  timeZone: string,
+): { dates: string[]; problems: Problems } {
+  const { first, until } = series
+  const pattern = readPattern(series.pattern)
+  const count = typedCount(until)
+  const problems: Problems = {
+    ...(series.pattern.trim() === '' && { pattern: text.noPattern }),
+    ...('problem' in pattern && { pattern: text[pattern.problem](pattern.text) }),
+    ...(!isDay(first) && { first: commonText.noDate }),
+    ...(!count && !(isDay(until) && (!isDay(first) || until >= first)) && { until: text.until }),
+  }
+  if ('problem' in pattern || Object.keys(problems).length > 0) return { dates: [], problems }
+  const now = localAt(nowMs, timeZone)
+  const dates: string[] = []
+  for (const date of datesOf(pattern, first > now ? first : now.slice(0, 10))) {
+    if (count ? dates.length === count : date.slice(0, 10) > until) break
+    if (dates.length === performancesAtMost)
+      return { dates: [], problems: { until: text.tooMany(performancesAtMost) } }
+    if (date > now && !isSkipped(date, timeZone)) dates.push(date)
+  }
+  return { dates, problems: dates.length === 0 ? { pattern: text.noDates } : {} }
+}
+
+/**
+ * The draft with another start. Its other times keep their distance on the venue's clock, so a sale that opens at ten
+ * does so after a change of clocks too.
+ */
+export function startingAt(draft: EventDraft, start: string): EventDraft {
+  const { details } = draft
+  const laterMs = onClock(start) - onClock(details.start)
+  const moved = (local: string) => {
+    const at = onClock(local) + laterMs
+    return Number.isNaN(at) ? local : new Date(at).toISOString().slice(0, 16)
+  }
+  const [end, doors] = [moved(details.end), moved(details.doors)]
+  const [salesFrom, salesUntil] = [moved(details.salesFrom), moved(details.salesUntil)]
+  return { ...draft, details: { ...details, start, end, doors, salesFrom, salesUntil } }
+}
+
+/** A local time as milliseconds on a clock that never changes; NaN for any other text. */
+const onClock = (local: string) =>
+  /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(local) ? Date.parse(`${local}Z`) : Number.NaN

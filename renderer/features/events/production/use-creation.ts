@@ -1,0 +1,92 @@
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { newId } from '#shared/base/ids'
+import type { Event } from '#shared/events/event'
+import { slugOf } from '#shared/events/event-details'
+import type { Scheduled } from '#shared/events/make-events'
+import { overlapsOf } from '#shared/events/schedule'
+import { useTimeZone } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { useAction } from '../../../ui/use-action'
+import type { EventDraft } from '../draft'
+import { makeEvent } from '../steps'
+import type { Overlap } from './overlap-question'
+import { bookingOf, hasStart, type Kin, kinOf } from './placing'
+
+/** What a new event's form asks for: a draft for each date. */
+export interface Wish {
+  drafts: EventDraft[]
+  /** They are performances of a production. Otherwise there is one draft. */
+  isProduction: boolean
+  status: 'draft' | 'on-sale'
+  original: Event | undefined
+  blocksOf: string | undefined
+}
+
+/** Creates an event, or the performances of a production. After a failure, the next try does the rest. */
+export function useCreation() {
+  const timeZone = useTimeZone()
+  const [, navigate] = useLocation()
+  /** Kept from try to try: the ids, and for each start the draft that an earlier try may have saved. */
+  const [tried] = useState(() => ({ operationId: newId(), id: '', drafts: new Map<string, EventDraft>() }))
+  const [done, setDone] = useState<{ made: number; of: number }>()
+  const [question, setQuestion] = useState<{ overlaps: Overlap[]; wish: Wish }>()
+
+  const overlapsIn = (wish: Wish, schedule: readonly Scheduled[], kin: Kin) => {
+    const wanted = wish.drafts.flatMap(draft => bookingOf(draft, timeZone))
+    const fresh = wish.isProduction ? wanted.filter(one => !hasStart(kin, one)) : wanted
+    return overlapsOf(
+      fresh,
+      schedule.filter(({ eventId }) => eventId !== tried.id),
+    )
+  }
+  const make = async (key: string, sent: EventDraft, step: Parameters<typeof makeEvent>[1]) => {
+    const first = tried.drafts.get(key) ?? sent
+    tried.drafts.set(key, first)
+    const eventId = await makeEvent(terminal.events, step, { first, sent }, timeZone)
+    tried.drafts.set(key, sent)
+    return eventId
+  }
+  const makePerformances = async ({ drafts, status, blocksOf }: Wish, kin: Kin) => {
+    const productionId = kin.productionId ?? tried.id
+    await terminal.events.joinProduction({ productionId, eventIds: kin.loners })
+    const eventIds: string[] = []
+    for (const draft of drafts) {
+      setDone({ made: eventIds.length, of: drafts.length })
+      eventIds.push(await make(draft.details.start, draft, { productionId, status, blocksOf }))
+    }
+    return eventIds[0]
+  }
+
+  const action = useAction(async (wish: Wish, isAnswered: boolean) => {
+    const {
+      drafts: [first],
+      status,
+      blocksOf,
+    } = wish
+    if (!first) return
+    setQuestion(undefined)
+    const { schedule } = await terminal.events.choices()
+    const kin = kinOf(first, schedule, wish.original)
+    const overlaps = isAnswered ? [] : overlapsIn(wish, schedule, kin)
+    if (overlaps.length > 0) return setQuestion({ overlaps, wish })
+    tried.id ||= readableId(first.details.name)
+    const eventId = wish.isProduction
+      ? await makePerformances(wish, kin)
+      : await make('', first, { operationId: tried.operationId, eventId: tried.id, status, blocksOf })
+    navigate(`/manage/events/${eventId}`)
+  })
+  return {
+    ...action,
+    done,
+    question,
+    dismiss: () => setQuestion(undefined),
+    /** Whether this form has sent a performance with this start. */
+    hasSent: (start: string) => tried.drafts.has(start),
+  }
+}
+
+/** A unique id that is readable in the keyspace and in addresses. */
+function readableId(name: string): string {
+  return `${slugOf(name).slice(0, 24).replace(/-+$/, '') || 'event'}-${newId().slice(-6)}`
+}

@@ -1,0 +1,59 @@
+import { useMemo } from 'react'
+import type { Event } from '#shared/events/event'
+import { isSameName } from '#shared/events/house-lists'
+import type { Scheduled } from '#shared/events/make-events'
+import { overlapsOf } from '#shared/events/schedule'
+import { useTimeZone } from '../../../stores/terminal'
+import { productionText } from '../../../ui/text/later'
+import type { EventDraft } from '../draft'
+import type { Problems } from '../problems'
+import type { GridDate } from './date-grid'
+import { bookingOf, hasStart, kinOf } from './placing'
+import { datesIn, type Series, startingAt } from './series'
+
+const text = productionText
+
+interface DatesOptions {
+  typed: EventDraft
+  /** Undefined for one date. */
+  series: Series | undefined
+  schedule: readonly Scheduled[]
+  original: Event | undefined
+  /** A date that this form has sent is sent again, since its answer may have been lost. */
+  hasSent(start: string): boolean
+}
+
+/** What a new event's form creates: a draft for each date that is chosen, and that its production does not have yet. */
+export function useDates({ typed, series, schedule, original, hasSent }: DatesOptions) {
+  const timeZone = useTimeZone()
+  const made = useMemo(() => series && datesIn(series, Date.now(), timeZone), [series, timeZone])
+  const kin = kinOf(typed, schedule, original)
+  const isProduction =
+    series !== undefined ||
+    (original?.productionId !== undefined && isSameName(original.name, typed.details.name))
+  // The days of a pass belong to one date.
+  const anyDay = { ...typed, tickets: typed.tickets.map(ticket => ({ ...ticket, validOn: undefined })) }
+  const all = (made ? made.dates.map(date => startingAt(anyDay, date)) : [typed]).map(draft => {
+    const local = draft.details.start
+    const bookings = bookingOf(draft, timeZone)
+    const isThere = isProduction && !hasSent(local) && bookings.some(booking => hasStart(kin, booking))
+    return { draft, local, bookings, isThere, isChosen: isThere || !series?.dropped.includes(local) }
+  })
+  const wanted = all.filter(date => date.isChosen && !date.isThere)
+  const fresh = wanted.flatMap(date => date.bookings).filter(booking => !hasStart(kin, booking))
+  const others = new Map(overlapsOf(fresh, schedule).map(({ own, other }) => [own.local, other.name]))
+  const dates = all.map(({ local, isThere, isChosen }): GridDate => {
+    const other = others.get(local)
+    const warning = other === undefined ? undefined : text.dates.overlaps(other)
+    return { key: local, local, isChosen, warning, fixed: isThere ? text.dates.exists : undefined }
+  })
+  const none = made ? { pattern: text.problems.noneNew } : { start: text.dates.exists }
+  const problems: Problems = { ...(wanted.length === 0 && none), ...made?.problems }
+  return {
+    drafts: wanted.map(date => date.draft),
+    dates,
+    problems,
+    isProduction,
+    earlier: kin.performances.length,
+  }
+}

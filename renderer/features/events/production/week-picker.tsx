@@ -1,0 +1,73 @@
+import { useState } from 'react'
+import type { DatePattern } from '#shared/events/date-pattern'
+import { Chip } from '../../../ui/chip'
+import { controlLook } from '../../../ui/field'
+import { productionText } from '../../../ui/text/later'
+import { readTyped } from '../../../ui/typed-moment'
+import { moveAmongButtons } from './arrow-keys'
+import { weekdayNames } from './write-pattern'
+
+const text = productionText.dates
+const usualTime = '19:30'
+
+interface WeekPickerProps {
+  /** Undefined while the typed pattern cannot be read. */
+  pattern: DatePattern | undefined
+  onPattern(pattern: DatePattern): void
+}
+
+/** The pattern's week for clicking: a row of weekdays for each time, and one for a further time. */
+export function WeekPicker({ pattern, onPattern }: WeekPickerProps) {
+  const times = [...new Set(pattern?.week.flat())].sort()
+  const [typed, setTyped] = useState<string>()
+  const further = typed ?? (times.length === 0 ? usualTime : '')
+  const furtherTime = /\d/.test(further)
+    ? readTyped(further.replace('.', ':'), '2000-01-01')?.slice(11)
+    : undefined
+  const days = (time: string | undefined) =>
+    weekdayNames.map((name, day) => {
+      const own = pattern?.week[day] ?? []
+      const isOn = time !== undefined && own.includes(time)
+      const toggle = () => {
+        if (!pattern || !time) return
+        setTyped(undefined)
+        const next = isOn ? own.filter(other => other !== time) : [...own, time].sort()
+        onPattern({ ...pattern, week: pattern.week.with(day, next) })
+      }
+      return (
+        <Chip
+          key={name}
+          pressed={isOn}
+          disabled={!pattern || !time}
+          tabIndex={day === 0 ? 0 : -1}
+          onClick={toggle}
+          className="w-12 justify-center disabled:opacity-50"
+        >
+          {name}
+        </Chip>
+      )
+    })
+  return (
+    <div className="grid gap-1.5">
+      {times.map(time => (
+        <fieldset key={time} onKeyDown={moveAmongButtons} className="flex items-center gap-1.5">
+          <legend className="figures float-left w-20 px-2.5 text-label">{time}</legend>
+          {days(time)}
+        </fieldset>
+      ))}
+      <fieldset onKeyDown={moveAmongButtons} className="flex items-center gap-1.5">
+        <legend className="sr-only">{text.further}</legend>
+        <span className="w-20">
+          <input
+            aria-label={text.time}
+            placeholder={text.time}
+            value={further}
+            onChange={({ target }) => setTyped(target.value)}
+            className={`${controlLook} figures h-7`}
+          />
+        </span>
+        {days(furtherTime)}
+      </fieldset>
+    </div>
+  )
+}

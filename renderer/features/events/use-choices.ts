@@ -1,0 +1,10 @@
+import { useTerminal } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { useRead } from '../../ui/use-latest'
+
+/** The choices for an event of this house. They are read again when a setting or `version` changes. */
+export function useChoices(version = '') {
+  const settingsAt = useTerminal(state => state.status?.welcomeRevision)
+  const { state, answer: choices, run } = useRead(() => terminal.events.choices(), `${settingsAt} ${version}`)
+  return { choices, state, again: () => void run() }
+}

@@ -1,0 +1,51 @@
+import { type PointerEvent, useState } from 'react'
+import type { Point } from '#shared/halls/edits/geometry'
+import { type Size, toPlan } from '../../../../seat-map/camera'
+import type { MapView } from '../../../../seat-map/map-view'
+import { SeatTip } from '../../../../seat-map/seat-tip'
+import type { DrawnPlan } from './drawn-plan'
+import { wordsOf } from './seat-words'
+
+/** The pointer picks the nearest seat within this distance: in pitches, or in pixels when seats are small. */
+const reach = { pitches: 0.62, pixels: 3 }
+
+/** The seat under a point of the plan. */
+export function seatUnder({ plan, grid }: DrawnPlan, view: MapView, { x, y }: Point): number | undefined {
+  return grid.nearest(x, y, Math.max(reach.pitches * plan.pitch, reach.pixels / view.camera.scale))
+}
+
+/** The point of the plan under an event of the map. */
+export function pointUnder(
+  view: MapView,
+  event: { clientX: number; clientY: number; currentTarget: Element },
+): Point {
+  const { left, top } = event.currentTarget.getBoundingClientRect()
+  return toPlan(view.camera, event.clientX - left, event.clientY - top)
+}
+
+/** The tip for the seat under the mouse, and the handlers that the map needs for it. */
+export function useHover(drawn: DrawnPlan, view: MapView | undefined, size: Size) {
+  const [index, setIndex] = useState<number>()
+  const hide = () => setIndex(undefined)
+  const found = index === undefined ? undefined : drawn.seatAt(index)
+  return {
+    tip: view && found && index !== undefined && (
+      <SeatTip
+        plan={drawn.plan}
+        camera={view.camera}
+        size={size}
+        index={index}
+        words={wordsOf(drawn.hall, found)}
+      />
+    ),
+    handlers: {
+      onPointerDown: hide,
+      onPointerLeave: hide,
+      onWheel: hide,
+      onKeyDown: hide,
+      onPointerMove(event: PointerEvent) {
+        if (view && event.buttons === 0) setIndex(seatUnder(drawn, view, pointUnder(view, event)))
+      },
+    },
+  }
+}

@@ -1,0 +1,60 @@
+import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
+import { type ReactNode, useDeferredValue, useMemo } from 'react'
+import { type HallPlan, placesOf } from '#shared/halls/plan'
+import { type PlanProblem, problemsOf, stopsPublishing } from '#shared/halls/problems'
+import { classes } from '../../../ui/classes'
+import { planText } from '../../../ui/text'
+import { editorText } from '../../../ui/text/later'
+import { nameOf } from './map/seat-words'
+
+export interface PlanCheck {
+  problems: PlanProblem[]
+  places: number
+}
+
+/** Checks a plan after it has been drawn, so that a large plan shows an edit first. */
+export function usePlanCheck(plan: HallPlan, licensedCapacity: number | undefined): PlanCheck {
+  const checked = useDeferredValue(plan)
+  return useMemo(
+    () => ({ problems: problemsOf(checked, licensedCapacity), places: placesOf(checked) }),
+    [checked, licensedCapacity],
+  )
+}
+
+function sentenceOf({ kind, count, limit = 0, name = '', seats: [first] }: PlanProblem): string {
+  return planText.problems[kind]({ count, limit, where: first ? nameOf(first) : name })
+}
+
+const looks = {
+  fine: { Icon: CircleCheck, look: 'bg-surface text-ok' },
+  warning: { Icon: TriangleAlert, look: 'bg-warn-soft text-warn' },
+  error: { Icon: CircleAlert, look: 'bg-danger-soft text-danger' },
+  empty: { Icon: CircleAlert, look: 'bg-surface text-ink-soft' },
+}
+
+function lookOf(worst: PlanProblem | undefined) {
+  if (!worst) return looks.fine
+  if (worst.kind === 'empty') return looks.empty
+  return stopsPublishing[worst.kind] ? looks.error : looks.warning
+}
+
+/** The one line that says what is wrong: the worst problem, and how many others there are. */
+export function ProblemLine({ problems, places, children }: PlanCheck & { children?: ReactNode }) {
+  const [worst, ...others] = problems
+  const { Icon, look } = lookOf(worst)
+  return (
+    <div className={classes('flex min-h-9 shrink-0 items-center gap-2 border-line border-t px-3 py-1', look)}>
+      <Icon size={16} aria-hidden className="shrink-0" />
+      <p role="status" aria-label={planText.check} className="min-w-0 grow text-label">
+        {worst ? sentenceOf(worst) : planText.isFine(places)}
+        {others.length > 0 && (
+          <span title={others.map(sentenceOf).join('\n')} className="font-normal">
+            {' '}
+            {editorText.moreProblems(others.length)}
+          </span>
+        )}
+      </p>
+      {children}
+    </div>
+  )
+}

@@ -1,0 +1,203 @@
+import { sizeOf } from '#shared/halls/edits/arrange'
+import {
+  type Box,
+  boxAround,
+  cornerAt,
+  cornersOf,
+  middleOf,
+  type Point,
+  plus,
+  pointsOf,
+  usualStep,
+} from '#shared/halls/edits/geometry'
+import { withNewZone } from '#shared/halls/edits/marks'
+import {
+  blockAt,
+  inLineWithRow,
+  inLineWithRows,
+  type Seating,
+  seatNear,
+  tableAt,
+  withSeatBeside,
+  withSeating,
+} from '#shared/halls/edits/new-seats'
+import {
+  type Line,
+  lineThrough,
+  nextDoorLabel,
+  withAisle,
+  withNewFixture,
+  withStandingArea,
+} from '#shared/halls/edits/new-shapes'
+import { type Edited, nothing } from '#shared/halls/edits/selection'
+import type { Numbering } from '#shared/halls/numbering'
+import type { HallPlan, PlanSection } from '#shared/halls/plan'
+import { planText } from '../../../../ui/text'
+import { editorText } from '../../../../ui/text/later'
+
+export const toolKeys = {
+  rows: 'R',
+  seat: 'S',
+  table: 'T',
+  standing: 'N',
+  aisle: 'A',
+  door: 'D',
+  stage: 'B',
+} as const
+export type Tool = keyof typeof toolKeys
+
+/** A tool above the plan: it points at `at`, and has been dragged there if it has a `from`. */
+export interface Placing {
+  tool: Tool
+  at: Point
+  from?: Point
+  /** The keyboard put it there, so the map has to bring it into sight. */
+  isByKey?: boolean
+}
+
+/** The choices for a section that are no `areaId`. No id has a colon. */
+export const nearestSection = ':nearest'
+export const newSection = ':new'
+
+export interface ToolOptions {
+  rows: number
+  seats: number
+  curve: number
+  section: string
+  numbering: Numbering
+  skipsIAndO: boolean
+  tableSeats: number
+  isRound: boolean
+  capacity: number
+}
+
+export const usualOptions: ToolOptions = {
+  rows: 5,
+  seats: 16,
+  curve: 0,
+  section: nearestSection,
+  numbering: { scheme: 'consecutive' },
+  skipsIAndO: false,
+  tableSeats: 6,
+  isRound: true,
+  capacity: 100,
+}
+
+/** The most that one stroke of a tool draws. */
+export const drawnAtMost = { rows: 100, seats: 500, tableSeats: 40 }
+
+export const letteringOf = ({ skipsIAndO }: ToolOptions) => ({ without: skipsIAndO ? ['I', 'O'] : [] })
+
+/** What a tool would draw, and the edit that draws it. */
+export interface Sketch {
+  rows: readonly (readonly Point[])[]
+  outline: readonly Point[]
+  draw(): Edited
+}
+
+export function sketchOf(plan: HallPlan, placing: Placing, options: ToolOptions): Sketch {
+  const { tool, at, from } = placing
+  const dragged = from && boxAround([from, at])
+  const shape = (width: number, height: number, draw: (points: [number, number][]) => Edited): Sketch => {
+    const half = { x: width / 2, y: height / 2 }
+    const outline = pointsOf(cornersOf(dragged ?? boxAround([plus(at, half, -1), plus(at, half)])))
+    return { rows: [], outline, draw: () => draw(outline.map(cornerAt)) }
+  }
+  switch (tool) {
+    case 'rows': {
+      const rows = dragged ? rowsIn(dragged, options) : blockAt(at, options)
+      return seated(plan, placing.isByKey ? rows : inLineWithRows(plan, rows), options)
+    }
+    case 'table':
+      return seated(plan, tableAt(at, { seats: options.tableSeats, isRound: options.isRound }), options)
+    case 'seat':
+      return singleSeat(plan, at, options)
+    case 'aisle':
+      return aisle(plan, at, from)
+    case 'standing':
+      return shape(10, 5, points =>
+        withStandingArea(plan, { name: editorText.usual.standing, capacity: options.capacity, points }),
+      )
+    case 'stage':
+      return shape(14, 4, points => withNewFixture(plan, { kind: 'stage', label: planText.stage, points }))
+    case 'door':
+      return shape(4, 1.4, points =>
+        withNewFixture(plan, { kind: 'door', label: nextDoorLabel(plan, editorText.marks.door), points }),
+      )
+  }
+}
+
+/** As many rows and seats as fit into `box`. */
+function rowsIn(box: Box, { curve }: ToolOptions): Seating {
+  const { width, height } = sizeOf(box)
+  const rows = Math.min(drawnAtMost.rows, Math.floor(height / usualStep.row) + 1)
+  const seats = Math.min(drawnAtMost.seats, Math.floor(width / usualStep.seat) + 1)
+  const middle = middleOf({
+    ...box,
+    right: box.left + (seats - 1) * usualStep.seat,
+    bottom: box.top + (rows - 1) * usualStep.row,
+  })
+  return blockAt(middle, { rows, seats, curve })
+}
+
+/** New seats join the section that has a seat within this distance, in seat widths. Tables stand further apart. */
+const joinsWithin = { rows: 3, table: 6 }
+
+function seated(plan: HallPlan, seating: Seating, options: ToolOptions): Sketch {
+  const { rows, table } = seating
+  function draw(): Edited {
+    const rim = rows.flatMap((row, n) =>
+      n === 0 || n === rows.length - 1 ? row : row.slice(0, 1).concat(row.slice(-1)),
+    )
+    const near = seatNear(plan, rim, table ? joinsWithin.table : joinsWithin.rows)
+    const nearby = table ? withTables(plan, near?.section) : near?.row.isTable ? undefined : near?.section
+    const chosen = plan.sections.find(({ areaId }) => areaId === options.section)
+    const section = options.section === newSection ? undefined : (chosen ?? nearby)
+    const zoned = plan.zones.length > 0 ? plan : withNewZone(plan, nothing, editorText.usual.zone)
+    return withSeating(zoned, seating, {
+      section: section ?? usualName(plan, seating),
+      zone: near?.seat.zone ?? zoned.zones[0]?.zoneId,
+      numbering: table ? usualOptions.numbering : options.numbering,
+      ...letteringOf(options),
+    })
+  }
+  return { rows, outline: table ?? [], draw }
+}
+
+/** The section for a new table: `near` if it has tables, else the last one that has. */
+const withTables = ({ sections }: HallPlan, near: PlanSection | undefined) =>
+  [...sections, near].findLast(section => section?.rows.some(row => row.isTable))
+
+function usualName(plan: HallPlan, { table }: Seating): string {
+  if (table) return editorText.usual.tables
+  return plan.sections.length === 0 ? editorText.usual.firstSection : editorText.usual.section
+}
+
+function singleSeat(plan: HallPlan, at: Point, options: ToolOptions): Sketch {
+  const inRow = inLineWithRow(plan, at)
+  if (!inRow) return seated(plan, { rows: [[at]] }, { ...options, section: nearestSection })
+  return { rows: [[inRow.at]], outline: [], draw: () => withSeatBeside(plan, inRow.beside, inRow.at) }
+}
+
+/** A dragged aisle that is off by less than this part of its length becomes upright or level. */
+const straightens = 0.12
+
+function aisle(plan: HallPlan, at: Point, from: Point | undefined): Sketch {
+  const line = from ? straightened(from, at) : lineAt(plan, at)
+  return { rows: [], outline: line, draw: () => withAisle(plan, line) }
+}
+
+function straightened(from: Point, to: Point): Line {
+  const [across, down] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)]
+  return [
+    from,
+    { x: across < down * straightens ? from.x : to.x, y: down < across * straightens ? from.y : to.y },
+  ]
+}
+
+function lineAt(plan: HallPlan, at: Point): Line {
+  const near = seatNear(plan, [at], 1.5)
+  return near && !near.row.isTable
+    ? lineThrough(near, at)
+    : [plus(at, { x: 0, y: -3 }), plus(at, { x: 0, y: 3 })]
+}

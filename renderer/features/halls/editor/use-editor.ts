@@ -1,0 +1,138 @@
+import { type RefObject, useMemo, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
+import {
+  nothing,
+  type Selection,
+  type Shape,
+  selectedSeats,
+  selectedShapes,
+} from '#shared/halls/edits/selection'
+import {
+  areasAtMost,
+  type FoundSeat,
+  fixturesAtMost,
+  type HallPlan,
+  seatCountOf,
+  seatsAtMost,
+  zonesAtMost,
+} from '#shared/halls/plan'
+import type { ZoomActs } from '../../../seat-map/zoom-buttons'
+import { editorText } from '../../../ui/text/later'
+import { type DrawnPlan, drawnPlanOf } from './map/drawn-plan'
+import { type Placing, type ToolOptions, usualOptions } from './tools/tools'
+
+export type Tab = 'sell' | 'arrange' | 'labels' | 'section'
+
+/** The keyboard's place on the plan. A selection is extended from `anchor` to `seatId`. */
+export interface Cursor {
+  seatId: string
+  anchor: string
+}
+
+/** What commands can ask of the map. */
+export interface MapHandle extends ZoomActs {
+  focus(): void
+  /** Brings the selection into sight. */
+  reveal(selection: Selection): void
+}
+
+/** The editor's state, and everything that changes it. Commands, the map and the panel share it. */
+export interface Editor {
+  plan: HallPlan
+  drawn: DrawnPlan
+  isReadOnly: boolean
+  selection: Selection
+  /** The selected things that the plan has: undo may have taken some away. */
+  seats: FoundSeat[]
+  shapes: Shape[]
+  cursor: Cursor | undefined
+  /** The tool in use; undefined while selecting. */
+  placing: Placing | undefined
+  options: ToolOptions
+  tab: Tab
+  /** The place in the plan's list of the zone whose name and colour are being changed. */
+  openZone: number | undefined
+  /** Why the last command did nothing. */
+  notice: string | undefined
+  rootRef: RefObject<HTMLDivElement | null>
+  mapRef: RefObject<MapHandle | null>
+  select(selection: Selection, cursor?: Cursor): void
+  /** Makes `plan` the next step of the history. */
+  edit(plan: HallPlan, selection?: Selection): void
+  setPlacing(placing: Placing | undefined): void
+  setOptions(options: Partial<ToolOptions>): void
+  setTab(tab: Tab): void
+  setOpenZone(place: number | undefined): void
+  say(notice: string | undefined): void
+  /** Renders what `change` does at once and focuses the panel's field `name`, so that the very next key lands in it. */
+  ask(name: string, change?: () => void): void
+}
+
+export function useEditor(plan: HallPlan, onPlan: ((plan: HallPlan) => void) | undefined): Editor {
+  const [selection, setSelection] = useState(nothing)
+  const [cursor, setCursor] = useState<Cursor>()
+  const [placing, setPlacing] = useState<Placing>()
+  const [options, setOptions] = useState(usualOptions)
+  const [tab, setTab] = useState<Tab>('sell')
+  const [openZone, setOpenZone] = useState<number>()
+  const [notice, say] = useState<string>()
+  const rootRef = useRef<HTMLDivElement>(null)
+  const mapRef = useRef<MapHandle>(null)
+  const drawn = useMemo(() => drawnPlanOf(plan), [plan])
+  const seats = useMemo(() => selectedSeats(plan, selection), [plan, selection])
+  const shapes = useMemo(() => selectedShapes(plan, selection), [plan, selection])
+
+  function select(next: Selection, at?: Cursor) {
+    const [first] = next.seats
+    setSelection(next)
+    setCursor(at ?? (first === undefined ? cursor : { seatId: first, anchor: first }))
+    setPlacing(undefined)
+    say(undefined)
+  }
+
+  return {
+    plan,
+    drawn,
+    selection,
+    seats,
+    shapes,
+    cursor,
+    options,
+    tab,
+    openZone,
+    notice,
+    rootRef,
+    mapRef,
+    select,
+    setPlacing,
+    setTab,
+    setOpenZone,
+    say,
+    isReadOnly: !onPlan,
+    placing: onPlan && placing,
+    setOptions: changed => setOptions(before => ({ ...before, ...changed })),
+    edit(next, selected) {
+      if (outgrows(plan, next)) return say(editorText.notices.full)
+      if (next !== plan) onPlan?.(next)
+      if (selected) select(selected)
+      else say(undefined)
+    },
+    ask(name, change) {
+      if (change) flushSync(change)
+      const field = rootRef.current?.querySelector<HTMLElement>(`[name="${name}"]`)
+      field?.focus()
+      if (field instanceof HTMLInputElement) field.select()
+    },
+  }
+}
+
+const limits: [count: (plan: HallPlan) => number, most: number][] = [
+  [plan => plan.sections.reduce((sum, section) => sum + seatCountOf(section), 0), seatsAtMost],
+  [plan => plan.sections.length + plan.standing.length, areasAtMost],
+  [plan => plan.fixtures.length, fixturesAtMost],
+  [plan => plan.zones.length, zonesAtMost],
+]
+
+/** Whether an edit adds more than a plan can hold. A plan that was imported too large can still be cut down. */
+const outgrows = (before: HallPlan, after: HallPlan): boolean =>
+  limits.some(([count, most]) => count(after) > Math.max(most, count(before)))

@@ -1,0 +1,86 @@
+import { useMemo, useRef, useState } from 'react'
+import type { PlanFile } from '#shared/halls/files/open'
+import type { Answers } from '#shared/halls/files/reading'
+import { trialOf } from '#shared/halls/files/trial'
+import { type HallPlan, placesOf } from '#shared/halls/plan'
+import { Button } from '../../../ui/button'
+import { planFilesText as text } from '../../../ui/text/later'
+import { usePageKeys } from '../../../ui/use-page-keys'
+import { PlanPreview } from '../editor/plan-preview'
+import { Invitation } from './invitation'
+import { TrialReport } from './trial-report'
+import { refusalOf, useBrought } from './use-brought'
+
+export interface ImportViewProps {
+  /** The plan that the file will replace. */
+  plan: HallPlan
+  licensedCapacity: number | undefined
+  onDone(plan: HallPlan): void
+  onCancel(): void
+}
+
+/** The trial of an import: shows a file's plan and its open questions before anything is written. */
+export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportViewProps) {
+  const { brought, bring, isOver } = useBrought()
+  const { name = '', file } = brought ?? {}
+  // A file that is mended and brought again keeps its answers.
+  const [given, setGiven] = useState<Record<string, Answers>>({})
+  const answers = given[name]
+  const { trial, refusal } = useMemo(() => tried(file, plan, answers), [file, plan, answers])
+  const input = useRef<HTMLInputElement>(null)
+  const choose = () => input.current?.click()
+  const take = trial && placesOf(trial.plan) > 0 ? () => onDone(trial.plan) : undefined
+  usePageKeys({ 'Ctrl+Enter': take, 'Ctrl+O': choose, Escape: onCancel })
+
+  return (
+    <section aria-label={text.title} className="grid min-h-0 min-w-0 grid-rows-1">
+      <input
+        ref={input}
+        type="file"
+        hidden
+        onChange={({ target }) => {
+          void bring(target.files?.[0])
+          // Otherwise the same file could not be chosen again.
+          target.value = ''
+        }}
+      />
+      {trial && file ? (
+        <div className="grid min-h-0 grid-cols-[minmax(--spacing(95),1fr)_minmax(0,2fr)] grid-rows-1">
+          <div className="flex min-h-0 min-w-0 flex-col border-line border-r bg-surface">
+            <TrialReport
+              {...{ name, trial }}
+              form={file.form}
+              before={plan}
+              onAnswer={(id, answer) => setGiven({ ...given, [name]: { ...answers, [id]: answer } })}
+              onChoose={choose}
+            />
+            <div className="flex shrink-0 justify-end gap-2 border-line border-t p-3">
+              <Button keys="Esc" onClick={onCancel}>
+                {text.cancel}
+              </Button>
+              <Button kind="primary" keys="Ctrl+Enter" disabled={!take} onClick={take}>
+                {text.take}
+              </Button>
+            </div>
+          </div>
+          <PlanPreview plan={trial.plan} licensedCapacity={licensedCapacity} />
+        </div>
+      ) : (
+        <Invitation
+          {...{ name, isOver, onCancel }}
+          refusal={brought?.refusal ?? refusal}
+          isReading={brought !== undefined && !file && !brought.refusal}
+          onChoose={choose}
+        />
+      )}
+    </section>
+  )
+}
+
+function tried(file: PlanFile | undefined, before: HallPlan, answers: Answers = {}) {
+  try {
+    return { trial: file && trialOf(file, { names: text.names, answers, before }) }
+  } catch (error) {
+    return { refusal: refusalOf(error) }
+  }
+}

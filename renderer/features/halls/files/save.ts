@@ -1,0 +1,16 @@
+import { languageFor } from '#shared/base/house-languages'
+import type { Catalogue } from '#shared/languages/index'
+import { useTerminal } from '../../../stores/terminal'
+import { saveFile } from '../../../ui/documents'
+import { namePartOf } from '../../../ui/name-part'
+import { catalogueOf } from '../../../ui/text/language'
+
+/** Saves a plan under its hall's name, in whichever alphabet that is written. */
+export const savePlanFile = (name: string, ending: 'csv' | 'json', content: string): void =>
+  saveFile(content, `${['plan', ...namePartOf(name)].join('-')}.${ending}`)
+
+/** Returns a function that loads the words of the house's books, which decide how a CSV writes its numbers. */
+export function useBooksWords(): () => Promise<Catalogue> {
+  const language = useTerminal(state => languageFor('books', state.welcome?.languages))
+  return () => catalogueOf(language)
+}

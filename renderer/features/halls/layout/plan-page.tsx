@@ -1,0 +1,73 @@
+import type { ReactNode } from 'react'
+import type { HallRow, VersionRow } from '#shared/halls/contract'
+import { useHalls } from '../../../stores/shown-states'
+import { Callout } from '../../../ui/banner'
+import { Page } from '../../../ui/page'
+import { hallsText as text } from '../../../ui/text/later'
+import { BackLink } from '../../settings/parts/back-link'
+import { hallsPath, type LayoutId } from '../paths'
+import { VersionTag } from '../version-tag'
+
+export interface FoundLayout {
+  hall: HallRow
+  layout: HallRow['layouts'][number]
+}
+
+/** Renders its children with a layout from the live list of halls, or says that there is no such layout. */
+export function WithLayout({
+  hallId,
+  layoutId,
+  children,
+}: LayoutId & { children(found: FoundLayout): ReactNode }) {
+  const list = useHalls()
+  const hall = list?.halls.find(one => one.hallId === hallId)
+  const layout = hall?.layouts.find(one => one.layoutId === layoutId)
+  if (hall && layout) return children({ hall, layout })
+  return (
+    <Page title={text.title} before={<BackLink href={hallsPath} label={text.back} />}>
+      {list && <Callout tone="warn" title={text.notFound} />}
+    </Page>
+  )
+}
+
+/** A hall's name, with the layout's where the hall has several. */
+export const titleOf = ({ hall, layout }: FoundLayout): string =>
+  hall.layouts.length > 1 ? `${hall.name} · ${layout.name}` : hall.name
+
+interface PlanPageProps {
+  title: string
+  /** Shown beside the title. */
+  state: ReactNode
+  actions: ReactNode
+  /** Strips between the header and the plan. */
+  banners?: ReactNode
+  children: ReactNode
+}
+
+/** A page that gives a plan the whole window, below one line of header. */
+export function PlanPage({ title, state, actions, banners, children }: PlanPageProps) {
+  return (
+    <div data-whole-width className="flex min-h-0 min-w-0 flex-col">
+      <header className="flex h-12 shrink-0 items-center gap-1.5 border-line border-b bg-surface px-4">
+        <BackLink href={hallsPath} label={text.back} />
+        <h1 dir="auto" title={title} className="min-w-12 truncate text-title">
+          {title}
+        </h1>
+        <div className="flex grow items-center gap-2 whitespace-nowrap px-1">{state}</div>
+        {actions}
+      </header>
+      {banners}
+      <div className="grid min-h-0 grow grid-cols-1 grid-rows-1">{children}</div>
+    </div>
+  )
+}
+
+/** The state of the shown plan, for the header. A narrow window leaves out what `says` adds. */
+export function VersionState({ state, says }: Pick<VersionRow, 'state'> & { says: string }) {
+  return (
+    <>
+      <VersionTag state={state} />
+      <span className="text-ink-faint text-meta narrow:sr-only">{says}</span>
+    </>
+  )
+}

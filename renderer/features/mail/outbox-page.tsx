@@ -1,0 +1,70 @@
+import { useState } from 'react'
+import { Link } from 'wouter'
+import type { MailRow } from '#shared/mail/contract'
+import { useOutbox } from '../../stores/shown-states'
+import { useTimeZone } from '../../stores/terminal'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { MailMessage } from '../../ui/mail-message'
+import { Page } from '../../ui/page'
+import { orderPath } from '../../ui/paths'
+import { mailText } from '../../ui/text/later'
+import { LetterPage } from './letter-page'
+
+const text = mailText.outbox
+const kinds: Partial<Record<string, string>> = text.kinds
+
+/** The house's e-mails that have not arrived: those that need a look first, then those that wait. */
+export function OutboxPage() {
+  const outbox = useOutbox()
+  const timeZone = useTimeZone()
+  const [opened, setOpened] = useState<MailRow>()
+  if (opened) return <LetterPage message={opened} onBack={() => setOpened(undefined)} />
+  const { messages = [], count = 0 } = outbox ?? {}
+  return (
+    <Page title={text.title} intro={text.intro}>
+      <div className="-mx-4 -mb-4 min-h-0 grow overflow-y-auto px-4 pb-4">
+        {outbox && (
+          <div className="grid max-w-220 grid-cols-1 gap-3">
+            {!outbox.hasServer && (
+              <Callout tone="warn" title={text.noServer}>
+                {text.noServerNext}
+              </Callout>
+            )}
+            <Card>
+              {messages.length === 0 && <p className="px-4 py-6 text-ink-soft">{text.empty}</p>}
+              <ul>
+                {messages.map(message => (
+                  <MailMessage
+                    key={`${message.about} ${message.mailId}`}
+                    message={message}
+                    timeZone={timeZone}
+                    about={<About message={message} />}
+                  >
+                    <Button size="small" onClick={() => setOpened(message)}>
+                      {text.read}
+                    </Button>
+                  </MailMessage>
+                ))}
+              </ul>
+            </Card>
+            {count > messages.length && <p className="text-ink-soft">{text.more(count - messages.length)}</p>}
+          </div>
+        )}
+      </div>
+    </Page>
+  )
+}
+
+function About({ message: { order, kind } }: { message: MailRow }) {
+  if (!order) return <span className="text-ink-soft">{kinds[kind] ?? mailText.title}</span>
+  return (
+    <Link
+      href={orderPath(order.orderId)}
+      className="text-ink-soft underline underline-offset-2 hover:text-ink"
+    >
+      {text.order(order.number)}
+    </Link>
+  )
+}

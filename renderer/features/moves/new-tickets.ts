@@ -1,0 +1,25 @@
+import type { MovedGuests } from '#shared/moves/contract'
+import { terminal } from '../../transport'
+import { showDocument } from '../../ui/documents'
+
+const placesOf = (eventId: string, tickets: MovedGuests['tickets']) =>
+  tickets.map(({ to: { areaId, slot } }) => ({ eventId, areaId, slot }))
+
+export const owedOf = ({ tickets }: MovedGuests) => tickets.filter(({ isOwed }) => isOwed)
+
+/** Replaces the tickets that these guests have at home, order by order. A till with a printer prints the new ones. */
+export async function reissue(eventId: string, guests: readonly MovedGuests[]): Promise<void> {
+  for (const one of guests) {
+    const places = placesOf(eventId, owedOf(one))
+    await terminal.paper.reprint({ orderId: one.owner.orderId, operationId: one.printId, places })
+  }
+}
+
+/** Opens the moved tickets of these guests as one document. */
+export async function openTickets(eventId: string, guests: readonly MovedGuests[]): Promise<void> {
+  const orders = guests.map(({ owner, tickets }) => ({
+    orderId: owner.orderId,
+    places: placesOf(eventId, tickets),
+  }))
+  showDocument(await terminal.paper.sheets({ orders }))
+}

@@ -1,0 +1,81 @@
+import { useEffect } from 'react'
+import { useLocation } from 'wouter'
+import { useHalls } from '../../stores/shown-states'
+import { useTimeZone } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { shortDay, timeOfDay } from '../../ui/dates'
+import { FailureCallout } from '../../ui/failure-callout'
+import { Select } from '../../ui/select'
+import { named } from '../../ui/text'
+import { moveText as text } from '../../ui/text/later'
+import { useRead } from '../../ui/use-latest'
+import { type LayoutId, movePath } from '../halls/paths'
+import { Frame } from './frame'
+import { MovedGuests } from './moved-guests'
+import { Proposals } from './proposals'
+import { guestsPath, isLayout, performancePath, planName, targetsIn } from './targets'
+
+const againMs = 1_000
+
+interface PerformancePageProps {
+  eventId: string
+  /** The layout to move to; by default the performance's own. */
+  asked?: LayoutId | undefined
+  /** Shows the guests of earlier moves even if the performance's layout has a newer version. */
+  stays?: boolean
+}
+
+/** One performance: the proposals for moving it to a plan, or, where it is on that plan, the guests who were moved. */
+export function PerformancePage({ eventId, asked, stays }: PerformancePageProps) {
+  const halls = useHalls()
+  const timeZone = useTimeZone()
+  const [, navigate] = useLocation()
+  const { answer: performance, state, run: reread } = useRead(() => terminal.moves.guests({ eventId }))
+  useEffect(() => {
+    const timer = performance?.isMoving ? setTimeout(reread, againMs) : undefined
+    return () => clearTimeout(timer)
+  }, [performance, reread])
+
+  const back = asked ? movePath(asked) : `/manage/events/${eventId}`
+  if (!halls || !performance)
+    return (
+      <Frame title={text.title} back={back}>
+        <div className="p-4">
+          <FailureCallout state={state} />
+        </div>
+      </Frame>
+    )
+
+  const { name, start, plan } = performance
+  const targets = targetsIn(halls).filter(
+    one => !isLayout(one.plan, plan) || one.plan.version !== plan?.version,
+  )
+  const target = stays ? undefined : targets.find(one => isLayout(one.plan, asked ?? plan))
+  const own = { value: '', label: text.staysOn(planName(halls, plan)) }
+  const options = targets.map(one => ({
+    value: performancePath(eventId, one.plan),
+    label: text.moveTo(one.name),
+  }))
+  return (
+    <Frame
+      title={named(name)}
+      about={`${shortDay(start, timeZone)}, ${timeOfDay(start, timeZone)}`}
+      back={back}
+      actions={
+        <Select
+          label={text.plan}
+          labelShown={false}
+          value={target ? performancePath(eventId, target.plan) : ''}
+          options={[own, ...options]}
+          onValue={path => navigate(path || guestsPath(eventId), { replace: true })}
+        />
+      }
+    >
+      {target ? (
+        <Proposals key={target.name} eventId={eventId} target={target} onChanged={reread} />
+      ) : (
+        <MovedGuests {...performance} planName={planName(halls, plan)} onChanged={reread} />
+      )}
+    </Frame>
+  )
+}

@@ -1,0 +1,33 @@
+import { useState } from 'react'
+import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
+import type { MoveCandidate } from '#shared/moves/contract'
+import { terminal } from '../../transport'
+import { useAction } from '../../ui/use-action'
+import { useRead } from '../../ui/use-latest'
+import type { Target } from './targets'
+
+/** Whether nobody loses a seat, and at most a sale in progress delays the move. */
+export const needsNoChoice = ({ effects }: MoveCandidate): boolean =>
+  effects.tickets.displaced === 0 && effects.obstacles.every(({ kind }) => kind === 'held')
+
+/** The performances that could move to `target`, and moving several of them, one after another. */
+export function useRun({ plan }: Target) {
+  const { answer: listed, state: reading, run: reread } = useRead(() => terminal.moves.candidates({ plan }))
+  const [moved, setMoved] = useState(0)
+  const [failures, setFailures] = useState<ReadonlyMap<string, unknown>>(new Map())
+  const moving = useAction(async (performances: readonly MoveCandidate[]) => {
+    setFailures(new Map())
+    for (const { eventId } of performances)
+      try {
+        // A retry needs no id of its own: a performance that is on the plan already is refused.
+        await terminal.moves.move({ operationId: newId(), eventId, plan, choices: [] })
+        setMoved(count => count + 1)
+      } catch (failure) {
+        setFailures(before => new Map(before).set(eventId, failure))
+        if (!isRefusal(failure, 'NOT_MOVED')) break
+      }
+    await reread()
+  })
+  return { listed, reading, moving, moved, failures }
+}

@@ -1,0 +1,40 @@
+import { Refusal } from '#shared/contract/refusals'
+import { seatOf } from '#shared/halls/place-label'
+import type { MoveEffects } from '#shared/moves/contract'
+import type { NamedPlace } from '#shared/orders/order'
+import { named, placeText } from '../../ui/text'
+import { refusalSentence } from '../../ui/text/failures'
+import { moveText } from '../../ui/text/later'
+
+/** Of a longer row of seats, only the ends are named. */
+const namedAtMost = 6
+
+/** Places in few words: `Stalls, Row F, seats 9, 10 · Row G, seat 1`. The area is left out if it is `within`. */
+export function seatsText(
+  places: readonly NamedPlace[],
+  { within, inLines = false }: { within?: string | undefined; inLines?: boolean } = {},
+): string {
+  const [afterArea, between] = inLines ? ['\n', '\n'] : [', ', ' · ']
+  const areas = new Map<string, Map<string, string[]>>()
+  for (const { areaName, placeLabel } of places) {
+    const rows = areas.get(areaName) ?? new Map<string, string[]>()
+    const { row, seat } = seatOf(placeLabel) ?? {}
+    if (row !== undefined && seat !== undefined) rows.set(row, [...(rows.get(row) ?? []), seat])
+    areas.set(areaName, rows)
+  }
+  const texts = [...areas].map(([areaName, rows]) => {
+    const inRows = [...rows].map(([row, labels]) => placeText.inRow(row, labelsText(labels), labels.length))
+    const isImplied = areaName === within && areas.size === 1 && rows.size > 0
+    return [isImplied ? '' : named(areaName), inRows.join(between)].filter(Boolean).join(afterArea)
+  })
+  const doors = [...new Set(places.flatMap(({ door }) => door ?? []))]
+  return [...texts, ...doors.map(moveText.door)].join(between)
+}
+
+function labelsText(labels: readonly string[]): string {
+  const sorted = labels.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+  return sorted.length > namedAtMost ? `${sorted[0]} … ${sorted.at(-1)}` : sorted.join(', ')
+}
+
+export const obstacleSentence = (obstacle: MoveEffects['obstacles'][number]) =>
+  refusalSentence(new Refusal('NOT_MOVED', obstacle))

@@ -1,0 +1,49 @@
+import { TextField } from '../../../ui/field'
+import { countryOptions } from '../../../ui/invoice/countries'
+import { type InvoiceForm, invoiceProblems } from '../../../ui/invoice/invoice-form'
+import { Select } from '../../../ui/select'
+import { commonText, tenderText } from '../../../ui/text'
+import type { Problems } from '../../../ui/use-form'
+
+const text = tenderText.invoice
+
+/** A sentence for each field that keeps the invoice from being issued. */
+export const addressProblems = (address: InvoiceForm): Problems =>
+  Object.fromEntries(
+    Object.entries(invoiceProblems(address)).map(([name, problem]) => {
+      const label = text[name as keyof InvoiceForm]
+      return [
+        name,
+        problem === 'missing'
+          ? text.missing(commonText.inSentence(label))
+          : text.tooLong(label, problem.atMost),
+      ]
+    }),
+  )
+
+/** Whom an invoice is made out to. */
+export function AddressFields(props: {
+  address: InvoiceForm
+  onAddress(address: InvoiceForm): void
+  problems: Problems
+}) {
+  const { address, onAddress, problems } = props
+  const field = (name: keyof InvoiceForm) => ({
+    name,
+    label: text[name],
+    value: address[name],
+    onValue: (value: string) => onAddress({ ...address, [name]: value }),
+    error: problems[name],
+  })
+  return (
+    <fieldset className="grid grid-cols-2 gap-2.5">
+      <legend className="pb-1.5 text-panel">{text.to}</legend>
+      <TextField {...field('name')} />
+      <TextField {...field('street')} />
+      <TextField {...field('postalCode')} />
+      <TextField {...field('city')} />
+      <Select {...field('country')} options={countryOptions()} />
+      <TextField {...field('taxId')} placeholder={tenderText.card.optional} />
+    </fieldset>
+  )
+}

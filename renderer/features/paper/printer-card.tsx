@@ -1,0 +1,109 @@
+import { Printer } from 'lucide-react'
+import { useState } from 'react'
+import { newId } from '#shared/base/ids'
+import { usePaper } from '../../stores/paper'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { CheckBox } from '../../ui/check-box'
+import { Tag } from '../../ui/chip'
+import { Select } from '../../ui/select'
+import { printingText } from '../../ui/text'
+import { settingsText, systemPrinterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { draftOf, type PrinterDraft, printersFrom, problemsOf, rollKindOf } from './printers/draft'
+import { RollFields } from './printers/roll-fields'
+import { SystemFields } from './printers/system-fields'
+import { SettingsCard } from '../settings/parts/settings-card'
+import { useDraft } from '../settings/parts/use-draft'
+
+const text = settingsText.printer
+const kinds = (['none', 'system', 'network', 'device'] as const).map(value => ({
+  value,
+  label: text.kinds[value],
+}))
+
+/** What the printers can do by themselves. */
+function switchesOf(draft: PrinterDraft) {
+  if (draft.kind === 'none') return []
+  if (rollKindOf(draft)) return ['printsTickets', 'printsReceipt', 'opensDrawer'] as const
+  return draft.receiptsOn === 'none'
+    ? (['printsTickets'] as const)
+    : (['printsTickets', 'printsReceipt'] as const)
+}
+
+/** Sets this till's printers, and what they print automatically after a sale. */
+export function PrinterCard({ isAboveTestTicket = false }) {
+  const paper = usePaper()
+  const now = paper.known ? paper.printer : undefined
+  const { draft, isDirty, set, forget } = useDraft(draftOf(now?.settings, now?.systemPrinter))
+  const [tested, setTested] = useState(false)
+  const save = useAction(async (wanted: PrinterDraft) => {
+    await terminal.paper.setPrinter({ operationId: newId(), ...printersFrom(wanted) })
+    setTested(false)
+    forget()
+  })
+  const test = useAction(async () => {
+    await terminal.paper.testPage({})
+    setTested(true)
+  })
+  if (!now) return null
+  const testText = now.systemPrinter && !isAboveTestTicket ? systemPrinterText : text
+  const trouble = now.name && now.state !== 'needs-desktop' && printingText.problem(now.state)
+  return (
+    <SettingsCard
+      title={text.title}
+      ofTill
+      isDirty={isDirty}
+      state={save.state.status === 'failed' ? save.state : test.state}
+      findProblems={() => problemsOf(draft)}
+      onSave={() => save.run(draft)}
+      aside={<Tag tone={now.state === 'ready' ? 'ok' : 'neutral'}>{text.states[now.state]}</Tag>}
+      actions={
+        now.state !== 'none' &&
+        now.state !== 'needs-desktop' && (
+          <>
+            {tested && test.state.status === 'idle' && !trouble && (
+              <span role="status" className="text-ink-soft">
+                {testText.tested}
+              </span>
+            )}
+            <Button
+              icon={<Printer size={16} aria-hidden />}
+              disabled={isDirty}
+              busy={test.busy}
+              onClick={() => void test.run()}
+            >
+              {testText.test}
+            </Button>
+          </>
+        )
+      }
+    >
+      {problems => (
+        <>
+          {trouble && (
+            <div className="col-span-2">
+              <Callout tone="warn" title={now.name ?? ''}>
+                {trouble}
+              </Callout>
+            </div>
+          )}
+          <Select label={text.kind} value={draft.kind} options={kinds} onValue={kind => set({ kind })} />
+          {draft.kind === 'system' && <SystemFields {...{ draft, problems, set }} />}
+          <RollFields model={now.model} {...{ draft, problems, set }} />
+          <div className="col-span-2 grid empty:hidden">
+            {switchesOf(draft).map(name => (
+              <CheckBox
+                key={name}
+                label={text[name]}
+                checked={draft[name]}
+                onChecked={checked => set({ [name]: checked })}
+              />
+            ))}
+          </div>
+        </>
+      )}
+    </SettingsCard>
+  )
+}

@@ -1,0 +1,105 @@
+import type { Input } from '#shared/contract/service'
+import { type PrinterSettings, printerAddress } from '#shared/paper/printer'
+import type { SystemPrinterSettings } from '#shared/paper/system-printer'
+import { settingsText, systemPrinterText } from '../../../ui/text/later'
+import type { Problems } from '../../../ui/use-form'
+import { addressFrom, addressProblems } from '../../settings/parts/address-fields'
+import { anyPapers, choiceOf, type PaperDraft, paperFrom, stockProblems } from './papers'
+
+/** What each choice of a roll printer's paper stores. Plain 80 mm leaves the columns to the printer's model. */
+const widths = {
+  '80': { widthMm: 80 },
+  '80/48': { widthMm: 80, columns: 48 },
+  '80/42': { widthMm: 80, columns: 42 },
+  '58': { widthMm: 58 },
+} as const
+
+/** The card's fields, as they are typed. */
+export interface PrinterDraft extends PaperDraft {
+  kind: 'none' | 'system' | 'network' | 'device'
+  /** Of the system's printer for tickets. */
+  name: string
+  /** Where the other papers go when the system prints the tickets. */
+  receiptsOn: 'same' | 'system' | 'network' | 'device' | 'none'
+  receiptsName: string
+  receiptsPaper: keyof typeof anyPapers
+  /** Of the roll printer that the till drives itself. */
+  host: string
+  port: string
+  path: string
+  width: keyof typeof widths
+  printsTickets: boolean
+  printsReceipt: boolean
+  opensDrawer: boolean
+}
+
+export interface FieldsProps {
+  draft: PrinterDraft
+  problems: Problems
+  set(part: Partial<PrinterDraft>): void
+}
+
+export function draftOf(
+  roll: PrinterSettings | undefined,
+  system: SystemPrinterSettings | undefined,
+): PrinterDraft {
+  const { address, widthMm = 80, columns, opensDrawer = true } = roll ?? {}
+  const { printsTickets = true, printsReceipt = false } = system ?? roll ?? {}
+  const { tickets, receipts } = system ?? {}
+  const isSame = JSON.stringify(tickets) === JSON.stringify(receipts)
+  return {
+    kind: system ? 'system' : (address?.kind ?? 'none'),
+    name: tickets?.name ?? '',
+    ...choiceOf(tickets?.paper),
+    receiptsOn: isSame ? 'same' : receipts ? 'system' : (address?.kind ?? 'none'),
+    receiptsName: receipts?.name ?? '',
+    receiptsPaper:
+      receipts?.paper.kind === 'sheet' ? receipts.paper.size : `roll-${receipts?.paper.widthMm ?? 80}`,
+    host: address?.kind === 'network' ? address.host : '',
+    port: address?.kind === 'network' ? String(address.port) : '9100',
+    path: address?.kind === 'device' ? address.path : '',
+    width: widthMm === 58 ? '58' : columns ? `80/${columns}` : '80',
+    printsTickets,
+    printsReceipt,
+    opensDrawer,
+  }
+}
+
+/** How the till reaches the roll printer that it drives itself, if it has one. */
+export function rollKindOf({ kind, receiptsOn }: PrinterDraft): 'network' | 'device' | undefined {
+  const own = kind === 'system' ? receiptsOn : kind
+  return own === 'network' || own === 'device' ? own : undefined
+}
+
+export function printersFrom(draft: PrinterDraft): Omit<Input<'paper', 'setPrinter'>, 'operationId'> {
+  const { receiptsOn, printsTickets, printsReceipt, opensDrawer } = draft
+  const kind = rollKindOf(draft)
+  const address =
+    kind && (kind === 'network' ? { kind, ...addressFrom(draft) } : { kind, path: draft.path.trim() })
+  const printer = address
+    ? { address, printsTickets, printsReceipt, opensDrawer, ...widths[draft.width] }
+    : null
+  if (draft.kind !== 'system') return { printer }
+  const [name, paper] = [draft.name, paperFrom(draft)]
+  const receipts =
+    receiptsOn === 'system'
+      ? { name: draft.receiptsName, paper: anyPapers[draft.receiptsPaper] }
+      : receiptsOn === 'same' && paper.kind !== 'stock' && { name, paper }
+  return {
+    printer,
+    systemPrinter: { tickets: { name, paper }, ...(receipts && { receipts }), printsTickets, printsReceipt },
+  }
+}
+
+export function problemsOf(draft: PrinterDraft): Problems {
+  const { printer, systemPrinter } = printersFrom(draft)
+  const { choose } = systemPrinterText
+  return {
+    ...(systemPrinter?.tickets.name === '' && { name: choose }),
+    ...(systemPrinter && stockProblems(draft)),
+    ...(draft.receiptsOn === 'system' && systemPrinter?.receipts?.name === '' && { receiptsName: choose }),
+    ...(printer?.address.kind === 'network' && addressProblems(draft)),
+    ...(printer?.address.kind === 'device' &&
+      !printerAddress.safeParse(printer.address).success && { path: settingsText.problems.path }),
+  }
+}

@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest'
+import type { PaperJob } from '#shared/paper/contract'
+import { printingText } from '../../ui/text'
+import { printedTogether, shownJob } from './shown-job'
+
+const job = (more: Partial<PaperJob> = {}): PaperJob => ({
+  jobId: 'j',
+  orderId: 'o',
+  number: 'T01-000007',
+  at: '',
+  tickets: 2,
+  receipt: false,
+  sent: 2,
+  printed: 2,
+  state: 'printed',
+  ...more,
+})
+
+describe('what the counter tells of printing', () => {
+  it('is the last sale’s, while nothing needs somebody', () => {
+    const last = job({ orderId: 'last' })
+    expect(shownJob([job(), last], 'last')).toBe(last)
+    expect(shownJob([job()], 'last')).toBeUndefined()
+    const off = job({ state: 'failed', problem: 'off' })
+    expect(shownJob([last, off], 'last')).toBe(off)
+  })
+
+  it('is all that did not come out at once, and what nobody is sure of by itself', () => {
+    const failed = [job({ jobId: 'a', state: 'failed' }), job({ jobId: 'b', state: 'failed' })]
+    const unsure = job({ jobId: 'c', state: 'unsure' })
+    const jobs = [...failed, unsure, job()]
+    expect(printedTogether(failed[0] as PaperJob, jobs)).toEqual(failed)
+    expect(printedTogether(unsure, jobs)).toEqual([unsure])
+    expect(printedTogether(job({ state: 'printing', problem: 'out-of-paper' }), jobs)).toEqual([])
+  })
+
+  it('says what came out, and what somebody has to look at', () => {
+    expect(printingText.title(job())).toBe('2 tickets printed · T01-000007')
+    expect(printingText.title(job({ state: 'printing', printed: 1 }))).toBe('Printing 2 of 2 · T01-000007')
+    expect(printingText.title(job({ state: 'unsure', printed: 1 }))).toBe(
+      'One item of T01-000007 may already be printed',
+    )
+    expect(printingText.detail(job({ state: 'failed', problem: 'off' }))).toBe(
+      'The printer is off or not connected.',
+    )
+    expect(printingText.detail(job())).toBeUndefined()
+  })
+})

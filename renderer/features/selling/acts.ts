@@ -1,0 +1,356 @@
+import { amountText } from '#shared/base/money'
+import { Refusal } from '#shared/contract/refusals'
+import type { Price, TicketType } from '#shared/events/event'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { inCash } from '../../stores/terminal'
+import {
+  currentBasket,
+  currentBill,
+  notify,
+  payments,
+  places,
+  useNotice,
+  useTill,
+} from '../../till/page-till'
+import { isNumbered } from '../../till/rules/bill'
+import type { Elsewhere } from '../../till/rules/elsewhere'
+import { type Adding, noSuchPriceNotice, noticeOf, type Remedy } from '../../till/rules/notices'
+import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
+import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../till/rules/picks'
+import { type PlaceId, placeOf } from '../../till/rules/places'
+import { isTillInUse } from '../../till/till-store'
+import { unlessDoubtful } from '../../ui/doubt'
+import { changeDoubt } from '../../ui/odd-change'
+import { isStrayEnter } from '../../ui/stray-enter'
+import { counterText, named } from '../../ui/text'
+import { type Choice, currentChoice } from './choice'
+import { clearDigits, useDesk } from './desk'
+import {
+  exchangeAndGiveBack,
+  exchangeForCash,
+  exchangeNow,
+  leaveExchange,
+  stillWantedNow,
+  wantedNext,
+} from './exchange'
+import { countNotice } from './keys/count-notice'
+import { focusPlace } from './keys/keys'
+import { answersQuestion } from '../../ui/one-press'
+import { typedCount } from './keys/typed-count'
+import { letGo } from './letting-go'
+import { retypedWith, ticketsToAdd } from './prices/parties'
+import { checkTerms } from './prices/terms-met'
+import { sellBlocked, unblock } from './seat-map/blocked-seats'
+import { finder } from './seating/find-seats'
+import { addSeats, groupSize, moveGroup, otherSeats, takeSeatAway } from './seating/seat-keys'
+import { goesOnWithParts } from './tender/acts'
+import { typedNext, typedTender } from './tender/cash'
+import { sellingNow } from '../../stores/use-selling'
+
+/* The cashier's actions, by key or pointer. Each reads the current stores, so quick keys never act on stale state. */
+
+export const canChange = () => sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
+
+/** A price key, such as F1: one ticket more or less, or the price of the next seat in a house with numbered seats. */
+export function pressPrice(index: number, away: boolean): void {
+  const choice = currentChoice()
+  const key = choice?.keys[index]
+  if (!choice?.chosen || !key || !canChange()) return
+  const { type, whyNot } = choice.chosen
+  const { line } = useDesk.getState()
+  const isSold = type.prices.some(({ priceType }) => priceType === key.priceType)
+  if (line && !away) retypeLine(line, key.priceType)
+  else if (away && type.sells.by === 'zones') takeSeatAway(choice, key.priceType)
+  else if (away) takeAway(type, key.priceType)
+  else if (whyNot) refuseToSell(choice, type, whyNot)
+  else if (!isSold) void refusePrice(choice, type, key)
+  else addAsTyped({ ticketType: type.type, priceType: key.priceType, priceName: key.name, accessible: 0 })
+}
+
+/** Adds as many tickets as the typed digits say. Asks first if the digits could be a cash amount. */
+function addAsTyped(wish: Omit<Adding, 'count'> & { priceName: string }) {
+  const { typed } = useDesk.getState()
+  const { notice } = useNotice.getState()
+  // The cashier must first answer the open question about a count, or those tickets would be lost.
+  if (notice?.isCount) return
+  const { totalMinor, currency } = currentBill()
+  const meant = typedCount(typed, { totalMinor, currency })
+  if (meant.means === 'count' || meant.means === 'cash') {
+    if (meant.means === 'count') clearDigits()
+    add({ ...wish, count: meant.means === 'count' ? meant.count : 1 })
+    return
+  }
+  clearDigits()
+  notify(countNotice(meant, typed, wish, currentChoice()?.house.event.currency))
+}
+
+/** Adds the tickets that `count` presses of the price's key would add. */
+export function add({ ticketType, priceType, count: presses, accessible }: Adding): void {
+  useDesk.setState({ ticketType })
+  const choice = currentChoice()
+  const { chosen } = choice ?? {}
+  if (!choice || chosen?.type.type !== ticketType) return
+  const kind = { eventId: chosen.type.eventId, ticketType }
+  const count = ticketsToAdd(kind, priceFor(chosen.type, priceType), presses, currentBasket()?.lines ?? [])
+  if (chosen.type.sells.by === 'area') addTickets(chosen, priceType, count)
+  else if (groupSize() + count > mostAtOnce) notify({ tone: 'warn', ...counterText.atMost(mostAtOnce) })
+  else addSeats(choice, priceType, count, accessible)
+}
+
+/** Changes the price type of a seat in the basket, with those of its party. */
+export function retypeLine(place: PlaceId, priceType: string): void {
+  const held = currentBasket()?.lines ?? []
+  const line = held.find(own => isSamePlace(own, place))
+  useDesk.setState({ line: undefined })
+  if (!line || !canChange()) return
+  const types = currentChoice()?.house.ticketTypes ?? []
+  const price = listedPrice({ ...line, priceType }, types)
+  void places.retype(retypedWith(held, line, price), line.ticketType, priceType)
+}
+
+/** Chooses the seat `by` further down the basket for the next price key; past either end none is chosen. */
+export function moveLine(by: 1 | -1): void {
+  const seats = (currentBasket()?.lines ?? []).filter(isNumbered)
+  const { line } = useDesk.getState()
+  const at = line ? seats.findIndex(own => isSamePlace(own, line)) : by > 0 ? -1 : seats.length
+  const next = seats[at + by]
+  useDesk.setState({ line: next && placeOf(next) })
+}
+
+/** Releases the seat that is chosen in the basket. */
+export function dropLine(): void {
+  const { line } = useDesk.getState()
+  useDesk.setState({ line: undefined })
+  if (line && canChange()) void places.drop([line])
+}
+
+/** Holds the typed number of best seats in the chosen zone. Without digits, finds other seats for the party. */
+export function bestSeats(accessible: 0 | 1): void {
+  const choice = currentChoice()
+  const { chosen } = choice ?? {}
+  if (!choice || !chosen || !canChange()) return
+  const { typed } = useDesk.getState()
+  const first = priceFor(chosen.type)
+  if (chosen.type.sells.by !== 'zones') return
+  if (chosen.whyNot) refuseToSell(choice, chosen.type, chosen.whyNot)
+  else if (typed === '' && accessible === 0 && groupSize() > 0) {
+    if (useDesk.getState().group?.ticketType === chosen.type.type) otherSeats(1)
+    else moveGroup(choice)
+  } else if (typed === '' && accessible === 0 && exchangeNow()) bestInstead(choice, first.priceType)
+  else {
+    const { priceType, name: priceName } = first
+    addAsTyped({ ticketType: chosen.type.type, priceType, priceName, accessible })
+  }
+}
+
+/** Holds one of the best seats for each ticket still to be exchanged, with the old ticket's price type. */
+function bestInstead(choice: Choice, otherwise: string) {
+  const [wanted = otherwise, ...others] = stillWantedNow()
+  for (const priceType of [wanted, ...others]) addSeats(choice, priceType, 1)
+}
+
+/** Adds tickets of general admission. */
+function addTickets({ type, whyNot }: Offer, priceType: string, count: number): void {
+  const choice = currentChoice()
+  const price = type.prices.find(own => own.priceType === priceType)
+  const { sells } = type
+  const area = sells.by === 'area' && choice?.house.areas.find(own => own.area.areaId === sells.areaId)?.area
+  if (!choice || !price || !area || count < 1 || !canChange()) return
+  const door = choice.house.standing?.find(own => own.areaId === area.areaId)?.door
+  if (whyNot) refuseToSell(choice, type, whyNot)
+  else if (pickedCount(useTill.getState().picks) + count > mostAtOnce)
+    notify({ tone: 'warn', ...counterText.atMost(mostAtOnce) })
+  else void places.add(pickedOf(choice.house.event, { name: area.name, door }, type, price, count))
+}
+
+/** Takes one ticket of general admission away. */
+export function takeAway(type: TicketType, priceType: string): void {
+  void places.takeAway({ eventId: type.eventId, ticketType: type.type, priceType })
+}
+
+/** A click on a seat: holds it at its first price, or drops it. */
+export function toggleSeat(place: PlaceId, zone: string): void {
+  const choice = currentChoice()
+  const offer = choice && offerForZone(choice.offers, zone)
+  if (!choice || !offer || !canChange()) return
+  if (offer.whyNot) {
+    refuseToSell(choice, offer.type, offer.whyNot)
+    return
+  }
+  const { priceType } = priceFor(offer.type, wantedNext())
+  useDesk.setState({ ticketType: offer.type.type })
+  void places.toggleSeat({ ...place, ticketType: offer.type.type, priceType })
+}
+
+/** Reports that the chosen ticket type lacks this price, and offers the types that have it. */
+async function refusePrice(
+  choice: Choice,
+  type: TicketType,
+  { priceType, name }: Pick<Price, 'priceType' | 'name'>,
+) {
+  const { typed } = useDesk.getState()
+  const { totalMinor, currency } = currentBill()
+  const meant = typedCount(typed, { totalMinor, currency })
+  if (meant.means !== 'cash') clearDigits()
+  const prices = choice.offers.flatMap(offer => offer.type.prices)
+  const party = prices.find(own => own.priceType === priceType)?.party ?? 1
+  const priceTypes = Array<string>(party * ('count' in meant ? meant.count : 1)).fill(priceType)
+  const { elsewhere } = await finder()
+  const found = elsewhere(choice, { ticketType: type.type, priceTypes, accessible: 0 }, [])
+  notify(noSuchPriceNotice(counterText.noSuchPrice(named(type.name), named(name)), found))
+}
+
+function refuseToSell({ house }: Choice, type: TicketType, reason: NonNullable<Offer['whyNot']>) {
+  const failure = new Refusal('NOT_ON_SALE', { name: `${house.event.name}, ${type.name}`, reason })
+  notify(noticeOf({ failure, lines: [] }))
+}
+
+/** Chooses the ticket type `by` steps further down the list; in general admission the arrow keys do it. */
+export function moveOffer(by: 1 | -1): void {
+  const choice = currentChoice()
+  const at = choice?.offers.findIndex(({ type }) => type === choice.chosen?.type) ?? -1
+  const next = choice?.offers[at + by]
+  if (next) useDesk.setState({ ticketType: next.type.type })
+}
+
+export function typeKey(key: string): void {
+  const currency = currentBill().currency ?? currentChoice()?.house.event.currency
+  if (currency) useDesk.setState(({ typed }) => ({ typed: typedNext(typed, key, currency) }))
+}
+
+export function erase(): void {
+  useDesk.setState(({ typed }) => ({ typed: typed.slice(0, -1) }))
+}
+
+/** Enter: confirms returned money, takes the notice's offer, or sells the basket, if any, for the typed cash. */
+export function confirm(): void {
+  answersQuestion()
+  const { typed } = useDesk.getState()
+  const { notice } = useNotice.getState()
+  if (useTill.getState().sale.step === 'not-sold') payments.moneyReturned()
+  else if (notice?.remedy) remedy(notice.remedy)
+  else if (isStrayEnter() && currentBill().itemCount > 0) notify({ tone: 'warn', ...counterText.strayEnter })
+  else if (typed !== '' && !isTillInUse(useTill.getState()) && !exchangeNow()) {
+    clearDigits()
+    notify({ tone: 'warn', ...counterText.nothingToPay })
+  } else {
+    const { totalMinor, currency, exchange } = currentBill()
+    if (exchange && totalMinor <= 0) {
+      if (canChange()) exchangeAndGiveBack()
+      return
+    }
+    const tender = currency && typedTender(typed, totalMinor, currency)
+    if (tender && tender.says === 'enough') payCash(tender.tenderedMinor)
+  }
+}
+
+/** Sells what is in the basket for cash. */
+export function payCash(tenderedMinor: number): void {
+  if (!canChange() || !checkTerms() || goesOnWithParts()) return
+  const { totalMinor, currency = '' } = currentBill()
+  const changeMinor = tenderedMinor - inCash(totalMinor, currency)
+  unlessDoubtful(
+    changeDoubt(changeMinor, currency),
+    () => {
+      if (exchangeNow()) return exchangeForCash(tenderedMinor)
+      // The total may have grown since the press. Then the amount stays typed, and the screen shows what is missing.
+      useDesk.setState({ typed: changeMinor >= 0 ? '' : amountText(tenderedMinor, currency) })
+      if (changeMinor >= 0) void payments.pay(tenderedMinor)
+    },
+    clearDigits,
+  )
+}
+
+/** Retries a sale that was not made, with the same basket and the cash that the customer already handed over. */
+export function sellAgain(tenderedMinor: number): void {
+  payments.moneyReturned()
+  payCash(tenderedMinor)
+}
+
+/** Does what a notice offers. */
+export function remedy(offered: Remedy): void {
+  if (!canChange()) return
+  notify(undefined)
+  switch (offered.does) {
+    case 'add':
+      // Digits typed since the question appeared take precedence.
+      useDesk.setState(now => ({ typed: now.typed || (offered.typed ?? '') }))
+      add(offered)
+      break
+    case 'hold-again':
+      if (offered.besides) useTill.setState(offered.besides)
+      if (offered.lines.length > 0) void places.holdAgain(offered.lines)
+      break
+    case 'settle-exchange':
+      offered.settle()
+      break
+    case 'take-elsewhere':
+      takeElsewhere(offered.wish)
+      break
+    case 'hold-seat':
+      void places.toggleSeat(offered.seat)
+      break
+    case 'sell-blocked':
+      sellBlocked(offered.seat)
+      break
+    case 'unblock':
+      unblock(offered.place)
+      break
+    case 'sell-at':
+      sellAt(offered)
+      break
+  }
+}
+
+function sellAt({ totalMinor, tenderedMinor, currency }: Remedy & { does: 'sell-at' }) {
+  const { typed } = useDesk.getState()
+  const tender = typedTender(typed, totalMinor, currency)
+  // Use the amount typed since the notice appeared, else the cash handed over before.
+  const given =
+    typed !== '' && tender.says === 'enough' ? tender.tenderedMinor : inCash(tenderedMinor, currency)
+  clearDigits()
+  void payments.pay(given, totalMinor)
+}
+
+/** Takes the offer `at` of those that a notice makes beside its remedy. */
+export function takeOther(at: number): void {
+  const other = useNotice.getState().notice?.others?.[at]
+  if (other) remedy(other)
+}
+
+/** Also switches the price keys to that ticket type, so that further tickets are for the same zone. */
+function takeElsewhere(wish: Elsewhere) {
+  useDesk.setState({ ticketType: wish.ticketType })
+  const choice = currentChoice()
+  const { chosen } = choice ?? {}
+  if (!choice || chosen?.type.type !== wish.ticketType) return
+  if (chosen.type.sells.by === 'zones' && wish.is !== 'rest') {
+    moveGroup(choice, wish)
+    return
+  }
+  for (const priceType of new Set(wish.priceTypes)) {
+    const count = wish.priceTypes.filter(own => own === priceType).length
+    if (chosen.type.sells.by === 'zones') addSeats(choice, priceType, count)
+    else addTickets(chosen, priceType, count)
+  }
+}
+
+/** The cash field, which shares its text with the digits typed anywhere at the counter. */
+const cashField = '[inputmode="decimal"]'
+
+/** Escape clears one thing, in this order: a field's focus, typed digits, the notice, the exchange or the basket. */
+export function back(): void {
+  const { typed, line } = useDesk.getState()
+  const { notice } = useNotice.getState()
+  const focused = document.activeElement
+  const isElsewhere = focusPlace(focused) === 'text' && !focused?.matches(cashField)
+  if (isElsewhere && focused instanceof HTMLElement) focused.blur()
+  else if (typed !== '') clearDigits()
+  else if (notice) notify(undefined)
+  else if (line) useDesk.setState({ line: undefined })
+  else if (focused instanceof HTMLElement && focused !== document.body) focused.blur()
+  else if (exchangeNow()) leaveExchange()
+  else if (currentBill().itemCount === 0 && useTill.getState().buyer)
+    useTill.setState({ buyer: undefined, language: undefined })
+  else if (!goesOnWithParts()) letGo()
+}

@@ -1,0 +1,35 @@
+import { create } from 'zustand'
+import { currentBill, useTill } from '../../../till/page-till'
+import { showPanel, useTender } from '../tender/tender-store'
+import { sellingNow } from '../../../stores/use-selling'
+
+/** Which tool of the basket is open. */
+export type Tool = 'buyer' | 'voucher' | 'price' | 'aside' | 'recall' | 'goods'
+
+export const useBasketTool = create<{ tool: Tool | undefined }>(() => ({ tool: undefined }))
+
+/** Opens a tool, or closes it when it is open; a tool that has nothing to work on stays closed. */
+export function toggleTool(tool: Tool): void {
+  const isOpen = useBasketTool.getState().tool === tool
+  const { ticketCount, itemCount, exchange } = currentBill()
+  const can = sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
+  const hasUse =
+    tool === 'goods' || tool === 'buyer' ? !exchange : tool === 'recall' ? itemCount === 0 : ticketCount > 0
+  const opens = !isOpen && can && hasUse
+  // One form at a time: an open payment form would hide the tool.
+  if (opens) showPanel('notes')
+  useBasketTool.setState({ tool: opens ? tool : undefined })
+}
+
+export function closeTool(): void {
+  useBasketTool.setState({ tool: undefined })
+}
+
+useTender.subscribe(({ panel }, before) => {
+  if (panel !== before.panel && panel !== 'notes') closeTool()
+})
+
+// Close the tool when the sale's step or the customer changes.
+useTill.subscribe((now, before) => {
+  if (now.sale.step !== before.sale.step || now.lastSale?.orderId !== before.lastSale?.orderId) closeTool()
+})

@@ -1,0 +1,85 @@
+import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { newId } from '#shared/base/ids'
+import { typedMinor } from '#shared/base/money'
+import { outcomes, useTill } from '../../../till/page-till'
+import { changeMinorOf, type LastSale, lastSaleOf } from '../../../till/payment/sale'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { MoneyField } from '../../../ui/money-field'
+import { basketText, counterText, formatMoney } from '../../../ui/text'
+import { failureSentence } from '../../../ui/text/failures'
+import { useFormAction } from '../../../ui/use-form-action'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { correctCash } from './correcting'
+import { FormFoot } from '../../../ui/form-foot'
+
+const text = basketText.cashCorrection
+const onLeave = () => correctCash(undefined)
+
+/** Corrects the cash received and shows the new change: the customer found coins, or the cashier mistyped. */
+export function CashCorrection({ sale }: { sale: LastSale }) {
+  const { orderId, currency, totalMinor, tenderedMinor } = sale
+  const [operationId] = useState(newId)
+  const [typed, setTyped] = useState('')
+  const givenMinor = typedMinor(typed.trim(), currency)
+  const isEnough = givenMinor !== undefined && givenMinor >= totalMinor
+  const root = useOwnKeys<HTMLFormElement>({ Escape: onLeave, Enter: () => root.current?.requestSubmit() })
+  const field = useRef<HTMLInputElement>(null)
+  useEffect(() => field.current?.focus(), [])
+
+  const { state, busy, run } = useFormAction(async (minor: number) => {
+    const { payments } = await terminal.orders.get({ orderId })
+    const paid = payments.find(({ method, status }) => method === 'cash' && status === 'captured')
+    if (!paid) return onLeave()
+    const step = { orderId, operationId }
+    const send = () =>
+      terminal.orders.correctTendered({ ...step, paymentId: paid.paymentId, tenderedMinor: minor })
+    const end = await outcomes.ofStep(step, send)
+    if (end.how === 'not-done') throw end.refused
+    const corrected = lastSaleOf({ order: end.order, changeMinor: changeMinorOf(end.order) }, false)
+    useTill.setState(({ lastSale }) => (lastSale?.orderId === orderId ? { lastSale: corrected } : {}))
+    onLeave()
+  })
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    if (givenMinor === tenderedMinor) onLeave()
+    else if (isEnough) void run(givenMinor)
+  }
+  const failure = state.status === 'failed' ? failureSentence(state.failure) : undefined
+  return (
+    <form
+      ref={root}
+      onSubmit={submit}
+      noValidate
+      autoComplete="off"
+      aria-label={text.title}
+      className="grid shrink-0 gap-2 border-ok-line border-b bg-ok-soft px-4 py-2.5"
+    >
+      <div className="grid grid-cols-[minmax(0,1fr)_auto] items-end gap-3">
+        <MoneyField
+          ref={field}
+          label={text.title}
+          currency={currency}
+          size="touch"
+          placeholder={formatMoney(tenderedMinor, currency)}
+          value={typed}
+          onValue={setTyped}
+        />
+        <p className="pb-2 text-right" role="status">
+          <span className="block text-ink-soft text-meta">{text.change}</span>
+          <span className="text-figure text-ok tabular-nums">
+            {isEnough ? formatMoney(givenMinor - totalMinor, currency) : '–'}
+          </span>
+        </p>
+      </div>
+      {givenMinor !== undefined && !isEnough && (
+        <p className="text-meta text-warn">{counterText.missing(totalMinor - givenMinor, currency)}</p>
+      )}
+      <FormFoot failure={failure} onLeave={onLeave}>
+        <Button type="submit" size="touch" keys={counterText.keys.enter} busy={busy} disabled={!isEnough}>
+          {text.correct}
+        </Button>
+      </FormFoot>
+    </form>
+  )
+}

@@ -1,0 +1,104 @@
+import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { typedPrice } from '#shared/base/money'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { useSupervisor } from '../../../stores/approvals'
+import { basketActs, currentBasket, repricing, useCurrentBasket } from '../../../till/page-till'
+import { ApprovalFields } from '../../../ui/approval-fields'
+import { Button } from '../../../ui/button'
+import { TextField } from '../../../ui/field'
+import { MoneyField } from '../../../ui/money-field'
+import { amountText, approvalText, basketText, counterText, named } from '../../../ui/text'
+import { failureSentence } from '../../../ui/text/failures'
+import { useDesk } from '../desk'
+import { useFormAction } from '../../../ui/use-form-action'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { closeTool } from './basket-tool'
+import { FormFoot } from '../../../ui/form-foot'
+
+const text = basketText.price
+
+/** Another price for the chosen seat, or for all tickets: 0 is a comp. A cashier needs a supervisor's PIN for it. */
+export function PriceForm({ currency }: { currency: string }) {
+  const supervisor = useSupervisor('price-changed')
+  const chosen = useDesk(({ line }) => line)
+  const lines = useCurrentBasket()?.lines ?? []
+  const seat = lines.find(line => chosen && isSamePlace(line, chosen))
+  const isRepriced = (seat ? [seat] : lines).some(line => line.repriced)
+
+  const [amount, setAmount] = useState(() => amountText(0, currency))
+  const [reason, setReason] = useState('')
+  const [checked, setChecked] = useState(false)
+  const priceMinor = typedPrice(amount, currency)
+  const problems = {
+    amount: priceMinor === undefined ? text.noAmount : undefined,
+    reason: reason.trim() === '' ? text.noReason : undefined,
+    pin: supervisor.isPinMissing ? approvalText.missing : undefined,
+  }
+
+  const field = useRef<HTMLInputElement>(null)
+  useEffect(() => field.current?.select(), [])
+  const root = useOwnKeys<HTMLFormElement>({ Escape: closeTool, Enter: () => root.current?.requestSubmit() })
+
+  const { state, busy, run } = useFormAction(async (toMinor: number | undefined) => {
+    const basketId = await basketActs.hold()
+    if (basketId === undefined) return
+    const held = currentBasket()?.lines ?? []
+    const places = seat ? [seat] : held
+    const approval = await supervisor.approve(basketId)
+    await repricing.reprice({ basketId, places, priceMinor: toMinor, reason: reason.trim(), approval })
+    closeTool()
+  })
+  const apply = (toMinor: number | undefined) => {
+    setChecked(true)
+    if (!problems.reason && !problems.pin) void run(toMinor)
+  }
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    if (problems.amount) setChecked(true)
+    else apply(priceMinor)
+  }
+  const failure = state.status === 'failed' ? failureSentence(state.failure) : undefined
+  return (
+    <form
+      ref={root}
+      onSubmit={submit}
+      noValidate
+      aria-label={text.title}
+      className="grid gap-1.5 border-line border-t bg-sunken px-4 py-2"
+    >
+      <p className="text-label">{seat ? text.of(named(seat.placeLabel)) : text.ofAll}</p>
+      <div className="grid grid-cols-[--spacing(27)_minmax(0,1fr)] items-start gap-1.5">
+        <MoneyField
+          ref={field}
+          label={text.each}
+          currency={currency}
+          size="touch"
+          value={amount}
+          error={checked ? problems.amount : undefined}
+          onValue={setAmount}
+        />
+        <TextField
+          label={text.reason}
+          size="touch"
+          maxLength={300}
+          value={reason}
+          error={checked ? problems.reason : undefined}
+          onValue={setReason}
+        />
+      </div>
+      {supervisor.isNeeded && (
+        <ApprovalFields {...supervisor.fields} error={checked && !failure ? problems.pin : undefined} />
+      )}
+      <FormFoot failure={failure} onLeave={closeTool}>
+        {isRepriced && (
+          <Button size="touch" busy={busy} onClick={() => apply(undefined)}>
+            {text.listed}
+          </Button>
+        )}
+        <Button type="submit" kind="primary" size="touch" keys={counterText.keys.enter} busy={busy}>
+          {priceMinor === 0 ? text.comp : text.set}
+        </Button>
+      </FormFoot>
+    </form>
+  )
+}

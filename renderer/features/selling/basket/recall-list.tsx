@@ -1,0 +1,90 @@
+import { useEffect, useRef } from 'react'
+import { useAside } from '../../../stores/aside'
+import { useTimeZone } from '../../../stores/terminal'
+import { basketActs } from '../../../till/page-till'
+import { Button } from '../../../ui/button'
+import { timeOfDay } from '../../../ui/dates'
+import { basketText, counterText, formatMoney, named } from '../../../ui/text'
+import { failureSentence } from '../../../ui/text/failures'
+import { useFormAction } from '../../../ui/use-form-action'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { closeTool } from './basket-tool'
+
+/** Baskets that were put aside at any till. Arrow keys move through them, Enter recalls one. */
+export function RecallList() {
+  const baskets = useAside(state => state.baskets)
+  const timeZone = useTimeZone()
+  const list = useRef<HTMLUListElement>(null)
+  const { state, busy, run } = useFormAction(async (from: { terminalId: string; basketId: string }) => {
+    await basketActs.recall(from)
+    closeTool()
+  })
+  const walk = (by: 1 | -1) => {
+    const buttons = [...(list.current?.querySelectorAll('button') ?? [])]
+    const at = buttons.indexOf(document.activeElement as HTMLButtonElement)
+    buttons[Math.min(Math.max(at + by, 0), buttons.length - 1)]?.focus()
+  }
+  const isEmpty = baskets.length === 0
+  // The first basket may arrive a moment after the list opens.
+  useEffect(() => {
+    if (!isEmpty) list.current?.querySelector('button')?.focus()
+  }, [isEmpty])
+  const root = useOwnKeys({ Escape: closeTool, ArrowDown: () => walk(1), ArrowUp: () => walk(-1) })
+  return (
+    <section ref={root} aria-label={basketText.recallTitle} className="grid content-start">
+      <header className="flex h-11 items-center justify-between px-4">
+        <h2 className="text-panel">{basketText.recallTitle}</h2>
+        <Button kind="quiet" size="small" keys={counterText.keys.escape} onClick={closeTool}>
+          {basketText.cancel}
+        </Button>
+      </header>
+      {state.status === 'failed' && (
+        <p role="alert" className="bg-danger-soft px-4 py-2 text-danger text-meta">
+          {failureSentence(state.failure).what} {failureSentence(state.failure).next}
+        </p>
+      )}
+      {isEmpty && <p className="px-4 py-2 text-ink-faint">{basketText.recallNone}</p>}
+      <ul ref={list} className="grid">
+        {baskets.map(
+          ({
+            terminalId,
+            basketId,
+            customerName = '',
+            openUntil,
+            places,
+            goodsCount,
+            totalMinor,
+            currency,
+          }) => (
+            <li key={basketId} className="border-line border-t">
+              <button
+                type="button"
+                disabled={busy}
+                aria-label={basketText.recallOne(customerName)}
+                onClick={() => void run({ terminalId, basketId })}
+                className="grid min-h-11 w-full grid-cols-[minmax(0,1fr)_auto] items-center gap-x-3 px-4 py-1.5 text-left hover:bg-hover focus-visible:-outline-offset-2"
+              >
+                <span className="truncate text-label">{customerName}</span>
+                <span className="text-right text-label tabular-nums">
+                  {formatMoney(totalMinor, currency)}
+                </span>
+                <span className="truncate text-ink-faint text-meta">
+                  {places
+                    .map(
+                      ({ count, eventName, ticketName }) =>
+                        `${count} × ${named(eventName)}, ${named(ticketName)}`,
+                    )
+                    .concat(goodsCount ? basketText.goods.count(goodsCount) : [])
+                    .join('; ')}
+                </span>
+                <span className="text-right text-ink-faint text-meta">
+                  {basketText.at(terminalId, timeOfDay(openUntil, timeZone))}
+                </span>
+              </button>
+            </li>
+          ),
+        )}
+      </ul>
+    </section>
+  )
+}

@@ -1,0 +1,138 @@
+import { ArchiveRestore, X } from 'lucide-react'
+import { useState } from 'react'
+import { isRefusal } from '#shared/contract/refusals'
+import { useAside } from '../../../stores/aside'
+import { basketActs, quoting, useTill } from '../../../till/page-till'
+import { Button, IconButton } from '../../../ui/button'
+import { basketText } from '../../../ui/text'
+import { failureSentence } from '../../../ui/text/failures'
+import { useExchangeNow } from '../exchange'
+import { keyOf } from '../keys/keys'
+import { useFormAction } from '../../../ui/use-form-action'
+import { closeTool, toggleTool, useBasketTool } from './basket-tool'
+import { LineForm } from './line-form'
+import { PriceForm } from './price-form'
+
+/** What can be done with the basket besides paying it. */
+export function BasketTools({ currency }: { currency: string }) {
+  const tool = useBasketTool(state => state.tool)
+  const vouchers = useTill(state => state.vouchers)
+  // An exchange allows repricing (a better seat at the old price), but keeps the order's discounts.
+  const isExchanging = useExchangeNow() !== undefined
+  if (tool === 'buyer' || tool === 'goods') return null
+  if (tool === 'voucher') return <VoucherForm />
+  if (tool === 'aside') return <AsideForm />
+  if (tool === 'price') return <PriceForm currency={currency} />
+  return (
+    <div className="grid gap-1 border-line border-t px-1.5 py-0.5 low:py-0">
+      {vouchers.length > 0 && (
+        <ul className="flex flex-wrap gap-1.5 px-1">
+          {vouchers.map(code => (
+            <li
+              key={code}
+              className="flex h-7 max-w-full items-center rounded-control border border-ok-line bg-ok-soft pl-2 text-meta text-ok"
+            >
+              <span className="truncate">{code}</span>
+              <IconButton
+                label={basketText.removeVoucher(code)}
+                size="small"
+                onClick={() => void quoting.remove(code)}
+              >
+                <X size={14} aria-hidden />
+              </IconButton>
+            </li>
+          ))}
+        </ul>
+      )}
+      <fieldset aria-label={basketText.tools} className="flex justify-between px-1">
+        {!isExchanging && (
+          <Button kind="quiet" size="tight" keys={keyOf('voucher')} onClick={() => toggleTool('voucher')}>
+            {basketText.voucher}
+          </Button>
+        )}
+        <Button kind="quiet" size="tight" keys={keyOf('reprice')} onClick={() => toggleTool('price')}>
+          {basketText.price.tool}
+        </Button>
+        {!isExchanging && (
+          <Button kind="quiet" size="tight" keys={keyOf('putAside')} onClick={() => toggleTool('aside')}>
+            {basketText.putAside}
+          </Button>
+        )}
+      </fieldset>
+    </div>
+  )
+}
+
+function VoucherForm() {
+  const [problem, setProblem] = useState<string>()
+  const { state, busy, run } = useFormAction(async (code: string) => {
+    try {
+      const basketId = await basketActs.hold()
+      if (basketId === undefined) return
+      await quoting.add(basketId, code)
+      closeTool()
+    } catch (failure) {
+      if (!isRefusal(failure, 'BAD_REQUEST')) throw failure
+      setProblem(basketText.noSuchVoucher(shortened(code)))
+    }
+  })
+  return (
+    <LineForm
+      label={basketText.voucherCode}
+      hint={basketText.voucherHint}
+      takesCodes
+      action={basketText.apply}
+      busy={busy}
+      problem={problem ?? (state.status === 'failed' ? failureSentence(state.failure).what : undefined)}
+      onType={() => setProblem(undefined)}
+      onSubmit={code => {
+        if (code !== '') void run(code)
+      }}
+    />
+  )
+}
+
+/** Shortens a code to fit into a sentence. */
+function shortened(code: string): string {
+  return code.length > 40 ? `${code.slice(0, 40)}…` : code
+}
+
+const mostName = 80
+
+function AsideForm() {
+  const [problem, setProblem] = useState<string>()
+  const { state, busy, run } = useFormAction(async (name: string) => {
+    await basketActs.putAside(name)
+    closeTool()
+  })
+  return (
+    <LineForm
+      label={basketText.forWhom}
+      action={basketText.putAside}
+      busy={busy}
+      problem={problem ?? (state.status === 'failed' ? failureSentence(state.failure).what : undefined)}
+      onType={() => setProblem(undefined)}
+      onSubmit={name => {
+        if (name === '') setProblem(basketText.forWhomMissing)
+        else if (name.length > mostName) setProblem(basketText.nameTooLong(mostName))
+        else void run(name)
+      }}
+    />
+  )
+}
+
+/** Shows how many baskets are put aside at all tills, and opens their list. */
+export function RecallButton() {
+  const waiting = useAside(state => state.baskets.length)
+  if (waiting === 0) return null
+  return (
+    <Button
+      size="touch"
+      icon={<ArchiveRestore size={16} aria-hidden />}
+      keys={keyOf('recall')}
+      onClick={() => toggleTool('recall')}
+    >
+      {basketText.waiting(waiting)}
+    </Button>
+  )
+}

@@ -1,0 +1,67 @@
+import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { useSupervisor } from '../../../stores/approvals'
+import { askYes, useBill } from '../../../till/page-till'
+import type { AskedYes } from '../../../till/prompts'
+import { ApprovalFields } from '../../../ui/approval-fields'
+import { Button } from '../../../ui/button'
+import { approvalText, basketText, counterText } from '../../../ui/text'
+import { failureSentence } from '../../../ui/text/failures'
+import { useFormAction } from '../../../ui/use-form-action'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { FormFoot } from '../../../ui/form-foot'
+
+const text = basketText.yes
+const leave = () => askYes(undefined)
+
+/**
+ * Asks for a supervisor's PIN. Replaces the ways to pay, so the cashier can do nothing else with the basket meanwhile.
+ * With the PIN, the till sends the same request again. A change to the basket closes the form.
+ */
+export function YesForm({ asked }: { asked: AskedYes }) {
+  const supervisor = useSupervisor(asked.step, { comps: 1, backMinor: 1, isLate: true })
+  const [checked, setChecked] = useState(false)
+  const { totalMinor, ticketCount } = useBill()
+  const [about] = useState({ totalMinor, ticketCount })
+  useEffect(() => {
+    if (about.totalMinor !== totalMinor || about.ticketCount !== ticketCount) leave()
+  }, [about, totalMinor, ticketCount])
+
+  const root = useOwnKeys<HTMLFormElement>({ Escape: leave, Enter: () => root.current?.requestSubmit() })
+  const pinField = useRef<HTMLDivElement>(null)
+  useEffect(() => pinField.current?.querySelector<HTMLInputElement>('input[type=password]')?.focus(), [])
+
+  const { state, busy, run } = useFormAction(async () => {
+    const approval = await supervisor.approve(asked.about)
+    leave()
+    asked.go(approval)
+  })
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    setChecked(true)
+    if (!supervisor.isPinMissing) void run()
+  }
+  const failure = state.status === 'failed' ? failureSentence(state.failure) : undefined
+  return (
+    <form
+      ref={root}
+      onSubmit={submit}
+      noValidate
+      aria-label={text.title}
+      className="grid gap-2 border-line border-t bg-sunken px-4 py-3"
+    >
+      <h2 className="text-panel">{text.title}</h2>
+      <p className="text-ink-soft">{asked.step === 'sale' ? text.comps : text.money}</p>
+      <div ref={pinField}>
+        <ApprovalFields
+          {...supervisor.fields}
+          error={checked && supervisor.isPinMissing && !failure ? approvalText.missing : undefined}
+        />
+      </div>
+      <FormFoot failure={failure} onLeave={leave}>
+        <Button type="submit" kind="primary" size="touch" keys={counterText.keys.enter} busy={busy}>
+          {text.approve}
+        </Button>
+      </FormFoot>
+    </form>
+  )
+}

@@ -1,0 +1,76 @@
+import { useEffect, useRef } from 'react'
+import { useLocation, useRoute } from 'wouter'
+import { showHouse } from '../../stores/house'
+import { resumeTill } from '../../till/page-till'
+import { loadedLater } from '../../ui/loaded-later'
+import { counterPath } from '../../ui/paths'
+import { BasketPanel } from './basket/basket-panel'
+import { chooseUsual } from './choice'
+import { followTill } from './desk'
+import { EventsPanel } from './events/events-panel'
+import { useEventInFront } from './events/use-event-in-front'
+import { ExchangeStrip } from './exchange/parts'
+import { HousePanel } from './house/house-panel'
+import { useCounterKeys } from './keys/use-counter-keys'
+import { finder } from './seating/find-seats'
+import { enterEvent } from './seating/seat-keys'
+import { Exercises } from '../training/exercises'
+
+const DrawerLine = loadedLater(async () => (await import('./drawer/drawer-line')).DrawerLine)
+const MissingStrip = loadedLater(async () => (await import('../backups/missing-strip')).MissingStrip)
+
+/** The cashier's main screen. The event's id is in the URL, so that it survives a reload. */
+export function CounterScreen() {
+  const [, params] = useRoute<{ eventId: string }>('/counter/:eventId')
+  const [, navigate] = useLocation()
+  const eventId = params?.eventId
+
+  const rootRef = useRef<HTMLDivElement>(null)
+  useCounterKeys()
+  useEffect(() => {
+    const root = rootRef.current
+    root?.addEventListener('mousedown', leaveFocus)
+    return () => root?.removeEventListener('mousedown', leaveFocus)
+  }, [])
+  const open = (chosen: string) => navigate(counterPath(chosen), { replace: true })
+  useEventInFront(eventId, open)
+  useEffect(() => {
+    if (eventId === undefined) return
+    enterEvent(eventId)
+    showHouse(eventId)
+  }, [eventId])
+  useEffect(resumeTill, [])
+  useEffect(() => followTill(chooseUsual), [])
+  useEffect(() => void finder(), [])
+
+  return (
+    <div
+      ref={rootRef}
+      className="grid h-full select-none grid-cols-[var(--list-width)_minmax(0,1fr)_var(--basket-width)] grid-rows-[auto_minmax(0,1fr)_auto]"
+    >
+      <div className="col-span-3">
+        <MissingStrip />
+        <ExchangeStrip />
+      </div>
+      <div className="row-span-2 narrow:row-span-1 flex min-h-0 min-w-0 flex-col border-line border-r bg-surface">
+        <EventsPanel chosenId={eventId} onChoose={open} />
+        <Exercises />
+        <div className="min-h-9 shrink-0 box-content border-line border-t">
+          <DrawerLine />
+        </div>
+      </div>
+      <HousePanel />
+      <BasketPanel />
+    </div>
+  )
+}
+
+/**
+ * Keeps a clicked button from taking the focus: the next Enter would press it again instead of selling. Tab focuses
+ * controls as usual.
+ */
+function leaveFocus(event: MouseEvent) {
+  if (!(event.target instanceof Element) || !event.target.closest('button, [role="listbox"]')) return
+  event.preventDefault()
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
+}

@@ -1,0 +1,66 @@
+import { markOf, type Shift } from '#shared/drawers/shift'
+import { askAtCounter, type DrawerQuestion, useDrawerQuestion, useDrawers } from '../../../stores/drawers'
+import { useSession } from '../../../stores/session'
+import { createTryIds } from '../../../stores/try-ids'
+import { askYes, currentBill, notify } from '../../../till/page-till'
+import { noticeOf } from '../../../till/rules/notices'
+import { terminal } from '../../../transport'
+import { isCallFailure } from '../../../transport/failures'
+import { counterText } from '../../../ui/text'
+import { closeTool } from '../basket/basket-tool'
+import { keysWaitForForm } from '../../../ui/use-form-action'
+import { showPanel } from '../tender/tender-store'
+import { pausedShifts, sellingShift } from '../../drawers/rules/trays'
+
+const tries = createTryIds()
+/** Who took which shift's tray out in this window. It may be a colleague's, if they share it. */
+let takenOut: { number: number; by: string } | undefined
+
+function username(): string {
+  const session = useSession.getState()
+  return session.status === 'signed-in' ? session.user.username : ''
+}
+
+/** The paused shift that the user goes on with: the one that they took out, else their own. */
+export function shiftToResume(): Shift | undefined {
+  const house = useDrawers.getState()
+  const paused = house ? pausedShifts(house) : []
+  return (
+    paused.find(({ number }) => number === takenOut?.number && takenOut.by === username()) ??
+    paused.find(({ cashier }) => cashier === username())
+  )
+}
+
+/** Opens a form of the drawer in place of the ways to pay, or closes it when it is open. */
+export function toggleQuestion(is: DrawerQuestion['is']): void {
+  closeTool()
+  showPanel('notes')
+  askYes(undefined)
+  askAtCounter(useDrawerQuestion.getState().question?.is === is ? undefined : { is })
+}
+
+/**
+ * Takes this till's tray out, or puts the user's paused one in. If there is neither, asks which tray goes in.
+ * During a sale the tray stays in.
+ */
+export function trayInOrOut(): void {
+  const house = useDrawers.getState()
+  const selling = house && sellingShift(house)
+  const paused = shiftToResume()
+  if (selling && currentBill().itemCount > 0) notify({ tone: 'warn', ...counterText.trayStays })
+  else if (selling) {
+    takenOut = { number: selling.number, by: username() }
+    move(() => tries.send(terminal.drawers.takeOut, { shift: markOf(selling), to: 'paused' as const }))
+  } else if (paused) move(() => tries.send(terminal.drawers.putIn, { shift: markOf(paused) }))
+  else toggleQuestion('shift')
+}
+
+function move(send: () => Promise<unknown>) {
+  askAtCounter(undefined)
+  const tell = (failure: unknown) => {
+    if (!isCallFailure(failure)) reportError(failure)
+    notify(noticeOf({ failure, lines: [] }))
+    return false
+  }
+  void keysWaitForForm(send().then(() => true, tell))
+}

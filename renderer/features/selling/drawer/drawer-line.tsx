@@ -1,0 +1,62 @@
+import { Inbox } from 'lucide-react'
+import { useDrawers } from '../../../stores/drawers'
+import { usePaper } from '../../../stores/paper'
+import { useTimeZone } from '../../../stores/terminal'
+import { Button } from '../../../ui/button'
+import { classes } from '../../../ui/classes'
+import { timeOfDay } from '../../../ui/dates'
+import { drawerText } from '../../../ui/text/later'
+import { carryOut } from '../keys/commands'
+import { inTurn } from '../keys/in-turn'
+import { keyOf } from '../keys/keys'
+import { shiftToResume } from './acts'
+import { sellingShift } from '../../drawers/rules/trays'
+import { useStarted } from '../../drawers/started'
+import { drawerName } from '../../drawers/words'
+
+const text = drawerText.line
+
+/** Says which drawer is in this till. It stands out only while one is lacking, or stays shut. */
+export function DrawerLine() {
+  const house = useDrawers()
+  const shutAt = usePaper(paper => (paper.known ? paper.drawerShutAt : undefined))
+  const timeZone = useTimeZone()
+  const started = useStarted(now => now.says)
+  if (!house) return null
+  const shift = sellingShift(house)
+  const isSpent = !shift && house.here !== undefined
+  const isOut = !shift && shiftToResume() !== undefined
+  const lacksOne = isSpent || isOut || (!shift && house.rules.isRequired)
+  return (
+    <section
+      aria-label={text.label}
+      className={classes(
+        'flex min-h-9 flex-wrap items-center gap-x-2 pr-1.5 pl-3 text-meta',
+        lacksOne || shutAt ? 'bg-warn-soft text-warn' : 'text-ink-soft',
+      )}
+    >
+      {shutAt && (
+        <p role="alert" className="w-full pt-2">
+          {text.shut(timeOfDay(shutAt, timeZone))}
+        </p>
+      )}
+      {started && (
+        <p role="status" className="w-full pt-2 font-semibold text-ok">
+          {started}
+        </p>
+      )}
+      <Inbox size={16} aria-hidden className="narrow:hidden shrink-0" />
+      <p aria-live="polite" className="min-w-min flex-1 leading-3.5">
+        {shift ? drawerName(shift.drawer) : isSpent ? text.needsNew : text.none}
+      </p>
+      <Button
+        kind="quiet"
+        size="tight"
+        keys={keyOf('tray')}
+        onClick={() => inTurn(() => carryOut({ does: 'tray', key: '', at: 0 }))}
+      >
+        {drawerText.acts[shift ? 'takeOut' : isOut ? 'putIn' : 'open']}
+      </Button>
+    </section>
+  )
+}

@@ -1,0 +1,77 @@
+import { useEffect, useState } from 'react'
+import type { DrawersState } from '#shared/drawers/contract'
+import type { Drawer } from '#shared/drawers/shift'
+import {
+  askAtCounter,
+  type DrawerQuestion as Question,
+  useDrawerQuestion,
+  useDrawers,
+} from '../../../stores/drawers'
+import { useUser } from '../../../stores/session'
+import { useBill, useTill } from '../../../till/page-till'
+import { drawerText } from '../../../ui/text/later'
+import { useTender } from '../tender/tender-store'
+import { shiftToResume } from './acts'
+import { NoSaleForm } from '../../drawers/no-sale-form'
+import { OpeningForm } from '../../drawers/opening-form'
+import { traysToPutIn } from '../../drawers/rules/trays'
+
+const leave = () => askAtCounter(undefined)
+
+/** The drawer's forms. They stand in place of the ways to pay, so the basket or the order stays in view. */
+export function DrawerQuestion() {
+  const question = useDrawerQuestion(state => state.question)
+  const house = useDrawers()
+  // A sale that waits must not be sent after the cashier was on another screen.
+  useEffect(() => leave, [])
+  if (!question || !house) return null
+  return (
+    <div className="border-line border-t bg-sunken px-4 py-3">
+      <LeaveOnChange />
+      {question.is === 'shift' ? (
+        <AskShift house={house} question={question} />
+      ) : (
+        <NoSaleForm onLeave={leave} />
+      )}
+    </div>
+  )
+}
+
+/** The cashier has gone on selling. A sale that waited must not be sent for another basket. */
+function LeaveOnChange() {
+  const { totalMinor, ticketCount } = useBill()
+  const now = [
+    totalMinor,
+    ticketCount,
+    useTill(({ sale }) => sale.step),
+    useTender(({ panel }) => panel),
+  ].join()
+  const [asked] = useState(now)
+  useEffect(() => {
+    if (now !== asked) leave()
+  }, [now, asked])
+  return null
+}
+
+function AskShift({ house, question }: { house: DrawersState; question: Question & { is: 'shift' } }) {
+  const { go, isStep } = question
+  const resumed = shiftToResume()?.drawer
+  const isResumed = ({ number }: Drawer) => Number(number === resumed)
+  const trays = traysToPutIn(house, useUser()?.username).sort(
+    (one, other) => isResumed(other) - isResumed(one),
+  )
+  const { needed, dayOver, confirm } = drawerText.opening.waiting[isStep ? 'step' : 'sale']
+  return (
+    <OpeningForm
+      house={house}
+      trays={trays}
+      waiting={go && { why: house.here === undefined ? needed : dayOver, confirm }}
+      onLeave={leave}
+      onDone={() => {
+        if (useDrawerQuestion.getState().question !== question) return
+        go?.()
+        leave()
+      }}
+    />
+  )
+}

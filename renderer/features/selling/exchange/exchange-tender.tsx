@@ -1,0 +1,184 @@
+import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
+import { useTerminal } from '../../../stores/terminal'
+import type { Exchange, Settlement } from '../../../till/exchange/exchange-store'
+import { exchanging, useExchange, useNotice, useTill } from '../../../till/page-till'
+import type { DeviceWord } from '../../../till/payment/card-device'
+import type { Bill } from '../../../till/rules/bill'
+import { Button } from '../../../ui/button'
+import { commonText, exchangeText, formatMoney } from '../../../ui/text'
+import { keyOf } from '../keys/keys'
+import { CardFrame } from '../tender/card-frame'
+import { DeviceAnswers } from '../tender/device-answers'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { useSelling } from '../../../stores/use-selling'
+import { exchangeAndGiveBack, settleExchange } from '.'
+import { wayBackOf } from './words'
+
+type Way = NonNullable<Settlement['to']>['method']
+const icons: Record<Way, typeof Banknote> = {
+  cash: Banknote,
+  card: CreditCard,
+  gift: Gift,
+  transfer: Landmark,
+}
+
+/** The tender's extra states in an exchange: nothing is due, money goes back, or a card is at the device. */
+export function ExchangeTender({ bill }: { bill: Bill }) {
+  const exchange = useExchange(state => state.exchange)
+  if (!exchange?.order) return null
+  const { stands } = exchange
+  if (stands.is === 'card')
+    return stands.charged ? (
+      <Charged settlement={stands.settlement} currency={exchange.order.currency} />
+    ) : (
+      <AtDevice exchange={exchange} settlement={stands.settlement} currency={exchange.order.currency} />
+    )
+  return <GivesBack exchange={exchange} bill={bill} />
+}
+
+/** The sums of an exchange above its total. */
+export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string }) {
+  const { exchange, ticketsMinor, ticketCount } = bill
+  if (!exchange || ticketCount === 0) return null
+  const { given, givenMinor, besidesMinor, reservedMinor } = exchange
+  const signed = (minor: number) => `${minor < 0 ? '−' : ''}${formatMoney(Math.abs(minor), currency)}`
+  return (
+    <dl className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-3 text-ink-soft text-meta leading-4.25">
+      <dt>{exchangeText.newTickets(ticketCount)}</dt>
+      <dd className="text-right tabular-nums">{signed(ticketsMinor)}</dd>
+      {given.length > 0 && (
+        <>
+          <dt>{exchangeText.oldTickets(given.length)}</dt>
+          <dd className="text-right tabular-nums">{signed(-givenMinor)}</dd>
+        </>
+      )}
+      {besidesMinor !== 0 && (
+        <>
+          <dt>{exchangeText.besides}</dt>
+          <dd className="text-right tabular-nums">{signed(besidesMinor)}</dd>
+        </>
+      )}
+      {reservedMinor !== undefined && (
+        <>
+          <dt className="font-semibold text-ink">{exchangeText.reservation.thenCosts}</dt>
+          <dd className="text-right font-semibold text-ink tabular-nums">{signed(reservedMinor)}</dd>
+        </>
+      )}
+    </dl>
+  )
+}
+
+function GivesBack({ exchange, bill }: { exchange: Exchange; bill: Bill }) {
+  const isFree = useTill(state => state.sale.step === 'open')
+  const isHolding = useTill(state => state.underWay > 0)
+  // A notice's offer has priority for Enter.
+  const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
+  const canSell = useSelling().is === 'possible'
+  const { totalMinor, ticketCount, currency = '' } = bill
+  const usual = wayBackOf(bill)
+  const others = (['cash', 'card'] as const).filter(way => way !== usual.method)
+  const isOff = !canSell || !isFree || ticketCount === 0
+  const isSending = exchange.stands.is === 'sending'
+  const gives = totalMinor < 0
+  const Icon = gives && usual.method ? icons[usual.method] : ArrowLeftRight
+  return (
+    <>
+      <Button
+        kind="primary"
+        size="tender"
+        aria-keyshortcuts="Enter"
+        className="w-full"
+        icon={<Icon size={18} aria-hidden />}
+        keys={hasRemedy ? undefined : exchangeText.keys.enter}
+        busy={isSending || isHolding}
+        disabled={isOff}
+        onClick={exchangeAndGiveBack}
+      >
+        <span className="grow text-left">
+          {isSending
+            ? exchangeText.sending
+            : gives
+              ? `${exchangeText.giveBack}, ${usual.method ? commonText.inSentence(exchangeText.inWay[usual.method]) : exchangeText.asPaid}`
+              : exchange.isReserved
+                ? exchangeText.reservation.confirm
+                : exchangeText.exchange}
+        </span>
+        {gives && <span className="tabular-nums">{formatMoney(usual.minor, currency)}</span>}
+      </Button>
+      {gives && (
+        <fieldset aria-label={exchangeText.waysBack} className="grid auto-cols-fr grid-flow-col gap-1.5">
+          {others.map(way => (
+            <Button
+              key={way}
+              size="touch"
+              disabled={isOff}
+              keys={way === 'card' ? keyOf(way) : undefined}
+              onClick={() => settleExchange({ to: { method: way } })}
+            >
+              {exchangeText.inWay[way]}
+            </Button>
+          ))}
+        </fieldset>
+      )}
+    </>
+  )
+}
+
+const cardMoney = ({ payments }: Settlement, currency: string) => {
+  const card = payments.find(({ method }) => method === 'card')
+  return formatMoney(card?.amountMinor ?? 0, currency)
+}
+
+function AtDevice({
+  exchange,
+  settlement,
+  currency,
+}: {
+  exchange: Exchange
+  settlement: Settlement
+  currency: string
+}) {
+  const kind = useTerminal(state => state.welcome?.cardDevice ?? 'manual')
+  const answer = (word: DeviceWord) => {
+    if (word.says === 'nothing') exchanging.unanswered()
+    else if (word.says === 'declined') void exchanging.notCharged()
+    else {
+      const { says: _charged, ...printed } = word
+      void exchanging.charged(printed)
+    }
+  }
+  return (
+    <DeviceAnswers
+      kind={kind}
+      card={{ orderId: exchange.orderId, paymentId: exchange.cardPaymentId ?? '' }}
+      chargesItself
+      amount={cardMoney(settlement, currency)}
+      number={exchange.number}
+      why={exchangeText.card.why}
+      onWord={answer}
+    />
+  )
+}
+
+/** The card was charged but the exchange was refused. Keeps the charge on the screen until it is resolved. */
+function Charged({ settlement, currency }: { settlement: Settlement; currency: string }) {
+  const { card, keys } = exchangeText
+  const again = () => void exchanging.charged()
+  useOwnKeys({ Enter: again }, true)
+  // A terminal that the till drives gives the money back from the strip, so nobody must do it by hand.
+  const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
+  return (
+    <CardFrame
+      icon={<CreditCard size={18} aria-hidden className="text-accent" />}
+      title={card.isCharged(cardMoney(settlement, currency))}
+      why={isDriven ? card.isDrivenWhy : card.isChargedWhy}
+    >
+      <Button kind="primary" size="tender" keys={keys.enter} onClick={again}>
+        <span className="grow text-left">{card.again}</span>
+      </Button>
+      <Button size="touch" onClick={() => void exchanging.notCharged()}>
+        {isDriven ? card.giveBack : card.givenBack}
+      </Button>
+    </CardFrame>
+  )
+}

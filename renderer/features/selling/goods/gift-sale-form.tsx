@@ -1,0 +1,97 @@
+import { type FormEvent, useLayoutEffect, useRef, useState } from 'react'
+import { joined } from '#shared/base/folded'
+import { id } from '#shared/base/ids'
+import { typedPrice } from '#shared/base/money'
+import { isRefusal, Refusal } from '#shared/contract/refusals'
+import { useTill } from '../../../till/page-till'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { drawGiftCode } from '../../../ui/draw-code'
+import { TextField } from '../../../ui/field'
+import { MoneyField } from '../../../ui/money-field'
+import { basketText, counterText } from '../../../ui/text'
+import { failureSentence } from '../../../ui/text/failures'
+import { closeTool } from '../basket/basket-tool'
+import { FormFoot } from '../../../ui/form-foot'
+import { useFormAction } from '../../../ui/use-form-action'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { addGoods } from './acts'
+
+const text = basketText.goods
+
+/** A gift card for the basket: its sum, and its code if it is pre-printed. Otherwise the till draws a code. */
+export function GiftSaleForm({ currency }: { currency: string }) {
+  const [amount, setAmount] = useState('')
+  const [typedCode, setCode] = useState('')
+  const [checked, setChecked] = useState(false)
+  const priceMinor = typedPrice(amount.trim(), currency)
+  const printed = typedCode.replaceAll(/\s/g, '')
+  const isCodeWrong = printed !== '' && !id.max(80).safeParse(printed).success
+
+  const field = useRef<HTMLInputElement>(null)
+  useLayoutEffect(() => field.current?.focus(), [])
+  const root = useOwnKeys<HTMLFormElement>({ Escape: closeTool, Enter: () => root.current?.requestSubmit() })
+
+  const { state, busy, run } = useFormAction(async (sumMinor: number) => {
+    const card = printed ? { code: await freeCode(printed), isPreprinted: true } : { code: drawGiftCode() }
+    addGoods([{ kind: 'gift', priceMinor: sumMinor, currency, ...card }])
+  })
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    setChecked(true)
+    if (priceMinor && !isCodeWrong && !busy) void run(priceMinor)
+  }
+  return (
+    <form
+      ref={root}
+      onSubmit={submit}
+      noValidate
+      aria-label={text.gift}
+      className="grid gap-1.5 border-line border-t bg-sunken px-4 py-2"
+    >
+      <div className="grid grid-cols-[--spacing(30)_minmax(0,1fr)] items-start gap-1.5">
+        <MoneyField
+          ref={field}
+          label={text.gift}
+          currency={currency}
+          size="touch"
+          value={amount}
+          error={checked && !priceMinor ? text.noAmount : undefined}
+          onValue={setAmount}
+        />
+        <TextField
+          label={text.printedCode}
+          hint={text.printedCodeHint}
+          data-takes-scans="any-code"
+          size="touch"
+          autoComplete="off"
+          spellCheck={false}
+          value={typedCode}
+          error={checked && isCodeWrong ? text.wrongCode : undefined}
+          onValue={setCode}
+        />
+      </div>
+      <FormFoot
+        failure={state.status === 'failed' ? failureSentence(state.failure) : undefined}
+        onLeave={closeTool}
+      >
+        <Button type="submit" kind="primary" size="touch" keys={counterText.keys.enter} busy={busy}>
+          {text.add}
+        </Button>
+      </FormFoot>
+    </form>
+  )
+}
+
+/**
+ * A pre-printed code as the house spells it. The sale checks it again.
+ * @throws Refusal `CODE_TAKEN` if it is in the basket already, or belongs to a card that is in use
+ */
+async function freeCode(code: string): Promise<string> {
+  const known = await terminal.codes.gift({ code }).catch((failure: unknown) => {
+    if (!isRefusal(failure, 'NOT_FOUND')) throw failure
+  })
+  const isInBasket = useTill.getState().goods.some(own => joined(own.code ?? '') === joined(code))
+  if (isInBasket || (known && known.state !== 'cancelled')) throw new Refusal('CODE_TAKEN', { code })
+  return known?.code ?? code
+}

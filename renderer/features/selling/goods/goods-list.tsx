@@ -1,0 +1,82 @@
+import { type ReactNode, useState } from 'react'
+import type { GoodsOnSale } from '#shared/codes/goods-contract'
+import { useTerminal } from '../../../stores/terminal'
+import { useBill } from '../../../till/page-till'
+import { Button } from '../../../ui/button'
+import { Kbd } from '../../../ui/kbd'
+import { basketText, counterText, formatMoney, named } from '../../../ui/text'
+import { closeTool } from '../basket/basket-tool'
+import { keyOf } from '../keys/keys'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { addArticle } from './acts'
+import { GiftSaleForm } from './gift-sale-form'
+
+const text = basketText.goods
+const digits = [...'123456789']
+
+/** What the house sells beside tickets. A digit adds an article, and the gift card's key begins a gift card. */
+export function GoodsList() {
+  const onSale = useTerminal(state => state.welcome?.goods)
+  const [isGift, setGift] = useState(false)
+  const { currency = onSale?.currency ?? '' } = useBill()
+  return isGift ? (
+    <GiftSaleForm currency={currency} />
+  ) : (
+    <Choice onSale={onSale} onGift={() => setGift(true)} />
+  )
+}
+
+function Choice({ onSale, onGift }: { onSale: GoodsOnSale | undefined; onGift(): void }) {
+  const articles = onSale?.isRaised ? onSale.articles : []
+  const add = (n: number) => articles[n] && addArticle(articles[n])
+  const root = useOwnKeys({
+    ...Object.fromEntries(digits.map((digit, n) => [digit, () => add(n)])),
+    [keyOf('gift')]: onSale?.isRaised ? onGift : closeTool,
+    Enter: closeTool,
+    Escape: closeTool,
+  })
+  return (
+    <section
+      ref={root}
+      aria-label={text.title}
+      className="flex min-h-0 flex-col border-line border-t bg-sunken"
+    >
+      <header className="flex h-9 shrink-0 items-center justify-between pr-2 pl-4">
+        <h2 className="text-label">{text.title}</h2>
+        <Button kind="quiet" size="small" keys={counterText.keys.escape} onClick={closeTool}>
+          {basketText.cancel}
+        </Button>
+      </header>
+      {onSale?.isRaised ? (
+        <ul className="overflow-y-auto">
+          <Offer keyName={keyOf('gift')} name={`${text.gift}…`} onPress={onGift} />
+          {articles.map(({ articleId, name, priceMinor, currency }, n) => (
+            <Offer key={articleId} keyName={digits[n]} name={named(name)} onPress={() => add(n)}>
+              {formatMoney(priceMinor, currency)}
+            </Offer>
+          ))}
+        </ul>
+      ) : (
+        <p className="px-4 pb-3 text-ink-soft">{text.notRaised}</p>
+      )}
+    </section>
+  )
+}
+
+function Offer(props: { keyName: string | undefined; name: string; children?: ReactNode; onPress(): void }) {
+  const { keyName, name, children, onPress } = props
+  return (
+    <li className="border-line border-t">
+      <button
+        type="button"
+        aria-keyshortcuts={keyName}
+        onClick={onPress}
+        className="grid h-11 w-full grid-cols-[--spacing(11)_minmax(0,1fr)_auto] items-center gap-x-2 px-4 text-left text-label hover:bg-hover focus-visible:-outline-offset-2"
+      >
+        <span>{keyName && <Kbd>{keyName}</Kbd>}</span>
+        <span className="truncate">{name}</span>
+        <span className="tabular-nums">{children}</span>
+      </button>
+    </li>
+  )
+}

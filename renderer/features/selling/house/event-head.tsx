@@ -1,0 +1,62 @@
+import { placeCount } from '#shared/events/event'
+import { slotState } from '#shared/selling/occupancy'
+import { areasNow, type HouseFacts, useHouse } from '../../../stores/house'
+import { useTimeZone } from '../../../stores/terminal'
+import { clockTime, dayAndTime, timeOfDay } from '../../../ui/dates'
+import { LiveText } from '../../../ui/live-text'
+import { counterText, named } from '../../../ui/text'
+import { useNow } from '../../../ui/use-now'
+import { useStaleSince } from '../../../stores/use-selling'
+import { placesIn } from './area-counts'
+
+const minuteMs = 60_000
+
+/** The event being sold: its name, time, location and occupancy. */
+export function EventHead({ house: { event } }: { house: HouseFacts }) {
+  const timeZone = useTimeZone()
+  const now = useNow(minuteMs)
+  const staleSince = useStaleSince()
+  // The time comes first because the end of the line may be truncated.
+  const about = [
+    dayAndTime(event.start, now, timeZone),
+    event.end && counterText.until(dayAndTime(event.end, now, timeZone)),
+    event.doors && counterText.doors(timeOfDay(event.doors, timeZone)),
+    named(event.location),
+    event.presenter,
+    event.description,
+  ]
+  return (
+    <header className="flex h-15 low:h-12 shrink-0 items-center gap-4 border-line border-b bg-surface px-4">
+      <div className="min-w-0 grow">
+        <h1 className="truncate text-title">{named(event.name)}</h1>
+        <p className="truncate text-ink-faint text-meta" title={event.description}>
+          {about.filter(Boolean).join(' · ')}
+        </p>
+      </div>
+      <div className="shrink-0 text-right">
+        {event.status === 'on-sale' ? (
+          <p className="text-panel">
+            <LiveText follow={useHouse.subscribe} text={left} />
+          </p>
+        ) : (
+          <p className="text-danger text-panel">{counterText.eventStatus[event.status]}</p>
+        )}
+        <p className="text-ink-faint text-meta">
+          {staleSince === undefined ? (
+            <LiveText follow={useHouse.subscribe} text={sold} />
+          ) : (
+            counterText.asOf(clockTime(staleSince, timeZone))
+          )}
+        </p>
+      </div>
+    </header>
+  )
+}
+
+const left = () => counterText.left(placesIn(areasNow(), slotState.free))
+
+function sold(): string {
+  const areas = areasNow()
+  const capacity = areas.reduce((sum, { area }) => sum + placeCount(area), 0)
+  return counterText.sold(placesIn(areas, slotState.sold), capacity)
+}

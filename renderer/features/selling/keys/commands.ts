@@ -1,0 +1,172 @@
+import { navigate } from 'wouter/use-hash-location'
+import { useHouse } from '../../../stores/house'
+import { currentBasket, notify, undoing, useNotice, useTill } from '../../../till/page-till'
+import { billOf } from '../../../till/rules/bill'
+import { keysBeyond } from '../../../till/rules/offers'
+import { toggleOverlay } from '../../../ui/overlay'
+import { counterPath, orderPath } from '../../../ui/paths'
+import { noteIgnoredKey } from '../../../ui/stray-enter'
+import { counterText } from '../../../ui/text'
+import {
+  back,
+  bestSeats,
+  confirm,
+  dropLine,
+  erase,
+  moveLine,
+  moveOffer,
+  pressPrice,
+  takeOther,
+  typeKey,
+} from '../acts'
+import { extendBasket } from '../basket/basket-head'
+import { toggleTool } from '../basket/basket-tool'
+import { correctCash } from '../basket/correcting'
+import { nextTicketLanguage } from '../basket/ticket-language'
+import { currentChoice } from '../choice'
+import { clearDigits, useDesk } from '../desk'
+import { toggleQuestion, trayInOrOut } from '../drawer/acts'
+import { nextPerformance } from '../events/next-performance'
+import { searchFieldId } from '../events/search-field'
+import { exchangeNow } from '../exchange'
+import { takeGoodsAway } from '../goods/acts'
+import { lastPapers, openLastDocument } from '../paper/documents'
+import { leftToPrint, printLeft } from '../paper/left-orders'
+import { mailLastPapers } from '../paper/mailing'
+import { printAgain, unprinted } from '../paper/print-again'
+import { toggleMorePrices } from '../prices/more-prices'
+import { zoomMap } from '../seat-map/current-map'
+import { seatMapId } from '../seat-map/seat-map'
+import { otherSeats } from '../seating/seat-keys'
+import { payByCard, togglePanel } from '../tender/acts'
+import { useTender } from '../tender/tender-store'
+import { sellingNow } from '../../../stores/use-selling'
+import { type CommandName, type KeyRow, keyTable } from './key-table'
+import { type Command, rowOf } from './keys'
+import { isSaid, type SaidNeed, unmetOf } from './needs'
+import type { Situation } from './situation'
+
+/** What each command of the table does. */
+const acts: Record<CommandName, (given: Command) => void> = {
+  price: ({ at }) => pressPrice(at, false),
+  takeAway: ({ at }) => pressPrice(at, true),
+  morePrices: toggleMorePrices,
+  type: ({ key }) => typeKey(key),
+  erase,
+  confirm,
+  back,
+  search: () => document.getElementById(searchFieldId)?.focus(),
+  move: ({ key }) => move(key),
+  offer: ({ key }) => moveOffer(key === 'PageDown' ? 1 : -1),
+  next: openNextPerformance,
+  best: () => bestSeats(0),
+  bestBefore: () => otherSeats(-1),
+  accessible: () => bestSeats(1),
+  other: ({ at }) => takeOther(at),
+  zoom: ({ key }) => zoomMap(key),
+  line: ({ key }) => moveLine(key === 'ArrowDown' ? 1 : -1),
+  dropLine,
+  palette: () => toggleOverlay('palette'),
+  cashier: () => toggleOverlay('cashier'),
+  keys: () => toggleOverlay('keys'),
+  extend: () => void extendBasket(),
+  buyer: () => toggleTool('buyer'),
+  goods: () => toggleTool('goods'),
+  takeGoodsAway: () => takeGoodsAway(),
+  voucher: () => toggleTool('voucher'),
+  reprice: () => toggleTool('price'),
+  ticketLanguage: nextTicketLanguage,
+  putAside: () => toggleTool('aside'),
+  recall: () => toggleTool('recall'),
+  card: payByCard,
+  split: () => togglePanel('split'),
+  gift: () => togglePanel('gift'),
+  reserve: () => togglePanel('reserve'),
+  invoice: () => togglePanel('invoice'),
+  tray: trayInOrOut,
+  handOver: () => toggleQuestion('shift'),
+  noSale: () => toggleQuestion('no-sale'),
+  undo: undoing.ask,
+  lastOrder: correctLastSale,
+  printAgain: () => void (unprinted() ? printAgain() : printLeft()),
+  document: () => openLastDocument(),
+  receipt: () => openLastDocument('receipt'),
+  mail: mailLastPapers,
+}
+
+/** Runs `command`, or says why it cannot act now. */
+export function carryOut(command: Command): void {
+  const unmet = unmetOf(rowOf(command.does).needs, situationNow())
+  if (unmet) noteIgnoredKey()
+  if (!unmet) acts[command.does](command)
+  else if (isSaid(unmet)) sayWhyNot(unmet)
+}
+
+function sayWhyNot(need: SaidNeed): void {
+  const { notice } = useNotice.getState()
+  const why = counterText.keyNeeds[need]
+  // Digits before a refused price key must not become cash.
+  if (need === 'answer') clearDigits()
+  // An open question stays.
+  const isQuestion = notice?.remedy !== undefined || notice?.others !== undefined
+  notify(isQuestion ? { ...notice, next: why } : { tone: 'warn', what: why, next: '' })
+}
+
+/** The palette's commands that are available now. */
+export function possibleNow(): { row: KeyRow; run: () => void }[] {
+  const situation = situationNow()
+  const rows: readonly (KeyRow & { does: CommandName })[] = keyTable
+  return rows.flatMap(row =>
+    row.inPalette && !unmetOf(row.needs, situation)
+      ? [{ row, run: () => carryOut({ does: row.does, key: '', at: 0 }) }]
+      : [],
+  )
+}
+
+/** Reads the current situation from the stores. */
+export function situationNow(): Situation {
+  const { sale, picks, goods, lastSale } = useTill.getState()
+  const house = useHouse.getState()
+  const basket = currentBasket()
+  const { notice } = useNotice.getState()
+  return {
+    canSell: sellingNow().is === 'possible',
+    sale: sale.step,
+    ticketCount: billOf(basket, picks).ticketCount,
+    hasGoods: goods.length > 0,
+    hasBasket: basket !== undefined,
+    hasParts: useTender.getState().parts.length > 0,
+    hasOffers: (notice?.others?.length ?? 0) > 0,
+    isCountAsked: notice?.isCount === true,
+    hasLastSale: lastSale !== undefined,
+    hasPapers: lastPapers() !== undefined,
+    isUnprinted: (unprinted() ?? leftToPrint()) !== undefined,
+    isChangingReservation: exchangeNow()?.isReserved === true,
+    isExchanging: exchangeNow() !== undefined,
+    lineIsChosen: useDesk.getState().line !== undefined,
+    hasMorePrices: keysBeyond(currentChoice()?.keys ?? []).length > 0,
+    hasNext: nextPerformance(Date.now()) !== undefined,
+    house: house.status !== 'shown' ? 'none' : house.house.plan.count > 0 ? 'seated' : 'standing',
+  }
+}
+
+/** Corrects a cash sale at the counter. For any other sale, opens its order's page. */
+function correctLastSale(): void {
+  const { lastSale } = useTill.getState()
+  if (lastSale?.as === 'cash') correctCash(lastSale.orderId)
+  else if (lastSale) navigate(orderPath(lastSale.orderId))
+}
+
+/** Switches from an event that has begun to the next performance. */
+export function openNextPerformance(): void {
+  const next = nextPerformance(Date.now())
+  if (next) navigate(counterPath(next.eventId), { replace: true })
+}
+
+/** Handles arrow keys that no control took: focuses the seat map, or else chooses another ticket type. */
+function move(key: string) {
+  const map = document.getElementById(seatMapId)
+  if (map) map.focus()
+  else if (key === 'ArrowDown') moveOffer(1)
+  else if (key === 'ArrowUp') moveOffer(-1)
+}

@@ -1,0 +1,127 @@
+import { exchanging, notify, useExchange, useNotice, useTill } from '../../../till/page-till'
+import { hearKeys, isModifier, pressAgain } from '../../../ui/heard-keys'
+import { counterText } from '../../../ui/text'
+import { createTypeAhead } from '../../../ui/type-ahead'
+import { useDesk } from '../desk'
+import { awaitedChoice } from '../events/awaited-choice'
+import { lettingGo } from '../letting-go'
+import { areSeatsUnderWay, seatsHeld } from '../seating/seat-keys'
+import { isInPart } from '../../../ui/use-own-keys'
+import { awaitedHouse, awaitedSale, until } from './awaited'
+import type { CommandName } from './key-table'
+import { commandOf, focusPlace, rowOf } from './keys'
+import { carriesOut, isAnswerAgain } from '../../../ui/one-press'
+import { awaitedForm } from '../../../ui/use-form-action'
+
+/*
+ * Keeps the cashier's input in order and loses none. A key or click that depends on an answer from the cluster waits
+ * for it. All later keys wait too, including text typed into a field.
+ */
+
+const typeAhead = createTypeAhead({
+  onForgotten() {
+    const { notice } = useNotice.getState()
+    const { keysForgotten } = counterText
+    notify(
+      notice
+        ? { ...notice, next: `${notice.next} ${keysForgotten.besides}` }
+        : { tone: 'warn', what: keysForgotten.what, next: keysForgotten.next },
+    )
+  },
+})
+
+/** Runs a click's action once the basket reflects all earlier keys. */
+export function inTurn(carryOut: () => void): void {
+  if (!typeAhead.keep({ awaited: awaitedAll, carryOut })) carryOut()
+}
+
+/** Runs a click that adds or removes a ticket. If an Enter is waiting, the click is for the next customer. */
+export function behindKeys(carryOut: () => void): void {
+  if (!typeAhead.keep({ awaited: awaitedBefore, carryOut })) carryOut()
+}
+
+/** Passes all keys of the page through the type-ahead queue, until the returned function is called. */
+export function keepKeysInTurn(): () => void {
+  const stopHearing = hearKeys('type-ahead', event => {
+    if (isModifier(event)) return false
+    // Never queue auto-repeats: a held key is one press, meant for the screen as it was then.
+    if (event.repeat) return typeAhead.isKeeping()
+    if (isAnswerAgain(event)) return true
+    carriesOut(event)
+    return typeAhead.keep({
+      awaited: () => awaitedBy(event),
+      carryOut() {
+        carriesOut(event)
+        pressAgain(event, 'type-ahead')
+      },
+    })
+  })
+  // Drop queued keys on a click into a text field: they were meant for another field.
+  const onPointerDown = ({ target }: PointerEvent) => {
+    if (focusPlace(target instanceof Element ? target : null) === 'text') typeAhead.forget()
+  }
+  window.addEventListener('pointerdown', onPointerDown, { capture: true })
+  return () => {
+    stopHearing()
+    window.removeEventListener('pointerdown', onPointerDown, { capture: true })
+    typeAhead.forget()
+  }
+}
+
+/** Commands that need not wait for pending holds, so that quick keys are batched and digits appear at once. */
+const needNoBasket = new Set<CommandName>([
+  ...(['price', 'takeAway', 'type', 'erase', 'best', 'accessible'] as const),
+  ...(['search', 'move', 'offer', 'zoom', 'printAgain', 'document', 'receipt'] as const),
+])
+
+/** The seat map's list, which the keyboard moves through seat by seat. */
+const walked = '[role="listbox"][aria-multiselectable]'
+
+function awaitedBy(event: KeyboardEvent): Promise<boolean> | undefined {
+  const focused = document.activeElement
+  const place = focusPlace(focused)
+  // Keys after Enter no longer belong to the search or the form, even if it still has the focus.
+  const isInForm = focused !== null && isInPart(focused)
+  const answer = awaitedChoice() ?? awaitedForm() ?? (isInForm ? awaitedSale(useTill) : undefined)
+  if (answer && place !== 'apart') return answer
+  const command = commandOf(event, place)
+  // Enter submits a form, so it waits. Other keys without a command only type into a field or move through a list.
+  const isOwn = !command && (event.key !== 'Enter' || focused?.matches(walked))
+  if (place === 'apart' || isOwn || (command && rowOf(command.does).group === 'everywhere')) return undefined
+  return command && needNoBasket.has(command.does) ? awaitedBefore() : awaitedAll()
+}
+
+/** Waits until the previous customer is finished and a newly chosen event has loaded. */
+const awaitedBefore = () =>
+  awaitedForm() ??
+  lettingGo() ??
+  awaitedSale(useTill) ??
+  exchanging.goingBack() ??
+  awaitedExchange() ??
+  awaitedHouse()
+
+const awaitedAll = () => awaitedBefore() ?? awaitedBasket()
+
+/** Waits for an exchange's outcome, but not for its card payment. */
+function awaitedExchange(): Promise<boolean> | undefined {
+  const isOnItsWay = () => {
+    const stands = useExchange.getState().exchange?.stands.is
+    return useTill.getState().sale.step === 'exchanging' && (stands === 'choosing' || stands === 'sending')
+  }
+  if (!isOnItsWay()) return undefined
+  return until(() => !isOnItsWay(), useTill, useExchange).then(
+    () => useTill.getState().sale.step === 'open' && useExchange.getState().done !== undefined,
+  )
+}
+
+/** Waits for the holds of earlier keys, so that the next command includes those tickets. */
+function awaitedBasket(): Promise<boolean> | undefined {
+  if (!areSeatsUnderWay()) return undefined
+  const { notice: before } = useNotice.getState()
+  return seatsHeld()
+    .then(() => until(() => !areSeatsUnderWay(), useTill, useDesk))
+    .then(() => {
+      const { notice } = useNotice.getState()
+      return notice === undefined || notice === before
+    })
+}

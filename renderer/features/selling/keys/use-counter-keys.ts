@@ -1,0 +1,36 @@
+import { useLayoutEffect } from 'react'
+import { isInPart } from '../../../ui/use-own-keys'
+import { carryOut } from './commands'
+import { keepKeysInTurn } from './in-turn'
+import type { CommandName } from './key-table'
+import { commandOf, focusPlace } from './keys'
+
+/** The commands that enter tickets or cash. */
+const choosing = new Set<CommandName>(['price', 'takeAway', 'type'])
+
+/** Listens to the keyboard for the counter, as long as it is on the screen. */
+export function useCounterKeys(): void {
+  // Listen before the first paint: a practised cashier presses keys at once.
+  useLayoutEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      // A component that handled the key itself, such as the list of events, has priority.
+      if (event.defaultPrevented) return
+      const focused = document.activeElement
+      const command = commandOf(event, focusPlace(focused))
+      if (!command) return
+      event.preventDefault()
+      // The cashier is selling again, so drop the focus. Otherwise the next Enter would press the last used button, and
+      // digits would go into an unrelated field. An open form keeps its focus.
+      const isSelling = choosing.has(command.does) || event.altKey
+      if (isSelling && focused instanceof HTMLElement && !isInPart(focused)) focused.blur()
+      carryOut(command)
+    }
+    const stopKeeping = keepKeysInTurn()
+    // Runs before the window's listener, in which the shell suppresses browser shortcuts.
+    document.addEventListener('keydown', onKeyDown)
+    return () => {
+      stopKeeping()
+      document.removeEventListener('keydown', onKeyDown)
+    }
+  }, [])
+}

@@ -1,0 +1,28 @@
+import { currentBasket, notify, places, useNotice, useTill } from '../../till/page-till'
+import { letGoNotice } from '../../till/rules/notices'
+import { chooseUsual } from './choice'
+import { useDesk } from './desk'
+import { answersQuestion } from '../../ui/one-press'
+
+let isLetGo: Promise<boolean> | undefined
+
+/** Empties the basket, and offers to hold all of it again: it may have been a slip of the finger. */
+export function letGo(): void {
+  const lines = currentBasket()?.lines ?? []
+  const { picks, goods, vouchers, buyer } = useTill.getState()
+  const released = places.releaseAll()
+  if (lines.length + picks.length + goods.length === 0) return
+  // A double press must not dismiss the offer.
+  answersQuestion()
+  useDesk.setState({ group: undefined })
+  isLetGo = released.then(() => {
+    isLetGo = undefined
+    if (useNotice.getState().notice) return false
+    chooseUsual()
+    notify(letGoNotice(lines, { picks, goods, vouchers, buyer }))
+    return true
+  })
+}
+
+/** While a basket is being released: resolves to whether that succeeded. Later keys are for the next basket. */
+export const lettingGo = (): Promise<boolean> | undefined => isLetGo

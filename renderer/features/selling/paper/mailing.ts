@@ -1,0 +1,45 @@
+import { flushSync } from 'react-dom'
+import { create } from 'zustand'
+import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
+import { currentBill, notify, useTill } from '../../../till/page-till'
+import { noticeOf } from '../../../till/rules/notices'
+import { terminal } from '../../../transport'
+import { isCallFailure } from '../../../transport/failures'
+import { keysWaitForForm } from '../../../ui/use-form-action'
+import { lastPapers } from './documents'
+
+/** The order that this page has sent by e-mail, or whose address it is asking for. */
+export const useMailing = create<{ orderId?: string; isAsking?: boolean; isQueued?: boolean }>(() => ({}))
+
+// The next customer's first ticket closes the question.
+useTill.subscribe(() => {
+  if (useMailing.getState().isAsking && currentBill().itemCount > 0) useMailing.setState({ isAsking: false })
+})
+
+/** The form has the focus when this returns, so that the next letters are an address and no commands. */
+const ask = (orderId: string, isQueued: boolean) =>
+  flushSync(() => useMailing.setState({ orderId, isAsking: true, isQueued }))
+
+/** Sends the last sale's documents to its buyer, or asks for an address. A second press asks for another address. */
+export function mailLastPapers(): void {
+  const orderId = lastPapers()?.orderId
+  if (!orderId) return
+  const before = useMailing.getState()
+  if (before.orderId === orderId && before.isQueued) ask(orderId, true)
+  else void keysWaitForForm(sendToBuyer(orderId))
+}
+
+async function sendToBuyer(orderId: string): Promise<boolean> {
+  try {
+    await terminal.mail.send({ operationId: newId(), orderId })
+    useMailing.setState({ orderId, isAsking: false, isQueued: true })
+    return true
+  } catch (failure) {
+    if (!isCallFailure(failure)) reportError(failure)
+    const lacksAddress = isRefusal(failure, 'NO_MAIL_ADDRESS')
+    if (lacksAddress) ask(orderId, false)
+    else notify(noticeOf({ failure, lines: [] }))
+    return lacksAddress
+  }
+}

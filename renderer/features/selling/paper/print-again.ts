@@ -1,0 +1,27 @@
+import type { PaperJob } from '#shared/paper/contract'
+import { usePaper } from '../../../stores/paper'
+import { notify } from '../../../till/page-till'
+import { noticeOf } from '../../../till/rules/notices'
+import { terminal } from '../../../transport'
+import { isCallFailure } from '../../../transport/failures'
+import { mayPrint, printedTogether } from '../../paper/shown-job'
+
+/** The print job that the counter offers to retry, if any. */
+export function unprinted(): PaperJob | undefined {
+  const paper = usePaper.getState()
+  return paper.known ? paper.jobs.find(mayPrint) : undefined
+}
+
+/** Retries the jobs that did not print, oldest first, in the order of the waiting customers. */
+export async function printAgain(): Promise<void> {
+  const paper = usePaper.getState()
+  const job = unprinted()
+  if (!job || !paper.known) return
+  const together = printedTogether(job, paper.jobs).sort((one, other) => (one.at < other.at ? -1 : 1))
+  try {
+    for (const { jobId } of together) await terminal.paper.retry({ jobId })
+  } catch (failure) {
+    if (!isCallFailure(failure)) reportError(failure)
+    notify(noticeOf({ failure, lines: [] }))
+  }
+}

@@ -1,0 +1,211 @@
+import type { ReactNode } from 'react'
+import type { UnmetPrice } from '#shared/events/price-terms'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { useEvent } from '../../../stores/events'
+import type { HouseFacts } from '../../../stores/house'
+import { inCash } from '../../../stores/terminal'
+import { useBill, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
+import { eventStanding } from '../../../till/rules/availability'
+import type { Bill } from '../../../till/rules/bill'
+import { unmetNotice } from '../../../till/rules/notices'
+import { priceFor, priceKeyCount } from '../../../till/rules/offers'
+import type { PlaceId } from '../../../till/rules/places'
+import { Kbd } from '../../../ui/kbd'
+import { toggleOverlay } from '../../../ui/overlay'
+import { counterText, exchangeText, named } from '../../../ui/text'
+import { useNow } from '../../../ui/use-now'
+import { useChoice } from '../choice'
+import { useDesk } from '../desk'
+import { hasBegun } from '../events/begun'
+import { whatExchangeDoes } from '../exchange/words'
+import { keyOf } from '../keys/keys'
+import { typedTender } from '../tender/cash'
+import { useIsEnterTaken } from '../../../ui/use-own-keys'
+import { useStaleSince } from '../../../stores/use-selling'
+import { BegunLine } from './begun-line'
+import { GroupWords } from './group-words'
+import { NoticeLine } from './notice-line'
+import { StaleLine } from './stale-line'
+
+/** What was typed and what Enter will do; a notice takes its place, so that nothing on the screen moves. */
+export function KeyLine({ house }: { house: HouseFacts }) {
+  const notice = useNotice(state => state.notice)
+  const staleSince = useStaleSince()
+  const isBeforeFirst = useIsBeforeFirst()
+  const now = useNow(minuteMs)
+  if (notice) return <NoticeLine notice={notice} />
+  if (staleSince !== undefined) return <StaleLine since={staleSince} />
+  if (isBeforeFirst && hasBegun(house.event, now)) return <BegunLine event={house.event} now={now} />
+  return (
+    <div className="flex h-9 shrink-0 items-center gap-2 border-line border-t bg-surface px-3 text-ink-soft text-meta">
+      <p role="status" className="flex min-w-0 grow items-center gap-1.5 truncate">
+        <WhatEnterDoes house={house} />
+      </p>
+      <Hint />
+    </div>
+  )
+}
+
+const minuteMs = 60_000
+
+/** Whether nothing has been typed or chosen for the next customer yet. */
+function useIsBeforeFirst(): boolean {
+  const isTyped = useDesk(({ typed, isWalking }) => typed !== '' || isWalking)
+  const isOpen = useTill(({ sale }) => sale.step === 'open')
+  return useBill().itemCount === 0 && isOpen && !isTyped
+}
+
+function WhatEnterDoes({ house }: { house: HouseFacts }): ReactNode {
+  const { typed, isWalking, line } = useDesk()
+  const sale = useTill(state => state.sale)
+  const bill = useBill()
+  const { keys } = counterText
+  if (sale.step === 'checking') return counterText.locked.checking
+  if (sale.step === 'exchanging') return null
+  if (sale.step === 'device' || sale.step === 'settling') return counterText.cardFirst
+  if (sale.step === 'not-sold') return <KeyDoes name={keys.enter} what={counterText.moneyIsBack} />
+  if (isWalking)
+    return (
+      <>
+        <KeyDoes name={keys.enter} what={counterText.takesSeat} />
+        <span className="w-1" />
+        <KeyDoes name={keys.escape} what={counterText.backToSelling} />
+      </>
+    )
+  if (line) return <WhatLineBecomes line={line} />
+  if (bill.unmet) return <WhatIsMissing unmet={bill.unmet} />
+  if (bill.exchange && bill.ticketCount > 0 && bill.totalMinor <= 0)
+    return <KeyDoes name={keys.enter} what={whatExchangeDoes(bill)} hasSum />
+  if (bill.itemCount > 0) return <WhatEnterSells bill={bill} typed={typed} />
+  return typed === '' ? <FirstStep house={house} /> : <HowMany typed={typed} />
+}
+
+function WhatIsMissing({ unmet }: { unmet: UnmetPrice }) {
+  const { what, next } = unmetNotice(unmet)
+  return (
+    <span className="truncate">
+      <strong className="font-semibold text-warn">{what}</strong> {next}
+    </span>
+  )
+}
+
+/** Shows digits typed before the first ticket as a count. */
+function HowMany({ typed }: { typed: string }) {
+  return (
+    <>
+      <strong className="text-ink text-title">{counterText.times(typed)}</strong>
+      <KeyDoes name="F1…F8" what={counterText.addsSoMany} />
+    </>
+  )
+}
+
+/** Text with an amount is never truncated: its neighbours shrink instead. */
+function KeyDoes({ name, what, hasSum = false }: { name: string; what: string; hasSum?: boolean }) {
+  return (
+    <>
+      <Kbd>{name}</Kbd>
+      <span className={hasSum ? 'shrink-0' : 'truncate'}>{what}</span>
+    </>
+  )
+}
+
+function WhatEnterSells({ bill, typed }: { bill: Bill; typed: string }) {
+  const { totalMinor, currency = '' } = bill
+  const tender = typedTender(typed, totalMinor, currency)
+  const isForm = useIsEnterTaken()
+  // An open form takes Enter, and shows that on its own button.
+  if (isForm) return <GroupWords bill={bill} />
+  return (
+    <>
+      {typed !== '' && <Kbd>{typed}</Kbd>}
+      <GroupWords bill={bill} />
+      {tender.says === 'too-little' && (
+        <span className="text-warn">{counterText.missing(tender.missingMinor, currency)}</span>
+      )}
+      {tender.says === 'enough' && (
+        <KeyDoes
+          name={counterText.keys.enter}
+          hasSum
+          what={
+            typed === ''
+              ? (bill.exchange ? exchangeText.forCash : counterText.sellsForCash)(
+                  inCash(totalMinor, currency),
+                  currency,
+                )
+              : counterText.takesCash(tender.tenderedMinor, tender.changeMinor, currency)
+          }
+        />
+      )}
+    </>
+  )
+}
+
+/** What to do with an empty basket. */
+function FirstStep({ house }: { house: HouseFacts }): ReactNode {
+  const { chosen, keys } = useChoice(house)
+  const usual = chosen && priceFor(chosen.type)
+  const at = keys.findIndex(key => key.priceType === usual?.priceType)
+  const first = keys[at]
+  const keyName = at < priceKeyCount ? `F${at + 1}` : keyOf('morePrices')
+  const event = useEvent(house.event.eventId)
+  if (event && eventStanding(event) === 'sold-out') return counterText.soldOutHint
+  if (!chosen || !first) return null
+  if (chosen.type.sells.by === 'area')
+    return <KeyDoes name={keyName} what={counterText.addsOne(named(first.name), named(chosen.type.name))} />
+  return (
+    <>
+      <KeyDoes name={keyName} what={counterText.holdsBest(named(first.name), named(chosen.type.name))} />
+      <span className="text-ink-faint">{counterText.orClickSeats}</span>
+    </>
+  )
+}
+
+/** The key hints while a seat in the basket is chosen. */
+function WhatLineBecomes({ line }: { line: PlaceId }) {
+  const seat = useCurrentBasket()?.lines.find(own => isSamePlace(own, line))
+  const { keys } = counterText
+  return (
+    <>
+      <strong className="shrink-0 font-semibold text-ink">{seat && named(seat.placeLabel)}</strong>
+      <KeyDoes name="F1…F8" what={counterText.retypes} />
+      <KeyDoes name={keys.delete} what={counterText.givesBack} />
+    </>
+  )
+}
+
+function Hint() {
+  const isWalking = useDesk(state => state.isWalking)
+  const hasSomething = useTill(
+    ({ picks, basketId, sale }) => sale.step === 'open' && (picks.length > 0 || basketId !== undefined),
+  )
+  const line = useDesk(state => state.line)
+  if (isWalking || line) return null
+  if (!hasSomething)
+    return (
+      <p className="flex shrink-0 items-center gap-1.5 text-ink-faint">
+        <AllKeys />
+      </p>
+    )
+  return (
+    <p className="flex shrink-0 items-center gap-1.5 text-ink-faint">
+      <span className="flex items-center gap-1.5 pr-2.5 narrow:hidden">
+        <Kbd>{counterText.keys.shift}</Kbd>
+        {counterText.takesAway}
+      </span>
+      <AllKeys />
+    </p>
+  )
+}
+
+function AllKeys() {
+  return (
+    <button
+      type="button"
+      className="flex items-center gap-1.5 rounded-key hover:text-ink"
+      onClick={() => toggleOverlay('keys')}
+    >
+      <Kbd>?</Kbd>
+      {counterText.allKeys}
+    </button>
+  )
+}

@@ -1,0 +1,54 @@
+import { CircleAlert, X } from 'lucide-react'
+import { notify } from '../../../till/page-till'
+import type { Notice } from '../../../till/rules/notices'
+import { Button, IconButton } from '../../../ui/button'
+import { classes } from '../../../ui/classes'
+import { counterText } from '../../../ui/text'
+import { remedy } from '../acts'
+import { otherOfferKeys } from '../keys/key-table'
+import { useIsEnterTaken } from '../../../ui/use-own-keys'
+
+const looks = {
+  warn: { box: 'border-warn-line bg-warn-soft', words: 'text-warn' },
+  danger: { box: 'border-danger-line bg-danger-soft', words: 'text-danger' },
+}
+
+/** What went wrong and what can be done next, in the place of the key line and in its size. */
+export function NoticeLine({
+  notice: { tone, what, next, remedy: offered, others = [] },
+}: {
+  notice: Notice
+}) {
+  const { box, words } = looks[tone]
+  const isTaken = useIsEnterTaken()
+  return (
+    <div
+      role="alert"
+      aria-label={counterText.notice}
+      className={classes('flex min-h-9 shrink-0 items-center gap-2 border-t px-3 text-meta', box)}
+    >
+      <CircleAlert size={16} aria-hidden className={classes('shrink-0', words)} />
+      <p className="line-clamp-3 min-w-0 grow text-ink" title={`${what} ${next}`}>
+        <strong className={classes('font-semibold', words)}>{what}</strong> {next}
+      </p>
+      {offered && (
+        <Button
+          size="small"
+          kind={isTaken ? 'plain' : 'primary'}
+          keys={isTaken ? undefined : counterText.keys.enter}
+          onClick={() => remedy(offered)}
+        >
+          {offered.label}
+        </Button>
+      )}
+      {others.map((other, at) => (
+        <Button key={other.label} size="small" keys={otherOfferKeys[at]} onClick={() => remedy(other)}>
+          {other.label}
+        </Button>
+      ))}
+      <IconButton label={counterText.dismiss} size="small" onClick={() => notify(undefined)}>
+        <X size={16} aria-hidden />
+      </IconButton>
+    </div>
+  )
+}

@@ -1,0 +1,53 @@
+import { newId } from '#shared/base/ids'
+import { mayCall } from '#shared/users/roles'
+import type { SeatWords } from '../../../seat-map/seat-words'
+import { useSession } from '../../../stores/session'
+import { notify, places } from '../../../till/page-till'
+import { noticeOf, type SeatChoice } from '../../../till/rules/notices'
+import { offerForZone, priceFor } from '../../../till/rules/offers'
+import type { PlaceId } from '../../../till/rules/places'
+import { terminal } from '../../../transport'
+import { mapText } from '../../../ui/text'
+import { currentChoice } from '../choice'
+import { wantedNext } from '../exchange'
+import { answersQuestion } from '../../../ui/one-press'
+
+/** Says why a chosen seat is blocked. A manager can then take it into the basket, or free it for everybody. */
+export function askAboutBlocked(place: PlaceId, zone: string, { title, state }: SeatWords): void {
+  const text = mapText.blocked
+  const notice = { tone: 'warn', what: text.what(title, state) } as const
+  const session = useSession.getState()
+  if (session.status !== 'signed-in' || !mayCall('manager', session.user.role)) {
+    notify({ ...notice, next: text.managersOnly })
+    return
+  }
+  // Enter must answer the question instead of choosing the seat again, and a double press must not answer it.
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
+  answersQuestion()
+  const others = [{ does: 'unblock', place, label: text.release } as const]
+  const offer = offerForZone(currentChoice()?.offers ?? [], zone)
+  if (!offer || offer.whyNot) {
+    notify({ ...notice, next: '', others })
+    return
+  }
+  const seat = {
+    ...place,
+    ticketType: offer.type.type,
+    priceType: priceFor(offer.type, wantedNext()).priceType,
+  }
+  notify({ ...notice, next: text.next, remedy: { does: 'sell-blocked', seat, label: text.sell }, others })
+}
+
+/** Takes a blocked seat into the basket, so that nobody else can have it in between. */
+export function sellBlocked(seat: SeatChoice): void {
+  void places.holdBlocked(seat, ids =>
+    terminal.blocks.unblockIntoBasket({ operationId: newId(), ...ids, wanted: [seat] }),
+  )
+}
+
+/** Puts a blocked seat on sale. */
+export function unblock({ eventId, areaId, slot }: PlaceId): void {
+  terminal.blocks
+    .unblock({ operationId: newId(), eventId, ranges: [{ areaId, first: slot, last: slot }] })
+    .catch((failure: unknown) => notify(noticeOf({ failure, lines: [] })))
+}

@@ -1,0 +1,85 @@
+import { currentBill, devicePayments, payments, useTill } from '../../../till/page-till'
+import { closeTool } from '../basket/basket-tool'
+import { clearDigits } from '../desk'
+import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
+import { checkTerms } from '../prices/terms-met'
+import { sellingNow } from '../../../stores/use-selling'
+import { counterTendersOf, type Part } from './split'
+import { type Panel, showPanel, useTender } from './tender-store'
+
+/* The cashier's payment actions, by key or pointer. Each reads the current stores. */
+
+/** Whether the basket can be paid now. If a price needs more tickets, a notice says so. */
+function canTender(): boolean {
+  return (
+    sellingNow().is === 'possible' &&
+    useTill.getState().sale.step === 'open' &&
+    currentBill().itemCount > 0 &&
+    checkTerms()
+  )
+}
+
+/** Where parts have been entered, only the split can pay: returns to it, and says so. */
+export function goesOnWithParts(): boolean {
+  const hasParts = useTender.getState().parts.length > 0
+  if (hasParts) closeTool()
+  return hasParts
+}
+
+/** Pays the total by card: stores the order as waiting, then asks the device. Retries after a declined card. */
+export function payByCard(): void {
+  const { sale } = useTill.getState()
+  if (sale.step === 'device' && sale.is === 'declined') {
+    devicePayments.askAgain()
+    return
+  }
+  if (!canTender() || goesOnWithParts()) return
+  if (exchangeNow()) {
+    exchangeByCard()
+    return
+  }
+  clearDigits()
+  const { totalMinor } = currentBill()
+  // A total of zero needs no card device.
+  const tender =
+    totalMinor === 0
+      ? ({ method: 'cash', amountMinor: 0, tenderedMinor: 0 } as const)
+      : ({ method: 'card', amountMinor: totalMinor } as const)
+  void payments.take({ way: 'card', tenders: [tender] })
+}
+
+/** Opens the form of a way to pay, or closes it when it is open. */
+export function togglePanel(panel: Panel): void {
+  const isOpen = useTender.getState().panel === panel
+  if (!isOpen && !canTender()) return
+  clearDigits()
+  closeTool()
+  showPanel(isOpen ? 'notes' : panel)
+}
+
+/** Sells with the parts of a split payment. */
+export function payParts(parts: readonly Part[]): void {
+  if (!canTender()) return
+  const tenders = counterTendersOf(parts)
+  if (exchangeNow()) {
+    settleExchange({ payments: tenders })
+    return
+  }
+  const only = tenders.length === 1 ? tenders[0]?.method : undefined
+  void payments.take({ way: only ?? 'split', tenders })
+}
+
+export function reserve(
+  until: string,
+  customerName: string | undefined,
+  customerPhone: string | undefined,
+): void {
+  if (canTender()) void payments.take({ way: 'reserve', until, customerName, customerPhone })
+}
+
+export function issueInvoice(
+  to: Extract<Parameters<typeof payments.take>[0], { way: 'invoice' }>['to'],
+  dueAt: string,
+): void {
+  if (canTender()) void payments.take({ way: 'invoice', to, dueAt })
+}

@@ -1,0 +1,141 @@
+import { CreditCard } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import type { CardDeviceKind } from '#shared/cards/card-device'
+import type { AskedCard, DeviceWord } from '../../../till/payment/card-device'
+import { Button } from '../../../ui/button'
+import { TextField } from '../../../ui/field'
+import { loadedLater } from '../../../ui/loaded-later'
+import { tenderText } from '../../../ui/text'
+import { useMeantEnter } from '../../../ui/use-meant-enter'
+import { CardFrame } from './card-frame'
+import { Problem } from './panel'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+
+const text = tenderText.card
+
+const AtDriven = loadedLater(async () => (await import('./driven-card')).AtDriven)
+
+interface Asked {
+  card: AskedCard
+  amount: string
+  /** The order's number. */
+  number: string
+  /** The explanation shown to the cashier for a real device. */
+  why?: string
+  /** Nobody has asked the device yet, so a driven terminal is asked while this is shown. */
+  chargesItself?: boolean
+  onWord(word: DeviceWord): void
+  /** What else belongs to this payment. */
+  children?: ReactNode
+}
+
+/** Shows what a driven terminal is doing. For another device, takes its result from the cashier. */
+export function DeviceAnswers({ kind, ...asked }: Asked & { kind: CardDeviceKind }) {
+  if (kind === 'driven') return <AtDriven {...asked} />
+  return kind === 'simulated' ? <Simulated {...asked} /> : <OnTheCounter {...asked} />
+}
+
+function OnTheCounter({ amount, why = text.keyInWhy, onWord, children }: Asked) {
+  const [reference, setReference] = useState('')
+  const [lastFour, setLastFour] = useState('')
+  const isBad = lastFour !== '' && !/^\d{4}$/.test(lastFour)
+  const charged = () => {
+    if (isBad) return
+    onWord({
+      says: 'charged',
+      ...(reference.trim() && { reference: reference.trim() }),
+      ...(lastFour && { cardLastFour: lastFour }),
+    })
+  }
+  return (
+    <Answers
+      title={text.keyIn(amount)}
+      {...{ why, amount, onWord }}
+      charged={{ name: text.charged, onPress: charged, disabled: isBad }}
+    >
+      {children}
+      <div className="grid grid-cols-[1fr_--spacing(24)] gap-1.5">
+        <TextField
+          label={text.reference}
+          value={reference}
+          onValue={setReference}
+          size="touch"
+          maxLength={80}
+          autoComplete="off"
+          placeholder={text.optional}
+        />
+        <TextField
+          label={text.lastFour}
+          value={lastFour}
+          onValue={setLastFour}
+          size="touch"
+          inputMode="numeric"
+          autoComplete="off"
+          maxLength={4}
+          placeholder={text.optional}
+        />
+      </div>
+      {isBad && <Problem>{text.badLastFour}</Problem>}
+    </Answers>
+  )
+}
+
+function Simulated({ amount, number, onWord, children }: Asked) {
+  const approve = () => onWord({ says: 'charged', reference: `SIM-${number}`, cardLastFour: '4242' })
+  return (
+    <Answers
+      title={text.waiting(amount)}
+      why={text.waitingWhy}
+      {...{ amount, onWord }}
+      charged={{ name: text.approve, onPress: approve, disabled: false }}
+    >
+      {children}
+    </Answers>
+  )
+}
+
+function Answers(props: {
+  title: string
+  why: string
+  amount: string
+  onWord(word: DeviceWord): void
+  charged: { name: string; onPress: () => void; disabled: boolean }
+  children: ReactNode
+}) {
+  const { title, why, amount, onWord, charged, children } = props
+  const declined = () => onWord({ says: 'declined' })
+  const noAnswer = () => onWord({ says: 'nothing' })
+  const enter = useMeantEnter()
+  const root = useOwnKeys(
+    {
+      Enter: () => enter.isMeant() && charged.onPress(),
+      Escape: declined,
+      'Alt+N': declined,
+      'Alt+U': noAnswer,
+    },
+    true,
+  )
+  return (
+    <CardFrame
+      root={root}
+      icon={<CreditCard size={18} aria-hidden className="text-accent" />}
+      title={title}
+      why={why}
+    >
+      {children}
+      {enter.refusal}
+      <Button kind="primary" size="tender" keys="Enter" disabled={charged.disabled} onClick={charged.onPress}>
+        <span className="grow text-left">{charged.name}</span>
+        <span className="tabular-nums">{amount}</span>
+      </Button>
+      <div className="grid grid-cols-2 gap-1.5">
+        <Button size="touch" keys="Alt+N" onClick={declined}>
+          {text.declined}
+        </Button>
+        <Button size="touch" keys="Alt+U" onClick={noAnswer}>
+          {text.noAnswer}
+        </Button>
+      </div>
+    </CardFrame>
+  )
+}

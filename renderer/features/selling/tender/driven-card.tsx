@@ -1,0 +1,80 @@
+import { CircleAlert, CreditCard } from 'lucide-react'
+import { type ReactNode, useEffect, useRef } from 'react'
+import type { NotDone } from '#shared/cards/card-terminal'
+import { abortCardTask, useCardDesk } from '../../../stores/card-terminal'
+import { notify, pageTill } from '../../../till/page-till'
+import type { AskedCard, DeviceWord } from '../../../till/payment/card-device'
+import { Button } from '../../../ui/button'
+import { Spinner } from '../../../ui/spinner'
+import { cardProblemSentence } from '../../../ui/text/card-terminal'
+import { cardTerminalText as text } from '../../../ui/text/later'
+import { CardFrame } from './card-frame'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+
+interface AtDrivenProps {
+  card: AskedCard
+  amount: string
+  chargesItself?: boolean
+  onWord(word: DeviceWord): void
+  children?: ReactNode
+}
+
+/** What the driven terminal is doing with a card. The cashier can only abort. */
+export function AtDriven({ card, amount, chargesItself = false, onWord, children }: AtDrivenProps) {
+  const status = useCardDesk(({ running }) =>
+    running?.taskId === card.paymentId ? running.status : 'working',
+  )
+  const abort = () => abortCardTask(card.paymentId)
+  const root = useOwnKeys({ Escape: abort })
+  useCharge(chargesItself, card, onWord)
+  return (
+    <CardFrame
+      root={root}
+      icon={<CreditCard size={18} aria-hidden className="text-accent" />}
+      title={text.paying(amount)}
+      why={text.payingWhy}
+    >
+      {children}
+      <p className="flex min-h-14 items-center gap-2.5 px-3 text-tender">
+        <Spinner size={18} />
+        {text.statuses[status]}
+      </p>
+      <Button size="touch" keys="Esc" disabled={status === 'finding-out'} onClick={abort}>
+        {text.abort}
+      </Button>
+    </CardFrame>
+  )
+}
+
+/** Has the terminal charge the card. After a reload, the same call joins the charge or gets its outcome. */
+function useCharge(isWanted: boolean, { orderId, paymentId }: AskedCard, onWord: AtDrivenProps['onWord']) {
+  const latest = useRef(onWord)
+  latest.current = onWord
+  useEffect(() => {
+    if (!isWanted) return
+    const left = new AbortController()
+    const { charge, useRefused } = pageTill.drivenDevice
+    void charge({ orderId, paymentId }, left.signal, true).then(word => {
+      if (left.signal.aborted) return
+      const { outcome } = useRefused.getState()
+      latest.current(word)
+      if (outcome) notify({ tone: 'warn', ...cardProblemSentence(outcome) })
+    })
+    return () => left.abort()
+  }, [isWanted, orderId, paymentId])
+}
+
+/** Says why the driven terminal has not charged a card, above the other ways to pay. */
+export function NotCharged(props: { amount: string; outcome: NotDone; children: ReactNode }) {
+  const { what, next } = cardProblemSentence(props.outcome)
+  return (
+    <CardFrame
+      tone="warn"
+      icon={<CircleAlert size={18} aria-hidden className="text-warn" />}
+      title={text.notPaid(props.amount)}
+      why={`${what} ${next}`}
+    >
+      {props.children}
+    </CardFrame>
+  )
+}

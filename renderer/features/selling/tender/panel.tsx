@@ -1,0 +1,60 @@
+import type { ReactNode } from 'react'
+import { Button } from '../../../ui/button'
+import { counterText, tenderText } from '../../../ui/text'
+import { showPanel } from './tender-store'
+import { type OwnKeys, useOwnKeys } from '../../../ui/use-own-keys'
+
+/**
+ * The form for one way to pay. It replaces the tender; Esc goes back to the notes. It takes Enter wherever the focus
+ * is, since Enter would otherwise sell for cash. It ignores keys while hidden (selling is stopped, or a lost answer is
+ * being checked).
+ */
+export function TenderPanel(props: {
+  title: string
+  isShown: boolean
+  keys?: OwnKeys
+  back?: { does(): void; says: string }
+  children: ReactNode
+}) {
+  const {
+    title,
+    isShown,
+    keys,
+    back = { does: () => showPanel('notes'), says: tenderText.back },
+    children,
+  } = props
+  const own: OwnKeys = {
+    Enter: () => root.current?.querySelector('form')?.requestSubmit(),
+    Escape: back.does,
+    ...keys,
+  }
+  const root = useOwnKeys(isShown ? own : {})
+  return (
+    <section ref={root} aria-label={title} className="grid grid-cols-1 gap-1.5">
+      <header className="flex items-center justify-between gap-2">
+        <h3 className="text-panel">{title}</h3>
+        <Button
+          kind="quiet"
+          size="touch-tight"
+          keys={counterText.keys.escape}
+          // Touch-sized, but takes only a text line's height: it overlaps the space around it.
+          className="-mt-2.5 -mr-1.5 -mb-1.5"
+          onClick={back.does}
+        >
+          {back.says}
+        </Button>
+      </header>
+      {children}
+    </section>
+  )
+}
+
+/** The form's error message. Screen readers announce it when it appears. */
+export function Problem({ children }: { children: string | undefined }) {
+  if (!children) return null
+  return (
+    <p role="alert" className="text-danger text-meta [overflow-wrap:anywhere]">
+      {children}
+    </p>
+  )
+}

@@ -1,0 +1,118 @@
+import { Banknote } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { inCash } from '../../../stores/terminal'
+import { useTill } from '../../../till/page-till'
+import type { PayPanelProps } from '../../../till/payment/pay-panel'
+import { Button } from '../../../ui/button'
+import { Doubt, unlessDoubtful } from '../../../ui/doubt'
+import { changeDoubt } from '../../../ui/odd-change'
+import { QuickNotes } from '../../../ui/quick-notes'
+import { counterText, formatMoney, tenderText } from '../../../ui/text'
+import { useMeantEnter } from '../../../ui/use-meant-enter'
+import { clearDigits, useDesk } from '../desk'
+import { keyOf } from '../keys/keys'
+import { typedTender } from './cash'
+import { CashReceived } from './cash-received'
+import { Problem } from './panel'
+import { cashOf, type Part, tendersOf } from './split'
+import { SplitPanel } from './split-panel'
+import { createTender } from './tender-store'
+import { typingKeys } from './typing-keys'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { WayButton } from './ways'
+
+const forms = ['split', 'gift', 'transfer'] as const
+
+/** The counter's ways to pay, with its keys, for money that is taken on an order's page. */
+export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, onPay }: PayPanelProps) {
+  const [useTender] = useState(() => createTender(about))
+  const panel = useTender(state => state.panel)
+  const typed = useDesk(state => state.typed)
+  const enter = useMeantEnter()
+  const [problem, setProblem] = useState<string>()
+  useEffect(() => clearDigits, [])
+  const tender = typedTender(typed, totalMinor, currency)
+  const isLocked = isBusy || isOff
+
+  async function pay(parts: readonly Part[]) {
+    const tenders = tendersOf(parts).filter(({ amountMinor }) => amountMinor > 0)
+    // The counter would show the other customer's card first, and its Enter would confirm that one.
+    const mustWait =
+      tenders.some(({ method }) => method === 'card') && useTill.getState().sale.step === 'device'
+    setProblem(mustWait ? tenderText.card.otherOpen : undefined)
+    if (mustWait) return
+    if (await onPay(tenders, cashOf(parts, currency).changeMinor)) useTender.end()
+  }
+  const payCash = (tenderedMinor: number) =>
+    unlessDoubtful(
+      changeDoubt(tenderedMinor - inCash(totalMinor, currency), currency),
+      () => pay([{ method: 'cash', amountMinor: totalMinor, tenderedMinor }]),
+      clearDigits,
+    )
+  const payByCard = () => void pay([{ method: 'card', amountMinor: totalMinor }])
+  const open = (form: (typeof forms)[number]) => () => {
+    clearDigits()
+    useTender.show(form)
+  }
+  const ways = {
+    Enter() {
+      // The last digit may not have been drawn yet.
+      const now = typedTender(useDesk.getState().typed, totalMinor, currency)
+      if (now.says === 'enough' && enter.isMeant()) payCash(now.tenderedMinor)
+    },
+    Escape: typed === '' ? undefined : clearDigits,
+    [keyOf('card')]: payByCard,
+    [keyOf('split')]: open('split'),
+    [keyOf('gift')]: open('gift'),
+    'Alt+B': open('transfer'),
+    [keyOf('voucher')]: () => setProblem(tenderText.noCodeOnOrder),
+  }
+  const root = useOwnKeys(isLocked ? {} : { ...typingKeys(currency), ...(panel === 'notes' && ways) })
+  return (
+    <section ref={root} aria-label={counterText.tender} className="grid grid-cols-1 gap-1.5">
+      <Doubt />
+      {enter.refusal}
+      <Problem>{problem}</Problem>
+      {panel === 'notes' ? (
+        <>
+          <QuickNotes
+            totalMinor={inCash(totalMinor, currency)}
+            currency={currency}
+            disabled={isLocked}
+            onGiven={payCash}
+          />
+          <CashReceived currency={currency} disabled={isLocked} tender={tender} />
+          <Button
+            kind="primary"
+            size="tender"
+            icon={<Banknote size={18} aria-hidden />}
+            keys={counterText.keys.enter}
+            busy={isBusy}
+            disabled={isOff || tender.says !== 'enough'}
+            onClick={ways.Enter}
+          >
+            <span className="grow text-left">{typed === '' ? counterText.cashExact : counterText.cash}</span>
+            {tender.says === 'enough' && (
+              <span className="tabular-nums">{formatMoney(tender.tenderedMinor, currency)}</span>
+            )}
+          </Button>
+          <fieldset aria-label={tenderText.ways} className="flex gap-1.5">
+            <WayButton way="card" disabled={isLocked} onPress={payByCard} />
+            {forms.map(form => (
+              <WayButton key={form} way={form} disabled={isLocked} onPress={open(form)} />
+            ))}
+          </fieldset>
+        </>
+      ) : (
+        <SplitPanel
+          {...{ useTender, totalMinor, currency }}
+          isShown
+          isBusy={isLocked}
+          takesTransfer
+          confirm={tenderText.split.take}
+          onPay={parts => void pay(parts)}
+        />
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,134 @@
+import { useHouse } from '../../../stores/house'
+import { useExchange, useTill } from '../../../till/page-till'
+import type { Bill } from '../../../till/rules/bill'
+import { Doubt } from '../../../ui/doubt'
+import { loadedBeside } from '../../../ui/loaded-later'
+import { counterText, formatMoney, tenderText } from '../../../ui/text'
+import { useBasketTool } from '../basket/basket-tool'
+import { useDesk } from '../desk'
+import { ExchangeSums, ExchangeTender } from '../exchange/parts'
+import { sumName } from '../exchange/words'
+import { useSelling } from '../../../stores/use-selling'
+import { payParts } from './acts'
+import { CardPanel } from './card-panel'
+import { typedTender } from './cash'
+import { CashButton } from './cash-button'
+import { CashReceived } from './cash-received'
+import { QuickNotes } from './quick-notes'
+import { SplitPanel } from './split-panel'
+import { Sums } from './sums'
+import { useTender } from './tender-store'
+import { Ways } from './ways'
+
+const InvoicePanel = loadedBeside(async () => (await import('./invoice-panel')).InvoicePanel)
+const ReservePanel = loadedBeside(async () => (await import('./reserve-panel')).ReservePanel)
+
+/** Until an event is chosen, the tender shows this currency's notes to keep its layout. */
+const fallbackCurrency = 'EUR'
+
+/** What is to be paid, and the ways to pay it; always at the bottom, never scrolled. */
+export function Tender({ bill }: { bill: Bill }) {
+  const { itemCount } = bill
+  const houseCurrency = useHouse(state => (state.status === 'shown' ? state.house.event.currency : undefined))
+  const sale = useTill(state => state.sale)
+  const isExchangeAtCard = useExchange(({ exchange }) => exchange?.stands.is === 'card')
+  const isSelling = useSelling().is === 'possible'
+  const isAtDevice = sale.step === 'device' || sale.step === 'settling'
+  const currency = (isAtDevice ? sale.payment.currency : bill.currency) ?? houseCurrency ?? fallbackCurrency
+  const canPay = isSelling && sale.step === 'open' && itemCount > 0 && !bill.unmet
+  const totalMinor = isAtDevice ? sale.payment.totalMinor : bill.totalMinor
+  return (
+    <section
+      aria-label={counterText.tender}
+      className="grid shrink-0 grid-cols-1 gap-1.5 low:gap-1 border-line border-t bg-sunken px-4 pt-1.5 pb-2.5 low:pt-1 low:pb-2"
+    >
+      {bill.exchange ? (
+        <ExchangeSums bill={bill} currency={currency} />
+      ) : (
+        <Sums bill={bill} currency={currency} />
+      )}
+      <div className="flex items-end justify-between gap-3 pb-0.5">
+        <p className="min-w-0 pb-1 text-ink-soft">
+          {bill.exchange
+            ? sumName(bill)
+            : isAtDevice && sale.payment.isDeposit
+              ? tenderText.deposit
+              : counterText.total}
+          {itemCount > 0 &&
+            bill.taxes.map(({ name, basisPoints, amountMinor }) => (
+              <span key={`${name} ${basisPoints}`} className="block truncate text-ink-faint text-meta">
+                {tenderText.includes(name)} {formatMoney(amountMinor, currency)}
+              </span>
+            ))}
+        </p>
+        <output
+          aria-label={counterText.total}
+          className={`text-total tracking-[-0.02em] tabular-nums ${canPay || isAtDevice || isExchangeAtCard ? '' : 'text-ink-faint'}`}
+        >
+          {formatMoney(Math.abs(totalMinor), currency)}
+        </output>
+      </div>
+      <Doubt />
+      {isAtDevice ? (
+        <CardPanel sale={sale} />
+      ) : bill.exchange && (isExchangeAtCard || totalMinor <= 0) ? (
+        <ExchangeTender bill={bill} />
+      ) : (
+        <WaysToPay bill={bill} currency={currency} canPay={canPay} isSelling={isSelling} />
+      )}
+    </section>
+  )
+}
+
+function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSelling: boolean }) {
+  const { bill, currency, canPay, isSelling } = props
+  const panel = useTender(state => state.panel)
+  const isOpen = useTill(state => state.sale.step === 'open')
+  const typed = useDesk(state => state.typed)
+  // An open basket tool takes digits and Enter, and uses the space of the cash controls.
+  const isToolOpen = useBasketTool(
+    ({ tool }) => tool === 'goods' || tool === 'buyer' || (tool !== undefined && bill.ticketCount > 0),
+  )
+  // A form is only hidden, and keeps its input, while a tool is open, selling is stopped or a lost answer is being checked.
+  const isForm = panel !== 'notes' && isSelling && bill.itemCount > 0 && !isToolOpen
+  // In the list of goods, Alt+G sells a gift card, and so does not pay with one.
+  const isChoosingGoods = useBasketTool(({ tool }) => tool === 'goods')
+  const tender = typedTender(typed, bill.totalMinor, currency)
+  return (
+    <>
+      {panel !== 'notes' && (
+        <div hidden={!isForm}>
+          {panel === 'reserve' ? (
+            <ReservePanel bill={bill} isShown={isForm} />
+          ) : panel === 'invoice' ? (
+            <InvoicePanel bill={bill} currency={currency} isShown={isForm} />
+          ) : (
+            <SplitPanel
+              useTender={useTender}
+              totalMinor={bill.totalMinor}
+              currency={currency}
+              isShown={isForm}
+              isBusy={!isOpen}
+              cards={bill.exchange ? 'one' : 'any'}
+              onPay={payParts}
+            />
+          )}
+        </div>
+      )}
+      {!isForm && (
+        <>
+          <div hidden={isToolOpen} className="contents">
+            <QuickNotes bill={bill} currency={currency} disabled={!canPay} />
+            <CashReceived
+              currency={currency}
+              disabled={!canPay}
+              tender={bill.itemCount > 0 ? tender : undefined}
+            />
+            <CashButton bill={bill} currency={currency} tender={tender} />
+          </div>
+          {!isChoosingGoods && <Ways disabled={!canPay} hasTickets={bill.ticketCount > 0} />}
+        </>
+      )}
+    </>
+  )
+}

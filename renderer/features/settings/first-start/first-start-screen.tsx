@@ -1,0 +1,32 @@
+import { Brand } from '../../../ui/brand'
+import { Card } from '../../../ui/card'
+import { JoinForm } from '../../../ui/join-form'
+import { ComputerLanguage } from '../../../ui/language-select'
+import { joinText, firstStartText as text } from '../../../ui/text/later'
+import { Countries } from './countries'
+import { DemoHouse } from './demo-house'
+import { FirstAdminForm } from './first-admin-form'
+
+/** An empty cluster: the first admin is made here, the till joins a house, or the demonstration is loaded. */
+export function FirstStartScreen() {
+  return (
+    <main className="relative grid min-h-0 grow place-content-center-safe overflow-y-auto p-8">
+      <div className="grid w-220 grid-cols-[minmax(0,1fr)_minmax(0,1fr)] gap-4">
+        <header className="col-span-2 mb-2">
+          <Brand />
+          <h1 className="mt-6 font-bold text-[28px] leading-9 tracking-[-0.02em]">{text.title}</h1>
+          <p className="mt-1 text-ink-soft">{text.intro}</p>
+        </header>
+        <Countries />
+        <FirstAdminForm />
+        <div className="grid content-start gap-4">
+          <Card title={joinText.title}>
+            <JoinForm startsAgain />
+          </Card>
+          <DemoHouse />
+        </div>
+      </div>
+      <ComputerLanguage />
+    </main>
+  )
+}

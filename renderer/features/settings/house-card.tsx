@@ -1,0 +1,114 @@
+import { usualDayStart } from '#shared/base/business-day'
+import { isTimeZone } from '#shared/base/local-time'
+import { type HouseSettings, houseSettings } from '#shared/settings/contract'
+import { mayCall } from '#shared/users/roles'
+import { useUser } from '../../stores/session'
+import { terminal } from '../../transport'
+import { CurrencySelect } from '../../ui/currency-select'
+import { TextField } from '../../ui/field'
+import { Select } from '../../ui/select'
+import { SuggestField } from '../../ui/suggest-field'
+import { settingsText } from '../../ui/text/later'
+import { textProblem } from '../../ui/text-problem'
+import { useAction } from '../../ui/use-action'
+import type { Problems } from '../../ui/use-form'
+import { SettingsCard } from './parts/settings-card'
+import { useDraft } from './parts/use-draft'
+
+const text = settingsText.house
+const { problems: say } = settingsText
+const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone
+const zones = Intl.supportedValuesOf('timeZone')
+/** Nights end before noon. */
+const hours = Array.from({ length: 12 }, (_, hour) => `${String(hour).padStart(2, '0')}:00`)
+const noHouse: HouseSettings = {
+  name: '',
+  city: '',
+  address: '',
+  taxNumber: '',
+  bankAccount: '',
+  paperNote: '',
+  accent: '',
+  currency: 'EUR',
+  timeZone: ownZone,
+  businessDayStartsAt: usualDayStart,
+}
+
+/** Sets the house's printed details, time zone, business day and currency. */
+export function HouseCard({
+  now,
+  onSaved,
+}: {
+  now: HouseSettings | undefined
+  onSaved(house: HouseSettings): void
+}) {
+  const user = useUser()
+  const { draft, seen, isDirty, set, forget } = useDraft(now ?? noHouse)
+  const exists = now !== undefined
+  const save = useAction(async (before: HouseSettings, wanted: HouseSettings) => {
+    onSaved(await terminal.settings.setHouse({ wanted, ...(exists && { seen: before }) }))
+    forget()
+  })
+  const field = (name: keyof HouseSettings, problems: Problems) => ({
+    name,
+    label: text[name],
+    value: draft[name],
+    error: problems[name],
+    onValue: (value: string) => set({ [name]: value }),
+  })
+  return (
+    <SettingsCard
+      title={text.title}
+      isDirty={isDirty}
+      state={save.state}
+      findProblems={() => problemsOf(draft)}
+      onSave={() => save.run(seen, draft)}
+      locked={mayCall('admin', user?.role) ? undefined : text.adminOnly}
+    >
+      {problems => (
+        <>
+          <TextField {...field('name', problems)} dir="auto" />
+          <TextField {...field('city', problems)} dir="auto" />
+          <TextField {...field('address', problems)} dir="auto" />
+          <TextField {...field('paperNote', problems)} dir="auto" />
+          <TextField {...field('taxNumber', problems)} maxLength={40} />
+          <TextField {...field('bankAccount', problems)} maxLength={120} />
+          <SuggestField {...field('timeZone', problems)} offers={zones} spellCheck={false} />
+          <div className="grid grid-cols-2 gap-3">
+            <CurrencySelect
+              label={text.currency}
+              value={draft.currency}
+              onValue={currency => set({ currency })}
+            />
+            <TextField
+              {...field('accent', problems)}
+              hint={text.accentHint}
+              onValue={value => set({ accent: value.trim().toLowerCase() })}
+              spellCheck={false}
+            />
+          </div>
+          <Select
+            {...field('businessDayStartsAt', problems)}
+            options={[...new Set([...hours, draft.businessDayStartsAt])].map(value => ({
+              value,
+              label: value,
+            }))}
+          />
+        </>
+      )}
+    </SettingsCard>
+  )
+}
+
+function problemsOf({ name, city, address, paperNote, accent, timeZone }: HouseSettings): Problems {
+  const { shape } = houseSettings
+  const found = {
+    name: textProblem(shape.name, name, say),
+    city: textProblem(shape.city, city, say),
+    address: textProblem(shape.address, address, say),
+    paperNote: textProblem(shape.paperNote, paperNote, say),
+    accent: !shape.accent.safeParse(accent).success && say.accent,
+    timeZone: !isTimeZone(timeZone) && say.zone,
+  }
+  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as Problems
+}

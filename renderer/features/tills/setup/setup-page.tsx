@@ -1,0 +1,62 @@
+import { useLocation } from 'wouter'
+import { useUser } from '../../../stores/session'
+import { Button } from '../../../ui/button'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { Page } from '../../../ui/page'
+import { setupText } from '../../../ui/text/later'
+import { hallsPath } from '../../halls/paths'
+import { HouseCard } from '../../settings/house-card'
+import { useSettings } from '../../settings/parts/use-settings'
+import { ComputerStep } from './computer-step'
+import { PrinterStep } from './printer-step'
+import { ScannerStep } from './scanner-step'
+
+const steps = [
+  ['house', HouseStep],
+  ['printer', PrinterStep],
+  ['scanner', ScannerStep],
+  ['computer', ComputerStep],
+] as const
+
+/** What a new till needs, on one page from top to bottom. The first admin arrives here. */
+export function SetupPage() {
+  const [, navigate] = useLocation()
+  const isAdmin = useUser()?.role === 'admin'
+  return (
+    <Page title={setupText.title} intro={setupText.intro}>
+      <div className="-mx-4 -mb-4 min-h-0 grow overflow-y-auto px-4 pb-4">
+        <ol className="grid max-w-190 gap-5">
+          {steps.map(([name, Step], at) => (
+            <li key={name} aria-label={setupText.steps[name]} className="flex items-start gap-3">
+              <span className="mt-1.5 grid size-7 shrink-0 place-items-center rounded-full bg-accent-fill text-label text-on-accent">
+                {at + 1}
+              </span>
+              <div className="grid min-w-0 grow gap-2">
+                <Step />
+              </div>
+            </li>
+          ))}
+        </ol>
+        <div className="mt-5 ml-10 flex flex-wrap gap-2">
+          <Button kind="primary" size="touch" onClick={() => navigate(hallsPath)}>
+            {setupText.firstHall}
+          </Button>
+          <Button size="touch" onClick={() => navigate('/manage/events/new')}>
+            {setupText.firstEvent}
+          </Button>
+          {isAdmin && (
+            <Button size="touch" onClick={() => navigate('/cluster/tills')}>
+              {setupText.secondTill}
+            </Button>
+          )}
+        </div>
+      </div>
+    </Page>
+  )
+}
+
+function HouseStep() {
+  const { settings, setSettings, state } = useSettings()
+  if (!settings) return <FailureCallout state={state} />
+  return <HouseCard now={settings.house} onSaved={house => setSettings({ ...settings, house })} />
+}

@@ -1,0 +1,89 @@
+import { KeyRound, Pencil } from 'lucide-react'
+import { useState } from 'react'
+import type { SellingTill } from '#shared/tills/invitations-contract'
+import { useTimeZone } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { Button, IconButton } from '../../ui/button'
+import { Tag } from '../../ui/chip'
+import { dayAndTime, dayAndYear } from '../../ui/dates'
+import { FailureCallout } from '../../ui/failure-callout'
+import { tillsText as text } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { RenameForm } from './rename-form'
+import { RevokeForm } from './revoke-form'
+
+const renew = async (id: string) => void (await terminal.invitations.renew({ id }))
+
+/**
+ * One till: its name, its computer and whether it runs. An invited till can be shut out, or given a new certificate.
+ * @param addresses this computer's addresses
+ */
+export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses?: string[] | undefined }) {
+  const { terminalId, name, computer, running, isOwn, invited } = till
+  const [open, setOpen] = useState<'rename' | 'revoke'>()
+  const timeZone = useTimeZone()
+  const renewal = useAction(renew)
+  const called = terminalId ?? computer
+  const about = [
+    name && computer,
+    isOwn && text.own,
+    running && text.version(till.version),
+    invited && text.invited(dayAndTime(invited.since, Date.now(), timeZone)),
+    invited && (invited.isRenewing ? text.renewing : text.until(dayAndYear(invited.until, timeZone))),
+  ].filter(Boolean)
+  const end = () => setOpen(undefined)
+  return (
+    <li className="border-line border-t first:border-t-0">
+      <div className="flex min-h-12 items-center gap-3 px-4 py-1.5">
+        <span className="w-10 shrink-0 text-label">{terminalId ?? '–'}</span>
+        <span className="min-w-0 grow">
+          <span dir="auto" className="block truncate">
+            {name ?? computer}
+          </span>
+          {about.length > 0 && (
+            <span className="block truncate text-ink-soft text-meta">{about.join(' · ')}</span>
+          )}
+        </span>
+        <Tag tone={running ? 'ok' : 'neutral'}>
+          {running ? text.running : terminalId ? text.stopped : text.waiting}
+        </Tag>
+        {invited && (
+          <Button
+            size="small"
+            disabled={open !== undefined}
+            aria-label={text.revokeTill(called)}
+            onClick={() => setOpen('revoke')}
+          >
+            {text.revoke}
+          </Button>
+        )}
+        {invited && (
+          <IconButton
+            size="small"
+            label={text.renew(called)}
+            disabled={invited.isRenewing || renewal.busy}
+            onClick={() => void renewal.run(invited.id)}
+          >
+            <KeyRound size={14} aria-hidden />
+          </IconButton>
+        )}
+        {terminalId && (
+          <IconButton
+            size="small"
+            label={text.renameTill(terminalId)}
+            disabled={open !== undefined}
+            onClick={() => setOpen('rename')}
+          >
+            <Pencil size={14} aria-hidden />
+          </IconButton>
+        )}
+      </div>
+      {invited && !invited.reachable && (
+        <p className="px-4 pb-2.5 text-warn">{text.unreachable(invited.address, addresses)}</p>
+      )}
+      <FailureCallout state={renewal.state} />
+      {invited && open === 'revoke' && <RevokeForm id={invited.id} till={called} onEnd={end} />}
+      {terminalId && open === 'rename' && <RenameForm {...{ terminalId, name }} onEnd={end} />}
+    </li>
+  )
+}

@@ -1,0 +1,59 @@
+import { GraduationCap } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { useSession } from '../../stores/session'
+import { leaveTraining, useTraining } from '../../stores/training'
+import { Button } from '../../ui/button'
+import { Kbd } from '../../ui/kbd'
+import { trainingText as text } from '../../ui/text/later'
+import { usePageKeys } from '../../ui/use-page-keys'
+import { PlainPage } from '../../app/plain-pages'
+
+/** Marks whatever a page in a training shows or prints, and the window's title. */
+export function TrainingFrame({ children }: { children: ReactNode }) {
+  const isOver = useTraining(state => state.isOver)
+  const isSignedOut = useSession(state => state.status === 'signed-out')
+  usePageKeys({ 'Alt+Q': leaveTraining })
+  useEffect(() => {
+    document.title = text.mark
+  }, [])
+  useEffect(() => {
+    if (isSignedOut) void leaveTraining()
+  }, [isSignedOut])
+  return (
+    <div className="flex h-full flex-col print:block print:h-auto">
+      <section
+        aria-label={text.name}
+        className="flex h-7 shrink-0 items-center gap-2.5 bg-training px-4 text-on-training print:hidden"
+      >
+        <GraduationCap size={17} aria-hidden className="shrink-0" />
+        <strong className="text-panel uppercase tracking-widest">{text.name}</strong>
+        <span className="grow truncate">{text.nothingIsReal}</span>
+        <button
+          type="button"
+          aria-keyshortcuts="Alt+Q"
+          className="flex shrink-0 items-center gap-1.5 text-label outline-current hover:underline"
+          onClick={() => void leaveTraining()}
+        >
+          {text.leave}
+          <Kbd onFill>Alt Q</Kbd>
+        </button>
+      </section>
+      <div className="min-h-0 grow">{isOver ? <Over /> : !isSignedOut && children}</div>
+      <div className="pointer-events-none fixed inset-0 z-50 grid place-items-center border-3 border-training">
+        <p className="-rotate-30 hidden text-change text-training/30 print:block">{text.mark}</p>
+      </div>
+    </div>
+  )
+}
+
+/** The window does not go back by itself: somebody who thinks of practice must not find it selling for real. */
+function Over() {
+  return (
+    <PlainPage title={text.over.title}>
+      <p className="max-w-[56ch] text-ink-soft">{text.over.body}</p>
+      <Button kind="primary" keys="Alt Q" onClick={() => void leaveTraining()}>
+        {text.over.sell}
+      </Button>
+    </PlainPage>
+  )
+}

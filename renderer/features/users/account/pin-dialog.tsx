@@ -1,0 +1,15 @@
+import { PinForm } from '../pin-form'
+import { appText } from '../../../ui/text'
+import { OverlayDialog } from '../../../ui/overlay-dialog'
+
+/** A cashier sets the PIN with which she takes a till over. */
+export function PinDialog() {
+  return (
+    <OverlayDialog title={appText.menu.pin} width="w-96">
+      <p className="text-ink-soft">{appText.cashierChange.pinUse}</p>
+      <div className="-m-4">
+        <PinForm />
+      </div>
+    </OverlayDialog>
+  )
+}

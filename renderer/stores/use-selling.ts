@@ -1,0 +1,46 @@
+import type { TerminalStatus } from '#shared/base/system-contract'
+import { useTerminal } from './terminal'
+import { type ConnectionState, useConnection } from '../transport'
+
+/** Whether this till can sell now. If not: why, and since when (an instant or epoch milliseconds). */
+export type Selling =
+  | { is: 'possible' }
+  | { is: 'stopped' | 'starting' | 'not-connected'; since: string | number }
+
+/** Whether selling is possible, as a hook. */
+export function useSelling(): Selling {
+  const connection = useConnection()
+  const status = useTerminal(state => state.status)
+  return sellingOf(connection, status)
+}
+
+/** Whether selling is possible now, outside React. */
+export function sellingNow(): Selling {
+  return sellingOf(useConnection.getState(), useTerminal.getState().status)
+}
+
+/** A stale replica does not stop selling: the transaction checks every sale. During an election, a sale waits. */
+function sellingOf(connection: ConnectionState, status: TerminalStatus | undefined): Selling {
+  if (connection.status === 'connecting') return { is: 'not-connected', since: connection.since }
+  switch (status?.phase) {
+    case 'kept-out':
+    case 'no-quorum':
+    case 'full':
+    case 'corrupt':
+    case 'refused':
+      return { is: 'stopped', since: status.since }
+    case 'starting':
+      return { is: 'starting', since: status.since }
+    default:
+      return { is: 'possible' }
+  }
+}
+
+/** When this page was last in sync with the cluster; undefined while it is live. */
+export function useStaleSince(): string | number | undefined {
+  const connection = useConnection()
+  const status = useTerminal(state => state.status)
+  if (connection.status === 'connecting') return connection.since
+  const isLive = !status || status.phase === 'selling' || status.phase === 'electing'
+  return isLive ? undefined : (status.syncedAt ?? status.since)
+}

@@ -162,7 +162,11 @@ const mayImport = {
     'renderer/ui/dates.ts',
     'renderer/ui/text',
   ],
+  'renderer/declared': ['renderer/stores', 'renderer/ui'],
   'renderer/features': [
+    'renderer/declared',
+    // Only a feature's `gallery.ts` does; a rule below checks that.
+    'renderer/gallery',
     'renderer/till',
     'renderer/seat-map',
     'renderer/seat-plan',
@@ -170,7 +174,7 @@ const mayImport = {
     'renderer/transport',
     'renderer/ui',
   ],
-  'renderer/app': ['renderer/features', 'renderer/stores', 'renderer/transport', 'renderer/ui'],
+  'renderer/app': ['renderer/declared', 'renderer/features', 'renderer/stores', 'renderer/transport', 'renderer/ui'],
   'renderer/main.ts': ['renderer/app', 'renderer/start.tsx', 'renderer/transport', 'renderer/ui'],
   'renderer/audience.tsx': ['renderer/app', 'renderer/features/audience', 'renderer/ui'],
   'renderer/start.tsx': [
@@ -185,8 +189,8 @@ const mayImport = {
 }
 
 /**
- * The floors of `electron/services` and of `renderer/features`, from the ground up. A capability imports only the
- * `index.ts` of those before it. For what it needs from above, it offers a subscription.
+ * The floors of `electron/services` and of `renderer/features`, from the ground up. A capability imports only those
+ * before it. For what it needs from above, a service offers a subscription, and a feature a slot.
  */
 const floors = {
   'electron/services': [
@@ -195,6 +199,13 @@ const floors = {
     ...['events', 'moves', 'demonstration', 'training', 'imports'],
     ...['reports', 'mail', 'notifications'],
     ...['backups', 'cluster', 'tills', 'logs'],
+    ...['organisers', 'audience', 'api'],
+  ],
+  'renderer/features': [
+    ...['settings', 'users', 'halls', 'codes', 'customers', 'paper', 'cards', 'signing', 'drawers'],
+    ...['selling', 'orders', 'events', 'moves', 'demonstration', 'training'],
+    ...['reports', 'mail', 'notifications'],
+    ...['cluster', 'backups', 'tills', 'logs'],
     ...['organisers', 'audience', 'api'],
   ],
 }
@@ -233,14 +244,17 @@ const layers = Object.entries(mayImport).map(([layer, allowed]) => ({
   },
 }))
 
+/** A service's `index.ts` says what others may use. A feature's is in the first script, so it must not hand out screens. */
+const doors = { 'electron/services': 'index\\.ts$', 'renderer/features': '' }
+
 const stairs = Object.entries(floors).flatMap(([house, names]) => [
   ...names.map((name, n) => ({
-    name: `${house}/${name} imports only the index of a lower floor`,
+    name: `${house}/${name} imports only from lower floors`,
     severity: 'error',
     from: { path: `^${house}/${name}/`, pathNot: test },
     to: {
       path: `^${house}/`,
-      pathNot: [`^${house}/${name}/`, ...names.slice(0, n).map(lower => `^${house}/${lower}/index\\.ts$`)],
+      pathNot: [`^${house}/${name}/`, ...names.slice(0, n).map(lower => `^${house}/${lower}/${doors[house]}`)],
     },
   })),
   {
@@ -286,10 +300,10 @@ module.exports = {
       to: { dependencyTypes: ['core'] },
     },
     {
-      name: 'features do not import each other',
+      name: 'only the gallery’s states import the gallery',
       severity: 'error',
-      from: { path: '^renderer/features/([^/]+)/', pathNot: test },
-      to: { path: '^renderer/features/[^/]+/', pathNot: '^renderer/features/$1/' },
+      from: { path: '^renderer/features/', pathNot: '/gallery\\.ts$' },
+      to: { path: '^renderer/gallery/' },
     },
     {
       name: 'logging is handed in',

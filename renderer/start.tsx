@@ -7,11 +7,12 @@ import { startStores } from './stores/start'
 import { followTerminal } from './till/follow'
 import { pageTill } from './till/page-till'
 import { hasAccess, terminal } from './transport'
+import { followFeeds } from './app/features'
 
 followLanguage()
 tellDesktop()
 followTerminal(pageTill, terminal)
-if (hasAccess()) startStores()
+if (hasAccess()) startStores(followFeeds)
 
 const root = document.getElementById('root')
 if (!root) throw new Error('index.html has no #root')

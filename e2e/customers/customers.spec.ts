@@ -12,7 +12,7 @@ test(
     const { page } = counter
     const { keyboard } = page
     const title = page.getByRole('heading', { level: 1 })
-    await page.getByRole('link', { name: 'People' }).click()
+    await page.getByRole('link', { name: 'Customers' }).click()
     await page.getByLabel('Name, e-mail or telephone').fill('Ottilie <b>Brückner')
     await keyboard.press('Alt+n')
     await page.getByLabel('Language').selectOption('de')
@@ -41,7 +41,7 @@ test(
     const order = page.getByRole('region', { name: 'Orders' }).getByRole('link', { name: number })
 
     await test.step('a merge brings her order to another record, and one key undoes it', async () => {
-      await page.getByRole('link', { name: 'People' }).click()
+      await page.getByRole('link', { name: 'Customers' }).click()
       await page.getByLabel('Name, e-mail or telephone').fill('Ottilie Brückner')
       await keyboard.press('Alt+n')
       await page.getByRole('button', { name: 'Save as new' }).click()

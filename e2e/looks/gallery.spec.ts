@@ -2,12 +2,13 @@ import { expect } from '@playwright/test'
 import { catalogues } from '#shared/languages/all'
 import { pretended } from '#shared/languages/pretend'
 import { untranslated } from '../../electron/testing/english-words'
-import { sizes, states } from '../../renderer/gallery/states'
+import { sizes } from '../../renderer/gallery/state'
 import { expectAccessible } from '../drivers/accessible'
 import { textsOf } from '../drivers/page-texts'
 import { journey } from '../hosts'
 import { cutOff } from './cut-off'
 import { test } from './gallery'
+import { states } from './states'
 
 /** These draw the pictures alike. Other versions and other systems may draw letters differently. */
 const drawnBy = ['linux 156']
@@ -41,8 +42,8 @@ const pictured = [
   'tills/update',
 ]
 
-for (const [name, { shows }] of Object.entries(states).filter(([name]) => pictured.includes(name))) {
-  test(`${name} looks as it was approved`, journey, async ({ gallery: { page, open, errors } }) => {
+for (const { name, capability, shows } of states.filter(({ name }) => pictured.includes(name))) {
+  test(`${name} looks as it was approved`, { tag: [journey.tag, `@of-${capability}`] }, async ({ gallery: { page, open, errors } }) => {
     await open(name, 'en', shows(catalogues.en))
     expect(errors()).toEqual([])
     const here = `${process.platform} ${page.context().browser()?.version().split('.')[0]}`
@@ -62,7 +63,7 @@ for (const [name, { shows }] of Object.entries(states).filter(([name]) => pictur
   })
 }
 
-for (const [name, { shows }] of Object.entries(states)) {
+for (const { name, shows } of states) {
   test(`${name} is whole in German, fits, and passes axe`, async ({ gallery: { page, open, errors } }) => {
     await open(name, 'de', shows(catalogues.de))
     await expectAccessible(page, { isMain: inBothThemes.includes(name) })

@@ -85,7 +85,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['scan:T01-000001', 'click:Counter'] },
   // A guest says her name, a code or a sum, and no field is open: on each screen, and in the middle of a sale.
   { often: 4, does: [anyWord, 'Enter', 'Escape', 'click:Counter'] },
-  ...['Orders', 'Drawer', 'People'].map(screen => ({
+  ...['Orders', 'Drawer', 'Customers'].map(screen => ({
     often: 1,
     does: [`click:${screen}`, anyWord, 'Enter', 'Escape', 'click:Counter'],
   })),

@@ -9,7 +9,7 @@ const speeds = [0, 45]
 
 test.describe.configure({ mode: 'parallel' })
 
-for (const screen of ['counter', 'order', 'orders', 'drawer', 'people', 'reports/day', 'manage'])
+for (const screen of ['counter', 'order', 'orders', 'drawer', 'customers', 'reports/day', 'manage'])
   test(
     `no surname and Enter changes an order, a place or a drawer: ${screen}`,
     onlyIn('browser', 'the page hears keys alike in both hosts', inSoak),

@@ -13,6 +13,8 @@ import { ErrorBoundary } from './error-boundary'
 import { useHashAddress } from './hash-address'
 import { Connecting, WrongAddress } from './plain-pages'
 import { Shell } from './shell'
+import { Features } from '../declared/features'
+import { features } from './features'
 
 /** Needed once in the life of a house. */
 const FirstStartScreen = lazy(async () => ({
@@ -42,7 +44,7 @@ export function App() {
   return (
     <CSPProvider disableStyleElements>
       <Router hook={useHashAddress}>
-        <ErrorBoundary>{trainingId ? <TrainingFrame>{page}</TrainingFrame> : page}</ErrorBoundary>
+        <Features value={features}><ErrorBoundary>{trainingId ? <TrainingFrame>{page}</TrainingFrame> : page}</ErrorBoundary></Features>
       </Router>
     </CSPProvider>
   )

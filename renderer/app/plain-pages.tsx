@@ -2,28 +2,8 @@ import type { ReactNode } from 'react'
 import { BrandMark } from '../ui/brand'
 import { Spinner } from '../ui/spinner'
 import { appText, commonText } from '../ui/text'
+import { PlainPage } from '../ui/plain-page'
 
-/** One message in the middle of an otherwise empty page. */
-export function PlainPage({
-  title,
-  icon,
-  children,
-}: {
-  title: string
-  icon?: ReactNode
-  children?: ReactNode
-}) {
-  return (
-    <main className="grid h-full place-content-center justify-items-center gap-3 p-8 text-center">
-      <BrandMark size={40} />
-      <h1 className="flex items-center gap-2 text-title">
-        {icon}
-        {title}
-      </h1>
-      {children}
-    </main>
-  )
-}
 
 /** The page has no access key, or the wrong one for this terminal. Explains how to get the right one. */
 export function WrongAddress({ why }: { why: 'noKey' | 'foreignKey' }) {

@@ -1,42 +1,24 @@
 import { Suspense, useRef } from 'react'
 import { Redirect, Route, Switch, useRoute } from 'wouter'
-import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
-import { Exercises } from '../features/training/exercises'
-import { useCardRefunds } from '../stores/card-refunds'
-import { useTerminal } from '../stores/terminal'
 import { trainingId } from '../transport/training-memory'
-import { loadedLater } from '../ui/loaded-later'
 import { KeysWait } from '../ui/next-screen'
 import { appText, commonText } from '../ui/text'
-import { Alerts } from '../features/cluster/alerts/alerts'
 import { Banners } from './banners'
-import { BarSlot } from '../features/demonstration/bar-slot'
 import { ErrorBoundary } from './error-boundary'
 import { Overlays } from './keys/overlays'
 import { useAppKeys } from './keys/use-app-keys'
 import { NoScreens } from './plain-pages'
 import { Scans } from './scans/scans'
-import { screensFor } from './screens'
+import { screensFor } from './features'
 import { TopBar } from './top-bar'
-
-const CardTerminalStrip = loadedLater(async () => (await import('../features/cards/card-terminal-strip')).CardTerminalStrip)
-const CardRefundStrip = loadedLater(async () => (await import('../features/cards/card-refund-strip')).CardRefundStrip)
-const SwitchOnBanner = loadedLater(async () => (await import('../features/tills/switch-on-banner')).SwitchOnBanner)
-const NotificationLine = loadedLater(
-  async () => (await import('../features/notifications/notification-line')).NotificationLine,
-)
+import { Slot } from '../declared/slot'
 
 /** The frame around every screen: the top bar and the banners, with the screen in the remaining space. */
 export function Shell({ user }: { user: SessionUser }) {
   const screens = screensFor(user)
   const first = screens[0]
   const screenRef = useRef<HTMLElement>(null)
-  const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
-  const refund = useCardRefunds(({ refunds }) => refunds.at(-1))
-  const newVersion = useTerminal(({ welcome }) =>
-    welcome?.isSwitchedOn === false ? welcome.version : undefined,
-  )
   useAppKeys()
   return (
     <div className="flex h-full flex-col print:block print:h-auto">
@@ -47,13 +29,10 @@ export function Shell({ user }: { user: SessionUser }) {
       >
         {appText.skipToScreen}
       </button>
-      <BarSlot user={user} />
+      <Slot name="top" />
       <TopBar user={user} screens={screens} />
-      {!trainingId && mayCall('cashier', user.role) && <NotificationLine key={user.username} />}
       <Banners />
-      {isDriven && user.role !== 'customer' && <CardTerminalStrip />}
-      {refund && user.role !== 'customer' && <CardRefundStrip key={refund.only} refund={refund} />}
-      {newVersion && user.role === 'admin' && <SwitchOnBanner version={newVersion} />}
+      <Slot name="strips" />
       <div className="flex min-h-0 grow print:block">
         {trainingId && <ExerciseColumn />}
         <main ref={screenRef} tabIndex={-1} className="min-w-0 grow outline-none">
@@ -79,7 +58,7 @@ export function Shell({ user }: { user: SessionUser }) {
       </div>
       <Overlays screens={screens} />
       {screens.some(({ path }) => path === '/orders') && <Scans />}
-      {screens.some(({ path }) => path === '/cluster') && <Alerts />}
+      <Slot name="corner" />
     </div>
   )
 }
@@ -90,7 +69,7 @@ function ExerciseColumn() {
   if (isCounter) return null
   return (
     <div className="flex w-(--list-width) shrink-0 flex-col justify-end border-line border-r bg-surface print:hidden">
-      <Exercises />
+      <Slot name="counter-list" />
     </div>
   )
 }

@@ -9,7 +9,7 @@ import { Kbd } from '../ui/kbd'
 import { loadedLater } from '../ui/loaded-later'
 import { toggleOverlay } from '../ui/overlay'
 import { appText, commonText, updatesText } from '../ui/text'
-import type { Screen } from './screens'
+import type { Screen } from '../declared/feature'
 import { UserName, userLook } from './user-name'
 
 const StatusChip = loadedLater(async () => (await import('./status-chip')).StatusChip)

@@ -18,6 +18,8 @@ import { hideBar, useIsBarHidden } from '../features/demonstration/bar-memory'
 import { chooseLanguage } from './language'
 import { chooseTheme, useTheme } from './theme'
 import { UserName, userLook } from './user-name'
+import { inOrder, type MenuEntry } from '../declared/feature'
+import { useDeclared } from '../declared/features'
 
 /** The signed-in user's menu: their own account, the theme, and sign-out. */
 export function UserMenu({ user }: { user: SessionUser }) {
@@ -30,7 +32,7 @@ export function UserMenu({ user }: { user: SessionUser }) {
       <MenuPanel>
         <Choice label={appText.menu.theme} names={appText.menu.themes} value={theme} onValue={chooseTheme} />
         <Choice label={languagesText.own} names={languageNames} value={language} onValue={chooseLanguage} />
-        {!trainingId && <RealItems user={user} />}
+        {!trainingId && <Entries user={user} />}
         <Menu.Separator className="my-1 border-line border-t" />
         <Menu.Item className={menuItemLook} onClick={() => void leave()}>
           <LogOut size={16} aria-hidden className="absolute left-2" />
@@ -41,55 +43,32 @@ export function UserMenu({ user }: { user: SessionUser }) {
   )
 }
 
-/** What a training leaves out: a password that is changed there would be the real one. */
-function RealItems({ user }: { user: SessionUser }) {
-  const [, navigate] = useLocation()
-  const isDemo = useTerminal(state => Boolean(state.welcome?.demoUsers.length))
-  const isBarHidden = useIsBarHidden()
+function Entries({ user }: { user: SessionUser }) {
+  const entries = inOrder(useDeclared('menu')).filter(({ needs }) => mayCall(needs, user.role))
   return (
     <>
       <Menu.Separator className="my-1 border-line border-t" />
-      {mayCall('cashier', user.role) && (
-        <Menu.Item className={menuItemLook} onClick={() => toggleOverlay('notifications')}>
-          <Bell size={16} aria-hidden className="absolute left-2" />
-          {appText.notifications.title}
-        </Menu.Item>
-      )}
-      <Menu.Item className={menuItemLook} onClick={() => toggleOverlay('password')}>
-        <KeyRound size={16} aria-hidden className="absolute left-2" />
-        {appText.menu.password}
-      </Menu.Item>
-      {mayCall('cashier', user.role) && (
-        <Menu.Item className={menuItemLook} onClick={() => toggleOverlay('cashier')}>
-          <Users size={16} aria-hidden className="absolute left-2" />
-          {appText.cashierChange.title}
-          <span className="ml-auto pl-2">
-            <Kbd>{keyOf('cashier')}</Kbd>
-          </span>
-        </Menu.Item>
-      )}
-      {mayCall('cashier', user.role) && (
-        <Menu.Item
-          className={menuItemLook}
-          onClick={() => (user.role === 'cashier' ? toggleOverlay('pin') : navigate('/manage/pin'))}
-        >
-          <Hash size={16} aria-hidden className="absolute left-2" />
-          {appText.menu.pin}
-        </Menu.Item>
-      )}
-      {mayCall('cashier', user.role) && (
-        <Menu.Item className={menuItemLook} onClick={() => toggleOverlay('training')}>
-          <GraduationCap size={16} aria-hidden className="absolute left-2" />
-          {appText.menu.training}
-        </Menu.Item>
-      )}
-      {isDemo && isBarHidden && (
-        <Menu.Item className={menuItemLook} onClick={() => hideBar(false)}>
-          <PanelTop size={16} aria-hidden className="absolute left-2" />
-          {appText.menu.demonstrationBar}
-        </Menu.Item>
-      )}
+      {entries.map(entry => (
+        <Entry key={entry.place} entry={entry} user={user} />
+      ))}
     </>
+  )
+}
+
+function Entry({ entry, user }: { entry: MenuEntry; user: SessionUser }) {
+  const { label, Icon, keys, choose, useIsShown = () => true } = entry
+  const [, navigate] = useLocation()
+  if (!useIsShown()) return null
+  return (
+    <Menu.Item className={menuItemLook} onClick={() => choose(user, navigate)}>
+      <Icon size={16} aria-hidden className="absolute left-2" />
+      {label}
+      {keys && (
+        <span className="ml-auto pl-2">
+          <Kbd>{keys}</Kbd>
+        </span>
+      )}
+    </Menu.Item>
   )
 }
 

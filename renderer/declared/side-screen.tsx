@@ -1,33 +1,36 @@
-import type { ComponentType, ReactNode } from 'react'
+import { Suspense } from 'react'
 import { Link, Redirect, Route, Switch, useRoute } from 'wouter'
 import { classes } from '../ui/classes'
+import { KeysWait } from '../ui/next-screen'
+import { laterText } from '../ui/text/later'
+import { inOrder, type SidePage } from './feature'
+import { useDeclared } from './features'
 
-export interface SidePage {
-  /** The path after the `#`. A page with subpaths ends it with `/*?`. */
-  path: string
-  name: string
-  Component: ComponentType
-  /** Shown beside the name in the navigation. */
-  mark?: ReactNode
-}
+type Entry = NonNullable<SidePage['entry']> & { path: string }
 
-/** A screen of several pages: their names at the left, one of them beside it. A page with `data-whole-width` hides the names. */
-export function SideScreen({ label, pages }: { label: string; pages: readonly SidePage[] }) {
-  const first = pages[0]
+/**
+ * A screen of the pages that capabilities have declared under a path: their names at the left, one of them beside it. A
+ * page with `data-whole-width` hides the names.
+ */
+export function SideScreen({ label, under }: { label: string; under: string }) {
+  const own = useDeclared('pages').filter(({ path }) => path.startsWith(`${under}/`))
+  const pages = [...own.filter(({ entry }) => !entry), ...own.filter(({ entry }) => entry)]
+  const entries = inOrder(own.flatMap(({ path, entry }) => (entry ? { ...entry, path } : [])))
+  const first = entries[0]
   return (
     <div className="group/side grid h-full grid-cols-[--spacing(49)_minmax(0,1fr)] has-data-whole-width:grid-cols-1">
       <nav
         aria-label={label}
         className="border-line border-r bg-surface p-2 group-has-data-whole-width/side:hidden"
       >
-        {pages.map(page => (
+        {entries.map(page => (
           <PageLink key={page.path} page={page} />
         ))}
       </nav>
       <Switch>
         {pages.map(({ path, Component }) => (
           <Route key={path} path={path}>
-            <Component />
+            <Suspense key={path} fallback={<KeysWait />}><Component /></Suspense>
           </Route>
         ))}
         <Route>{first && <Redirect to={addressOf(first)} replace />}</Route>
@@ -36,9 +39,9 @@ export function SideScreen({ label, pages }: { label: string; pages: readonly Si
   )
 }
 
-const addressOf = ({ path }: SidePage) => path.replace('/*?', '')
+const addressOf = ({ path }: Entry) => path.replace('/*?', '')
 
-function PageLink({ page }: { page: SidePage }) {
+function PageLink({ page }: { page: Entry }) {
   const [isHere] = useRoute(page.path)
   return (
     <Link
@@ -49,8 +52,8 @@ function PageLink({ page }: { page: SidePage }) {
         isHere ? 'bg-accent-soft font-[550] text-accent' : 'text-ink-soft hover:bg-hover hover:text-ink',
       )}
     >
-      {page.name}
-      {page.mark}
+      {page.name(laterText)}
+      {page.Mark && <page.Mark />}
     </Link>
   )
 }

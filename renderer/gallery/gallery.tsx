@@ -4,7 +4,8 @@ import { useState } from 'react'
 import { createRoot } from 'react-dom/client'
 import { languages } from '#shared/base/language'
 import { Select } from '../ui/select'
-import { sizes, states } from './states'
+import { sizes } from './state'
+import { states } from './states'
 
 const choices = {
   state: Object.keys(states),

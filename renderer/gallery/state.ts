@@ -29,3 +29,9 @@ export interface State {
   /** Text that the screen must show in this state. */
   shows(words: Catalogue): string
 }
+
+export const sizes = [
+  { width: 1280, height: 720 },
+  { width: 960, height: 600 },
+  { width: 1920, height: 1080 },
+]

@@ -1,22 +1,17 @@
-import { mayCall, type Role } from '#shared/users/roles'
+import type { Role } from '#shared/users/roles'
 import { startConnection, terminal, useConnection } from '../transport'
 import { trainingId } from '../transport/training-memory'
-import { followAside } from './aside'
-import { followBaskets } from './baskets'
-import { followDrawers } from './drawers'
-import { followEvents } from './events'
 import { followStates } from './follow-states'
-import { showHouse } from './house'
-import { followMissing } from './missing'
-import { followPaper } from './paper'
 import { resumeSession, sessionStands, useSession } from './session'
 import { followStatus, refreshWelcomeUntilKnown, useTerminal } from './terminal'
-import { followUnreadable } from './unreadable'
+
+/** Begins to follow what a role needs. @returns the functions that stop it */
+type FeedsFor = (role: Role) => (() => void)[]
 
 /** Opens the connection and keeps every store fed, for the life of the page. */
-export function startStores(): void {
+export function startStores(feedsFor: FeedsFor): void {
   followStatus()
-  followForUser()
+  followForUser(feedsFor)
   followWelcome()
   startConnection(async client => {
     if (trainingId) await (await import('./training')).joinTraining(client, trainingId)
@@ -25,7 +20,7 @@ export function startStores(): void {
 }
 
 /** Follows the feeds for the user's role while a user is signed in. */
-function followForUser() {
+function followForUser(feedsFor: FeedsFor) {
   let who = ''
   let stops: (() => void)[] = []
   useSession.subscribe(state => {
@@ -34,21 +29,8 @@ function followForUser() {
     if (now === who) return
     who = now
     for (const stop of stops) stop()
-    stops = feedsFor(user?.role)
+    stops = user ? [followStanding(), ...feedsFor(user.role)] : []
   })
-}
-
-function feedsFor(role: Role | undefined): (() => void)[] {
-  const stops: (() => void)[] = []
-  if (role) stops.push(followStanding())
-  if (mayCall('cashier', role))
-    stops.push(followEvents(), followBaskets(), followAside(), followPaper(), followDrawers(), () =>
-      showHouse(undefined),
-    )
-  // A training has no backups, and so no sales that a restore has lost.
-  if (mayCall('cashier', role) && !trainingId) stops.push(followMissing())
-  if (mayCall('admin', role)) stops.push(followUnreadable())
-  return stops
 }
 
 /** `welcome` has no feed, so it is fetched again when the status indicates a change. */

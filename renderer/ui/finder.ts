@@ -20,3 +20,17 @@ export interface Finder {
   /** The matches for `text`, best first; `signal` aborts when the text changes. */
   find(text: string, signal: AbortSignal): Promise<readonly Found[]>
 }
+
+/** Enough results of one kind to choose from; typing more narrows the search. */
+export const mostOfAKind = 6
+
+/** Asks once for a text, however many finders show parts of the answer. */
+export function askedOnce<Answer>(ask: (text: string, signal: AbortSignal) => Promise<Answer>) {
+  let latest: { text: string; signal: AbortSignal; answer: Promise<Answer> } | undefined
+  return (text: string, signal: AbortSignal) => {
+    if (latest?.text !== text || latest.signal !== signal)
+      latest = { text, signal, answer: ask(text, signal) }
+    return latest.answer
+  }
+}
+

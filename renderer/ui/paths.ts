@@ -27,7 +27,7 @@ export const closedShiftPath = ({ day, number, drawer }: ShiftMark) =>
 
 export const setupPath = '/manage/setup'
 
-export const personPath = (username: string) => `/people/of/${encodeURIComponent(username)}`
+export const personPath = (username: string) => `/customers/of/${encodeURIComponent(username)}`
 
 /** The router has already decoded most of a part of an address, so decoding it again may fail. */
 export function decodedPart(part: string): string {

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import { type ByChord, chordOf, entryFor } from './chord'
 import { hearKeys } from './heard-keys'
 import { isPaletteOpen } from './overlay'
-import { focusPlace } from '../features/selling/keys/keys'
+import { focusPlace } from './focus-place'
 import { answersQuestion } from './one-press'
 
 /** What keys do while a part is on the screen. */

@@ -30,8 +30,8 @@ describe('the import rules', () => {
     ['electron/main.ts', 'electron/logging/index.ts'],
     ['electron/testing/cluster.ts', 'electron/cluster/local/index.ts'],
     ['electron/keyspace/index.test.ts', 'electron/testing/cluster.ts'],
-    ['renderer/features/counter/pay.tsx', 'renderer/stores/baskets.ts'],
-    ['renderer/features/counter/pay.tsx', 'renderer/features/counter/rules.ts'],
+    ['renderer/features/selling/pay.tsx', 'renderer/stores/baskets.ts'],
+    ['renderer/features/selling/pay.tsx', 'renderer/features/selling/rules.ts'],
     ['renderer/stores/baskets.ts', 'renderer/transport/index.ts'],
   ])('let %s import %s', async (from, to) => {
     expect(await rulesBrokenBy(from, importOf(from, to), to)).toEqual([])
@@ -59,12 +59,12 @@ describe('the import rules', () => {
     [
       'electron/services/selling/hold.ts',
       'electron/services/users/service.ts',
-      'electron/services/selling imports only the index of a lower floor',
+      'electron/services/selling imports only from lower floors',
     ],
     [
       'electron/services/selling/hold.ts',
       'electron/services/paper/index.ts',
-      'electron/services/selling imports only the index of a lower floor',
+      'electron/services/selling imports only from lower floors',
     ],
     [
       'electron/services/door/scan.ts',
@@ -72,9 +72,9 @@ describe('the import rules', () => {
       'every part of electron/services has its floor',
     ],
     [
-      'renderer/features/counter/pay.tsx',
-      'renderer/features/admin/audit.tsx',
-      'features do not import each other',
+      'renderer/features/selling/pay.tsx',
+      'renderer/features/orders/find.tsx',
+      'renderer/features/selling imports only from lower floors',
     ],
     ['renderer/stores/baskets.ts', 'renderer/ui/button.tsx', 'renderer/stores imports only what it may'],
     ['electron/cluster/watch/index.ts', 'electron/logging/log.ts', 'logging is handed in'],

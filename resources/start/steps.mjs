@@ -11,6 +11,7 @@ import { inProject, say } from './project.mjs'
  * @property {string} name
  * @property {string[]} args what Node runs
  * @property {Counter} [report] where the step's own count of tests is found; without it the step counts as one test
+ * @property {boolean} [mayBeEmpty] finding no test is no failure
  * @property {NodeJS.ProcessEnv} [env] added to ours
  *
  * @typedef {object} Counter
@@ -18,7 +19,8 @@ import { inProject, say } from './project.mjs'
  * @property {(report: any) => Counts} read
  * @property {{ line: RegExp, unit: string }} [progress] the line that the step prints for each thing it has finished
  *
- * @typedef {{ passed: number, failed: number, skipped: number, atSecondTry?: string[] }} Counts
+ * @typedef {{ passed: number, failed: number, skipped: number, atSecondTry?: string[], times?: Time[] }} Counts
+ * @typedef {{ path: string, seconds: number }} Time what the tests of one file took
  * @typedef {Counts & { name: string, seconds: number, output: string }} Outcome
  */
 
@@ -33,6 +35,7 @@ export const vitestReport = name => ({
       .flatMap(file => file.assertionResults)
       .filter(test => test.status === 'passed' && test.failureMessages?.length > 0)
       .map(test => test.fullName),
+    times: report.testResults.map(file => ({ path: file.name, seconds: (file.endTime - file.startTime) / 1000 })),
   }),
   progress: { line: /^ [✓❯↓] /, unit: 'files' },
 })
@@ -45,6 +48,7 @@ export const playwrightReport = name => ({
     failed: stats.unexpected,
     skipped: stats.skipped,
     atSecondTry: suites.flatMap(flakyIn),
+    times: suites.flatMap(timesIn),
   }),
   progress: { line: /^ +(✓|✘|ok|x|-) +\d+ /, unit: 'tests' },
 })
@@ -52,6 +56,13 @@ export const playwrightReport = name => ({
 const flakyIn = ({ specs, suites = [] }) => [
   ...specs.filter(spec => spec.tests.some(test => test.status === 'flaky')).map(spec => spec.title),
   ...suites.flatMap(flakyIn),
+]
+
+const timesIn = ({ specs, suites = [] }) => [
+  ...specs.flatMap(({ file, tests }) =>
+    tests.flatMap(test => test.results ?? []).map(({ duration }) => ({ path: `e2e/${file}`, seconds: duration / 1000 })),
+  ),
+  ...suites.flatMap(timesIn),
 ]
 
 /**
@@ -104,7 +115,7 @@ export async function runSideBySide(steps, onOutcome) {
 function count(step, status) {
   if (!step.report) return { passed: status === 0 ? 1 : 0, failed: status === 0 ? 0 : 1, skipped: 0 }
   const counts = readReport(step.report)
-  const nothingRan = counts.passed + counts.failed === 0
+  const nothingRan = counts.passed + counts.failed === 0 && !step.mayBeEmpty
   if (counts.failed === 0 && (status !== 0 || nothingRan)) return { ...counts, failed: 1 }
   return counts
 }

@@ -8,17 +8,13 @@ import { inProject, runScript, StartFailure, say } from './project.mjs'
 import { hasDisplay, obtainElectron } from './runtime.mjs'
 import { ensureServers } from './servers.mjs'
 import { describe, runStep, total } from './steps.mjs'
-import { tiers } from './tiers.mjs'
+import { tierOf, tiers } from './tiers.mjs'
+import { capabilities, secondsByCapability } from './capabilities.mjs'
 
 const outcomes = []
 
 await runScript(async () => {
-  const [name, ...rest] = process.argv.slice(2)
-  const tier = tiers[name]
-  if (!tier || rest.length > 0)
-    throw new StartFailure(
-      'This command takes no arguments. docs/DEVELOPING.md says how to run single tests.',
-    )
+  const tier = chosenTier(...process.argv.slice(2))
   Object.assign(process.env, tier.env, { TICKETCD_TEST_SCRIPTS: inProject('out', 'main') })
   // npm and apt each use one processor and the network, so they install side by side.
   const programs = attempt('browser and other programs', () => ensurePrograms(tier))
@@ -33,10 +29,17 @@ await runScript(async () => {
     display?.stop()
   }
   await programs
+  console.log(secondsByCapability(outcomes.flatMap(({ times = [] }) => times)))
   const { passed, failed, skipped } = total(outcomes)
   console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`)
   if (failed > 0) process.exitCode = 1
 })
+
+function chosenTier(name, capability, ...rest) {
+  if (capability === undefined) return tiers[name]
+  if (name === 'quick' && rest.length === 0 && capabilities.includes(capability)) return tierOf(capability)
+  throw new StartFailure(`Only npm test takes an argument, which is one of these: ${capabilities.join(', ')}.`)
+}
 
 function note(outcome) {
   outcomes.push(outcome)

@@ -2,6 +2,7 @@
 import { sourceChecks, unitTests, vitestStep } from './check-steps.mjs'
 import { inProject } from './project.mjs'
 import { playwrightReport } from './steps.mjs'
+import { foldersOf } from './capabilities.mjs'
 
 /**
  * Stages run one after another. The lanes of a stage run side by side, and the steps of a lane in turn.
@@ -13,8 +14,10 @@ import { playwrightReport } from './steps.mjs'
 
 const alone = step => [[step]]
 
+const withOneNode = vitestStep('tests with one node', ['etcd'])
+
 // The tests with etcd often wait, and the checks of the sources use that time.
-const quickStages = [alone(unitTests), [[vitestStep('tests with one node', ['etcd'])], sourceChecks]]
+const quickStages = [alone(unitTests), [[withOneNode], sourceChecks]]
 
 /** The long tests kill processes and wait for elections, and the machines of continuous integration are shared. */
 const retries = process.env.CI ? 1 : 0
@@ -49,6 +52,22 @@ export const tiers = {
       alone(script('old faults that the restless cashier must find', 'e2e/restless/main.ts', '--fault=all')),
     ],
   },
+}
+
+/** `npm test -- NAME`: the quick tests in one capability's folders, and its pictures. @returns {Tier} */
+export function tierOf(capability) {
+  const folders = foldersOf(capability)
+  const some = (step, ...flags) => alone({ ...step, args: [...step.args, ...flags], mayBeEmpty: true })
+  const inFolders = step => some(step, '--passWithNoTests', ...folders)
+  const own = `(^| )${capability}[\\\\/]|@of-${capability}\\b`
+  return {
+    needsServers: false,
+    stages: projects => [
+      inFolders(unitTests),
+      inFolders(withOneNode),
+      some(specs('journeys and pictures', projects, 'quick'), '--pass-with-no-tests', `--grep=${own}`),
+    ],
+  }
 }
 
 function script(name, path, ...flags) {

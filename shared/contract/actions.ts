@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import { apiActions } from '../api/actions'
 import { clusterActions } from '../cluster/actions'
-import { peopleActions } from '../customers/actions'
+import { customerActions } from '../customers/actions'
 import { drawerActions } from '../drawers/actions'
 import { eventActions } from '../events/actions'
 import { hallActions } from '../halls/actions'
@@ -20,7 +20,7 @@ export const actions = {
   ...placeActions,
   ...eventActions,
   ...hallActions,
-  ...peopleActions,
+  ...customerActions,
   ...houseActions,
   ...drawerActions,
   ...clusterActions,

@@ -3,7 +3,7 @@ import { audienceRefusals } from '../audience/refusals'
 import { callRefusals } from '../base/refusals'
 import { clusterRefusals } from '../cluster/refusals'
 import { codeRefusals } from '../codes/refusals'
-import { peopleRefusals } from '../customers/refusals'
+import { customerRefusals } from '../customers/refusals'
 import { drawerRefusals } from '../drawers/refusals'
 import { eventRefusals } from '../events/refusals'
 import { hallRefusals } from '../halls/refusals'
@@ -37,7 +37,7 @@ export const refusals = {
   ...hallRefusals,
   ...orderRefusals,
   ...paperRefusals,
-  ...peopleRefusals,
+  ...customerRefusals,
   ...reportRefusals,
   ...sellingRefusals,
 }

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { fromTo, nothing, number, text } from '../base/action-fields'
 import { role } from '../users/roles'
 
-export const peopleActions = {
+export const customerActions = {
   'first-admin': z.object({ role }),
   'user-created': z.object({ role }),
   'user-changed': fromTo(z.object({ role, state: text })).extend({

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 
 /** What cannot be done with a customer. */
-export const peopleRefusals = {
+export const customerRefusals = {
   /** A customer cannot be erased while these orders are to be paid, or paid back. */
   ORDERS_STILL_OPEN: { status: 409, data: z.looseObject({ numbers: z.array(z.string()) }) },
   /**

@@ -1,23 +1,11 @@
 import { lazy, Suspense, useEffect } from 'react'
 import { KeysWait } from '../../ui/next-screen'
 import { useOverlay } from '../../ui/overlay'
-import type { Screen } from '../screens'
+import type { Screen } from '../../declared/feature'
+import { useDeclared } from '../../declared/features'
 
 const loadPalette = () => import('../palette/palette')
 const Palette = lazy(async () => ({ default: (await loadPalette()).Palette }))
-const PasswordDialog = lazy(async () => ({
-  default: (await import('../../features/users/account/password-dialog')).PasswordDialog,
-}))
-const TrainingDialog = lazy(async () => ({
-  default: (await import('../../features/training/training-dialog')).TrainingDialog,
-}))
-const NotificationsDialog = lazy(async () => ({
-  default: (await import('../../features/notifications/notifications-dialog')).NotificationsDialog,
-}))
-const PinDialog = lazy(async () => ({ default: (await import('../../features/users/account/pin-dialog')).PinDialog }))
-const CashierDialog = lazy(async () => ({
-  default: (await import('../../features/users/account/cashier-dialog')).CashierDialog,
-}))
 const KeySheet = lazy(async () => ({ default: (await import('./key-sheet')).KeySheet }))
 
 /** By then the screen itself has loaded. */
@@ -26,6 +14,7 @@ const preloadAfterMs = 1_500
 /** Renders the open overlay. */
 export function Overlays({ screens }: { screens: readonly Screen[] }) {
   const open = useOverlay(state => state.open)
+  const dialog = useDeclared('dialogs').find(({ name }) => name === open)
   const isEntered = useOverlay(state => state.isEntered)
   useEffect(() => {
     // Preloaded, because users start typing right after pressing the palette's key.
@@ -38,12 +27,8 @@ export function Overlays({ screens }: { screens: readonly Screen[] }) {
       <Suspense>
         {open === 'palette' && <Palette screens={screens} />}
         {open === 'keys' && <KeySheet />}
-        {open === 'password' && <PasswordDialog />}
-        {open === 'pin' && <PinDialog />}
-        {open === 'training' && <TrainingDialog />}
-        {open === 'notifications' && <NotificationsDialog />}
       </Suspense>
-      <Suspense fallback={<KeysWait />}>{open === 'cashier' && <CashierDialog />}</Suspense>
+      <Suspense fallback={dialog?.keysWait && <KeysWait />}>{dialog && <dialog.Component />}</Suspense>
     </>
   )
 }

@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { carryOut } from '../../features/selling/keys/commands'
-import { commandOf, focusPlace, isKeptFromBrowser, rowOf } from '../../features/selling/keys/keys'
+import { commandOf, isKeptFromBrowser, rowOf } from '../../features/selling/keys/keys'
+import { focusPlace } from '../../ui/focus-place'
 import { leaveTraining } from '../../stores/training'
 import { trainingId } from '../../transport/training-memory'
 import { hearKeys } from '../../ui/heard-keys'

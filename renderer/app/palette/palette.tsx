@@ -6,7 +6,7 @@ import { floatingLook } from '../../ui/floating-look'
 import { Kbd } from '../../ui/kbd'
 import { closeOverlay, useOverlay } from '../../ui/overlay'
 import { paletteText } from '../../ui/text'
-import type { Screen } from '../screens'
+import type { Screen } from '../../declared/feature'
 import { type Entry, useGroups } from './use-groups'
 
 /** Finds any event, order or customer, and runs any action that is possible now. It takes all keys while open. */

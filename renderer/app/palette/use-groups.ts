@@ -7,8 +7,9 @@ import { useDrawerWish } from '../../stores/drawers'
 import { trainingId } from '../../transport/training-memory'
 import { closeOverlay, toggleOverlay, useOverlay } from '../../ui/overlay'
 import { appText, paletteText } from '../../ui/text'
-import type { Screen } from '../screens'
-import { finders } from './finders'
+import type { Screen } from '../../declared/feature'
+import { inOrder } from '../../declared/feature'
+import { useDeclared } from '../../declared/features'
 import { type Search, useFound } from './use-found'
 
 export interface Entry {
@@ -28,9 +29,10 @@ export interface Group {
 /** Everything that matches `text`: the finders' results, the actions that are possible now, and screens. */
 export function useGroups(screens: readonly Screen[], text: string): { groups: Group[]; search: Search } {
   const [location, navigate] = useLocation()
+  const finders = useDeclared('finders')
   const asked = useMemo(
-    () => finders.filter(({ screen }) => screens.some(({ path }) => path === screen)),
-    [screens],
+    () => inOrder(finders).filter(({ screen }) => screens.some(({ path }) => path === screen)),
+    [finders, screens],
   )
   const { groups: found, search } = useFound(asked, text)
   const then = (act: () => void) => () => {
@@ -77,7 +79,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
     actions.push(
       ...(['open', 'count', 'spot', 'cashIn', 'cashOut', 'interim'] as const).map(atDrawer),
       { id: 'refund', title: paletteText.refund, run: open('/orders') },
-      { id: 'new-customer', title: paletteText.newCustomer, run: open('/people/new') },
+      { id: 'new-customer', title: paletteText.newCustomer, run: open('/customers/new') },
     )
   const places = screens.map(
     ({ path, name }): Entry => ({

@@ -37,7 +37,7 @@ function problemsOf(rules: AudienceRules) {
 }
 
 /** Sets what visitors may hold and reserve at the audience's window. */
-export function WindowCard() {
+export function AudienceCard() {
   const [now, setNow] = useState(usualAudienceRules)
   const load = useAction(async () => setNow(await terminal.audienceDesk.rules()))
   const changedAt = useTerminal(state => state.status?.welcomeRevision)

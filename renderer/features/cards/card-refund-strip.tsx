@@ -17,7 +17,12 @@ const bounceMs = 1_500
 let confirmedAt = Number.NEGATIVE_INFINITY
 
 /** On every screen: a refund that the cashier must key into the card terminal, until she confirms it or leaves it due. */
-export function CardRefundStrip({ refund }: { refund: CardRefund }) {
+export function CardRefundStrip() {
+  const refund = useCardRefunds(({ refunds }) => refunds.at(-1))
+  return refund && <OneRefund key={refund.only} refund={refund} />
+}
+
+function OneRefund({ refund }: { refund: CardRefund }) {
   const { orderId, operationId, only, number, amountMinor, currency } = refund
   const more = useCardRefunds(({ refunds }) => refunds.length - 1)
   useEffect(() => {

@@ -1,6 +1,6 @@
 import type { Profile } from '#shared/customers/profile'
 import { dayAndYear } from '../../ui/dates'
-import { peopleText } from '../../ui/text/later'
+import { customersText } from '../../ui/text/later'
 
 /** The word for a stored name. A later release may have names that this one has no word for. */
 export const wordFor = (words: Record<string, string>, name: string): string => words[name] ?? name
@@ -10,5 +10,5 @@ export function answeredWhen(
   { at, source }: NonNullable<Profile['consents']>[string],
   timeZone: string,
 ): string {
-  return `${dayAndYear(at, timeZone)}, ${wordFor(peopleText.consent.sources, source)}`
+  return `${dayAndYear(at, timeZone)}, ${wordFor(customersText.consent.sources, source)}`
 }

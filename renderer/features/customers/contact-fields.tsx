@@ -3,7 +3,7 @@ import { personFields } from '#shared/customers/records-contract'
 import { TextField } from '../../ui/field'
 import { Select } from '../../ui/select'
 import { buyerText } from '../../ui/text'
-import { peopleText as text } from '../../ui/text/later'
+import { customersText as text } from '../../ui/text/later'
 import type { Problems } from '../../ui/use-form'
 
 export type Contact = Record<'name' | 'email' | 'phone' | 'language', string>

@@ -11,20 +11,20 @@ import { setSearched } from './searched'
 import { useIsManager } from './use-is-manager'
 
 /** The customers of the house: a list, and a page for each. */
-export function PeopleScreen() {
+export function CustomersScreen() {
   const isManager = useIsManager()
   useEffect(() => () => setSearched(''), [])
   return (
     <div className="mx-auto grid h-full max-w-300 grid-cols-1 grid-rows-1 print:block">
       <Switch>
-        <Route path="/people/of/:who/:part?">
+        <Route path="/customers/of/:who/:part?">
           {({ who, part }) => {
             const Shown = (isManager && part && ofManagers.get(part)) || PersonPage
             return <Shown key={who} username={decodedPart(who)} />
           }}
         </Route>
-        <Route path="/people/new" component={NewPersonPage} />
-        {isManager && <Route path="/people/retention" component={RetentionPage} />}
+        <Route path="/customers/new" component={NewPersonPage} />
+        {isManager && <Route path="/customers/retention" component={RetentionPage} />}
         <Route component={ListPage} />
       </Switch>
     </div>

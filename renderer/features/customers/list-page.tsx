@@ -13,7 +13,7 @@ import { Page } from '../../ui/page'
 import { personPath } from '../../ui/paths'
 import { type Column, Table } from '../../ui/table'
 import { buyerText } from '../../ui/text'
-import { peopleText as text } from '../../ui/text/later'
+import { customersText as text } from '../../ui/text/later'
 import { setSearched, useSearched } from './searched'
 import { useAnswer } from './use-answer'
 import { useIsManager } from './use-is-manager'
@@ -60,11 +60,11 @@ export function ListPage() {
   const actions = (
     <>
       {isManager && (
-        <KeyedButton keys="Alt+R" onPress={() => navigate('/people/retention')}>
+        <KeyedButton keys="Alt+R" onPress={() => navigate('/customers/retention')}>
           {text.retention.title}
         </KeyedButton>
       )}
-      <KeyedButton keys="Alt+N" onPress={() => navigate('/people/new')}>
+      <KeyedButton keys="Alt+N" onPress={() => navigate('/customers/new')}>
         {buyerText.newCustomer}
       </KeyedButton>
     </>

@@ -10,7 +10,7 @@ import { CustomerChoices, onChoiceKeys } from '../../ui/customer-choices'
 import { FailureCallout } from '../../ui/failure-callout'
 import { personPath } from '../../ui/paths'
 import { buyerText } from '../../ui/text'
-import { peopleText as text } from '../../ui/text/later'
+import { customersText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useChecked } from '../../ui/use-form'
 import { ContactFields, contactProblems } from './contact-fields'
@@ -37,7 +37,7 @@ export function NewPersonPage() {
     () => run(),
   )
   return (
-    <SubPage title={buyerText.newCustomer} backTo="/people">
+    <SubPage title={buyerText.newCustomer} backTo="/customers">
       <Card className="max-w-150">
         <form
           noValidate

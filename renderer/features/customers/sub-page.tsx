@@ -2,7 +2,7 @@ import { ArrowLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useLocation } from 'wouter'
 import { Button } from '../../ui/button'
-import { peopleText } from '../../ui/text/later'
+import { customersText } from '../../ui/text/later'
 import { usePageKeys } from '../../ui/use-page-keys'
 
 interface SubPageProps {
@@ -29,7 +29,7 @@ export function SubPage({ title, backTo, isHeld = false, actions, children }: Su
           keys={isHeld ? undefined : 'Esc'}
           onClick={back}
         >
-          {peopleText.back}
+          {customersText.back}
         </Button>
         <h1 className="min-w-0 grow select-text truncate text-title">
           <bdi>{title}</bdi>

@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import type { SessionUser } from '#shared/users/session-contract'
+import { useUser } from '../../stores/session'
 import { useTerminal } from '../../stores/terminal'
 import { trainingId } from '../../transport/training-memory'
 import { useIsBarHidden } from './bar-memory'
@@ -7,9 +7,10 @@ import { useIsBarHidden } from './bar-memory'
 const Bar = lazy(async () => ({ default: (await import('./demonstration-bar')).DemonstrationBar }))
 
 /** Keeps the room for the demonstration's bar while that loads, so that no screen moves. A real house has none. */
-export function BarSlot({ user }: { user: SessionUser }) {
+export function BarSlot() {
+  const user = useUser()
   const users = useTerminal(state => state.welcome?.demoUsers)
-  if (useIsBarHidden() || trainingId || !users?.length) return null
+  if (useIsBarHidden() || trainingId || !user || !users?.length) return null
   return (
     <div className="h-7 shrink-0 border-accent-line border-b bg-accent-soft print:hidden">
       <Suspense>

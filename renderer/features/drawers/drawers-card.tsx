@@ -8,11 +8,17 @@ import { drawerText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { SettingsCard } from '../settings/parts/settings-card'
 import { useDraft } from '../settings/parts/use-draft'
+import { useDrawers } from '../../stores/drawers'
 
 const text = drawerText.rules
 
 /** Sets how the house handles its cash. */
-export function DrawersCard({ now, currency }: { now: DrawerRules; currency: string }) {
+export function DrawersCard() {
+  const drawers = useDrawers()
+  return drawers && <RulesCard now={drawers.rules} currency={drawers.currency} />
+}
+
+function RulesCard({ now, currency }: { now: DrawerRules; currency: string }) {
   const {
     isRequired,
     printsSlips,

@@ -2,13 +2,11 @@ import { Route, Switch } from 'wouter'
 import { LayoutPage } from './layout/layout-page'
 import { VersionPage } from './layout/version-page'
 import { HallsPage } from './list/halls-page'
-import { MoveRoutes } from '../moves/move-routes'
 
-/** The list of halls, the plan of one layout, one of its versions, or the move of a performance. */
+/** The list of halls, the plan of one layout, or one of its versions. */
 export function HallRoutes() {
   return (
     <Switch>
-      <Route path="/manage/halls/move/*" component={MoveRoutes} />
       <Route path="/manage/halls/:hallId/:layoutId/:version">
         {({ hallId, layoutId, version }) => (
           <VersionPage

@@ -34,7 +34,7 @@ import {
   wantedNext,
 } from './exchange'
 import { countNotice } from './keys/count-notice'
-import { focusPlace } from './keys/keys'
+import { focusPlace } from '../../ui/focus-place'
 import { answersQuestion } from '../../ui/one-press'
 import { typedCount } from './keys/typed-count'
 import { letGo } from './letting-go'

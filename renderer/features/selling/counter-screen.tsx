@@ -14,10 +14,9 @@ import { HousePanel } from './house/house-panel'
 import { useCounterKeys } from './keys/use-counter-keys'
 import { finder } from './seating/find-seats'
 import { enterEvent } from './seating/seat-keys'
-import { Exercises } from '../training/exercises'
+import { Slot } from '../../declared/slot'
 
 const DrawerLine = loadedLater(async () => (await import('./drawer/drawer-line')).DrawerLine)
-const MissingStrip = loadedLater(async () => (await import('../backups/missing-strip')).MissingStrip)
 
 /** The cashier's main screen. The event's id is in the URL, so that it survives a reload. */
 export function CounterScreen() {
@@ -49,12 +48,12 @@ export function CounterScreen() {
       className="grid h-full select-none grid-cols-[var(--list-width)_minmax(0,1fr)_var(--basket-width)] grid-rows-[auto_minmax(0,1fr)_auto]"
     >
       <div className="col-span-3">
-        <MissingStrip />
+        <Slot name="counter-top" />
         <ExchangeStrip />
       </div>
       <div className="row-span-2 narrow:row-span-1 flex min-h-0 min-w-0 flex-col border-line border-r bg-surface">
         <EventsPanel chosenId={eventId} onChoose={open} />
-        <Exercises />
+        <Slot name="counter-list" />
         <div className="min-h-9 shrink-0 box-content border-line border-t">
           <DrawerLine />
         </div>

@@ -5,11 +5,13 @@ import { Button } from '../../ui/button'
 import { failureSentence } from '../../ui/text/failures'
 import { tillsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
+import { useTerminal } from '../../stores/terminal'
 
 const text = tillsText.switchOn
 
 /** Asks an admin of an updated house once whether to raise its level. */
-export function SwitchOnBanner({ version }: { version: string }) {
+export function SwitchOnBanner() {
+  const version = useTerminal(({ welcome }) => welcome?.version)
   const storageName = `ticketcd.asked-to-switch-on.${version}`
   const [isAnswered, setAnswered] = useState(localStorage.getItem(storageName) !== null)
   const { state, busy, run } = useAction(async () => void (await terminal.settings.raiseLevel({})))

@@ -6,7 +6,7 @@ import { Button } from '../../ui/button'
 import { Kbd } from '../../ui/kbd'
 import { trainingText as text } from '../../ui/text/later'
 import { usePageKeys } from '../../ui/use-page-keys'
-import { PlainPage } from '../../app/plain-pages'
+import { PlainPage } from '../../ui/plain-page'
 
 /** Marks whatever a page in a training shows or prints, and the window's title. */
 export function TrainingFrame({ children }: { children: ReactNode }) {

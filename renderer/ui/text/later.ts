@@ -4,6 +4,9 @@ import * as english from '#shared/languages/en/later'
 import { type ConnectionProblem, stepOfProblem } from '#shared/tills/connection-test'
 import { inPageLanguage } from './language'
 
+/** All of them. The groups below are the same words, for shorter imports. */
+export const laterText = inPageLanguage(english)
+
 export const {
   accessText,
   accountsText,
@@ -36,7 +39,7 @@ export const {
   ordersText,
   organisersText,
   organiserText,
-  peopleText,
+  customersText,
   planFilesText,
   productionText,
   programsText,
@@ -52,7 +55,7 @@ export const {
   tillsText,
   trainingText,
   typingText,
-} = inPageLanguage(english)
+} = laterText
 
 /** The step of a connection test that failed, what is wrong, and what to do. */
 export function explain({ code, detail }: ConnectionProblem) {

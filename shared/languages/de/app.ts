@@ -8,7 +8,7 @@ export const appText: Catalogue['appText'] = {
     organiser: 'Meine Veranstaltungen',
     counter: 'Verkauf',
     orders: 'Aufträge',
-    people: 'Kunden',
+    customers: 'Kunden',
     drawer: 'Kassenlade',
     reports: 'Berichte',
     manage: 'Verwaltung',

@@ -1,7 +1,7 @@
 import type { Catalogue } from '..'
 import { count, counted, formatMoney, tickets } from './format'
 
-export const peopleText: Catalogue['peopleText'] = {
+export const customersText: Catalogue['customersText'] = {
   title: 'Kunden',
   found: total => counted(total, 'Kunde', 'Kunden'),
   nobodyYet: 'Es gibt noch keine Kunden. Laufkundschaft braucht keinen Namen.',

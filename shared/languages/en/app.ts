@@ -7,7 +7,7 @@ export const appText = {
     organiser: 'My events',
     counter: 'Counter',
     orders: 'Orders',
-    people: 'People',
+    customers: 'Customers',
     drawer: 'Drawer',
     reports: 'Reports',
     manage: 'Manage',

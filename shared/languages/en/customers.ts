@@ -1,8 +1,8 @@
 import { count, counted, formatMoney, tickets } from './format'
 
 /** The screen *People*. */
-export const peopleText = {
-  title: 'People',
+export const customersText = {
+  title: 'Customers',
   found: (total: number) => counted(total, 'customer'),
   nobodyYet: 'There are no customers yet. A walk-up needs no name.',
   nobodyFits: 'Nobody has such a name, e-mail address or number.',

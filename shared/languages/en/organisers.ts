@@ -13,7 +13,7 @@ export const organisersText = {
   dismissOne: (name: string) => `Remove ${name}`,
   newOne: 'New organiser',
   personHint: 'Search the customers by name or e-mail address.',
-  nobody: 'Nobody matches. Add the person under People first.',
+  nobody: 'Nobody matches. Add the person under Customers first.',
   personMissing: 'Search for the person, and choose them below.',
   presenterMissing: 'Choose a presenter. An event names one under “Presented by”.',
   password: 'New password',

@@ -6,11 +6,11 @@ import { Card } from '../../../ui/card'
 import { Chip } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Select } from '../../../ui/select'
-import { peopleText } from '../../../ui/text/later'
+import { customersText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { answeredWhen } from '../consent-words'
 
-const text = peopleText.consent
+const text = customersText.consent
 const sources = (['counter', 'telephone', 'letter'] as const).map(value => ({
   value,
   label: text.answered(text.sources[value]),

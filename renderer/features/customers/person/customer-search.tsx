@@ -5,7 +5,7 @@ import { CustomerChoices, onChoiceKeys } from '../../../ui/customer-choices'
 import { TextField } from '../../../ui/field'
 import { buyerText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
-import { peopleText } from '../../../ui/text/later'
+import { customersText } from '../../../ui/text/later'
 
 interface CustomerSearchProps {
   label: string
@@ -43,7 +43,7 @@ export function CustomerSearch({ label, without, offered = [], onChoose, onClose
         maxLength={120}
         value={typed}
         onValue={setTyped}
-        hint={found && !first && peopleText.nobodyFits}
+        hint={found && !first && customersText.nobodyFits}
         error={failure === undefined ? undefined : failureSentence(failure).what}
         onKeyDown={({ key }) =>
           key === 'Enter' && first && (found?.text ?? '') === typed.trim() && onChoose(first)

@@ -12,7 +12,7 @@ import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
 import { refundedOf, StatusTag } from '../../../ui/status-tag'
 import { basketText, named } from '../../../ui/text'
-import { ordersText, peopleText as text } from '../../../ui/text/later'
+import { ordersText, customersText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useAnswer } from '../use-answer'
 

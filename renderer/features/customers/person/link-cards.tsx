@@ -12,7 +12,7 @@ import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { personPath } from '../../../ui/paths'
-import { peopleText } from '../../../ui/text/later'
+import { customersText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useAnswer } from '../use-answer'
 import { CustomerSearch } from './customer-search'
@@ -37,7 +37,7 @@ function useLinking(reload: LinkCardProps['reload']) {
 }
 
 export function HouseholdCard({ view: { person, household }, reload }: LinkCardProps) {
-  const text = peopleText.household
+  const text = customersText.household
   const { username } = person
   const { state, run, isSearching, setSearching } = useLinking(reload)
   const add = (
@@ -83,7 +83,7 @@ export function HouseholdCard({ view: { person, household }, reload }: LinkCardP
 
 /** The records that were merged into this customer, and those that may be further doubles. */
 export function DoublesCard({ view: { person, doubles }, reload }: LinkCardProps) {
-  const text = peopleText.doubles
+  const text = customersText.doubles
   const { username, name, email = '', phone = '' } = person
   const likely = useAnswer(
     useCallback(() => terminal.customers.likelyDoubles({ name, email, phone }), [name, email, phone]),
@@ -169,7 +169,7 @@ function LikelyDouble({ person: { username, name, email, phone } }: { person: Bu
     .sort()
     .at(-1)
   const visit =
-    answer && (last ? peopleText.doubles.lastOrder(dayAndYear(last, timeZone)) : peopleText.noOrders)
+    answer && (last ? customersText.doubles.lastOrder(dayAndYear(last, timeZone)) : customersText.noOrders)
   return (
     <p className="wrap-anywhere">
       <Link href={personPath(username)} className="text-accent hover:underline">

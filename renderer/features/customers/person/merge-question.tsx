@@ -5,7 +5,7 @@ import { Button } from '../../../ui/button'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { buyerText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
-import { peopleText } from '../../../ui/text/later'
+import { customersText } from '../../../ui/text/later'
 
 interface MergeQuestionProps {
   double: BuyerName
@@ -34,7 +34,7 @@ export function MergeQuestion({ double, question, onConfirm, onClose }: MergeQue
       </Callout>
       <div className="flex flex-wrap gap-2">
         <KeyedButton size="small" keys="Alt+Y" onPress={onConfirm}>
-          {peopleText.doubles.confirm}
+          {customersText.doubles.confirm}
         </KeyedButton>
         <Button size="small" keys="Esc" autoFocus onClick={onClose}>
           {buyerText.cancel}

@@ -13,7 +13,7 @@ import { KeyedButton } from '../../../ui/keyed-button'
 import { KeysWait } from '../../../ui/next-screen'
 import { personPath } from '../../../ui/paths'
 import { buyerText } from '../../../ui/text'
-import { peopleText as text } from '../../../ui/text/later'
+import { customersText as text } from '../../../ui/text/later'
 import { SubPage } from '../sub-page'
 import { useAnswer } from '../use-answer'
 import { useIsManager } from '../use-is-manager'
@@ -40,7 +40,7 @@ export function PersonPage({ username }: { username: string }) {
   if (!view || view.person.erasedAt) {
     const erasedAt = view?.person.erasedAt
     return (
-      <SubPage title={erasedAt ? text.erased : ''} backTo="/people">
+      <SubPage title={erasedAt ? text.erased : ''} backTo="/customers">
         {state.status === 'busy' && <KeysWait />}
         <FailureCallout state={state} />
         {erasedAt && (
@@ -85,7 +85,7 @@ export function PersonPage({ username }: { username: string }) {
     </>
   )
   return (
-    <SubPage title={person.name} backTo="/people" isHeld={isEdited} actions={actions}>
+    <SubPage title={person.name} backTo="/customers" isHeld={isEdited} actions={actions}>
       <FailureCallout state={state} />
       <div className="grid grid-cols-2 gap-3">
         <div className={column}>

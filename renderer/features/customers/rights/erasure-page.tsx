@@ -7,7 +7,7 @@ import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { personPath } from '../../../ui/paths'
-import { peopleText } from '../../../ui/text/later'
+import { customersText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { wordFor } from '../consent-words'
 import { setSearched } from '../searched'
@@ -15,7 +15,7 @@ import { SubPage } from '../sub-page'
 import { useAnswer } from '../use-answer'
 import { isolated, Lines, PrintButton, Sheet } from './sheet'
 
-const text = peopleText.erasure
+const text = customersText.erasure
 
 const numbersShown = 8
 const newest = (numbers: readonly string[]) =>
@@ -53,7 +53,7 @@ export function ErasurePage({ username }: { username: string }) {
     </>
   )
   return (
-    <SubPage title={text.heading} backTo={done ? '/people' : personPath(username)} actions={actions}>
+    <SubPage title={text.heading} backTo={done ? '/customers' : personPath(username)} actions={actions}>
       <div className="grid max-w-190 gap-3 print:hidden">
         <FailureCallout state={state} />
         <FailureCallout state={erasing.state} />
@@ -65,9 +65,9 @@ export function ErasurePage({ username }: { username: string }) {
           <Lines
             title={done ? text.deleted : text.toDelete}
             lines={[
-              ...erasure.fields.map(field => wordFor(peopleText.fields, field)),
+              ...erasure.fields.map(field => wordFor(customersText.fields, field)),
               ...Object.entries(erasure.others).map(
-                ([kind, count]) => `${wordFor(peopleText.kinds, kind)}: ${count}`,
+                ([kind, count]) => `${wordFor(customersText.kinds, kind)}: ${count}`,
               ),
               text.typedNames,
             ]}

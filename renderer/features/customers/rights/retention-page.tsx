@@ -5,20 +5,20 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { NumberField, typedCount } from '../../../ui/number-field'
-import { peopleText } from '../../../ui/text/later'
+import { customersText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
 import { SubPage } from '../sub-page'
 import { useAnswer } from '../use-answer'
 
-const text = peopleText.retention
+const text = customersText.retention
 const ask = () => terminal.customerRecords.retention()
 
 /** The house's rule for how long names are kept. */
 export function RetentionPage() {
   const { answer, state, reload } = useAnswer(ask)
   return (
-    <SubPage title={text.title} backTo="/people">
+    <SubPage title={text.title} backTo="/customers">
       <FailureCallout state={state} />
       {answer && <RetentionForm stored={answer} reload={reload} />}
     </SubPage>
@@ -71,7 +71,7 @@ function RetentionForm({ stored, reload }: { stored: Retention; reload(): Promis
         <p className="text-ink-soft">{text.how}</p>
         <FailureCallout state={state} />
         <Button type="submit" kind="primary" keys="Enter" busy={busy} className="justify-self-start">
-          {peopleText.save}
+          {customersText.save}
         </Button>
       </form>
     </Card>

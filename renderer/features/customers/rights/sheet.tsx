@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { useTerminal, useTimeZone } from '../../../stores/terminal'
 import { dayAndYear } from '../../../ui/dates'
 import { KeyedButton } from '../../../ui/keyed-button'
-import { peopleText } from '../../../ui/text/later'
+import { customersText } from '../../../ui/text/later'
 
 /** A page for the customer, which looks the same on the screen and on paper. */
 export function Sheet({ title, at, children }: { title: string; at: string; children: ReactNode }) {
@@ -44,7 +44,7 @@ export const isolated = (text: string) => `\u2068${text}\u2069`
 export function PrintButton() {
   return (
     <KeyedButton keys="Alt+P" icon={<Printer size={16} aria-hidden />} onPress={() => window.print()}>
-      {peopleText.print}
+      {customersText.print}
     </KeyedButton>
   )
 }

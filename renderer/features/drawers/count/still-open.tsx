@@ -16,7 +16,7 @@ import { orderPath } from '../../../ui/paths'
 import { formatMoney, printingText } from '../../../ui/text'
 import { drawerText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import { toggleTool } from '../../selling/basket/basket-tool'
+import { useBasketTool } from '../../../till/basket-tool'
 import { mayPrint } from '../../paper/shown-job'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 
@@ -44,7 +44,7 @@ export function StillOpen({ shift, payments }: { shift: Shift; payments: ToCount
   })
   function recall() {
     navigate('/counter')
-    toggleTool('recall')
+    useBasketTool.setState({ tool: 'recall' })
   }
   const things = [
     ...payments.map(({ orderId, number, amountMinor, currency }) => ({

@@ -18,7 +18,8 @@ import { type Act, type ActName, actsOf, type FormName, type WhyNot } from '../r
 import { ticketKey } from '../rules/ticket-key'
 import { ActForm } from './act-form'
 import { ChooseFirst } from './choose-first'
-import { CounterParts } from './counter-parts'
+import { DrawerQuestion } from '../../selling/drawer/drawer-question'
+import { partsKept } from '../../selling/tender/tender-store'
 import { useOpenAct } from './open-act'
 import { StepCard } from './step-card'
 import { steps } from './steps'
@@ -38,7 +39,6 @@ const digitsChoose = (name: ActName) =>
 /** The acts that the order allows now, each with its key. The chosen act's form replaces the list. */
 export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice }) {
   const { orderId } = view.order
-  const { ShiftForm, hasParts } = use(CounterParts)
   const nowMs = useNow(tickMs)
   const [, navigate] = useLocation()
   const open = useOpenAct(state => (state.orderId === orderId ? state.name : undefined))
@@ -118,7 +118,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   }
   return (
     <>
-      <ShiftForm />
+      <DrawerQuestion />
       {/* Only hidden, so that the act's form keeps its input. */}
       <section hidden={isAskedForShift} className="shrink-0 p-4">
         {'step' in step && step.step.orderId === orderId && <StepCard state={step} order={view.order} />}
@@ -212,3 +212,6 @@ function duration(ms: number): string {
   const minutes = Math.round(ms / minuteMs)
   return minutes < 120 ? ordersText.minutes(minutes) : ordersText.hours(Math.round(minutes / 60))
 }
+
+/** Whether parts were entered for this payment. */
+const hasParts = (about: string) => partsKept(about).length > 0

@@ -5,7 +5,7 @@ import type { OrderTender } from '../../../till/payment/pay-panel'
 import { lastSaleOf } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
 import { ordersText } from '../../../ui/text/later'
-import { CounterParts } from './counter-parts'
+import { PayPanel } from '../../selling/tender/pay-panel'
 import { askCard, steps } from './steps'
 
 interface TakeMoneyProps {
@@ -35,7 +35,6 @@ export function TakeMoney({
   onLeave,
   children,
 }: TakeMoneyProps) {
-  const { PayPanel } = use(CounterParts)
   const { orderId, number, currency } = order
   async function pay(payments: OrderTender[], changeMinor: number) {
     const methods = [...new Set(payments.map(({ method }) => method))]

@@ -10,7 +10,7 @@ import { Money } from '../../../ui/money'
 import { KeysWait } from '../../../ui/next-screen'
 import { personPath } from '../../../ui/paths'
 import { refundedIn, StatusTag } from '../../../ui/status-tag'
-import { ordersText, peopleText } from '../../../ui/text/later'
+import { ordersText, customersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { ActsPanel } from '../acts/acts-panel'
 import { DocumentsCard } from '../documents/documents-card'
@@ -127,7 +127,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
                 {buyer.name}
               </Link>
             ) : (
-              (nameOn(order) ?? (order.erasedAt ? peopleText.erased : ordersText.noBuyer))
+              (nameOn(order) ?? (order.erasedAt ? customersText.erased : ordersText.noBuyer))
             )}
           </span>
           {order.customerPhone && ` · ${order.customerPhone}`}

@@ -2,11 +2,9 @@ import { create } from 'zustand'
 import { currentBill, useTill } from '../../../till/page-till'
 import { showPanel, useTender } from '../tender/tender-store'
 import { sellingNow } from '../../../stores/use-selling'
+import { type Tool, useBasketTool } from '../../../till/basket-tool'
 
-/** Which tool of the basket is open. */
-export type Tool = 'buyer' | 'voucher' | 'price' | 'aside' | 'recall' | 'goods'
 
-export const useBasketTool = create<{ tool: Tool | undefined }>(() => ({ tool: undefined }))
 
 /** Opens a tool, or closes it when it is open; a tool that has nothing to work on stays closed. */
 export function toggleTool(tool: Tool): void {

@@ -1,12 +1,8 @@
 import type { Chord } from '../../../ui/chord'
 import { counterText } from '../../../ui/text'
 import type { Need } from './needs'
+import { type FocusPlace } from '../../../ui/focus-place'
 
-/**
- * Where the focus is: in a `text` field, whose keys are text; on a `control`, which Enter and arrows belong to;
- * nowhere in particular, on the `page`; or `apart`, in a dialog or menu that has all keys to itself.
- */
-export type FocusPlace = 'page' | 'control' | 'text' | 'apart'
 
 /** The parts of the sheet of keys, in its order. */
 export type KeyGroup = 'sell' | 'places' | 'basket' | 'tender' | 'drawer' | 'everywhere'

@@ -1,5 +1,7 @@
 import { type Chord, chordOf, type Press } from '../../../ui/chord'
-import { type CommandName, type FocusPlace, type KeyRow, keyTable } from './key-table'
+import { type CommandName, type KeyRow, keyTable } from './key-table'
+import { type FocusPlace } from '../../../ui/focus-place'
+import { apart } from '../../../ui/focus-place'
 
 /** A command of the table, given by one of its keys. */
 export interface Command {
@@ -51,13 +53,4 @@ export function isKeptFromBrowser(press: Press): boolean {
   return browsersOwn.has(chord) || (byChord.has(chord) && /^(Ctrl|Alt)\+/.test(chord))
 }
 
-const apart = '[role="menu"], [role="dialog"][aria-modal="true"], [data-own-keys]'
-const textFields = 'input, textarea, select, [contenteditable="true"]'
-const controls = 'button, a, [role="option"], [role="listbox"], [tabindex="0"]'
 
-/** Where the focus is in the document. */
-export function focusPlace(focused: Element | null): FocusPlace {
-  if (focused?.closest(apart)) return 'apart'
-  if (focused?.matches(textFields)) return 'text'
-  return focused?.matches(controls) ? 'control' : 'page'
-}

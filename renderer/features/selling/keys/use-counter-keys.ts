@@ -3,7 +3,8 @@ import { isInPart } from '../../../ui/use-own-keys'
 import { carryOut } from './commands'
 import { keepKeysInTurn } from './in-turn'
 import type { CommandName } from './key-table'
-import { commandOf, focusPlace } from './keys'
+import { commandOf } from './keys'
+import { focusPlace } from '../../../ui/focus-place'
 
 /** The commands that enter tickets or cash. */
 const choosing = new Set<CommandName>(['price', 'takeAway', 'type'])

@@ -1,8 +1,8 @@
-import type { peopleRefusals } from '../../../customers/refusals'
+import type { customerRefusals } from '../../../customers/refusals'
 import type { Sentences } from '../../sentence'
 import { says } from './phrases'
 
-export const peopleSentences: Sentences<typeof peopleRefusals> = {
+export const peopleSentences: Sentences<typeof customerRefusals> = {
   ORDERS_STILL_OPEN: ({ numbers }) =>
     says(
       `Es wurde nichts gelöscht, weil eine Reservierung, Rechnung oder Erstattung noch offen ist: ${numbers.join(', ')}.`,

@@ -1,7 +1,7 @@
-import type { peopleRefusals } from '../../../customers/refusals'
+import type { customerRefusals } from '../../../customers/refusals'
 import type { Sentences } from '../../sentence'
 
-export const peopleSentences: Sentences<typeof peopleRefusals> = {
+export const peopleSentences: Sentences<typeof customerRefusals> = {
   ORDERS_STILL_OPEN: ({ numbers }) => ({
     what: `Nothing was erased, because a reservation, an invoice or a refund is still open: ${numbers.join(', ')}.`,
     next: 'Once that is paid or cancelled, the data can be erased.',

@@ -14,7 +14,8 @@ import { failureSentence } from '../../../../ui/text/failures'
 import { keyOf } from '../../keys/keys'
 import { useFormAction } from '../../../../ui/use-form-action'
 import { useOwnKeys } from '../../../../ui/use-own-keys'
-import { closeTool, toggleTool, useBasketTool } from '../basket-tool'
+import { closeTool, toggleTool } from '../basket-tool'
+import { useBasketTool } from '../../../../till/basket-tool'
 import { TicketLanguage, takeLanguageOf } from '../ticket-language'
 
 const NewCustomerForm = loadedBeside(async () => (await import('./new-customer-form')).NewCustomerForm)

@@ -1,0 +1,34 @@
+import { mayCall, type Role } from '#shared/users/roles'
+import type { SessionUser } from '#shared/users/session-contract'
+import { type Feature, inOrder, later, type Screen } from '../declared/feature'
+import { appText } from '../ui/text'
+import { trainingId } from '../transport/training-memory'
+
+const { manage, cluster, admin } = appText.screens
+const load = () => import('./offices')
+const offices: Feature = {
+  screens: [
+    { place: 60, path: '/manage', name: manage, needs: 'manager', Component: later('ManageScreen', load) },
+    { place: 70, path: '/cluster', name: cluster, needs: 'admin', Component: later('ClusterScreen', load) },
+    { place: 80, path: '/admin', name: admin, needs: 'admin', Component: later('AdminScreen', load) },
+  ],
+}
+
+const declared = import.meta.glob<Feature>('../features/*/index.ts', { eager: true, import: 'feature' })
+
+/** The declarations of all capabilities. A new folder under `features` joins them by itself. */
+export const features: readonly Feature[] = [offices, ...Object.values(declared)]
+
+/** The screens that a user may open, in the order of the navigation. */
+export function screensFor({ role, presenter }: SessionUser): readonly Screen[] {
+  return inOrder(features.flatMap(({ screens = [] }) => screens)).filter(({ needs }) =>
+    needs === 'organiser' ? presenter !== undefined : presenter === undefined && mayCall(needs, role),
+  )
+}
+
+/** Begins to follow the feeds of a role. @returns the functions that stop them */
+export const followFeeds = (role: Role): (() => void)[] =>
+  features
+    .flatMap(({ feeds = [] }) => feeds)
+    .filter(({ needs, notInTraining }) => mayCall(needs, role) && !(notInTraining && trainingId))
+    .map(({ follow }) => follow())

@@ -1,0 +1,93 @@
+import type { LucideIcon } from 'lucide-react'
+import { type ComponentType, lazy } from 'react'
+import type { RequiredRole } from '#shared/users/roles'
+import type { SessionUser } from '#shared/users/session-contract'
+import type { Finder } from '../ui/finder'
+import type { Overlay } from '../ui/overlay'
+import type { laterText } from '../ui/text/later'
+
+/**
+ * What a capability adds to the page. Each has one such declaration, as `feature` in the `index.ts` of its folder, where
+ * the page finds it. That file is in the first script, so it loads its components with `later`. The states for the
+ * gallery stand beside it, in `gallery.ts`.
+ */
+export interface Feature {
+  screens?: readonly Screen[]
+  pages?: readonly SidePage[]
+  parts?: readonly Part[]
+  menu?: readonly MenuEntry[]
+  dialogs?: readonly Dialog[]
+  finders?: readonly (Finder & Placed)[]
+  feeds?: readonly Feed[]
+}
+
+/** Things of one sort stand in the order of their places, whichever capability they belong to. */
+interface Placed {
+  place: number
+}
+
+interface Shown extends Placed {
+  needs: RequiredRole
+  /** A hook for a further condition. The component's code is not loaded before it holds. */
+  useIsShown?(): boolean
+}
+
+/** A screen in the top navigation. */
+export interface Screen extends Placed {
+  /** The path after the `#`. The screen also handles all paths below it. */
+  path: string
+  name: string
+  /** Organisers have their own screens, and no others. */
+  needs: RequiredRole | 'organiser'
+  Component: ComponentType
+}
+
+/** A page in the side navigation of Manage, Cluster or Admin. Its path begins with that screen's. */
+export interface SidePage {
+  /** The path after the `#`. A page with subpaths ends it with `/*?`. */
+  path: string
+  /** A page without an entry is reached only by links. It goes before a page whose path includes its own. */
+  entry?: Placed & { name(words: typeof laterText): string; Mark?: ComponentType }
+  Component: ComponentType
+}
+
+/** Where a part stands: above or under the top bar, in a corner, on the counter, or as a card of the settings. */
+export type SlotName = 'top' | 'strips' | 'corner' | 'counter-top' | 'counter-list' | 'settings'
+
+export interface Part extends Shown {
+  slot: SlotName
+  Component: ComponentType
+}
+
+/** An entry of the user's menu. A training shows none: a password that is changed there would be the real one. */
+export interface MenuEntry extends Shown {
+  label: string
+  Icon: LucideIcon
+  /** The key that does the same. */
+  keys?: string
+  choose(user: SessionUser, navigate: (path: string) => void): void
+}
+
+export interface Dialog {
+  name: Overlay
+  Component: ComponentType
+  /** A key opens it, so the next keys wait until its code has loaded. */
+  keysWait?: true
+}
+
+/** A store that follows the terminal while somebody with this role is signed in. */
+export interface Feed {
+  needs: RequiredRole
+  notInTraining?: true
+  /** @returns a function that stops it */
+  follow(): () => void
+}
+
+/** A component whose code is loaded when it is first shown. */
+export const later = <Name extends string>(
+  name: Name,
+  load: () => Promise<Record<NoInfer<Name>, ComponentType>>,
+): ComponentType => lazy(async () => ({ default: (await load())[name] }))
+
+export const inOrder = <Thing extends Placed>(things: readonly Thing[]): Thing[] =>
+  things.toSorted((one, other) => one.place - other.place)

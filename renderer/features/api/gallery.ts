@@ -1,0 +1,18 @@
+import type { State } from '../../gallery/state'
+import { longTitle, refused } from '../../gallery/troubles'
+
+const madeKey = { madeAt: '2026-03-02T09:00:00.000Z', madeBy: 'admin' }
+
+export const states: Record<string, State> = {
+  'programs/full': {
+    path: '/admin/programs',
+    answers: {
+      'houseServer.state': {
+        settings: { reach: 'network', port: 8480, servesApi: true },
+        addresses: ['http://192.0.2.7:8480'],
+      },
+      'apiKeys.list': { keys: [{ ...madeKey, keyId: 'shop', name: 'Tixly', task: 'sell', perMinute: 600 }] },
+    },
+    shows: ({ programsText }) => programsText.server.encryption.network,
+  },
+}

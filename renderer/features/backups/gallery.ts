@@ -1,0 +1,49 @@
+import type { TerminalStatus } from '#shared/base/system-contract'
+import { Refusal } from '#shared/contract/refusals'
+import { recordedAt } from '../../gallery/recording'
+import type { State } from '../../gallery/state'
+import { loseQuorum } from '../../gallery/troubles'
+import { withStatus, signedOut, notUp } from '../../gallery/troubles'
+
+
+
+export const states: Record<string, State> = {
+  'rescue/failing': {
+    ...notUp,
+    ...withStatus({
+      phase: 'starting',
+      notStarted: 'The embedded cluster does not start. Too few of its nodes answered within 30 s.',
+    }),
+    answers: {
+      ...notUp.answers,
+      'rescue.nodes': {
+        nodes: [
+          { name: 'node-1', data: 'whole', lacks: 2 },
+          { name: 'node-2', data: 'none' },
+        ],
+      },
+      'rescue.backups': { folder: '/srv/foyer', backups: [] },
+    },
+    shows: ({ rescueText }) => rescueText.nodes.sales(2),
+  },
+  'backups/full': { path: '/cluster/backups', shows: ({ backupsText }) => backupsText.list.restore },
+  'backups/failing': {
+    path: '/cluster/backups',
+    change: ({ answers }) =>
+      Object.assign(answers['backups.state'], {
+        problem: { reason: 'silent', at: recordedAt, detail: '/srv/foyer does not answer.' },
+      }),
+    shows: ({ backupsText }) => backupsText.problems.silent.what,
+  },
+  'backups/forbidden': {
+    path: '/cluster/backups',
+    change: ({ answers }) =>
+      Object.assign(answers['backups.state'], {
+        isForbidden: true,
+        runBy: 'others',
+        nextAt: undefined,
+        backups: [],
+      }),
+    shows: ({ backupsText }) => backupsText.problems['not-root'].what,
+  },
+}

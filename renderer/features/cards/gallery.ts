@@ -1,0 +1,50 @@
+import type { Recording } from '../../gallery/recording'
+import type { State } from '../../gallery/state'
+import { unanswered } from '../../gallery/troubles'
+
+const counter = { path: '/counter/:seated', role: 'cashier', hasBasket: true } as const
+const idle = { owed: [], unprinted: 0 }
+const notDone = (why: string) => ({ is: 'not-done', why, code: '6C' })
+const owed = { taskId: 'back', number: 'T01-000412', amountMinor: 114_00, currency: 'EUR' }
+
+/** The till drives a terminal, and the recorded order waits for a card as soon as the basket is paid. */
+function driven({ answers, basket }: Recording) {
+  const { order } = answers['orders.view'].value
+  const card = { paymentId: 'card', method: 'card', status: 'pending', amountMinor: order.totalMinor }
+  const payments = [{ ...card, at: answers['readiness.look'].at }]
+  const waiting = { ...order, orderId: basket.orderId, status: 'paying', payments }
+  Object.assign(answers['system.welcome'], { cardDevice: 'driven' })
+  Object.assign(answers, {
+    'selling.beginPayment': { ...answers['selling.sellAtOnce'], order: waiting, changeMinor: 0 },
+  })
+}
+
+const desk = (value: object) => ({
+  'cardTerminal.desk': { kind: 'snapshot', epoch: 'gallery', revision: 1, value: { ...idle, ...value } },
+})
+
+export const states: Record<string, State> = {
+  'card-terminal/full': {
+    ...counter,
+    change: driven,
+    keys: ['F9'],
+    answers: {
+      ...desk({ running: { taskId: 'card', status: 'watch-pad' } }),
+      'cardTerminal.charge': unanswered,
+    },
+    shows: ({ cardTerminalText }) => cardTerminalText.statuses['watch-pad'],
+  },
+  'card-terminal/failing': {
+    ...counter,
+    change: driven,
+    keys: ['F9'],
+    answers: { ...desk({}), 'cardTerminal.charge': notDone('refused') },
+    shows: ({ cardTerminalText }) => cardTerminalText.problems.refused.what,
+  },
+  'card-terminal/owed': {
+    ...counter,
+    change: driven,
+    answers: desk({ owed: [owed, { ...owed, taskId: 'last', outcome: notDone('unreachable') }] }),
+    shows: ({ cardTerminalText }) => cardTerminalText.giveBack,
+  },
+}

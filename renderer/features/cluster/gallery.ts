@@ -1,0 +1,42 @@
+import type { TerminalStatus } from '#shared/base/system-contract'
+import { Refusal } from '#shared/contract/refusals'
+import { recordedAt } from '../../gallery/recording'
+import type { State } from '../../gallery/state'
+import { loseQuorum } from '../../gallery/troubles'
+import { withStatus, signedOut, notUp } from '../../gallery/troubles'
+import { longTitle, refused } from '../../gallery/troubles'
+
+
+
+export const states: Record<string, State> = {
+  'starting/full': {
+    ...notUp,
+    ...withStatus({ phase: 'starting', starting: 'Starting 3 etcd nodes on this computer' }),
+    shows: () => '3 etcd',
+  },
+  'health/full': { path: '/cluster/health', shows: ({ healthText }) => healthText.mayFail.question },
+  'health/no-quorum': {
+    path: '/cluster/health',
+    change: loseQuorum,
+    shows: ({ healthText }) => healthText.canSell.noQuorum(1, 3, 2),
+  },
+  'health/users': {
+    path: '/cluster/health',
+    change: ({ answers }) => {
+      for (const node of answers['cluster.health'].nodes) node.findings = [{ is: 'users-read-too-much' }]
+    },
+    shows: ({ findingText }) => findingText['users-read-too-much'].next,
+  },
+  'proof/full': { path: '/cluster/proof', shows: ({ proofText }) => proofText.well },
+  'proof/empty': {
+    path: '/cluster/proof',
+    answers: { 'proof.state': {} },
+    shows: ({ proofText }) => proofText.never,
+  },
+  'maintenance/full': {
+    path: '/cluster/maintenance',
+    shows: ({ maintenanceText }) => maintenanceText.tasks.drill.says,
+  },
+  'keyspace/empty': { path: '/admin/keyspace', shows: ({ adminText }) => adminText.keyspace.notRun },
+  'unreadable/empty': { path: '/admin/unreadable', shows: ({ adminText }) => adminText.unreadable.none },
+}

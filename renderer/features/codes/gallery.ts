@@ -1,0 +1,50 @@
+import type { Recording } from '../../gallery/recording'
+import type { State } from '../../gallery/state'
+import { longTitle, refused } from '../../gallery/troubles'
+
+const counter = { path: '/counter/:seated', role: 'cashier', hasBasket: true } as const
+
+const articles = [
+  { articleId: 'programme', name: 'Programmheft', priceMinor: 4_50, currency: 'EUR' },
+  { articleId: 'poster', name: 'Plakat der Uraufführung, signiert', priceMinor: 120_00, currency: 'EUR' },
+  { articleId: 'cloakroom', name: 'Garderobe', priceMinor: 2_00, currency: 'EUR' },
+]
+
+const selling =
+  (goods: { isRaised: boolean; articles: typeof articles }) =>
+  ({ answers }: Recording) =>
+    Object.assign(answers['system.welcome'], { goods: { ...goods, currency: 'EUR' } })
+
+export const states: Record<string, State> = {
+  'goods/full': {
+    ...counter,
+    change: selling({ isRaised: true, articles }),
+    keys: ['Alt+a', '2', 'Alt+a'],
+    shows: () => 'Garderobe',
+  },
+  'goods/empty': {
+    ...counter,
+    change: selling({ isRaised: true, articles: [] }),
+    keys: ['Alt+a'],
+    shows: ({ basketText }) => `${basketText.goods.gift}…`,
+  },
+  'goods/gift-card': {
+    ...counter,
+    change: selling({ isRaised: true, articles }),
+    keys: ['Alt+a', 'Alt+g'],
+    shows: ({ basketText }) => basketText.goods.printedCode,
+  },
+  'goods/failing': {
+    ...counter,
+    change: selling({ isRaised: false, articles }),
+    keys: ['Alt+a'],
+    shows: ({ basketText }) => basketText.goods.notRaised,
+  },
+  'vouchers/full': { path: '/manage/vouchers', shows: () => 'CLUB26' },
+  'gift-cards/full': { path: '/manage/gifts', shows: ({ format }) => format.formatMoney(50_00, 'EUR') },
+  'gift-cards/empty': {
+    path: '/manage/gifts',
+    answers: { 'codes.gifts': { gifts: [], more: false } },
+    shows: ({ codesText }) => codesText.gifts.none,
+  },
+}

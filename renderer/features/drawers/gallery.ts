@@ -1,0 +1,59 @@
+import type { Recording } from '../../gallery/recording'
+import type { State } from '../../gallery/state'
+import { refused } from '../../gallery/troubles'
+
+const inUse = ({ answers, drawers }: Recording) => Object.assign(answers, drawers)
+
+export const states: Record<string, State> = {
+  'counter/opening': {
+    path: '/counter/:seated',
+    hasBasket: true,
+    keys: ['Alt+s'],
+    shows: ({ drawerText }) => drawerText.opening.title,
+  },
+  'drawer/empty': { path: '/drawer', role: 'cashier', shows: ({ drawerText }) => drawerText.acts.open },
+  'drawer/full': {
+    path: '/drawer/1',
+    change: inUse,
+    keys: ['Alt+x'],
+    shows: ({ drawerPaperText }) => drawerPaperText.remarks.x,
+  },
+  'drawer/shift': {
+    path: '/drawer/1',
+    change: inUse,
+    shows: ({ drawerText }) => drawerText.activity.lastSales,
+  },
+  'drawer/spot-count': {
+    path: '/drawer/2',
+    change: recording => Object.assign(inUse(recording)['drawers.activity'], { movements: [] }),
+    keys: ['Alt+k'],
+    shows: ({ drawerText }) => drawerText.spot.hint,
+  },
+  'counter/cashier': {
+    path: '/counter/:seated',
+    keys: ['Alt+q'],
+    shows: ({ appText }) => appText.cashierChange.confirm,
+  },
+  'drawer/unclosed': {
+    path: '/drawer/2',
+    change: recording => Object.assign(inUse(recording)['drawers.state'], { today: '2026-03-19' }),
+    keys: ['Alt+m'],
+    shows: ({ drawerText }) => drawerText.facts.unclosed(7),
+  },
+  'drawer/count': {
+    path: '/drawer/count/:shift',
+    change: inUse,
+    shows: ({ drawerText }) => drawerText.counting.how,
+  },
+  'drawer/closed': {
+    path: '/drawer/closed/:shift',
+    change: inUse,
+    shows: ({ drawerText }) => drawerText.notApproved,
+  },
+  'drawer/failing': {
+    path: '/drawer/closed/:shift',
+    change: inUse,
+    answers: { 'drawers.closing': refused },
+    shows: ({ drawerPaperText }) => drawerPaperText.titles.z,
+  },
+}

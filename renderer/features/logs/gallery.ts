@@ -1,0 +1,26 @@
+import type { State } from '../../gallery/state'
+import { longTitle, refused } from '../../gallery/troubles'
+
+
+
+export const states: Record<string, State> = {
+  'logs/failing': {
+    path: '/admin/logs',
+    answers: {
+      'logs.read': {
+        tills: [{ terminalId: 'T02', name: 'T02', state: 'off' }],
+        lines: [
+          {
+            terminalId: 'T01',
+            at: '2026-03-12T18:42:09Z',
+            level: 'warn',
+            action: '',
+            message: 'ECONNRESET',
+            detail: '',
+          },
+        ],
+      },
+    },
+    shows: ({ logsText }) => logsText.missing.off(['T02']),
+  },
+}

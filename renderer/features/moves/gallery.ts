@@ -1,0 +1,21 @@
+import { packPlan, unpackPlan } from '#shared/halls/packed'
+import { recordedLayout } from '../../gallery/record-halls'
+import type { Recording } from '../../gallery/recording'
+import type { State } from '../../gallery/state'
+import { arabicTitle, longTitle, refused } from '../../gallery/troubles'
+import { layout } from '../../gallery/troubles'
+
+
+
+export const states: Record<string, State> = {
+  'moves/full': { path: `/manage/halls/move/to/${layout}`, shows: () => 'The Salt Road' },
+  'move/full': {
+    path: '/manage/halls/move/event/:seated',
+    shows: ({ moveText }) => moveText.effects.displaced(2),
+  },
+  'move/done': {
+    path: '/manage/halls/move/guests/:seated',
+    change: ({ answers, withHall }) => Object.assign(answers, { 'moves.guests': withHall.moved }),
+    shows: ({ moveText }) => moveText.guests.printList,
+  },
+}

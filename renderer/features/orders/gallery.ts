@@ -1,0 +1,67 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { State } from '../../gallery/state'
+import { arabicTitle, longNames, longTitle, loseQuorum, refused, rightToLeft } from '../../gallery/troubles'
+import type { Recording } from '../../gallery/recording'
+
+/** The recorded order of three seats, before it was paid. */
+function unpaid({ answers }: Recording) {
+  const { order } = answers['orders.view'].value
+  Object.assign(order, { status: 'reserved', payments: [], reservedUntil: '2026-03-13T18:00:00.000Z' })
+  Object.assign(order, { customerName: 'Tansey', settledAt: undefined, receipt: undefined })
+}
+
+const reservation = { path: '/orders/:order', change: unpaid } as const
+
+export const states: Record<string, State> = {
+  'orders/full': { path: '/orders', shows: ({ ordersText }) => ordersText.noBuyer },
+  'orders/empty': {
+    path: '/orders',
+    answers: { 'orders.find': { rows: [], notSold: [] } },
+    shows: ({ ordersText }) => ordersText.nothingYet,
+  },
+  'orders/no-quorum': {
+    path: '/orders',
+    change: loseQuorum,
+    answers: { 'orders.find': refused },
+    shows: ({ refusalText }) => refusalText.NO_QUORUM({}).what,
+  },
+  'orders/long-names': { path: '/orders', names: longNames, shows: () => longTitle },
+  'order/full': { path: '/orders/:order', shows: ({ ordersText }) => ordersText.actHints.refund },
+  'order/refund': {
+    path: '/orders/:order',
+    keys: ['1', 'Alt+r'],
+    shows: ({ ordersText }) => ordersText.leave,
+  },
+  'order/failing': {
+    path: '/orders/:order',
+    answers: { 'orders.view': new Refusal('NOT_FOUND', { what: 'order', id: '' }) },
+    shows: ({ ordersText }) => ordersText.notThere,
+  },
+  'order/right-to-left': { path: '/orders/:order', names: rightToLeft, shows: () => arabicTitle },
+  'reservation/full': { ...reservation, shows: ({ ordersText }) => ordersText.acts.fewer },
+  'reservation/collect': {
+    ...reservation,
+    keys: ['Alt+t'],
+    shows: ({ counterText }) => counterText.cashExact,
+  },
+  'reservation/deposit': {
+    ...reservation,
+    keys: ['Alt+a'],
+    shows: ({ ordersText }) => ordersText.deposit.hint,
+  },
+  'reservation/fewer': {
+    ...reservation,
+    keys: ['2', 'Delete'],
+    shows: ({ ordersText }) => ordersText.change.thenCosts,
+  },
+  'reservation/price': {
+    ...reservation,
+    keys: ['2', 'Alt+p'],
+    shows: ({ ordersText }) => ordersText.change.thenCosts,
+  },
+  'reservation/part': {
+    ...reservation,
+    keys: ['2', 'Alt+h'],
+    shows: ({ ordersText }) => ordersText.change.splitWhy,
+  },
+}

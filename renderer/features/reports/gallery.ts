@@ -1,0 +1,94 @@
+import type { Recording } from '../../gallery/recording'
+import type { State } from '../../gallery/state'
+import { refused } from '../../gallery/troubles'
+import { longTitle } from '../../gallery/troubles'
+
+const day = { path: '/reports/day?period=today', role: 'manager' } as const
+const bookings = { path: '/reports/bookings?period=today', role: 'manager' } as const
+
+/** The first tray was closed 20 short, and the second is still in the till. */
+const afterClosing = ({ answers, drawers, day }: Recording) => Object.assign(answers, drawers, day)
+
+function withoutSales({ answers, day }: Recording) {
+  for (const report of day['reports.read'].flatMap(page => page.reports))
+    report.rows = report.name === 'owed' ? report.rows.map(([account = '']) => [account, 0]) : []
+  Object.assign(answers, { ...day, ...answers, 'drawers.days': { closings: [], movements: [] } })
+}
+
+/** One report for each way of drawing, and those with words in their rows. */
+const reports = {
+  'by-event': '',
+  'by-hour': '',
+  'by-method': '',
+  corrections: '',
+  stock: '',
+  seats: '?eventId=:seated',
+  settlement: '?eventId=:seated',
+}
+const reportStates = Object.entries(reports).map(([name, filter]): [string, State] => [
+  `reports/${name}`,
+  { path: `/reports/${name}${filter}`, shows: ({ reportsText }) => reportsText.out.label },
+])
+
+export const states: Record<string, State> = {
+  'day/full': {
+    ...day,
+    change: afterClosing,
+    shows: ({ dayPageText }) => dayPageText.findings.difference.next,
+  },
+  'day/alone': {
+    ...day,
+    change(recording) {
+      const days = afterClosing(recording)['drawers.days']
+      days.alone = days.movements
+        .filter(({ kind }) => kind === 'petty-cash')
+        .map(({ day, at, by, amountMinor, currency, reason }) => ({
+          operationId: 'alone',
+          day,
+          at,
+          by,
+          amountMinor,
+          currency,
+          reason,
+        }))
+    },
+    shows: () => 'Milch',
+  },
+  'day/empty': { ...day, change: withoutSales, shows: ({ dayPageText }) => dayPageText.shifts.none },
+  'day/failing': {
+    ...day,
+    change: afterClosing,
+    answers: { 'drawers.days': refused },
+    shows: ({ refusalText }) => refusalText.NO_QUORUM({}).what,
+  },
+  'bookings/full': {
+    ...bookings,
+    change: afterClosing,
+    shows: ({ accountsText }) => accountsText.columns.rate,
+  },
+  'bookings/empty': { ...bookings, change: withoutSales, shows: ({ accountsText }) => accountsText.none },
+  'bookings/failing': {
+    ...bookings,
+    change: afterClosing,
+    answers: { 'reports.accounts': refused },
+    shows: ({ refusalText }) => refusalText.NO_QUORUM({}).what,
+  },
+  'reports/overview': {
+    path: '/reports/overview?period=28-days',
+    shows: ({ reportsText }) => reportsText.cards.types,
+  },
+  ...Object.fromEntries(reportStates),
+  'reports/statement': { path: '/reports/statement', shows: () => 'Night Freight' },
+  'reports/empty': { path: '/reports/due-back', shows: ({ reportsText }) => reportsText.none.dueBack.title },
+  'reports/failing': {
+    path: '/reports/overview',
+    answers: { 'reports.state': { phase: 'failed', problem: 'ENOSPC' } },
+    shows: ({ reportsText }) => reportsText.copy.failed,
+  },
+  'reports/long-names': {
+    path: '/reports/by-event',
+    names: { 'Night Freight': longTitle },
+    shows: () => longTitle,
+  },
+  'sales-query/empty': { path: '/admin/sales', shows: () => 'paid_minor' },
+}

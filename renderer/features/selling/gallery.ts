@@ -1,0 +1,62 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { State } from '../../gallery/state'
+import { arabicTitle, longNames, longTitle, loseQuorum, refused, rightToLeft } from '../../gallery/troubles'
+
+const standing = { path: '/counter/:standing', role: 'cashier' } as const
+const seated = { path: '/counter/:seated', role: 'cashier', hasBasket: true } as const
+const hundredForTwo = ['F1', 'F1', '1', '0', '0']
+const taken = {
+  eventId: '',
+  areaId: '',
+  slot: 0,
+  placeLabel: 'Row F, seat 9',
+  state: 'hold',
+  terminalId: 'T02',
+} as const
+
+export const states: Record<string, State> = {
+  'counter/full': { ...seated, shows: ({ counterText }) => counterText.seats(3) },
+  'counter/empty': { ...standing, shows: ({ counterText }) => counterText.emptyBasket },
+  'counter/nothing-on-sale': {
+    ...standing,
+    path: '/counter',
+    change: ({ answers }) => answers['events.feed'].value.events.splice(0),
+    shows: ({ counterText }) => counterText.nothingOnSale,
+  },
+  'counter/tender': { ...standing, keys: hundredForTwo, shows: ({ counterText }) => counterText.received },
+  'counter/change': {
+    ...standing,
+    keys: [...hundredForTwo, 'Enter'],
+    shows: ({ counterText }) => counterText.changeDue,
+  },
+  'counter/split': { ...seated, keys: ['F10'], shows: ({ tenderText }) => tenderText.split.title },
+  'counter/reserve': { ...seated, keys: ['Ctrl+Enter'], shows: ({ tenderText }) => tenderText.reserve.who },
+  'counter/invoice': { ...seated, keys: ['Alt+i'], shows: ({ tenderText }) => tenderText.invoice.postalCode },
+  'counter/odd-cash': {
+    ...seated,
+    keys: [...'99999', 'Enter'],
+    shows: ({ commonText }) => commonText.doubt.yes,
+  },
+  'counter/why-not': { ...seated, keys: ['Alt+m'], shows: ({ counterText }) => counterText.keyNeeds.papers },
+  'counter/another-price': { ...seated, keys: ['Alt+p'], shows: ({ basketText }) => basketText.price.ofAll },
+  'counter/keys': { ...seated, keys: ['?'], shows: ({ appText }) => appText.keySheet.scanner },
+  'counter/palette': { ...seated, keys: ['Ctrl+k'], shows: ({ paletteText }) => paletteText.actions },
+  'counter/hold-ending': {
+    ...seated,
+    change: ({ basket }) => Object.assign(basket, { deadlineInMs: 55_000 }),
+    shows: ({ basketText }) => basketText.extend,
+  },
+  'counter/failing': {
+    ...seated,
+    keys: ['F1'],
+    answers: { 'selling.hold': new Refusal('SEAT_TAKEN', { taken: [taken] }) },
+    shows: ({ placeText }) => placeText.inRow('F', '9', 1),
+  },
+  'counter/no-quorum': {
+    ...seated,
+    change: loseQuorum,
+    shows: ({ appText }) => appText.noQuorum.title(1, 3),
+  },
+  'counter/long-names': { ...seated, names: longNames, shows: () => longTitle },
+  'counter/right-to-left': { ...seated, names: rightToLeft, shows: () => arabicTitle },
+}

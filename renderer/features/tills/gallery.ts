@@ -1,0 +1,51 @@
+import type { TerminalStatus } from '#shared/base/system-contract'
+import { Refusal } from '#shared/contract/refusals'
+import { recordedAt } from '../../gallery/recording'
+import type { State } from '../../gallery/state'
+import { loseQuorum } from '../../gallery/troubles'
+import { withStatus, signedOut, notUp } from '../../gallery/troubles'
+import { longTitle, refused } from '../../gallery/troubles'
+
+const cause = { code: 'shut-out', detail: '' } as const
+
+export const states: Record<string, State> = {
+  'kept-out/failing': {
+    ...notUp,
+    ...withStatus({
+      phase: 'kept-out',
+      nodes: [{ name: 'foyer', endpoint: '', answers: false, leader: false, cause }],
+    }),
+    shows: ({ connectionText }) => connectionText.problems[cause.code].next,
+  },
+  'closing/full': {
+    ...signedOut,
+    ...withStatus({ closing: ['T02', 'T03'] }),
+    shows: ({ closingText }) => closingText.title,
+  },
+  'tills/update': {
+    path: '/cluster/tills',
+    ...withStatus({ newerVersion: '1.0.0' }),
+    answers: {
+      'updates.state': {
+        version: '0.9.0',
+        source: '/srv/foyer',
+        newer: { version: '1.0.0', canInstall: true },
+        problem: 'show',
+      },
+    },
+    shows: ({ updatesText }) => updatesText.problems.show.what,
+  },
+  'access/full': { path: '/cluster/access', shows: ({ accessText }) => accessText.inUse.own },
+  'setup/failing': {
+    path: '/manage/setup',
+    answers: {
+      'readiness.computer': {
+        isClockSet: false,
+        freeBytes: 8e8,
+        hasRoom: false,
+        firewall: { name: 'Windows', program: 'node.exe' },
+      },
+    },
+    shows: ({ setupText }) => setupText.computer.diskIsShort,
+  },
+}

@@ -1,0 +1,48 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { Recording } from './recording'
+import type { TerminalStatus } from '#shared/base/system-contract'
+import type { State } from './state'
+import { recordedLayout } from './record-halls'
+
+export const refused = new Refusal('NO_QUORUM', {})
+
+/** An answer that does not come. */
+export const unanswered = new Promise<never>(() => {})
+
+/** Two of the three nodes are silent. */
+export function loseQuorum({ answers }: Recording): void {
+  const status = answers['system.status'].value
+  const health = answers['cluster.health']
+  Object.assign(status, { phase: 'no-quorum', syncedAt: status.since })
+  Object.assign(health, { quorum: 'lost', mayFail: { computers: 0, nodes: 0 } })
+  for (const node of [...status.nodes.slice(1), ...health.nodes.slice(1)])
+    Object.assign(node, { answers: false, since: status.since, findings: [{ is: 'silent' }] })
+}
+
+export const longTitle =
+  'Die Verfolgung und Ermordung Jean Paul Marats, dargestellt durch die Schauspielgruppe des Hospizes'
+export const longNames = {
+  'The Salt Road': longTitle,
+  'Stalls centre': 'Hochparkett Mitte hinter dem Orchestergraben',
+  'Zone A': 'Premierenabonnement mit Sektempfang',
+  Adult: 'Fördervereinsmitgliedschaftsermäßigung',
+  'Nora Keane': 'Maximiliane Leutheusser-Schnarrenberger',
+}
+
+export const arabicTitle = 'ألف ليلة وليلة (٢)'
+export const rightToLeft = {
+  'The Salt Road': arabicTitle,
+  'Stalls centre': 'אולם מרכזי',
+  Adult: 'מבוגר',
+  'Nora Keane': 'نورا كين',
+}
+
+export const withStatus = (status: Partial<TerminalStatus>): Pick<State, 'change'> => ({
+  change: ({ answers }) => Object.assign(answers['system.status'].value, status),
+})
+
+export const signedOut = { path: '/', role: 'nobody' } as const
+
+export const notUp = { ...signedOut, answers: { 'system.welcome': new Refusal('STARTING', {}) } }
+
+export const layout = `${recordedLayout.hallId}/${recordedLayout.layoutId}`

@@ -1,0 +1,18 @@
+/**
+ * Where the focus is: in a `text` field, whose keys are text; on a `control`, which Enter and arrows belong to;
+ * nowhere in particular, on the `page`; or `apart`, in a dialog or menu that has all keys to itself.
+ */
+export type FocusPlace = 'page' | 'control' | 'text' | 'apart'
+
+const apart = '[role="menu"], [role="dialog"][aria-modal="true"], [data-own-keys]'
+
+const textFields = 'input, textarea, select, [contenteditable="true"]'
+
+const controls = 'button, a, [role="option"], [role="listbox"], [tabindex="0"]'
+
+/** Where the focus is in the document. */
+export function focusPlace(focused: Element | null): FocusPlace {
+  if (focused?.closest(apart)) return 'apart'
+  if (focused?.matches(textFields)) return 'text'
+  return focused?.matches(controls) ? 'control' : 'page'
+}

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest'
+import { foldersOf, secondsByCapability } from './capabilities.mjs'
+
+it('finds a capability under one name in the four parts of the tree', () => {
+  expect(foldersOf('mail')).toEqual(['shared/mail/', 'electron/services/mail/', 'renderer/features/mail/', 'e2e/mail/'])
+})
+
+it('adds up the seconds of each capability, also from Windows’ paths', () => {
+  const files = [
+    { path: 'electron/cluster/txn.test.ts', seconds: 3 },
+    { path: 'e2e/mail/mail.spec.ts', seconds: 4.4 },
+    { path: 'C:\\box\\electron\\services\\mail\\once.test.ts', seconds: 4.4 },
+  ]
+  expect(secondsByCapability(files)).toBe('Seconds by capability: mail 9, other 3')
+})

@@ -2,6 +2,7 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expectAccessible } from '../drivers/accessible'
+import { slowLine } from '../drivers/slow-line'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
@@ -53,6 +54,27 @@ test('a row leads on to what it is about, by mouse and by keyboard, and the addr
     await expect(reports.heading('Which orders were made?')).toBeVisible({ timeout: 2_000 })
   }).toPass()
   await expect(page.getByRole('button', { name: 'Show all again: One price' })).toBeVisible()
+  await page.close()
+})
+
+test('the figures of the previous filter are faint, and cannot be exported under the new one', async ({
+  till,
+}) => {
+  const { page } = await openCounter(till, 'manager')
+  const reports = new ReportsPage(page)
+  await reports.open()
+  await reports.openReport('Event types', 'Which kinds of events earn most?')
+  const exporting = page.getByRole('button', { name: 'Export' })
+  const old = page.locator('main [inert] table')
+  await expect(exporting).toBeVisible()
+
+  await slowLine(page, 3_000)
+  await page.getByRole('combobox', { name: 'Period' }).selectOption('everything')
+  await expect(page.getByText('Adding up…')).toBeVisible()
+  expect([await old.count(), await exporting.count()]).toEqual([1, 0])
+
+  await expect(exporting).toBeVisible()
+  await expect(old).toHaveCount(0)
   await page.close()
 })
 

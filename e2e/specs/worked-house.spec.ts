@@ -25,9 +25,11 @@ test('the demonstration opens on its past, and tells its PIN until that is chang
   await orders.acts.getByLabel('PIN').fill('1234')
   await orders.confirm.click()
   await expect(orders.timeline).toContainText('Refunded')
+  const refunded = await page.getByRole('heading', { level: 1 }).innerText()
 
   await setPin(till, '4711')
   await orders.open()
+  await expect(orders.list.getByRole('row').filter({ hasText: refunded })).toContainText(/refunded/i)
   await orders.list.getByRole('row').filter({ hasText: 'Sold' }).getByRole('link').first().click()
   await orders.act(/^Refund/).click()
   await page.keyboard.press('0')

@@ -35,7 +35,7 @@ With --json the last line is {"revision","currency","lines":[…]}, with amounts
     })
     const { revision, currency, currencies, reports } = page
     const books = catalogues[flags.json ? 'en' : language]
-    const lines = bookingsOf(reports[0]?.rows ?? [], accounts, books.accountsText)
+    const lines = bookingsOf(reports[0]?.rows ?? [], accounts, books)
     if (flags.json) io.out(JSON.stringify({ revision, currency, lines }))
     else io.out(bookingsCsv(lines, currency, books).replace(/\n$/, ''))
     const others = currencies.filter(code => code !== currency)

@@ -7,7 +7,7 @@ export function Tiles({ tiles }: { tiles: readonly { name: string; value: string
     <div className="grid auto-cols-fr grid-flow-col gap-3">
       {tiles.map(({ name, value, isBad }) => (
         <Card key={name} className="px-4 py-3 print:shadow-none">
-          <dl>
+          <dl className="grid grow content-between">
             <dt className="text-ink-soft text-meta">{name}</dt>
             <dd
               className={classes(

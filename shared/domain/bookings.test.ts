@@ -9,7 +9,7 @@ const rows = [
 ]
 const fileIn = (language: 'en' | 'de') => {
   const books = catalogues[language]
-  const lines = bookingsOf(rows, accountsOf({ tickets: '=8300' }), books.accountsText)
+  const lines = bookingsOf(rows, accountsOf({ tickets: '=8300' }), books)
   return bookingsCsv(lines, 'CHF', books).split('\r\n')
 }
 
@@ -24,4 +24,11 @@ it('writes the house’s accounts into the accountant’s file, and keeps what p
 
 it('writes German books with semicolons and decimal commas', () => {
   expect(fileIn('de')[2]).toBe("20.11.2026;'=8300;8,1;-1208,50;Erlöse aus Tickets")
+})
+
+it('writes the day of a performance as the books write their days', () => {
+  const row = ['2026-11-20', 'tickets', 0, -1_00, 'tickets', 'Swan Lake, 2026-11-21']
+  expect(bookingsOf([row], accountsOf({}), catalogues.de)[0]?.text).toBe(
+    'Erlöse aus Tickets: Swan Lake, 21.11.2026',
+  )
 })

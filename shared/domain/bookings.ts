@@ -20,15 +20,18 @@ export interface Booking {
 export function bookingsOf(
   rows: readonly (readonly ReportValue[])[],
   accounts: Accounts,
-  words: Catalogue['accountsText'],
+  books: Pick<Catalogue, 'accountsText' | 'booksText'>,
 ): Booking[] {
+  const words = books.accountsText
+  // The line of a performance ends with its day.
+  const dated = (detail: string) => detail.replace(/(?<=, )\d{4}-\d\d-\d\d$/, day => exportedDay(day, books))
   const texts: Record<string, string> = { ...words.accounts, ...words.movements, ...words.occasions }
   return rows.map(([day, account, basisPoints, amountMinor, what, detail]) => ({
     day: String(day),
     account: accounts[account as Account],
     basisPoints: basisPoints === null ? null : Number(basisPoints),
     amountMinor: Number(amountMinor),
-    text: [texts[String(what)], detail].filter(Boolean).join(': '),
+    text: [texts[String(what)], dated(String(detail ?? ''))].filter(Boolean).join(': '),
   }))
 }
 

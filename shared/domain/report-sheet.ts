@@ -132,7 +132,7 @@ function widthOf({ at, kind }: TableColumn, title: string, rows: ToldReport['row
 }
 
 /** `2026-12-26` or `2026-12-26T19:00`, as the house's books write it. */
-export function exportedDay(local: string, { booksText }: Catalogue): string {
+export function exportedDay(local: string, { booksText }: Pick<Catalogue, 'booksText'>): string {
   const [yyyy = '', mm = '', dd = '', time = ''] = local.split(/[-T]/)
   return `${booksText.dayPattern.replace('yyyy', yyyy).replace('mm', mm).replace('dd', dd)} ${time}`.trim()
 }

@@ -3,6 +3,7 @@ import type { ReportName } from '#shared/domain/reports'
 import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
 import { booksText, reportsText } from '../../ui/text/later'
+import { Answer } from './answer'
 import { Chart } from './charts/chart'
 import { type ChartData, chartOf, cutOf } from './charts/chart-data'
 import { Legend } from './charts/legend'
@@ -44,7 +45,7 @@ export function ReportPage(props: { name: ReportName; page: PageOfReport; openin
   const { event, other } = comparedIn(choices.events, page, asked)
 
   const filter = filterOf(asked, usualPeriod(page), today)
-  const { pages, state, again } = useReports([
+  const { pages, state, again, isOld, isWaiting } = useReports([
     { names: page.showsHouse ? [name, 'seats-packed'] : [name], filter },
     ...(other ? [{ names: [name], filter: { ...filter, eventId: other.eventId } }] : []),
   ])
@@ -80,8 +81,8 @@ export function ReportPage(props: { name: ReportName; page: PageOfReport; openin
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 p-4 print:block print:h-auto print:p-0">
       <ReportHead title={question} about={about} when={subject}>
-        <Stamp page={answer} onAgain={again} />
-        {answer && rows.length > 0 && (
+        <Stamp page={answer} isWaiting={isWaiting} onAgain={again} />
+        {answer && !isOld && rows.length > 0 && (
           <ExportMenu
             page={answer}
             days={isOfNow ? undefined : filter}
@@ -106,24 +107,26 @@ export function ReportPage(props: { name: ReportName; page: PageOfReport; openin
         )}
       </FilterBar>
       <FailureCallout state={state} />
-      {answer && rows.length === 0 && <NothingToShow {...{ asked, isOfNow, period }} none={page.none} />}
-      {chart && rows.length > 1 && (
-        <Card className="shrink-0 p-4 print:mb-4 print:break-inside-avoid print:shadow-none">
-          {event && other && (
-            <Legend now={`${event.name}, ${event.when}`} before={`${other.name}, ${other.when}`} />
-          )}
-          <Chart data={chart} height={heightOf(chart)} />
-          {cutOf(chart) && <p className="text-right text-ink-faint text-meta">{cutOf(chart)}</p>}
-        </Card>
-      )}
-      {page.showsHouse && asked.eventId && rows.length > 0 && (
-        <SoldHouse eventId={asked.eventId} packed={rowsOf(answer, 'seats-packed')} {...{ rows, told }} />
-      )}
-      {rows.length > 0 && (
-        <Card className="min-h-0 overflow-hidden print:overflow-visible print:border-0 print:shadow-none">
-          <ReportTable {...{ name, rows, told, hrefOf }} />
-        </Card>
-      )}
+      <Answer isOld={isOld}>
+        {answer && rows.length === 0 && <NothingToShow {...{ asked, isOfNow, period }} none={page.none} />}
+        {chart && rows.length > 1 && (
+          <Card className="shrink-0 p-4 print:mb-4 print:break-inside-avoid print:shadow-none">
+            {event && other && (
+              <Legend now={`${event.name}, ${event.when}`} before={`${other.name}, ${other.when}`} />
+            )}
+            <Chart data={chart} height={heightOf(chart)} />
+            {cutOf(chart) && <p className="text-right text-ink-faint text-meta">{cutOf(chart)}</p>}
+          </Card>
+        )}
+        {page.showsHouse && asked.eventId && rows.length > 0 && (
+          <SoldHouse eventId={asked.eventId} packed={rowsOf(answer, 'seats-packed')} {...{ rows, told }} />
+        )}
+        {rows.length > 0 && (
+          <Card className="min-h-0 overflow-hidden print:overflow-visible print:border-0 print:shadow-none">
+            <ReportTable {...{ name, rows, told, hrefOf }} />
+          </Card>
+        )}
+      </Answer>
     </div>
   )
 }

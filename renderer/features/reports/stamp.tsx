@@ -4,13 +4,16 @@ import { useTerminal, useTimeZone } from '../../stores/terminal'
 import { Button, IconButton } from '../../ui/button'
 import { Dot } from '../../ui/chip'
 import { clockTime, dayAndYear } from '../../ui/dates'
+import { Spinner } from '../../ui/spinner'
 import { reportsText } from '../../ui/text/later'
 import { useLive } from './use-reports'
 
 const text = reportsText.stamp
 
 /** Shows when the page's figures were read, and whether they update automatically. Paper also gets the house and the date. */
-export function Stamp({ page, onAgain }: { page: ReportPage | undefined; onAgain: () => void }) {
+export function Stamp(props: { page: ReportPage | undefined; isWaiting: boolean; onAgain(): void }) {
+  const { isWaiting, onAgain } = props
+  const page = isWaiting ? undefined : props.page
   const timeZone = useTimeZone()
   const house = useTerminal(state => state.welcome?.venueName)
   const isLive = useLive(state => state.isLive)
@@ -27,6 +30,12 @@ export function Stamp({ page, onAgain }: { page: ReportPage | undefined; onAgain
           className="figures whitespace-nowrap text-ink-faint text-meta"
         >
           {text.asOf} <time dateTime={page.at}>{clockTime(page.at, timeZone)}</time>
+        </p>
+      )}
+      {isWaiting && (
+        <p className="flex items-center gap-1.5 whitespace-nowrap text-ink-faint text-meta">
+          <Spinner size={14} />
+          {text.waiting}
         </p>
       )}
       <IconButton label={text.again} onClick={onAgain} className="-mr-1 print:hidden">

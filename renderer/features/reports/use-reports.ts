@@ -12,19 +12,25 @@ export const useLive = create<{ isLive: boolean }>(() => ({ isLive: true }))
 /** The time between refreshes: nobody reads figures faster. */
 const betweenReadsMs = 3_000
 
-const read = (questions: string) => terminal.reports.read(JSON.parse(questions) as ReportQuestion[])
+const read = async (questions: string) => ({
+  questions,
+  pages: await terminal.reports.read(JSON.parse(questions) as ReportQuestion[]),
+})
 
 /**
  * Reads reports at one revision, and reads them again after a sale while the page is visible.
- * @returns one page for each question; the previous pages stay until the new ones arrive
+ * @returns one page for each question. The previous pages stay until the new ones arrive, and `isOld` says that they
+ * answer other questions. `isWaiting` says that the first answer to these questions is on its way.
  */
 export function useReports(questions: readonly ReportQuestion[]) {
   const { state, answer, run } = useLatest(read)
   const text = JSON.stringify(questions)
   const again = useCallback(() => void run(text), [run, text])
   useEffect(again, [again])
-  useReadingOnChange(answer?.[0]?.revision, state.status !== 'busy', again)
-  return { pages: answer, state, again }
+  useReadingOnChange(answer?.pages[0]?.revision, state.status !== 'busy', again)
+  const isAnswered = answer?.questions === text
+  const isWaiting = !isAnswered && state.status !== 'failed'
+  return { pages: answer?.pages, state, again, isOld: answer !== undefined && !isAnswered, isWaiting }
 }
 
 function useReadingOnChange(shown: number | undefined, isFree: boolean, again: () => void) {

@@ -85,6 +85,7 @@ export const reportsText: Catalogue['reportsText'] = {
     hint: 'Alles auf dieser Seite zeigt denselben Zeitpunkt, daher stimmen die Summen überein.',
     live: 'Live',
     liveHint: 'Aktualisiert sich, solange die Seite offen ist',
+    waiting: 'Wird berechnet…',
     again: 'Aktualisieren',
   },
   out: {

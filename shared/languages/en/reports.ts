@@ -93,6 +93,7 @@ export const reportsText = {
     hint: 'Everything on this page shows the same moment, so its totals agree.',
     live: 'Live',
     liveHint: 'Updates automatically while the page is open',
+    waiting: 'Adding up…',
     again: 'Refresh',
   },
 

@@ -12,6 +12,7 @@ import { catalogueOf } from '../../../ui/text/language'
 import { booksText, accountsText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { Answer } from '../answer'
 import { CurrencyField } from '../filter/currency-field'
 import { PeriodField } from '../filter/filter-bar'
 import { ReportHead } from '../report-head'
@@ -36,15 +37,21 @@ export function BookingsPage({ opening }: { opening: Period }) {
   const period = asked.period ?? opening
   const days = daysOf(period, today)
   const filter = { ...days, ...(asked.currency && { currency: asked.currency }) }
-  const { pages: [page] = [], state, again } = useReports([{ names: ['bookings', 'owed'], filter }])
+  const {
+    pages: [page] = [],
+    state,
+    again,
+    isOld,
+    isWaiting,
+  } = useReports([{ names: ['bookings', 'owed'], filter }])
   const { answer: accounts, ...reading } = useRead(() => terminal.reports.accounts({}))
   const language = useTerminal(({ welcome }) => languageFor('books', welcome?.languages))
   const rows = rowsOf(page, 'bookings')
 
   async function save() {
-    if (!page || !accounts || rows.length === 0) return
+    if (!page || !accounts || isOld || rows.length === 0) return
     const books = await catalogueOf(language)
-    const csv = bookingsCsv(bookingsOf(rows, accounts, books.accountsText), page.currency, books)
+    const csv = bookingsCsv(bookingsOf(rows, accounts, books), page.currency, books)
     const name = [books.accountsText.fileName, ...new Set([rows[0]?.[0], rows.at(-1)?.[0]]), page.currency]
     saveFile(csv, `${name.join('_')}.csv`)
   }
@@ -57,12 +64,12 @@ export function BookingsPage({ opening }: { opening: Period }) {
         about={booksText.reports.bookings.about}
         when={periodText(period, today)}
       >
-        <Stamp page={page} onAgain={again} />
+        <Stamp page={page} isWaiting={isWaiting} onAgain={again} />
         <Button
           keys="Alt+S"
           icon={<Download size={15} aria-hidden />}
           className="print:hidden"
-          disabled={rows.length === 0}
+          disabled={isOld || rows.length === 0}
           onClick={() => void save()}
         >
           {text.save}
@@ -74,7 +81,7 @@ export function BookingsPage({ opening }: { opening: Period }) {
       </div>
       <FailureCallout state={state.status === 'failed' ? state : reading.state} />
       {page && accounts && (
-        <>
+        <Answer isOld={isOld}>
           <div className="grid grid-cols-1 items-start gap-3 xl:grid-cols-2">
             <OwedCard rows={rowsOf(page, 'owed')} day={days.until} currency={page.currency} />
             <AccountsForm accounts={accounts} onSaved={() => void reading.run()} />
@@ -82,11 +89,13 @@ export function BookingsPage({ opening }: { opening: Period }) {
           <TableCard
             title={rows.length > mostShown ? text.firstLines(mostShown, rows.length) : text.lines}
             columns={columnsIn(page.currency)}
-            rows={bookingsOf(rows.slice(0, mostShown), accounts, text).map((own, n) => ({ ...own, n }))}
+            rows={bookingsOf(rows.slice(0, mostShown), accounts, { accountsText: text, booksText }).map(
+              (own, n) => ({ ...own, n }),
+            )}
             rowKey={({ n }) => String(n)}
             empty={text.none}
           />
-        </>
+        </Answer>
       )}
     </div>
   )

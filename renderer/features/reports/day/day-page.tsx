@@ -88,7 +88,7 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
     <>
       <ReportHead title={text.title} about={text.about} when={dayAndYear(of, 'UTC')}>
         <CurrencyField currency={currency} currencies={[currency, ...(page?.currencies ?? [])]} />
-        <Stamp page={page} onAgain={again} />
+        <Stamp page={page} isWaiting={!day && state.status !== 'failed'} onAgain={again} />
         <Button keys="Alt+P" className="print:hidden" onClick={() => window.print()}>
           {text.print}
         </Button>

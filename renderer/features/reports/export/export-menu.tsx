@@ -32,6 +32,7 @@ import { useAsked } from '../use-asked'
 import { rowsOf } from '../use-reports'
 import { csvOf } from './csv'
 import { fileNameOf } from './file-name'
+import { MakingPdf } from './making-pdf'
 import { pictureOf } from './picture'
 import { workbookOf } from './workbook'
 
@@ -88,31 +89,33 @@ export function ExportMenu({ page, name, pageName = name, when, event, days, cha
     )
   const { ticketcd: desktop } = window
   const keepPage = async ({ pageAsPdf }: DesktopBridge) => {
-    // A long report keeps the window busy for many seconds.
     setMaking(true)
     await menuClosed()
     const pdf = await pageAsPdf().finally(() => setMaking(false))
     if (pdf) saveFile(pdf, fileNameOf({ name: pageName, event: about, days, revision }, 'pdf'))
   }
   return (
-    <Menu.Root>
-      <Menu.Trigger className="inline-flex h-8 items-center gap-1.5 rounded-control border border-line-strong bg-surface px-3 text-label transition-colors hover:bg-hover print:hidden">
-        <Download size={15} aria-hidden />
-        {isMaking ? text.makingPdf : text.label}
-      </Menu.Trigger>
-      <MenuPanel>
-        <Item icon={Sheet} label={text.workbook} onPick={() => save('xlsx', report().then(workbookOf))} />
-        <Item icon={Table2} label={text.table} onPick={() => save('csv', csv())} />
-        <Item icon={Database} label={text.parquet} onPick={() => save('parquet', parquet())} />
-        {chart && <Item icon={ChartColumn} label={text.chart} onPick={() => save('png', picture(chart))} />}
-        {desktop && <Item icon={FileText} label={text.page} onPick={() => keepPage(desktop)} />}
-        <Item
-          icon={Printer}
-          label={desktop ? text.print : text.printOrKeep}
-          onPick={() => menuClosed().then(() => window.print())}
-        />
-      </MenuPanel>
-    </Menu.Root>
+    <>
+      {isMaking && <MakingPdf />}
+      <Menu.Root>
+        <Menu.Trigger className="inline-flex h-8 items-center gap-1.5 rounded-control border border-line-strong bg-surface px-3 text-label transition-colors hover:bg-hover print:hidden">
+          <Download size={15} aria-hidden />
+          {text.label}
+        </Menu.Trigger>
+        <MenuPanel>
+          <Item icon={Sheet} label={text.workbook} onPick={() => save('xlsx', report().then(workbookOf))} />
+          <Item icon={Table2} label={text.table} onPick={() => save('csv', csv())} />
+          <Item icon={Database} label={text.parquet} onPick={() => save('parquet', parquet())} />
+          {chart && <Item icon={ChartColumn} label={text.chart} onPick={() => save('png', picture(chart))} />}
+          {desktop && <Item icon={FileText} label={text.page} onPick={() => keepPage(desktop)} />}
+          <Item
+            icon={Printer}
+            label={desktop ? text.print : text.printOrKeep}
+            onPick={() => menuClosed().then(() => window.print())}
+          />
+        </MenuPanel>
+      </Menu.Root>
+    </>
   )
 }
 

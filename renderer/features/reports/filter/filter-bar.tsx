@@ -3,6 +3,7 @@ import { Select } from '../../../ui/select'
 import { reportsText } from '../../../ui/text/later'
 import type { Asked } from '../rules/asked'
 import { daysOf, type NamedPeriod, namedPeriods, type Period } from '../rules/days'
+import { daysText } from '../rules/period-text'
 import { CurrencyField } from './currency-field'
 import { DayField } from './day-field'
 import { EventField } from './event-field'
@@ -92,6 +93,10 @@ export function PeriodField(props: { period: Period; today: string; onPeriod(per
           }
         />
       </div>
+      {/* After midnight, "today" is still the business day of the evening. */}
+      {(period === 'today' || period === 'yesterday') && (
+        <span className="whitespace-nowrap pr-1 text-ink-soft">{daysText(daysOf(period, today))}</span>
+      )}
       {isOwn && (
         <>
           <DayField

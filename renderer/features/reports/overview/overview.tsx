@@ -3,6 +3,7 @@ import type { ReportName } from '#shared/domain/reports'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { booksText, reportsText } from '../../../ui/text/later'
+import { Answer } from '../answer'
 import { ExportMenu } from '../export/export-menu'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
@@ -39,7 +40,7 @@ export function Overview({ opening }: { opening: Period }) {
     { names: ['by-day', 'by-hour'], filter: { ...filter, ...daysOf('28-days', moment.day) } },
     ...(before ? [{ names: comparedReports, filter: { ...filter, ...before.days } }] : []),
   ]
-  const { pages, state, again } = useReports(questions)
+  const { pages, state, again, isOld, isWaiting } = useReports(questions)
   const [now, lately, earlier] = pages ?? []
   const told = useTelling(now?.currency)
   const rows = rowsOf(now, 'by-event')
@@ -51,8 +52,8 @@ export function Overview({ opening }: { opening: Period }) {
         about={booksText.reports.overview.about}
         when={when}
       >
-        <Stamp page={now} onAgain={again} />
-        {now && rows.length > 0 && (
+        <Stamp page={now} isWaiting={isWaiting} onAgain={again} />
+        {now && !isOld && rows.length > 0 && (
           <ExportMenu
             page={now}
             name="by-event"
@@ -63,34 +64,36 @@ export function Overview({ opening }: { opening: Period }) {
           />
         )}
       </ReportHead>
-      <div className="flex items-center justify-between gap-3">
+      <div className="flex flex-wrap items-center justify-between gap-x-3 gap-y-1">
         <FilterBar {...{ asked, usual, choices, currency: now?.currency }} onAsk={ask} today={moment.day} />
         <p className="truncate text-ink-faint text-meta" title={against}>
           {against}
         </p>
       </div>
       <FailureCallout state={state} />
-      {now && lately && (
-        <>
-          <Figures {...{ now, earlier, told }} upTo={before?.upTo} />
-          <BesideTickets {...{ now, told }} href={addressOf(pathOf('by-goods'), { ...asked, period })} />
-          <OverviewCharts
-            {...{ now, earlier, lately, told }}
-            names={before && { now: nameOfPeriod(period), before: nameOfComparison(before) }}
-            today={moment.day}
-          />
-        </>
-      )}
-      {now && rows.length === 0 && <NothingToShow asked={asked} period={period} isOfNow={false} />}
-      {rows.length > 0 && (
-        <Card className="min-h-56 shrink grow overflow-hidden print:overflow-visible print:border-0 print:shadow-none">
-          <ReportTable
-            name="by-event"
-            {...{ rows, told }}
-            hrefOf={leadOf('by-event', reportPages['by-event'], { ...asked, period })}
-          />
-        </Card>
-      )}
+      <Answer isOld={isOld}>
+        {now && lately && (
+          <>
+            <Figures {...{ now, earlier, told }} upTo={before?.upTo} />
+            <BesideTickets {...{ now, told }} href={addressOf(pathOf('by-goods'), { ...asked, period })} />
+            <OverviewCharts
+              {...{ now, earlier, lately, told }}
+              names={before && { now: nameOfPeriod(period), before: nameOfComparison(before) }}
+              today={moment.day}
+            />
+          </>
+        )}
+        {now && rows.length === 0 && <NothingToShow asked={asked} period={period} isOfNow={false} />}
+        {rows.length > 0 && (
+          <Card className="min-h-56 shrink grow overflow-hidden print:overflow-visible print:border-0 print:shadow-none">
+            <ReportTable
+              name="by-event"
+              {...{ rows, told }}
+              hrefOf={leadOf('by-event', reportPages['by-event'], { ...asked, period })}
+            />
+          </Card>
+        )}
+      </Answer>
     </div>
   )
 }

@@ -7,6 +7,7 @@ import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { booksText, reportsText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
+import { Answer } from '../answer'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
 import { ReportHead } from '../report-head'
@@ -36,6 +37,8 @@ export function StatementPage() {
     pages: [answer, whole] = [],
     state,
     again,
+    isOld,
+    isWaiting,
   } = useReports([filter, unfiltered].map(own => ({ names: ['statement'], filter: own })))
   const stored = useRead(() => terminal.reports.settlements({}), answer?.revision)
   const closed = stored.answer?.settlements
@@ -71,15 +74,21 @@ export function StatementPage() {
         about={booksText.reports.statement.about}
         when={`${text.between(house ?? '', presentersOf(lines))}, ${dayAndYear(today, 'UTC')}`}
       >
-        <Stamp page={answer} onAgain={again} />
-        <Button className="print:hidden" disabled={lines.length === 0} onClick={() => window.print()}>
+        <Stamp page={answer} isWaiting={isWaiting} onAgain={again} />
+        <Button
+          className="print:hidden"
+          disabled={isOld || lines.length === 0}
+          onClick={() => window.print()}
+        >
           {text.print}
         </Button>
       </ReportHead>
       <FilterBar {...{ asked, today, choices, currency: answer?.currency }} onAsk={ask} usual="none" />
       <FailureCallout state={state.status === 'failed' ? state : stored.state} />
-      {!asked.eventId && <EventChoice rows={all} {...{ chosen, told }} onChosen={setTicked} />}
-      {closed && lines.length > 0 && <Payout {...{ closed, choice, told, onClosed }} />}
+      <Answer isOld={isOld}>
+        {!asked.eventId && <EventChoice rows={all} {...{ chosen, told }} onChosen={setTicked} />}
+        {closed && lines.length > 0 && <Payout {...{ closed, choice, told, onClosed }} />}
+      </Answer>
       {closed && <ClosedList closed={closed} onOpen={setOpened} />}
     </div>
   )

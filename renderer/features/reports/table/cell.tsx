@@ -21,7 +21,7 @@ export function Cell({ column, value, told, href }: CellProps) {
         dir="auto"
         title={text}
         // The whole row is this link: it can be clicked anywhere, and opened in a tab of its own.
-        className="block truncate text-label print:whitespace-normal print:text-meta print:font-[550] outline-offset-0 after:absolute after:inset-0 hover:text-accent"
+        className="block truncate text-label print:[white-space:inherit] print:text-meta print:font-[550] outline-offset-0 after:absolute after:inset-0 not-print:hover:text-accent"
       >
         {text}
       </Link>

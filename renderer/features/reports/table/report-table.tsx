@@ -73,7 +73,10 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
             <tr
               key={nameOf(row, name)}
               aria-rowindex={first + at + 2}
-              className={classes('relative print:break-inside-avoid', hrefOf && 'hover:bg-hover/60')}
+              className={classes(
+                'relative print:break-inside-avoid',
+                hrefOf && 'not-print:hover:bg-hover/60',
+              )}
             >
               {columns.map((column, place) => (
                 <td
@@ -81,8 +84,8 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
                   className={classes(
                     'h-8 truncate border-line border-b px-3 first:pl-4 last:pr-4',
                     'print:px-1.5 print:first:pl-2 print:last:pr-2',
-                    column.kind === 'text' && 'print:whitespace-normal',
-                    column.kind === 'text' && place === 0 && 'print:min-w-44',
+                    widths[place] === undefined && 'print:whitespace-normal',
+                    place === widths.indexOf(undefined) && 'print:min-w-44',
                     isFigure(column) && 'figures text-right',
                     place > 0 && column.kind === 'text' && 'text-ink-soft',
                   )}

@@ -17,6 +17,7 @@ const shortTexts: Record<string, number | undefined> = {
   heldFor: 132,
   price: 116,
   terminal: 92,
+  number: 128,
 }
 
 /** How wide a column is, in pixels; undefined for names, which share the room that is left. */

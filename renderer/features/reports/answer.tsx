@@ -1,0 +1,17 @@
+import type { ReactNode } from 'react'
+import { classes } from '../../ui/classes'
+
+/** A page's figures. While they belong to the previous filter, they are faint and take no clicks. */
+export function Answer({ isOld, children }: { isOld: boolean; children: ReactNode }) {
+  return (
+    <div
+      inert={isOld}
+      className={classes(
+        'contents print:space-y-3',
+        isOld && '*:opacity-30 *:transition-opacity *:delay-150',
+      )}
+    >
+      {children}
+    </div>
+  )
+}

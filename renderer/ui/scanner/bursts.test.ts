@@ -76,6 +76,21 @@ describe('a scanner', () => {
     expect(hear(keysOf(`${code}\r`), [...even(6, 10), 150, ...even(4, 10)])).toEqual(heard)
   })
 
+  it('is read whole when a busy computer delivers the rest of its code after the timer', () => {
+    const bursts = createBursts()
+    const strokes = keysOf(`${code}\r`).map((key, n) => ({
+      ...key,
+      metaKey: false,
+      repeat: false,
+      timeStamp: n * 3,
+    }))
+    for (const stroke of strokes.slice(0, -3)) bursts.press(stroke)
+    bursts.quiet()
+    for (const stroke of strokes.slice(-3)) bursts.press(stroke)
+    const characters = strokes.filter(({ key }) => key.length === 1)
+    expect(bursts.quiet()).toEqual({ codes: [characters], isEnded: true })
+  })
+
   it('presses Shift and AltGr, which do not end its code', () => {
     const keys = [
       named('Control', { ctrlKey: true }),

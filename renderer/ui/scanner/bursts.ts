@@ -36,6 +36,8 @@ export function createBursts(): Bursts {
   let codes: Stroke[][] = []
   let open: Stroke[] = []
   let lastAt = Number.NEGATIVE_INFINITY
+  /** The keys that the timer has judged last. A busy computer may still deliver the rest of their code. */
+  let timedOut: Stroke[] = []
 
   const patienceMs = () => (isCode(open, shortest.open) ? longestStallMs : longestGapMs)
 
@@ -64,12 +66,20 @@ export function createBursts(): Bursts {
   return {
     press(stroke) {
       if (roleOf(stroke) === 'modifier') return { verdict: undefined, waits: false }
+      if (timedOut.length > 0) {
+        open = timedOut
+        if (stroke.timeStamp - lastAt > patienceMs() || roleOf(stroke) !== 'character') open = []
+        timedOut = []
+      }
       const verdict = stroke.timeStamp - lastAt > patienceMs() ? quiet() : undefined
       const waits = take(stroke)
       return { verdict: verdict ?? (waits ? undefined : quiet()), waits }
     },
     patienceMs,
-    quiet,
+    quiet() {
+      timedOut = open
+      return quiet()
+    },
   }
 }
 

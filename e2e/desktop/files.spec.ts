@@ -53,6 +53,15 @@ test(
         'white paper',
       ).toEqual([255, true])
     }
+
+    // The library packs a long workbook in a worker.
+    await page.getByRole('link', { name: catalogues.de.reportsText.pages.orders }).last().click()
+    await expect(
+      page.getByRole('heading', { name: catalogues.de.booksText.reports.orders.question }),
+    ).toBeVisible()
+    await page.getByRole('button', { name: out.label }).click()
+    const long = await savedFile(page, () => page.getByRole('menuitem', { name: out.workbook }).click())
+    expect(long.bytes.length).toBeGreaterThan(20_000)
   },
 )
 

@@ -353,3 +353,34 @@ test('every form of the tender passes axe', async ({ counter }) => {
   await page.keyboard.press('Control+ArrowUp')
   await expectAccessible(page)
 })
+
+test('typed cash ends with a declined card, begins a split when it is short, and Esc answers for no card', async ({
+  counter,
+}) => {
+  await counter.openEvent(event)
+  const { page, tender } = counter
+  const press = async (...keys: string[]) => {
+    for (const key of keys) await page.keyboard.press(key)
+  }
+  const waiting = tender.getByRole('button', { name: /^Declined/ })
+  await press('F1', 'F9')
+  await expect(waiting).toBeVisible()
+  await press('Escape')
+  await expect(counter.notice).toContainText('Answer this first')
+  await expect(waiting).toBeVisible()
+
+  await press('Alt+n')
+  await expect(waiting).toBeHidden()
+  await press('1', '0', 'F9')
+  await tender.getByRole('button', { name: /^Approve/ }).click()
+  await counter.orderNumber()
+  await press('F1', 'F1')
+  await counter.expectTotal('€32.00')
+
+  await press('2', '0', 'F9')
+  await expect(tender).toContainText('Cash€20.00')
+  await press('F9', 'Enter')
+  await expect(tender.getByRole('button', { name: /^Approve/ })).toContainText('€12.00')
+  await tender.getByRole('button', { name: /^Approve/ }).click()
+  await expect(waiting).toBeHidden()
+})

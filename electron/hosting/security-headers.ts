@@ -5,6 +5,8 @@
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   "script-src 'self'",
+  // The library that writes workbooks packs a long one in a worker, which it makes from its own code.
+  'worker-src blob:',
   "style-src 'self'",
   "font-src 'self'",
   // The build puts icons below 4 kB into the style sheet itself.

@@ -12,7 +12,7 @@ import type { ReactNode } from 'react'
 import type { OrderRow } from '#shared/contract/find-orders'
 import { keptGoods } from '#shared/domain/goods'
 import type { Order } from '#shared/domain/order'
-import { dueBackMinor, keptLines, returnedMinor } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, refundedMinor } from '#shared/domain/order-rules'
 import { Tag, type Tone } from './chip'
 import { stateWords } from './text'
 import { ordersText } from './text/later'
@@ -41,9 +41,7 @@ export function refundedOf(
 
 export const refundedIn = (order: Order): Refunded =>
   refundedOf({
-    returnedMinor: returnedMinor({
-      refunds: order.refunds.filter(own => !own.isDeposit && own.status !== 'due'),
-    }),
+    returnedMinor: refundedMinor(order),
     dueBackMinor: dueBackMinor(order),
     keptTickets: keptLines(order).length,
     keptGoods: keptGoods(order).length,

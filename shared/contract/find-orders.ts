@@ -52,6 +52,8 @@ export const orderRow = z.looseObject({
   totalMinor: z.number(),
   /** The money already refunded, and the money still to be refunded. */
   returnedMinor: z.number(),
+  /** Of a reservation: its total without its deposits. */
+  toPayMinor: z.number().optional(),
   dueBackMinor: z.number(),
   currency: z.string(),
 })

@@ -269,6 +269,10 @@ function billOf<Line extends Priced['lines'][number]>(
   }
 }
 
+/** What has gone back for tickets and goods. A deposit that was paid back is no refund of a price. */
+export const refundedMinor = ({ refunds }: Pick<Order, 'refunds'>): number =>
+  returnedMinor({ refunds: refunds.filter(own => !own.isDeposit && own.status !== 'due') })
+
 /** The money taken and not yet refunded, in minor units: the upper limit for further refunds. */
 export function leftMinor(order: Pick<Order, 'payments' | 'refunds'>): number {
   return capturedMinor(order) - returnedMinor(order)

@@ -1,7 +1,7 @@
 import type { BuyerName, OrderRow } from '#shared/contract/find-orders'
 import { keptGoods } from '#shared/domain/goods'
 import type { Order } from '#shared/domain/order'
-import { dueBackMinor, keptLines, madeAt, nameOn, returnedMinor } from '#shared/domain/order-rules'
+import { dueBackMinor, keptLines, leftMinor, madeAt, nameOn, refundedMinor } from '#shared/domain/order-rules'
 
 /** How many places of an event a list names. */
 const namedPlaces = 8
@@ -26,7 +26,8 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
     keptTickets: keptLines(order).length,
     events: eventsOf(order),
     ...(order.goods && { goods: order.goods.length, keptGoods: keptGoods(order).length }),
-    returnedMinor: returnedMinor({ refunds: order.refunds.filter(refund => refund.status !== 'due') }),
+    returnedMinor: refundedMinor(order),
+    ...(status === 'reserved' && { toPayMinor: Math.max(0, totalMinor - leftMinor(order)) }),
     dueBackMinor: dueBackMinor(order),
   }
 }

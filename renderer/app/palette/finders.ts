@@ -52,7 +52,7 @@ const orders = (heading: string, isOpen: boolean): Finder => ({
         } = row
         const refunded = refundedOf(row)
         const name = customerName ?? buyer?.name
-        const sum = formatMoney(totalMinor, currency)
+        const sum = formatMoney(row.toPayMinor ?? totalMinor, currency)
         return {
           id: orderId,
           title: name ?? number,

@@ -3,6 +3,7 @@ import type { Seating } from '#shared/domain/why-best'
 import { allOf } from '../../stores/follow-feed'
 import { exchangeInForce } from '../../till/exchange/exchange-store'
 import { notify, undoing, useExchange, useTill } from '../../till/page-till'
+import type { Sale } from '../../till/payment/sale'
 import type { PlaceId } from '../../till/rules/places'
 import { isTillInUse } from '../../till/till-store'
 
@@ -72,12 +73,16 @@ export function clearChoice(): void {
   notify(undefined)
 }
 
+const isDeclined = (sale: Sale) => sale.step === 'device' && sale.is === 'declined'
+
 /** Keeps the desk in step with the till. @returns how to stop it */
 export function followTill(onNextCustomer: () => void): () => void {
   const stops = [
     useTill.subscribe((now, before) => {
       // Digits end with their sale.
       if (isTillInUse(before) && !isTillInUse(now)) clearDigits()
+      // After a declined card they were the cash instead, and end when the card is asked again or the sale is made.
+      if (isDeclined(before.sale) && !isDeclined(now.sale)) clearDigits()
       // At an empty basket they were a count. If no price key has used it, it must not become the guest's cash.
       const isByPriceKey = now.picks.length + useDesk.getState().asking.length > 0
       if (!isTillInUse(before) && isTillInUse(now) && !isByPriceKey) clearDigits()

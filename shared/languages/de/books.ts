@@ -72,7 +72,7 @@ export const booksText: Catalogue['booksText'] = {
       sheet: 'Abzüge',
       question: 'Was wurde verschenkt, erstattet oder abgezogen?',
       about:
-        'Rabatte, Freikarten, Erstattungen und Umtausche mit ihren Kosten; dann Gebühren und Steuer im Rest.',
+        'Rabatte, Freikarten, Erstattungen und Umtausche mit ihren Kosten; dann Gebühren und Steuer im Rest. Eine Freikarte zu einem Nullpreis kostet nichts.',
     },
     orders: {
       sheet: 'Aufträge',

@@ -84,9 +84,9 @@ export const dayPageText: Catalogue['dayPageText'] = {
     empty: { says: () => 'An diesem Tag floss kein Geld.', next: '' },
   },
   totals: {
-    all: 'Nach Erstattungen',
+    all: 'Einnahmen nach Erstattungen',
     cash: 'Bar',
-    cards: 'Karten',
+    cards: 'Kartenzahlungen',
     other: 'Sonstige',
     difference: 'Kassendifferenz',
   },
@@ -108,7 +108,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     approvedBy: name => `Freigabe: ${name}`,
     none: 'Es wurde keine Schicht geöffnet.',
   },
-  cards: { title: 'Karten nach Kasse', machine: 'Gerät', none: 'Niemand hat mit Karte bezahlt.' },
+  cards: { title: 'Kartenzahlungen nach Kasse', machine: 'Gerät', none: 'Niemand hat mit Karte bezahlt.' },
   withoutShift: { title: 'Ohne Schicht eingenommen', none: 'Nichts.' },
   movements: {
     ofZ: z => `Z-Bericht ${z}`,

@@ -284,6 +284,7 @@ export const ordersText: Catalogue['ordersText'] = {
     `Für den Gruppen- oder Familienpreis bleiben zu wenige. Zu Einzelpreisen kosten sie ${formatMoney(minor, currency)} mehr; das wird von der Erstattung abgezogen.`,
   voidWay: 'Jede Zahlung geht auf ihrem Weg zurück:',
   needsYes: 'Eine Aufsicht muss zustimmen.',
+  exchangeThese: tickets => `${tickets} umtauschen…`,
   paidBackWay: 'Auszuzahlen:',
   correctTo: (minor, currency, from, to) => `${formatMoney(minor, currency)}: als ${to} statt ${from} buchen`,
   which: 'Welche Zahlung',

@@ -96,6 +96,7 @@ export const reportsText: Catalogue['reportsText'] = {
     chart: 'Diagramm als PNG',
     page: 'Seite als PDF',
     print: 'Drucken…',
+    failed: 'Die Datei konnte nicht erstellt werden.',
     makingPdf: 'PDF wird erstellt…',
     printOrKeep: 'Drucken oder als PDF speichern…',
   },

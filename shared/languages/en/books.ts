@@ -73,7 +73,7 @@ export const booksText = {
       sheet: 'Corrections',
       question: 'What was given away, given back, or taken off?',
       about:
-        'Discounts, comps, refunds and exchanges, with what they cost the house; then the fees and tax in the rest.',
+        'Discounts, comps, refunds and exchanges, with what they cost the house; then the fees and tax in the rest. A comp on a free price costs nothing.',
     },
     orders: {
       sheet: 'Orders',

@@ -307,6 +307,7 @@ export const ordersText = {
     `Too few are left for the group or family price. At single prices they cost ${formatMoney(minor, currency)} more, which is taken off the refund.`,
   voidWay: 'Each payment goes back the way it came:',
   needsYes: 'A supervisor must approve this.',
+  exchangeThese: (tickets: string) => `Exchange ${tickets}…`,
   paidBackWay: 'To give back:',
   correctTo: (minor: number, currency: string, from: string, to: string) =>
     `${formatMoney(minor, currency)}: book as ${to}, not ${from}`,

@@ -106,6 +106,7 @@ export const reportsText = {
     page: 'Page as PDF',
     print: 'Print…',
     /** In a browser, whose own dialog does both. */
+    failed: 'The file could not be made.',
     makingPdf: 'Making the PDF…',
     printOrKeep: 'Print, or save as PDF…',
   },

@@ -4,7 +4,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { newId } from '#shared/domain/ids'
 import { goodsMinor, openCard, taxesIn } from '#shared/domain/order-rules'
 import { keyspace, releaseLevel, versionOf } from '../../../keyspace'
-import { closeWith, openShift, sellFor } from '../../../testing/drawer-house'
+import { closeWith, drawersWhen, openShift, sellFor } from '../../../testing/drawer-house'
 import {
   aGift,
   aProgramme,
@@ -211,6 +211,7 @@ it('leaves today’s cash alone when yesterday’s card sale is refunded today',
   const order = await sellFor(page, 'card')
   const yesterday = await closeWith(page, house.shift, 100_00)
   house.passDays(1)
+  await drawersWhen(page, ({ today }) => today === house.day())
   const shift = await openShift(page, 1, 100_00)
   const places = order.lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   await page.orders.refund({ ...stepOn(order), places, amountMinor: 15_00, to: { method: 'card' } })

@@ -104,7 +104,8 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
           kind="quiet"
           size="touch-tight"
           keys={hasChange && !isLarge ? undefined : keyOf('undo')}
-          onClick={undoing.ask}
+          // The second half of a double click on the basket's bin lands here.
+          onClick={({ detail }) => detail < 2 && undoing.ask()}
         >
           {tenderText.undo}
         </Button>

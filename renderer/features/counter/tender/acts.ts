@@ -1,6 +1,7 @@
+import { typedMinor } from '#shared/domain/money'
 import { currentBill, devicePayments, payments, useTill } from '../../../till/page-till'
 import { closeTool } from '../basket/basket-tool'
-import { clearDigits } from '../desk'
+import { clearDigits, useDesk } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
 import { checkTerms } from '../prices/terms-met'
 import { sellingNow } from '../use-selling'
@@ -26,6 +27,20 @@ export function goesOnWithParts(): boolean {
   return hasParts
 }
 
+/** Cash that was typed and is too little becomes the first part of a split. @returns whether it did */
+function splitsTypedCash(): boolean {
+  const { totalMinor, currency } = currentBill()
+  const minor = typedMinor(useDesk.getState().typed, currency)
+  if (!minor || minor >= totalMinor || useTender.getState().parts.length > 0) return false
+  clearDigits()
+  closeTool()
+  useTender.setState({
+    panel: 'split',
+    parts: [{ method: 'cash', amountMinor: minor, tenderedMinor: minor }],
+  })
+  return true
+}
+
 /** Pays the total by card: stores the order as waiting, then asks the device. Retries after a declined card. */
 export function payByCard(): void {
   const { sale } = useTill.getState()
@@ -33,7 +48,7 @@ export function payByCard(): void {
     devicePayments.askAgain()
     return
   }
-  if (!canTender() || goesOnWithParts()) return
+  if (!canTender() || goesOnWithParts() || splitsTypedCash()) return
   if (exchangeNow()) {
     exchangeByCard()
     return
@@ -52,6 +67,7 @@ export function payByCard(): void {
 export function togglePanel(panel: Panel): void {
   const isOpen = useTender.getState().panel === panel
   if (!isOpen && !canTender()) return
+  if (!isOpen && panel === 'split' && splitsTypedCash()) return
   clearDigits()
   closeTool()
   showPanel(isOpen ? 'notes' : panel)

@@ -5,7 +5,7 @@ import type { AskedCard, DeviceWord } from '../../../till/payment/card-device'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { loadedLater } from '../../../ui/loaded-later'
-import { tenderText } from '../../../ui/text'
+import { counterText, tenderText } from '../../../ui/text'
 import { useMeantEnter } from '../../../ui/use-meant-enter'
 import { CardFrame } from './card-frame'
 import { Problem } from './panel'
@@ -106,10 +106,11 @@ function Answers(props: {
   const declined = () => onWord({ says: 'declined' })
   const noAnswer = () => onWord({ says: 'nothing' })
   const enter = useMeantEnter()
+  const [isEscaped, setEscaped] = useState(false)
   const root = useOwnKeys(
     {
       Enter: () => enter.isMeant() && charged.onPress(),
-      Escape: declined,
+      Escape: () => setEscaped(true),
       'Alt+N': declined,
       'Alt+U': noAnswer,
     },
@@ -124,6 +125,7 @@ function Answers(props: {
     >
       {children}
       {enter.refusal}
+      {isEscaped && <Problem>{counterText.keyNeeds.answer}</Problem>}
       <Button kind="primary" size="tender" keys="Enter" disabled={charged.disabled} onClick={charged.onPress}>
         <span className="grow text-left">{charged.name}</span>
         <span className="tabular-nums">{amount}</span>

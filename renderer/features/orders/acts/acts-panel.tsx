@@ -148,7 +148,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
                         act.name === 'collect' && view.order.invoice
                           ? ordersText.payInvoice
                           : act.name === 'exchange'
-                            ? `${ordersText.acts.exchange} ${ordersText.tickets(meant.length)}…`
+                            ? ordersText.exchangeThese(ordersText.tickets(meant.length))
                             : ordersText.acts[act.name]
                       }
                       isFirst={n === 0 && act.name !== 'exchange' && act.name !== 'note'}

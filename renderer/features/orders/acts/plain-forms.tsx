@@ -6,7 +6,6 @@ import { amountOf } from '#shared/drawer/figures'
 import { isRefusal } from '#shared/errors/refusals'
 import { useSupervisor } from '../../../stores/approvals'
 import { drivesCards } from '../../../stores/card-terminal'
-import { inCash } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { TextField } from '../../../ui/field'
@@ -38,21 +37,6 @@ function Parts({ parts, currency }: { parts: readonly Part[]; currency: string }
       ))}
     </ul>
   )
-}
-
-/** Tells the cashier what to pay out for these parts. */
-function drawerText(parts: readonly Part[], currency: string): string | undefined {
-  const cash = parts
-    .filter(({ method }) => method === 'cash')
-    .reduce((sum, part) => sum + part.amountMinor, 0)
-  const card = parts
-    .filter(({ method }) => method === 'card')
-    .reduce((sum, part) => sum + part.amountMinor, 0)
-  const told = [
-    cash > 0 && ordersText.handOut(inCash(cash, currency), currency),
-    card > 0 && drivesCards() && ordersText.toDrivenCard(card, currency),
-  ].filter(Boolean)
-  return told.length > 0 ? told.join(' ') : undefined
 }
 
 /** Voids the whole sale: within minutes of it, or later with a supervisor's approval. */
@@ -103,7 +87,12 @@ export function PaidBackForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const confirm = () =>
     void steps
       .run(
-        { orderId, act: 'paid-back', did: ordersText.did['paid-back'], next: drawerText(parts, currency) },
+        {
+          orderId,
+          act: 'paid-back',
+          did: ordersText.did['paid-back'],
+          next: cardMinor > 0 && drivesCards() ? ordersText.toDrivenCard(cardMinor, currency) : undefined,
+        },
         ids => terminal.orders.paidBack(ids),
       )
       .then(leaveWhenDone(onLeave))

@@ -34,6 +34,8 @@ function field(value: ReportValue, { kind }: TableColumn, { currency, timeZone, 
       return books.booksText.weekdays[Number(value) - 1] ?? ''
     case 'text':
       return csvText(valueInWords(value, books.booksText))
+    case 'share':
+      return String(Number(Number(value).toFixed(4))).replace('.', books.format.decimalMark)
     default:
       return String(value).replace('.', books.format.decimalMark)
   }

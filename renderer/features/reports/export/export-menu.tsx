@@ -23,6 +23,7 @@ import { saveFile } from '../../../ui/documents'
 import { MenuPanel, menuItemLook } from '../../../ui/menu'
 import { catalogueOf, language } from '../../../ui/text/language'
 import { booksText, reportsText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
 import { type ChartData, cutOf } from '../charts/chart-data'
 import type { Asked } from '../rules/asked'
 import type { Days } from '../rules/days'
@@ -77,8 +78,9 @@ export function ExportMenu({ page, name, pageName = name, when, event, days, cha
     }
   }
   const about = [event, asked.eventType, ...narrowedTo(asked)].filter(Boolean).join(' ')
-  const save = async (ending: FileEnding, content: BlobPart | Promise<BlobPart>) =>
-    saveFile(await content, fileNameOf({ name, event: about, days, revision }, ending))
+  const { state, run: save } = useAction(async (ending: FileEnding, content: BlobPart | Promise<BlobPart>) =>
+    saveFile(await content, fileNameOf({ name, event: about, days, revision }, ending)),
+  )
   const csv = async () => csvOf(name, rows, await report())
   const parquet = async () => parquetOf(await report())
   const picture = (data: ChartData) =>
@@ -97,6 +99,11 @@ export function ExportMenu({ page, name, pageName = name, when, event, days, cha
   return (
     <>
       {isMaking && <MakingPdf />}
+      {state.status === 'failed' && (
+        <p role="alert" className="self-center text-danger text-meta print:hidden">
+          {text.failed}
+        </p>
+      )}
       <Menu.Root>
         <Menu.Trigger className="inline-flex h-8 items-center gap-1.5 rounded-control border border-line-strong bg-surface px-3 text-label transition-colors hover:bg-hover print:hidden">
           <Download size={15} aria-hidden />

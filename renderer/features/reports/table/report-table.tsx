@@ -85,7 +85,7 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
                     'h-8 truncate border-line border-b px-3 first:pl-4 last:pr-4',
                     'print:px-1.5 print:first:pl-2 print:last:pr-2',
                     widths[place] === undefined && 'print:whitespace-normal',
-                    place === widths.indexOf(undefined) && 'print:min-w-44',
+                    widths[place] === undefined && (place === 0 ? 'print:min-w-44' : 'print:min-w-32'),
                     isFigure(column) && 'figures text-right',
                     place > 0 && column.kind === 'text' && 'text-ink-soft',
                   )}

@@ -13,9 +13,9 @@ const countDraft = z.object({
 })
 export type CountDraft = z.infer<typeof countDraft>
 
-/** A shift's count as it is typed. It survives a reload, and a look at an order. */
-export function useCountDraft({ number, openedAt }: Shift) {
-  const name = `ticketcd.count.${number}.${openedAt}`
+/** A shift's count as it is typed. It survives a reload, and a look at an order. It ends when the shift sells again. */
+export function useCountDraft({ number, openedAt, stints }: Shift) {
+  const name = `ticketcd.count.${number}.${openedAt}.${stints.length}`
   const [draft, setDraft] = useState<CountDraft>(
     () => recalled(sessionStorage, name, countDraft) ?? { typed: {}, isSum: false },
   )

@@ -32,7 +32,7 @@ const orders = (isOpen: boolean): Finder['find'] => async (text, signal) => {
         } = row
         const refunded = refundedOf(row)
         const name = customerName ?? buyer?.name
-        const sum = formatMoney(totalMinor, currency)
+        const sum = formatMoney(row.toPayMinor ?? totalMinor, currency)
         return {
           id: orderId,
           title: name ?? number,

@@ -85,6 +85,7 @@ export const reportsText: Catalogue['reportsText'] = {
     hint: 'Alles auf dieser Seite zeigt denselben Zeitpunkt, daher stimmen die Summen überein.',
     live: 'Live',
     liveHint: 'Aktualisiert sich, solange die Seite offen ist',
+    waiting: 'Wird berechnet…',
     again: 'Aktualisieren',
   },
   out: {
@@ -95,6 +96,7 @@ export const reportsText: Catalogue['reportsText'] = {
     chart: 'Diagramm als PNG',
     page: 'Seite als PDF',
     print: 'Drucken…',
+    failed: 'Die Datei konnte nicht erstellt werden.',
     makingPdf: 'PDF wird erstellt…',
     printOrKeep: 'Drucken oder als PDF speichern…',
   },

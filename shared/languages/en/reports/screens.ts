@@ -93,6 +93,7 @@ export const reportsText = {
     hint: 'Everything on this page shows the same moment, so its totals agree.',
     live: 'Live',
     liveHint: 'Updates automatically while the page is open',
+    waiting: 'Adding up…',
     again: 'Refresh',
   },
 
@@ -105,6 +106,7 @@ export const reportsText = {
     page: 'Page as PDF',
     print: 'Print…',
     /** In a browser, whose own dialog does both. */
+    failed: 'The file could not be made.',
     makingPdf: 'Making the PDF…',
     printOrKeep: 'Print, or save as PDF…',
   },

@@ -174,7 +174,13 @@ const mayImport = {
     'renderer/transport',
     'renderer/ui',
   ],
-  'renderer/app': ['renderer/declared', 'renderer/features', 'renderer/stores', 'renderer/transport', 'renderer/ui'],
+  'renderer/app': [
+    'renderer/declared',
+    'renderer/features',
+    'renderer/stores',
+    'renderer/transport',
+    'renderer/ui',
+  ],
   'renderer/main.ts': ['renderer/app', 'renderer/start.tsx', 'renderer/transport', 'renderer/ui'],
   'renderer/audience.tsx': ['renderer/app', 'renderer/features/audience', 'renderer/ui'],
   'renderer/start.tsx': [
@@ -254,7 +260,10 @@ const stairs = Object.entries(floors).flatMap(([house, names]) => [
     from: { path: `^${house}/${name}/`, pathNot: test },
     to: {
       path: `^${house}/`,
-      pathNot: [`^${house}/${name}/`, ...names.slice(0, n).map(lower => `^${house}/${lower}/${doors[house]}`)],
+      pathNot: [
+        `^${house}/${name}/`,
+        ...names.slice(0, n).map(lower => `^${house}/${lower}/${doors[house]}`),
+      ],
     },
   })),
   {

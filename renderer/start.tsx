@@ -1,13 +1,13 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/app'
+import { followFeeds } from './app/features'
 import { followLanguage } from './app/language'
 import { tellDesktop } from './app/tell-desktop'
 import { startStores } from './stores/start'
 import { followTerminal } from './till/follow'
 import { pageTill } from './till/page-till'
 import { hasAccess, terminal } from './transport'
-import { followFeeds } from './app/features'
 
 followLanguage()
 tellDesktop()

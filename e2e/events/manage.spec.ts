@@ -186,11 +186,11 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
     openEvent: () => one.openEvent(name),
   }))) {
     await openEvent()
-    await page.getByText('Presenter, description, sales window, currency').click()
+    await page.getByText('Organiser, description, sales window, currency').click()
   }
   await second.page.getByLabel('Description').fill('By candle light')
-  await second.page.getByLabel('Presented by').fill('Second')
-  await first.page.getByLabel('Presented by').fill('First')
+  await second.page.getByLabel('Organiser', { exact: true }).fill('Second')
+  await first.page.getByLabel('Organiser', { exact: true }).fill('First')
   await first.save()
   await expect(first.changes.getByText('Saved.')).toBeVisible()
 
@@ -198,7 +198,7 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
   await second.save()
   await expect(second.changes.getByRole('alert')).toContainText('Somebody else changed')
   await second.changes.getByRole('button', { name: 'Discard' }).click()
-  await expect(second.page.getByLabel('Presented by')).toHaveValue('First')
+  await expect(second.page.getByLabel('Organiser', { exact: true })).toHaveValue('First')
   await second.page.getByLabel('Description').fill('By candle light')
   await second.save()
   await expect(second.changes.getByText('Saved.')).toBeVisible()

@@ -43,7 +43,9 @@ const pictured = [
 ]
 
 for (const { name, capability, shows } of states.filter(({ name }) => pictured.includes(name))) {
-  test(`${name} looks as it was approved`, { tag: [journey.tag, `@of-${capability}`] }, async ({ gallery: { page, open, errors } }) => {
+  test(`${name} looks as it was approved`, { tag: [journey.tag, `@of-${capability}`] }, async ({
+    gallery: { page, open, errors },
+  }) => {
     await open(name, 'en', shows(catalogues.en))
     expect(errors()).toEqual([])
     const here = `${process.platform} ${page.context().browser()?.version().split('.')[0]}`

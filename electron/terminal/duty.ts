@@ -86,11 +86,13 @@ export function duty({ clock, log }: Uses<'clock' | 'log'>, plan: DutyPlan): Dut
 
   /** All who ask during a look share the one look that follows it. */
   function look(): Promise<void> {
-    if (running)
-      return (waiting ??= running.then(() => {
+    if (running) {
+      waiting ??= running.then(() => {
         waiting = undefined
         return look()
-      }))
+      })
+      return waiting
+    }
     running = lookNow().finally(() => {
       running = undefined
     })

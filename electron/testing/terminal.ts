@@ -69,8 +69,16 @@ export async function startTerminal(
   const ending = new AbortController()
   await replica.ready
   const terminal = await startCapabilities(withoutDevices, 'training', {
-    ...{ connection, replica, terminalId: id, clock, book, log: quietLog, ownDir: dataDir },
-    ...{ running, signal: ending.signal, patience: impatient },
+    connection,
+    replica,
+    terminalId: id,
+    clock,
+    book,
+    log: quietLog,
+    ownDir: dataDir,
+    running,
+    signal: ending.signal,
+    patience: impatient,
     holdTtlMs,
     ordersAtOnce: options.ordersAtOnce,
   })

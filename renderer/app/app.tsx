@@ -1,8 +1,8 @@
 import { CSPProvider } from '@base-ui/react/csp-provider'
 import { lazy, Suspense } from 'react'
 import { Router } from 'wouter'
+import { Features } from '../declared/features'
 import { SignInScreen } from '../features/users/sign-in/sign-in-screen'
-import { StartingScreen } from './starting-screen'
 import { useSession } from '../stores/session'
 import { useTerminal } from '../stores/terminal'
 import { hasAccess, useConnection } from '../transport'
@@ -10,11 +10,11 @@ import { trainingId } from '../transport/training-memory'
 import { loadedLater } from '../ui/loaded-later'
 import { Banners } from './banners'
 import { ErrorBoundary } from './error-boundary'
+import { features } from './features'
 import { useHashAddress } from './hash-address'
 import { Connecting, WrongAddress } from './plain-pages'
 import { Shell } from './shell'
-import { Features } from '../declared/features'
-import { features } from './features'
+import { StartingScreen } from './starting-screen'
 
 /** Needed once in the life of a house. */
 const FirstStartScreen = lazy(async () => ({
@@ -36,7 +36,9 @@ const ClosingQuestion = lazy(async () => ({
 }))
 
 /** A page in a training shows nothing before its mark has loaded. */
-const TrainingFrame = loadedLater(async () => (await import('../features/training/training-frame')).TrainingFrame)
+const TrainingFrame = loadedLater(
+  async () => (await import('../features/training/training-frame')).TrainingFrame,
+)
 
 /** The page: the shell with its screens, or a screen that comes before them, such as sign-in. */
 export function App() {
@@ -44,7 +46,9 @@ export function App() {
   return (
     <CSPProvider disableStyleElements>
       <Router hook={useHashAddress}>
-        <Features value={features}><ErrorBoundary>{trainingId ? <TrainingFrame>{page}</TrainingFrame> : page}</ErrorBoundary></Features>
+        <Features value={features}>
+          <ErrorBoundary>{trainingId ? <TrainingFrame>{page}</TrainingFrame> : page}</ErrorBoundary>
+        </Features>
       </Router>
     </CSPProvider>
   )

@@ -1,8 +1,8 @@
 import { mayCall, type Role } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import { type Feature, inOrder, later, type Screen } from '../declared/feature'
-import { appText } from '../ui/text'
 import { trainingId } from '../transport/training-memory'
+import { appText } from '../ui/text'
 
 const { manage, cluster, admin } = appText.screens
 const load = () => import('./offices')

@@ -1,11 +1,11 @@
 import { Popover } from '@base-ui/react/popover'
 import type { TerminalStatus } from '#shared/base/system-contract'
+import { warningsOf } from '../features/cluster/alerts/warnings'
 import { useTimeZone } from '../stores/terminal'
 import { Dot, Tag } from '../ui/chip'
 import { clockTime } from '../ui/dates'
 import { appText, count } from '../ui/text'
 import type { ClusterState } from './cluster-state'
-import { warningsOf } from '../features/cluster/alerts/warnings'
 
 /** Lists the nodes, and says how fresh this till's data is. */
 export function NodesPanel({ state }: { state: ClusterState }) {

@@ -1,9 +1,6 @@
-import type { ReactNode } from 'react'
-import { BrandMark } from '../ui/brand'
+import { PlainPage } from '../ui/plain-page'
 import { Spinner } from '../ui/spinner'
 import { appText, commonText } from '../ui/text'
-import { PlainPage } from '../ui/plain-page'
-
 
 /** The page has no access key, or the wrong one for this terminal. Explains how to get the right one. */
 export function WrongAddress({ why }: { why: 'noKey' | 'foreignKey' }) {

@@ -1,18 +1,18 @@
 import { Suspense, useRef } from 'react'
 import { Redirect, Route, Switch, useRoute } from 'wouter'
 import type { SessionUser } from '#shared/users/session-contract'
+import { Slot } from '../declared/slot'
 import { trainingId } from '../transport/training-memory'
 import { KeysWait } from '../ui/next-screen'
 import { appText, commonText } from '../ui/text'
 import { Banners } from './banners'
 import { ErrorBoundary } from './error-boundary'
+import { screensFor } from './features'
 import { Overlays } from './keys/overlays'
 import { useAppKeys } from './keys/use-app-keys'
 import { NoScreens } from './plain-pages'
 import { Scans } from './scans/scans'
-import { screensFor } from './features'
 import { TopBar } from './top-bar'
-import { Slot } from '../declared/slot'
 
 /** The frame around every screen: the top bar and the banners, with the screen in the remaining space. */
 export function Shell({ user }: { user: SessionUser }) {

@@ -1,6 +1,7 @@
 import { Popover } from '@base-ui/react/popover'
 import { CircleAlert, TriangleAlert } from 'lucide-react'
 import { mayCall } from '#shared/users/roles'
+import { warningsOf } from '../features/cluster/alerts/warnings'
 import { useUser } from '../stores/session'
 import { Dot, type Tone } from '../ui/chip'
 import { classes } from '../ui/classes'
@@ -9,7 +10,6 @@ import { appText } from '../ui/text'
 import { answering, type ClusterState, useClusterState } from './cluster-state'
 import { NodesPanel } from './nodes-panel'
 import { ReadyFooter } from './ready-footer'
-import { warningsOf } from '../features/cluster/alerts/warnings'
 import { WellPanel } from './well-panel'
 
 const stopped = { tone: 'danger', box: 'border-danger-fill bg-danger-fill text-on-accent' } as const

@@ -87,7 +87,7 @@ export interface Feed {
 export const later = <Name extends string>(
   name: Name,
   load: () => Promise<Record<NoInfer<Name>, ComponentType>>,
-): ComponentType => lazy(async () => ({ default: (await load())[name] }))
+): ComponentType => lazy<ComponentType>(async () => ({ default: (await load())[name] }))
 
 export const inOrder = <Thing extends Placed>(things: readonly Thing[]): Thing[] =>
   things.toSorted((one, other) => one.place - other.place)

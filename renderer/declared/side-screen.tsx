@@ -30,7 +30,9 @@ export function SideScreen({ label, under }: { label: string; under: string }) {
       <Switch>
         {pages.map(({ path, Component }) => (
           <Route key={path} path={path}>
-            <Suspense key={path} fallback={<KeysWait />}><Component /></Suspense>
+            <Suspense key={path} fallback={<KeysWait />}>
+              <Component />
+            </Suspense>
           </Route>
         ))}
         <Route>{first && <Redirect to={addressOf(first)} replace />}</Route>

@@ -10,7 +10,9 @@ import { useDeclared } from './features'
  */
 export function Slot({ name, together }: { name: SlotName; together?: true }) {
   const role = useUser()?.role
-  const parts = inOrder(useDeclared('parts')).filter(({ slot, needs }) => slot === name && mayCall(needs, role))
+  const parts = inOrder(useDeclared('parts')).filter(
+    ({ slot, needs }) => slot === name && mayCall(needs, role),
+  )
   const shown = parts.map(part => <Shown key={part.place} part={part} />)
   return together ? <Suspense>{shown}</Suspense> : shown.map(one => <Suspense key={one.key}>{one}</Suspense>)
 }

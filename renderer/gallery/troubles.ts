@@ -1,8 +1,8 @@
-import { Refusal } from '#shared/contract/refusals'
-import type { Recording } from './recording'
 import type { TerminalStatus } from '#shared/base/system-contract'
-import type { State } from './state'
+import { Refusal } from '#shared/contract/refusals'
 import { recordedLayout } from './record-halls'
+import type { Recording } from './recording'
+import type { State } from './state'
 
 export const refused = new Refusal('NO_QUORUM', {})
 

@@ -1,6 +1,6 @@
 import type { TerminalStatus } from '#shared/base/system-contract'
-import { useTerminal } from './terminal'
 import { type ConnectionState, useConnection } from '../transport'
+import { useTerminal } from './terminal'
 
 /** Whether this till can sell now. If not: why, and since when (an instant or epoch milliseconds). */
 export type Selling =

@@ -33,4 +33,3 @@ export function askedOnce<Answer>(ask: (text: string, signal: AbortSignal) => Pr
     return latest.answer
   }
 }
-

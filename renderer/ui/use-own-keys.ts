@@ -1,10 +1,10 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react'
 import { create } from 'zustand'
 import { type ByChord, chordOf, entryFor } from './chord'
-import { hearKeys } from './heard-keys'
-import { isPaletteOpen } from './overlay'
 import { focusPlace } from './focus-place'
+import { hearKeys } from './heard-keys'
 import { answersQuestion } from './one-press'
+import { isPaletteOpen } from './overlay'
 
 /** What keys do while a part is on the screen. */
 export type OwnKeys = ByChord<(() => void) | undefined>

@@ -7,7 +7,8 @@ const homes = ['shared', 'electron/services', 'renderer/features', 'e2e']
 export const capabilities = readdirSync(inProject('electron/services')).sort()
 
 /** The capability's folders that exist, each with a slash at its end. */
-export const foldersOf = name => homes.map(home => `${home}/${name}/`).filter(path => existsSync(inProject(path)))
+export const foldersOf = name =>
+  homes.map(home => `${home}/${name}/`).filter(path => existsSync(inProject(path)))
 
 /** The capability whose folder has this test file; `other` for a test of the engine, the hosts or the tools. */
 export function capabilityOf(path) {
@@ -23,7 +24,10 @@ export function capabilityOf(path) {
  */
 export function secondsByCapability(files) {
   const sums = new Map()
-  for (const { path, seconds } of files) sums.set(capabilityOf(path), (sums.get(capabilityOf(path)) ?? 0) + seconds)
-  const named = [...sums].sort(([, one], [, other]) => other - one).map(([name, sum]) => `${name} ${Math.round(sum)}`)
+  for (const { path, seconds } of files)
+    sums.set(capabilityOf(path), (sums.get(capabilityOf(path)) ?? 0) + seconds)
+  const named = [...sums]
+    .sort(([, one], [, other]) => other - one)
+    .map(([name, sum]) => `${name} ${Math.round(sum)}`)
   return `Seconds by capability: ${named.join(', ')}`
 }

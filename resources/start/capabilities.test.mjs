@@ -2,7 +2,12 @@ import { expect, it } from 'vitest'
 import { foldersOf, secondsByCapability } from './capabilities.mjs'
 
 it('finds a capability under one name in the four parts of the tree', () => {
-  expect(foldersOf('mail')).toEqual(['shared/mail/', 'electron/services/mail/', 'renderer/features/mail/', 'e2e/mail/'])
+  expect(foldersOf('mail')).toEqual([
+    'shared/mail/',
+    'electron/services/mail/',
+    'renderer/features/mail/',
+    'e2e/mail/',
+  ])
 })
 
 it('adds up the seconds of each capability, also from Windows’ paths', () => {

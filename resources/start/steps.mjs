@@ -35,7 +35,10 @@ export const vitestReport = name => ({
       .flatMap(file => file.assertionResults)
       .filter(test => test.status === 'passed' && test.failureMessages?.length > 0)
       .map(test => test.fullName),
-    times: report.testResults.map(file => ({ path: file.name, seconds: (file.endTime - file.startTime) / 1000 })),
+    times: report.testResults.map(file => ({
+      path: file.name,
+      seconds: (file.endTime - file.startTime) / 1000,
+    })),
   }),
   progress: { line: /^ [✓❯↓] /, unit: 'files' },
 })
@@ -60,7 +63,9 @@ const flakyIn = ({ specs, suites = [] }) => [
 
 const timesIn = ({ specs, suites = [] }) => [
   ...specs.flatMap(({ file, tests }) =>
-    tests.flatMap(test => test.results ?? []).map(({ duration }) => ({ path: `e2e/${file}`, seconds: duration / 1000 })),
+    tests
+      .flatMap(test => test.results ?? [])
+      .map(({ duration }) => ({ path: `e2e/${file}`, seconds: duration / 1000 })),
   ),
   ...suites.flatMap(timesIn),
 ]

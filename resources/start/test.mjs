@@ -1,5 +1,6 @@
 /** Installs what a tier of the tests needs, and runs it. The last line on stdout is `N passed, N failed, N skipped`. */
 import { ensureBuilt } from './build.mjs'
+import { capabilities, secondsByCapability } from './capabilities.mjs'
 import { capture } from './child.mjs'
 import { ensureChromium, ensureDesktopPrograms, ensureHeadlessShell, ensurePdfReader } from './chromium.mjs'
 import { startVirtualDisplay } from './display.mjs'
@@ -9,7 +10,6 @@ import { hasDisplay, obtainElectron } from './runtime.mjs'
 import { ensureServers } from './servers.mjs'
 import { describe, runStep, total } from './steps.mjs'
 import { tierOf, tiers } from './tiers.mjs'
-import { capabilities, secondsByCapability } from './capabilities.mjs'
 
 const outcomes = []
 
@@ -38,7 +38,9 @@ await runScript(async () => {
 function chosenTier(name, capability, ...rest) {
   if (capability === undefined) return tiers[name]
   if (name === 'quick' && rest.length === 0 && capabilities.includes(capability)) return tierOf(capability)
-  throw new StartFailure(`Only npm test takes an argument, which is one of these: ${capabilities.join(', ')}.`)
+  throw new StartFailure(
+    `Only npm test takes an argument, which is one of these: ${capabilities.join(', ')}.`,
+  )
 }
 
 function note(outcome) {

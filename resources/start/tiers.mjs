@@ -1,8 +1,9 @@
 /** What `npm test`, `npm run test:long` and `npm run soak` run. docs/DEVELOPING.md says which test belongs where. */
+
+import { foldersOf } from './capabilities.mjs'
 import { sourceChecks, unitTests, vitestStep } from './check-steps.mjs'
 import { inProject } from './project.mjs'
 import { playwrightReport } from './steps.mjs'
-import { foldersOf } from './capabilities.mjs'
 
 /**
  * Stages run one after another. The lanes of a stage run side by side, and the steps of a lane in turn.

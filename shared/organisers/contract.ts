@@ -101,7 +101,7 @@ export type QuotaRow = z.infer<typeof quotaRow>
 
 /** How managers make people organisers, and give them quotas. */
 export const organisersContract = {
-  /** `presenters`: every name under *Presented by*. */
+  /** `presenters`: every name under *Organiser*. */
   list: reads('manager').output(
     z.looseObject({ organisers: z.array(organiser), presenters: z.array(z.string()) }),
   ),

@@ -31,9 +31,6 @@ export interface OrderRecord {
   order: Order
 }
 
-/** Orders that are read side by side. */
-const readAtOnce = 32
-
 async function keysOf(
   connection: Connection,
   kind: { prefix(username: string): string },

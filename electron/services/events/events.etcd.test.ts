@@ -361,7 +361,7 @@ describe('a cancelled event', () => {
     })
     await north.caughtUp()
     await dying.look()
-    dying.close()
+    void dying.close()
     north.crash()
     expect(await claims()).toHaveLength(6)
     await expect.poll(async () => (await cancellation())?.done, { timeout: 15_000 }).toBe(true)

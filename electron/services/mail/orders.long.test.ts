@@ -49,7 +49,7 @@ async function queuePages(connection: Connection): Promise<void> {
   const pages = keepOrganiserPages({ connection, replica, warehouse, clock: systemClock, log })
   await replica.ready
   await pages.look()
-  pages.close()
+  void pages.close()
   replica.close()
   await warehouse.close()
 }

@@ -47,9 +47,6 @@ export interface ReadOrder {
   order: Order
 }
 
-/** How many orders are asked for at a time. */
-const ordersAtOnce = 100
-
 /** @throws Refusal `NOT_FOUND`, `UNREADABLE` */
 export async function readPerformance(
   { connection, replica }: Reading,

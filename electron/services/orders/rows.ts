@@ -1,7 +1,7 @@
 import { keptGoods } from '#shared/codes/goods'
 import type { BuyerName, OrderRow } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
-import { dueBackMinor, keptLines, madeAt, leftMinor, nameOn, refundedMinor } from '#shared/orders/order-rules'
+import { dueBackMinor, keptLines, leftMinor, madeAt, nameOn, refundedMinor } from '#shared/orders/order-rules'
 
 /** How many places of an event a list names. */
 const namedPlaces = 8

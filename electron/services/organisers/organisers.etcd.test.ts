@@ -229,7 +229,7 @@ it('queues the morning’s page once, whichever tills look, and writes it with t
     })
     expect(await tills[0]?.writer.write({ day, eventId: 'other' }, reader)).toBeUndefined()
   } finally {
-    for (const pages of tills) pages.close()
+    for (const pages of tills) await pages.close()
     replica.close()
     await warehouse.close()
   }

@@ -39,7 +39,7 @@ const write = async (next: Written) => {
   written = next
 }
 const start = (into: string | undefined) => {
-  summaries?.close()
+  void summaries?.close()
   summaries = keepSummaries({
     folder: into,
     house: () => ({ timeZone: 'Europe/Dublin', businessDayStartsAt: '04:00' }),
@@ -71,7 +71,7 @@ beforeEach(async () => {
 })
 
 afterEach(async () => {
-  summaries.close()
+  void summaries.close()
   await rm(home, { recursive: true, force: true })
 })
 

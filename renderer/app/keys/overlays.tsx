@@ -1,8 +1,8 @@
 import { lazy, Suspense, useEffect } from 'react'
-import { KeysWait } from '../../ui/next-screen'
-import { useOverlay } from '../../ui/overlay'
 import type { Screen } from '../../declared/feature'
 import { useDeclared } from '../../declared/features'
+import { KeysWait } from '../../ui/next-screen'
+import { useOverlay } from '../../ui/overlay'
 
 const loadPalette = () => import('../palette/palette')
 const Palette = lazy(async () => ({ default: (await loadPalette()).Palette }))

@@ -1,12 +1,12 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { Search } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
+import type { Screen } from '../../declared/feature'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
 import { Kbd } from '../../ui/kbd'
 import { closeOverlay, useOverlay } from '../../ui/overlay'
 import { paletteText } from '../../ui/text'
-import type { Screen } from '../../declared/feature'
 import { type Entry, useGroups } from './use-groups'
 
 /** Finds any event, order or customer, and runs any action that is possible now. It takes all keys while open. */

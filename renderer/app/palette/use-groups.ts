@@ -1,15 +1,15 @@
 import { useMemo } from 'react'
 import { useLocation } from 'wouter'
 import { answersTo } from '#shared/base/folded'
+import type { Screen } from '../../declared/feature'
+import { inOrder } from '../../declared/feature'
+import { useDeclared } from '../../declared/features'
 import { possibleNow } from '../../features/selling/keys/commands'
 import { seatsNamed } from '../../features/selling/seat-map/typed-seats'
 import { useDrawerWish } from '../../stores/drawers'
 import { trainingId } from '../../transport/training-memory'
 import { closeOverlay, toggleOverlay, useOverlay } from '../../ui/overlay'
 import { appText, paletteText } from '../../ui/text'
-import type { Screen } from '../../declared/feature'
-import { inOrder } from '../../declared/feature'
-import { useDeclared } from '../../declared/features'
 import { type Search, useFound } from './use-found'
 
 export interface Entry {

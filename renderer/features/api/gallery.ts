@@ -1,5 +1,4 @@
 import type { State } from '../../gallery/state'
-import { longTitle, refused } from '../../gallery/troubles'
 
 const madeKey = { madeAt: '2026-03-02T09:00:00.000Z', madeBy: 'admin' }
 

@@ -1,5 +1,11 @@
 import { type Feature, later } from '../../declared/feature'
 
 export const feature: Feature = {
-  pages: [{ path: '/admin/programs', entry: { place: 20, name: words => words.programsText.title }, Component: later('ProgramsPage', () => import('./programs-page')) }],
+  pages: [
+    {
+      path: '/admin/programs',
+      entry: { place: 20, name: words => words.programsText.title },
+      Component: later('ProgramsPage', () => import('./programs-page')),
+    },
+  ],
 }

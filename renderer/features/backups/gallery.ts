@@ -1,11 +1,6 @@
-import type { TerminalStatus } from '#shared/base/system-contract'
-import { Refusal } from '#shared/contract/refusals'
 import { recordedAt } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
-import { loseQuorum } from '../../gallery/troubles'
-import { withStatus, signedOut, notUp } from '../../gallery/troubles'
-
-
+import { notUp, withStatus } from '../../gallery/troubles'
 
 export const states: Record<string, State> = {
   'rescue/failing': {

@@ -13,8 +13,8 @@ import { floatingLook } from '../../ui/floating-look'
 import { backupsPath } from '../../ui/paths'
 import { missingText as text } from '../../ui/text'
 import { lostPlaces, tillName } from '../../ui/text/lost-sales'
-import { useNow } from '../../ui/use-now'
 import { useLasting } from '../../ui/use-lasting'
+import { useNow } from '../../ui/use-now'
 
 /**
  * After a restore, every running till compares its sales with the cluster. That needs no banner if it is this quick.

@@ -12,9 +12,9 @@ import { cardTerminalText, settingsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import type { Problems } from '../../ui/use-form'
 import { AddressFields, addressFrom, addressProblems } from '../settings/parts/address-fields'
-import { CardTerminalTrial } from './card-terminal-trial'
 import { SettingsCard } from '../settings/parts/settings-card'
 import { useDraft } from '../settings/parts/use-draft'
+import { CardTerminalTrial } from './card-terminal-trial'
 
 const text = { ...settingsText.cardDevice, ...cardTerminalText.settings }
 const kinds = (['manual', 'driven', 'simulated'] as const).map(value => ({ value, label: text.kinds[value] }))

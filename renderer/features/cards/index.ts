@@ -1,7 +1,28 @@
 import { type Feature, later } from '../../declared/feature'
-import { useTerminal } from '../../stores/terminal'
 import { useCardRefunds } from '../../stores/card-refunds'
+import { useTerminal } from '../../stores/terminal'
 
 export const feature: Feature = {
-  parts: [{ slot: 'strips', place: 20, needs: 'cashier', useIsShown: () => useTerminal(({ welcome }) => welcome?.cardDevice === 'driven'), Component: later('CardTerminalStrip', () => import('./card-terminal-strip')) }, { slot: 'strips', place: 30, needs: 'cashier', useIsShown: () => useCardRefunds(({ refunds }) => refunds.length > 0), Component: later('CardRefundStrip', () => import('./card-refund-strip')) }, { slot: 'settings', place: 40, needs: 'manager', Component: later('CardDeviceCard', () => import('./card-device-card')) }],
+  parts: [
+    {
+      slot: 'strips',
+      place: 20,
+      needs: 'cashier',
+      useIsShown: () => useTerminal(({ welcome }) => welcome?.cardDevice === 'driven'),
+      Component: later('CardTerminalStrip', () => import('./card-terminal-strip')),
+    },
+    {
+      slot: 'strips',
+      place: 30,
+      needs: 'cashier',
+      useIsShown: () => useCardRefunds(({ refunds }) => refunds.length > 0),
+      Component: later('CardRefundStrip', () => import('./card-refund-strip')),
+    },
+    {
+      slot: 'settings',
+      place: 40,
+      needs: 'manager',
+      Component: later('CardDeviceCard', () => import('./card-device-card')),
+    },
+  ],
 }

@@ -1,6 +1,5 @@
 import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
-import { longTitle, refused } from '../../gallery/troubles'
 
 const counter = { path: '/counter/:seated', role: 'cashier', hasBasket: true } as const
 

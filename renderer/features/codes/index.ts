@@ -1,5 +1,21 @@
 import { type Feature, later } from '../../declared/feature'
 
 export const feature: Feature = {
-  pages: [{ path: '/manage/vouchers', entry: { place: 40, name: words => words.manageText.pages.vouchers }, Component: later('VouchersPage', () => import('./vouchers-page')) }, { path: '/manage/gifts', entry: { place: 50, name: words => words.manageText.pages.gifts }, Component: later('GiftsPage', () => import('./gifts-page')) }, { path: '/manage/articles', entry: { place: 60, name: words => words.manageText.pages.articles }, Component: later('ArticlesPage', () => import('./articles-page')) }],
+  pages: [
+    {
+      path: '/manage/vouchers',
+      entry: { place: 40, name: words => words.manageText.pages.vouchers },
+      Component: later('VouchersPage', () => import('./vouchers-page')),
+    },
+    {
+      path: '/manage/gifts',
+      entry: { place: 50, name: words => words.manageText.pages.gifts },
+      Component: later('GiftsPage', () => import('./gifts-page')),
+    },
+    {
+      path: '/manage/articles',
+      entry: { place: 60, name: words => words.manageText.pages.articles },
+      Component: later('ArticlesPage', () => import('./articles-page')),
+    },
+  ],
 }

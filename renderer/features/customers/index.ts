@@ -1,8 +1,22 @@
 import { type Feature, later } from '../../declared/feature'
-import { appText } from '../../ui/text'
-import { paletteText } from '../../ui/text'
+import { appText, paletteText } from '../../ui/text'
 
 export const feature: Feature = {
-  screens: [{ place: 30, path: '/customers', name: appText.screens.customers, needs: 'cashier', Component: later('CustomersScreen', () => import('./customers-screen')) }],
-  finders: [{ place: 50, heading: paletteText.customers, screen: '/customers', find: async (...asked) => (await import('./finders')).customers(...asked) }],
+  screens: [
+    {
+      place: 30,
+      path: '/customers',
+      name: appText.screens.customers,
+      needs: 'cashier',
+      Component: later('CustomersScreen', () => import('./customers-screen')),
+    },
+  ],
+  finders: [
+    {
+      place: 50,
+      heading: paletteText.customers,
+      screen: '/customers',
+      find: async (...asked) => (await import('./finders')).customers(...asked),
+    },
+  ],
 }

@@ -1,5 +1,6 @@
 import { typedMinor } from '#shared/base/money'
 import { type DrawerRules, usualCashOutMinor } from '#shared/drawers/shift'
+import { useDrawers } from '../../stores/drawers'
 import { terminal } from '../../transport'
 import { CheckBox } from '../../ui/check-box'
 import { MoneyField } from '../../ui/money-field'
@@ -8,7 +9,6 @@ import { drawerText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { SettingsCard } from '../settings/parts/settings-card'
 import { useDraft } from '../settings/parts/use-draft'
-import { useDrawers } from '../../stores/drawers'
 
 const text = drawerText.rules
 

@@ -7,12 +7,12 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { unlessDoubtful } from '../../ui/doubt'
+import { FormFoot } from '../../ui/form-foot'
 import { MoneyField } from '../../ui/money-field'
 import { counterText, formatMoney } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { drawerText as text } from '../../ui/text/later'
 import { useForm } from '../../ui/use-form'
-import { FormFoot } from '../../ui/form-foot'
 import { useOwnKeys } from '../../ui/use-own-keys'
 
 /** Compares the cash in a drawer with its books, and lets the shift go on. */

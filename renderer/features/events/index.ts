@@ -1,5 +1,16 @@
 import { type Feature, later } from '../../declared/feature'
 
 export const feature: Feature = {
-  pages: [{ path: '/manage/events/*?', entry: { place: 10, name: words => words.manageText.pages.events }, Component: later('EventRoutes', () => import('./event-routes')) }, { path: '/manage/lists', entry: { place: 30, name: words => words.manageText.pages.lists }, Component: later('ListsPage', () => import('./lists/lists-page')) }],
+  pages: [
+    {
+      path: '/manage/events/*?',
+      entry: { place: 10, name: words => words.manageText.pages.events },
+      Component: later('EventRoutes', () => import('./event-routes')),
+    },
+    {
+      path: '/manage/lists',
+      entry: { place: 30, name: words => words.manageText.pages.lists },
+      Component: later('ListsPage', () => import('./lists/lists-page')),
+    },
+  ],
 }

@@ -1,9 +1,7 @@
 import { packPlan, unpackPlan } from '#shared/halls/packed'
-import { recordedLayout } from '../../gallery/record-halls'
 import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
-import { arabicTitle, longTitle, refused } from '../../gallery/troubles'
-import { layout } from '../../gallery/troubles'
+import { arabicTitle, layout, longTitle, refused } from '../../gallery/troubles'
 
 const path = `/manage/halls/${layout}`
 

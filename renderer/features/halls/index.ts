@@ -1,5 +1,11 @@
 import { type Feature, later } from '../../declared/feature'
 
 export const feature: Feature = {
-  pages: [{ path: '/manage/halls/*?', entry: { place: 20, name: words => words.manageText.pages.halls }, Component: later('HallRoutes', () => import('./hall-routes')) }],
+  pages: [
+    {
+      path: '/manage/halls/*?',
+      entry: { place: 20, name: words => words.manageText.pages.halls },
+      Component: later('HallRoutes', () => import('./hall-routes')),
+    },
+  ],
 }

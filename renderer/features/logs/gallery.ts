@@ -1,7 +1,4 @@
 import type { State } from '../../gallery/state'
-import { longTitle, refused } from '../../gallery/troubles'
-
-
 
 export const states: Record<string, State> = {
   'logs/failing': {

@@ -1,5 +1,11 @@
 import { type Feature, later } from '../../declared/feature'
 
 export const feature: Feature = {
-  pages: [{ path: '/admin/logs', entry: { place: 40, name: words => words.logsText.title }, Component: later('LogsPage', () => import('./logs-page')) }],
+  pages: [
+    {
+      path: '/admin/logs',
+      entry: { place: 40, name: words => words.logsText.title },
+      Component: later('LogsPage', () => import('./logs-page')),
+    },
+  ],
 }

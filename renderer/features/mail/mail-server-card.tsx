@@ -13,9 +13,9 @@ import { mailText } from '../../ui/text/later'
 import { TextArea } from '../../ui/text-area'
 import { useAction } from '../../ui/use-action'
 import type { Problems } from '../../ui/use-form'
-import { draftOf, needsPassword, problemsOf, serverFrom, type TypedHost, withEncryption } from './mail-draft'
 import { SettingsCard } from '../settings/parts/settings-card'
 import { useDraft } from '../settings/parts/use-draft'
+import { draftOf, needsPassword, problemsOf, serverFrom, type TypedHost, withEncryption } from './mail-draft'
 
 const text = mailText.server
 const encryptions = mailHost.shape.encryption.options.map(value => ({

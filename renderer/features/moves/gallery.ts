@@ -1,11 +1,5 @@
-import { packPlan, unpackPlan } from '#shared/halls/packed'
-import { recordedLayout } from '../../gallery/record-halls'
-import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
-import { arabicTitle, longTitle, refused } from '../../gallery/troubles'
 import { layout } from '../../gallery/troubles'
-
-
 
 export const states: Record<string, State> = {
   'moves/full': { path: `/manage/halls/move/to/${layout}`, shows: () => 'The Salt Road' },

@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
+import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { arabicTitle, longNames, longTitle, loseQuorum, refused, rightToLeft } from '../../gallery/troubles'
-import type { Recording } from '../../gallery/recording'
 
 /** The recorded order of three seats, before it was paid. */
 function unpaid({ answers }: Recording) {

@@ -1,10 +1,29 @@
 import { type Feature, later } from '../../declared/feature'
-import { appText } from '../../ui/text'
-import { paletteText } from '../../ui/text'
+import { appText, paletteText } from '../../ui/text'
 
 export const feature: Feature = {
-  screens: [{ place: 20, path: '/orders', name: appText.screens.orders, needs: 'cashier', Component: later('OrdersScreen', () => import('./orders-screen')) }],
+  screens: [
+    {
+      place: 20,
+      path: '/orders',
+      name: appText.screens.orders,
+      needs: 'cashier',
+      Component: later('OrdersScreen', () => import('./orders-screen')),
+    },
+  ],
   finders: [
-// Reservations come first: a typed surname usually belongs to a customer who has come to collect one.
-{ place: 10, heading: paletteText.reservations, screen: '/orders', find: async (...asked) => (await import('./find/finders')).reservations(...asked) }, { place: 30, heading: paletteText.orders, screen: '/orders', find: async (...asked) => (await import('./find/finders')).otherOrders(...asked) }],
+    // Reservations come first: a typed surname usually belongs to a customer who has come to collect one.
+    {
+      place: 10,
+      heading: paletteText.reservations,
+      screen: '/orders',
+      find: async (...asked) => (await import('./find/finders')).reservations(...asked),
+    },
+    {
+      place: 30,
+      heading: paletteText.orders,
+      screen: '/orders',
+      find: async (...asked) => (await import('./find/finders')).otherOrders(...asked),
+    },
+  ],
 }

@@ -11,9 +11,7 @@ export function OrdersScreen() {
   return (
     <Switch>
       <Route path="/orders/:orderId/:code?">
-        {({ orderId, code }) => (
-            <OrderPage key={orderId} orderId={decodedPart(orderId)} code={code} />
-        )}
+        {({ orderId, code }) => <OrderPage key={orderId} orderId={decodedPart(orderId)} code={code} />}
       </Route>
       <Route>
         <FindPage />

@@ -2,6 +2,20 @@ import { type Feature, later } from '../../declared/feature'
 import { appText } from '../../ui/text'
 
 export const feature: Feature = {
-  screens: [{ place: 90, path: '/organiser', name: appText.screens.organiser, needs: 'organiser', Component: later('OrganiserScreen', () => import('./own/organiser-screen')) }],
-  pages: [{ path: '/manage/organisers', entry: { place: 80, name: words => words.organisersText.title }, Component: later('OrganisersPage', () => import('./organisers-page')) }],
+  screens: [
+    {
+      place: 90,
+      path: '/organiser',
+      name: appText.screens.organiser,
+      needs: 'organiser',
+      Component: later('OrganiserScreen', () => import('./own/organiser-screen')),
+    },
+  ],
+  pages: [
+    {
+      path: '/manage/organisers',
+      entry: { place: 80, name: words => words.organisersText.title },
+      Component: later('OrganisersPage', () => import('./organisers-page')),
+    },
+  ],
 }

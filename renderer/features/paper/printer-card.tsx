@@ -11,11 +11,11 @@ import { Select } from '../../ui/select'
 import { printingText } from '../../ui/text'
 import { settingsText, systemPrinterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
+import { SettingsCard } from '../settings/parts/settings-card'
+import { useDraft } from '../settings/parts/use-draft'
 import { draftOf, type PrinterDraft, printersFrom, problemsOf, rollKindOf } from './printers/draft'
 import { RollFields } from './printers/roll-fields'
 import { SystemFields } from './printers/system-fields'
-import { SettingsCard } from '../settings/parts/settings-card'
-import { useDraft } from '../settings/parts/use-draft'
 
 const text = settingsText.printer
 const kinds = (['none', 'system', 'network', 'device'] as const).map(value => ({

@@ -1,7 +1,6 @@
 import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
-import { refused } from '../../gallery/troubles'
-import { longTitle } from '../../gallery/troubles'
+import { longTitle, refused } from '../../gallery/troubles'
 
 const day = { path: '/reports/day?period=today', role: 'manager' } as const
 const bookings = { path: '/reports/bookings?period=today', role: 'manager' } as const

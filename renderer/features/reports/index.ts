@@ -2,7 +2,28 @@ import { type Feature, later } from '../../declared/feature'
 import { appText } from '../../ui/text'
 
 export const feature: Feature = {
-  screens: [{ place: 50, path: '/reports', name: appText.screens.reports, needs: 'manager', Component: later('ReportsScreen', () => import('./reports-screen')) }],
-  pages: [{ path: '/admin/sales', entry: { place: 30, name: words => words.adminText.pages.salesQuery }, Component: later('SalesQueryPage', () => import('./sales-query/sales-query-page')) }],
-  parts: [{ slot: 'settings', place: 60, needs: 'manager', Component: later('SummariesCard', () => import('./summaries-card')) }],
+  screens: [
+    {
+      place: 50,
+      path: '/reports',
+      name: appText.screens.reports,
+      needs: 'manager',
+      Component: later('ReportsScreen', () => import('./reports-screen')),
+    },
+  ],
+  pages: [
+    {
+      path: '/admin/sales',
+      entry: { place: 30, name: words => words.adminText.pages.salesQuery },
+      Component: later('SalesQueryPage', () => import('./sales-query/sales-query-page')),
+    },
+  ],
+  parts: [
+    {
+      slot: 'settings',
+      place: 60,
+      needs: 'manager',
+      Component: later('SummariesCard', () => import('./summaries-card')),
+    },
+  ],
 }

@@ -3,6 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Price, TicketType } from '#shared/events/event'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { inCash } from '../../stores/terminal'
+import { sellingNow } from '../../stores/use-selling'
 import {
   currentBasket,
   currentBill,
@@ -20,7 +21,9 @@ import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../till/rules
 import { type PlaceId, placeOf } from '../../till/rules/places'
 import { isTillInUse } from '../../till/till-store'
 import { unlessDoubtful } from '../../ui/doubt'
+import { focusPlace } from '../../ui/focus-place'
 import { changeDoubt } from '../../ui/odd-change'
+import { answersQuestion } from '../../ui/one-press'
 import { isStrayEnter } from '../../ui/stray-enter'
 import { counterText, named } from '../../ui/text'
 import { type Choice, currentChoice } from './choice'
@@ -34,8 +37,6 @@ import {
   wantedNext,
 } from './exchange'
 import { countNotice } from './keys/count-notice'
-import { focusPlace } from '../../ui/focus-place'
-import { answersQuestion } from '../../ui/one-press'
 import { typedCount } from './keys/typed-count'
 import { letGo } from './letting-go'
 import { retypedWith, ticketsToAdd } from './prices/parties'
@@ -45,7 +46,6 @@ import { finder } from './seating/find-seats'
 import { addSeats, groupSize, moveGroup, otherSeats, takeSeatAway } from './seating/seat-keys'
 import { goesOnWithParts } from './tender/acts'
 import { typedNext, typedTender } from './tender/cash'
-import { sellingNow } from '../../stores/use-selling'
 
 /* The cashier's actions, by key or pointer. Each reads the current stores, so quick keys never act on stale state. */
 

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { useLocation, useRoute } from 'wouter'
+import { Slot } from '../../declared/slot'
 import { showHouse } from '../../stores/house'
 import { resumeTill } from '../../till/page-till'
 import { loadedLater } from '../../ui/loaded-later'
@@ -14,7 +15,6 @@ import { HousePanel } from './house/house-panel'
 import { useCounterKeys } from './keys/use-counter-keys'
 import { finder } from './seating/find-seats'
 import { enterEvent } from './seating/seat-keys'
-import { Slot } from '../../declared/slot'
 
 const DrawerLine = loadedLater(async () => (await import('./drawer/drawer-line')).DrawerLine)
 

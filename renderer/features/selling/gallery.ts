@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { State } from '../../gallery/state'
-import { arabicTitle, longNames, longTitle, loseQuorum, refused, rightToLeft } from '../../gallery/troubles'
+import { arabicTitle, longNames, longTitle, loseQuorum, rightToLeft } from '../../gallery/troubles'
 
 const standing = { path: '/counter/:standing', role: 'cashier' } as const
 const seated = { path: '/counter/:seated', role: 'cashier', hasBasket: true } as const

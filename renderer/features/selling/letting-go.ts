@@ -1,8 +1,8 @@
 import { currentBasket, notify, places, useNotice, useTill } from '../../till/page-till'
 import { letGoNotice } from '../../till/rules/notices'
+import { answersQuestion } from '../../ui/one-press'
 import { chooseUsual } from './choice'
 import { useDesk } from './desk'
-import { answersQuestion } from '../../ui/one-press'
 
 let isLetGo: Promise<boolean> | undefined
 

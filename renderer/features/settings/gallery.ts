@@ -1,12 +1,5 @@
-import type { TerminalStatus } from '#shared/base/system-contract'
-import { Refusal } from '#shared/contract/refusals'
-import { recordedAt } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
-import { loseQuorum } from '../../gallery/troubles'
-import { withStatus, signedOut, notUp } from '../../gallery/troubles'
-import { longTitle, refused } from '../../gallery/troubles'
-
-
+import { refused, signedOut } from '../../gallery/troubles'
 
 export const states: Record<string, State> = {
   'first-start/empty': {

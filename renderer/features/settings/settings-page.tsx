@@ -1,6 +1,4 @@
-import { mayCall } from '#shared/users/roles'
-import { useDrawers } from '../../stores/drawers'
-import { useUser } from '../../stores/session'
+import { Slot } from '../../declared/slot'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Page } from '../../ui/page'
@@ -9,9 +7,8 @@ import { ChargesCard } from './charges-card'
 import { FreeTicketsCard } from './free-tickets-card'
 import { HouseCard } from './house-card'
 import { LanguagesCard } from './languages-card'
-import { TimesCard } from './times-card'
 import { useSettings } from './parts/use-settings'
-import { Slot } from '../../declared/slot'
+import { TimesCard } from './times-card'
 
 const text = settingsText
 

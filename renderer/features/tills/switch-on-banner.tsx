@@ -1,11 +1,11 @@
 import { useState } from 'react'
+import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { failureSentence } from '../../ui/text/failures'
 import { tillsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
-import { useTerminal } from '../../stores/terminal'
 
 const text = tillsText.switchOn
 

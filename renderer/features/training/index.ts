@@ -1,11 +1,27 @@
-import { type Feature, later } from '../../declared/feature'
-import { appText } from '../../ui/text'
-import { toggleOverlay } from '../../ui/overlay'
-import { trainingId } from '../../transport/training-memory'
 import { GraduationCap } from 'lucide-react'
+import { type Feature, later } from '../../declared/feature'
+import { trainingId } from '../../transport/training-memory'
+import { toggleOverlay } from '../../ui/overlay'
+import { appText } from '../../ui/text'
 
 export const feature: Feature = {
-  parts: [{ slot: 'counter-list', place: 10, needs: 'cashier', useIsShown: () => Boolean(trainingId), Component: later('ExercisePanel', () => import('./exercise-panel')) }],
-  menu: [{ place: 50, needs: 'cashier', label: appText.menu.training, Icon: GraduationCap, choose: () => toggleOverlay('training') }],
+  parts: [
+    {
+      slot: 'counter-list',
+      place: 10,
+      needs: 'cashier',
+      useIsShown: () => Boolean(trainingId),
+      Component: later('ExercisePanel', () => import('./exercise-panel')),
+    },
+  ],
+  menu: [
+    {
+      place: 50,
+      needs: 'cashier',
+      label: appText.menu.training,
+      Icon: GraduationCap,
+      choose: () => toggleOverlay('training'),
+    },
+  ],
   dialogs: [{ name: 'training', Component: later('TrainingDialog', () => import('./training-dialog')) }],
 }

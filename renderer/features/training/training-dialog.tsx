@@ -1,16 +1,16 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { useRef, useState } from 'react'
-import { situationNow } from '../selling/keys/commands'
 import { terminal } from '../../transport'
 import { reloadInto } from '../../transport/training-memory'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { closeOverlay, useOverlay } from '../../ui/overlay'
+import { OverlayDialog } from '../../ui/overlay-dialog'
 import { commonText, translated } from '../../ui/text'
 import { trainingText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
-import { OverlayDialog } from '../../ui/overlay-dialog'
+import { situationNow } from '../selling/keys/commands'
 
 const text = trainingText.entry
 

@@ -4,9 +4,9 @@ import { useSession } from '../../stores/session'
 import { leaveTraining, useTraining } from '../../stores/training'
 import { Button } from '../../ui/button'
 import { Kbd } from '../../ui/kbd'
+import { PlainPage } from '../../ui/plain-page'
 import { trainingText as text } from '../../ui/text/later'
 import { usePageKeys } from '../../ui/use-page-keys'
-import { PlainPage } from '../../ui/plain-page'
 
 /** Marks whatever a page in a training shows or prints, and the window's title. */
 export function TrainingFrame({ children }: { children: ReactNode }) {

@@ -1,11 +1,44 @@
+import { Hash, KeyRound } from 'lucide-react'
 import { type Feature, later } from '../../declared/feature'
-import { appText } from '../../ui/text'
 import { toggleOverlay } from '../../ui/overlay'
-import { KeyRound } from 'lucide-react'
-import { Hash } from 'lucide-react'
+import { appText } from '../../ui/text'
 
 export const feature: Feature = {
-  pages: [{ path: '/manage/pin', entry: { place: 110, name: words => words.manageText.pages.pin }, Component: later('PinPage', () => import('./pin-page')) }, { path: '/admin/users', entry: { place: 10, name: words => words.adminText.pages.users }, Component: later('UsersPage', () => import('./staff/users-page')) }],
-  menu: [{ place: 20, needs: 'signed-in', label: appText.menu.password, Icon: KeyRound, choose: () => toggleOverlay('password') }, { place: 40, needs: 'cashier', label: appText.menu.pin, Icon: Hash, choose: ({ role }, navigate) => (role === 'cashier' ? toggleOverlay('pin') : navigate('/manage/pin')) }],
-  dialogs: [{ name: 'password', Component: later('PasswordDialog', () => import('./account/password-dialog')) }, { name: 'pin', Component: later('PinDialog', () => import('./account/pin-dialog')) }, { name: 'cashier', Component: later('CashierDialog', () => import('./account/cashier-dialog')), keysWait: true }],
+  pages: [
+    {
+      path: '/manage/pin',
+      entry: { place: 110, name: words => words.manageText.pages.pin },
+      Component: later('PinPage', () => import('./pin-page')),
+    },
+    {
+      path: '/admin/users',
+      entry: { place: 10, name: words => words.adminText.pages.users },
+      Component: later('UsersPage', () => import('./staff/users-page')),
+    },
+  ],
+  menu: [
+    {
+      place: 20,
+      needs: 'signed-in',
+      label: appText.menu.password,
+      Icon: KeyRound,
+      choose: () => toggleOverlay('password'),
+    },
+    {
+      place: 40,
+      needs: 'cashier',
+      label: appText.menu.pin,
+      Icon: Hash,
+      choose: ({ role }, navigate) => (role === 'cashier' ? toggleOverlay('pin') : navigate('/manage/pin')),
+    },
+  ],
+  dialogs: [
+    { name: 'password', Component: later('PasswordDialog', () => import('./account/password-dialog')) },
+    { name: 'pin', Component: later('PinDialog', () => import('./account/pin-dialog')) },
+    {
+      name: 'cashier',
+      Component: later('CashierDialog', () => import('./account/cashier-dialog')),
+      keysWait: true,
+    },
+  ],
 }

@@ -19,7 +19,7 @@ export const programsText = {
     fileOptional: 'Only to encrypt',
     fileWrong: 'Type the whole path of both files, or of neither.',
     encryption: {
-      off: 'No program, and no visitor’s browser, can reach this till.',
+      off: 'No program, and no guest’s browser, can reach this till.',
       computer: 'Not encrypted, but nothing leaves this computer.',
       network:
         'Not encrypted: whoever listens in the network can read keys, passwords, names and tickets. Name a certificate to encrypt them.',
@@ -30,7 +30,7 @@ export const programsText = {
     off: 'off',
     failing: 'not listening',
     explainedAt: 'The API is explained at',
-    windowAt: 'Visitors open',
+    windowAt: 'Guests open',
     problems: {
       'port-taken': 'Another program uses this port. Choose another one.',
       'port-denied': 'This computer does not allow this port. Choose one above 1023.',

@@ -204,7 +204,7 @@ export const visitorText = {
     title: 'Do you need more time?',
     basket: 'When this time is up, your places go back on sale.',
     visit: 'When this time is up, the screen is cleared and you are signed out.',
-    screen: 'When this time is up, the screen is cleared for the next visitor.',
+    screen: 'When this time is up, the screen is cleared for the next guest.',
     more: 'Yes, more time',
     end: 'No, I am done',
   },

@@ -53,7 +53,7 @@ export const customersText = {
       newsletter: 'News by e-mail',
       post: 'Programme by post',
       telephone: 'Offers by telephone',
-      presenters: 'Contact details for presenters',
+      presenters: 'Contact details for organisers',
     },
     sources: {
       counter: 'at the counter',

@@ -15,7 +15,7 @@ export const organisersText = {
   personHint: 'Search the customers by name or e-mail address.',
   nobody: 'Nobody matches. Add the person under Customers first.',
   personMissing: 'Search for the person, and choose them below.',
-  presenterMissing: 'Choose a presenter. An event names one under “Presented by”.',
+  presenterMissing: 'Choose an organiser. An event names one under “Organiser”.',
   password: 'New password',
   passwordHint:
     'They sign in with it and their e-mail address. A password that they chose as a customer stops working.',
@@ -24,7 +24,7 @@ export const organisersText = {
   quotas: {
     title: (presenter: string) => `Quota of ${presenter}`,
     about: 'Only the organiser sells these places. They are the last free ones of each ticket type.',
-    none: 'This presenter has no coming event.',
+    none: 'This organiser has no coming event.',
     places: 'Quota',
     placesOf: (event: string, ticket: string) => `Quota for ${event}, ${ticket}`,
     wrong: (most: number) => `Type a number from 0 to ${count(most)}.`,

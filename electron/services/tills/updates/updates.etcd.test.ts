@@ -40,7 +40,7 @@ async function looking(list: string, { minutes = 600, runsNodes = false } = {}) 
     restart: () => expect.unreachable(),
   })
   onTestFinished(async () => {
-    updates.close()
+    void updates.close()
     await rm(folder, { recursive: true })
   })
   await updates.lookIn({ source: folder })

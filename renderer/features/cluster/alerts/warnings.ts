@@ -1,6 +1,6 @@
 import type { TerminalStatus } from '#shared/base/system-contract'
-import { foundAt } from '../health/findings'
 import { appText } from '../../../ui/text'
+import { foundAt } from '../health/findings'
 
 /** A problem that needs an admin but does not stop selling. */
 export interface Warning {

@@ -7,6 +7,7 @@ import { useBaskets } from '../../../stores/baskets'
 import { useDrawers } from '../../../stores/drawers'
 import { usePaper } from '../../../stores/paper'
 import { useTerminal } from '../../../stores/terminal'
+import { useBasketTool } from '../../../till/basket-tool'
 import { devicePayments } from '../../../till/page-till'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -16,9 +17,8 @@ import { orderPath } from '../../../ui/paths'
 import { formatMoney, printingText } from '../../../ui/text'
 import { drawerText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import { useBasketTool } from '../../../till/basket-tool'
-import { mayPrint } from '../../paper/shown-job'
 import { useOwnKeys } from '../../../ui/use-own-keys'
+import { mayPrint } from '../../paper/shown-job'
 
 const text = drawerText.stillOpen
 

@@ -10,8 +10,8 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { printingText } from '../../../ui/text'
 import { drawerText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import { needsHelp } from '../../paper/shown-job'
 import { useOwnKeys } from '../../../ui/use-own-keys'
+import { needsHelp } from '../../paper/shown-job'
 
 const numberOf = (paper: DrawerPaperName) => (paper.is === 'slip' ? paper.number : paper.shift.number)
 

@@ -1,4 +1,4 @@
-import { type ReactNode, use } from 'react'
+import type { ReactNode } from 'react'
 import type { Order } from '#shared/orders/order'
 import { useExchange, useTill } from '../../../till/page-till'
 import type { OrderTender } from '../../../till/payment/pay-panel'

@@ -1,20 +1,22 @@
-import { useEvents } from '../../../stores/events'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { dayAndTime } from '../../../ui/dates'
 import { askedOnce, type Finder, mostOfAKind } from '../../../ui/finder'
-import { counterPath, orderPath, personPath } from '../../../ui/paths'
+import { orderPath } from '../../../ui/paths'
 import { refundedOf, statusWords } from '../../../ui/status-tag'
-import { commonText, formatMoney, paletteText } from '../../../ui/text'
+import { formatMoney, paletteText } from '../../../ui/text'
 
-const when = (instant: string) => dayAndTime(instant, Date.now(), useTerminal.getState().welcome?.timeZone ?? 'UTC')
+const when = (instant: string) =>
+  dayAndTime(instant, Date.now(), useTerminal.getState().welcome?.timeZone ?? 'UTC')
 
 const searchOrders = askedOnce((text, signal) =>
   terminal.orders.find({ of: { by: 'text', text } }, { signal }),
 )
 
 /** Finds either the orders that await payment and collection or all others, each under the name used to ask for it. */
-const orders = (isOpen: boolean): Finder['find'] => async (text, signal) => {
+const orders =
+  (isOpen: boolean): Finder['find'] =>
+  async (text, signal) => {
     const { rows } = await searchOrders(text, signal)
     return rows
       .filter(({ status }) => (status === 'reserved') === isOpen)
@@ -47,7 +49,7 @@ const orders = (isOpen: boolean): Finder['find'] => async (text, signal) => {
           path: orderPath(orderId),
         }
       })
-}
+  }
 
 export const reservations = orders(true)
 export const otherOrders = orders(false)

@@ -1,5 +1,6 @@
 import { ShoppingBasket } from 'lucide-react'
 import { useDrawerQuestion } from '../../../stores/drawers'
+import { useBasketTool } from '../../../till/basket-tool'
 import {
   useAskedYes,
   useAsking,
@@ -22,7 +23,6 @@ import { useTender } from '../tender/tender-store'
 import { TrainingStrip } from '../tender/training-strip'
 import { AtDevice } from './at-device'
 import { BasketHead } from './basket-head'
-import { useBasketTool } from '../../../till/basket-tool'
 import { BillLines } from './bill-lines'
 import { BuyerButton, BuyerField } from './buyer/buyer-field'
 import { useCorrecting } from './correcting'

@@ -1,10 +1,7 @@
-import { create } from 'zustand'
-import { currentBill, useTill } from '../../../till/page-till'
-import { showPanel, useTender } from '../tender/tender-store'
 import { sellingNow } from '../../../stores/use-selling'
 import { type Tool, useBasketTool } from '../../../till/basket-tool'
-
-
+import { currentBill, useTill } from '../../../till/page-till'
+import { showPanel, useTender } from '../tender/tender-store'
 
 /** Opens a tool, or closes it when it is open; a tool that has nothing to work on stays closed. */
 export function toggleTool(tool: Tool): void {

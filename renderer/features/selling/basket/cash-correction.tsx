@@ -5,13 +5,13 @@ import { outcomes, useTill } from '../../../till/page-till'
 import { changeMinorOf, type LastSale, lastSaleOf } from '../../../till/payment/sale'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
+import { FormFoot } from '../../../ui/form-foot'
 import { MoneyField } from '../../../ui/money-field'
 import { basketText, counterText, formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { correctCash } from './correcting'
-import { FormFoot } from '../../../ui/form-foot'
 
 const text = basketText.cashCorrection
 const onLeave = () => correctCash(undefined)

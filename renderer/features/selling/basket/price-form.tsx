@@ -6,14 +6,14 @@ import { basketActs, currentBasket, repricing, useCurrentBasket } from '../../..
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
+import { FormFoot } from '../../../ui/form-foot'
 import { MoneyField } from '../../../ui/money-field'
 import { amountText, approvalText, basketText, counterText, named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
-import { useDesk } from '../desk'
 import { useFormAction } from '../../../ui/use-form-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
+import { useDesk } from '../desk'
 import { closeTool } from './basket-tool'
-import { FormFoot } from '../../../ui/form-foot'
 
 const text = basketText.price
 

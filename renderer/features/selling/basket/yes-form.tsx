@@ -4,11 +4,11 @@ import { askYes, useBill } from '../../../till/page-till'
 import type { AskedYes } from '../../../till/prompts'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
+import { FormFoot } from '../../../ui/form-foot'
 import { approvalText, basketText, counterText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
-import { FormFoot } from '../../../ui/form-foot'
 
 const text = basketText.yes
 const leave = () => askYes(undefined)

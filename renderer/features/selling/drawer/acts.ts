@@ -7,10 +7,10 @@ import { noticeOf } from '../../../till/rules/notices'
 import { terminal } from '../../../transport'
 import { isCallFailure } from '../../../transport/failures'
 import { counterText } from '../../../ui/text'
-import { closeTool } from '../basket/basket-tool'
 import { keysWaitForForm } from '../../../ui/use-form-action'
-import { showPanel } from '../tender/tender-store'
 import { pausedShifts, sellingShift } from '../../drawers/rules/trays'
+import { closeTool } from '../basket/basket-tool'
+import { showPanel } from '../tender/tender-store'
 
 const tries = createTryIds()
 /** Who took which shift's tray out in this window. It may be a colleague's, if they share it. */

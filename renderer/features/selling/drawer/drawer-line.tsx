@@ -6,13 +6,13 @@ import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { timeOfDay } from '../../../ui/dates'
 import { drawerText } from '../../../ui/text/later'
+import { sellingShift } from '../../drawers/rules/trays'
+import { useStarted } from '../../drawers/started'
+import { drawerName } from '../../drawers/words'
 import { carryOut } from '../keys/commands'
 import { inTurn } from '../keys/in-turn'
 import { keyOf } from '../keys/keys'
 import { shiftToResume } from './acts'
-import { sellingShift } from '../../drawers/rules/trays'
-import { useStarted } from '../../drawers/started'
-import { drawerName } from '../../drawers/words'
 
 const text = drawerText.line
 

@@ -10,11 +10,11 @@ import {
 import { useUser } from '../../../stores/session'
 import { useBill, useTill } from '../../../till/page-till'
 import { drawerText } from '../../../ui/text/later'
-import { useTender } from '../tender/tender-store'
-import { shiftToResume } from './acts'
 import { NoSaleForm } from '../../drawers/no-sale-form'
 import { OpeningForm } from '../../drawers/opening-form'
 import { traysToPutIn } from '../../drawers/rules/trays'
+import { useTender } from '../tender/tender-store'
+import { shiftToResume } from './acts'
 
 const leave = () => askAtCounter(undefined)
 

@@ -3,18 +3,20 @@ import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { dayAndTime } from '../../../ui/dates'
 import { askedOnce, type Finder, mostOfAKind } from '../../../ui/finder'
-import { counterPath, orderPath, personPath } from '../../../ui/paths'
-import { refundedOf, statusWords } from '../../../ui/status-tag'
-import { commonText, formatMoney, paletteText } from '../../../ui/text'
+import { counterPath } from '../../../ui/paths'
+import { commonText } from '../../../ui/text'
 
-const when = (instant: string) => dayAndTime(instant, Date.now(), useTerminal.getState().welcome?.timeZone ?? 'UTC')
+const when = (instant: string) =>
+  dayAndTime(instant, Date.now(), useTerminal.getState().welcome?.timeZone ?? 'UTC')
 
 const searchEvents = askedOnce((text, signal) =>
   terminal.events.search({ text, limit: 3 * mostOfAKind }, { signal }),
 )
 
 /** Finds events by name, or else by description, in which case it shows the matching words. */
-const events = (isNamed: boolean): Finder['find'] => async (text, signal) => {
+const events =
+  (isNamed: boolean): Finder['find'] =>
+  async (text, signal) => {
     const { eventIds, why } = await searchEvents(text, signal)
     const { byId } = useEvents.getState()
     return eventIds
@@ -33,7 +35,7 @@ const events = (isNamed: boolean): Finder['find'] => async (text, signal) => {
           },
         ]
       })
-}
+  }
 
 export const eventsByName = events(true)
 export const eventsByText = events(false)

@@ -2,11 +2,11 @@ import { placeCount } from '#shared/events/event'
 import { slotState } from '#shared/selling/occupancy'
 import { areasNow, type HouseFacts, useHouse } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
+import { useStaleSince } from '../../../stores/use-selling'
 import { clockTime, dayAndTime, timeOfDay } from '../../../ui/dates'
 import { LiveText } from '../../../ui/live-text'
 import { counterText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { useStaleSince } from '../../../stores/use-selling'
 import { placesIn } from './area-counts'
 
 const minuteMs = 60_000

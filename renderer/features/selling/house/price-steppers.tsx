@@ -1,5 +1,6 @@
 import { Minus, Plus } from 'lucide-react'
 import type { HouseFacts } from '../../../stores/house'
+import { useSelling } from '../../../stores/use-selling'
 import { useCurrentBasket, useTill } from '../../../till/page-till'
 import type { Offer } from '../../../till/rules/offers'
 import { sameKind } from '../../../till/rules/picks'
@@ -7,7 +8,6 @@ import { counterText, formatMoney, named } from '../../../ui/text'
 import { add, takeAway } from '../acts'
 import { behindKeys } from '../keys/in-turn'
 import { priceInWords } from '../prices/price-words'
-import { useSelling } from '../../../stores/use-selling'
 
 const buttonLook =
   'grid size-11 place-items-center text-ink-soft enabled:hover:bg-hover disabled:cursor-not-allowed disabled:text-ink-off -outline-offset-2'

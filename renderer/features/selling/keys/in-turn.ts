@@ -1,18 +1,18 @@
 import { exchanging, notify, useExchange, useNotice, useTill } from '../../../till/page-till'
+import { focusPlace } from '../../../ui/focus-place'
 import { hearKeys, isModifier, pressAgain } from '../../../ui/heard-keys'
+import { carriesOut, isAnswerAgain } from '../../../ui/one-press'
 import { counterText } from '../../../ui/text'
 import { createTypeAhead } from '../../../ui/type-ahead'
+import { awaitedForm } from '../../../ui/use-form-action'
+import { isInPart } from '../../../ui/use-own-keys'
 import { useDesk } from '../desk'
 import { awaitedChoice } from '../events/awaited-choice'
 import { lettingGo } from '../letting-go'
 import { areSeatsUnderWay, seatsHeld } from '../seating/seat-keys'
-import { isInPart } from '../../../ui/use-own-keys'
 import { awaitedHouse, awaitedSale, until } from './awaited'
 import type { CommandName } from './key-table'
 import { commandOf, rowOf } from './keys'
-import { focusPlace } from '../../../ui/focus-place'
-import { carriesOut, isAnswerAgain } from '../../../ui/one-press'
-import { awaitedForm } from '../../../ui/use-form-action'
 
 /*
  * Keeps the cashier's input in order and loses none. A key or click that depends on an answer from the cluster waits

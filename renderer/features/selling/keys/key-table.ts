@@ -1,8 +1,7 @@
 import type { Chord } from '../../../ui/chord'
+import type { FocusPlace } from '../../../ui/focus-place'
 import { counterText } from '../../../ui/text'
 import type { Need } from './needs'
-import { type FocusPlace } from '../../../ui/focus-place'
-
 
 /** The parts of the sheet of keys, in its order. */
 export type KeyGroup = 'sell' | 'places' | 'basket' | 'tender' | 'drawer' | 'everywhere'

@@ -1,7 +1,6 @@
 import { type Chord, chordOf, type Press } from '../../../ui/chord'
+import type { FocusPlace } from '../../../ui/focus-place'
 import { type CommandName, type KeyRow, keyTable } from './key-table'
-import { type FocusPlace } from '../../../ui/focus-place'
-import { apart } from '../../../ui/focus-place'
 
 /** A command of the table, given by one of its keys. */
 export interface Command {
@@ -52,5 +51,3 @@ export function isKeptFromBrowser(press: Press): boolean {
   const chord = chordOf(press)
   return browsersOwn.has(chord) || (byChord.has(chord) && /^(Ctrl|Alt)\+/.test(chord))
 }
-
-

@@ -1,10 +1,10 @@
 import { useLayoutEffect } from 'react'
+import { focusPlace } from '../../../ui/focus-place'
 import { isInPart } from '../../../ui/use-own-keys'
 import { carryOut } from './commands'
 import { keepKeysInTurn } from './in-turn'
 import type { CommandName } from './key-table'
 import { commandOf } from './keys'
-import { focusPlace } from '../../../ui/focus-place'
 
 /** The commands that enter tickets or cash. */
 const choosing = new Set<CommandName>(['price', 'takeAway', 'type'])

@@ -10,11 +10,11 @@ import { classes } from '../../../ui/classes'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { printingText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
+import { mayPrint, needsHelp, printedTogether, shownJob } from '../../paper/shown-job'
 import { keyOf } from '../keys/keys'
 import { documentOf, openDocument, openJobDocument, useMaking } from './documents'
 import { mailLastPapers } from './mailing'
 import { printAgain } from './print-again'
-import { mayPrint, needsHelp, printedTogether, shownJob } from '../../paper/shown-job'
 
 /** A sale, or an order whose tickets were exchanged. */
 type Sale = Pick<LastSale, 'orderId' | 'as' | 'hasOnlyReceipt'>

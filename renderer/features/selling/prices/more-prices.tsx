@@ -7,10 +7,10 @@ import { controlLook } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
 import { Kbd } from '../../../ui/kbd'
 import { counterText, formatMoney, named } from '../../../ui/text'
+import { useOwnKeys } from '../../../ui/use-own-keys'
 import { pressPrice } from '../acts'
 import type { Choice } from '../choice'
 import { useDesk } from '../desk'
-import { useOwnKeys } from '../../../ui/use-own-keys'
 import { priceInWords } from './price-words'
 
 export const toggleMorePrices = () =>

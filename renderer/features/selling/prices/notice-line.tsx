@@ -4,9 +4,9 @@ import type { Notice } from '../../../till/rules/notices'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { counterText } from '../../../ui/text'
+import { useIsEnterTaken } from '../../../ui/use-own-keys'
 import { remedy } from '../acts'
 import { otherOfferKeys } from '../keys/key-table'
-import { useIsEnterTaken } from '../../../ui/use-own-keys'
 
 const looks = {
   warn: { box: 'border-warn-line bg-warn-soft', words: 'text-warn' },

@@ -7,10 +7,10 @@ import { noticeOf, type SeatChoice } from '../../../till/rules/notices'
 import { offerForZone, priceFor } from '../../../till/rules/offers'
 import type { PlaceId } from '../../../till/rules/places'
 import { terminal } from '../../../transport'
+import { answersQuestion } from '../../../ui/one-press'
 import { mapText } from '../../../ui/text'
 import { currentChoice } from '../choice'
 import { wantedNext } from '../exchange'
-import { answersQuestion } from '../../../ui/one-press'
 
 /** Says why a chosen seat is blocked. A manager can then take it into the basket, or free it for everybody. */
 export function askAboutBlocked(place: PlaceId, zone: string, { title, state }: SeatWords): void {

@@ -1,10 +1,10 @@
 import { typedMinor } from '#shared/base/money'
+import { sellingNow } from '../../../stores/use-selling'
 import { currentBill, devicePayments, payments, useTill } from '../../../till/page-till'
 import { closeTool } from '../basket/basket-tool'
 import { clearDigits, useDesk } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
 import { checkTerms } from '../prices/terms-met'
-import { sellingNow } from '../../../stores/use-selling'
 import { counterTendersOf, type Part } from './split'
 import { type Panel, showPanel, useTender } from './tender-store'
 
@@ -30,7 +30,7 @@ export function goesOnWithParts(): boolean {
 /** Cash that was typed and is too little becomes the first part of a split. @returns whether it did */
 function splitsTypedCash(): boolean {
   const { totalMinor, currency } = currentBill()
-  const minor = typedMinor(useDesk.getState().typed, currency)
+  const minor = currency && typedMinor(useDesk.getState().typed, currency)
   if (!minor || minor >= totalMinor || useTender.getState().parts.length > 0) return false
   clearDigits()
   closeTool()

@@ -9,6 +9,7 @@ import { unlessDoubtful } from '../../../ui/doubt'
 import { loadedLater } from '../../../ui/loaded-later'
 import { changeDoubt } from '../../../ui/odd-change'
 import { formatMoney, tenderText } from '../../../ui/text'
+import { useOwnKeys } from '../../../ui/use-own-keys'
 import { clearDigits, useDesk } from '../desk'
 import { CardFrame } from './card-frame'
 import { typedTender } from './cash'
@@ -18,7 +19,6 @@ import { counterTendersOf } from './split'
 import { SplitPanel } from './split-panel'
 import { showPanel, useTender } from './tender-store'
 import { typingKeys } from './typing-keys'
-import { useOwnKeys } from '../../../ui/use-own-keys'
 
 const text = tenderText.card
 const NotCharged = loadedLater(async () => (await import('./driven-card')).NotCharged)

@@ -1,17 +1,17 @@
 import { Banknote, Lock } from 'lucide-react'
 import { useTimeZone } from '../../../stores/terminal'
+import { type Selling, useSelling } from '../../../stores/use-selling'
 import { useNotice, useTill } from '../../../till/page-till'
 import type { Sale } from '../../../till/payment/sale'
 import type { Bill } from '../../../till/rules/bill'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
 import { counterText, formatMoney } from '../../../ui/text'
+import { useLasting } from '../../../ui/use-lasting'
+import { useIsEnterTaken } from '../../../ui/use-own-keys'
 import { payCash } from '../acts'
 import { inTurn } from '../keys/in-turn'
-import { useLasting } from '../../../ui/use-lasting'
-import { type Selling, useSelling } from '../../../stores/use-selling'
 import type { TypedTender } from './cash'
-import { useIsEnterTaken } from '../../../ui/use-own-keys'
 
 /** A shorter wait shows no busy indicator. */
 const unnoticedMs = 200

@@ -7,9 +7,9 @@ import { TextField } from '../../../ui/field'
 import { loadedLater } from '../../../ui/loaded-later'
 import { counterText, tenderText } from '../../../ui/text'
 import { useMeantEnter } from '../../../ui/use-meant-enter'
+import { useOwnKeys } from '../../../ui/use-own-keys'
 import { CardFrame } from './card-frame'
 import { Problem } from './panel'
-import { useOwnKeys } from '../../../ui/use-own-keys'
 
 const text = tenderText.card
 

@@ -8,8 +8,8 @@ import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'
 import { cardProblemSentence } from '../../../ui/text/card-terminal'
 import { cardTerminalText as text } from '../../../ui/text/later'
-import { CardFrame } from './card-frame'
 import { useOwnKeys } from '../../../ui/use-own-keys'
+import { CardFrame } from './card-frame'
 
 interface AtDrivenProps {
   card: AskedCard

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Button } from '../../../ui/button'
 import { counterText, tenderText } from '../../../ui/text'
-import { showPanel } from './tender-store'
 import { type OwnKeys, useOwnKeys } from '../../../ui/use-own-keys'
+import { showPanel } from './tender-store'
 
 /**
  * The form for one way to pay. It replaces the tender; Esc goes back to the notes. It takes Enter wherever the focus

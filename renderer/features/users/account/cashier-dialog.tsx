@@ -7,10 +7,10 @@ import { Button } from '../../../ui/button'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { KeysWait } from '../../../ui/next-screen'
 import { closeOverlay } from '../../../ui/overlay'
+import { OverlayDialog } from '../../../ui/overlay-dialog'
 import { approvalText, appText, commonText } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
-import { OverlayDialog } from '../../../ui/overlay-dialog'
 
 const text = appText.cashierChange
 

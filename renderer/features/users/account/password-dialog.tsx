@@ -2,8 +2,8 @@ import { useState } from 'react'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { closeOverlay } from '../../../ui/overlay'
-import { commonText, passwordText as text } from '../../../ui/text'
 import { OverlayDialog } from '../../../ui/overlay-dialog'
+import { commonText, passwordText as text } from '../../../ui/text'
 import { PasswordForm } from './password-form'
 
 /** The dialog for changing the user's own password. */

@@ -1,6 +1,6 @@
-import { PinForm } from '../pin-form'
-import { appText } from '../../../ui/text'
 import { OverlayDialog } from '../../../ui/overlay-dialog'
+import { appText } from '../../../ui/text'
+import { PinForm } from '../pin-form'
 
 /** A cashier sets the PIN with which she takes a till over. */
 export function PinDialog() {

@@ -85,7 +85,7 @@ export const drawerPaperText = {
     'correction-out': 'Correction, out',
     'from-bank': 'From the bank',
     'bank-bag': 'Bank bag',
-    promoter: 'Paid to a promoter',
+    promoter: 'Paid to an organiser',
     float: 'Float of a drawer',
     takings: 'Takings to the safe',
     other: 'Other',

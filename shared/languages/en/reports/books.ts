@@ -117,7 +117,7 @@ export const booksText = {
     },
     statement: {
       sheet: 'Statement',
-      question: 'What does the promoter get?',
+      question: 'What does the organiser get?',
       about:
         'All sales up to now. Net is what was kept, without the fees and without the tax in the tickets.',
     },

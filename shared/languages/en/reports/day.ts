@@ -157,7 +157,7 @@ export const accountsText = {
     giftsOwed: 'Gift cards',
     deposits: 'Deposits',
     dueBack: 'Money due back',
-    promoters: 'Promoters',
+    promoters: 'Organisers',
     tickets: 'Tickets earned',
     fees: 'Fees',
     articles: 'Articles',

@@ -35,7 +35,7 @@ export const reportsText = {
     seats: 'Seats',
     pace: 'Pace',
     settlement: 'Event takings',
-    statement: 'Promoter’s statement',
+    statement: 'Organiser’s statement',
     'due-back': 'Due back',
     corrections: 'Refunds and comps',
     abandoned: 'Abandoned baskets',
@@ -161,21 +161,21 @@ export const reportsText = {
   },
 
   statement: {
-    title: 'Promoter’s statement',
+    title: 'Organiser’s statement',
     between: (house: string, presenters: string) =>
       presenters ? `From ${house} to ${presenters}` : `From ${house}`,
     print: 'Print',
     choose: 'Tick the events',
-    chooseHint: 'Name or presenter',
+    chooseHint: 'Name or organiser',
     none: 'No such event has sold a ticket.',
-    share: 'Promoter’s share',
+    share: 'Organiser’s share',
     noShare: 'From 0 to 100.',
     costs: 'Costs',
     costsFor: 'What the costs are for',
     noAmount: 'Type an amount such as 250.',
     net: 'Net',
     payOut: 'To pay out',
-    owed: 'The promoter owes the house',
+    owed: 'The organiser owes the house',
     moreCosts: 'Further costs',
     mixed:
       'Some of these events are settled already. Tick only unsettled events, or only those of one settlement.',
@@ -195,7 +195,7 @@ export const reportsText = {
     paidByTransfer: 'To be paid by transfer.',
     seal: (hash: string) => `Hash ${hash}`,
     back: 'Back',
-    signatures: ['For the house: date, signature', 'For the promoter: date, signature'],
+    signatures: ['For the house: date, signature', 'For the organiser: date, signature'],
   },
   figures: {
     label: 'Figures',

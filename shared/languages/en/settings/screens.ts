@@ -41,10 +41,10 @@ export const settingsText = {
 
   window: {
     title: 'Self-service window',
-    placesAtMost: 'Visitors choose at once up to',
-    reservedAtMost: 'One visitor reserves up to',
+    placesAtMost: 'Guests choose at once up to',
+    reservedAtMost: 'One guest reserves up to',
     reserveForMs: 'Their reservation is kept for',
-    sharePercent: 'All visitors of a till keep, of one event, up to',
+    sharePercent: 'All guests of a till keep, of one event, up to',
     idleMs: 'An idle customer is signed out after',
     places: 'places',
     seconds: 'seconds',

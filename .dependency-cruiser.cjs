@@ -212,7 +212,7 @@ const floors = {
     ...['selling', 'orders', 'events', 'moves', 'demonstration', 'training'],
     ...['reports', 'mail', 'notifications'],
     ...['cluster', 'backups', 'tills', 'logs'],
-    ...['organisers', 'audience', 'api'],
+    ...['organisers', 'audience', 'api', 'help'],
   ],
 }
 

@@ -12,49 +12,58 @@ interface Gallery {
   open(state: string, language: string, shows: string): Promise<void>
   /** What the page has thrown since the last call. */
   errors(): string[]
+  close(): Promise<void>
 }
 
-/** Builds the gallery once, and opens one window on it. */
+/** Builds the gallery, and opens one window on it. */
+export async function openGallery(): Promise<Gallery> {
+  const outDir = await mkdtemp(join(tmpdir(), 'box-office-gallery-'))
+  const { root, plugins } = pageConfig()
+  const config = {
+    root,
+    logLevel: 'error',
+    build: {
+      outDir,
+      reportCompressedSize: false,
+      rollupOptions: { input: join(root, 'gallery/screen.html') },
+    },
+  } as const
+  await build({ ...config, plugins })
+  const server = await preview({
+    ...config,
+    preview: { host: '127.0.0.1', port: 0, headers: { 'Cache-Control': 'max-age=3600' } },
+  })
+  const browser = await launchLightBrowser()
+  const page = await browser.newPage({ reducedMotion: 'reduce', timezoneId: 'UTC' })
+  const errors: string[] = []
+  page.on('pageerror', ({ message }) => errors.push(message))
+  return {
+    page,
+    errors: () => errors.splice(0),
+    async open(state, language, shows) {
+      await page.setViewportSize({ width: 1280, height: 720 })
+      await page.emulateMedia({ colorScheme: 'light' })
+      await page.goto(
+        `${server.resolvedUrls?.local[0]}gallery/screen.html?state=${state}&language=${language}`,
+      )
+      await expect(page.locator('[data-keys=pressed] body')).toContainText(shows, { timeout: 30_000 })
+      await page.evaluate(() => document.fonts.ready)
+    },
+    async close() {
+      await browser.close()
+      await server.close()
+      await rm(outDir, { recursive: true })
+    },
+  }
+}
+
 export const test = base.extend<object, { gallery: Gallery }>({
   gallery: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a function's fixtures from this pattern.
     async ({}, use) => {
-      const outDir = await mkdtemp(join(tmpdir(), 'box-office-gallery-'))
-      const { root, plugins } = pageConfig()
-      const config = {
-        root,
-        logLevel: 'error',
-        build: {
-          outDir,
-          reportCompressedSize: false,
-          rollupOptions: { input: join(root, 'gallery/screen.html') },
-        },
-      } as const
-      await build({ ...config, plugins })
-      const server = await preview({
-        ...config,
-        preview: { host: '127.0.0.1', port: 0, headers: { 'Cache-Control': 'max-age=3600' } },
-      })
-      const browser = await launchLightBrowser()
-      const page = await browser.newPage({ reducedMotion: 'reduce', timezoneId: 'UTC' })
-      const errors: string[] = []
-      page.on('pageerror', ({ message }) => errors.push(message))
-      await use({
-        page,
-        errors: () => errors.splice(0),
-        async open(state, language, shows) {
-          await page.setViewportSize({ width: 1280, height: 720 })
-          await page.emulateMedia({ colorScheme: 'light' })
-          await page.goto(
-            `${server.resolvedUrls?.local[0]}gallery/screen.html?state=${state}&language=${language}`,
-          )
-          await expect(page.locator('[data-keys=pressed] body')).toContainText(shows)
-          await page.evaluate(() => document.fonts.ready)
-        },
-      })
-      await browser.close()
-      await server.close()
-      await rm(outDir, { recursive: true })
+      const gallery = await openGallery()
+      await use(gallery)
+      await gallery.close()
     },
     { scope: 'worker', timeout: 120_000 },
   ],

@@ -18,7 +18,7 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
   const { press, click } = hand
   const toCounter = () => page.getByRole('link', { name: 'Counter' }).click()
 
-  /** `most` is what release 0.1.0 needed, or less. The count is printed: docs/MEASUREMENTS.md quotes it. */
+  /** `most` is what release 0.1.0 needed, or less. The count is printed: docs/internals/measurements.md quotes it. */
   const task = (name: string, most: number, work: () => Promise<void>) =>
     test.step(name, async () => {
       const before = hand.pressed

@@ -17,7 +17,8 @@ export async function answerOf(args: readonly string[], stop = new AbortControll
   return { status: await runCli(args, io, stop.signal, checkoutCommands), out, err }
 }
 
-export const manual = () => readFileSync(new URL('../../docs/RUNNING.md', import.meta.url), 'utf8')
+export const manual = () =>
+  readFileSync(new URL('../../docs/reference/command-line.md', import.meta.url), 'utf8')
 
 /** The outermost keys of the JSON line that the manual promises for a command. */
 export function documentedKeys(command: string): string[] {

@@ -108,6 +108,10 @@ function menuTemplate({
       label: inUsersLanguage('Help'),
       submenu: [
         {
+          label: inUsersLanguage('Manual'),
+          click: (_item, window) => void contentsOf(window)?.executeJavaScript('window.openHelp?.()'),
+        },
+        {
           label: inUsersLanguage('Open data folder'),
           click: (_item, window) => void showFolder(dataDir, contentsOf(window)),
         },

@@ -2,7 +2,7 @@ import type { Format } from './aggregate'
 
 /**
  * What each level of a house allows. A release that stores something which the release before would misread adds a
- * level here, and gives its number to the kinds concerned as their `version` (docs/FORMATS.md).
+ * level here, and gives its number to the kinds concerned as their `version` (docs/reference/formats.md).
  */
 export const levels = {
   first: 1,

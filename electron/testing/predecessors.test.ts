@@ -7,7 +7,7 @@ const textOf = (path: string) => readFileSync(join(root, path), 'utf8')
 const rowsIn = (text: string, form: RegExp) => [...text.matchAll(form)].map(([, row]) => Number(row))
 
 it('has a test for each feature of the systems before this one, with the row’s number in its title', () => {
-  const listed = rowsIn(textOf('docs/PREDECESSORS.md'), /^\| (\d+) \|/gm)
+  const listed = rowsIn(textOf('docs/reference/predecessors.md'), /^\| (\d+) \|/gm)
   const tested = ['e2e', 'electron', 'renderer', 'shared']
     .flatMap(folder =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(name => join(folder, name)),

@@ -11,7 +11,7 @@ const { sentences, things } = catalogues.de.coreText
 /** The product's source files in a folder. */
 const sourcesIn = (folder: string) =>
   readdirSync(join(project, folder), { recursive: true, encoding: 'utf8' })
-    .filter(file => /\.tsx?$/.test(file) && !/\.test\.|^(testing|gallery|lab)\b/.test(file))
+    .filter(file => /\.tsx?$/.test(file) && !/\.test\.|\bgallery\.ts$|^(testing|gallery|lab)\b/.test(file))
     .map(file => ({
       file,
       text: readFileSync(join(project, folder, file), 'utf8').replace(/['`] \+\s+['`]/g, ''),

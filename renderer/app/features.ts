@@ -8,9 +8,30 @@ const { manage, cluster, admin } = appText.screens
 const load = () => import('./offices')
 const offices: Feature = {
   screens: [
-    { place: 60, path: '/manage', name: manage, needs: 'manager', Component: later('ManageScreen', load) },
-    { place: 70, path: '/cluster', name: cluster, needs: 'admin', Component: later('ClusterScreen', load) },
-    { place: 80, path: '/admin', name: admin, needs: 'admin', Component: later('AdminScreen', load) },
+    {
+      place: 60,
+      path: '/manage',
+      help: 'office/events',
+      name: manage,
+      needs: 'manager',
+      Component: later('ManageScreen', load),
+    },
+    {
+      place: 70,
+      path: '/cluster',
+      help: 'operating/health',
+      name: cluster,
+      needs: 'admin',
+      Component: later('ClusterScreen', load),
+    },
+    {
+      place: 80,
+      path: '/admin',
+      help: 'operating/staff',
+      name: admin,
+      needs: 'admin',
+      Component: later('AdminScreen', load),
+    },
   ],
 }
 

@@ -1,4 +1,5 @@
 import { leaveBasket } from '../features/selling/leave-basket'
+import { toggleOverlay } from '../ui/overlay'
 import { language } from '../ui/text/language'
 import { useTheme } from './theme'
 
@@ -9,6 +10,6 @@ export function tellDesktop(): void {
   useTheme.subscribe(tell)
   // Two users may have a window each.
   window.addEventListener('focus', tell)
-  // electron/desktop/leaving.ts calls this.
-  Object.assign(window, { beforeClosing: leaveBasket })
+  // electron/desktop/leaving.ts and the Help menu call these.
+  Object.assign(window, { beforeClosing: leaveBasket, openHelp: () => toggleOverlay('help') })
 }

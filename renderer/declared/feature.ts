@@ -32,11 +32,15 @@ interface Shown extends Placed {
   useIsShown?(): boolean
 }
 
+/** The page of `docs/` that *Help* opens. */
+type ManualPage = `${'counter' | 'office' | 'operating'}/${string}`
+
 /** A screen in the top navigation. */
 export interface Screen extends Placed {
   /** The path after the `#`. The screen also handles all paths below it. */
   path: string
   name: string
+  help: ManualPage
   /** Organisers have their own screens, and no others. */
   needs: RequiredRole | 'organiser'
   Component: ComponentType
@@ -46,6 +50,7 @@ export interface Screen extends Placed {
 export interface SidePage {
   /** The path after the `#`. A page with subpaths ends it with `/*?`. */
   path: string
+  help: ManualPage
   /** A page without an entry is reached only by links. It goes before a page whose path includes its own. */
   entry?: Placed & { name(words: typeof laterText): string; Mark?: ComponentType }
   Component: ComponentType

@@ -5,7 +5,7 @@ import { closeOverlay } from './overlay'
 
 interface OverlayDialogProps extends Pick<ComponentProps<typeof Dialog.Popup>, 'initialFocus'> {
   title: string
-  width: 'w-96' | 'w-112'
+  width: 'w-96' | 'w-112' | 'w-200'
   children: ReactNode
 }
 

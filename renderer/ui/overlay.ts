@@ -1,7 +1,15 @@
 import { create } from 'zustand'
 
 /** The overlays that a key or a menu opens: the key sheet, the command palette, and the dialogs. */
-export type Overlay = 'keys' | 'palette' | 'password' | 'pin' | 'cashier' | 'training' | 'notifications'
+export type Overlay =
+  | 'keys'
+  | 'palette'
+  | 'password'
+  | 'pin'
+  | 'cashier'
+  | 'training'
+  | 'notifications'
+  | 'help'
 
 export interface OverlayState {
   open: Overlay | undefined

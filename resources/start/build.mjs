@@ -4,7 +4,7 @@ import { runNode } from './child.mjs'
 import { alone } from './lock.mjs'
 import { inProject, StartFailure, say } from './project.mjs'
 
-const sources = ['electron', 'shared', 'renderer', 'resources/demo']
+const sources = ['electron', 'shared', 'renderer', 'resources/demo', 'docs']
 const configurations = ['electron.vite.config.ts', 'package.json', 'package-lock.json', 'tsconfig.base.json']
 const stampFile = inProject('out', '.built')
 

@@ -4,7 +4,9 @@ import { inProject } from './project.mjs'
 
 const homes = ['shared', 'electron/services', 'renderer/features', 'e2e']
 
-export const capabilities = readdirSync(inProject('electron/services')).sort()
+export const capabilities = [
+  ...new Set(['electron/services', 'renderer/features'].flatMap(home => readdirSync(inProject(home)))),
+].sort()
 
 /** The capability's folders that exist, each with a slash at its end. */
 export const foldersOf = name =>

@@ -5,7 +5,9 @@ import { root } from './project.mjs'
 
 const pages = [
   ...readdirSync(root).filter(name => name.endsWith('.md')),
-  ...readdirSync(join(root, 'docs')).map(name => `docs/${name}`),
+  ...readdirSync(join(root, 'docs'), { recursive: true })
+    .filter(name => name.endsWith('.md'))
+    .map(name => join('docs', name)),
 ]
 const read = page => readFileSync(join(root, page), 'utf8')
 
@@ -26,4 +28,18 @@ it.each(pages)('every link of %s into the project leads somewhere', page => {
     return anchor !== undefined && !headings.some(([, heading]) => anchorOf(heading) === anchor)
   })
   expect(lost).toEqual([])
+})
+
+it('links to source files only from the pages for engineers', () => {
+  const forUsers = pages.filter(page => /^docs.(counter|office|operating|reference)/.test(page))
+  expect(forUsers.length).toBeGreaterThan(20)
+  expect(forUsers.filter(page => /\]\([^)]*\.(tsx?|mjs)\)/.test(read(page)))).toEqual([])
+})
+
+it('lists every page in the index', () => {
+  const index = read('docs/README.md')
+  const inFolders = pages
+    .map(page => page.replaceAll('\\', '/').split('/').slice(1))
+    .filter(parts => parts.length === 2)
+  expect(inFolders.map(parts => parts.join('/')).filter(page => !index.includes(`(${page})`))).toEqual([])
 })

@@ -1,4 +1,4 @@
-/** What `npm test`, `npm run test:long` and `npm run soak` run. docs/DEVELOPING.md says which test belongs where. */
+/** What `npm test`, `npm run test:long` and `npm run soak` run. docs/internals/testing.md says which test belongs where. */
 
 import { foldersOf } from './capabilities.mjs'
 import { sourceChecks, unitTests, vitestStep } from './check-steps.mjs'

@@ -21,7 +21,7 @@ const short = {
 } as const
 const shortMs = 240_000
 
-/** The release before this one in docs/FORMATS.md. */
+/** The release before this one in docs/reference/formats.md. */
 const releaseBefore = '2663a07'
 
 async function toldRun(seed: number): Promise<CampaignResult> {

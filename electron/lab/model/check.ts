@@ -26,7 +26,7 @@ export function missed({ rules, scenarios }: Model, name: string): Row {
 const lengthOf = ({ violation }: { violation: Violation | undefined }) =>
   violation?.trace.length ?? Number.POSITIVE_INFINITY
 
-/** Formats the table that docs/PROTOCOL.md must contain. */
+/** Formats the table that docs/internals/protocol.md must contain. */
 export function tableOf(rows: readonly Row[]): string {
   const cells = rows.map(({ rule, title, violation }) => [
     rule,

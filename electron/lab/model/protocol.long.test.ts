@@ -5,7 +5,7 @@ import { keepsAll } from './model'
 import { models } from './models'
 import { search } from './search'
 
-const document = readFileSync(new URL('../../../docs/PROTOCOL.md', import.meta.url), 'utf8')
+const document = readFileSync(new URL('../../../docs/internals/protocol.md', import.meta.url), 'utf8')
 
 describe.each(models)('$title', model => {
   const rows: Row[] = []
@@ -20,7 +20,7 @@ describe.each(models)('$title', model => {
     expect(row.violation).toBeDefined()
   })
 
-  it('breaks as docs/PROTOCOL.md says', () => {
+  it('breaks as docs/internals/protocol.md says', () => {
     expect(document).toContain(tableOf(rows))
   })
 })

@@ -1,6 +1,6 @@
 /**
  * The longer run of the models: more faults in every scenario, walks at random with still more, and the tables of
- * docs/PROTOCOL.md. Ends by itself; exit status 1 when something goes wrong with all rules, or nothing goes wrong
+ * docs/internals/protocol.md. Ends by itself; exit status 1 when something goes wrong with all rules, or nothing goes wrong
  * without one of them.
  *
  * `npm run model -- [--faults 1] [--states 100000] [--walks 500] [--seed 1] [--only WORDS] [--trace RULE]`

@@ -14,6 +14,7 @@ import { followTroubles, houseTroubles, type Printing, paperTroubles } from './t
 const roundEveryMs = 10_000
 /** Changes that follow each other within this time get one look. */
 const afterChangeMs = 500
+const atOnce = Number.NEGATIVE_INFINITY
 
 interface NotifierOptions extends Uses<'connection' | 'replica' | 'clock' | 'terminalId' | 'log'> {
   paper: Printing
@@ -44,7 +45,7 @@ export function createNotifier(options: NotifierOptions): Duty {
   }
   /** Defined while this till is on duty. */
   let house: ReturnType<typeof followHouse> | undefined
-  let roundAtMs = 0
+  let roundAtMs = atOnce
 
   async function lookAt(what: 'round' | 'limits') {
     const nowMs = houseClockMs(replica.state.presences, clock.now())
@@ -77,7 +78,7 @@ export function createNotifier(options: NotifierOptions): Duty {
       if (touched.anew) house = undefined
       house?.orders.note(touched)
       const isOfLimits = house ? house.subscribers.note(touched) : touched.subscriptions.size > 0
-      if (touched.edited.size > 0) roundAtMs = 0
+      if (touched.edited.size > 0) roundAtMs = atOnce
       if (isOfLimits || touched.edited.size > 0) notifier.soon(afterChangeMs)
     }),
   })
@@ -85,7 +86,7 @@ export function createNotifier(options: NotifierOptions): Duty {
   return {
     ...notifier,
     look() {
-      roundAtMs = 0
+      roundAtMs = atOnce
       return notifier.look()
     },
   }

@@ -3,7 +3,7 @@ import type { PaymentMethod } from '#shared/orders/order'
 import { type Account, accountNames, owedAccounts } from '#shared/reports/accounts'
 
 /*
- * The books; docs/ACCOUNTING.md has their rules. Everything that happens is a transfer from one account to another, so
+ * The books; docs/office/accounts.md has their rules. Everything that happens is a transfer from one account to another, so
  * each day balances. An order's money goes to `deposits` first, and from there to what it buys. So that account keeps
  * only what has bought nothing yet.
  */

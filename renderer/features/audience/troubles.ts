@@ -4,7 +4,7 @@ import type { Sentence } from '#shared/languages/sentence'
 import { Disconnected } from '../../transport/failures'
 import { named, text } from './words'
 
-/** What a visitor is told. With a `code`, the staff has something to do: docs/WINDOW.md says what. */
+/** What a visitor is told. With a `code`, the staff has something to do: docs/office/audience.md says what. */
 export interface Trouble extends Sentence {
   code?: string
 }

@@ -5,6 +5,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/cluster/backups',
+      help: 'operating/backups',
       entry: { place: 20, name: words => words.clusterText.pages.backups },
       Component: later('BackupsPage', () => import('./backups-page')),
     },

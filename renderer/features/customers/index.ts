@@ -6,6 +6,7 @@ export const feature: Feature = {
     {
       place: 30,
       path: '/customers',
+      help: 'counter/customers',
       name: appText.screens.customers,
       needs: 'cashier',
       Component: later('CustomersScreen', () => import('./customers-screen')),

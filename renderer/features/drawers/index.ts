@@ -7,6 +7,7 @@ export const feature: Feature = {
     {
       place: 40,
       path: '/drawer',
+      help: 'counter/drawer',
       name: appText.screens.drawer,
       needs: 'cashier',
       Component: later('DrawerScreen', () => import('./drawer-screen')),

@@ -4,6 +4,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/admin/logs',
+      help: 'operating/health',
       entry: { place: 40, name: words => words.logsText.title },
       Component: later('LogsPage', () => import('./logs-page')),
     },

@@ -4,6 +4,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/outbox',
+      help: 'office/mail',
       entry: { place: 70, name: words => words.mailText.outbox.title },
       Component: later('OutboxPage', () => import('./outbox-page')),
     },

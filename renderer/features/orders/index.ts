@@ -6,6 +6,7 @@ export const feature: Feature = {
     {
       place: 20,
       path: '/orders',
+      help: 'counter/after-the-sale',
       name: appText.screens.orders,
       needs: 'cashier',
       Component: later('OrdersScreen', () => import('./orders-screen')),

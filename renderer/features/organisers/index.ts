@@ -6,6 +6,7 @@ export const feature: Feature = {
     {
       place: 90,
       path: '/organiser',
+      help: 'office/organisers',
       name: appText.screens.organiser,
       needs: 'organiser',
       Component: later('OrganiserScreen', () => import('./own/organiser-screen')),
@@ -14,6 +15,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/organisers',
+      help: 'office/organisers',
       entry: { place: 80, name: words => words.organisersText.title },
       Component: later('OrganisersPage', () => import('./organisers-page')),
     },

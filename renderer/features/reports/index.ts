@@ -6,6 +6,7 @@ export const feature: Feature = {
     {
       place: 50,
       path: '/reports',
+      help: 'office/reports',
       name: appText.screens.reports,
       needs: 'manager',
       Component: later('ReportsScreen', () => import('./reports-screen')),
@@ -14,6 +15,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/admin/sales',
+      help: 'office/reports',
       entry: { place: 30, name: words => words.adminText.pages.salesQuery },
       Component: later('SalesQueryPage', () => import('./sales-query/sales-query-page')),
     },

@@ -14,6 +14,7 @@ export const feature: Feature = {
     {
       place: 10,
       path: '/counter',
+      help: 'counter/selling',
       name: appText.screens.counter,
       needs: 'cashier',
       Component: CounterScreen,

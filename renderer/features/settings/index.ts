@@ -4,6 +4,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/settings',
+      help: 'office/settings',
       entry: { place: 90, name: words => words.manageText.pages.settings },
       Component: later('SettingsPage', () => import('./settings-page')),
     },

@@ -6,16 +6,19 @@ export const feature: Feature = {
   pages: [
     {
       path: setupPath,
+      help: 'operating/devices',
       entry: { place: 100, name: words => words.setupText.title },
       Component: later('SetupPage', () => import('./setup/setup-page')),
     },
     {
       path: '/cluster/tills',
+      help: 'operating/tills',
       entry: { place: 50, name: words => words.clusterText.pages.tills },
       Component: later('TillsPage', () => import('./tills-page')),
     },
     {
       path: '/cluster/access',
+      help: 'operating/tills',
       entry: { place: 60, name: words => words.clusterText.pages.access },
       Component: later('AccessPage', () => import('./access/access-page')),
     },

@@ -7,11 +7,13 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/pin',
+      help: 'office/settings',
       entry: { place: 110, name: words => words.manageText.pages.pin },
       Component: later('PinPage', () => import('./pin-page')),
     },
     {
       path: '/admin/users',
+      help: 'operating/staff',
       entry: { place: 10, name: words => words.adminText.pages.users },
       Component: later('UsersPage', () => import('./staff/users-page')),
     },

@@ -4,6 +4,12 @@ import { count, decimal, duration, isOne } from './format'
 const off = (aheadMs: number) => `${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'nach' : 'vor'}`
 
 export const appText: Catalogue['appText'] = {
+  help: {
+    title: 'Hilfe',
+    contents: 'Inhalt',
+    close: 'Schließen',
+    language: 'Das Handbuch gibt es nur auf Englisch.',
+  },
   screens: {
     organiser: 'Meine Veranstaltungen',
     counter: 'Verkauf',

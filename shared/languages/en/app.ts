@@ -3,6 +3,7 @@ import { count, duration, isOne } from './format'
 
 /** What the shell around the screens says. */
 export const appText = {
+  help: { title: 'Help', contents: 'Contents', close: 'Close', language: '' },
   screens: {
     organiser: 'My events',
     counter: 'Counter',

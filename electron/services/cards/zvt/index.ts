@@ -20,7 +20,7 @@ interface Session {
 }
 
 /**
- * Drives a card terminal with the ZVT protocol over TCP. docs/CARDS.md says which parts of it.
+ * Drives a card terminal with the ZVT protocol over TCP. docs/internals/cards.md says which parts of it.
  * @param closing ends every connection
  */
 export function zvtDriver(

@@ -12,6 +12,7 @@ export const desktop = {
   'Developer tools': 'Entwicklerwerkzeuge',
   'Full screen': 'Vollbild',
   Help: 'Hilfe',
+  Manual: 'Handbuch',
   'Open data folder': 'Datenordner öffnen',
   About: 'Über',
   Undo: 'Rückgängig',

@@ -149,7 +149,7 @@ export const editorText = {
   section: {
     whole: 'The whole section',
     name: 'Name',
-    level: 'Level',
+    level: 'Tier',
     door: 'Door',
     selected: 'The selected seats',
     add: 'Make them a new section',

@@ -80,7 +80,7 @@ const questions: Questions = {
   },
   'shared-name': {
     ask: n =>
-      `The name of ${sections(n)} is used on several levels or in several categories. Are these different sections?`,
+      `The name of ${sections(n)} is used on several tiers or in several categories. Are these different sections?`,
     answers: { apart: 'Yes, keep them apart', together: 'No, it is one section' },
   },
   twice: {
@@ -243,5 +243,5 @@ export const planFilesText = {
   cancel: 'Cancel',
   export: 'Export',
   asCsv: { name: 'CSV', how: 'Everything; comes back unchanged' },
-  asPretix: { name: 'pretix JSON', how: 'Leaves out doors, levels, holds and wheelchair places on demand' },
+  asPretix: { name: 'pretix JSON', how: 'Leaves out doors, tiers, holds and wheelchair places on demand' },
 }

@@ -1,0 +1,24 @@
+import { expectAccessible } from '../drivers/accessible'
+import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
+
+test(
+  'Help opens the manual at the screen in view, with its picture, and leads on to other pages',
+  journey,
+  async ({ counter: { page } }) => {
+    await page.getByRole('link', { name: 'Drawer', exact: true }).first().click()
+    await page.getByRole('button', { name: /appearance and sign-out/ }).click()
+    await page.getByRole('menuitem', { name: 'Help' }).click()
+    const help = page.getByRole('dialog', { name: 'Help' })
+    await expect(help.getByRole('heading', { level: 1 })).toHaveText('The drawer')
+    await expect(help.getByRole('img').first()).toHaveJSProperty('naturalWidth', 1280)
+    await expectAccessible(page)
+
+    await help.getByRole('button', { name: 'Contents' }).click()
+    await help.getByRole('button', { name: 'After the sale' }).click()
+    await expect(help.getByRole('heading', { level: 1 })).toHaveText('After the sale')
+    await page.keyboard.press('Escape')
+    await expect(help).toBeHidden()
+    await page.getByRole('link', { name: 'Counter', exact: true }).first().click()
+  },
+)

@@ -1,0 +1,25 @@
+/** `npm run pictures:manual`: takes each picture that a page of the manual shows, from the gallery's state of that name. */
+import { readdirSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { catalogues } from '#shared/languages/all'
+import { openGallery } from './gallery'
+import { states } from './states'
+
+const docs = join(import.meta.dirname, '..', '..', 'docs')
+const manual = readdirSync(docs, { recursive: true, encoding: 'utf8' })
+  .filter(name => name.endsWith('.md'))
+  .map(name => readFileSync(join(docs, name), 'utf8'))
+  .join('')
+
+const { page, open, close } = await openGallery()
+rmSync(join(docs, 'pictures'), { recursive: true, force: true })
+for (const { name, shows } of states) {
+  const picture = `pictures/${name.replace('/', '-')}.png`
+  if (!manual.includes(picture)) continue
+  await open(name, 'en', shows(catalogues.en))
+  // Parts of a screen load later.
+  await page.waitForTimeout(1_000)
+  await page.screenshot({ path: join(docs, picture), animations: 'disabled' })
+  process.stdout.write(`docs/${picture}\n`)
+}
+await close()

@@ -1,0 +1,17 @@
+import { CircleHelp } from 'lucide-react'
+import { type Feature, later } from '../../declared/feature'
+import { toggleOverlay } from '../../ui/overlay'
+import { appText } from '../../ui/text'
+
+export const feature: Feature = {
+  menu: [
+    {
+      place: 70,
+      needs: 'signed-in',
+      label: appText.help.title,
+      Icon: CircleHelp,
+      choose: () => toggleOverlay('help'),
+    },
+  ],
+  dialogs: [{ name: 'help', Component: later('HelpDialog', () => import('./help-dialog')) }],
+}

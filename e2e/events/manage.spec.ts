@@ -203,6 +203,11 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
   await second.save()
   await expect(second.changes.getByText('Saved.')).toBeVisible()
   await expect(first.page.getByLabel('Description')).toHaveValue('By candle light')
+
+  // Later specs on this till search for the event by its organiser.
+  await first.page.getByLabel('Organiser', { exact: true }).fill('Shandon Chamber Players')
+  await first.save()
+  await expect(second.page.getByLabel('Organiser', { exact: true })).toHaveValue('Shandon Chamber Players')
   await end(first.page)
   await end(second.page)
 })

@@ -113,7 +113,8 @@ test('keys behind Enter in the search are for the event that it opens, and none 
 test('keys behind a wish that is refused do nothing, and the message says so', async ({ counter }) => {
   const { page } = counter
   await counter.openEvent(seated)
-  await slowLine(page, 400)
+  // The refusal must come after the last key, also on a busy computer.
+  await slowLine(page, 2_000)
   // More than the zone has left.
   await page.keyboard.type('99')
   for (const key of ['F1', 'Alt+i']) await page.keyboard.press(key)

@@ -31,7 +31,7 @@ export const terminal = aggregate(
     folderId: id.optional(),
     /** For an unattended terminal: the till in whose process it runs. It has no presence of its own. */
     hostedBy: id.optional(),
-    /** The public keys its tickets were ever signed with: all that a door needs (services/paper/code/signature.ts). */
+    /** The public keys its tickets were ever signed with: all that a door needs (services/codes/tickets/signature.ts). */
     ticketKeys: z
       .array(
         z.looseObject({

@@ -11,7 +11,7 @@ import { hasMicromamba, newestNode } from './newest-node'
 const repeated = Object.entries({
   'electron/cluster/connection/secured.': 'checks the certificate against',
   'electron/cluster/connection-test/connection-test.': 'are taken on both sides',
-  'electron/services/invitations/invitations.': 'lets a till with a code sell',
+  'electron/services/tills/invitations/invitations.': 'lets a till with a code sell',
   ...(hasMailServers && { 'electron/services/mail/orders.': 'shows a message that comes back' }),
 })
 

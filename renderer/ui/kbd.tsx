@@ -25,7 +25,7 @@ export function Kbd({ children, onFill = false }: { children: ReactNode; onFill?
   return (
     <kbd
       className={classes(
-        'inline-flex h-4.5 min-w-5 items-center justify-center whitespace-nowrap rounded-key border px-1 font-sans text-key',
+        'inline-flex h-4.5 min-w-5 shrink-0 items-center justify-center whitespace-nowrap rounded-key border px-1 font-sans text-key',
         onFill ? 'border-current/50' : 'border-line-strong bg-sunken text-ink-soft',
       )}
     >

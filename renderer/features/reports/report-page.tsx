@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { ReportName } from '#shared/reports/reports'
+import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
 import { booksText, reportsText } from '../../ui/text/later'
@@ -107,6 +108,9 @@ export function ReportPage(props: { name: ReportName; page: PageOfReport; openin
         )}
       </FilterBar>
       <FailureCallout state={state} />
+      {name === 'orders' && rows.at(-1)?.[0] === null && (
+        <Callout tone="warn" title={reportsText.onlyLatest(rows.length - 1)} />
+      )}
       <Answer isOld={isOld}>
         {answer && rows.length === 0 && <NothingToShow {...{ asked, isOfNow, period }} none={page.none} />}
         {chart && rows.length > 1 && (

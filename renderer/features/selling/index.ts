@@ -1,9 +1,11 @@
 import { Users } from 'lucide-react'
-import type { Feature } from '../../declared/feature'
+import { useRoute } from 'wouter'
+import { type Feature, later } from '../../declared/feature'
 import { followAside } from '../../stores/aside'
 import { followBaskets } from '../../stores/baskets'
 import { followEvents } from '../../stores/events'
 import { showHouse } from '../../stores/house'
+import { useTill } from '../../till/page-till'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText, paletteText } from '../../ui/text'
 import { CounterScreen } from './counter-screen'
@@ -18,6 +20,18 @@ export const feature: Feature = {
       name: appText.screens.counter,
       needs: 'cashier',
       Component: CounterScreen,
+    },
+  ],
+  parts: [
+    {
+      slot: 'strips',
+      place: 15,
+      needs: 'cashier',
+      useIsShown() {
+        const [isCounter] = useRoute('/counter/*?')
+        return useTill(({ sale }) => sale.step === 'device') && !isCounter
+      },
+      Component: later('CardWaitsStrip', () => import('./tender/card-waits-strip')),
     },
   ],
   menu: [

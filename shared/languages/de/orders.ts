@@ -285,6 +285,7 @@ export const ordersText: Catalogue['ordersText'] = {
   voidWay: 'Jede Zahlung geht auf ihrem Weg zurück:',
   needsYes: 'Eine Aufsicht muss zustimmen.',
   exchangeThese: tickets => `${tickets} umtauschen…`,
+  actFirst: 'Diese Taste hat nichts bewirkt. Wählen Sie zuerst eine Aktion.',
   paidBackWay: 'Auszuzahlen:',
   correctTo: (minor, currency, from, to) => `${formatMoney(minor, currency)}: als ${to} statt ${from} buchen`,
   which: 'Welche Zahlung',

@@ -308,6 +308,7 @@ export const ordersText = {
   voidWay: 'Each payment goes back the way it came:',
   needsYes: 'A supervisor must approve this.',
   exchangeThese: (tickets: string) => `Exchange ${tickets}…`,
+  actFirst: 'That key did nothing. Choose an action first.',
   paidBackWay: 'To give back:',
   correctTo: (minor: number, currency: string, from: string, to: string) =>
     `${formatMoney(minor, currency)}: book as ${to}, not ${from}`,

@@ -3,7 +3,7 @@ import type { When } from './content'
 
 const weekdays = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const
 
-/** Sales of an event end this long after its start (shared/domain/event); later in the evening nothing can be sold. */
+/** Sales of an event end this long after its start (shared/events/event); later in the evening nothing can be sold. */
 const stillSoldMinutes = 30
 
 /** Turns the programme's words for time ("the second Thursday, half past seven") into instants. */

@@ -8,6 +8,7 @@ import { drivesCards } from '../../../stores/card-terminal'
 import { useTerminal } from '../../../stores/terminal'
 import { useSelling } from '../../../stores/use-selling'
 import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
 import { CardTerminalDay } from '../../../ui/card-terminal-day'
 import { Doubt, unlessDoubtful } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
@@ -28,7 +29,7 @@ const text = drawerText.counting
 /** Counts a shift blind, then compares and closes it. */
 export function CountPage({ house, shift }: { house: DrawersState; shift: Shift }) {
   const mark = markOf(shift)
-  const { draft, change } = useCountDraft(shift)
+  const { draft, change, isOld } = useCountDraft(shift)
   const isLive = useSelling().is === 'possible'
   const here = useTerminal(state => state.welcome?.terminalId)
   const paying = useBaskets(state => state.paying.length)
@@ -106,6 +107,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
           onCounted={counted => unlessDoubtful(doubtOf(counted), () => send(counted))}
         >
           <Doubt />
+          {isOld && <Callout tone="warn" title={text.wentOn} />}
           {shift.drawer !== safe && shift.state !== 'counting' && (
             <p className="text-ink-soft">{text.endsSelling}</p>
           )}

@@ -8,21 +8,23 @@ const countDraft = z.object({
   typed: z.record(z.string(), z.string()),
   /** The cash is typed as one sum. */
   isSum: z.boolean(),
+  /** How often the tray had been put into a till when the last figure was typed. */
+  stints: z.number().optional(),
   /** The count that was sent. Sent again with its id, it is recorded once, and compared anew. */
   sent: z.object({ operationId: id, counted }).optional(),
 })
 export type CountDraft = z.infer<typeof countDraft>
 
-/** A shift's count as it is typed. It survives a reload, and a look at an order. It ends when the shift sells again. */
+/** A shift's count as it is typed. It survives a reload, and a look at an order. */
 export function useCountDraft({ number, openedAt, stints }: Shift) {
-  const name = `ticketcd.count.${number}.${openedAt}.${stints.length}`
+  const name = `ticketcd.count.${number}.${openedAt}`
   const [draft, setDraft] = useState<CountDraft>(
     () => recalled(sessionStorage, name, countDraft) ?? { typed: {}, isSum: false },
   )
   const change = (part: Partial<CountDraft>) => {
-    const next = { ...draft, ...part }
+    const next = { ...draft, ...(part.typed && { stints: stints.length }), ...part }
     sessionStorage.setItem(name, JSON.stringify(next))
     setDraft(next)
   }
-  return { draft, change }
+  return { draft, change, isOld: draft.stints !== undefined && draft.stints < stints.length }
 }

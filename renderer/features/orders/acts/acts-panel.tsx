@@ -50,6 +50,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   }
   /** Digits are choosing the tickets of the open act, so its form waits for Enter. */
   const [isChoosing, setChoosing] = useState(false)
+  const [wasCounterKey, setCounterKey] = useState(false)
   const acts = actsOf({ ...view, nowMs })
   const { tickets: chosen, goods: chosenGoods } = choice
   const meant = chosen.length > 0 ? chosen : keptLines(view.order)
@@ -76,6 +77,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
       if (event.defaultPrevented || isPaletteOpen()) return
       const chord = chordOf(event)
       const act = acts.find(({ key }) => key === chord && !(key === 'Delete' && isTyping()))
+      setCounterKey(!act && !opened && /^F([1-9]|10)$/.test(chord))
       if (act) {
         event.preventDefault()
         if (!act.whyNot && !isBusy && !event.repeat) choose(act.name)
@@ -134,6 +136,11 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
         ) : (
           <>
             <h2 className="mb-2 text-panel">{ordersText.actsTitle}</h2>
+            {wasCounterKey && (
+              <p role="alert" className="mb-2 text-meta text-warn">
+                {ordersText.actFirst}
+              </p>
+            )}
             {acts.length === 0 ? (
               <p className="text-ink-faint">
                 {view.order.status === 'other' ? ordersText.ofLaterRelease : ordersText.noActs}

@@ -92,8 +92,9 @@ export function MovementsCard({
     const closing = day.closings.find(({ shift }) => shift.number === number)
     return closing ? text.movements.ofZ(closing.z) : drawerPaperText.shiftNumbered(number)
   }
-  const what = ({ kind, drawer, reason, reverses, corrects }: Movement) =>
+  const what = ({ kind, drawer, reason, reverses, corrects, day: own }: Movement) =>
     [
+      own !== day.day && text.movements.ofNextDay,
       reverses && drawerPaperText.reversal,
       accountsText.movements[kind],
       corrects ? corrected(corrects.number) : text.drawer(drawer),

@@ -1,3 +1,4 @@
+import { dayAndYear } from '../../../ui/dates'
 import { reportsText } from '../../../ui/text/later'
 import type { Comparison } from './compare'
 import { type Days, daysOf, lengthOf, type Period } from './days'
@@ -8,11 +9,13 @@ export function nameOfPeriod(period: Period): string {
   return typeof period === 'object' ? reportsText.filter.ownDays : reportsText.filter.periods[period]
 }
 
-/** `Today, Fri 20 Nov`, `Last 28 days, Sat 24 Oct – Fri 20 Nov`, `Everything`. */
+/** For paper and files, which are kept: `Today, 20 Nov 2026`, `Everything, … – 20 Nov 2026`. */
 export function periodText(period: Period, today: string): string {
-  if (typeof period === 'object') return daysText(period)
-  const name = nameOfPeriod(period)
-  return period === 'everything' ? name : `${name}, ${daysText(daysOf(period, today))}`
+  const { from, until } = daysOf(period, today)
+  const dates = (period === 'everything' ? ['…', until] : [...new Set([from, until])])
+    .map(day => (day === '…' ? day : dayAndYear(`${day}T12:00Z`, 'UTC')))
+    .join(' – ')
+  return typeof period === 'object' ? dates : `${nameOfPeriod(period)}, ${dates}`
 }
 
 export function daysText({ from, until }: Days): string {

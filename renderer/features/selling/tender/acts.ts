@@ -28,16 +28,15 @@ export function goesOnWithParts(): boolean {
 }
 
 /** Cash that was typed and is too little becomes the first part of a split. @returns whether it did */
-function splitsTypedCash(): boolean {
+function splitsTypedCash(rest?: 'card'): boolean {
   const { totalMinor, currency } = currentBill()
   const minor = currency && typedMinor(useDesk.getState().typed, currency)
   if (!minor || minor >= totalMinor || useTender.getState().parts.length > 0) return false
   clearDigits()
   closeTool()
-  useTender.setState({
-    panel: 'split',
-    parts: [{ method: 'cash', amountMinor: minor, tenderedMinor: minor }],
-  })
+  const cash: Part = { method: 'cash', amountMinor: minor, tenderedMinor: minor }
+  const parts: Part[] = rest ? [cash, { method: rest, amountMinor: totalMinor - minor }] : [cash]
+  useTender.setState({ panel: 'split', parts })
   return true
 }
 
@@ -48,7 +47,7 @@ export function payByCard(): void {
     devicePayments.askAgain()
     return
   }
-  if (!canTender() || goesOnWithParts() || splitsTypedCash()) return
+  if (!canTender() || goesOnWithParts() || splitsTypedCash('card')) return
   if (exchangeNow()) {
     exchangeByCard()
     return

@@ -5,6 +5,7 @@ import type { AskedCard, DeviceWord } from '../../../till/payment/card-device'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { loadedLater } from '../../../ui/loaded-later'
+import { noteIgnoredKey } from '../../../ui/stray-enter'
 import { counterText, tenderText } from '../../../ui/text'
 import { useMeantEnter } from '../../../ui/use-meant-enter'
 import { useOwnKeys } from '../../../ui/use-own-keys'
@@ -106,11 +107,17 @@ function Answers(props: {
   const declined = () => onWord({ says: 'declined' })
   const noAnswer = () => onWord({ says: 'nothing' })
   const enter = useMeantEnter()
-  const [isEscaped, setEscaped] = useState(false)
+  const [wasIgnored, setIgnored] = useState(false)
+  const ignore = () => setIgnored(true)
+  const ignoreDigit = () => {
+    noteIgnoredKey()
+    ignore()
+  }
   const root = useOwnKeys(
     {
       Enter: () => enter.isMeant() && charged.onPress(),
-      Escape: () => setEscaped(true),
+      ...Object.fromEntries([...'0123456789'].map(digit => [digit, ignoreDigit])),
+      Escape: ignore,
       'Alt+N': declined,
       'Alt+U': noAnswer,
     },
@@ -125,7 +132,7 @@ function Answers(props: {
     >
       {children}
       {enter.refusal}
-      {isEscaped && <Problem>{counterText.keyNeeds.answer}</Problem>}
+      {wasIgnored && <Problem>{counterText.keyNeeds.answer}</Problem>}
       <Button kind="primary" size="tender" keys="Enter" disabled={charged.disabled} onClick={charged.onPress}>
         <span className="grow text-left">{charged.name}</span>
         <span className="tabular-nums">{amount}</span>

@@ -126,6 +126,7 @@ export const drawerText: Catalogue['drawerText'] = {
   },
   counting: {
     title: name => `Zählung: ${name}`,
+    wentOn: 'Die Schicht lief nach Ihrer Eingabe weiter. Prüfen Sie die Zahlen.',
     form: 'Zählung',
     how: 'Geben Sie jeweils die Anzahl ein, dann Enter. Das Soll erscheint nach der letzten Zeile.',
     howSum: 'Geben Sie die Summe ein, dann Enter. Das Soll erscheint nach der letzten Zeile.',

@@ -256,6 +256,7 @@ export const booksText: Catalogue['booksText'] = {
     'not-collected': 'Reserviert, nicht abgeholt',
     'Discounts and vouchers': 'Rabatte und Gutscheine',
     'Comps, at list price': 'Freikarten, zum Listenpreis',
+    'Earlier orders': 'Frühere Aufträge',
     'Given back': 'Erstattet',
     'Due back': 'Zu erstatten',
     Exchanges: 'Umtausche',

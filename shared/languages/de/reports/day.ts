@@ -114,6 +114,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     ofZ: z => `Z-Bericht ${z}`,
     title: 'Bewegungen',
     when: 'Wann',
+    ofNextDay: 'Folgetag, hier nicht gezählt',
     who: 'Wer',
     none: 'Ohne Verkauf floss kein Bargeld.',
   },

@@ -79,6 +79,9 @@ export const reportsText: Catalogue['reportsText'] = {
       clear: 'Wieder alle zeigen',
     },
   },
+  onlyLatest: n =>
+    `Nur die letzten ${count(n)} Aufträge stehen einzeln in Liste und Export. Wählen Sie für die übrigen weniger Tage.`,
+
   stamp: {
     asOf: 'Stand',
     revision: revision => `Revision ${count(revision)}`,
@@ -194,7 +197,7 @@ export const reportsText: Catalogue['reportsText'] = {
     ofTaken: share => `${share} der Einnahmen`,
     perTicket: amount => `${amount} je Ticket`,
     perOrder: sold => `${sold} Tickets je Auftrag`,
-    noRevenue: 'noch kein Umsatz',
+    noRevenue: 'jetzt offen, in jedem Zeitraum',
   },
   cards: {
     types: 'Nach Sparte',

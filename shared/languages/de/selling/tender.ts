@@ -26,6 +26,11 @@ export const tenderText: Catalogue['tenderText'] = {
     title: 'Kartenterminal',
     keyIn: amount => `${amount} am Kartenterminal eingeben`,
     otherOpen: 'Im Verkauf ist noch eine andere Kartenzahlung offen. Schließen Sie die zuerst ab.',
+    elsewhere: {
+      title: 'Eine Kartenzahlung ist offen.',
+      why: 'Ihre Plätze bleiben belegt.',
+      back: 'Zurück zum Verkauf',
+    },
     keyInWhy: 'Die Plätze bleiben für diesen Kunden belegt, bis Sie das Ergebnis eingeben.',
     beside: cash =>
       `Dazu kommen ${cash} in bar: Legen Sie sie in die Kassenlade, sobald die Karte belastet ist.`,

@@ -115,6 +115,7 @@ export const drawerText = {
   },
   counting: {
     title: (name: string) => `Count: ${name}`,
+    wentOn: 'The shift has gone on since you typed these figures. Check them.',
     form: 'Count',
     how: 'Type how many of each, and Enter. What was expected shows after the last line.',
     howSum: 'Type the sum, and Enter. What was expected shows after the last line.',

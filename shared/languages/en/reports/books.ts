@@ -260,6 +260,7 @@ export const booksText = {
     'not-collected': 'Reserved, not collected',
     'Discounts and vouchers': 'Discounts and vouchers',
     'Comps, at list price': 'Comps, at list price',
+    'Earlier orders': 'Earlier orders',
     'Given back': 'Given back',
     'Due back': 'Due back',
     Exchanges: 'Exchanges',

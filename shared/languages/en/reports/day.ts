@@ -123,6 +123,7 @@ export const dayPageText = {
     ofZ: (z: number) => `Z report ${z}`,
     title: 'Movements',
     when: 'When',
+    ofNextDay: 'Next day, not counted here',
     who: 'Who',
     none: 'No cash moved without a sale.',
   },

@@ -87,6 +87,9 @@ export const reportsText = {
     },
   },
 
+  onlyLatest: (n: number) =>
+    `Only the latest ${count(n)} orders are listed and exported one by one. Choose fewer days to see the others.`,
+
   stamp: {
     asOf: 'As of',
     revision: (revision: number) => `Revision ${count(revision)}`,
@@ -218,7 +221,7 @@ export const reportsText = {
     ofTaken: (share: string) => `${share} of the amount taken`,
     perTicket: (amount: string) => `${amount} per ticket`,
     perOrder: (tickets: string) => `${tickets} tickets per order`,
-    noRevenue: 'no revenue yet',
+    noRevenue: 'open now, whatever the period',
   },
   cards: {
     types: 'By event type',

@@ -29,6 +29,11 @@ export const tenderText = {
     title: 'Card terminal',
     keyIn: (amount: string) => `Key ${amount} into the card terminal`,
     otherOpen: 'Another card payment is open at the counter. Finish that first.',
+    elsewhere: {
+      title: 'A card payment is not finished.',
+      why: 'Its places are kept.',
+      back: 'Back to the counter',
+    },
     keyInWhy: 'The places are kept for this customer until you enter what it answered.',
     beside: (cash: string) =>
       `There is also ${cash} cash: put it in the drawer once the card has gone through.`,

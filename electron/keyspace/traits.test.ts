@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest'
+import { z } from 'zod'
+import { allKinds, printable } from '.'
+import { aggregate } from './aggregate'
+
+const shape = z.looseObject({ username: z.string(), token: z.string() })
+const parts = ['username', 'eventId'] as const
+
+it('compiles no kind that leaves a trait out, or that has a username in its key and calls itself nobody’s', () => {
+  const [kept, person, secrets, repeats, training] = [
+    true,
+    'in-key',
+    ['token'],
+    ['username'],
+    'none',
+  ] as const
+  // @ts-expect-error without `kept`
+  aggregate('waiting', parts, shape, { person, secrets, repeats, training })
+  // @ts-expect-error without `person`
+  aggregate('waiting', parts, shape, { kept, secrets, repeats, training })
+  // @ts-expect-error without `secrets`
+  aggregate('waiting', parts, shape, { kept, person, repeats, training })
+  // @ts-expect-error without `repeats`
+  aggregate('waiting', parts, shape, { kept, person, secrets, training })
+  // @ts-expect-error the key names a person
+  aggregate('waiting', parts, shape, { kept, person: 'nobody', secrets, repeats, training })
+  const whole = aggregate('waiting', parts, shape, { kept, person, secrets, repeats, training })
+  expect(whole.traits).toMatchObject({ kept, person })
+})
+
+it('hides the secrets of every kind, also in a value that is cut off', () => {
+  const shown = allKinds.flatMap(kind =>
+    kind.traits.secrets.flatMap(field => {
+      const key = kind.key(...kind.partNames)
+      const text = JSON.stringify({ deep: [{ [field]: 'sesame' }] })
+      return [printable(key, text), printable(key, text.slice(0, -1))]
+    }),
+  )
+  expect(shown.length).toBeGreaterThanOrEqual(12)
+  expect(JSON.stringify(shown)).not.toContain('sesame')
+})
+
+it('copies into a training no kind that has a secret or a customer’s data', () => {
+  const copied = allKinds.filter(({ traits }) => traits.training !== 'none')
+  expect(copied.length).toBeGreaterThan(0)
+  expect(copied.filter(({ traits }) => traits.secrets.length > 0 || traits.person !== 'nobody')).toEqual([])
+})

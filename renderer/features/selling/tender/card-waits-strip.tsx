@@ -1,0 +1,19 @@
+import { Link } from 'wouter'
+import { Banner } from '../../../ui/banner'
+import { tenderText } from '../../../ui/text'
+
+const text = tenderText.card.elsewhere
+
+/** On every other screen, while the counter waits for a card's answer. */
+export function CardWaitsStrip() {
+  const back = (
+    <Link href="/counter" className="whitespace-nowrap text-accent text-label underline">
+      {text.back}
+    </Link>
+  )
+  return (
+    <Banner tone="warn" title={text.title} actions={back}>
+      {text.why}
+    </Banner>
+  )
+}

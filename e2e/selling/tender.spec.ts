@@ -379,7 +379,7 @@ test('typed cash ends with a declined card, begins a split when it is short, and
 
   await press('2', '0', 'F9')
   await expect(tender).toContainText('Cash€20.00')
-  await tender.getByRole('button', { name: /^Sell/ }).click()
+  await tender.getByRole('button', { name: /^Card terminal, €12.00/ }).click()
   await page.getByRole('link', { name: 'Orders', exact: true }).click()
   await page.getByRole('link', { name: 'Back to the counter' }).click()
   await expect(tender.getByRole('button', { name: /^Charged/ })).toContainText('€12.00')

@@ -27,6 +27,11 @@ await runScript(async () => {
     // A failed stage does not stop the later ones.
     for (const lanes of tier.stages(await findProjects())) await Promise.all(lanes.map(runInTurn))
     display?.stop()
+    if (!outcomes.some(({ times }) => times?.length)) {
+      const output =
+        'No test ran. The tests of some capabilities are all long ones, which npm run test:long runs.'
+      note({ name: 'tests', seconds: 0, output, passed: 0, failed: 1, skipped: 0 })
+    }
   }
   await programs
   console.log(secondsByCapability(outcomes.flatMap(({ times = [] }) => times)))

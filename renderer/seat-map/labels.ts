@@ -2,8 +2,7 @@ import { boxAround, middleOf, middleOfShape } from '#shared/halls/edits/geometry
 import { distance } from '#shared/halls/seating-blocks'
 import { angleOf, type Plan, type PlanRow } from '../seat-plan/plan'
 import type { GridIndex } from './grid-index'
-import type { PlanLabel } from './section-names'
-import { roomyPitch, sectionNames } from './section-names'
+import { type PlanLabel, roomyPitch, sectionNames } from './section-names'
 
 /** From the last seat of a row to its letter, in pitches. */
 const rowGap = 1.2

@@ -3,8 +3,7 @@ import { named } from '../ui/text'
 import { grown, type Size, toPlan, toScreen } from './camera'
 import { paintFixtures } from './paint-fixtures'
 import { type Context, isPlain, pitchOf, type Scene, sectionsInstead, wordPx } from './scene'
-import type { PlanLabel } from './section-names'
-import { leastPitch } from './section-names'
+import { leastPitch, type PlanLabel } from './section-names'
 
 /** The farthest a seat reaches from its middle, ring and turn included, in pitches. */
 const reach = 0.9

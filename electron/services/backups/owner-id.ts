@@ -4,8 +4,7 @@ import type { Backup } from '#shared/backups/contract'
 import type { Connection, Op } from '../../cluster/model'
 import { absent, put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import type { Replica } from '../../replica'
-import { settingOf } from '../../replica'
+import { type Replica, settingOf } from '../../replica'
 
 const setting = keyspace.config.backupOwner
 

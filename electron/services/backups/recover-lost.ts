@@ -1,8 +1,7 @@
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Log } from '../../logging/log'
-import type { Replica } from '../../replica'
-import { settingOf } from '../../replica'
+import { type Replica, settingOf } from '../../replica'
 import type { LostSales } from './lost-sales'
 
 /**

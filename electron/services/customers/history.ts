@@ -1,9 +1,9 @@
 import type { Order } from '#shared/orders/order'
-import type { Connection, KeyValue } from '../../cluster/model'
+import type { Connection } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
-import { readOrders } from '../orders'
+import { type OrderRecord, readOrders } from '../orders'
 import type { Parts } from './options'
 import { allUnder } from './personal-keys'
 import { livingPerson, personOf, withDoubles } from './records'
@@ -23,12 +23,6 @@ export interface History {
   favourites(username: string): Promise<string[]>
   /** @throws Refusal `NOT_FOUND` */
   setFavourite(username: string, eventId: string, isFavourite: boolean): Promise<void>
-}
-
-/** An order as it was read. */
-export interface OrderRecord {
-  kv: KeyValue
-  order: Order
 }
 
 async function keysOf(

@@ -1,7 +1,6 @@
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
-import type { Settings } from '../settings'
-import { onceSwitchedOn } from '../settings'
+import { onceSwitchedOn, type Settings } from '../settings'
 import type { Drawers } from './service'
 
 export const drawerRoutes = ({

@@ -9,8 +9,9 @@ import { claimKey, keyspace, prefixEnd } from '../../keyspace'
 import type { Actor, AdministrativeStep } from '../../terminal/book'
 import type { Uses } from '../../terminal/uses'
 import { heldBack } from '../events'
+import type { OrderRecord } from '../orders'
 import { fitTogether, type Limits, orderMoves, weightOf } from './order-steps'
-import { ownerOf, type ReadOrder } from './reading'
+import { ownerOf } from './reading'
 import type { Survey } from './survey'
 import { noNewClaims } from './untouched'
 
@@ -28,7 +29,7 @@ export interface NewSeat {
 export function moveStep(
   options: Uses<'terminalId' | 'clock'> & Limits,
   by: Actor,
-  move: { operationId: string; survey: Survey; orders: readonly ReadOrder[]; newSeats: readonly NewSeat[] },
+  move: { operationId: string; survey: Survey; orders: readonly OrderRecord[]; newSeats: readonly NewSeat[] },
 ): AdministrativeStep {
   const { operationId, survey, orders, newSeats } = move
   const { before, after, target, concerned, fateOf } = survey

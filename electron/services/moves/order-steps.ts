@@ -8,8 +8,8 @@ import { claimsOf } from '../../keyspace'
 import type { Actor, Entry } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
-import { putOrder } from '../orders'
-import type { Arrangement, ReadOrder } from './reading'
+import { type OrderRecord, putOrder } from '../orders'
+import type { Arrangement } from './reading'
 import { wordsAt } from './survey'
 
 /** The part of a transaction that moves one order's tickets. It compares the order, so it never undoes a refund. */
@@ -66,7 +66,7 @@ export function orderMoves(
   { terminalId, clock }: Uses<'terminalId' | 'clock'>,
   by: Actor,
   move: { eventId: string; to: Arrangement; newSeats: ReadonlyMap<string, Slot> },
-  orders: readonly ReadOrder[],
+  orders: readonly OrderRecord[],
 ): OrderMove[] {
   const { eventId, to, newSeats } = move
   return orders.flatMap(({ kv, order }) => {

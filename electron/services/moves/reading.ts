@@ -2,13 +2,12 @@ import type { Area, Event, PlanVersionId } from '#shared/events/event'
 import type { PlanVersion } from '#shared/halls/halls'
 import type { Section } from '#shared/halls/venue'
 import { type Seating, type Slot, seatingOf, slotKey } from '#shared/moves/seating'
-import type { Order } from '#shared/orders/order'
 import type { Connection, KeyValue } from '../../cluster/model'
 import { type Claim, keyspace, planKey } from '../../keyspace'
 import { planOf, type ReplicaState, sectionOf, venueOf } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
-import { readOrders } from '../orders'
+import { type OrderRecord, readOrders } from '../orders'
 
 export type Reading = Uses<'connection' | 'replica'>
 
@@ -40,11 +39,6 @@ export interface Target {
   kv: KeyValue
   plan: PlanVersion
   sections: readonly Section[]
-}
-
-export interface ReadOrder {
-  kv: KeyValue
-  order: Order
 }
 
 /** @throws Refusal `NOT_FOUND`, `UNREADABLE` */
@@ -100,7 +94,7 @@ export async function readOwners(
   { connection }: Reading,
   { revision }: Performance,
   claims: Iterable<Claimed>,
-): Promise<ReadOrder[]> {
+): Promise<OrderRecord[]> {
   return readOrders(
     connection,
     [...claims].flatMap(one => ownerOf(one) ?? []),

@@ -6,17 +6,17 @@ import { type Choices, confirmed, proposalsFor } from '#shared/moves/proposals'
 import { type HouseSeat, isWheelchair, slotKey, slotOf, ticketWords } from '#shared/moves/seating'
 import type { NamedPlace, Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
+import type { OrderRecord } from '../orders'
 import { effectsOf } from './effects'
 import { type Buyers, ownersOf } from './guests'
 import type { NewSeat } from './move-step'
-import type { ReadOrder } from './reading'
 import type { Survey } from './survey'
 
 /** What a manager sees before a move: its effects, and the proposals for each party, in the order of their seats. */
 export async function previewOf(
   buyers: Buyers,
   survey: Survey,
-  read: readonly ReadOrder[],
+  read: readonly OrderRecord[],
   choices: MoveChoices,
 ): Promise<MovePreview> {
   const orders = read.map(({ order }) => order).filter(order => partiesIn(survey, order).length > 0)
@@ -48,7 +48,7 @@ export async function previewOf(
 }
 
 /** The seats that the manager chose; undefined unless there is a choice for every party, and all are still free. */
-export function chosenSeats(survey: Survey, read: readonly ReadOrder[], choices: MoveChoices) {
+export function chosenSeats(survey: Survey, read: readonly OrderRecord[], choices: MoveChoices) {
   const parties = read.flatMap(({ order }) => partiesIn(survey, order))
   const chosen = confirmed(parties, survey.room, byParty(choices))
   if (!chosen) return undefined

@@ -5,6 +5,7 @@ export { openBooks, orderEntries, type PastSale, saleEntries, type TillBooks } f
 export {
   allOrders,
   isOfLaterRelease,
+  type OrderRecord,
   orderIdIn,
   orderIn,
   orderKey,

@@ -5,10 +5,8 @@ import { mayCall } from '#shared/users/roles'
 import type { Actor } from '../../terminal/book'
 import type { Routes } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
-import type { Orders } from '../orders'
-import { readOrder } from '../orders'
-import type { Settings } from '../settings'
-import { onceSwitchedOn } from '../settings'
+import { type Orders, readOrder } from '../orders'
+import { onceSwitchedOn, type Settings } from '../settings'
 import type { Selling } from './service'
 
 type Parts = Uses<'connection' | 'replica' | 'terminalId'> & {

@@ -1,6 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Connection, Txn, TxnResult } from '../../cluster/model'
-import { ClusterFailure, needsMending } from '../../cluster/model'
+import { ClusterFailure, type Connection, needsMending, type Txn, type TxnResult } from '../../cluster/model'
 import type { Clock } from '../../terminal/clock'
 import { isUnanswered } from '../../terminal/refusing'
 

@@ -1,6 +1,5 @@
 import type { Order } from '#shared/orders/order'
-import type { Replica } from '../../replica'
-import { settingOf } from '../../replica'
+import { type Replica, settingOf } from '../../replica'
 
 const minuteMs = 60_000
 

@@ -1,5 +1,4 @@
-import type { ReplicaState } from '../../replica'
-import { settingOf } from '../../replica'
+import { type ReplicaState, settingOf } from '../../replica'
 import { firstNames } from './first-names'
 
 /** The default price types whose free tickets go to everybody who qualifies. */

@@ -1,5 +1,4 @@
-import type { Replica } from '../../replica'
-import { settingOf } from '../../replica'
+import { type Replica, settingOf } from '../../replica'
 
 const defaultHoldTtlMs = 10 * 60_000
 const defaultAsideTtlMs = 2 * 3_600_000

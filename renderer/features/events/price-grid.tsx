@@ -3,8 +3,7 @@ import { Kbd } from '../../ui/kbd'
 import { eventsText } from '../../ui/text/later'
 import type { TicketDraft } from './draft'
 import { keyAt, ruleOf } from './price-kinds'
-import type { TicketFieldsProps } from './ticket-row'
-import { cellLooks, TicketRow } from './ticket-row'
+import { cellLooks, type TicketFieldsProps, TicketRow } from './ticket-row'
 
 /** A row for each ticket, and a column for each price type in the order of the counter's keys. */
 export function PriceGrid({ draft, choices, problems, made, onDraft }: TicketFieldsProps) {

@@ -7,8 +7,7 @@ import { newStandingArea, newTicketType } from '#shared/events/make-events'
 import { typedCount } from '../../ui/number-field'
 import { eventsText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
-import type { EventDraft, TicketDraft } from './draft'
-import { daysOf } from './draft'
+import { daysOf, type EventDraft, type TicketDraft } from './draft'
 import { fieldKinds } from './field-kinds'
 
 /** What is wrong with an event's form, by the name of the field. */

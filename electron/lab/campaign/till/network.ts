@@ -1,5 +1,4 @@
-import type { Txn } from '../../../cluster/model'
-import { ClusterFailure, type Connection } from '../../../cluster/model'
+import { ClusterFailure, type Connection, type Txn } from '../../../cluster/model'
 import type { Random } from '../../../services/demonstration/house/random'
 import { tell } from '../../bench/processes'
 

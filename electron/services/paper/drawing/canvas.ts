@@ -1,7 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { PDFDocument, SvgCanvas } from '@napi-rs/canvas'
-import type { CanvasLibrary } from './fallback'
-import { createFallback, type Fallback } from './fallback'
+import { type CanvasLibrary, createFallback, type Fallback } from './fallback'
 import type { FontFile } from './font-file'
 import { cssFont, isSimple, registerOwnFonts } from './own-fonts'
 import { fontFolders, fontsIn } from './system-fonts'

@@ -1,13 +1,10 @@
-import { useTerminal } from '../../../stores/terminal'
+import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { dayAndTime } from '../../../ui/dates'
 import { askedOnce, type Finder, mostOfAKind } from '../../../ui/finder'
 import { orderPath } from '../../../ui/paths'
 import { refundedOf, statusWords } from '../../../ui/status-tag'
 import { formatMoney, paletteText } from '../../../ui/text'
-
-const when = (instant: string) =>
-  dayAndTime(instant, Date.now(), useTerminal.getState().welcome?.timeZone ?? 'UTC')
 
 const searchOrders = askedOnce((text, signal) =>
   terminal.orders.find({ of: { by: 'text', text } }, { signal }),
@@ -38,7 +35,11 @@ const orders =
         return {
           id: orderId,
           title: name ?? number,
-          detail: [event && when(event.eventStart), event?.eventName, name && number]
+          detail: [
+            event && dayAndTime(event.eventStart, Date.now(), timeZoneNow()),
+            event?.eventName,
+            name && number,
+          ]
             .filter(Boolean)
             .join(' · '),
           aside: isOpen

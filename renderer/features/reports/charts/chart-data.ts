@@ -3,8 +3,7 @@ import { booksText, reportsText } from '../../../ui/text/later'
 import { placeInDay } from '../rules/days'
 import { columnOf } from '../rules/table'
 import { valueText, wholeMoneyText } from '../rules/value-text'
-import type { ChartSource } from './points'
-import { type ChartPoint, pointsOf } from './points'
+import { type ChartPoint, type ChartSource, pointsOf } from './points'
 
 /** What was sold in an hour of a weekday; 1 is Monday. */
 export interface HeatCell {

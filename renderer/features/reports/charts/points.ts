@@ -2,8 +2,7 @@ import type { ReportName, TableColumn } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { ChartPlan } from '../pages'
 import { columnOf, type ReportRow, sortRows } from '../rules/table'
-import type { Telling } from '../rules/value-text'
-import { valueText } from '../rules/value-text'
+import { type Telling, valueText } from '../rules/value-text'
 import { everyDay, everyDayToGo } from './gaps'
 
 /** One bar, or one point of a line. */

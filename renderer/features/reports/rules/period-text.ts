@@ -9,12 +9,13 @@ export function nameOfPeriod(period: Period): string {
   return typeof period === 'object' ? reportsText.filter.ownDays : reportsText.filter.periods[period]
 }
 
+const dateOf = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
+
 /** For paper and files, which are kept: `Today, 20 Nov 2026`, `Everything, … – 20 Nov 2026`. */
 export function periodText(period: Period, today: string): string {
   const { from, until } = daysOf(period, today)
-  const dates = (period === 'everything' ? ['…', until] : [...new Set([from, until])])
-    .map(day => (day === '…' ? day : dayAndYear(`${day}T12:00Z`, 'UTC')))
-    .join(' – ')
+  const first = period === 'everything' ? '…' : dateOf(from)
+  const dates = from === until ? first : `${first} – ${dateOf(until)}`
   return typeof period === 'object' ? dates : `${nameOfPeriod(period)}, ${dates}`
 }
 

@@ -1,13 +1,10 @@
 import { useEvents } from '../../../stores/events'
-import { useTerminal } from '../../../stores/terminal'
+import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { dayAndTime } from '../../../ui/dates'
 import { askedOnce, type Finder, mostOfAKind } from '../../../ui/finder'
 import { counterPath } from '../../../ui/paths'
 import { commonText } from '../../../ui/text'
-
-const when = (instant: string) =>
-  dayAndTime(instant, Date.now(), useTerminal.getState().welcome?.timeZone ?? 'UTC')
 
 const searchEvents = askedOnce((text, signal) =>
   terminal.events.search({ text, limit: 3 * mostOfAKind }, { signal }),
@@ -25,7 +22,11 @@ const events =
       .flatMap(eventId => {
         const event = byId.get(eventId)
         if (!event) return []
-        const detail = [why[eventId], when(event.start), commonText.placesLeft(event.left)]
+        const detail = [
+          why[eventId],
+          dayAndTime(event.start, Date.now(), timeZoneNow()),
+          commonText.placesLeft(event.left),
+        ]
         return [
           {
             id: eventId,

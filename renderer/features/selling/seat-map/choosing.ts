@@ -1,5 +1,4 @@
-import type { Camera } from '../../../seat-map/camera'
-import { toPlan } from '../../../seat-map/camera'
+import { type Camera, toPlan } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import { look } from '../../../seat-map/occupancy/looks'
 import type { Frame } from '../../../seat-map/use-gestures'

@@ -21,6 +21,7 @@ it('looks only between its beginning and its end, with a pause after each look',
   const work = vi.fn(() => new Promise<void>(resolve => setTimeout(resolve, 50)))
   const sweep = dutyWith({ work })
   sweep.soon()
+  sweep.soon(10)
   await vi.advanceTimersByTimeAsync(500)
   expect(work).toHaveBeenCalledTimes(0)
   sweep.begin()

@@ -62,7 +62,7 @@ export function Figures({ now, earlier, upTo, told }: FiguresProps) {
         {orders > 0 && text.perOrder(decimal(tickets / orders, 1))}
       </Figure>
       <Figure name={text.reserved} {...amount(reserved)}>
-        {text.noRevenue}
+        {text.asOfNow}
       </Figure>
     </dl>
   )

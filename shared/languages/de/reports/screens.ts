@@ -197,7 +197,7 @@ export const reportsText: Catalogue['reportsText'] = {
     ofTaken: share => `${share} der Einnahmen`,
     perTicket: amount => `${amount} je Ticket`,
     perOrder: sold => `${sold} Tickets je Auftrag`,
-    noRevenue: 'jetzt offen, in jedem Zeitraum',
+    asOfNow: 'Stand jetzt',
   },
   cards: {
     types: 'Nach Sparte',

@@ -221,7 +221,7 @@ export const reportsText = {
     ofTaken: (share: string) => `${share} of the amount taken`,
     perTicket: (amount: string) => `${amount} per ticket`,
     perOrder: (tickets: string) => `${tickets} tickets per order`,
-    noRevenue: 'open now, whatever the period',
+    asOfNow: 'as of now',
   },
   cards: {
     types: 'By event type',

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test'
 import { readRunning } from '../../electron/data-folder/index'
 import { brokenLine } from '../drivers/broken-line'
 import { appOf, chooseInMenu, closeWindow, exitOf, systemDialogs } from '../drivers/electron-main'
+import { inMain, windowOf } from '../drivers/in-main'
 import { npmStart } from '../drivers/npm-start'
 import { testFolder } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
@@ -23,7 +24,7 @@ test(
     const app = appOf(page)
     const exit = exitOf(app)
     const place = { x: 40, y: 30, width: 1_000, height: 700 }
-    await (await app.browserWindow(page)).evaluate((window, place) => window.setBounds(place), place)
+    await (await windowOf(app, page))((window, place) => window.setBounds(place), place)
     await counter.openEvent('The Salt Road')
     await page.keyboard.press('F1')
     await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
@@ -41,7 +42,7 @@ test(
     const other = await till.openWindow()
     await new SignInPage(other).ready()
     // Either of the two may be the last to close.
-    await (await app.browserWindow(other)).evaluate((window, place) => window.setBounds(place), place)
+    await (await windowOf(app, other))((window, place) => window.setBounds(place), place)
     await chooseInMenu(app, 'Quit')
     await expect(page.getByRole('button', { name: 'Keep it open' })).toBeFocused()
     await page.keyboard.press('Enter')
@@ -62,7 +63,7 @@ test(
     await expect(back.getByRole('button', { name: 'Recall the basket of From a closed window' })).toHaveCount(
       2,
     )
-    expect(await (await app.browserWindow(back)).evaluate(window => window.getBounds())).toEqual(place)
+    expect(await (await windowOf(app, back))(window => window.getBounds())).toEqual(place)
     await back.keyboard.press('Escape')
     const again = new CounterPage(back)
     await again.openEvent('Night Freight')
@@ -87,7 +88,7 @@ test(
     const app = appOf(page)
     const exit = exitOf(app)
     const dialogs = await systemDialogs(app)
-    expect(await app.evaluate(({ Menu }) => Menu.getApplicationMenu())).toBeNull()
+    expect(await inMain(app, ({ Menu }) => Menu.getApplicationMenu())).toBeNull()
     const counter = await startTill({ endpoints: foyer.endpoints })
     await new SignInPage(await counter.openWindow()).ready()
 
@@ -100,9 +101,7 @@ test(
     await dialogs.answer(/^Closing this window stops every till\./, 'Cancel')
     await expect((await reopened).getByText('Night Freight').first()).toBeVisible()
     await counter.stop()
-    await app.evaluate(
-      ({ BrowserWindow }) => void setTimeout(() => BrowserWindow.getAllWindows()[0]?.close()),
-    )
+    await inMain(app, ({ BrowserWindow }) => void setTimeout(() => BrowserWindow.getAllWindows()[0]?.close()))
     expect(await exit).toBe(0)
   },
 )
@@ -160,13 +159,13 @@ test(
     const own = await startTill({ endpoints: [line.proxy.address] })
     const counter = await openCounter(own)
     // Playwright gives up a page whose process has died, so the window is read and typed into from the main process.
-    const window = await appOf(counter.page).browserWindow(counter.page)
+    const window = await windowOf(appOf(counter.page), counter.page)
     const shown = () =>
-      window.evaluate(({ webContents }) =>
+      window(({ webContents }) =>
         webContents.isCrashed() ? '' : webContents.executeJavaScript('document.body.innerText'),
       )
     const kill = async () => {
-      await window.evaluate(({ webContents }) => {
+      await window(({ webContents }) => {
         const loaded = new Promise(resolve => webContents.once('did-finish-load', () => resolve(undefined)))
         process.kill(webContents.getOSProcessId(), 'SIGKILL')
         return loaded
@@ -183,7 +182,7 @@ test(
 
     await kill()
     await expect.poll(shown).toContain('The Big Céilí')
-    await window.evaluate(({ webContents }) => {
+    await window(({ webContents }) => {
       for (const keyCode of ['F1', 'Enter'])
         for (const type of ['keyDown', 'keyUp'] as const) webContents.sendInputEvent({ type, keyCode })
     })

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import manifest from '../../package.json' with { type: 'json' }
 import { shownDocument } from '../drivers/document-tab'
 import { appOf, systemDialogs } from '../drivers/electron-main'
+import { inMain, windowOf } from '../drivers/in-main'
 import { expect, test } from '../fixtures'
 import { onlyIn } from '../hosts'
 import { openCounter } from '../pages/counter-page'
@@ -44,7 +45,8 @@ test(
 
     await test.step('its protocol serves the built page under the policy, and no other file', async () => {
       const ask = (path: string, method = 'GET') =>
-        app.evaluate(
+        inMain(
+          app,
           async ({ net }, { path, method }) => {
             const { status, headers } = await net.fetch(`app://${path}`, { method })
             return `${status} ${headers.get('content-security-policy')}`
@@ -62,11 +64,13 @@ test(
     })
 
     await test.step('a page of another origin gets neither a port nor a PDF', async () => {
-      const got = await app.evaluate(async ({ WebContentsView }, preload) => {
-        const { webContents: other } = new WebContentsView({ webPreferences: { preload, sandbox: true } })
-        await other.loadURL('app://other/').catch(() => {})
-        // The host answers in order, so a port would come before the PDF's answer.
-        const got = await other.executeJavaScript(`(async () => {
+      const got = await inMain(
+        app,
+        async ({ WebContentsView }, preload) => {
+          const { webContents: other } = new WebContentsView({ webPreferences: { preload, sandbox: true } })
+          await other.loadURL('app://other/').catch(() => {})
+          // The host answers in order, so a port would come before the PDF's answer.
+          const got = await other.executeJavaScript(`(async () => {
         let ports = 0
         addEventListener('message', () => ports++)
         ticketcd.requestPort()
@@ -74,14 +78,16 @@ test(
         await new Promise(resolve => setTimeout(resolve, 100))
         return [ports, typeof pdf]
       })()`)
-        other.close()
-        return got
-      }, preload)
+          other.close()
+          return got
+        },
+        preload,
+      )
       expect(got).toEqual([0, 'undefined'])
     })
 
     await test.step('the menu leaves F1 to F12 and Ctrl+Z to the counter, in a window of the application’s name', async () => {
-      const { keys, name } = await app.evaluate(({ app, Menu }) => ({
+      const { keys, name } = await inMain(app, ({ app, Menu }) => ({
         name: `${app.name} ${app.getVersion()}`,
         keys: Menu.getApplicationMenu()?.items.flatMap(({ submenu }) =>
           submenu?.items.map(item => item.accelerator),
@@ -90,9 +96,7 @@ test(
       expect(name).toBe(`TickETCD Box Office ${manifest.version}`)
       expect(keys).toEqual(expect.arrayContaining(['CmdOrCtrl+N', 'CommandOrControl+C']))
       if (process.platform !== 'darwin') expect(keys?.join(' ')).not.toMatch(/F\d|\+Z/)
-      expect(await (await app.browserWindow(page)).evaluate(window => window.getMinimumSize())).toEqual([
-        960, 600,
-      ])
+      expect(await (await windowOf(app, page))(window => window.getMinimumSize())).toEqual([960, 600])
     })
 
     await counter.openEvent('Night Freight')

@@ -6,6 +6,7 @@ import { catalogues } from '#shared/languages/all'
 import { personPath } from '../../renderer/ui/paths'
 import { shownDocument } from '../drivers/document-tab'
 import { appOf, chooseInMenu, systemDialogs } from '../drivers/electron-main'
+import { inMain } from '../drivers/in-main'
 import { savedFile, testFolder } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
 import { journey, onlyIn } from '../hosts'
@@ -30,7 +31,7 @@ test(
     await page.goto('app://box-office/index.html?language=de#/reports/by-event')
     await expect(page.getByRole('row', { name: /Night Freight/ }).first()).toBeVisible()
     const app = appOf(page)
-    expect(await app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.at(-1)?.label)).toBe('Hilfe')
+    expect(await inMain(app, ({ Menu }) => Menu.getApplicationMenu()?.items.at(-1)?.label)).toBe('Hilfe')
     const { out } = catalogues.de.reportsText
     for (const [item, ending, content] of [
       [out.workbook, 'xlsx', /^PK/],
@@ -127,7 +128,7 @@ test(
     })
 
     await test.step('no program for documents or folders', async () => {
-      await app.evaluate((_, folder) => Reflect.set(process.env, 'PATH', folder), folder)
+      await inMain(app, (_, folder) => Reflect.set(process.env, 'PATH', folder), folder)
       await download('application/pdf', 'shown', 'tickets.pdf')
       await dialogs.answer(/^tickets\.pdf was not opened\. .* no program that opens PDF/, 'Save it…')
       await dialogs.answer(/tickets\.pdf$/, join(folder, 'tickets.pdf'))

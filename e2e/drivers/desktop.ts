@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { type ElectronApplication, _electron as electron, expect, type Page } from '@playwright/test'
 import { installedElectron } from '../../resources/start/runtime.mjs'
 import { nodeOptionsFor, shiftClock, shiftOf } from './clock'
+import { inMain } from './in-main'
 import { flagsOf, type Till, type TillOptions, usualViewport } from './till'
 
 const project = join(import.meta.dirname, '..', '..')
@@ -18,11 +19,6 @@ const apps = new WeakMap<Page, ElectronApplication>()
 
 /** The Electron application that shows `page`; undefined in the browser host. */
 export const desktopOf = (page: Page): ElectronApplication | undefined => apps.get(page)
-
-/** V8 may collect the answer to a function that has run, if it interrupted a busy main process. */
-function unlessCollected(error: unknown): void {
-  if (!/garbage collected/.test(String(error))) throw error
-}
 
 /** Starts the built application on Electron's runtime. `openWindow` first gives the window that the start opens. */
 export async function startDesktopTill(dataDir: string, options: TillOptions): Promise<DesktopTill> {
@@ -50,8 +46,7 @@ export async function startDesktopTill(dataDir: string, options: TillOptions): P
   if (now !== undefined) await context.clock.setFixedTime(now)
   else if (shiftMs) await context.addInitScript(shiftClock, shiftMs)
   // A window without a page stays open, so that a spec can close its windows as it does in the browser host.
-  if (!endsWithLastWindow)
-    await app.evaluate(({ BaseWindow }) => void new BaseWindow({ show: false })).catch(unlessCollected)
+  if (!endsWithLastWindow) await inMain(app, ({ BaseWindow }) => void new BaseWindow({ show: false }))
 
   async function nextWindow(): Promise<Page> {
     const page = first
@@ -63,7 +58,8 @@ export async function startDesktopTill(dataDir: string, options: TillOptions): P
       return page
     }
     const opened = app.waitForEvent('window')
-    await app.evaluate(
+    await inMain(
+      app,
       ({ app }, argv) => void app.emit('second-instance', {}, argv),
       flagsOf(dataDir, options),
     )
@@ -84,7 +80,7 @@ export async function startDesktopTill(dataDir: string, options: TillOptions): P
     async closeWindows() {
       const [last] = context.pages().slice(-1)
       // All windows of one Electron share this store, and a new context of the browser has an empty one.
-      if (last) await app.evaluate(({ session }) => session.defaultSession.clearStorageData())
+      if (last) await inMain(app, ({ session }) => session.defaultSession.clearStorageData())
       for (const page of context.pages()) await page.close()
     },
     async stop() {

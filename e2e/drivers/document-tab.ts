@@ -2,6 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type ElectronApplication, expect, type Page } from '@playwright/test'
 import { desktopOf } from './desktop'
+import { inMain } from './in-main'
 import { fileAt, type SavedFile, savedFile, testFolder } from './saved-file'
 
 /** Expects `act` to open a document: in a new tab, or on the desktop in the system's viewer. */
@@ -39,7 +40,8 @@ async function handedToViewer(app: ElectronApplication, act: () => Promise<unkno
   const folder = await testFolder('viewer-')
   const note = join(folder, 'xdg-open.path')
   await writeFile(join(folder, 'xdg-open'), '#!/bin/sh\nprintf %s "$1" > "$0.path"\n', { mode: 0o755 })
-  await app.evaluate(
+  await inMain(
+    app,
     ({ shell }, { folder, note }) => {
       if (process.platform === 'linux') process.env.PATH = `${folder}:${process.env.PATH}`
       else

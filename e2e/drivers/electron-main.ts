@@ -1,5 +1,6 @@
 import { type ElectronApplication, expect, type Page } from '@playwright/test'
 import { desktopOf } from './desktop'
+import { inMain, keptInMain, windowOf } from './in-main'
 
 /** The application that shows `page`, for a spec that runs only on the desktop. */
 export function appOf(page: Page): ElectronApplication {
@@ -10,7 +11,7 @@ export function appOf(page: Page): ElectronApplication {
 
 /** The system's dialogs, which no page contains. Each stays open until the spec answers it. */
 export async function systemDialogs(app: ElectronApplication) {
-  const open = await app.evaluateHandle(({ dialog }) => {
+  const open = await keptInMain(app, ({ dialog }) => {
     const open: { says: string; answer(choice: string | undefined): void }[] = []
     dialog.showMessageBox = (...args: unknown[]) =>
       new Promise(resolve => {
@@ -26,35 +27,36 @@ export async function systemDialogs(app: ElectronApplication) {
       })
     return open
   })
-  const saying = () => open.evaluate(open => open.map(({ says }) => says))
+  const saying = () => open(open => open.map(({ says }) => says))
   return {
     saying,
     /** Waits for a dialog that says this, and presses a button or names a path. Without a choice, it cancels saving. */
     async answer(says: RegExp, choice?: string) {
       await expect.poll(saying).toEqual([expect.stringMatching(says)])
-      await open.evaluate(
-        (open, choice) => void setTimeout(open.splice(0)[0]?.answer ?? String, 0, choice),
-        choice,
-      )
+      await open((open, choice) => void setTimeout(open.splice(0)[0]?.answer ?? String, 0, choice), choice)
     },
   }
 }
 
 /** Chooses an item of the application's menu. */
 export const chooseInMenu = (app: ElectronApplication, label: string): Promise<void> =>
-  app.evaluate(({ Menu }, label) => {
-    const items = Menu.getApplicationMenu()?.items.flatMap(({ submenu }) => submenu?.items ?? [])
-    const item = items?.find(one => one.label === label)
-    if (!item) throw new Error(`The menu has no ${label}`)
-    item.click()
-  }, label)
+  inMain(
+    app,
+    ({ Menu }, label) => {
+      const items = Menu.getApplicationMenu()?.items.flatMap(({ submenu }) => submenu?.items ?? [])
+      const item = items?.find(one => one.label === label)
+      if (!item) throw new Error(`The menu has no ${label}`)
+      item.click()
+    },
+    label,
+  )
 
 /** Closes the page's window as its own button does. `page.close()` would not let the page object. */
 export async function closeWindow(page: Page): Promise<void> {
   // Otherwise Playwright answers the page's objection in the application's place.
   page.on('dialog', () => {})
-  const window = await appOf(page).browserWindow(page)
-  await window.evaluate(window => void setTimeout(() => window.close()))
+  const window = await windowOf(appOf(page), page)
+  await window(window => void setTimeout(() => window.close()))
 }
 
 /** The exit status of the application, once it has ended. Call it while the application runs. */

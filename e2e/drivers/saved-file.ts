@@ -3,6 +3,7 @@ import { mkdtemp, readFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { type ElectronApplication, expect, type Page, test } from '@playwright/test'
 import { desktopOf } from './desktop'
+import { keptInMain } from './in-main'
 
 /** A file that has left the page. */
 export interface SavedFile {
@@ -28,21 +29,25 @@ export const testFolder = (prefix: string): Promise<string> => mkdtemp(test.info
 
 async function savedOnDesktop(app: ElectronApplication, act: () => Promise<unknown>): Promise<string> {
   const folder = await testFolder('saved-')
-  const seen = await app.evaluateHandle(({ dialog, session }, folder) => {
-    const { basename, join } = process.getBuiltinModule('node:path')
-    const seen = { name: '', received: '' }
-    session.defaultSession.once('will-download', (_event, item) => (seen.received = item.getSavePath()))
-    const own = dialog.showSaveDialog
-    dialog.showSaveDialog = async (...args: unknown[]) => {
-      dialog.showSaveDialog = own
-      seen.name = basename((args.at(-1) as { defaultPath: string }).defaultPath)
-      return { canceled: false, filePath: join(folder, seen.name) }
-    }
-    return seen
-  }, folder)
+  const seen = await keptInMain(
+    app,
+    ({ dialog, session }, folder) => {
+      const { basename, join } = process.getBuiltinModule('node:path')
+      const seen = { name: '', received: '' }
+      session.defaultSession.once('will-download', (_event, item) => (seen.received = item.getSavePath()))
+      const own = dialog.showSaveDialog
+      dialog.showSaveDialog = async (...args: unknown[]) => {
+        dialog.showSaveDialog = own
+        seen.name = basename((args.at(-1) as { defaultPath: string }).defaultPath)
+        return { canceled: false, filePath: join(folder, seen.name) }
+      }
+      return seen
+    },
+    folder,
+  )
   await act()
-  await expect.poll(async () => (await seen.jsonValue()).name, 'a save dialog').not.toBe('')
-  const { name, received } = await seen.jsonValue()
+  await expect.poll(() => seen(({ name }) => name), 'a save dialog').not.toBe('')
+  const { name, received } = await seen(seen => seen)
   // The application removes its own copy when the user's is whole.
   await expect.poll(() => existsSync(received)).toBe(false)
   return join(folder, name)

@@ -50,7 +50,7 @@ async function expectUsable(window: AudiencePage) {
 }
 
 test(
-  'row 6: a visitor finds events by the beginning of a word, by type, by place and by day',
+  'row 6: a guest finds events by the beginning of a word, by type, by place and by day',
   byTouch(),
   async () => {
     const window = await visit()
@@ -126,7 +126,7 @@ test(
 )
 
 test(
-  'row 10: a visitor buys several ticket types at once, and is told what to do when paper or card fail',
+  'row 10: a guest buys several ticket types at once, and is told what to do when paper or card fail',
   byTouch(),
   async () => {
     const window = await visit()
@@ -228,7 +228,7 @@ test(
 )
 
 test(
-  'the window warns before it drops a basket, then forgets the visitor, and moves on with the days',
+  'the window warns before it drops a basket, then forgets the guest, and moves on with the days',
   byTouch(),
   async () => {
     const window = await visit()

@@ -84,7 +84,7 @@ test(
       await expect(page).toHaveURL(/#\/reports\/overview/)
     })
 
-    await test.step('a language that the visitor chooses goes with her to the next role', async () => {
+    await test.step('a language that somebody chooses goes along to the next role', async () => {
       await page.getByRole('button', { name: 'appearance and sign-out' }).click()
       await page.getByRole('menuitemradio', { name: 'Deutsch' }).click()
       await page.getByRole('button', { name: catalogues.de.signInText.tours.admin.title }).click()

@@ -5,7 +5,7 @@ import { inDays, ManagePage } from '../pages/manage-page'
 import { ReportsPage } from '../pages/reports-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('a festival is made smaller, moved, sold on its second day, and settled with its promoter', async ({
+test('a festival is made smaller, moved, sold on its second day, and settled with its organiser', async ({
   till,
   counter,
 }) => {

@@ -27,7 +27,7 @@ export function openWindows(
       })
     })
   }
-  // The menu would let a visitor open the data folder.
+  // The menu would let a guest open the data folder.
   if (isKiosk) Menu.setApplicationMenu(null)
   else
     setMenu({

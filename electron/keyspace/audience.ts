@@ -6,14 +6,14 @@ import { aggregate } from './aggregate'
 
 /**
  * An order that the audience's window has begun to take money for or to print. It is written before the card terminal
- * is asked, and removed when the tickets are out, so no crash forgets the visitor.
+ * is asked, and removed when the tickets are out, so no crash forgets the guest.
  */
 export const pickup = aggregate(
   'pickup',
   ['orderId'],
   z.looseObject({
     orderId: id,
-    /** The unattended terminal that serves the visitor. */
+    /** The unattended terminal that serves the guest. */
     terminalId: id,
     at: instant,
     /** Set when the window has given up: the order stands open at the counter. */

@@ -46,7 +46,7 @@ export const closing = aggregate('closing', ['day', 'shift'], reports.closing, {
 })
 export const closingKey = ({ day, number }: ShiftMark) => closing.key(day, auditPart(number))
 
-/** A closed settlement with a promoter, or a supplement to it. */
+/** A closed settlement with an organiser, or a supplement to it. */
 export const settlement = aggregate('settlement', ['number', 'supplement'], settlements.settlement, {
   kept: false,
   person: 'nobody',

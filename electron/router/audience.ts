@@ -41,10 +41,10 @@ export function audienceRoutes(
   >
   const procedures: Record<string, AnyContractProcedure> = contract.audience
   const routes = Object.keys(procedures).map(name => {
-    const serve = async ({ input, context: { visitor, closed }, signal }: Call) => {
-      if (!visitor) throw new Refusal('FORBIDDEN', { needs: 'customer' })
+    const serve = async ({ input, context: { guest, closed }, signal }: Call) => {
+      if (!guest) throw new Refusal('FORBIDDEN', { needs: 'customer' })
       const audience = await running(options).audience()
-      const methods: Methods = audience.visitOf(visitor, closed, !unprompted.includes(name))
+      const methods: Methods = audience.visitOf(guest, closed, !unprompted.includes(name))
       try {
         return (await (methods[name as Name] as Method)(input, signal)) ?? {}
       } catch (error) {
@@ -57,13 +57,13 @@ export function audienceRoutes(
 }
 
 /** The pages of one device in the network. Their router has no other procedures than the audience's. */
-export function audiencePages(services: Services, log: Log): (visitor: Origin) => Pages {
+export function audiencePages(services: Services, log: Log): (guest: Origin) => Pages {
   const options = { services: () => services }
   const router = { audience: audienceRoutes(createBase(options.services, log), options) }
-  return visitor => ({ router, openPage: () => openPage(() => {}, visitor) })
+  return guest => ({ router, openPage: () => openPage(() => {}, guest) })
 }
 
-/** A visitor learns that a place is taken, but not by whom or what for. */
+/** A guest learns that a place is taken, but not by whom or what for. */
 function discreet(error: unknown): unknown {
   const bare = ({ eventId, areaId, slot, placeLabel }: TakenPlace): TakenPlace => {
     return { eventId, areaId, slot, placeLabel, state: 'sale' }

@@ -35,7 +35,7 @@ export function createBase(services: () => Services | undefined, log: Log): Base
       }
       const user = whoAsks()
       const admits = (who: SessionUser | undefined) =>
-        context.visitor ? needs === 'audience' : mayCall(needs, who?.role)
+        context.guest ? needs === 'audience' : mayCall(needs, who?.role)
       if (!admits(user)) throw toOrpc(denial(needs, context, user))
       try {
         const answer = await next({ context: { user } })
@@ -52,8 +52,8 @@ export function createBase(services: () => Services | undefined, log: Log): Base
     })
 }
 
-function denial(needs: RequiredRole, { visitor }: Page, user: SessionUser | undefined): Refusal {
-  if (!visitor && !user) return new Refusal('NOT_SIGNED_IN', {})
+function denial(needs: RequiredRole, { guest }: Page, user: SessionUser | undefined): Refusal {
+  if (!guest && !user) return new Refusal('NOT_SIGNED_IN', {})
   if (needs === 'audience') return new Refusal('FORBIDDEN', { needs: 'customer' })
   return new Refusal('FORBIDDEN', { needs: needs === 'anyone' || needs === 'signed-in' ? 'cashier' : needs })
 }

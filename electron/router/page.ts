@@ -7,17 +7,17 @@ export interface Page extends PageContext {
   /** `practice` is set once the page has joined a training, and never unset. */
   readonly session: { token: string | undefined; practice?: Practice }
   /** Set by the host for a page of the audience. Nothing that a page sends changes it. */
-  readonly visitor: Origin | undefined
+  readonly guest: Origin | undefined
   /** Aborts when the connection ends. */
   readonly closed: AbortSignal
 }
 
-export function openPage(onClose: () => void, visitor?: Origin): Page {
+export function openPage(onClose: () => void, guest?: Origin): Page {
   const session: Page['session'] = { token: undefined }
   const closing = new AbortController()
   return {
     session,
-    visitor,
+    guest,
     closed: closing.signal,
     close() {
       session.token = undefined

@@ -20,7 +20,7 @@ import { admin } from './printing-till'
 import { workerCluster } from './worker-cluster'
 
 /** One connection of the audience. `page` has all procedures of the contract. */
-export interface Visitor {
+export interface Guest {
   page: TerminalClient
   window: TerminalClient['audience']
   hangUp(): void
@@ -33,12 +33,12 @@ export interface Foyer {
   readonly staff: TerminalClient
   /** Lets time pass on the till's clock. */
   pass(ms: number): void
-  visitor(origin?: Origin): Visitor
+  guest(origin?: Origin): Guest
   restart(): Promise<void>
   [Symbol.asyncDispose](): Promise<void>
 }
 
-/** A till in the small house with a printer and a card terminal, and pages of visitors. It is audited at the end. */
+/** A till in the small house with a printer and a card terminal, and pages of guests. It is audited at the end. */
 export async function startFoyer(): Promise<Foyer> {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
@@ -67,7 +67,7 @@ export async function startFoyer(): Promise<Foyer> {
     get staff() {
       return staff
     },
-    visitor(origin = { at: 'foyer' }) {
+    guest(origin = { at: 'foyer' }) {
       const context = openPage(() => {}, origin)
       const page: TerminalClient = createRouterClient(till.app.router, { context })
       return { page, window: page.audience, hangUp: context.close }
@@ -117,13 +117,13 @@ function hurriedClock() {
 }
 
 /** The id of the order that a new basket with these places becomes. */
-export async function chosen({ window }: Visitor, wanted: Wanted[]): Promise<{ orderId: string }> {
+export async function chosen({ window }: Guest, wanted: Wanted[]): Promise<{ orderId: string }> {
   const { basket } = await window.choose({ wanted })
   return { orderId: basket?.orderId ?? '' }
 }
 
 /** The first state of a visit for which `is` holds. */
-export async function visitWhen({ window }: Visitor, is: (visit: Visit) => unknown): Promise<Visit> {
+export async function visitWhen({ window }: Guest, is: (visit: Visit) => unknown): Promise<Visit> {
   for await (const visit of await window.visit()) if (is(visit)) return visit
   throw new Error('the feed ended')
 }

@@ -1,7 +1,7 @@
 /** The real page in one state: `screen.html?state=counter/full&theme=dark&language=de`. */
 import './fonts.css'
 import { knownLanguage } from '#shared/base/language'
-import type { Visitor } from '../features/audience/state/visit'
+import type { Guest } from '../features/audience/state/visit'
 import { connectBy } from '../transport'
 import { answersIn, recordingFor } from './answers'
 import { lineOf } from './line'
@@ -57,13 +57,13 @@ async function press(keys: string[]) {
   document.documentElement.dataset.keys = 'pressed'
 }
 
-/** A visitor who has touched the page keeps its language. */
-async function openAudience(visitor: Partial<Visitor>) {
+/** A guest who has touched the page keeps its language. */
+async function openAudience(guest: Partial<Guest>) {
   const { useVisit, useWindow } = await import('../features/audience/state/visit')
   useWindow.setState({ language: knownLanguage(asked.get('language')) ?? 'en' })
-  useVisit.setState({ touchedAt: performance.now(), ...visitor })
+  useVisit.setState({ touchedAt: performance.now(), ...guest })
   await import('../audience')
 }
 
-const opened = state.visitor ? openAudience(state.visitor(recording)) : import('../main')
+const opened = state.guest ? openAudience(state.guest(recording)) : import('../main')
 void opened.then(() => press(state.keys ?? []))

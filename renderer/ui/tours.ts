@@ -17,7 +17,7 @@ export interface Tour {
   path(events: readonly AnnouncedEvent[], waiting?: string): string
 }
 
-/** Enough for a visitor's trials and for the second cashier, who leaves the last places alone. */
+/** Enough for a newcomer's trials and for the second cashier, who leaves the last places alone. */
 const roomyPlaces = 200
 
 function roomyCounter(events: readonly AnnouncedEvent[], waiting?: string): string {

@@ -3,14 +3,14 @@ import { z } from 'zod'
 /** The page that a host gives to the audience in place of the staff's `index.html`. */
 export const audiencePage = 'audience.html'
 
-/** What a house allows its visitors. */
+/** What a house allows its guests. */
 export const audienceRules = z.object({
   /** The places in one basket. */
   placesAtMost: z.number().int().min(1).max(40),
-  /** The places that one visitor has reserved at a time. With 0, nobody reserves. */
+  /** The places that one guest has reserved at a time. With 0, nobody reserves. */
   reservedAtMost: z.number().int().min(0).max(40),
   reserveForMs: z.number().int().min(60_000).max(86_400_000),
-  /** How much of an event's places all visitors together may hold or have reserved at one till. */
+  /** How much of an event's places all guests together may hold or have reserved at one till. */
   sharePercent: z.number().int().min(1).max(100),
   /** A customer who does nothing for so long is signed out. */
   idleMs: z.number().int().min(30_000).max(3_600_000),

@@ -28,26 +28,26 @@ const welcome = z.object({
   languages: houseLanguages.optional(),
   charges,
   rules: audienceRules,
-  /** `foyer`: the machine's own screen. `network`: a visitor's browser, which has no devices. */
+  /** `foyer`: the machine's own screen. `network`: a guest's browser, which has no devices. */
   at: z.enum(['foyer', 'network']),
-  /** The card terminal that takes the money. Without one, visitors only reserve. */
+  /** The card terminal that takes the money. Without one, guests only reserve. */
   pays: z.enum(['driven', 'simulated']).optional(),
   /** Whether tickets come out here. */
   prints: z.boolean(),
 })
 export type AudienceWelcome = z.infer<typeof welcome>
 
-/** A row of the programme. `fromMinor` is the lowest full price that a visitor can pay. */
+/** A row of the programme. `fromMinor` is the lowest full price that a guest can pay. */
 const listedEvent = z.object(
   eventSummary.omit({ capacity: true, sold: true, held: true, blocked: true }).shape,
 )
 export type ListedEvent = z.infer<typeof listedEvent>
 
-/** A ticket as its visitor sees it. `priceMinor` is the full price, with the fee. */
+/** A ticket as its guest sees it. `priceMinor` is the full price, with the fee. */
 const ticket = z.object(
   ticketLine.omit({ repriced: true, offMinor: true, isComp: true, issue: true, partyMinor: true }).shape,
 )
-export type VisitorTicket = z.infer<typeof ticket>
+export type GuestTicket = z.infer<typeof ticket>
 
 /** `deadlineInMs` is the time left at the moment of sending. `feeMinor` is in the prices already. */
 const basket = z.object({
@@ -58,7 +58,7 @@ const basket = z.object({
   totalMinor: z.number(),
   deadlineInMs: z.number(),
 })
-export type VisitorBasket = z.infer<typeof basket>
+export type GuestBasket = z.infer<typeof basket>
 
 /** `code` collects and cancels the order, so only its owner ever gets it. */
 const order = z.object({
@@ -72,7 +72,7 @@ const order = z.object({
   totalMinor: z.number(),
   mayCancel: z.boolean(),
 })
-export type VisitorOrder = z.infer<typeof order>
+export type GuestOrder = z.infer<typeof order>
 
 const profile = z.object({
   name: z.string(),
@@ -80,7 +80,7 @@ const profile = z.object({
   phone: z.string().optional(),
   language: z.string().optional(),
 })
-export type VisitorProfile = z.infer<typeof profile>
+export type GuestProfile = z.infer<typeof profile>
 
 /** What goes on at one page. Without `customer`, nobody is signed in (any more). */
 const visit = z.object({
@@ -112,7 +112,7 @@ const message = z.object({
   text: z.string(),
   read: z.boolean(),
 })
-export type VisitorMessage = z.infer<typeof message>
+export type GuestMessage = z.infer<typeof message>
 
 const nothing = z.strictObject({})
 const done = z.object({})
@@ -158,7 +158,7 @@ export const audienceContract = {
     .output(z.object({ eventIds: z.array(z.string()) })),
   /**
    * One event's house as the counter's map takes it, live. Every place that is not free is `sold`, also those in the
-   * visitor's own basket. The ticket types have only the prices that a visitor can pay, with the fee in them.
+   * guest's own basket. The ticket types have only the prices that a guest can pay, with the fee in them.
    */
   house: looks
     .input(z.strictObject({ eventId: id, resume }))
@@ -167,9 +167,9 @@ export const audienceContract = {
 
   /** This visit, whole, at each change. */
   visit: looks.output(eventIterator(visit)),
-  /** The visitor is still there: their basket's time (as often as the house allows) and their session begin again. */
+  /** The guest is still there: their basket's time (as often as the house allows) and their session begin again. */
   stay: acts.input(nothing).output(done).errors(refusing('HELD_LONG_ENOUGH')),
-  /** The visitor has gone: frees the basket and signs out. */
+  /** The guest has gone: frees the basket and signs out. */
   leave: acts.input(nothing).output(done),
 
   /** Makes the basket hold exactly these places, all or none. With nothing wanted, the basket goes. */

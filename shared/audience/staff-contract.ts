@@ -10,7 +10,7 @@ const leftOrder = z.looseObject({
   orderId: z.string(),
   number: z.string(),
   why: leftWhy,
-  /** The till whose printer and card terminal served the visitor. */
+  /** The till whose printer and card terminal served the guest. */
   servedAt: z.string(),
   places: z.array(place),
 })
@@ -25,7 +25,7 @@ export const audienceDeskContract = {
     .input(z.strictObject({ seen: audienceRules.strict(), wanted: audienceRules.strict() }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Whether visitors may cancel their reservations for an event themselves. */
+  /** Whether guests may cancel their reservations for an event themselves. */
   setCancelling: writes('manager')
     .input(z.strictObject({ eventId: id, isAllowed: z.boolean() }))
     .output(z.looseObject({}))

@@ -40,14 +40,14 @@ export const draft = terms.extend({
   lines: z.array(line),
   netMinor: figure,
   shareMinor: figure,
-  /** Below zero, the promoter owes the house. */
+  /** Below zero, the organiser owes the house. */
   dueMinor: figure,
 })
 export type Draft = z.infer<typeof draft>
 
 export const paidBy = z.enum(['cash', 'transfer'])
 
-/** A closed settlement with a promoter, or a supplement to one. It never changes. */
+/** A closed settlement with an organiser, or a supplement to one. It never changes. */
 export const settlement = z.looseObject({
   ...draft.shape,
   paidBy,

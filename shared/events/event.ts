@@ -69,7 +69,7 @@ export const event = z.looseObject({
   move: move.optional(),
   /** The performances of one production share this id. */
   productionId: id.optional(),
-  /** Visitors may cancel their reservations themselves. */
+  /** Guests may cancel their reservations themselves. */
   visitorsCancel: z.boolean().optional(),
   /** For an event from TickETCD: its id, and its date as it was spelled there. */
   imported: z.looseObject({ id: z.string(), date: z.string() }).optional(),

@@ -99,7 +99,7 @@ export const reportsContract = {
     .input(z.strictObject({ seen: accounts, wanted: accounts }))
     .output(accounts)
     .errors(refusing('EDITED_MEANWHILE')),
-  /** The closed settlements with promoters, each followed by its supplements. */
+  /** The closed settlements with organisers, each followed by its supplements. */
   settlements: reads('manager')
     .input(z.strictObject({}))
     .output(z.looseObject({ settlements: z.array(settlement), last: lastNumbers.optional() })),

@@ -47,7 +47,7 @@ const settlementSums: Rule<Facts> = {
   sentence:
     "A settlement's sums follow from its events, its share and its costs, and in cash the safe has moved exactly what is due.",
   *findings({ drawers: { settlements, movements } }) {
-    const paidOut = new Map(movements.map(({ number, toPromoter }) => [number, toPromoter]))
+    const paidOut = new Map(movements.map(({ number, toOrganiser }) => [number, toOrganiser]))
     let whole = { number: 0, shareBasisPoints: 0, netMinor: 0, shareMinor: 0 }
     for (const { key, value } of settlements) {
       const { number, lines, currency, shareBasisPoints, netMinor, shareMinor, costsMinor, dueMinor } = value

@@ -3,7 +3,7 @@ import { usualAudienceRules } from '#shared/audience/audience'
 import { newId } from '#shared/base/ids'
 import { contract } from '#shared/contract/index'
 import { makeKey, programAt, serveApi } from '../../testing/api-house'
-import { chosen, type Foyer, refusalOf, startFoyer, type Visitor, visitWhen } from '../../testing/foyer'
+import { chosen, type Foyer, type Guest, refusalOf, startFoyer, visitWhen } from '../../testing/foyer'
 import { smallHouse } from '../../testing/house'
 import { admin } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
@@ -17,10 +17,10 @@ beforeAll(async () => {
 })
 afterAll(() => foyer[Symbol.asyncDispose]())
 
-async function registered(email: string): Promise<Visitor> {
-  const visitor = foyer.visitor()
-  await visitor.window.register({ operationId: newId(), name: 'Mira Okafor', email, password })
-  return visitor
+async function registered(email: string): Promise<Guest> {
+  const guest = foyer.guest()
+  await guest.window.register({ operationId: newId(), name: 'Mira Okafor', email, password })
+  return guest
 }
 
 it('lets a page of the audience call nothing but the audience’s procedures, signed in or not', async () => {
@@ -28,14 +28,14 @@ it('lets a page of the audience call nothing but the audience’s procedures, si
     domain === 'audience' ? [] : Object.keys(procedures).map(name => [domain, name] as const),
   )
   expect(others.length).toBeGreaterThan(100)
-  for (const { page } of [foyer.visitor(), await registered('every@example.org')]) {
+  for (const { page } of [foyer.guest(), await registered('every@example.org')]) {
     const routes = page as unknown as Record<string, Record<string, () => Promise<unknown>>>
     for (const [domain, name] of others)
       expect(await refusalOf(routes[domain]?.[name]?.() ?? Promise.resolve()), name).toMatchObject({
         code: 'FORBIDDEN',
       })
   }
-  const { window } = foyer.visitor()
+  const { window } = foyer.guest()
   const own = [window.purchases, window.favourites, window.subscriptions, window.inbox, window.exportData]
   for (const call of own) expect(await refusalOf(call({}))).toEqual({ code: 'NOT_SIGNED_IN' })
   expect(await refusalOf(window.signIn({ email: admin.username, password: admin.password }))).toEqual({
@@ -43,8 +43,8 @@ it('lets a page of the audience call nothing but the audience’s procedures, si
   })
 })
 
-it('row 4: a visitor registers once, and never gets the history of a customer whom the counter entered', async () => {
-  const { window } = foyer.visitor()
+it('row 4: a guest registers once, and never gets the history of a customer whom the counter entered', async () => {
+  const { window } = foyer.guest()
   const person = { operationId: newId(), name: '<b>Ζωή</b> =1+1 李', email: 'zoe@example.org', password }
   for (let time = 0; time < 3; time++)
     expect(await window.register(person)).toMatchObject({ name: person.name })
@@ -59,9 +59,9 @@ it('row 4: a visitor registers once, and never gets the history of a customer wh
 
 it('row 31: a customer signs up, out and in, and finds their purchases, favourites and subscriptions', async () => {
   const email = 'mira@example.org'
-  const visitor = await registered(email)
-  const { window } = visitor
-  const { number } = await window.reserve(await chosen(visitor, seats(0)))
+  const guest = await registered(email)
+  const { window } = guest
+  const { number } = await window.reserve(await chosen(guest, seats(0)))
   await window.setFavourite({ eventId, is: true })
   await window.subscribe({ eventId, limit: 5 })
   await window.editProfile({ name: 'Mira O.', phone: '030 1234' })
@@ -77,7 +77,7 @@ it('row 31: a customer signs up, out and in, and finds their purchases, favourit
 })
 
 it('slows down a device that guesses passwords, whichever addresses it tries', async () => {
-  const { window } = foyer.visitor({ at: 'network', address: '10.0.0.9' })
+  const { window } = foyer.guest({ at: 'network', address: '10.0.0.9' })
   const guesses = [1, 2, 3, 4, 5, 6].map(n =>
     refusalOf(window.signIn({ email: `${n}@example.org`, password })),
   )
@@ -89,7 +89,7 @@ it('slows down a device that guesses passwords, whichever addresses it tries', a
 
 it('lets the reservation of a customer go who erases themselves, and signs them out everywhere', async () => {
   const email = 'gone@example.org'
-  const [here, there] = [await registered(email), foyer.visitor()]
+  const [here, there] = [await registered(email), foyer.guest()]
   await there.window.signIn({ email, password })
   const { code } = await here.window.reserve(await chosen(here, seats(7)))
   expect(await refusalOf(here.window.erase({ password: 'wrong' }))).toEqual({ code: 'PASSWORD_WRONG' })
@@ -101,13 +101,13 @@ it('lets the reservation of a customer go who erases themselves, and signs them 
 
 it('signs a double out when it is merged, at the window and in a program, and says why it cannot sign in', async () => {
   const login = { email: 'double@example.org', password }
-  const visitor = await registered(login.email)
+  const guest = await registered(login.email)
   const shop = programAt(await serveApi(foyer.staff), await makeKey(foyer.staff, 'sell'))
   const { customerId, session } = (await shop('POST /auth/sign-in', login)).body
   const into = (await foyer.staff.customers.create({ username: newId(), name: 'Mira Okafor' })).username
   await foyer.staff.customerRecords.merge({ username: customerId, into, isConfirmed: true })
-  await visitWhen(visitor, now => !now.customer)
-  expect(await refusalOf(visitor.window.signIn(login))).toEqual({ code: 'ACCOUNT_MERGED' })
+  await visitWhen(guest, now => !now.customer)
+  expect(await refusalOf(guest.window.signIn(login))).toEqual({ code: 'ACCOUNT_MERGED' })
   expect((await shop('POST /auth/sign-in', login)).body.code).toBe('ACCOUNT_MERGED')
   const tickets = [{ eventId, ticketType: 'floor', priceType: 'adult', count: 1 }]
   expect((await shop('POST /orders', { tickets, session })).body.code).toBe('NOT_SIGNED_IN')
@@ -150,15 +150,15 @@ it('exports a customer’s orders without the staff’s names and words, and wit
 })
 
 it('signs out a customer who does nothing, and serves their page again after a day', async () => {
-  const visitor = await registered('idle@example.org')
-  const basket = await chosen(visitor, seats(9))
+  const guest = await registered('idle@example.org')
+  const basket = await chosen(guest, seats(9))
   foyer.pass(usualAudienceRules.idleMs - 10_000)
-  await visitor.window.stay({})
+  await guest.window.stay({})
   foyer.pass(20_000)
-  await visitor.window.favourites({})
+  await guest.window.favourites({})
 
   foyer.pass(86_400_000)
-  await visitWhen(visitor, now => !now.customer && !now.basket)
-  expect(await refusalOf(visitor.window.buy(basket))).toMatchObject({ code: 'HOLD_EXPIRED' })
-  expect(await visitor.window.buy(await chosen(visitor, seats(9)))).toMatchObject({ is: 'printed' })
+  await visitWhen(guest, now => !now.customer && !now.basket)
+  expect(await refusalOf(guest.window.buy(basket))).toMatchObject({ code: 'HOLD_EXPIRED' })
+  expect(await guest.window.buy(await chosen(guest, seats(9)))).toMatchObject({ is: 'printed' })
 })

@@ -1,5 +1,5 @@
 import { v5 } from 'uuid'
-import type { VisitorProfile } from '#shared/audience/contract'
+import type { GuestProfile } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import { knownLanguage } from '#shared/base/language'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
@@ -13,7 +13,7 @@ import { published } from './programme'
 import { slowed } from './slowed'
 import type { Visit } from './visit'
 
-const shownProfile = ({ name, email, phone, language }: Profile): VisitorProfile => ({
+const shownProfile = ({ name, email, phone, language }: Profile): GuestProfile => ({
   name,
   email,
   phone,
@@ -35,7 +35,7 @@ export function signOut({ users }: AudienceParts, visit: Visit): void {
 }
 
 /** Keeps a customer signed in until they do nothing for too long, or their session ends for another reason. */
-async function admit(parts: AudienceParts, visit: Visit, profile: Profile): Promise<VisitorProfile> {
+async function admit(parts: AudienceParts, visit: Visit, profile: Profile): Promise<GuestProfile> {
   const { users, replica, clock } = parts
   const { token } = await users.admit(profile.username)
   signOut(parts, visit)

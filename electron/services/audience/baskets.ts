@@ -17,7 +17,7 @@ import type { Visit } from './visit'
 
 export type Baskets = Awaited<ReturnType<typeof openBaskets>>
 
-/** The visitors' baskets. The core draws their ids, so a visitor can name no basket but their own. */
+/** The guests' baskets. The core draws their ids, so a guest can name no basket but their own. */
 export async function openBaskets(parts: AudienceParts, terminal: Unattended, visits: ReadonlySet<Visit>) {
   const { replica, clock, signal } = parts
   const { selling } = terminal
@@ -53,7 +53,7 @@ export async function openBaskets(parts: AudienceParts, terminal: Unattended, vi
     if (isDeepStrictEqual(before?.wanted, wanted)) return
     limits.toHold(visit, wanted)
     const { basketId, orderId } = before ?? { basketId: newId(), orderId: newId() }
-    // Noted first, so that visitors who ask at the same moment count against the limit together.
+    // Noted first, so that guests who ask at the same moment count against the limit together.
     holding.add(visit)
     visit.set({ basket: { basketId, orderId, wanted } })
     try {

@@ -9,13 +9,13 @@ import { shownBasket } from './shown'
 import { slowed } from './slowed'
 import type { Visit } from './visit'
 
-/** What sells to all visitors. It opens when it is first needed, and the unattended terminal with it. */
+/** What sells to all guests. It opens when it is first needed, and the unattended terminal with it. */
 export interface Shop {
   baskets: Baskets
   serving: Serving
 }
 
-/** What one visitor does with places and orders. */
+/** What one guest does with places and orders. */
 export function createBoxOffice(parts: AudienceParts, visit: Visit, shop: () => Promise<Shop>) {
   const byCode = (codes: string[]) =>
     slowed(parts, visit, { of: 'code', counts: 'refused' }, () => orderByCode(parts, codes))
@@ -30,7 +30,7 @@ export function createBoxOffice(parts: AudienceParts, visit: Visit, shop: () => 
     )
   }
 
-  /** A basket whose order was given up can never be sold, so it goes, and the visitor chooses again. */
+  /** A basket whose order was given up can never be sold, so it goes, and the guest chooses again. */
   async function unlessAbandoned(error: unknown): Promise<never> {
     if (isRefusal(error, 'ORDER_ABANDONED')) await (await shop()).baskets.release(visit)
     throw error

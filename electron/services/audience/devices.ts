@@ -23,7 +23,7 @@ export async function requirePaper({ paper }: AudienceParts): Promise<void> {
   if ((await paper.look()).state !== 'ready') throw new Refusal('WINDOW_CANNOT', { why: 'no-paper' })
 }
 
-/** Has the card terminal take a payment, and shows the visitor what it is doing. */
+/** Has the card terminal take a payment, and shows the guest what it is doing. */
 export async function charge(
   parts: AudienceParts,
   visit: Visit,

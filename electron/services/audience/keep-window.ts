@@ -34,7 +34,7 @@ export function keepWindow(till: Omit<AudienceParts, 'pauses'>): () => Promise<A
         if (!signal.aborted)
           log.warn(
             { 'event.action': 'expiry-not-done', err },
-            'visitors’ reservations stay until they are needed',
+            'guests’ reservations stay until they are needed',
           )
       })
   return async () => {

@@ -5,7 +5,7 @@ import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { published } from './programme'
 import type { Reservations } from './reservations'
-import { pricesForVisitors } from './shown'
+import { pricesForGuests } from './shown'
 import type { Visit } from './visit'
 
 const countOf = (wanted: readonly Wanted[], eventId?: string) =>
@@ -13,7 +13,7 @@ const countOf = (wanted: readonly Wanted[], eventId?: string) =>
     .filter(want => eventId === undefined || want.eventId === eventId)
     .reduce((sum, want) => sum + (want.pick === 'slot' ? 1 : want.count), 0)
 
-/** What keeps one visitor, and all of them together, from holding the house. Each method throws a Refusal. */
+/** What keeps one guest, and all of them together, from holding the house. Each method throws a Refusal. */
 export function createLimits(
   parts: Uses<'replica' | 'clock'>,
   visits: ReadonlySet<Visit>,
@@ -26,7 +26,7 @@ export function createLimits(
     const { eventId, ticketType } = want
     published(parts, eventId)
     const type = replica.state.houses.get(eventId)?.ticketTypes.get(ticketType)?.value
-    const offered = pricesForVisitors(found(type, 'ticket type', ticketType))
+    const offered = pricesForGuests(found(type, 'ticket type', ticketType))
     for (const asked of (want.pick === 'best' && want.priceTypes) || [want.priceType ?? ''])
       found(
         offered.find(({ priceType }) => priceType === asked),
@@ -59,7 +59,7 @@ export function createLimits(
     toReserve(visit: Visit, wanted: readonly Wanted[]): void {
       const limit = rules().reservedAtMost
       if (reservations.placesOf(visit.names) + countOf(wanted) > limit)
-        throw new Refusal('TOO_MANY_PLACES', { of: 'visitor', limit })
+        throw new Refusal('TOO_MANY_PLACES', { of: 'guest', limit })
       requireShare(visit, wanted)
     },
   }

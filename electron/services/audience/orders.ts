@@ -1,5 +1,5 @@
 import { readCollectCode } from '#shared/audience/collect-code'
-import type { VisitorOrder } from '#shared/audience/contract'
+import type { GuestOrder } from '#shared/audience/contract'
 import { Refusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
@@ -20,7 +20,7 @@ const mayCancel = ({ replica }: Uses<'replica'>, order: Order): boolean =>
   isPlainReservation(order) &&
   order.lines.every(({ eventId }) => replica.state.houses.get(eventId)?.event?.value.visitorsCancel)
 
-export function shownOrder(parts: Uses<'replica'>, stored: Order): VisitorOrder {
+export function shownOrder(parts: Uses<'replica'>, stored: Order): GuestOrder {
   const order = withEventsNow(parts.replica.state, stored)
   return {
     ...order,

@@ -6,7 +6,7 @@ import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { shownChange, shownHouse, shownRow } from './shown'
 
-/** An event that visitors may know of. @throws Refusal `NOT_FOUND` for a draft, as for one that is over */
+/** An event that guests may know of. @throws Refusal `NOT_FOUND` for a draft, as for one that is over */
 export function published({ replica, clock }: Uses<'replica' | 'clock'>, eventId: string): Event {
   const house = replica.state.houses.get(eventId)
   return found(summarise(house, clock.now()) && house?.event?.value, 'event', eventId)

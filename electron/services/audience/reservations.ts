@@ -8,12 +8,12 @@ import { sellerOf, windowSeller } from './seller'
 
 interface Kept {
   order: Order
-  /** What limits count its visitor by. */
+  /** What limits count its guest by. */
   names: readonly string[]
   stop(): void
 }
 
-/** The reservations that visitors have at this window now. */
+/** The reservations that guests have at this window now. */
 export interface Reservations {
   note(order: Order, names: readonly string[]): void
   /** Settles a reservation that had no answer, as soon as the cluster lets it, and notes it if it was made. */
@@ -27,7 +27,7 @@ const readAtOnce = 32
 
 /**
  * Finds the window's reservations, and releases each when its time is over. A counter's stay until their places are
- * needed, but those of visitors would pile up and make the house look full.
+ * needed, but those of guests would pile up and make the house look full.
  */
 export async function keepReservations(parts: AudienceParts, terminal: Unattended): Promise<Reservations> {
   const { connection, replica, clock, log, signal } = parts
@@ -52,7 +52,7 @@ export async function keepReservations(parts: AudienceParts, terminal: Unattende
 
   function warn(err: unknown) {
     if (!signal.aborted)
-      log.warn({ 'event.action': 'expiry-not-done', err }, 'a visitor’s reservation stays until it is needed')
+      log.warn({ 'event.action': 'expiry-not-done', err }, 'a guest’s reservation stays until it is needed')
   }
 
   const lookLater = (key: string, isDue: boolean) =>

@@ -18,7 +18,7 @@ import { clearUp } from './pickup'
 import { Visit } from './visit'
 
 const { eventId } = smallHouse
-const phone = (address: string) => foyer.visitor({ at: 'network', address })
+const phone = (address: string) => foyer.guest({ at: 'network', address })
 const left = async () => (await firstOf(foyer.staff.audienceDesk.left())).orders
 const placesLeft = async () => {
   const item = await firstOf(foyer.staff.events.feed({}))
@@ -31,19 +31,19 @@ beforeEach(async () => {
 })
 afterEach(() => foyer[Symbol.asyncDispose]())
 
-it('row 33: a visitor pays several ticket types at the card terminal, once however often the page asks', async () => {
-  const visitor = foyer.visitor()
-  const basket = await chosen(visitor, [...seats(0, 1), ...standing(1)])
+it('row 33: a guest pays several ticket types at the card terminal, once however often the page asks', async () => {
+  const guest = foyer.guest()
+  const basket = await chosen(guest, [...seats(0, 1), ...standing(1)])
   expect((await firstOf(foyer.staff.selling.baskets({}))).value.baskets).toEqual([])
 
   const presented = foyer.device.nextCard()
-  const twice = Promise.all([visitor.window.buy(basket), visitor.window.buy(basket)])
+  const twice = Promise.all([guest.window.buy(basket), guest.window.buy(basket)])
   const answer = await presented
-  expect((await visitWhen(visitor, now => now.paying)).paying).toMatchObject({ amountMinor: 95_00 })
+  expect((await visitWhen(guest, now => now.paying)).paying).toMatchObject({ amountMinor: 95_00 })
   answer('approves')
   const [served, again] = await twice
   expect(served).toMatchObject({ is: 'printed', order: { number: 'T02-000001', status: 'sold' } })
-  expect([again, await visitor.window.buy(basket)]).toEqual([served, served])
+  expect([again, await guest.window.buy(basket)]).toEqual([served, served])
   expect(foyer.device.books.made()).toEqual(['payment 9500'])
   expect([foyer.printer.sheets.length, foyer.printer.kicks]).toEqual([3, 0])
   expect(await left()).toEqual([])
@@ -60,13 +60,13 @@ it('keeps a program’s cards apart from the card terminal’s, and lets it void
   const tickets = [{ eventId, ticketType: 'floor', priceType: 'adult', count: 1 }]
   const payments = [{ method: 'card', amountMinor: 15_00, cardLastFour: '4242' }]
   const { orderId, number } = (await program('POST /orders', { tickets, payments })).body
-  const visitor = foyer.visitor()
-  expect(await visitor.window.collectByCard({ number, cardLastFour: '4242' })).toMatchObject({
+  const guest = foyer.guest()
+  expect(await guest.window.collectByCard({ number, cardLastFour: '4242' })).toMatchObject({
     is: 'printed',
   })
   expect((await program(`POST /orders/${orderId}/cancel`)).body.code).toBe('APPROVAL_NEEDED')
 
-  await visitor.window.buy(await chosen(visitor, seats(0)))
+  await guest.window.buy(await chosen(guest, seats(0)))
   const filter = { from: '2000-01-01', until: '2100-01-01' }
   const tills = async () => JSON.stringify(await foyer.staff.reports.read([{ names: ['by-shift'], filter }]))
   await expect
@@ -75,31 +75,31 @@ it('keeps a program’s cards apart from the card terminal’s, and lets it void
 })
 
 it('takes no money without paper, and keeps the places after a declined card', async () => {
-  const visitor = foyer.visitor()
-  const basket = await chosen(visitor, seats(3))
+  const guest = foyer.guest()
+  const basket = await chosen(guest, seats(3))
   await foyer.printer.become('out-of-paper')
-  expect(await refusalOf(visitor.window.buy(basket))).toEqual({ code: 'WINDOW_CANNOT', why: 'no-paper' })
-  const other = foyer.visitor()
+  expect(await refusalOf(guest.window.buy(basket))).toEqual({ code: 'WINDOW_CANNOT', why: 'no-paper' })
+  const other = foyer.guest()
   expect(await other.window.reserve(await chosen(other, seats(4)))).toMatchObject({ hasSlip: false })
   await foyer.printer.become('well')
   foyer.device.plan('declines')
-  expect(await visitor.window.buy(basket)).toEqual({ is: 'not-paid', why: 'declined' })
+  expect(await guest.window.buy(basket)).toEqual({ is: 'not-paid', why: 'declined' })
   expect(foyer.device.books.made()).toEqual([])
 
-  const { orderId = '', lines } = (await visitWhen(visitor, now => now.basket)).basket ?? {}
+  const { orderId = '', lines } = (await visitWhen(guest, now => now.basket)).basket ?? {}
   expect(lines).toMatchObject([{ slot: 3 }])
-  expect(await visitor.window.buy({ orderId })).toMatchObject({ is: 'printed' })
+  expect(await guest.window.buy({ orderId })).toMatchObject({ is: 'printed' })
 })
 
 it('leaves a paid order to the counter when the paper ends, until a cashier prints it', async () => {
-  const visitor = foyer.visitor()
+  const guest = foyer.guest()
   foyer.printer.becomeAfter(1, 'off')
-  const served = await visitor.window.buy(await chosen(visitor, seats(0, 1)))
+  const served = await guest.window.buy(await chosen(guest, seats(0, 1)))
   if (served.is !== 'at-counter') throw new Error(served.is)
   await foyer.printer.become('well')
   const [open] = await left()
   expect(open).toMatchObject({ number: served.order.number, why: 'not-printed' })
-  const collect = () => refusalOf(visitor.window.collect({ codes: [served.order.code] }))
+  const collect = () => refusalOf(guest.window.collect({ codes: [served.order.code] }))
   expect(await collect()).toMatchObject({ code: 'ASK_AT_COUNTER' })
 
   const { orderId = '', places = [] } = open ?? {}
@@ -109,15 +109,15 @@ it('leaves a paid order to the counter when the paper ends, until a cashier prin
   await expect.poll(collect).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'collected' })
 })
 
-it('sends a visitor whose card got no answer to the counter, until a supervisor has settled the payment', async () => {
-  const visitor = foyer.visitor()
+it('sends a guest whose card got no answer to the counter, until a supervisor has settled the payment', async () => {
+  const guest = foyer.guest()
   foyer.device.plan('reverses-itself')
-  const served = await visitor.window.buy(await chosen(visitor, seats(0, 1)))
+  const served = await guest.window.buy(await chosen(guest, seats(0, 1)))
   if (served.is !== 'unknown') throw new Error(served.is)
   const [open] = await left()
   expect(open).toMatchObject({ number: served.order.number, why: 'card-unknown', servedAt: 'T01' })
   expect([await placesLeft(), foyer.printer.sheets.length]).toEqual([38, 0])
-  const again = visitor.window.collect({ codes: [served.order.code] })
+  const again = guest.window.collect({ codes: [served.order.code] })
   expect(await refusalOf(again)).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'staff-only' })
 
   const { orderId = '' } = open ?? {}
@@ -130,23 +130,23 @@ it('sends a visitor whose card got no answer to the counter, until a supervisor 
 
 it('lets a receipt wait for the signing device, also for one that is switched on later', async () => {
   const { staff, printer } = foyer
-  const visitor = foyer.visitor()
-  const basket = await chosen(visitor, seats(0))
+  const guest = foyer.guest()
+  const basket = await chosen(guest, seats(0))
   const printing = settingsFor(printer.port, { printsReceipt: true })
   await staff.paper.setPrinter({ operationId: newId(), printer: printing })
   await staff.signing.setDevice({ operationId: newId(), device: 'silent-stand-in' })
-  await visitor.window.buy(basket)
+  await guest.window.buy(basket)
   expect(printer.sheets.at(-1)?.lines.join(' ')).toContain('Not signed')
 })
 
 it('finds out at the next start that the card was charged, and leaves the order to the counter', async () => {
-  const visitor = foyer.visitor()
+  const guest = foyer.guest()
   const presented = foyer.device.nextCard()
-  const buying = visitor.window.buy(await chosen(visitor, seats(0))).catch(() => {})
+  const buying = guest.window.buy(await chosen(guest, seats(0))).catch(() => {})
   const answer = await presented
   foyer.device.behaviour.isBusy = true
   answer('cut-after-charge')
-  await visitWhen(visitor, now => now.paying?.status === 'finding-out')
+  await visitWhen(guest, now => now.paying?.status === 'finding-out')
   await foyer.restart()
   foyer.device.behaviour.isBusy = false
   await buying
@@ -169,8 +169,8 @@ it('makes an order’s code with a secret of the house, which a restart keeps an
   expect(printable(kv.key, kv.value)).toMatchObject({ collectSecret: '(hidden)' })
 })
 
-it('row 32: a visitor reserves in the network, collects by code only once, and cancels where allowed', async () => {
-  const [home, screen] = [phone('10.0.0.7'), foyer.visitor()]
+it('row 32: a guest reserves in the network, collects by code only once, and cancels where allowed', async () => {
+  const [home, screen] = [phone('10.0.0.7'), foyer.guest()]
   const basket = await chosen(home, seats(4))
   expect(await refusalOf(home.window.buy(basket))).toEqual({ code: 'WINDOW_CANNOT', why: 'no-card-terminal' })
   const { code, number } = await home.window.reserve(basket)
@@ -195,7 +195,7 @@ it('row 32: a visitor reserves in the network, collects by code only once, and c
 })
 
 it('knows an order by its number and its card, and slows down a guesser of digits or of numbers', async () => {
-  const screen = foyer.visitor()
+  const screen = foyer.guest()
   const { code, number } = await screen.window.reserve(await chosen(screen, seats(4)))
   await screen.window.collect({ codes: [code] })
   const [row] = (await foyer.staff.orders.find({ of: { by: 'text', text: number } })).rows
@@ -211,7 +211,7 @@ it('knows an order by its number and its card, and slows down a guesser of digit
   expect(await screen.window.find({ codes: [code] })).toMatchObject({ number })
 })
 
-it('lets nobody hold the house, and frees what a visitor has left behind', async () => {
+it('lets nobody hold the house, and frees what a guest has left behind', async () => {
   const wanted = { ...usualAudienceRules, placesAtMost: 4, reservedAtMost: 4, reserveForMs: 60_000 }
   await foyer.staff.audienceDesk.setRules({ seen: usualAudienceRules, wanted })
   const [one, twin, second, third] = [
@@ -223,7 +223,7 @@ it('lets nobody hold the house, and frees what a visitor has left behind', async
   const tooMany = (of: string, limit: number) => ({ code: 'TOO_MANY_PLACES', of, limit })
   expect(await refusalOf(chosen(one, standing(5)))).toEqual(tooMany('basket', 4))
   await one.window.reserve(await chosen(one, standing(4)))
-  expect(await refusalOf(twin.window.reserve(await chosen(twin, standing(1))))).toEqual(tooMany('visitor', 4))
+  expect(await refusalOf(twin.window.reserve(await chosen(twin, standing(1))))).toEqual(tooMany('guest', 4))
   await chosen(second, standing(4))
   expect(await refusalOf(chosen(third, standing(2)))).toEqual(tooMany('event', 10))
 
@@ -234,7 +234,7 @@ it('lets nobody hold the house, and frees what a visitor has left behind', async
   await expect.poll(placesLeft).toBe(40)
 })
 
-it('frees a reservation on time after a restart, before any visitor has come', async () => {
+it('frees a reservation on time after a restart, before any guest has come', async () => {
   const home = phone('10.0.0.7')
   await home.window.reserve(await chosen(home, seats(4)))
   await foyer.restart()
@@ -293,7 +293,7 @@ it('lets no late message begin the payment of a reservation whose pickup was cle
 
 it('prints what a program has sold, once, for its code or for its number and card', async () => {
   const shop = programAt(await serveApi(foyer.staff), await makeKey(foyer.staff, 'sell'))
-  const { window } = foyer.visitor()
+  const { window } = foyer.guest()
   const login = { email: 'zoe@example.org', password: 'correct horse' }
   const { session } = (await shop('POST /auth/sign-up', { ...login, name: 'Zoë' })).body
   const tickets = [{ eventId, ticketType: 'floor', priceType: 'adult', count: 1 }]
@@ -320,8 +320,8 @@ it('shows full prices and only whether a seat is free, and sells no comp and no 
   await staff.settings.setSelling({ seen, wanted: { ...seen, fee } })
   await staff.events.setPrice({ eventId, type: 'hall', priceType: 'child', priceMinor: 0, seenMinor: 20_00 })
   await staff.selling.hold({ basketId: newId(), orderId: newId(), wanted: seats(1) })
-  const visitor = foyer.visitor()
-  const house = async () => (await firstOf(visitor.window.house({ eventId }))).value
+  const guest = foyer.guest()
+  const house = async () => (await firstOf(guest.window.house({ eventId }))).value
   await expect.poll(house).toMatchObject({
     ticketTypes: [
       { prices: [{ priceType: 'adult', priceMinor: 41_50 }] },
@@ -329,18 +329,18 @@ it('shows full prices and only whether a seat is free, and sells no comp and no 
     ],
     areas: expect.arrayContaining([expect.objectContaining({ states: '.s'.padEnd(20, '.'), holders: {} })]),
   })
-  const { value } = await firstOf(visitor.window.events({}))
+  const { value } = await firstOf(guest.window.events({}))
   expect(value).toMatchObject({ events: [{ fromMinor: 16_50 }] })
   expect(JSON.stringify(value)).not.toMatch(/sold|held|blocked/)
-  expect(JSON.stringify(await refusalOf(chosen(visitor, seats(1))))).toMatch(/^(?!.*(T01|hold)).*SEAT_TAKEN/)
+  expect(JSON.stringify(await refusalOf(chosen(guest, seats(1))))).toMatch(/^(?!.*(T01|hold)).*SEAT_TAKEN/)
   const comp = seats(2).map(seat => ({ ...seat, priceType: 'child' }))
-  expect(await refusalOf(chosen(visitor, comp))).toMatchObject({ code: 'NOT_FOUND' })
-  const { basket } = await visitor.window.choose({ wanted: seats(2) })
+  expect(await refusalOf(chosen(guest, comp))).toMatchObject({ code: 'NOT_FOUND' })
+  const { basket } = await guest.window.choose({ wanted: seats(2) })
   expect(basket).toMatchObject({ totalMinor: 41_50, feeMinor: 1_50, lines: [{ priceMinor: 41_50 }] })
 
   await staff.events.setPrice({ eventId, type: 'floor', priceType: 'adult', priceMinor: 0, seenMinor: 15_00 })
   await expect.poll(async () => JSON.stringify(await house())).toMatch(/"priceMinor":0/)
-  expect(await visitor.window.buy(await chosen(visitor, standing(1)))).toMatchObject({ is: 'printed' })
+  expect(await guest.window.buy(await chosen(guest, standing(1)))).toMatchObject({ is: 'printed' })
   expect(foyer.device.books.made()).toEqual([])
 
   const key = keyspace.event.key(eventId)
@@ -348,5 +348,5 @@ it('shows full prices and only whether a seat is free, and sells no comp and no 
   const draft = stored && keyspace.event.encode({ ...keyspace.event.read(stored), status: 'draft' })
   await keys.txn({ compare: [], success: [put(key, draft ?? '')] })
   await expect.poll(() => refusalOf(house())).toMatchObject({ code: 'NOT_FOUND' })
-  expect(await visitor.window.search({ text: 'recital' })).toEqual({ eventIds: [] })
+  expect(await guest.window.search({ text: 'recital' })).toEqual({ eventIds: [] })
 })

@@ -104,7 +104,7 @@ export function createAudience(parts: AudienceParts) {
     const end = () =>
       void leave(visit)
         .catch((err: unknown) => {
-          log.warn({ 'event.action': 'visit-not-ended', err }, 'a visitor’s basket stays until its deadline')
+          log.warn({ 'event.action': 'visit-not-ended', err }, 'a guest’s basket stays until its deadline')
         })
         .finally(() => visits.delete(visit))
     visits.add(visit)
@@ -113,7 +113,7 @@ export function createAudience(parts: AudienceParts) {
   }
 
   return {
-    /** Begins to release expired reservations without waiting for a visitor. @throws ClusterFailure */
+    /** Begins to release expired reservations without waiting for a guest. @throws ClusterFailure */
     resume: async () => void (await shop()),
 
     /**

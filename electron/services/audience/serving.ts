@@ -25,7 +25,7 @@ interface Sale {
   operationId?: string
 }
 
-/** Takes money and prints tickets, for one visitor at a time: the till has one card terminal and one printer. */
+/** Takes money and prints tickets, for one guest at a time: the till has one card terminal and one printer. */
 export function createServing(parts: AudienceParts, terminal: Unattended) {
   const { replica, paper, clock, signal, log } = parts
   const { selling } = terminal
@@ -87,7 +87,7 @@ export function createServing(parts: AudienceParts, terminal: Unattended) {
     return { is: isOut ? 'printed' : 'at-counter', order: shownOrder(parts, order) }
   }
 
-  /** Tries once, and then goes on trying without keeping the visitor waiting. */
+  /** Tries once, and then goes on trying without keeping the guest waiting. */
   const end = (orderId: string) =>
     endPickup(parts, orderId).catch(() => later(orderId, () => endPickup(parts, orderId)))
 

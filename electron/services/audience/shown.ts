@@ -1,4 +1,4 @@
-import type { ListedEvent, VisitorBasket, VisitorTicket } from '#shared/audience/contract'
+import type { GuestBasket, GuestTicket, ListedEvent } from '#shared/audience/contract'
 import type { EventSummary, House, HouseChange } from '#shared/events/contract'
 import type { Event, Price, TicketType } from '#shared/events/event'
 import type { Order, TicketLine } from '#shared/orders/order'
@@ -7,17 +7,17 @@ import { type Charges, feeIn, withFeeMinor } from '#shared/selling/charges'
 import type { Basket } from '#shared/selling/contract'
 import { canBeTaken, type SlotState, slotState } from '#shared/selling/occupancy'
 
-/* What visitors get to see of what the counter sees. The contract drops the other fields of rows and tickets. */
+/* What guests get to see of what the counter sees. The contract drops the other fields of rows and tickets. */
 
 /** A free ticket beside paid ones is a comp, or needs a proof that only a cashier can look at. */
-export function pricesForVisitors({ prices }: Pick<TicketType, 'prices'>): Price[] {
+export function pricesForGuests({ prices }: Pick<TicketType, 'prices'>): Price[] {
   const paid = prices.filter(({ priceMinor }) => priceMinor > 0)
   return paid.length > 0 ? paid : prices
 }
 
 const shownType = (type: TicketType, feeMinor: number): TicketType => ({
   ...type,
-  prices: pricesForVisitors(type).map(price => ({ ...price, priceMinor: withFeeMinor(price, feeMinor) })),
+  prices: pricesForGuests(type).map(price => ({ ...price, priceMinor: withFeeMinor(price, feeMinor) })),
 })
 
 export const shownRow = (row: EventSummary, charges: Charges): ListedEvent => ({
@@ -63,7 +63,7 @@ export const shownChange = ({ event, ticketTypes, slots }: HouseChange, feeMinor
 export function shownTickets(
   of: Pick<Order, 'lines' | 'discounts' | 'fees'>,
   lines: readonly TicketLine[] = of.lines,
-): VisitorTicket[] {
+): GuestTicket[] {
   const paid = paidPricesMinor(of)
   return lines.map(line => ({
     ...line,
@@ -71,7 +71,7 @@ export function shownTickets(
   }))
 }
 
-export const shownBasket = (basket: Basket): VisitorBasket => ({
+export const shownBasket = (basket: Basket): GuestBasket => ({
   ...basket,
   lines: shownTickets({ ...basket, discounts: [] }),
   feeMinor: feesBorneMinor(basket, basket.lines),

@@ -1,30 +1,30 @@
 import { bulkhead } from 'cockatiel'
-import type { VisitorProfile, Visit as VisitView } from '#shared/audience/contract'
+import type { GuestProfile, Visit as VisitView } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import type { Wanted } from '#shared/selling/contract'
 import { toldState } from '../../replica'
 
-/** Where a page of the audience runs. Its host decides that. `address` is that of the visitor's device. */
+/** Where a page of the audience runs. Its host decides that. `address` is that of the guest's device. */
 export type Origin = { at: 'foyer' } | { at: 'network'; address: string }
 
 interface State {
-  /** `wanted` is what the visitor has asked for last. */
+  /** `wanted` is what the guest has asked for last. */
   basket?: { basketId: string; orderId: string; wanted: readonly Wanted[] } | undefined
-  customer?: { username: string; token: string; profile: VisitorProfile } | undefined
+  customer?: { username: string; token: string; profile: GuestProfile } | undefined
   paying?: (NonNullable<VisitView['paying']> & { paymentId: string }) | undefined
   isPrinting?: boolean
 }
 
-/** A page whose calls pile up beyond this is no visitor's. */
+/** A page whose calls pile up beyond this is no guest's. */
 const waitingAtMost = 20
 
 /** What the core knows of one connection of the audience. Its work runs one step at a time. */
 export class Visit {
   readonly told = toldState<State>({})
-  /** Tells the visitors apart who come to one screen one after another. */
+  /** Tells the guests apart who come to one screen one after another. */
   stranger = newId()
-  /** When the visitor last did something, on the monotonic clock. */
+  /** When the guest last did something, on the monotonic clock. */
   activeAt = 0
   /** What has become of the last basket, for a page that asks again. */
   last: { call: string; answer: unknown } | undefined
@@ -45,7 +45,7 @@ export class Visit {
     this.told.set({ ...this.state, ...change })
   }
 
-  /** Everything that limits count this visitor by. */
+  /** Everything that limits count this guest by. */
   get names(): string[] {
     const from = this.origin.at === 'network' ? this.origin.address : this.stranger
     return this.state.customer ? [from, this.state.customer.username] : [from]

@@ -28,7 +28,7 @@ interface SettlementOptions extends DrawerOptions {
 
 export type Settlements = Service<'reports', 'settlements' | 'settle'>
 
-/** Closes settlements with promoters. Each is a step on the drawers, so no two are ever closed side by side. */
+/** Closes settlements with organisers. Each is a step on the drawers, so no two are ever closed side by side. */
 export function createSettlements(options: SettlementOptions): Settlements {
   const { connection, warehouse, house, tell } = options
   const { settlement: kind } = keyspace
@@ -83,7 +83,7 @@ export function createSettlements(options: SettlementOptions): Settlements {
   }
 }
 
-/** The safe pays the promoter, or takes what the promoter owes. */
+/** The safe pays the organiser, or takes what the organiser owes. */
 function payAtSafe(cash: CashBook, draft: Draft, witness?: string) {
   const { currency, dueMinor } = draft
   const reason = markOfPaper(draft)

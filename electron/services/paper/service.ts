@@ -25,7 +25,7 @@ import { wasOut } from './drawer-job'
 import { createDrawerPapers, type DrawerPapers, type DrawerSources } from './drawer-papers'
 import { loadCanvas } from './drawing/canvas'
 import { ticketsPdf } from './drawing/pdf'
-import { printNow, printSlipNow } from './for-visitors'
+import { printNow, printSlipNow } from './for-guests'
 import { openPrintJournal, piecesOf } from './journal'
 import { jobOf } from './order-job'
 import { type Printable, pieceOf } from './printable'
@@ -53,9 +53,9 @@ export interface Paper
   recovered(order: Order): Promise<void>
   /** Prints tickets whose issue was raised; nothing without a printer. */
   reprinted(order: Order, places: Place[]): Promise<{ jobId?: string }>
-  /** Prints the tickets of a visitor, who waits at the printer. @returns whether all of them came out */
+  /** Prints the tickets of a guest, who waits at the printer. @returns whether all of them came out */
   handOver(order: Order): Promise<boolean>
-  /** Prints a visitor's reservation with the code that collects it, if the printer is ready. @returns whether it came out */
+  /** Prints a guest's reservation with the code that collects it, if the printer is ready. @returns whether it came out */
   printReservation(order: Order, code: string): Promise<boolean>
   /** Prints a receipt that another device has laid out. @returns whether it came out */
   printLines(lines: readonly string[]): Promise<boolean>

@@ -6,12 +6,12 @@ import type { App } from '../../app'
 import { programAt } from '../api-house'
 import { firstOf } from '../foyer'
 import { smallHouse } from '../house'
-import { type Served, visitorOf } from './serve-audience'
+import { guestOf, type Served } from './serve-audience'
 
 /** Checks that everybody whom `serveAudience` served finds their things again. @param page an admin's */
 export async function expectServed(app: App, page: TerminalClient, served: Served): Promise<void> {
   await expectCustomers(page, served)
-  await expectVisitors(app, served)
+  await expectGuests(app, served)
   await expectProgram(page, served)
   await expectOrganiser(app, served)
 }
@@ -29,10 +29,10 @@ async function expectCustomers(page: TerminalClient, { customer, erased }: Serve
   expect((await page.customerRecords.read({ username: erased })).person).toHaveProperty('erasedAt')
 }
 
-async function expectVisitors(app: App, { visitor, imported }: Served) {
-  const window = visitorOf(app)
-  expect(await window.find({ codes: [visitor.code] })).toMatchObject({ status: 'reserved' })
-  await window.signIn(visitor.account)
+async function expectGuests(app: App, { guest, imported }: Served) {
+  const window = guestOf(app)
+  expect(await window.find({ codes: [guest.code] })).toMatchObject({ status: 'reserved' })
+  await window.signIn(guest.account)
   expect(await window.favourites({})).toEqual({ eventIds: [smallHouse.eventId] })
   expect((await window.inbox({})).messages).toContainEqual(
     expect.objectContaining({ eventId: smallHouse.eventId }),

@@ -1,4 +1,4 @@
-/** What a released folder has from 0.10.0 on: people, visitors, programs, organisers, mail and imported data. */
+/** What a released folder has from 0.10.0 on: people, guests, programs, organisers, mail and imported data. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -29,7 +29,7 @@ const address = {
 }
 
 /** A page of the audience in the house's network. */
-export const visitorOf = ({ router }: App): TerminalClient['audience'] =>
+export const guestOf = ({ router }: App): TerminalClient['audience'] =>
   createRouterClient(router, { context: openPage(() => {}, { at: 'network', address: '192.0.2.7' }) })
     .audience
 
@@ -82,9 +82,9 @@ async function eraseCustomer(page: TerminalClient): Promise<string> {
   return username
 }
 
-/** A visitor registers, follows the event and reserves, which reaches their own limit. */
-async function reserveAsVisitor(app: App) {
-  const window = visitorOf(app)
+/** A guest registers, follows the event and reserves, which reaches their own limit. */
+async function reserveAsGuest(app: App) {
+  const window = guestOf(app)
   const account = { email: 'vera@example.org', password }
   await window.register({ ...account, operationId: newId(), name: 'Vera' })
   await window.setFavourite({ eventId, is: true })
@@ -165,5 +165,5 @@ export const serveAudience = async (app: App, page: TerminalClient) => ({
   program: await sellAsProgram(page),
   organiser: await sellAsOrganiser(app, page),
   imported: await importShop(app),
-  visitor: await reserveAsVisitor(app),
+  guest: await reserveAsGuest(app),
 })

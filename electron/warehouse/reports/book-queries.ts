@@ -10,7 +10,7 @@ import { type Account, accountNames, owedAccounts } from '#shared/reports/accoun
 
 const quoted = (texts: readonly string[]) => texts.map(text => `'${text}'`).join(', ')
 
-/** The till whose devices took each payment. Visitors pay at the card terminal of the window's host; programs at none. */
+/** The till whose devices took each payment. Guests pay at the card terminal of the window's host; programs at none. */
 const takenAt = `
   SELECT shift, method, currency, day, amount_minor, rounding_minor,
     CASE WHEN seller LIKE '${actorOf({ name: '%' }).username}' THEN terminal_id

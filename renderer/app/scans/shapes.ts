@@ -13,7 +13,7 @@ export const longestCode = 400
 
 /** What a text looks like, before anybody is asked. The first shape that fits counts; earlier ones are more telling. */
 const shapes = {
-  /** A visitor's code is the number with eight more characters. */
+  /** A guest's code is the number with eight more characters. */
   order: (text: string) => matches(`^${number}(-[A-Z2-7]{8})?$`)(text) || scannedTicket(text) !== undefined,
   test: isTestTicket,
   several: (text: string) =>

@@ -3,7 +3,7 @@ import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { longNames } from '../../gallery/troubles'
 
-/** The recorded till is a machine in the foyer, and its visitor has the recorded basket. */
+/** The recorded till is a machine in the foyer, and its guest has the recorded basket. */
 function inFoyer({ answers, seated, basket }: Recording) {
   const welcome = { ...answers['system.welcome'], rules: usualAudienceRules }
   Object.assign(answers, {
@@ -28,23 +28,23 @@ export const states: Record<string, State> = {
   'window/programme': {
     ...foyer,
     names: longNames,
-    visitor: () => ({}),
+    guest: () => ({}),
     shows: () => longNames['The Salt Road'],
   },
   'window/event': {
     ...foyer,
     names: longNames,
-    visitor: ({ seated }) => ({ view: { is: 'event', eventId: seated.value.event.eventId } }),
-    shows: ({ visitorText }) => visitorText.event.prices,
+    guest: ({ seated }) => ({ view: { is: 'event', eventId: seated.value.event.eventId } }),
+    shows: ({ guestText }) => guestText.event.prices,
   },
   'window/failing': {
     ...foyer,
-    visitor({ answers }) {
+    guest({ answers }) {
       const { order } = answers['orders.view'].value
       const shown = { ...order, status: 'paying', code: '', at: order.startedAt, mayCancel: false } as const
       return { service: { is: 'unknown', order: shown } }
     },
-    shows: ({ visitorText }) => visitorText.outOfOrder.paymentUnknown.what,
+    shows: ({ guestText }) => guestText.outOfOrder.paymentUnknown.what,
   },
   'counter/from-foyer': {
     path: '/counter/:seated',

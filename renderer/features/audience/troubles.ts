@@ -4,7 +4,7 @@ import type { Sentence } from '#shared/languages/sentence'
 import { Disconnected } from '../../transport/failures'
 import { named, text } from './words'
 
-/** What a visitor is told. With a `code`, the staff has something to do: docs/office/audience.md says what. */
+/** What a guest is told. With a `code`, the staff has something to do: docs/office/audience.md says what. */
 export interface Trouble extends Sentence {
   code?: string
 }
@@ -28,7 +28,7 @@ export const outOfOrder = (what: keyof typeof codes): Trouble => ({
 export const notPaid = (why: CardProblem): Trouble =>
   why === 'declined' || why === 'aborted' ? text.refused[why] : outOfOrder('noCardTerminal')
 
-/** Whatever a call rejected with, in a visitor's words. The staff's sentences name keys, tills and other people. */
+/** Whatever a call rejected with, in a guest's words. The staff's sentences name keys, tills and other people. */
 export function troubleOf(failure: unknown): Trouble {
   if (failure instanceof Disconnected) return outOfOrder('notConnected')
   if (isRefusal(failure, 'WINDOW_CANNOT')) {

@@ -7,12 +7,12 @@ import { catalogue, inPageLanguage, speak } from '../../ui/text/language'
 
 export { named } from '../../ui/text/own-names'
 
-export let text = inPageLanguage<'visitorText'>(english).visitorText
+export let text = inPageLanguage<'guestText'>(english).guestText
 let timeZone = 'UTC'
 
 export async function loadWords(language: Language, houseZone: string): Promise<void> {
   await speak(language)
-  text = inPageLanguage<'visitorText'>(english).visitorText
+  text = inPageLanguage<'guestText'>(english).guestText
   timeZone = houseZone
 }
 

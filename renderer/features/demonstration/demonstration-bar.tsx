@@ -49,7 +49,7 @@ function Roles({ user, tours }: { user: SessionUser; tours: readonly Tour[] }) {
     setName(next.name)
     // A sign-in empties the stores, so the destination is chosen before it.
     const destination = path(inOrder(useEvents.getState()), eventOfSale())
-    // One visitor plays all roles, so those without a language of their own get the one on the screen.
+    // One person plays all roles, so those without a language of their own get the one on the screen.
     if (language !== computerLanguage()) chooseForComputer(language)
     if (next.username !== user.username) await signIn(next.username, next.password)
     navigate(destination)

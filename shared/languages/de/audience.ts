@@ -8,7 +8,7 @@ const chooseAgain = 'Bitte wählen Sie neu.'
 const notCharged = 'Es wurde nichts abgebucht.'
 const basketGone = say('Ihre Plätze werden nicht mehr gehalten.', chooseAgain)
 
-export const visitorText: Catalogue['visitorText'] = {
+export const guestText: Catalogue['guestText'] = {
   boxOffice: 'Kasse',
   startAgain: 'Von vorn',
   close: 'Schließen',
@@ -276,7 +276,7 @@ export const visitorText: Catalogue['visitorText'] = {
     },
     tooMany: {
       basket: n => say(`Hier bekommen Sie bis zu ${seats(n)}.`, 'Mehr gibt es an der Kasse.'),
-      visitor: n => say(`Sie können bis zu ${seats(n)} reservieren.`, 'Mehr gibt es an der Kasse.'),
+      guest: n => say(`Sie können bis zu ${seats(n)} reservieren.`, 'Mehr gibt es an der Kasse.'),
       event: () =>
         say('Für diese Vorstellung können hier gerade keine weiteren Plätze gehalten werden.', atCounter),
     },

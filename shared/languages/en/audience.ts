@@ -32,7 +32,7 @@ const states: Record<OrderStateName, string> = {
 }
 
 /** The words of the audience's window. */
-export const visitorText = {
+export const guestText = {
   boxOffice: 'Box office',
   startAgain: 'Start again',
   close: 'Close',
@@ -273,7 +273,7 @@ export const visitorText = {
     tooMany: {
       basket: (n: number) =>
         say(`You can take up to ${places(n)} here.`, 'For more, please ask at the counter.'),
-      visitor: (n: number) =>
+      guest: (n: number) =>
         say(`You can reserve up to ${places(n)}.`, 'For more, please ask at the counter.'),
       event: (_: number) => say('No more places of this event can be held here just now.', atCounter),
     },

@@ -33,7 +33,7 @@ export interface Documents extends Service<'paper', 'sheets'> {
   codedTickets(order: Order): (TicketLine & { code: string })[]
   /** One piece of a job. Nothing if the ticket has since been given back or reissued. */
   piece(job: StoredJob, piece: number, order: Order): Promise<Printable | undefined>
-  /** A visitor's reservation, in their language, with the code that collects it. */
+  /** A guest's reservation, in their language, with the code that collects it. */
   reservation(order: Order, code: string): Printable
   testPage(): Printable
   /** A ticket that admits nobody. */

@@ -1,6 +1,6 @@
 import { Download } from 'lucide-react'
 import { useState } from 'react'
-import type { VisitorProfile } from '#shared/audience/contract'
+import type { GuestProfile } from '#shared/audience/contract'
 import { knownLanguage, languageNames, languages } from '#shared/base/language'
 import { phoneNumber } from '#shared/customers/contract'
 import { classes } from '../../../ui/classes'
@@ -12,7 +12,7 @@ import { Columns, Field, Form, problemsIn } from '../parts/form'
 import { boxOffice, leave, showIn, tellFailure, useVisit, useWelcome, useWindow } from '../state/visit'
 import { text } from '../words'
 
-export function Profile({ customer }: { customer: VisitorProfile }) {
+export function Profile({ customer }: { customer: GuestProfile }) {
   const [name, setName] = useState(customer.name)
   const [phone, setPhone] = useState(customer.phone ?? '')
   const [language, setLanguage] = useState(knownLanguage(customer.language) ?? useWindow.getState().language)
@@ -74,7 +74,7 @@ export const OwnData = () => (
   </Columns>
 )
 
-/** A file is of no use in the foyer, and would stay behind. There the visitor is sent to the counter for a copy. */
+/** A file is of no use in the foyer, and would stay behind. There the guest is sent to the counter for a copy. */
 function Export() {
   const isOwnScreen = useWelcome().at === 'network'
   const say = text.data

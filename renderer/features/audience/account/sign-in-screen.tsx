@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { z } from 'zod'
-import type { VisitorProfile } from '#shared/audience/contract'
+import type { GuestProfile } from '#shared/audience/contract'
 import { knownLanguage } from '#shared/base/language'
 import { createTryIds } from '../../../stores/try-ids'
 import { useForm } from '../../../ui/use-form'
@@ -12,7 +12,7 @@ import { text } from '../words'
 const shortestPassword = 8
 
 /** Goes on in the customer's language, and back to the event that they came from. */
-function greet({ language }: VisitorProfile) {
+function greet({ language }: GuestProfile) {
   const own = knownLanguage(language)
   if (own) void showIn(own)
   const { view } = useVisit.getState()

@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp, Clock, CreditCard, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import type { VisitorBasket, VisitorTicket } from '#shared/audience/contract'
+import type { GuestBasket, GuestTicket } from '#shared/audience/contract'
 import type { TicketType } from '#shared/events/event'
 import { isForOne } from '#shared/events/price-terms'
 import { classes } from '../../../ui/classes'
@@ -18,7 +18,7 @@ interface WithBasketProps {
   top?: ReactNode
   /** The ticket types of the event on the screen. Its tickets can change their price in the basket. */
   types?: readonly TicketType[]
-  /** What the visitor should know before they pay. */
+  /** What the guest should know before they pay. */
   warning?: string | false
   children: ReactNode
 }
@@ -70,7 +70,7 @@ export function WithBasket({ top, types = [], warning, children }: WithBasketPro
   )
 }
 
-function Ticket(props: { line: VisitorTicket; types: readonly TicketType[]; currency: string }) {
+function Ticket(props: { line: GuestTicket; types: readonly TicketType[]; currency: string }) {
   const { line, types, currency } = props
   const type = types.find(own => own.eventId === line.eventId && own.type === line.ticketType)
   const prices = line.party || line.fromCount ? [] : (type?.prices.filter(isForOne) ?? [])
@@ -105,7 +105,7 @@ function Ticket(props: { line: VisitorTicket; types: readonly TicketType[]; curr
   )
 }
 
-function Checkout({ basket, children }: { basket: VisitorBasket; children: ReactNode }) {
+function Checkout({ basket, children }: { basket: GuestBasket; children: ReactNode }) {
   const { lines, totalMinor, feeMinor, currency } = basket
   const { pays, rules } = useWelcome()
   const reserves = rules.reservedAtMost > 0

@@ -9,7 +9,7 @@ import {
   Ticket,
 } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { VisitorOrder } from '#shared/audience/contract'
+import type { GuestOrder } from '#shared/audience/contract'
 import { classes } from '../../../ui/classes'
 import { Heading, Key } from '../parts/controls'
 import { OrderCard } from '../parts/order-card'
@@ -39,7 +39,7 @@ export function ServiceScreen({ service }: { service: Service }) {
   )
 }
 
-function endingOf(is: Service['is'], order?: VisitorOrder): { icon: LucideIcon; words: Trouble } {
+function endingOf(is: Service['is'], order?: GuestOrder): { icon: LucideIcon; words: Trouble } {
   const tickets = order?.lines.length ?? 0
   if (is === 'slip' && order?.reservedUntil)
     return { icon: ReceiptText, words: text.service.slip(tickets, momentOf(order.reservedUntil)) }

@@ -1,11 +1,11 @@
 /* Each function takes the basket's tickets, and gives all that the basket is to hold after one touch. */
-import type { VisitorTicket } from '#shared/audience/contract'
+import type { GuestTicket } from '#shared/audience/contract'
 import type { Price, TicketType } from '#shared/events/event'
 import { seatOf } from '#shared/halls/place-label'
 import type { Wanted } from '#shared/selling/contract'
 
 export type Line = Pick<
-  VisitorTicket,
+  GuestTicket,
   'eventId' | 'areaId' | 'slot' | 'placeLabel' | 'ticketType' | 'priceType' | 'party' | 'fromCount'
 >
 type Lines = readonly Line[]
@@ -47,7 +47,7 @@ export const withBest = (lines: Lines, type: Type, { priceType }: Price, count: 
 
 /**
  * One more ticket, or as many as the price needs. The seats of this type are chosen again so that all sit together,
- * unless the visitor has picked them.
+ * unless the guest has picked them.
  */
 export function withMore(lines: Lines, type: Type, price: Price, isPicked: boolean): Wanted[] {
   const count = price.party ?? Math.max(1, (price.fromCount ?? 0) - linesAt(lines, type, price).length)

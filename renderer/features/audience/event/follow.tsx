@@ -6,7 +6,7 @@ import { text } from '../words'
 
 const usualLimits = [5, 10, 20, 50, 100]
 
-/** Makes an event a favourite, and asks for news of it. A visitor who is not signed in does that first. */
+/** Makes an event a favourite, and asks for news of it. A guest who is not signed in does that first. */
 export function Follow({ eventId }: { eventId: string }) {
   const isSignedIn = useVisit(state => state.customer !== undefined)
   const isFavourite = useLists(state => state.favourites.includes(eventId))

@@ -10,11 +10,11 @@ import type { Sale, Stock } from './use-house'
 
 interface PricesProps {
   sale: Sale
-  /** The visitor has picked seats, which then stay where they are. */
+  /** The guest has picked seats, which then stay where they are. */
   isPicked: boolean
 }
 
-/** Every ticket type with its full prices, and how many of each the visitor takes. */
+/** Every ticket type with its full prices, and how many of each the guest takes. */
 export function Prices({ sale, isPicked }: PricesProps) {
   const { fee } = useWelcome().charges
   const { currency } = sale.event

@@ -10,7 +10,7 @@ import type { Sale } from './use-house'
 
 const seatsOf = ({ first, count }: PlanRow) => Array.from({ length: count }, (_, place) => first + place)
 
-/** The row of the visitor's first seat, or else the first row with a free one. */
+/** The row of the guest's first seat, or else the first row with a free one. */
 function firstRow({ plan, board, lines }: Sale): number {
   const own = lines[0] && seatAt(plan, lines[0])
   return plan.row[own ?? board.looks.indexOf(look.free)] ?? 0

@@ -12,7 +12,7 @@ export interface SeatsProps {
   onSeat(index: number): void
 }
 
-/** Whether a seat is free, or in this visitor's basket. */
+/** Whether a seat is free, or in this guest's basket. */
 export const isOpen = ({ board }: Sale, index: number): boolean =>
   board.looks[index] === look.free || board.looks[index] === look.ours
 

@@ -36,7 +36,7 @@ export interface Stock extends Offer {
 
 export type Sale = ReturnType<typeof useSale>
 
-/** What a house has on sale now, and how each seat looks to this visitor. */
+/** What a house has on sale now, and how each seat looks to this guest. */
 export function useSale(house: PlannedHouse) {
   const { event, ticketTypes, areas, plan } = house
   const { timeZone } = useWelcome()

@@ -15,9 +15,9 @@ import { Notices } from './notices'
 import { StillThere } from './still-there'
 import { useTouches } from './use-touches'
 
-/** The audience's whole page. It is drawn again in each language, and made anew for each visitor. */
+/** The audience's whole page. It is drawn again in each language, and made anew for each guest. */
 export function AudienceWindow() {
-  const { welcome, visitors } = useWindow()
+  const { welcome, guests } = useWindow()
   useTouches()
   useEffect(() => {
     document.title = welcome?.venueName ?? text.boxOffice
@@ -26,7 +26,7 @@ export function AudienceWindow() {
   return (
     <div data-at={welcome?.at} className="flex h-full flex-col">
       {welcome && <Marquee />}
-      <main key={visitors} className="flex min-h-0 grow flex-col">
+      <main key={guests} className="flex min-h-0 grow flex-col">
         <Notices />
         {welcome && <Screen />}
         {welcome && <StillThere />}

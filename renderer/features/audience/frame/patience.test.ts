@@ -30,13 +30,13 @@ it('hides an order on the foyer’s screen after 20 seconds, and leaves 20 more 
   expect(after({ service: 'reserved', idleMs: 30_000 })).toEqual({ of: 'visit', at: 30_000, askAt: 15_000 })
 })
 
-it('is ready for the next visitor soon after tickets or a slip, but never ends a payment', () => {
+it('is ready for the next guest soon after tickets or a slip, but never ends a payment', () => {
   for (const service of ['printed', 'slip'] as const)
     expect(after({ service })).toEqual({ of: 'visit', at: 15_000 })
   expect(after({ service: 'working', hasBegun: true })).toBeUndefined()
 })
 
-it('leaves a visitor’s own telephone alone, unless it holds places or is signed in', () => {
+it('leaves a guest’s own telephone alone, unless it holds places or is signed in', () => {
   expect(after({ isShared: false, view: 'collect' })).toBeUndefined()
   expect(after({ isShared: false, hasBegun: true, service: 'reserved' })).toBeUndefined()
   expect(after({ isShared: false, hasBegun: true })).toMatchObject({ askAt: 150_000 })

@@ -1,8 +1,8 @@
 import type { Service, View } from '../state/visit'
 
-/** How long before the end the visitor is asked whether they need more time. */
+/** How long before the end the guest is asked whether they need more time. */
 const askBeforeMs = 30_000
-/** Who has their paper walks away, and the next visitor is waiting. */
+/** Who has their paper walks away, and the next guest is waiting. */
 const afterPaperMs = 15_000
 /** Whoever reads an order's code or number can ask for its tickets, so a shared screen shows them only briefly. */
 const besideOrderMs = 40_000
@@ -25,7 +25,7 @@ export type Ending = { of: 'visit' | 'basket'; at: number; askAt?: number }
 export function nextEnding(standing: Standing): Ending | undefined {
   const { isShared, idleMs, touchedAt, deadlineAt, hasBegun, view, service } = standing
   if (service === 'working' || touchedAt === undefined) return undefined
-  // On a visitor's own telephone, an order's code stays for as long as they like.
+  // On a guest's own telephone, an order's code stays for as long as they like.
   if (!isShared && (service || !hasBegun)) return undefined
   if (service === 'printed' || service === 'slip') return { of: 'visit', at: touchedAt + afterPaperMs }
   const showsOrder = isShared && (service !== undefined || view === 'collect')

@@ -100,7 +100,7 @@ function Question({ ending, loses, stay }: QuestionProps) {
   )
 }
 
-/** A short tone, for a visitor who is looking for their card and not at the screen. */
+/** A short tone, for a guest who is looking for their card and not at the screen. */
 function chime() {
   const audio = new AudioContext()
   const tone = new OscillatorNode(audio, { frequency: 660 })

@@ -4,7 +4,7 @@ import { useVisit } from '../state/visit'
 /** Two touches within this time and distance are one that came twice. */
 const double = { withinMs: 500, withinPx: 24 }
 
-/** Notes when the visitor was last seen, and drops the second half of a double touch if it would hit something new. */
+/** Notes when the guest was last seen, and drops the second half of a double touch if it would hit something new. */
 export function useTouches(): void {
   useEffect(() => {
     const ending = new AbortController()
@@ -27,7 +27,7 @@ export function useTouches(): void {
 
     function onSign({ type }: Event) {
       if (type === 'keydown') last = undefined
-      // The question whether the visitor is still there waits for its answer.
+      // The question whether the guest is still there waits for its answer.
       if (!document.querySelector('dialog[open]')) useVisit.setState({ touchedAt: performance.now() })
     }
 

@@ -100,7 +100,7 @@ export function Picker({ label, value, options, onValue, className }: ChoiceProp
   )
 }
 
-/** A screen's heading. It takes the focus, so that a screen reader says where the visitor is and Tab goes on from it. */
+/** A screen's heading. It takes the focus, so that a screen reader says where the guest is and Tab goes on from it. */
 export function Heading({ children, className }: { children: ReactNode; className?: string }) {
   const ref = useRef<HTMLHeadingElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])

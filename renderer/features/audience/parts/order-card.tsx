@@ -1,20 +1,20 @@
 import { encodeQR } from 'qr'
 import type { ReactNode } from 'react'
-import type { VisitorOrder, VisitorTicket } from '#shared/audience/contract'
+import type { GuestOrder, GuestTicket } from '#shared/audience/contract'
 import { seatOf } from '#shared/halls/place-label'
 import { classes } from '../../../ui/classes'
 import { useWelcome } from '../state/visit'
 import { momentOf, money, named, text } from '../words'
 import { cardLook } from './controls'
 
-export const placeKey = ({ eventId, areaId, slot }: VisitorTicket) => `${eventId} ${areaId} ${slot}`
+export const placeKey = ({ eventId, areaId, slot }: GuestTicket) => `${eventId} ${areaId} ${slot}`
 
 /** `Stalls · Row F, seat 9`, or the name of a standing ticket. */
-export const placeOf = ({ areaName, placeLabel, ticketName }: VisitorTicket): string =>
+export const placeOf = ({ areaName, placeLabel, ticketName }: GuestTicket): string =>
   seatOf(placeLabel) ? `${named(areaName)} · ${named(placeLabel)}` : named(ticketName)
 
 /** Tickets under the names of their events. */
-export function ByEvent(props: { lines: VisitorTicket[]; children: (line: VisitorTicket) => ReactNode }) {
+export function ByEvent(props: { lines: GuestTicket[]; children: (line: GuestTicket) => ReactNode }) {
   const { lines, children } = props
   const firsts = lines.filter(line => lines.find(({ eventId }) => eventId === line.eventId) === line)
   return firsts.map(({ eventId, eventName, eventStart }) => (
@@ -35,8 +35,8 @@ export function ByEvent(props: { lines: VisitorTicket[]; children: (line: Visito
 }
 
 interface OrderCardProps {
-  order: VisitorOrder
-  /** The visitor goes on at the counter, which needs the order's number and not its code. */
+  order: GuestOrder
+  /** The guest goes on at the counter, which needs the order's number and not its code. */
   isForCounter?: boolean
   children?: ReactNode
 }

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { VisitorOrder } from '#shared/audience/contract'
+import type { GuestOrder } from '#shared/audience/contract'
 import { collect } from '../state/service'
 import { boxOffice, tellFailure, useWelcome } from '../state/visit'
 import { text } from '../words'
@@ -7,9 +7,9 @@ import { Key } from './controls'
 import { OrderCard } from './order-card'
 
 /** An order, and what its owner can do with it here: collect it, pay for it, or cancel it. */
-export function OwnOrder({ order: found }: { order: VisitorOrder }) {
+export function OwnOrder({ order: found }: { order: GuestOrder }) {
   const { prints, pays } = useWelcome()
-  const [cancelled, setCancelled] = useState<VisitorOrder>()
+  const [cancelled, setCancelled] = useState<GuestOrder>()
   const [isAsked, setAsked] = useState(false)
   const order = cancelled ?? found
   const codes = [order.code]

@@ -2,7 +2,7 @@ import type { ListedEvent } from '#shared/audience/contract'
 import { salesEndMs } from '#shared/events/event'
 import { dayKey } from '../../../ui/dates'
 
-/** What a visitor looks for. An empty text allows all; `day` is such as `2026-11-20`. */
+/** What a guest looks for. An empty text allows all; `day` is such as `2026-11-20`. */
 export type Filter = Record<'words' | 'type' | 'place' | 'day', string>
 
 export const noFilter: Filter = { words: '', type: '', place: '', day: '' }

@@ -1,4 +1,4 @@
-import type { VisitorTicket } from '#shared/audience/contract'
+import type { GuestTicket } from '#shared/audience/contract'
 import type { Wanted } from '#shared/selling/contract'
 import { boxOffice, showBasket, tell, tellFailure, useVisit, useWindow } from './visit'
 
@@ -14,9 +14,9 @@ export const chosen = (): Promise<void> => last
  * Changes the basket. Wishes are sent one after another, and each is made from the basket that the one before has left,
  * so quick touches add up.
  */
-export function choose(wish: (lines: readonly VisitorTicket[]) => Wanted[]): void {
-  const { visitors } = useWindow.getState()
-  const isStillHere = () => useWindow.getState().visitors === visitors
+export function choose(wish: (lines: readonly GuestTicket[]) => Wanted[]): void {
+  const { guests } = useWindow.getState()
+  const isStillHere = () => useWindow.getState().guests === guests
   waiting++
   last = last.then(async () => {
     try {

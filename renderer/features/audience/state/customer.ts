@@ -1,11 +1,11 @@
 import { create } from 'zustand'
-import type { VisitorMessage } from '#shared/audience/contract'
+import type { GuestMessage } from '#shared/audience/contract'
 import { boxOffice, tellFailure, useVisit } from './visit'
 
 interface Lists {
   favourites: string[]
   subscriptions: { eventId: string; limit?: number | undefined }[]
-  messages: VisitorMessage[]
+  messages: GuestMessage[]
 }
 
 const empty: Lists = { favourites: [], subscriptions: [], messages: [] }

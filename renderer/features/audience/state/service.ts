@@ -40,7 +40,7 @@ function failed(failure: unknown): Service | undefined {
   return undefined
 }
 
-/** Orders the basket, unless a wish that was still on its way has changed what the visitor saw. */
+/** Orders the basket, unless a wish that was still on its way has changed what the guest saw. */
 function order(send: (input: Parameters<typeof boxOffice.buy>[0]) => Promise<Ending>) {
   const seen = useVisit.getState().basket
   return serve(async () => {
@@ -66,7 +66,7 @@ export const collect = (codes: string[]) => serve(() => boxOffice.collect({ code
 export const collectByCard = (number: string, cardLastFour: string) =>
   serve(() => boxOffice.collectByCard({ number, cardLastFour }))
 
-/** In the foyer the next visitor begins. On their own telephone, a customer stays signed in. */
+/** In the foyer the next guest begins. On their own telephone, a customer stays signed in. */
 export function finish(): void {
   if (isInFoyer()) {
     leave()

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { AudienceWelcome, Visit, VisitorBasket, VisitorOrder } from '#shared/audience/contract'
+import type { AudienceWelcome, GuestBasket, GuestOrder, Visit } from '#shared/audience/contract'
 import { languageFor } from '#shared/base/house-languages'
 import type { Language } from '#shared/base/language'
 import type { TerminalClient } from '#shared/contract/index'
@@ -19,33 +19,33 @@ export type View =
   /** Signing in, on the way back to an event. */
   | { is: 'sign-in'; eventId: string }
 
-/** What covers the whole window, from the touch on "Pay" until the visitor is done. */
+/** What covers the whole window, from the touch on "Pay" until the guest is done. */
 export type Service =
   | { is: 'working' | 'lost' }
   /** `slip`: reserved, and the code is on paper. `reserved`: only the screen has it. */
-  | { is: 'printed' | 'at-counter' | 'unknown' | 'slip' | 'reserved'; order: VisitorOrder }
+  | { is: 'printed' | 'at-counter' | 'unknown' | 'slip' | 'reserved'; order: GuestOrder }
 
-/** Everything that the page knows of its visitor. The next visitor begins with `nobody`. */
-export interface Visitor extends Visit {
+/** Everything that the page knows of its guest. The next guest begins with `nobody`. */
+export interface Guest extends Visit {
   view: View
   filter: Filter
   /** When the basket ends, by `performance.now()`. */
   deadlineAt?: number
-  /** The visitor's last touch or key, by the same clock. */
+  /** The guest's last touch or key, by the same clock. */
   touchedAt?: number
   service?: Service | undefined
   /** A function, so that it follows the language. */
   notice?: (() => Trouble) | undefined
 }
 
-const nobody: Visitor = { view: { is: 'programme' }, filter: noFilter }
+const nobody: Guest = { view: { is: 'programme' }, filter: noFilter }
 
-export const useVisit = create<Visitor>(() => nobody)
+export const useVisit = create<Guest>(() => nobody)
 
-/** What outlasts a visitor. `visitors` counts them: each gets new screens, and no answer that was meant for another. */
-export const useWindow = create<{ welcome?: AudienceWelcome; language: Language; visitors: number }>(() => ({
+/** What outlasts a guest. `guests` counts them: each gets new screens, and no answer that was meant for another. */
+export const useWindow = create<{ welcome?: AudienceWelcome; language: Language; guests: number }>(() => ({
   language: 'en',
-  visitors: 0,
+  guests: 0,
 }))
 
 /** The house's welcome, as a hook for screens: none is drawn before it has come. */
@@ -63,14 +63,14 @@ export function go(view: View): void {
   if (!isInFoyer()) history.pushState(view, '')
 }
 
-export const tell = (notice: Visitor['notice']): void => useVisit.setState({ notice })
+export const tell = (notice: Guest['notice']): void => useVisit.setState({ notice })
 
 export function tellFailure(failure: unknown): void {
   if (!isCallFailure(failure)) reportError(failure)
   tell(() => troubleOf(failure))
 }
 
-export function showBasket(basket: VisitorBasket | undefined): void {
+export function showBasket(basket: GuestBasket | undefined): void {
   useVisit.setState({ basket, deadlineAt: performance.now() + (basket?.deadlineInMs ?? 0) })
 }
 
@@ -80,7 +80,7 @@ export async function showIn(language: Language, welcome = useWindow.getState().
   useWindow.setState({ language, ...(welcome && { welcome }) })
 }
 
-/** Takes in the house's name, rules and devices. Until a visitor has touched the page, it speaks the usual language. */
+/** Takes in the house's name, rules and devices. Until a guest has touched the page, it speaks the usual language. */
 export function takeWelcome(welcome: AudienceWelcome): Promise<void> {
   // The till has been updated.
   if (welcome.version !== (useWindow.getState().welcome ?? welcome).version) location.reload()
@@ -90,13 +90,13 @@ export function takeWelcome(welcome: AudienceWelcome): Promise<void> {
 
 let leaving = 0
 
-/** Until the till has ended a visit, its feed may still tell of the visitor who has gone. */
+/** Until the till has ended a visit, its feed may still tell of the guest who has gone. */
 export const isLeaving = (): boolean => leaving > 0
 
 /** Ends the visit: frees the basket, signs out, empties every form, and goes back to the usual language. */
 export function leave(): void {
   useVisit.setState(nobody, true)
-  useWindow.setState(({ visitors }) => ({ visitors: visitors + 1 }))
+  useWindow.setState(({ guests }) => ({ guests: guests + 1 }))
   const { welcome } = useWindow.getState()
   if (welcome) void takeWelcome(welcome)
   leaving++

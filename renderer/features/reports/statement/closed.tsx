@@ -61,14 +61,14 @@ interface SheetProps {
 export function ClosedSheet({ of, first, onBack }: SheetProps) {
   const told = useTelling(of.currency)
   const by = useDrawers()?.people[of.by] ?? of.by
-  const promoter = presentersOf(first.lines)
+  const organiser = presentersOf(first.lines)
   usePageKeys({ 'Alt+P': () => window.print(), Escape: onBack })
   return (
     <>
       <ReportHead
         title={titleOf(of)}
         about={text.closedBy(by, dayAndYear(of.at, told.timeZone), of.revision)}
-        when={text.between(of.house, promoter)}
+        when={text.between(of.house, organiser)}
       >
         <Button keys="Esc" className="print:hidden" onClick={onBack}>
           {text.back}

@@ -20,7 +20,7 @@ export function Lines({ lines, told }: { lines: readonly Line[]; told: Telling }
   )
 }
 
-/** The sum to pay out: the promoter's share of the net, less the costs. */
+/** The sum to pay out: the organiser's share of the net, less the costs. */
 export function Sums({ of }: { of: Draft }) {
   const { netMinor, shareBasisPoints, shareMinor, costsMinor, costsFor, dueMinor, currency } = of
   const line = (name: string, minor: number) => (

@@ -25,7 +25,7 @@ const text = reportsText.statement
 const pageLook =
   'flex h-full min-h-0 min-w-0 flex-col gap-3 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0'
 
-/** What a promoter gets for one event or several, and the settlements that were closed. */
+/** What an organiser gets for one event or several, and the settlements that were closed. */
 export function StatementPage() {
   const [asked, ask] = useAsked()
   const { day: today } = useHouseMoment()

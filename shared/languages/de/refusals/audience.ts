@@ -18,7 +18,7 @@ export const audienceSentences: Sentences<typeof audienceRefusals> = {
     says(
       {
         basket: `Die Höchstzahl an Plätzen auf einmal ist ${limit}.`,
-        visitor: `Die Höchstzahl an Plätzen, die Sie reservieren können, ist ${limit}.`,
+        guest: `Die Höchstzahl an Plätzen, die Sie reservieren können, ist ${limit}.`,
         event: 'Hier lassen sich im Moment keine weiteren Plätze festhalten.',
       }[of],
       'Wählen Sie weniger, oder fragen Sie an der Kasse.',

@@ -13,7 +13,7 @@ const first = (of: { count: number; where: string }) => `${isOne(of.count) ? ':'
 export const planText = {
   stage: 'Stage',
   /** A level that is only a number gets its noun. */
-  level: (name: string) => (/^-?\d+$/.test(name) ? `Level ${name}` : name),
+  level: (name: string) => (/^-?\d+$/.test(name) ? `Tier ${name}` : name),
   places: (n: number) => counted(n, 'place'),
   seatAt: (section: string, row: string, seat: string) => `${section}, row ${row}, seat ${seat}`,
   kinds: {

@@ -15,7 +15,7 @@ export const audienceSentences: Sentences<typeof audienceRefusals> = {
   TOO_MANY_PLACES: ({ of, limit }) => ({
     what: {
       basket: `The most places at once is ${limit}.`,
-      visitor: `The most places that you can reserve is ${limit}.`,
+      guest: `The most places that you can reserve is ${limit}.`,
       event: 'No more places can be kept here at the moment.',
     }[of],
     next: 'Choose fewer, or ask at the counter.',

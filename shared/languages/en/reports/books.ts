@@ -209,7 +209,7 @@ export const booksText = {
     taxInKept: 'Tax in what was kept',
     taxInTickets: 'Tax in tickets',
     net: 'Net',
-    presentedBy: 'Presented by',
+    presentedBy: 'Organiser',
     buyer: 'Buyer',
     telephone: 'Telephone',
     cancelled: 'Cancelled',

@@ -3,7 +3,7 @@ import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
 
 test(
-  'Help opens the manual at the screen in view, with its picture, and leads on to other pages',
+  'Help opens the manual at the screen in view, with its picture, leads on to other pages, and finds words',
   journey,
   async ({ counter: { page } }) => {
     await page.getByRole('link', { name: 'Drawer', exact: true }).first().click()
@@ -17,6 +17,11 @@ test(
     await help.getByRole('button', { name: 'Contents' }).click()
     await help.getByRole('button', { name: 'After the sale' }).click()
     await expect(help.getByRole('heading', { level: 1 })).toHaveText('After the sale')
+
+    await page.keyboard.type('spot cou', { delay: 80 })
+    await expect(help.getByRole('listitem').first()).toContainText('The drawer')
+    await page.keyboard.press('Enter')
+    await expect(help.getByText('Spot count').first()).toBeInViewport()
     await page.keyboard.press('Escape')
     await expect(help).toBeHidden()
     await page.getByRole('link', { name: 'Counter', exact: true }).first().click()

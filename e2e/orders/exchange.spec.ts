@@ -237,7 +237,7 @@ test('a card without an answer is asked about in a window that knows nothing of 
   await expect(orders.timeline).toContainText('Card charged, nothing exchanged: money due back')
   await orders.act('Pay back what is due').click()
   await orders.confirm.click()
-  await expect(orders.timeline).toContainText('Paid back')
+  await expect(orders.timeline).toContainText(/Paid back€\d/)
   const order = await storedOrder(till, number)
   expect(order).toMatchObject({ status: 'sold', payments: [{ method: 'cash' }, { status: 'refunded' }] })
 })

@@ -45,6 +45,15 @@ test(
       await expect(opened).toBeVisible()
     })
 
+    await test.step('from the palette, which closes', async () => {
+      await goTo('Counter')
+      await page.keyboard.press('Control+k')
+      await expect(page.getByRole('dialog')).toBeVisible()
+      await scan(page, number)
+      await expect(opened).toBeVisible()
+      await expect(page.getByRole('dialog')).toBeHidden()
+    })
+
     await test.step('from a form of the managers', async () => {
       await goTo('Manage')
       await page.getByRole('link', { name: 'Vouchers', exact: true }).click()

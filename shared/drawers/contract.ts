@@ -76,6 +76,8 @@ const activity = z.looseObject({
       orderId: id,
       number: z.string(),
       at: instant,
+      /** The audit's action: a sale, or a later step such as a refund. */
+      action: z.string(),
       methods: z.array(paymentMethod),
       amountMinor: z.number(),
       currency,

@@ -313,3 +313,6 @@ export function madeAt({
     startedAt
   )
 }
+
+/** A free order, and a reservation that its deposit has paid, end with a payment of nothing. No screen or paper lists that. */
+export const isSomething = ({ amountMinor }: { amountMinor: number }): boolean => amountMinor !== 0

@@ -9,14 +9,23 @@ const salesShown = 8
 export function activityOf({ shift, report }: Interim, { posted, movements }: ShiftRecords): Activity {
   const paid = posted
     .filter(({ posting }) => posting.money.length > 0)
-    .map(({ orderId, orderNumber: number, at = shift.openedAt, posting: { money, currency } }) => ({
-      orderId,
-      number,
-      at,
-      currency,
-      methods: [...new Set(money.map(({ method }) => method))],
-      amountMinor: amountOf(money),
-    }))
+    .map(
+      ({
+        orderId,
+        orderNumber: number,
+        action = 'sale',
+        at = shift.openedAt,
+        posting: { money, currency },
+      }) => ({
+        orderId,
+        number,
+        at,
+        action,
+        currency,
+        methods: [...new Set(money.map(({ method }) => method))],
+        amountMinor: amountOf(money),
+      }),
+    )
   const tickets = report.sections.flatMap(section => section.tickets)
   return {
     sales: posted.filter(({ action }) => action === 'sale').length,

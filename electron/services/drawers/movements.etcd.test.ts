@@ -30,6 +30,7 @@ it('reverses a movement once, and a spot count tells its difference while the sh
   expect(await house.figures()).toMatchObject({ expectedMinor: 115_00 })
   expect(await cashier.drawers.activity({ shift })).toMatchObject({
     sales: 1,
+    lastSales: [{ action: 'sale', methods: ['cash'] }],
     movements: [{}, { reverses: moved.number }],
   })
 })

@@ -5,6 +5,7 @@ import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
 import { keepKeysForNextScreen, keysWaitFor } from '../../ui/next-screen'
+import { closeOverlay } from '../../ui/overlay'
 import { useScans } from '../../ui/scanner/use-scans'
 import { appText } from '../../ui/text'
 import { isScanIn } from './fields'
@@ -28,8 +29,10 @@ export function Scans() {
       if (opened === 'filled') return true
       // Do not navigate if the user has scanned another code or gone elsewhere meanwhile.
       if (scans.current !== scan || window.location.hash !== hash) return false
-      if ('path' in opened) navigate(opened.path)
-      else setSaid(opened.says)
+      if ('path' in opened) {
+        closeOverlay()
+        navigate(opened.path)
+      } else setSaid(opened.says)
       return 'path' in opened
     })
     keysWaitFor(isOpened)

@@ -12,7 +12,7 @@ import { orderPath } from '../../ui/paths'
 import { ReverseButton } from '../../ui/reverse-button'
 import { Table } from '../../ui/table'
 import { format, formatMoney, methodWords } from '../../ui/text'
-import { drawerPaperText, drawerText } from '../../ui/text/later'
+import { drawerPaperText, drawerText, ordersText } from '../../ui/text/later'
 import { Tiles } from '../../ui/tiles'
 import { useNow } from '../../ui/use-now'
 import { useAnswer } from './use-answer'
@@ -101,6 +101,11 @@ export function ShiftActivity({
                   {number}
                 </Link>
               ),
+            },
+            {
+              id: 'what',
+              title: text.what,
+              cell: ({ action }) => ordersText.what[action] ?? ordersText.otherStep,
             },
             {
               id: 'methods',

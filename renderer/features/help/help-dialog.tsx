@@ -1,14 +1,18 @@
 import { Dialog } from '@base-ui/react/dialog'
-import { type MouseEvent, useRef, useState } from 'react'
+import { type MouseEvent, useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { useDeclared } from '../../declared/features'
 import { Button } from '../../ui/button'
+import { TextField } from '../../ui/field'
 import { OverlayDialog } from '../../ui/overlay-dialog'
 import { appText, counterText } from '../../ui/text'
 import './help.css'
-import { contents, pageAsHtml } from './manual'
+import { contents, type Part, pageAsHtml, partsWith } from './manual'
 
 const text = appText.help
+const bodyLook = 'h-[calc(100dvh---spacing(74))] overflow-y-auto pr-2 outline-none'
+
+type Spot = Pick<Part, 'page' | 'place'>
 
 /** The manual, opened at the page of the screen in view. It needs no network. */
 export function HelpDialog() {
@@ -16,35 +20,75 @@ export function HelpDialog() {
   const own = [...useDeclared('pages'), ...useDeclared('screens')].find(({ path }) =>
     location.startsWith(path.replace(/\/\*\??$/, '')),
   )
-  const [page, setPage] = useState<string>(own?.help ?? contents)
-  const article = useRef<HTMLElement>(null)
-  function open(next: string) {
-    setPage(next)
-    article.current?.focus()
-    article.current?.scrollTo(0, 0)
-  }
-  function follow({ target }: MouseEvent) {
-    const next = (target as Element).closest<HTMLElement>('[data-page]')?.dataset.page
-    if (next) open(next)
+  const [spot, setSpot] = useState<Spot>({ page: own?.help ?? contents, place: 0 })
+  const [words, setWords] = useState('')
+  const search = useRef<HTMLInputElement>(null)
+  const found = words.trim() ? partsWith(words) : undefined
+  function open({ page, place }: Spot) {
+    setSpot({ page, place })
+    setWords('')
+    search.current?.focus()
   }
   return (
-    <OverlayDialog title={text.title} width="w-200" initialFocus={article}>
-      {/* biome-ignore lint/a11y/useKeyWithClickEvents: the links are buttons, which keys click too */}
-      <article
-        ref={article}
-        lang="en"
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-        tabIndex={0}
-        className="manual h-[calc(100dvh---spacing(62))] overflow-y-auto pr-2 outline-none"
-        onClick={follow}
-        // biome-ignore lint/security/noDangerouslySetInnerHtml: the build has put our own manual into this script
-        dangerouslySetInnerHTML={{ __html: pageAsHtml(page) }}
+    <OverlayDialog title={text.title} width="w-200" initialFocus={search}>
+      <TextField
+        ref={search}
+        label={text.search}
+        labelShown={false}
+        placeholder={text.search}
+        autoComplete="off"
+        value={words}
+        onValue={setWords}
+        onKeyDown={({ key }) => key === 'Enter' && found?.[0] && open(found[0])}
       />
+      {found ? <Found parts={found} onOpen={open} /> : <Page spot={spot} onOpen={open} />}
       <div className="flex items-center gap-2">
-        <Button onClick={() => open(contents)}>{text.contents}</Button>
+        <Button onClick={() => open({ page: contents, place: 0 })}>{text.contents}</Button>
         <p className="grow text-ink-faint text-meta">{text.language}</p>
         <Dialog.Close render={<Button keys={counterText.keys.escape}>{text.close}</Button>} />
       </div>
     </OverlayDialog>
+  )
+}
+
+function Page({ spot, onOpen }: { spot: Spot; onOpen(spot: Spot): void }) {
+  const article = useRef<HTMLElement>(null)
+  useEffect(() => article.current?.querySelectorAll('h1, h2, h3, h4')[spot.place]?.scrollIntoView(), [spot])
+  function follow({ target }: MouseEvent) {
+    const page = (target as Element).closest<HTMLElement>('[data-page]')?.dataset.page
+    if (page) onOpen({ page, place: 0 })
+  }
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the links are buttons, which keys click too
+    <article
+      ref={article}
+      lang="en"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+      tabIndex={0}
+      className={`manual ${bodyLook}`}
+      onClick={follow}
+      // biome-ignore lint/security/noDangerouslySetInnerHtml: the build has put our own manual into this script
+      dangerouslySetInnerHTML={{ __html: pageAsHtml(spot.page) }}
+    />
+  )
+}
+
+function Found({ parts, onOpen }: { parts: Part[]; onOpen(spot: Spot): void }) {
+  if (parts.length === 0) return <p className={`${bodyLook} text-ink-soft`}>{text.nothing}</p>
+  return (
+    <ul lang="en" className={bodyLook}>
+      {parts.map(part => (
+        <li key={`${part.page} ${part.place}`}>
+          <button
+            type="button"
+            className="flex w-full justify-between gap-4 rounded-control px-2.5 py-2 text-left -outline-offset-2 hover:bg-hover"
+            onClick={() => onOpen(part)}
+          >
+            {part.title}
+            {part.place > 0 && <span className="text-ink-faint">{part.pageTitle}</span>}
+          </button>
+        </li>
+      ))}
+    </ul>
   )
 }

@@ -1,4 +1,5 @@
 import { Marked } from 'marked'
+import MiniSearch from 'minisearch'
 
 const docs = '../../../docs/'
 const texts = import.meta.glob<string>('../../../docs/{README,{counter,office,operating,reference}/*}.md', {
@@ -37,6 +38,38 @@ export function pageAsHtml(page: string): string {
       if (token.type === 'image') token.href = pictures[docs + resolved(token.href, page)] ?? ''
     },
   })
-  const [forUsers = ''] = (texts[`${docs}${page}.md`] ?? '').split('\n## For engineers')
-  return marked.parse(forUsers, { async: false })
+  return marked.parse(textOf(page), { async: false })
+}
+
+const textOf = (page: string) => (texts[`${docs}${page}.md`] ?? '').split('\n## For engineers')[0] ?? ''
+
+/** A part of a page, from one heading to the next. `place` counts the page's headings from 0. */
+export interface Part {
+  page: string
+  place: number
+  pageTitle: string
+  title: string
+}
+
+const pages = Object.keys(texts).map(path => path.slice(docs.length, -'.md'.length))
+const parts = pages.filter(page => page !== contents).flatMap(partsOf)
+const index = new MiniSearch({ fields: ['title', 'pageTitle', 'words'] })
+index.addAll(parts.map((part, id) => ({ ...part, id })))
+
+function partsOf(page: string): (Part & { words: string })[] {
+  const found: ReturnType<typeof partsOf> = []
+  for (const token of new Marked().lexer(textOf(page))) {
+    const last = found.at(-1)
+    if (token.type === 'heading') {
+      const title = token.text.replace(/[*`]/g, '')
+      found.push({ page, place: found.length, pageTitle: found[0]?.title ?? title, title, words: '' })
+    } else if (last) last.words += token.raw
+  }
+  return found
+}
+
+/** The parts that have every word, or a word that begins so; the best first. */
+export function partsWith(words: string): Part[] {
+  const found = index.search(words, { prefix: true, combineWith: 'AND', boost: { title: 4, pageTitle: 2 } })
+  return found.slice(0, 12).flatMap(({ id }) => parts[id] ?? [])
 }

@@ -24,6 +24,8 @@ export interface ReportPage {
   needsEvent?: true
   /** Shows a seat map above the table, coloured by when each seat was sold. */
   showsHouse?: true
+  /** It lists only the latest rows, and sums up the earlier ones in a last row without a name. */
+  isCut?: true
   /** It can be narrowed to one ticket type. */
   choosesTicket?: true
   /** Compares the event with the last similar one, or with one that the user chooses. */
@@ -95,10 +97,7 @@ export const reportPages: Record<Exclude<ReportName, PartOfPage>, ReportPage> = 
     group: 'sales',
     chart: { as: 'bars', by: ['what'], value: 'net' },
   },
-  orders: {
-    group: 'sales',
-    leadsTo: { order: 'orderId' },
-  },
+  orders: { isCut: true, group: 'sales', leadsTo: { order: 'orderId' } },
   occupancy: {
     group: 'house',
     period: 'none',

@@ -108,7 +108,7 @@ export function ReportPage(props: { name: ReportName; page: PageOfReport; openin
         )}
       </FilterBar>
       <FailureCallout state={state} />
-      {name === 'orders' && rows.at(-1)?.[0] === null && (
+      {page.isCut && rows.at(-1)?.[0] === null && (
         <Callout tone="warn" title={reportsText.onlyLatest(rows.length - 1)} />
       )}
       <Answer isOld={isOld}>

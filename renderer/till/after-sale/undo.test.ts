@@ -3,7 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { memoryStorage } from '../../testing/memory'
 import { receiptOf, withOutcomes } from '../../testing/scripted-selling'
 import { Disconnected } from '../../transport/failures'
-import { lastSaleOf } from '../payment/sale'
+import { handedBack, lastSaleOf } from '../payment/sale'
 import type { AskedYes } from '../prompts'
 import { createTillStore } from '../till-store'
 import { createUndoing } from './undo'
@@ -129,4 +129,14 @@ describe('undoing the last sale', () => {
     await undoing.confirm()
     expect(asked).toEqual(['release'])
   })
+})
+
+it('hands back all cash in one sum, and each card by itself', () => {
+  const part = (method: 'cash' | 'card', amountMinor: number) => ({ ...back, method, amountMinor })
+  const parts = [part('cash', 10_00), part('card', 5_00), part('cash', 2_50), part('card', 7_00)]
+  expect(handedBack(parts).map(({ method, amountMinor }) => `${method} ${amountMinor}`)).toEqual([
+    'cash 1250',
+    'card 500',
+    'card 700',
+  ])
 })

@@ -1,11 +1,9 @@
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import { isRefusal } from '#shared/contract/refusals'
-import type { Order } from '#shared/orders/order'
-import { movedMinor } from '#shared/selling/cash'
 import { askForShift } from '../../stores/drawers'
 import { lacksShift, type Outcomes, type StepEnd } from '../outcomes'
-import { canBeUndone, type MoneyBack } from '../payment/sale'
+import { canBeUndone, handedBack } from '../payment/sale'
 import type { AskedYes } from '../prompts'
 import type { TillStore } from '../till-store'
 import type { Undo } from './undone'
@@ -20,16 +18,14 @@ export interface UndoingOptions {
   onRefused(failure: unknown): void
 }
 
-/** The money to return for a voided order. */
-export function backOf({ refunds }: Pick<Order, 'refunds'>): MoneyBack[] {
-  return refunds.map(refund => ({ method: refund.method, amountMinor: movedMinor(refund) }))
-}
-
 /** Undoes this page's last sale. */
 export function createUndoing({ till, orders, outcomes, askYes, onRefused }: UndoingOptions) {
   function ended(undo: Undo, end: StepEnd, approved?: string) {
     if (end.how === 'done') {
-      till.setState({ undo: { ...undo, is: 'done', back: backOf(end.order) }, lastSale: undefined })
+      till.setState({
+        undo: { ...undo, is: 'done', back: handedBack(end.order.refunds) },
+        lastSale: undefined,
+      })
       return
     }
     if (isRefusal(end.refused, 'APPROVAL_NEEDED')) {

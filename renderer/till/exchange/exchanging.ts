@@ -5,10 +5,9 @@ import { openCard } from '#shared/orders/order-rules'
 import type { OpenBasket } from '../../stores/baskets'
 import { askForShift } from '../../stores/drawers'
 import { tillText } from '../../ui/text'
-import { backOf } from '../after-sale/undo'
 import { lacksShift, type StepEnd } from '../outcomes'
 import type { Slip } from '../payment/device'
-import { openSale } from '../payment/sale'
+import { handedBack, openSale } from '../payment/sale'
 import type { AskedYes } from '../prompts'
 import { noticeOf } from '../rules/notices'
 import { placeOf } from '../rules/places'
@@ -238,7 +237,7 @@ function exchangedOf(
     (sum, { amountMinor, tenderedMinor = amountMinor }) => sum + tenderedMinor - amountMinor,
     0,
   )
-  const back = backOf({ refunds: order.refunds.filter(own => own.operationId === operationId) })
+  const back = handedBack(order.refunds.filter(own => own.operationId === operationId))
   return {
     orderId,
     number,

@@ -4,6 +4,7 @@ import { amountMinor, currency } from '#shared/base/money'
 import { hasPrintedGift } from '#shared/codes/goods'
 import { instant } from '#shared/events/event'
 import { depositedMinor } from '#shared/orders/deposits'
+import type { Payment, Refund } from '#shared/orders/order'
 import { type Order, paymentMethod } from '#shared/orders/order'
 import { handedMinor, movedMinor, roundingIn } from '#shared/selling/cash'
 import type { SaleReceipt } from '#shared/selling/contract'
@@ -111,6 +112,17 @@ export function advance(sale: Sale, event: SaleEvent): Sale {
 export const moneyBack = z.object({ method: paymentMethod, amountMinor })
 export type MoneyBack = z.infer<typeof moneyBack>
 
+/** What the cashier hands back for these parts: all cash in one sum, and each card or voucher by itself. */
+export function handedBack(parts: readonly (Payment | Refund)[]): MoneyBack[] {
+  const back: MoneyBack[] = []
+  for (const part of parts) {
+    const cash = part.method === 'cash' && back.find(({ method }) => method === 'cash')
+    if (cash) cash.amountMinor += movedMinor(part)
+    else if (part.amountMinor > 0) back.push({ method: part.method, amountMinor: movedMinor(part) })
+  }
+  return back
+}
+
 /** The summary of the last sale that stays on the screen, taken from its order in the cluster. */
 export const lastSale = z.object({
   orderId: id,
@@ -159,11 +171,7 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
     ...(depositMinor > 0 && { depositMinor }),
     ...(order.lines.length === 0 && !hasPrintedGift(order) && { hasOnlyReceipt: true }),
     about: aboutOf(order),
-    back: payments.flatMap(paid =>
-      paid.status === 'captured' && paid.amountMinor > 0
-        ? [{ method: paid.method, amountMinor: movedMinor(paid) }]
-        : [],
-    ),
+    back: handedBack(payments.filter(({ status }) => status === 'captured')),
   }
   if (order.status === 'reserved')
     return order.invoice

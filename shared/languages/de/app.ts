@@ -6,6 +6,8 @@ const off = (aheadMs: number) => `${duration(Math.abs(aheadMs))} ${aheadMs < 0 ?
 export const appText: Catalogue['appText'] = {
   help: {
     title: 'Hilfe',
+    search: 'Im Handbuch suchen',
+    nothing: 'Keine Seite enthält diese Wörter. Suchen Sie auf Englisch, oder öffnen Sie den Inhalt.',
     contents: 'Inhalt',
     close: 'Schließen',
     language: 'Das Handbuch gibt es nur auf Englisch.',

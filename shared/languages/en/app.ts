@@ -3,7 +3,14 @@ import { count, duration, isOne } from './format'
 
 /** What the shell around the screens says. */
 export const appText = {
-  help: { title: 'Help', contents: 'Contents', close: 'Close', language: '' },
+  help: {
+    title: 'Help',
+    search: 'Search the manual',
+    nothing: 'No page has these words. Try fewer, or open Contents.',
+    contents: 'Contents',
+    close: 'Close',
+    language: '',
+  },
   screens: {
     organiser: 'My events',
     counter: 'Counter',

@@ -3,7 +3,7 @@ import type { PaperLine } from '#shared/drawers/paper/index'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
 import { noPostalCode } from '#shared/orders/invoice'
 import { type Order, type Payment, type TicketLine, ticketsMinor } from '#shared/orders/order'
-import { goodsMinor, keptLines, nameOn, taxesIn } from '#shared/orders/order-rules'
+import { goodsMinor, isSomething, keptLines, nameOn, taxesIn } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { issuerOf, type PaperHouse } from './house'
@@ -204,7 +204,7 @@ function settlementOf(order: Order, house: PaperHouse): Sum[] {
     minor === 0 ? [] : [{ name: text.rounding, amount: `${minor < 0 ? '−' : '+'}${money(Math.abs(minor))}` }]
   return [
     ...taken.flatMap(({ roundingMinor }) => rounding(roundingMinor)),
-    ...taken.map(payment => ({
+    ...taken.filter(isSomething).map(payment => ({
       name: payment.isDeposit ? text.deposit(paymentName(payment, house)) : paymentName(payment, house),
       amount: money(payment.isDeposit ? movedMinor(payment) : handedMinor(payment)),
     })),

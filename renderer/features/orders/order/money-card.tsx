@@ -1,7 +1,14 @@
 import type { ReactNode } from 'react'
 import { restMinor } from '#shared/orders/deposits'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/orders/order'
-import { capturedMinor, dueBackMinor, goodsMinor, returnedMinor, taxesIn } from '#shared/orders/order-rules'
+import {
+  capturedMinor,
+  dueBackMinor,
+  goodsMinor,
+  isSomething,
+  returnedMinor,
+  taxesIn,
+} from '#shared/orders/order-rules'
 import { orderStates } from '#shared/orders/order-states'
 import { handedMinor, roundingIn } from '#shared/selling/cash'
 import { useTimeZone } from '../../../stores/terminal'
@@ -54,7 +61,7 @@ export function MoneyCard({ order }: { order: Order }) {
             look="faint"
           />
         )}
-        {payments.map(payment => (
+        {payments.filter(isSomething).map(payment => (
           <PaymentRow key={payment.paymentId} payment={payment} currency={currency} />
         ))}
         {refunds.map(refund => (

@@ -1,9 +1,10 @@
 import { detailOf, orderActionNames } from '#shared/contract/actions'
 import type { OrderView } from '#shared/orders/find-orders'
+import { isSomething } from '#shared/orders/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, type Tone } from '../../../ui/chip'
 import { clockTime, dayAndTime, dayKey, dayName } from '../../../ui/dates'
-import { translated } from '../../../ui/text'
+import { formatMoney, translated } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { placeWords } from '../rules/place-words'
@@ -77,6 +78,7 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
   const differenceMinor = detailOf(record, 'exchange')?.differenceMinor
   const until = detailOf(record, 'reservation-extended')?.until
   const number = detailOf(record, 'swap')?.with
+  const paidBackMinor = detailOf(record, 'paid-back')?.amountMinor
   const changed = detailOf(record, 'reservation-changed')
   const any = detailOf(record, ...orderActionNames) ?? { alone: undefined }
   const word = 'lastWord' in any ? any.lastWord : undefined
@@ -88,10 +90,13 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
         ? detail.tickets(tickets)
         : detail.now(tickets, changed.totalMinor, currency)),
     ...new Set(moved.slice(0, movesNamed).map(one => detail.moved(placeWords(one.from), placeWords(one.to)))),
-    ...payments.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
+    ...payments
+      .filter(isSomething)
+      .map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
     ...refunds.map(({ amountMinor, method, status }) =>
       (status === 'due' ? ordersText.isDueBack : detail.money)(amountMinor, currency, method),
     ),
+    paidBackMinor !== undefined && formatMoney(paidBackMinor, currency),
     from && to && detail.corrected(ordersText.methods[from], ordersText.methods[to]),
     fromMinor !== undefined && toMinor !== undefined && detail.tendered(fromMinor, toMinor, currency),
     until && detail.until(when(until)),

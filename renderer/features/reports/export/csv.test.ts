@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { catalogues } from '#shared/languages/all'
+import { daysOf } from '../rules/days'
 import { csvOf } from './csv'
 import { fileNameOf } from './file-name'
 
@@ -37,6 +38,9 @@ it('names a file by question, days and revision', () => {
   const days = { from: '2026-11-14', until: '2026-11-20' }
   expect(fileNameOf({ name: 'by-event', days, revision: 1_284_907 }, 'csv')).toBe(
     'report-which-events-earn-most_2026-11-14_2026-11-20_r1284907.csv',
+  )
+  expect(fileNameOf({ name: 'by-event', days: daysOf('everything', days.until), revision: 7 }, 'csv')).toBe(
+    'report-which-events-earn-most_all-until_2026-11-20_r7.csv',
   )
   expect(fileNameOf({ name: 'occupancy', days: undefined, revision: 7 }, 'png')).toBe(
     'report-how-full-will-each-house-be_r7.png',

@@ -2,7 +2,7 @@ import type { FileEnding, FileName } from '#shared/base/saved-files'
 import type { ReportName } from '#shared/reports/reports'
 import { namePartOf } from '../../../ui/name-part'
 import { booksText } from '../../../ui/text/later'
-import type { Days } from '../rules/days'
+import { type Days, firstDay } from '../rules/days'
 
 interface Told {
   name: ReportName
@@ -22,6 +22,8 @@ export function fileNameOf({ name, event, days, revision }: Told, ending: FileEn
     .toLowerCase()
     .replace(/\P{L}+/gu, '-')
     .replace(/^-|-$/g, '')
-  const when = days ? [...new Set([days.from, days.until])] : []
+  const when = days
+    ? [...new Set([days.from === firstDay ? booksText.fileOfAll : days.from, days.until])]
+    : []
   return `${[`${booksText.fileName}-${question}`, ...namePartOf(event), ...when, `r${revision}`].join('_')}.${ending}`
 }

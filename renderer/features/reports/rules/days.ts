@@ -29,7 +29,7 @@ export interface HouseMoment {
 
 const dayMs = 86_400_000
 /** Before the first ticket that any house can have sold here. */
-const firstDay = '2000-01-01'
+export const firstDay = '2000-01-01'
 
 /** @param now epoch milliseconds */
 export function houseMoment(now: number, { timeZone, businessDayStartsAt }: HouseDays): HouseMoment {

@@ -9,7 +9,7 @@ export const drawerText: Catalogue['drawerText'] = {
   standings: {
     open: 'Offen',
     paused: 'Unterbrochen',
-    counting: 'Zu zählen',
+    counting: 'Wird gezählt',
     over: 'Überfällig',
     provisional: 'Vorläufig',
     closed: 'Abgeschlossen',
@@ -118,10 +118,11 @@ export const drawerText: Catalogue['drawerText'] = {
     moved: 'Einlagen und Entnahmen',
     movedAll: 'Einlagen und Entnahmen dieser Schicht',
     noneMoved: 'Ohne Verkauf floss kein Bargeld.',
-    lastSales: 'Letzte Verkäufe',
+    lastSales: 'Letzte Verkäufe und Erstattungen',
     lastSalesAll: 'Letzte Verkäufe und Erstattungen dieser Schicht',
     noSales: 'In dieser Schicht wurde nichts verkauft.',
     order: 'Auftrag',
+    what: 'Vorgang',
     method: 'Zahlart',
   },
   counting: {

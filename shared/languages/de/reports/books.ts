@@ -278,6 +278,7 @@ export const booksText: Catalogue['booksText'] = {
   weekdays: ['Mo', 'Di', 'Mi', 'Do', 'Fr', 'Sa', 'So'],
   total: 'Summe',
   fileName: 'bericht',
+  fileOfAll: 'alles-bis',
   stamp: (revision, read) => `Revision ${count(revision)}, gelesen ${read}`,
   dayPattern: 'dd.mm.yyyy',
 }

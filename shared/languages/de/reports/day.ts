@@ -98,7 +98,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     counted: 'Bar gezählt',
     status: 'Stand',
     report: z => `Z ${z}`,
-    states: { open: 'Offen', paused: 'Unterbrochen', counting: 'Zu zählen' },
+    states: { open: 'Offen', paused: 'Unterbrochen', counting: 'Wird gezählt' },
     approve: 'Freigeben',
     recounted: sums => `Gezählt ${sums.join(', dann ')}`,
     spotCounted: difference => `Zwischenzählung, Differenz ${difference}`,

@@ -9,7 +9,7 @@ export const drawerText = {
   standings: {
     open: 'Open',
     paused: 'Paused',
-    counting: 'To be counted',
+    counting: 'Being counted',
     over: 'Not closed',
     provisional: 'Provisional',
     closed: 'Closed',
@@ -107,11 +107,12 @@ export const drawerText = {
     moved: 'Cash in and out',
     movedAll: 'This shift’s cash in and out',
     noneMoved: 'No cash has gone in or out without a sale.',
-    lastSales: 'Latest sales',
+    lastSales: 'Latest sales and refunds',
     lastSalesAll: 'This shift’s latest sales and refunds',
     noSales: 'Nothing has been sold in this shift.',
     order: 'Order',
-    method: 'Paid by',
+    what: 'What',
+    method: 'Method',
   },
   counting: {
     title: (name: string) => `Count: ${name}`,

@@ -283,6 +283,7 @@ export const booksText = {
   weekdays: ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'],
   total: 'Total',
   fileName: 'report',
+  fileOfAll: 'all-until',
   stamp: (revision: number, read: string) => `Revision ${count(revision)}, read ${read}`,
   /** How a sheet and a CSV file write a day. */
   dayPattern: 'yyyy-mm-dd',

@@ -107,7 +107,7 @@ export const dayPageText = {
     counted: 'Cash counted',
     status: 'State',
     report: (z: number) => `Z ${z}`,
-    states: { open: 'Open', paused: 'Paused', counting: 'To be counted' },
+    states: { open: 'Open', paused: 'Paused', counting: 'Being counted' },
     approve: 'Approve',
     recounted: (sums: string[]) => `Counted ${sums.join(', then ')}`,
     spotCounted: (difference: string) => `Spot count, difference ${difference}`,

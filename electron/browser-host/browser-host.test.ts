@@ -12,6 +12,7 @@ import { z } from 'zod'
 import type { PageFile } from '../hosting/page-files'
 import { ecsOptions } from '../logging/ecs'
 import { servePages } from '../router/serve'
+import { eventually } from '../testing/patience'
 import { type BrowserHost, type BrowserHostOptions, PortTaken, startBrowserHost } from '.'
 
 const file = (text: string): PageFile => ({
@@ -294,18 +295,24 @@ describe('a connection to the router', () => {
 
 describe('the count of pages', () => {
   it('is empty only after a while without any', async () => {
-    const first = await dialed()
-    let gone = false
-    const waiting = host.pages.gone(80).then(() => {
-      gone = true
+    // The test says when each wait is over, so a slow reload cannot come too late.
+    const waits: AbortController[] = []
+    using timeout = vi.spyOn(AbortSignal, 'timeout').mockImplementation(() => {
+      const wait = new AbortController()
+      waits.push(wait)
+      return wait.signal
     })
+    const first = await dialed()
+    const gone = vi.fn()
+    const waiting = host.pages.gone(80).then(gone)
     first.close()
-    await once(first, 'close')
-    // The page is loaded again: it comes back before the time is up.
-    const second = await dialed()
-    await new Promise(resolve => setTimeout(resolve, 120))
-    expect(gone).toBe(false)
-    second.close()
+    await eventually(() => expect(timeout.mock.calls).toEqual([[80]]))
+    const reloaded = await dialed()
+    waits[0]?.abort()
+    reloaded.close()
+    await eventually(() => expect(waits).toHaveLength(2))
+    expect(gone).not.toHaveBeenCalled()
+    waits[1]?.abort()
     await waiting
   })
 })

@@ -206,7 +206,7 @@ describe('a connection to the router', () => {
     expect(await client.greet('ada')).toBe('hello ada')
     expect(openPages).toBe(1)
     socket.close()
-    await vi.waitFor(() => expect(openPages).toBe(0))
+    await eventually(() => expect(openPages).toBe(0))
   })
 
   it('has a token of 256 bits, drawn anew where none is kept', async () => {
@@ -259,7 +259,7 @@ describe('a connection to the router', () => {
     socket.send('x'.repeat(10_000_000))
     const [code] = await once(socket, 'close')
     expect(code).toBe(1009)
-    await vi.waitFor(() => expect(openPages).toBe(0))
+    await eventually(() => expect(openPages).toBe(0))
     expect(await ask('/')).toMatchObject({ status: 200 })
   })
 
@@ -271,7 +271,7 @@ describe('a connection to the router', () => {
     const cut = once(silent, 'close')
     const alive = await dialed()
     await cut
-    await vi.waitFor(() => expect(openPages).toBe(1))
+    await eventually(() => expect(openPages).toBe(1))
     expect(alive.readyState).toBe(WebSocket.OPEN)
   })
 

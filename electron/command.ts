@@ -18,7 +18,8 @@ async function runHere(): Promise<number> {
   if (desktop !== undefined && (await wantsDesktop())) {
     const outcome = await runDesktop(desktop, args)
     if (typeof outcome === 'number') return outcome
-    await sayBrowserOpens(outcome)
+    const { sayBrowserOpens } = await import('./browser-host/say')
+    sayBrowserOpens(outcome)
   }
   return (await import('./browser-host/run')).runHost(args)
 }
@@ -34,13 +35,6 @@ async function wantsDesktop(): Promise<boolean> {
   } catch {
     return false
   }
-}
-
-async function sayBrowserOpens(why: string): Promise<void> {
-  const { say, sayOnDesktop } = await import('./browser-host/say')
-  const sentence = 'The application cannot open its own window on this computer, so it opens in a browser.'
-  say(`${why} ${sentence}`)
-  void sayOnDesktop(sentence)
 }
 
 async function runUpdate(folder: string): Promise<number> {

@@ -1,5 +1,6 @@
 import { mkdir, readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { coded } from '#shared/languages/coded'
 import { saveSnapshot } from '../cluster/backup/snapshot-file'
 import type { Connection } from '../cluster/model'
 import { keptIn } from '../data-folder'
@@ -21,7 +22,7 @@ export async function backUpBeforeUpdate(
   if ((await lastVersion.read()) === version) return
   try {
     if (await terminalId.read()) {
-      status.starting(`Backing up before the first start of version ${version}`)
+      status.starting(coded.start.backingUp(version))
       const folder = join(dataDir, 'updates')
       await mkdir(folder, { recursive: true, mode: 0o700 })
       await saveSnapshot(connection, join(folder, `before-${version}.db`))

@@ -1,3 +1,4 @@
+import { coded } from '#shared/languages/coded'
 import { obtainEtcd, type RestartableCluster, startLocalCluster, startRestartable } from '../cluster/local'
 import { defaultCacheDir, hadHouse } from '../data-folder'
 import type { Running } from '../terminal/running'
@@ -23,13 +24,11 @@ export async function findCluster(
 ): Promise<FoundCluster> {
   if (endpoints && endpoints.length > 0)
     return { endpoints, nameOf: endpoint => endpoint.replace(/^https?:\/\//, '') }
-  status.starting('Looking for etcd')
+  status.starting(coded.start.lookingForEtcd())
   const forData = { cacheDir: defaultCacheDir(), data: dataDir, log }
-  const binary = await obtainEtcd({ ...forData, onProgress: sentence => status.starting(sentence) })
+  const binary = await obtainEtcd({ ...forData, onProgress: status.starting })
   const findNewer = () => obtainEtcd(forData)
-  status.starting(
-    count === 1 ? 'Starting etcd on this computer' : `Starting ${count} etcd nodes on this computer`,
-  )
+  status.starting(count === 1 ? coded.start.startingNode() : coded.start.startingNodes(count))
   const usedBefore = hadHouse(dataDir)
   const nodes = await startRestartable(() =>
     startLocalCluster({ dataDir, nodes: count, binary, findNewer, log, usedBefore, onNode }),

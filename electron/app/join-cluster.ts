@@ -2,6 +2,7 @@ import { mkdir } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { newId } from '#shared/base/ids'
+import { coded } from '#shared/languages/coded'
 import { keptIn } from '../data-folder'
 import { createReplica } from '../replica'
 import { answerProofs } from '../services/cluster/proof/answering'
@@ -39,7 +40,7 @@ export async function joinCluster(options: TerminalOptions, running: Running): P
     const { inUse, lookForInviter } = access
     await unlessAborted(untilAdmitted({ access: inUse, lookForInviter, status, log, signal }), signal)
   }
-  status.starting('Reading what is on sale')
+  status.starting(coded.start.reading())
   const { terminalId: id, lastLife } = keptIn(ownDir)
   const { connect } = await loadClient()
   const way = cluster.nodes ? { ...access.inUse(), endpoints: cluster.endpoints } : access.inUse()

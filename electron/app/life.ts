@@ -1,3 +1,4 @@
+import { coded, messageIn } from '#shared/languages/coded'
 import type { Services } from '../capabilities'
 import { LocalClusterFailure, type LocalClusterReason } from '../cluster/local'
 import { cliCommand } from '../installation'
@@ -32,7 +33,7 @@ export interface Life {
 const needsDecision: readonly LocalClusterReason[] = ['not-started', 'data-lost']
 
 /** Advice for a headless start, where nobody sees the rescue page. */
-const whatToDo = `Start the application without --headless to decide what is done, or restore a backup: ${cliCommand()} restore FILE.`
+const whatToDo = coded.start.decideOrRestore(cliCommand())
 
 const loadTerminal = () => import('./start-terminal')
 
@@ -58,11 +59,13 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart'>): Life
       const isForRescue = failure instanceof LocalClusterFailure && needsDecision.includes(failure.reason)
       if (!isForRescue) throw failure
       if (!options.isAttended)
-        throw new LocalClusterFailure(failure.reason, `${failure.message} ${whatToDo}`, { cause: failure })
+        throw new LocalClusterFailure(failure.reason, coded.start.inTurn(messageIn(failure), whatToDo), {
+          cause: failure,
+        })
       log.error({ 'event.action': 'nodes-not-started', err: failure }, 'somebody has to decide what is done')
       const { openRescue } = await import('./open-rescue')
       rescue = running.add(openRescue(options, clock))
-      status.notStarted(failure.message)
+      status.notStarted(messageIn(failure))
       // Every rescue action restarts the terminal, so this life only waits to be closed.
       return unlessAborted(new Promise<never>(() => {}), closing.signal)
     },
@@ -79,7 +82,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart'>): Life
     if (closing.signal.aborted) return
     log.error({ 'event.action': 'terminal-failed', err: error }, 'the till does not start')
     // Show the reason on the pages, because no caller may be awaiting `ready`.
-    status.starting(error instanceof Error ? error.message : String(error))
+    status.starting(messageIn(error))
   })
 
   return {

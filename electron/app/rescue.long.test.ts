@@ -35,11 +35,13 @@ it('makes the nodes anew from a backup, where none of them has good data', async
   await vi.waitFor(() => page.rescue.backups({}), soon)
   await expect(page.rescue.rebuild()).rejects.toMatchObject({
     code: 'RESCUE_FAILED',
-    data: { detail: 'The data of every node on this computer is damaged. Restore a backup instead.' },
+    data: {
+      detail: { english: 'The data of every node on this computer is damaged. Restore a backup instead.' },
+    },
   })
   await expect(page.rescue.backups({ folder: '/no/such/disk' })).rejects.toMatchObject({
     code: 'RESCUE_FAILED',
-    data: { detail: '/no/such/disk does not exist.' },
+    data: { detail: { english: '/no/such/disk does not exist.' } },
   })
   const { folder, backups: found } = await page.rescue.backups({})
   const elsewhere = join(dataDir, 'other-disk')

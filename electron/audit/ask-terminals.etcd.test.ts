@@ -66,6 +66,7 @@ it('names the terminal that shows something else than the cluster has, and the o
         rule: 'terminal-counts',
         keys: ['area:recital:hall', 'terminal:T02'],
         detail: 'T02: 1 sold shown, 2 stored',
+        message: expect.objectContaining({ code: 'finding.countsDiffer' }),
       },
     ],
     terminals: { same: ['T01'], differ: ['T02'], silent: ['T03'] },

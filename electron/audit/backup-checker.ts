@@ -2,9 +2,8 @@
  * Checks a backup in a separate, low-priority process, so that restoring and auditing a large house does not slow down
  * selling. The process ends after one backup, or with the application.
  */
+import { MessageError, messageIn } from '#shared/languages/coded'
 import { BackupFailure } from '../cluster/backup/failure'
-import { LocalClusterFailure } from '../cluster/local'
-import { ClusterFailure } from '../cluster/model'
 import { log, workFor } from '../own-process/within'
 import { type BackupToCheck, checkBackup } from './check-backup'
 import type { CheckAnswer } from './checker-process'
@@ -20,8 +19,13 @@ async function answer(backup: BackupToCheck): Promise<CheckAnswer> {
     const { revision, keys, orders, violations } = await checkBackup(backup, log)
     return { found: { revision, keys, orders, violations: violations.length } }
   } catch (error) {
-    if (error instanceof BackupFailure) return { problem: { reason: error.reason, message: error.message } }
-    const isTold = error instanceof LocalClusterFailure || error instanceof ClusterFailure
-    return { problem: { reason: 'failed', message: isTold ? error.message : String(error) } }
+    if (error instanceof BackupFailure)
+      return { problem: { reason: error.reason, message: messageIn(error) } }
+    return {
+      problem: {
+        reason: 'failed',
+        message: error instanceof MessageError ? messageIn(error) : String(error),
+      },
+    }
   }
 }

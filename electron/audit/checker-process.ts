@@ -1,4 +1,5 @@
 import type { BackupProblem } from '#shared/backups/backups'
+import type { Message } from '#shared/base/message'
 import { BackupFailure } from '../cluster/backup/failure'
 import type { Log } from '../logging/log'
 import { askProcess } from '../own-process/ask-process'
@@ -13,7 +14,7 @@ export interface CheckedBackup {
 }
 
 /** What the process answers. */
-export type CheckAnswer = { found: CheckedBackup } | { problem: { reason: BackupProblem; message: string } }
+export type CheckAnswer = { found: CheckedBackup } | { problem: { reason: BackupProblem; message: Message } }
 
 /**
  * Tries a backup out in a process of its own.

@@ -1,9 +1,9 @@
 import type { ProofResult, ProofTopic, ProofViolation } from '#shared/cluster/proof-contract'
+import { coded } from '#shared/languages/coded'
 import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { askTerminals, compared } from './ask-terminals'
 import { auditKeyspace } from './audit-keyspace'
-import { sentences } from './rules'
 import { topics } from './topics'
 
 /** At most this many violations per topic are reported; `found` counts them all. */
@@ -30,11 +30,11 @@ export async function prove(
   const { revision, seconds, kept, violations, ...counts } = audited
   const found: Partial<Record<ProofTopic, number>> = {}
   const told: ProofViolation[] = []
-  for (const { rule, keys, detail } of violations) {
+  for (const { rule, keys, message } of violations) {
     const topic = topics.get(rule) ?? 'values'
     found[topic] = (found[topic] ?? 0) + 1
     if (found[topic] <= toldPerTopic)
-      told.push({ topic, sentence: sentences.get(rule) ?? rule, keys: keys.slice(0, 5), detail })
+      told.push({ topic, sentence: coded.rule[rule](), keys: keys.slice(0, 5), detail: message })
   }
   const terminals = compared(everywhere, violations)
   return { revision, at, seconds, counts, kept, terminals, found, violations: told }

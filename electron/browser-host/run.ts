@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { messageIn } from '#shared/languages/coded'
 import { version } from '../../package.json'
 import { type RunRecord, startFailure } from '../data-folder'
 import { FlagFailure, type Flags, parseFlags, USAGE } from '../hosting/flags'
@@ -23,7 +24,7 @@ export async function runHost(args: readonly string[]): Promise<number> {
     const sentence = error instanceof Error ? error.message : String(error)
     say(sentence)
     if (error instanceof FlagFailure) say(USAGE)
-    else if (!args.includes('--headless')) await sayOnDesktop(sentence)
+    else if (!args.includes('--headless')) await sayOnDesktop(messageIn(error))
     return error instanceof FlagFailure ? 2 : 1
   }
 }

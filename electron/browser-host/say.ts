@@ -1,6 +1,8 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import type { Message } from '#shared/base/message'
 import { inSystemLanguage } from '#shared/languages/all'
+import { coded, englishOf } from '#shared/languages/coded'
 import { hasDisplay, type NoWindow } from './app-window'
 
 export const say = (sentence: string): void => void process.stderr.write(`${sentence}\n`)
@@ -11,22 +13,26 @@ export function print(line: string): Promise<void> {
 }
 
 export async function sayAddress(why: NoWindow, address: string): Promise<void> {
-  const sentence =
-    why === 'no-display'
-      ? 'This computer has no display.'
-      : 'No browser was found on this computer. Install Chromium, Chrome or Edge, then start again.'
-  say(sentence)
+  const sentence = why === 'no-display' ? coded.start.noDisplay() : coded.start.noBrowser()
+  say(englishOf(sentence))
   say('Open this address in a browser on this computer. Press Ctrl+C to stop the application.')
   await print(address)
   await sayOnDesktop(sentence)
 }
 
+/** Says why the desktop application gives way to the browser. */
+export function sayBrowserOpens(why: string): void {
+  const sentence = coded.start.opensInBrowser()
+  say(`${why} ${englishOf(sentence)}`)
+  void sayOnDesktop(sentence)
+}
+
 const title = 'TickETCD Box Office'
 
 /** Shows a sentence in a dialog when the application was started from the menu, where nobody sees stderr. */
-export async function sayOnDesktop(english: string): Promise<void> {
+export async function sayOnDesktop(message: Message): Promise<void> {
   if (!process.env.TICKETCD_FROM_MENU || !hasDisplay()) return
-  const sentence = inSystemLanguage(english)
+  const sentence = inSystemLanguage(message)
   const env = { ...process.env, TICKETCD_MESSAGE: sentence }
   for (const [program, ...args] of dialogs(sentence)) {
     const isShown = await once(spawn(program, args, { stdio: 'ignore', env }), 'exit').catch(() => false)

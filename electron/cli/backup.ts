@@ -1,4 +1,5 @@
 import { stat } from 'node:fs/promises'
+import { englishOf } from '#shared/languages/coded'
 import { checkBackup } from '../audit/check-backup'
 import { saveSnapshot } from '../cluster/backup/snapshot-file'
 import { obtainEtcd } from '../cluster/local'
@@ -25,7 +26,12 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
     return withCluster(invocation, async (connection, log) => {
       const written = await saveSnapshot(connection, path)
       io.err(`Wrote ${(written / 1e6).toFixed(1)} MB. Restoring it to a temporary cluster, to verify it`)
-      const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), data: path, log, onProgress: io.err })
+      const binary = await obtainEtcd({
+        cacheDir: defaultCacheDir(),
+        data: path,
+        log,
+        onProgress: step => io.err(englishOf(step)),
+      })
       const { namespace, credentials } = connection.access
       const checked = await checkBackup({ path, binary, namespace, credentials, isNew: true }, log)
       const { size: bytes } = await stat(path)

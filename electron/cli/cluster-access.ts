@@ -2,6 +2,8 @@ import { existsSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import pino from 'pino'
+import type { Message } from '#shared/base/message'
+import { englishOf } from '#shared/languages/coded'
 import type { ClusterAccess } from '../cluster/access/model'
 import { connect } from '../cluster/connection'
 import { obtainEtcd, startLocalCluster } from '../cluster/local'
@@ -67,14 +69,14 @@ export async function withCluster<T>(
   const claim = await claimDataFolder(dataDir, 'browser')
   if (claim.outcome === 'taken') return onRunning(await foundSoon(dataDir))
   try {
-    const onProgress = (sentence: string) => io.err(sentence)
+    const onProgress = (step: Message) => io.err(englishOf(step))
     const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), data: dataDir, log, onProgress })
     if (binary.belowFloor)
       io.err(`etcd ${binary.version} is no longer supported: use it only for demonstrations.`)
     io.err(`Starting the cluster of ${dataDir} temporarily`)
     const cluster = await startLocalCluster({ dataDir, nodes: 3, binary, log, usedBefore: hadHouse(dataDir) })
     if (cluster.undone !== undefined)
-      io.err(`A restore did not succeed, and nothing was changed. ${cluster.undone}`)
+      io.err(`A restore did not succeed, and nothing was changed. ${englishOf(cluster.undone)}`)
     try {
       await claim.folder.publish({ endpoints: cluster.endpoints })
       return await onCluster(cluster.endpoints)

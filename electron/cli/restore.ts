@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import pino from 'pino'
+import { englishOf } from '#shared/languages/coded'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import { checkBackup } from '../audit/check-backup'
 import { prepareReplacement } from '../cluster/backup/replace-cluster'
@@ -69,7 +70,12 @@ async function prepare(
       `The application is running on ${dataDir}. Restore the backup on its Backups page, or close it first.`,
     )
   try {
-    const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), data: path, log, onProgress: io.err })
+    const binary = await obtainEtcd({
+      cacheDir: defaultCacheDir(),
+      data: path,
+      log,
+      onProgress: step => io.err(englishOf(step)),
+    })
     io.err('Restoring it to a temporary cluster first, to verify it')
     const checked = await checkBackup({ path, binary, namespace, credentials }, log)
     io.err('Restoring it to this data folder')

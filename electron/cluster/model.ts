@@ -1,3 +1,5 @@
+import type { Message } from '#shared/base/message'
+import { MessageError } from '#shared/languages/coded'
 import type { ClusterAccess } from './access/model'
 
 /**
@@ -73,11 +75,11 @@ export type Change =
  */
 export type FailureKind = 'refused' | 'unavailable' | 'outcome-unknown'
 
-export class ClusterFailure extends Error {
+export class ClusterFailure extends MessageError {
   override readonly name = 'ClusterFailure'
   constructor(
     readonly kind: FailureKind,
-    message: string,
+    message: Message,
     /**
      * The cause, if it is one that callers act on. A write that failed with `no-space` is `outcome-unknown`, because
      * etcd applies the write that exceeds its quota and still returns the error. But it was answered, so no copy is in

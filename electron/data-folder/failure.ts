@@ -1,9 +1,11 @@
 import { existsSync, mkdirSync } from 'node:fs'
 import { userInfo } from 'node:os'
 import { dirname } from 'node:path'
+import type { Message } from '#shared/base/message'
+import { coded, MessageError } from '#shared/languages/coded'
 
 /** A data folder that cannot be used; the message is one sentence for the person who started the application. */
-export class DataFolderFailure extends Error {
+export class DataFolderFailure extends MessageError {
   override readonly name = 'DataFolderFailure'
 }
 
@@ -40,23 +42,22 @@ function reasonOf(error: NodeJS.ErrnoException): NodeJS.ErrnoException {
   }
 }
 
-function sentenceFor(path: string, { code, message, syscall }: NodeJS.ErrnoException): string {
+function sentenceFor(path: string, { code, message, syscall }: NodeJS.ErrnoException): Message {
   // If writing worked and linking failed, the file system has no hard links, as with exFAT.
-  if (syscall === 'link')
-    return `The data folder ${path} is on a file system that is not supported: choose another one with --data-dir.`
+  if (syscall === 'link') return coded.start.folderUnsupported(path)
   switch (code) {
     case 'EACCES':
     case 'EPERM':
-      return `The data folder ${path} cannot be written by ${userInfo().username}: choose another one with --data-dir.`
+      return coded.start.folderDenied(path, userInfo().username)
     case 'EROFS':
-      return `The data folder ${path} is on a read-only disk: choose another one with --data-dir.`
+      return coded.start.folderReadOnly(path)
     case 'EEXIST':
     case 'ENOTDIR':
-      return `The data folder ${path} is not a folder: choose another one with --data-dir.`
+      return coded.start.notAFolder(path)
     case 'ENOSPC':
     case 'EDQUOT':
-      return `The disk with the data folder ${path} is full: free some space, then start again.`
+      return coded.start.diskFull(path)
     default:
-      return `The data folder ${path} cannot be used: ${message}.`
+      return coded.start.folderUnusable(path, message)
   }
 }

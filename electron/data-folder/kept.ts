@@ -5,6 +5,7 @@ import { clusterEvent } from '#shared/cluster/contract'
 import { proofResult } from '#shared/cluster/proof-contract'
 import { provisionalCount } from '#shared/drawers/contract'
 import { lastNumbers } from '#shared/drawers/last-numbers'
+import { coded } from '#shared/languages/coded'
 import { invitedRecord } from '../cluster/gateway/invited-record'
 import { readJsonFile, writeJsonFile } from '../files/json-file'
 import { DataFolderFailure } from './failure'
@@ -25,10 +26,9 @@ export function keptIn(dataDir: string) {
        */
       read: () =>
         terminalId.read().catch(cause => {
-          throw new DataFolderFailure(
-            `${join(dataDir, 'terminal.json')} cannot be read: restore it, or move it away to enrol this computer as a new terminal.`,
-            { cause },
-          )
+          throw new DataFolderFailure(coded.start.identityUnreadable(join(dataDir, 'terminal.json')), {
+            cause,
+          })
         }),
     },
     /**

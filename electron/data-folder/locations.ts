@@ -1,5 +1,6 @@
 import { homedir, userInfo } from 'node:os'
 import { isAbsolute, join, posix, resolve, win32 } from 'node:path'
+import { coded } from '#shared/languages/coded'
 import { DataFolderFailure } from './failure'
 
 const APPLICATION = 'TickETCD Box Office'
@@ -22,9 +23,7 @@ function home(): string {
       // The system does not know this user, as in some containers.
     }
   }
-  throw new DataFolderFailure(
-    'This user has no home folder: set HOME, or name folders in TICKETCD_DATA_DIR and TICKETCD_CACHE_DIR.',
-  )
+  throw new DataFolderFailure(coded.start.noHome())
 }
 
 /** Where the application keeps its data: `TICKETCD_DATA_DIR`, or the platform's folder for a user's data. */

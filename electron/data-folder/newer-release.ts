@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { z } from 'zod'
-import { readJsonFile, writtenByNewer } from '../files/json-file'
+import { coded } from '#shared/languages/coded'
+import { readJsonFile } from '../files/json-file'
 import { DataFolderFailure } from './failure'
 
 /**
@@ -14,5 +15,5 @@ const newer = z.object({ v: z.number().gt(1) })
 export async function refuseNewerFolder(dataDir: string): Promise<void> {
   for (const name of irreplaceable)
     if (await readJsonFile(join(dataDir, name), newer).catch(() => undefined))
-      throw new DataFolderFailure(writtenByNewer(join(dataDir, name)))
+      throw new DataFolderFailure(coded.start.writtenByNewer(join(dataDir, name)))
 }

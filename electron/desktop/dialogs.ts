@@ -1,9 +1,9 @@
 import { BrowserWindow, dialog, type WebContents } from 'electron'
-import { inUsersLanguage } from './users-choice'
+import { desktopText } from './users-choice'
 
 export const applicationName = 'TickETCD Box Office'
 
-/** What a dialog says, in English. It is shown in the user's language. */
+/** What a dialog says. */
 export interface Saying {
   message: string
   detail: string
@@ -31,7 +31,7 @@ export async function offer(
   action: string,
   { isRisky = false } = {},
 ): Promise<boolean> {
-  return (await show(page, saying, ['Cancel', action], isRisky ? 0 : 1)) === 1
+  return (await show(page, saying, [desktopText().cancel, action], isRisky ? 0 : 1)) === 1
 }
 
 async function show(
@@ -43,9 +43,9 @@ async function show(
   const options = {
     type: 'warning' as const,
     title: applicationName,
-    message: inUsersLanguage(message),
-    detail: inUsersLanguage(detail),
-    buttons: buttons.map(inUsersLanguage),
+    message,
+    detail,
+    buttons,
     defaultId,
     cancelId: 0,
     noLink: true,

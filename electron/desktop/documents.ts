@@ -8,6 +8,7 @@ import { type DocumentFolders, documentFolders } from './document-folders'
 import { allowedFile } from './download-rule'
 import { openPath } from './open-path'
 import { saveAs } from './save-as'
+import { desktopText } from './users-choice'
 
 /**
  * Takes the files that pages hand over (renderer/ui/documents.ts). A document opens in the computer's viewer, which can
@@ -25,7 +26,7 @@ export function openDocuments(
   session.on('will-download', async (event, item, page) => {
     const url = item.getURL()
     const file = allowedFile(url, item.getMimeType(), isOurs)
-    const message = `${file?.name ?? item.getFilename()} was not saved.`
+    const message = desktopText().notSaved(file?.name ?? item.getFilename())
     if (!file) {
       event.preventDefault()
       log.warn(
@@ -34,7 +35,7 @@ export function openDocuments(
       )
       return tell(page, {
         message,
-        detail: 'The box office saves only its own tables, pictures and documents.',
+        detail: desktopText().savesOnlyOwn,
       })
     }
     let path: string
@@ -42,7 +43,7 @@ export function openDocuments(
       path = await receive(item, file.name, folders)
     } catch (error) {
       log.error({ 'event.action': 'file-not-saved', err: error }, 'a file was not saved')
-      return tell(page, { message, detail: `Nothing can be written to ${tmpdir()}.` })
+      return tell(page, { message, detail: desktopText().cannotWrite(tmpdir()) })
     }
     if (file.purpose === 'shown') return show(page, path, log)
     await saveAs(page, basename(path), await readFile(path), log)
@@ -69,8 +70,9 @@ async function show(page: WebContents, path: string, log: Log): Promise<void> {
   if (await openPath(path)) return
   log.error({ 'event.action': 'document-not-opened' }, 'a document was not opened')
   const saying = {
-    message: `${basename(path)} was not opened.`,
-    detail: 'This computer has no program that opens PDF files.',
+    message: desktopText().notOpened(basename(path)),
+    detail: desktopText().noPdfProgram,
   }
-  if (await offer(page, saying, 'Save it…')) await saveAs(page, basename(path), await readFile(path), log)
+  if (await offer(page, saying, desktopText().saveIt))
+    await saveAs(page, basename(path), await readFile(path), log)
 }

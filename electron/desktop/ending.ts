@@ -1,5 +1,7 @@
 import { app, BaseWindow, dialog } from 'electron'
+import type { Message } from '#shared/base/message'
 import { inSystemLanguage } from '#shared/languages/all'
+import { englishOf, messageIn } from '#shared/languages/coded'
 import { applicationName } from './dialogs'
 
 /** A page that hangs gets this long to let its window close. */
@@ -7,7 +9,7 @@ const pagesPatienceMs = 3_000
 
 const steps: (() => unknown)[] = []
 let status = 0
-let failure: string | undefined
+let failure: Message | undefined
 let hasBegun = false
 
 /** Whether the application is ending. From then on it asks nothing, and opens no window. */
@@ -31,8 +33,8 @@ export function fail(error: unknown): void {
 }
 
 function note(error: unknown): void {
-  failure = error instanceof Error ? error.message : String(error)
-  process.stderr.write(`${failure}\n`)
+  failure = messageIn(error)
+  process.stderr.write(`${englishOf(failure)}\n`)
 }
 
 /** Makes every way to quit an orderly one. Electron itself quits at a signal, and when macOS or Linux shuts down. */

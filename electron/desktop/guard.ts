@@ -1,6 +1,7 @@
 import { app, type Session, type WebContents } from 'electron'
 import type { Log } from '../logging/log'
 import { tell } from './dialogs'
+import { desktopText } from './users-choice'
 
 /**
  * A page may copy text that the user chose, and notify an admin about the cluster while the window is hidden. Every
@@ -41,7 +42,7 @@ function guardPage(
       { 'event.action': 'page-denied', 'event.reason': what, 'url.full': url },
       'refused what a page tried to open',
     )
-    const message = 'The box office opens no other addresses. Use a browser for this one.'
+    const message = desktopText().noOtherAddresses
     void tell(contents, { message, detail: url.slice(0, 300) })
   }
   const stay = (details: { url: string; preventDefault(): void }) => {

@@ -2,6 +2,7 @@ import { app, BaseWindow } from 'electron'
 import type { App } from '../app'
 import { offer } from './dialogs'
 import { end, isEnding } from './ending'
+import { desktopText } from './users-choice'
 
 /** The till that runs the nodes asks in its last window, before that closes, so that keeping it open loses nothing. */
 export function askInLastWindow(terminal: App): void {
@@ -20,9 +21,9 @@ export async function afterLastWindow(terminal: App, isKiosk: boolean, open: () 
   if (next !== 'ask') return
   // The staff's page asks by itself. The audience's may not end a till.
   const question = {
-    message: 'Closing this window stops every till.',
-    detail: 'Other tills are selling through this computer.',
+    message: desktopText().stopsEveryTill,
+    detail: desktopText().othersSell,
   }
-  if (isKiosk && (await offer(undefined, question, 'Stop every till', { isRisky: true }))) end()
+  if (isKiosk && (await offer(undefined, question, desktopText().stopEveryTill, { isRisky: true }))) end()
   else open()
 }

@@ -3,7 +3,7 @@ import { version } from '../../package.json'
 import { applicationName, tell } from './dialogs'
 import { icon } from './icon'
 import { openPath } from './open-path'
-import { inUsersLanguage, usersChoice } from './users-choice'
+import { desktopText, usersChoice } from './users-choice'
 
 export interface MenuOptions {
   platform: NodeJS.Platform
@@ -35,10 +35,10 @@ export function offerEditing(window: BrowserWindow): void {
 }
 
 const editItems = (): MenuItemConstructorOptions[] => [
-  { role: 'cut', label: inUsersLanguage('Cut') },
-  { role: 'copy', label: inUsersLanguage('Copy') },
-  { role: 'paste', label: inUsersLanguage('Paste') },
-  { role: 'selectAll', label: inUsersLanguage('Select all') },
+  { role: 'cut', label: desktopText().cut },
+  { role: 'copy', label: desktopText().copy },
+  { role: 'paste', label: desktopText().paste },
+  { role: 'selectAll', label: desktopText().selectAll },
 ]
 
 function menuTemplate({
@@ -52,21 +52,21 @@ function menuTemplate({
   return [
     ...(onMac ? [{ role: 'appMenu' } as const] : []),
     {
-      label: inUsersLanguage('File'),
+      label: desktopText().file,
       submenu: [
         {
           id: 'new-window',
-          label: inUsersLanguage('New window'),
+          label: desktopText().newWindow,
           accelerator: 'CmdOrCtrl+N',
           click: openWindow,
         },
         { type: 'separator' },
-        { role: 'close', label: inUsersLanguage('Close window') },
+        { role: 'close', label: desktopText().closeWindow },
         ...(onMac
           ? []
           : [
               {
-                label: inUsersLanguage('Quit'),
+                label: desktopText().quit,
                 accelerator: 'CmdOrCtrl+Q',
                 click: () => closeWindows(asksFirst),
               },
@@ -74,7 +74,7 @@ function menuTemplate({
       ],
     },
     {
-      label: inUsersLanguage('Edit'),
+      label: desktopText().edit,
       submenu: [
         ...undoItems(onMac),
         { type: 'separator' },
@@ -82,22 +82,22 @@ function menuTemplate({
       ],
     },
     {
-      label: inUsersLanguage('View'),
+      label: desktopText().view,
       submenu: [
-        { role: 'resetZoom', label: inUsersLanguage('Actual size') },
-        { role: 'zoomIn', label: inUsersLanguage('Larger') },
-        { role: 'zoomOut', label: inUsersLanguage('Smaller') },
+        { role: 'resetZoom', label: desktopText().actualSize },
+        { role: 'zoomIn', label: desktopText().larger },
+        { role: 'zoomOut', label: desktopText().smaller },
         { type: 'separator' },
         // This role's default shortcut is F11 on Linux and Windows.
         {
           role: 'togglefullscreen',
-          label: inUsersLanguage('Full screen'),
+          label: desktopText().fullScreen,
           accelerator: onMac ? 'Ctrl+Cmd+F' : 'Alt+Enter',
         },
         ...(developing
           ? [
               { type: 'separator' } as const,
-              { role: 'toggleDevTools', label: inUsersLanguage('Developer tools') } as const,
+              { role: 'toggleDevTools', label: desktopText().developerTools } as const,
             ]
           : []),
       ],
@@ -105,19 +105,19 @@ function menuTemplate({
     ...(onMac ? [{ role: 'windowMenu' } as const] : []),
     {
       role: 'help',
-      label: inUsersLanguage('Help'),
+      label: desktopText().help,
       submenu: [
         {
-          label: inUsersLanguage('Manual'),
+          label: desktopText().manual,
           click: (_item, window) => void contentsOf(window)?.executeJavaScript('window.openHelp?.()'),
         },
         {
-          label: inUsersLanguage('Open data folder'),
+          label: desktopText().openDataFolder,
           click: (_item, window) => void showFolder(dataDir, contentsOf(window)),
         },
         ...(onMac
           ? []
-          : [{ type: 'separator' } as const, { role: 'about', label: inUsersLanguage('About') } as const]),
+          : [{ type: 'separator' } as const, { role: 'about', label: desktopText().about } as const]),
       ],
     },
   ]
@@ -125,7 +125,7 @@ function menuTemplate({
 
 async function showFolder(dataDir: string, page: Electron.WebContents | undefined): Promise<void> {
   if (await openPath(dataDir)) return
-  await tell(page, { message: 'This computer has no program that shows folders.', detail: dataDir })
+  await tell(page, { message: desktopText().noFolderProgram, detail: dataDir })
 }
 
 /** Quits by closing all windows, unless the till has a question first. The role `quit` would skip that. */
@@ -137,8 +137,8 @@ function closeWindows(asksFirst: () => boolean): void {
 function undoItems(onMac: boolean): MenuItemConstructorOptions[] {
   if (onMac) return [{ role: 'undo' }, { role: 'redo' }]
   return [
-    { label: inUsersLanguage('Undo'), click: (_item, window) => pressControlAnd('Z', window) },
-    { label: inUsersLanguage('Redo'), click: (_item, window) => pressControlAnd('Y', window) },
+    { label: desktopText().undo, click: (_item, window) => pressControlAnd('Z', window) },
+    { label: desktopText().redo, click: (_item, window) => pressControlAnd('Y', window) },
   ]
 }
 

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import { app, dialog } from 'electron'
 import { inSystemLanguage } from '#shared/languages/all'
+import { coded } from '#shared/languages/coded'
 import { noWindowStatus } from '../installation'
 import type { Log } from '../logging/log'
 import { applicationName } from './dialogs'
@@ -25,7 +26,7 @@ function startInstead(browserHost: readonly string[]): void {
     app.relaunch({ args: [...process.argv.slice(1), '--disable-gpu'] })
     return
   }
-  const sentence = 'The application cannot open its own window on this computer, so it opens in a browser.'
+  const sentence = coded.start.opensInBrowser()
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1', TICKETCD_FROM_MENU: '1' }
   spawn(process.execPath, browserHost, { env, stdio: 'ignore', detached: true }).unref()
   dialog.showErrorBox(applicationName, inSystemLanguage(sentence))

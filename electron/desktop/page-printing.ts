@@ -3,6 +3,7 @@ import type { Log } from '../logging/log'
 import { offer, tell } from './dialogs'
 import { isFromOurPage } from './page-origin'
 import { saveAs } from './save-as'
+import { desktopText } from './users-choice'
 
 /** Prints a page at its request, or renders it as a PDF that the page then hands over (documents.ts). */
 export function printPages(isOurs: (url: string) => boolean, log: Log): void {
@@ -25,8 +26,8 @@ async function print(page: WebContents, log: Log, heading: unknown): Promise<voi
   const problem = hasPrinter ? await printInDialog(page) : 'no printer'
   if (problem === undefined) return
   log.warn({ 'event.action': 'page-not-printed', 'event.reason': problem }, 'a page was not printed')
-  const detail = hasPrinter ? 'The printer did not take it.' : 'No printer is set up on this computer.'
-  if (!(await offer(page, { message: 'The page was not printed.', detail }, 'Save as PDF…'))) return
+  const detail = hasPrinter ? desktopText().printerRefused : desktopText().noPrinter
+  if (!(await offer(page, { message: desktopText().notPrinted, detail }, desktopText().saveAsPdf))) return
   const pdf = await pdfOf(page, log)
   if (pdf) await saveAs(page, `${nameFrom(heading)}.pdf`, pdf, log)
 }
@@ -52,8 +53,8 @@ async function pdfOf(page: WebContents, log: Log): Promise<Buffer | undefined> {
   } catch (error) {
     log.error({ 'event.action': 'pdf-failed', err: error }, 'could not make a PDF')
     void tell(page, {
-      message: 'The PDF could not be created',
-      detail: 'Choose Export, then “Print…”, and select a printer that saves to a file.',
+      message: desktopText().noPdf,
+      detail: desktopText().printToFile,
     })
     return undefined
   }

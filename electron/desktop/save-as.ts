@@ -4,6 +4,7 @@ import { basename, dirname, extname, join } from 'node:path'
 import { app, dialog, type WebContents } from 'electron'
 import type { Log } from '../logging/log'
 import { offer, windowOf } from './dialogs'
+import { desktopText } from './users-choice'
 
 /** Where the last file was saved. The next dialog opens there. */
 let lastFolder: string | undefined
@@ -21,8 +22,8 @@ export async function saveAs(page: WebContents, name: string, content: Buffer, l
       return
     } catch (error) {
       log.warn({ 'event.action': 'file-not-saved', err: error }, 'a file was not saved')
-      const saying = { message: `${basename(path)} was not saved.`, detail: whyNot(error, dirname(path)) }
-      if (!(await offer(page, saying, 'Choose another place…'))) return
+      const saying = { message: desktopText().notSaved(basename(path)), detail: whyNot(error, dirname(path)) }
+      if (!(await offer(page, saying, desktopText().chooseAnotherPlace))) return
     }
   }
 }
@@ -48,15 +49,15 @@ async function askWhere(page: WebContents, name: string) {
 
 function agreesToReplace(page: WebContents, path: string): Promise<boolean> {
   const saying = {
-    message: `${basename(path)} exists already.`,
-    detail: 'If you replace it, its content is lost.',
+    message: desktopText().exists(basename(path)),
+    detail: desktopText().contentIsLost,
   }
-  return offer(page, saying, 'Replace', { isRisky: true })
+  return offer(page, saying, desktopText().replace, { isRisky: true })
 }
 
 function whyNot(error: unknown, folder: string): string {
   const { code } = error as NodeJS.ErrnoException
-  if (code === 'EBUSY') return 'Another program has the file open.'
-  if (code === 'ENOSPC' || code === 'EDQUOT') return `There is no space left in ${folder}.`
-  return `Nothing can be written to ${folder}.`
+  if (code === 'EBUSY') return desktopText().fileIsOpen
+  if (code === 'ENOSPC' || code === 'EDQUOT') return desktopText().noSpace(folder)
+  return desktopText().cannotWrite(folder)
 }

@@ -2,14 +2,15 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { BrowserWindow } from 'electron'
 import { offer } from './dialogs'
 import { isEnding } from './ending'
+import { desktopText } from './users-choice'
 
 /** The page saves at once when it is asked to close. A healthy cluster needs less than this. */
 const savingMs = 1_000
 
-const question = {
-  message: 'The hall plan is not saved yet.',
-  detail: 'This computer keeps your changes. They are saved when you open the plan here again.',
-}
+const question = () => ({
+  message: desktopText().planUnsaved,
+  detail: desktopText().changesAreKept,
+})
 
 /**
  * Asks before a page with an unsaved hall plan is closed or loaded again, which Electron would refuse in silence. When the
@@ -32,7 +33,8 @@ export function askAboutUnsaved(window: BrowserWindow): void {
     if (step === 'waiting') return
     const mustAsk = step === 'ask'
     step = 'waiting'
-    if (mustAsk) step = (await offer(page, question, 'Leave the plan', { isRisky: true })) ? 'leave' : 'save'
+    if (mustAsk)
+      step = (await offer(page, question(), desktopText().leavePlan, { isRisky: true })) ? 'leave' : 'save'
     else step = await delay(savingMs, 'ask' as const)
     if (step !== 'save' && !window.isDestroyed()) tryAgain()
   })

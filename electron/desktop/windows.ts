@@ -2,6 +2,7 @@ import { app, BrowserWindow, Menu } from 'electron'
 import { tell } from './dialogs'
 import { isEnding } from './ending'
 import { type MenuOptions, setMenu } from './menu'
+import { desktopText } from './users-choice'
 import { openWindow, type WindowOptions } from './window'
 
 /**
@@ -22,8 +23,8 @@ export function openWindows(
       if (!other) return giveUp(why)
       window.destroy()
       void tell(other.webContents, {
-        message: 'A window could not be drawn, and was closed.',
-        detail: 'If it was taking a payment, look under Orders whether the sale was made.',
+        message: desktopText().windowClosed,
+        detail: desktopText().checkPayment,
       })
     })
   }

@@ -1,8 +1,8 @@
 import { createReadStream, existsSync, writeFileSync } from 'node:fs'
 import { open, truncate } from 'node:fs/promises'
 import { createInterface } from 'node:readline'
+import { coded, MessageError } from '#shared/languages/coded'
 import type { Log } from '../logging/log'
-import { writtenByNewer } from './json-file'
 
 /** A file of JSON lines that only ever grows. */
 export interface JournalFile<Line> {
@@ -69,7 +69,7 @@ export async function* linesOf<Line>(path: string, log?: Log): AsyncGenerator<Li
       )
       continue
     }
-    if (Object(line).v > 1) throw new Error(writtenByNewer(path))
+    if (Object(line).v > 1) throw new MessageError(coded.start.writtenByNewer(path))
     yield line
   }
 }

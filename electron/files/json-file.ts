@@ -21,8 +21,3 @@ export async function readJsonFile<T extends z.ZodType>(
     throw error
   }
 }
-
-/** The message for a file in the format of a later release. */
-export const writtenByNewer = (path: string): string =>
-  `${path} was written by a newer version of this application. ` +
-  'Install that version or a later one. Do not delete or move anything in the data folder: it is not damaged.'

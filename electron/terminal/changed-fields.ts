@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { Message } from '#shared/base/message'
 import { Refusal } from '#shared/contract/refusals'
 
 /**
@@ -9,7 +10,7 @@ import { Refusal } from '#shared/contract/refusals'
  * @throws Refusal `EDITED_MEANWHILE` if somebody else changed one of those fields to another value
  */
 export function withChangedFields<T extends object>(
-  what: string,
+  what: Message,
   { now, seen, wanted }: { now: T; seen: T; wanted: T },
 ): T | undefined {
   const next = { ...now }

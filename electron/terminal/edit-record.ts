@@ -1,5 +1,8 @@
+import type { Message } from '#shared/base/message'
+import type { Thing } from '#shared/base/refusals'
 import type { Action } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
+import { englishOf } from '#shared/languages/coded'
 import type { Compare, Connection, KeyValue, Op } from '../cluster/model'
 import { put, remove, unchanged } from '../cluster/txn'
 import type { Actor, Book } from './book'
@@ -15,7 +18,7 @@ interface Edit<Value> {
   key: string
   by: Actor
   /** What a refusal calls the record. */
-  what: string
+  what: Message
   /** An edit that is asked for again with the same id is not made again. */
   operationId?: string | undefined
 }
@@ -49,7 +52,7 @@ export async function editRecord<Value, Next extends Value | undefined>(
   { kind, key, by, what, operationId }: Edit<Value>,
   change: (now: Value | undefined) => Change<Next> | Promise<Change<Next>>,
 ): Promise<Value | Next> {
-  const standing = async () => kind.edit(found(await connection.get(key), 'record', what))
+  const standing = async () => kind.edit(found(await connection.get(key), 'record', englishOf(what)))
   for (let tries = 0; tries < editTries; tries++) {
     const kv = await connection.get(key)
     // Asked after the read, so that `change` never refuses an edit because of what that same edit has written.
@@ -78,7 +81,7 @@ export async function editRecord<Value, Next extends Value | undefined>(
 }
 
 /** @throws Refusal `NOT_FOUND` where there is no value */
-export function found<Value>(value: Value | undefined, what: string, id: string): Value {
+export function found<Value>(value: Value | undefined, what: Thing, id: string): Value {
   if (value === undefined) throw new Refusal('NOT_FOUND', { what, id })
   return value
 }

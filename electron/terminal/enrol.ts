@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { coded, MessageError } from '#shared/languages/coded'
 import { type Connection, type KeyValue, needsMending } from '../cluster/model'
 import { absent, put, unchanged } from '../cluster/txn'
 import { keyspace, releaseLevel, type StoredPresence, type StoredTerminal } from '../keyspace'
@@ -9,7 +10,7 @@ import { isUnanswered } from './refusing'
 import type { Uses } from './uses'
 
 /** This terminal cannot use the identity in its folder. The message is for the person at the machine. */
-export class EnrolmentFailure extends Error {
+export class EnrolmentFailure extends MessageError {
   override readonly name = 'EnrolmentFailure'
 }
 
@@ -32,11 +33,7 @@ export async function enrol(
   clock: Clock,
 ): Promise<string> {
   const v = await readLevel(connection)
-  if (v > releaseLevel)
-    throw new EnrolmentFailure(
-      'This house needs a newer version of the application. Install the version that its other tills have. ' +
-        'Keep the data folder as it is.',
-    )
+  if (v > releaseLevel) throw new EnrolmentFailure(coded.start.houseIsNewer())
   const known = await id.read()
   if (known) {
     await ensureEnrolled(connection, { ...newTerminal(known, folder, clock), v })
@@ -142,10 +139,7 @@ export async function untilNobodyElse(
     const isOwn = !holder?.life || holder.life === lives.now || holder.life === lives.last
     if (!holder || (holder.folder === folder && isOwn)) return kv
     if (clock.monotonic() >= giveUpAt)
-      throw new EnrolmentFailure(
-        `Terminal ${terminalId} is already running from ${holder.folder}. A data folder must not be copied: ` +
-          'close the other one, or start this one with an empty data folder.',
-      )
+      throw new EnrolmentFailure(coded.start.runsTwice(terminalId, holder.folder))
     await pause(againMs)
   }
 }

@@ -1,3 +1,4 @@
+import { coded } from '#shared/languages/coded'
 import { needsMending } from '../cluster/model'
 import { untilAnswered } from '../cluster/until-answered'
 import type { Log } from '../logging/log'
@@ -33,7 +34,7 @@ function untilReached<T>(
   work: () => Promise<T>,
   { status, signal }: { status: StatusBoard; signal: AbortSignal },
 ): Promise<T> {
-  const onWait = () => status.starting('Waiting for the cluster to answer')
+  const onWait = () => status.starting(coded.start.waiting())
   return untilAnswered(() => unlessAborted(work(), signal), { signal, onWait })
 }
 

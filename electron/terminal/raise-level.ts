@@ -1,4 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
+import { coded } from '#shared/languages/coded'
 import type { Compare, Connection } from '../cluster/model'
 import { put } from '../cluster/txn'
 import { keyspace, prefixEnd, releaseLevel } from '../keyspace'
@@ -32,7 +33,7 @@ export function raiseLevel(options: EditOptions, by: Actor, to = releaseLevel): 
       })
       if (succeeded) return
     }
-    throw new Refusal('EDITED_MEANWHILE', { what: 'the list of tills' })
+    throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.tills() })
   })
 }
 

@@ -1,5 +1,7 @@
 import { randomUUID } from 'node:crypto'
+import type { Message } from '#shared/base/message'
 import type { TerminalStatus } from '#shared/base/system-contract'
+import { coded } from '#shared/languages/coded'
 import type { HealthWatch, Node } from '../cluster/health'
 import { Feed, type Replica, type ReplicaState } from '../replica'
 import type { Clock } from './clock'
@@ -18,9 +20,9 @@ export interface StatusBoard {
   readonly feed: Feed<TerminalStatus, TerminalStatus>
   readonly current: TerminalStatus
   /** Still coming up: what is being done, as a sentence. */
-  starting(doing: string): void
+  starting(doing: Message): void
   /** Its own nodes do not start, for this reason; somebody has to decide what is done. */
-  notStarted(why: string): void
+  notStarted(why: Message): void
   /** No node admits this terminal; `nodes` has each node's reason. Without `nodes`, it was shut out and stays so. */
   keptOut(nodes?: TerminalStatus['nodes']): void
   beat(beat: Beat): void
@@ -45,7 +47,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   let changes = 0
   let status: TerminalStatus = {
     phase: 'starting',
-    starting: 'Starting',
+    starting: coded.start.begun(),
     since: new Date(clock.now()).toISOString(),
     nodes: [],
     revision: 0,

@@ -1,5 +1,7 @@
 /** Finds or fetches etcd for the tests and prints its path, its progress on stderr. */
+
 import pino from 'pino'
+import { englishOf } from '#shared/languages/coded'
 import { LocalClusterFailure, obtainEtcd } from '../cluster/local'
 import { defaultCacheDir } from '../data-folder'
 
@@ -7,7 +9,7 @@ try {
   const { path } = await obtainEtcd({
     cacheDir: defaultCacheDir(),
     log: pino({ level: 'warn' }, pino.destination(2)),
-    onProgress: sentence => process.stderr.write(`${sentence}\n`),
+    onProgress: step => process.stderr.write(`${englishOf(step)}\n`),
   })
   process.stdout.write(`${path}\n`)
 } catch (error) {

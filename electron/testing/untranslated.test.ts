@@ -2,11 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import ts from 'typescript'
 import { expect, it } from 'vitest'
-import { catalogues } from '#shared/languages/all'
-import { sales, tables } from '../warehouse/schema/tables'
 
 const project = join(import.meta.dirname, '..', '..')
-const { sentences, things } = catalogues.de.coreText
 
 /** The product's source files in a folder. */
 const sourcesIn = (folder: string) =>
@@ -14,7 +11,7 @@ const sourcesIn = (folder: string) =>
     .filter(file => /\.tsx?$/.test(file) && !/\.test\.|\bgallery\.ts$|^(testing|gallery|lab)\b/.test(file))
     .map(file => ({
       file,
-      text: readFileSync(join(project, folder, file), 'utf8').replace(/['`] \+\s+['`]/g, ''),
+      text: readFileSync(join(project, folder, file), 'utf8'),
     }))
 
 /** Errors of the page are for developers: people read `failureText` instead. */
@@ -44,28 +41,4 @@ it('finds no words for people in the code of the page', () => {
   expect(
     sourcesIn('renderer').flatMap(({ file, text }) => wordsIn(file, text).map(words => `${file}: ${words}`)),
   ).toEqual([])
-})
-
-const core = sourcesIn('electron')
-  .map(({ text }) => text.replaceAll("\\'", "'"))
-  .join('\n')
-const allOf = (form: RegExp) => [...core.matchAll(form)].map(match => match.at(-1) ?? '')
-
-it('has German for each rule of the audit, step of the start, column of the reports’ copy and noun of a refusal', () => {
-  const said = [
-    ...allOf(/\bsentence:\s+(['"])(.+)\1,\n/g),
-    ...allOf(/(?:\.starting|inSystemLanguage)\('(.+?)'\)/g),
-    ...[sales, ...tables].flatMap(table =>
-      [table, ...Object.values(table.columns)].map(({ about }) => about),
-    ),
-  ]
-  expect(said.length).toBeGreaterThan(150)
-  expect(said.filter(sentence => !sentences[sentence])).toEqual([])
-  expect(allOf(/Refusal\('\w+', \{\s+(?:what|name): '(.+?)'/g).filter(noun => !things[noun])).toEqual([])
-})
-
-it('translates no sentence that the core has reworded', () => {
-  const isWritten = (sentence: string) =>
-    sentence.split(/\{\}|[.,:] ?/).every(part => core.includes(part.trim()))
-  expect(Object.keys(sentences).filter(sentence => !isWritten(sentence))).toEqual([])
 })

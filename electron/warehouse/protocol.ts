@@ -1,4 +1,5 @@
 import type { Language } from '#shared/base/language'
+import type { Message } from '#shared/base/message'
 import type { QueryAnswer, ReportPage, ReportQuestion, WarehouseState } from '#shared/reports/contract'
 import type { SummaryProblem } from '#shared/reports/summaries-contract'
 import type { Credentials } from '../cluster/access/model'
@@ -45,4 +46,4 @@ export type FromWarehouse =
   | { type: 'state'; state: WarehouseState }
   | { type: 'answer'; id: number; value?: unknown }
   /** The request failed. `detail` gives the reason if the caller can act on it. */
-  | { type: 'refused'; id: number; detail: string | undefined }
+  | { type: 'refused'; id: number; detail: Message | undefined }

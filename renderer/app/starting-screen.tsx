@@ -2,7 +2,7 @@ import type { TerminalStatus } from '#shared/base/system-contract'
 import { useTerminal } from '../stores/terminal'
 import { Brand } from '../ui/brand'
 import { Spinner } from '../ui/spinner'
-import { startingText as text, translated } from '../ui/text'
+import { startingText as text, worded } from '../ui/text'
 import { useNow } from '../ui/use-now'
 
 const slowAfterSeconds = 20
@@ -33,7 +33,7 @@ function Doing({ status }: { status: TerminalStatus | undefined }) {
         <span className="font-normal text-base text-ink-faint">{starting && text.elapsed(seconds)}</span>
       </h1>
       <p role="status" className="mt-1 text-ink-soft">
-        {translated(doing)}
+        {worded(doing)}
       </p>
       {starting && seconds >= slowAfterSeconds && <p className="mt-2 text-ink-faint">{text.slow}</p>}
     </div>

@@ -86,7 +86,6 @@ async function ofOffice(till: TerminalClient) {
     'summaries.state': await first(till.summaries.state()),
     'paper.ticketKeys': await till.paper.ticketKeys({}),
     'reports.state': await first(till.reports.state(), ({ phase }) => phase === 'live'),
-    'reports.schema': await till.reports.schema({}),
   }
 }
 

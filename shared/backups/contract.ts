@@ -1,6 +1,7 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { id } from '../base/ids'
+import { message } from '../base/message'
 import { runBy } from '../cluster/run-by'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
@@ -52,7 +53,7 @@ const backupsState = z.looseObject({
   backups: z.array(backup),
   task: backupTask.optional(),
   /** Why the last attempt failed. An automatic backup is retried. */
-  problem: z.looseObject({ reason: backupProblem, detail: z.string(), at: instant }).optional(),
+  problem: z.looseObject({ reason: backupProblem, detail: message, at: instant }).optional(),
   /** The cluster's last verified backup, whichever till took it. */
   lastVerified: verifiedBackup.optional(),
   /** A till restores only the cluster that it runs itself. */

@@ -1,5 +1,47 @@
 import { z } from 'zod'
+import { message } from './message'
 import { none } from './refusal-data'
+
+/** What can be missing. Each code is its English noun too, and programs read it. */
+export type Thing =
+  | 'area'
+  | 'backup'
+  | 'basket'
+  | 'basket put aside'
+  | 'customer'
+  | 'event'
+  | 'gift card'
+  | 'hall'
+  | 'invited till'
+  | 'invoice'
+  | 'layout'
+  | 'lost sale'
+  | 'mail server'
+  | 'message'
+  | 'movement'
+  | 'node'
+  | 'node of this application'
+  | 'order'
+  | 'other price'
+  | 'payment'
+  | 'place'
+  | 'plan'
+  | 'price'
+  | 'print job'
+  | 'record'
+  | 'seated area'
+  | 'section'
+  | 'shift'
+  | 'standing area'
+  | 'ticket key'
+  | 'ticket type'
+  | 'till'
+  | 'training'
+  | 'tray'
+  | 'user'
+  | 'venue'
+  | 'voucher'
+  | 'zone'
 
 /** What can happen to any call. */
 export const callRefusals = {
@@ -7,8 +49,8 @@ export const callRefusals = {
     status: 400,
     data: z.looseObject({ issues: z.array(z.looseObject({ path: z.string(), message: z.string() })) }),
   },
-  NOT_FOUND: { status: 404, data: z.looseObject({ what: z.string(), id: z.string() }) },
-  EDITED_MEANWHILE: { status: 409, data: z.looseObject({ what: z.string() }) },
+  NOT_FOUND: { status: 404, data: z.looseObject({ what: z.string() as z.ZodType<Thing>, id: z.string() }) },
+  EDITED_MEANWHILE: { status: 409, data: z.looseObject({ what: message }) },
   STARTING: { status: 503, data: none },
   NO_QUORUM: { status: 503, data: none },
   OUTCOME_UNKNOWN: { status: 504, data: none },

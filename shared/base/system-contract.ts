@@ -7,6 +7,7 @@ import { charges } from '../selling/charges'
 import { connectionProblem } from '../tills/connection-test'
 import { role } from '../users/roles'
 import { houseLanguages } from './house-languages'
+import { message } from './message'
 
 /** What the sign-in screen needs before anybody is signed in. It has passwords only for demonstration users. */
 const welcome = z.looseObject({
@@ -69,9 +70,9 @@ export const terminalStatus = z.looseObject({
     'stale',
   ]),
   /** What is being done while starting, as a sentence. */
-  starting: z.string().optional(),
+  starting: message.optional(),
   /** Why this till's own nodes did not start, as a sentence. The page then offers the recovery options. */
-  notStarted: z.string().optional(),
+  notStarted: message.optional(),
   since: z.string(),
   nodes: z.array(node),
   confirmMs: z.number().optional(),

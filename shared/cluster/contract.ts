@@ -1,5 +1,6 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
+import { message } from '../base/message'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { runBy } from './run-by'
@@ -129,8 +130,8 @@ const taskState = z.looseObject({
     .optional(),
   /** For a drill: the longest time without a confirmed write. */
   pauseMs: z.number().optional(),
-  /** The original error message, if the task failed. */
-  problem: z.string().optional(),
+  /** Why, if the task failed. */
+  problem: message.optional(),
 })
 export type TaskState = z.infer<typeof taskState>
 export type TaskStep = NonNullable<TaskState['step']>

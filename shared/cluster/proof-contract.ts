@@ -1,5 +1,6 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
+import { message } from '../base/message'
 import { reads } from '../contract/procedure'
 
 /** The topics of a proof. Several audit rules check each one. */
@@ -20,10 +21,10 @@ export type ProofTopic = z.infer<typeof topic>
 const violation = z.looseObject({
   topic,
   /** What must hold, in one sentence. */
-  sentence: z.string(),
+  sentence: message,
   /** The most relevant key first. */
   keys: z.array(z.string()),
-  detail: z.string(),
+  detail: message,
 })
 export type ProofViolation = z.infer<typeof violation>
 

@@ -1,11 +1,12 @@
 import { z } from 'zod'
 import { notBroughtBack } from '../backups/lost-sale'
+import { message } from '../base/message'
 import { runBy } from './run-by'
 
 /** Looking after the cluster and its tills. */
 export const clusterRefusals = {
   /** This way of recovering the nodes has failed. */
-  RESCUE_FAILED: { status: 500, data: z.looseObject({ detail: z.string() }) },
+  RESCUE_FAILED: { status: 500, data: z.looseObject({ detail: message }) },
   /** Only the operator of the cluster can restore it and maintain its nodes. */
   NOT_OWN_CLUSTER: { status: 409, data: z.looseObject({ runBy }) },
   /** `places`: the sale's places that somebody else has by now. */

@@ -1,19 +1,17 @@
 import { knownLanguage, type Language } from '../base/language'
+import type { Message } from '../base/message'
 import type { Catalogue } from '.'
-import { translatorOf } from './core-text'
 import * as de from './de'
 import * as en from './en'
 import { toEnglishFrom } from './typed'
+import { wordedIn } from './wording'
 
 /** Every language at once, for the core. A page loads only the languages that it shows. */
 export const catalogues: Record<Language, Catalogue> = { en, de }
 
-/** Makes a function that translates the core's own menus and dialogs. */
-export const translatorInto = (language: Language) => translatorOf(catalogues[language].coreText.sentences)
+export const systemLanguage = knownLanguage(Intl.DateTimeFormat().resolvedOptions().locale) ?? 'en'
 
-export const inSystemLanguage = translatorInto(
-  knownLanguage(Intl.DateTimeFormat().resolvedOptions().locale) ?? 'en',
-)
+export const inSystemLanguage = (message: Message): string => wordedIn(catalogues[systemLanguage], message)
 
 let readers: ((typed: string) => string)[] | undefined
 

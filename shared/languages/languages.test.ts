@@ -3,11 +3,12 @@ import { daysNamed } from '../base/day-words'
 import { readLocal } from '../base/typed-time'
 import { sheetOf } from '../reports/report-sheet'
 import { catalogues } from './all'
+import { coded } from './coded'
 import { completed } from './compare'
-import { translatorOf } from './core-text'
 import { gapsIn } from './gaps'
 import { pretended } from './pretend'
 import { toEnglishFrom } from './typed'
+import { wordedIn } from './wording'
 
 const { en, de } = catalogues
 
@@ -19,9 +20,9 @@ describe('a language that lacks half of its words', () => {
 
   it('has each of them named, which fails the build', () => {
     expect(gapsIn(catalogues)).toEqual([])
-    const gaps = gapsIn({ en, de, nl: { ...half, coreText: en.coreText } })
+    const gaps = gapsIn({ en, de, nl: half })
     expect(gaps).toEqual(
-      expect.arrayContaining(['nl: ordersText.what.refund', 'nl: zoomText.in', 'nl: coreText.things.order']),
+      expect.arrayContaining(['nl: ordersText.what.refund', 'nl: zoomText.in', 'nl: messages.backup.empty']),
     )
     expect(gaps).not.toContain('nl: zoomText.out')
   })
@@ -74,12 +75,26 @@ it('finds events by German days', () => {
   expect(['2026-12-26', '2026-12-27'].map(start => days?.isOn({ start }))).toEqual([true, false])
 })
 
-it('translates the core’s sentences one by one, and leaves names and strangers alone', () => {
-  expect(
-    translatorOf(de.coreText.sentences)(
-      '/mnt/a $& b does not answer. etcdserver: too busy. It was called off.',
-    ),
-  ).toBe('/mnt/a $& b antwortet nicht. etcdserver: too busy. Es wurde abgebrochen.')
+describe('a message of the core', () => {
+  const sent = JSON.parse(
+    JSON.stringify(coded.start.inTurn(coded.cluster.silent('/mnt/a $& b'), 'etcdserver: too busy.')),
+  )
+
+  it('is worded with the messages inside it, and leaves names and the text of others alone', () => {
+    expect(wordedIn(de, sent)).toBe('/mnt/a $& b antwortet nicht. etcdserver: too busy.')
+  })
+
+  it('is English on a page without a translation, and where its code is not known', () => {
+    const english = '/mnt/a $& b does not answer. etcdserver: too busy.'
+    expect([wordedIn(undefined, sent), wordedIn(de, { ...sent, code: 'later.release' })]).toEqual([
+      english,
+      english,
+    ])
+  })
+
+  it('stays as it is without a code, even if it reads like one that has', () => {
+    expect(wordedIn(de, 'It was called off.')).toBe('It was called off.')
+  })
 })
 
 it('pretends texts that are 40 % longer, with the same keys', () => {

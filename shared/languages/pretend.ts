@@ -4,8 +4,7 @@ const growth = 0.4
 const filler = ' löng'
 
 /** The names of keys, and groups that hold no words for people. */
-const untouched =
-  /^(format|coreText|typedWords|keyCaps|inSentence|dayPattern|example|word|product\w*)$|[kK]eys?$/
+const untouched = /^(format|typedWords|keyCaps|inSentence|dayPattern|example|word|product\w*)$|[kK]eys?$/
 
 /** A pretend language whose texts are 40 % longer than those of `model`. It shows what a real language would cut off. */
 export const pretended = <Words extends Partial<Catalogue>>(model: Words): Words => longer(model) as Words

@@ -1,3 +1,4 @@
+import type { Worded } from '../base/message'
 import type { RefusalCode, RefusalData } from '../contract/refusals'
 
 /** What happened, and what the person in front of the screen can do now. */
@@ -7,4 +8,6 @@ export interface Sentence {
 }
 
 /** A sentence for each of these refusals. */
-export type Sentences<Refusals> = { [C in keyof Refusals & RefusalCode]: (data: RefusalData<C>) => Sentence }
+export type Sentences<Refusals> = {
+  [C in keyof Refusals & RefusalCode]: (data: Worded<RefusalData<C>>) => Sentence
+}

@@ -74,14 +74,6 @@ const queryAnswer = z.looseObject({
 })
 export type QueryAnswer = z.infer<typeof queryAnswer>
 
-/** A table of the copy, with descriptions of it and its columns. */
-const copyTable = z.looseObject({
-  name: z.string(),
-  about: z.string(),
-  columns: z.array(z.looseObject({ name: z.string(), about: z.string() })),
-})
-export type CopyTable = z.infer<typeof copyTable>
-
 /** What was sold, from this till's reporting copy of the cluster. */
 export const reportsContract = {
   /** Everything a page shows, read at one revision: an answer for each question. Opens the copy at the first call. */
@@ -127,8 +119,4 @@ export const reportsContract = {
     .input(z.strictObject({ sql: z.string().trim().min(1).max(20_000) }))
     .output(queryAnswer)
     .errors(refusing('REPORTS_NOT_READY', 'QUERY_FAILED')),
-  /** The tables and columns that `query` can use. */
-  schema: reads('admin')
-    .input(z.strictObject({}))
-    .output(z.looseObject({ tables: z.array(copyTable) })),
 }

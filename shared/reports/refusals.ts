@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { message } from '../base/message'
 import { none } from '../base/refusal-data'
 
 /** The reporting copy. */
@@ -6,5 +7,5 @@ export const reportRefusals = {
   /** The reporting copy is being built, or cannot be built: see its state. */
   REPORTS_NOT_READY: { status: 503, data: none },
   /** An SQL query was refused, stopped or invalid. */
-  QUERY_FAILED: { status: 400, data: z.looseObject({ detail: z.string() }) },
+  QUERY_FAILED: { status: 400, data: z.looseObject({ detail: message }) },
 } as const

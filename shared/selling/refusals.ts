@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { message } from '../base/message'
 import { basketEnd, none, placeRef, placesLeft, takenPlace } from '../base/refusal-data'
 
 /** Holding places and selling them. */
@@ -67,7 +68,7 @@ export const sellingRefusals = {
     status: 409,
     data: z.looseObject({ dueMinor: z.number(), paidMinor: z.number(), currency: z.string() }),
   },
-  LIMIT_EXCEEDED: { status: 409, data: z.looseObject({ name: z.string(), limit: z.number() }) },
+  LIMIT_EXCEEDED: { status: 409, data: z.looseObject({ name: message, limit: z.number() }) },
   ONE_CURRENCY: { status: 409, data: none },
   /** Another sale already has this id. */
   ORDER_EXISTS: { status: 409, data: z.looseObject({ orderId: z.string(), number: z.string() }) },

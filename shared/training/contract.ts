@@ -1,6 +1,7 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { id } from '../base/ids'
+import { message } from '../base/message'
 import { reads } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { sheet } from './sheet'
@@ -9,7 +10,7 @@ const prepared = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('ready'), trainingId: z.string() }),
   z.looseObject({ is: z.literal('nothing-on-sale') }),
   /** `why` is a sentence, such as that the disk is full. */
-  z.looseObject({ is: z.literal('not-started'), why: z.string() }),
+  z.looseObject({ is: z.literal('not-started'), why: message }),
 ])
 export type Prepared = z.infer<typeof prepared>
 

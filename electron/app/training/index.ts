@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { messageIn } from '#shared/languages/coded'
 import type { Practice, Training } from '../../router'
 import type { AppOptions } from '../options'
 import { removeTraining } from './remove'
@@ -64,7 +65,7 @@ export function createTraining(options: AppOptions): Training & { close(): Promi
         } catch (err) {
           log.error({ 'event.action': 'training-not-started', err }, 'the training does not start')
           if (!practice) await discard()
-          return { is: 'not-started', why: err instanceof Error ? err.message : String(err) }
+          return { is: 'not-started', why: messageIn(err) }
         }
       }),
     join(trainingId, username, closed): Practice | undefined {

@@ -185,7 +185,7 @@ it('lets even an admin do no more than a cashier in a training', async () => {
   expect((await page.session.resume({ token })).user.role).toBe('cashier')
   for (const refused of [
     () => page.paper.setPrinter({ ...step(), printer: null }),
-    () => page.reports.schema({}),
+    () => page.reports.query({ sql: 'SELECT 1' }),
     () => page.backups.missing(),
     () => page.access.state(),
     () => page.session.changePassword({ ...step(), present: admin.password, password: 'another-one-8' }),

@@ -1,17 +1,15 @@
+import { coded } from '#shared/languages/coded'
 import type { Order } from '#shared/orders/order'
 import type { Read } from '../reading/read'
 import type { Rule } from '../rule'
 
 const orderCharges: Rule<Read<Order>> = {
   name: 'order-charges',
-  sentence:
-    'A fee is its share of each ticket that costs anything; a tax is what its rate makes of each ticket after discounts ' +
-    'and of each fee; discounts take no more off the tickets they are for than those cost.',
   *findings({ key, value: { lines, discounts, fees, taxes } }) {
     const paying = lines.filter(({ priceMinor }) => priceMinor > 0).length
     for (const { name, perTicketMinor, amountMinor } of fees)
       if (perTicketMinor !== undefined && amountMinor !== paying * perTicketMinor)
-        yield { keys: [key], detail: `${name} is ${amountMinor} for ${paying} tickets at ${perTicketMinor}` }
+        yield { keys: [key], detail: coded.finding.feeWrong(name, amountMinor, paying, perTicketMinor) }
     const left = lines.map(({ priceMinor }) => BigInt(priceMinor))
     for (const { name, amountMinor, eventIds } of discounts) {
       const meant = left.map((minor, n) =>
@@ -19,7 +17,7 @@ const orderCharges: Rule<Read<Order>> = {
       )
       const costMinor = sum(meant)
       if (BigInt(amountMinor) > costMinor)
-        yield { keys: [key], detail: `${name} takes ${amountMinor} off tickets that cost ${costMinor}` }
+        yield { keys: [key], detail: coded.finding.discountTooHigh(name, amountMinor, String(costMinor)) }
       for (const [n, share] of shared(BigInt(amountMinor), meant).entries()) left[n] = (left[n] ?? 0n) - share
     }
     for (const { name, basisPoints, amountMinor } of taxes) {
@@ -27,7 +25,7 @@ const orderCharges: Rule<Read<Order>> = {
       const parts = [...left, ...fees.map(fee => BigInt(fee.amountMinor))]
       const dueMinor = sum(parts.map(minor => taxIn(minor, BigInt(basisPoints))))
       if (BigInt(amountMinor) !== dueMinor)
-        yield { keys: [key], detail: `${name} is ${amountMinor}, and its rate makes ${dueMinor}` }
+        yield { keys: [key], detail: coded.finding.taxWrong(name, amountMinor, String(dueMinor)) }
     }
   },
 }

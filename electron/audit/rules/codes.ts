@@ -1,3 +1,4 @@
+import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../keyspace'
 import type { Facts } from '../reading/facts'
 import type { Rule } from '../rule'
@@ -17,19 +18,19 @@ function take(taken: Map<string, Taken>, code: string, key: string, minor: numbe
 
 const voucherUses: Rule<Facts> = {
   name: 'voucher-uses',
-  sentence: "A voucher's uses are the orders that use it, and no more than it may have.",
   *findings({ orders, vouchers }) {
     const taken = new Map<string, Taken>()
     for (const { key, status, keeps, vouchers: codes } of orders.values())
       if (using.has(status) && keeps.length > 0) for (const code of codes) take(taken, code, key, 0)
     for (const [code, { keys }] of taken)
-      if (!vouchers.has(code)) yield { keys: [keyspace.voucher.key(code), ...keys], detail: 'is not there' }
+      if (!vouchers.has(code))
+        yield { keys: [keyspace.voucher.key(code), ...keys], detail: coded.finding.notThere() }
     for (const [code, { uses, maxUses = uses }] of vouchers) {
       const keys = taken.get(code)?.keys ?? []
       if (uses !== keys.length || uses > maxUses)
         yield {
           keys: [keyspace.voucher.key(code), ...keys],
-          detail: `says ${uses} uses of at most ${maxUses}; ${keys.length} orders use it`,
+          detail: coded.finding.usesWrong(uses, maxUses, keys.length),
         }
     }
   },
@@ -37,19 +38,19 @@ const voucherUses: Rule<Facts> = {
 
 const giftBalance: Rule<Facts> = {
   name: 'gift-balance',
-  sentence: "A gift's balance is what it was issued with less what orders were paid with it.",
   *findings({ orders, gifts }) {
     const taken = new Map<string, Taken>()
     for (const { key, giftPayments } of orders.values())
       for (const { code, amountMinor } of giftPayments) take(taken, code, key, amountMinor)
     for (const [code, { keys }] of taken)
-      if (!gifts.has(code)) yield { keys: [keyspace.gift.key(code), ...keys], detail: 'is not there' }
+      if (!gifts.has(code))
+        yield { keys: [keyspace.gift.key(code), ...keys], detail: coded.finding.notThere() }
     for (const [code, { balanceMinor, issuedMinor }] of gifts) {
       const { keys = [], minor = 0 } = taken.get(code) ?? {}
       if (balanceMinor !== issuedMinor - minor)
         yield {
           keys: [keyspace.gift.key(code), ...keys],
-          detail: `has ${balanceMinor} of ${issuedMinor}; ${minor} was paid with it`,
+          detail: coded.finding.balanceWrong(balanceMinor, issuedMinor, minor),
         }
     }
   },
@@ -57,8 +58,6 @@ const giftBalance: Rule<Facts> = {
 
 const giftSold: Rule<Facts> = {
   name: 'gift-sold',
-  sentence:
-    'A gift card that an order sells is issued with its price while the order is paid and has it, else with nothing.',
   *findings({ gifts, giftsSold }) {
     const paidFor = new Set<string>()
     for (const { key, code, priceMinor } of giftsSold) {
@@ -66,7 +65,7 @@ const giftSold: Rule<Facts> = {
       if (soldIn !== key || issuedMinor !== priceMinor || paidFor.has(code))
         yield {
           keys: [keyspace.gift.key(code), key],
-          detail: `was sold for ${priceMinor}, and is issued with ${issuedMinor} by ${soldIn ?? 'no order'}`,
+          detail: coded.finding.giftIssuedWrong(priceMinor, issuedMinor, soldIn ?? coded.finding.noOrder()),
         }
       paidFor.add(code)
     }
@@ -74,7 +73,7 @@ const giftSold: Rule<Facts> = {
       if (soldIn && issuedMinor !== 0 && !paidFor.has(code))
         yield {
           keys: [keyspace.gift.key(code), soldIn],
-          detail: `is issued with ${issuedMinor}, which nobody has paid`,
+          detail: coded.finding.giftUnpaid(issuedMinor),
         }
   },
 }

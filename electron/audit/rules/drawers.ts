@@ -1,4 +1,5 @@
 import type { Closing } from '#shared/drawers/report'
+import { coded } from '#shared/languages/coded'
 import { keyspace, seriesKey } from '../../keyspace'
 import { type DrawerFacts, markText } from '../reading/drawer-facts'
 import type { Facts } from '../reading/facts'
@@ -9,13 +10,12 @@ import { gapsIn } from './numbers'
 import { recordHash } from './record-hash'
 
 function withoutGaps(
-  what: string,
+  what: 'shift' | 'movement' | 'Z',
   last: 'lastShift' | 'lastMovement' | 'lastZ',
   givenIn: (facts: DrawerFacts) => { key: string; number: number }[],
 ): Rule<Facts> {
   return {
-    name: `${what.toLowerCase()}-numbers`,
-    sentence: `The house's ${what} numbers run from 1 to its last, each given once, but for those a record leaves out.`,
+    name: what === 'Z' ? 'z-numbers' : `${what}-numbers`,
     findings({ drawers }) {
       const given = [
         ...givenIn(drawers).map(({ key, number: n }) => ({ key, from: n, n })),
@@ -34,10 +34,9 @@ export const drawerNumberRules = [
 
 const zHash: Rule<Read<Closing>> = {
   name: 'z-hash',
-  sentence: "A Z report's hash seals all that it says, but for its note, its labels and its approval.",
   *findings({ key, text, value }) {
     if (recordHash(text, ['since', 'note', 'labels', 'approved']) !== value.hash)
-      yield { keys: [key], detail: 'its hash is not that of what it says' }
+      yield { keys: [key], detail: coded.finding.hashWrong() }
   },
 }
 
@@ -46,8 +45,6 @@ export const closingRules = [zHash]
 
 const zChain: Rule<Facts> = {
   name: 'z-chain',
-  sentence:
-    "Each Z report seals the one before it, and its hash is in the audit trail; the house keeps the last one's.",
   *findings({ drawers: { zReports, last, closedHashes, skipped } }) {
     const hashes = new Map([[0, ''], ...zReports.map(({ z, hash }): [number, string] => [z, hash])])
     // After a restore, the chain goes on from the last report that the backup had.
@@ -58,26 +55,24 @@ const zChain: Rule<Facts> = {
     // A missing report is a gap in the numbers, which another rule reports.
     const seals = (hash: string, z: number) => hash === (hashes.get(z) ?? hash)
     for (const { key, z, hash, previousHash } of zReports) {
-      if (!seals(previousHash, z - 1)) yield { keys: [key], detail: 'does not seal the Z report before it' }
-      if (!closedHashes.has(hash)) yield { keys: [key], detail: 'no audit record has its hash' }
+      if (!seals(previousHash, z - 1)) yield { keys: [key], detail: coded.finding.zUnsealed() }
+      if (!closedHashes.has(hash)) yield { keys: [key], detail: coded.finding.hashUnrecorded() }
     }
     if (!seals(last.zHash, last.lastZ))
-      yield { keys: [seriesKey], detail: `has another hash than Z report ${last.lastZ}` }
+      yield { keys: [seriesKey], detail: coded.finding.otherHashThanZ(last.lastZ) }
   },
 }
 
 const movementRecord: Rule<Facts> = {
   name: 'movement-record',
-  sentence:
-    'A movement that somebody made has one audit record that says the same, and such a record has its movement.',
   *findings({ drawers: { movements, movementRecords } }) {
     const unmatched = new Map(
       movements.flatMap(own => (own.text ? [[`${own.number} ${own.text}`, own.key]] : [])),
     )
     for (const { key, number, text } of movementRecords)
       if (!unmatched.delete(`${number} ${text}`))
-        yield { keys: [key], detail: `there is no movement ${number} that says ${text}` }
-    for (const key of unmatched.values()) yield { keys: [key], detail: 'no audit record says the same' }
+        yield { keys: [key], detail: coded.finding.noMovement(String(number), text) }
+    for (const key of unmatched.values()) yield { keys: [key], detail: coded.finding.unrecorded() }
   },
 }
 
@@ -85,8 +80,6 @@ export const drawerTrailRules = [zChain, movementRecord]
 
 const trayInTill: Rule<Facts> = {
   name: 'tray-in-till',
-  sentence:
-    "A terminal's ledger names a shift exactly while that shift is open, with its tray in that terminal.",
   *findings({ drawers: { shifts, trays } }) {
     const unmatched = new Map(trays)
     for (const shift of shifts)
@@ -95,20 +88,22 @@ const trayInTill: Rule<Facts> = {
         else
           yield {
             keys: [shift.key, keyspace.ledger.key(terminalId)],
-            detail: `${markText(shift)} is in ${terminalId}, ${shift.isOpen ? 'whose ledger does not say so' : 'and not open'}`,
+            detail: coded.finding[shift.isOpen ? 'shiftNotInLedger' : 'shiftNotOpen'](
+              markText(shift),
+              terminalId,
+            ),
           }
     for (const [terminalId, mark] of unmatched)
-      yield { keys: [keyspace.ledger.key(terminalId)], detail: `names ${mark}, which is not open there` }
+      yield { keys: [keyspace.ledger.key(terminalId)], detail: coded.finding.namesClosedShift(mark) }
   },
 }
 
 const zFigures: Rule<Facts> = {
   name: 'z-figures',
-  sentence: "Every figure of a Z report is the sum of its shift's postings and movements.",
   *findings({ drawers: { zReports, shiftSums } }) {
     for (const { key, shift } of zReports) {
       const rest = restOf(shiftSums.get(shift))
-      if (rest) yield { keys: [key], detail: `the postings and movements, less the report, leave ${rest}` }
+      if (rest) yield { keys: [key], detail: coded.finding.reportLeaves(rest) }
     }
   },
 }

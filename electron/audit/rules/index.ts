@@ -1,3 +1,4 @@
+import { coded, englishOf } from '#shared/languages/coded'
 import { chargeRules } from './charges'
 import { codeRules } from './codes'
 import { closingRules, drawerMoneyRules, drawerNumberRules, drawerTrailRules } from './drawers'
@@ -52,9 +53,9 @@ export const keyspaceRules = [
   terminalCounts,
 ]
 
-/** What each rule says, by its name. */
+/** What each rule says in English, by its name. */
 export const sentences: ReadonlyMap<string, string> = new Map(
   [rawRules, valueRules, orderRules, linkRules, closingRules, keyspaceRules].flatMap(rules =>
-    rules.map(({ name, sentence }): [string, string] => [name, sentence]),
+    rules.map(({ name }): [string, string] => [name, englishOf(coded.rule[name]())]),
   ),
 )

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest'
+import { catalogues } from '#shared/languages/all'
+import { wordedIn } from '#shared/languages/wording'
 import { noFacts } from '../reading/facts'
 import { violationsOf } from '../rule'
 import { leaseRules } from './leases'
@@ -23,11 +25,15 @@ it('finds baskets and holds on a lease that is over', () => {
   })
   facts.leasesOver.add('100')
 
-  expect([...violationsOf(leaseRules, facts)]).toEqual([
+  const violations = [...violationsOf(leaseRules, facts)]
+  expect(violations).toMatchObject([
     {
       rule: 'lease-over',
       keys: ['basket:T01:dead', 'claim:e:a:000007'],
       detail: 'lease 100 is over, and they are still there',
     },
+  ])
+  expect(violations.map(({ message }) => wordedIn(catalogues.de, message))).toEqual([
+    'Lease 100 ist abgelaufen, doch sie sind noch da',
   ])
 })

@@ -1,3 +1,4 @@
+import { coded } from '#shared/languages/coded'
 import type { Order } from '#shared/orders/order'
 import { keyspace } from '../../keyspace'
 import type { Facts, Skipped } from '../reading/facts'
@@ -14,46 +15,41 @@ const invoiceForm = /^(.+)-I((?!0+$)\d{6,})$/
 
 const orderNumber: Rule<Read<Order>> = {
   name: 'order-number',
-  sentence: "An order's number is its terminal's id and at least six digits.",
   *findings({ key, value: { number, terminalId } }) {
     if (orderNumberForm.exec(number)?.[1] !== terminalId)
-      yield { keys: [key], detail: `"${number}" is no number of terminal ${terminalId}` }
+      yield { keys: [key], detail: coded.finding.orderNumberWrong(number, terminalId) }
   },
 }
 
 const invoiceNumber: Rule<Read<Order>> = {
   name: 'invoice-number',
-  sentence:
-    "An invoice's number is the id of the terminal that made its order, `I`, and at least six digits.",
   *findings({ key, value: { invoice, terminalId } }) {
     if (invoice && invoiceForm.exec(invoice.number)?.[1] !== terminalId)
-      yield { keys: [key], detail: `"${invoice.number}" is no invoice number of terminal ${terminalId}` }
+      yield { keys: [key], detail: coded.finding.invoiceNumberWrong(invoice.number, terminalId) }
   },
 }
 
 const reservationEnd: Rule<Read<Order>> = {
   name: 'reservation-end',
-  sentence: 'What is on an invoice has no end of its own; what is reserved without one has.',
   *findings({ key, value: { status, reservedUntil, invoice } }) {
     if (invoice && reservedUntil)
-      yield { keys: [key], detail: `ends ${reservedUntil}, and is on invoice ${invoice.number}` }
+      yield { keys: [key], detail: coded.finding.invoiceEnds(reservedUntil, invoice.number) }
     if (status === 'reserved' && !invoice && !reservedUntil)
-      yield { keys: [key], detail: 'is reserved, and has neither an end nor an invoice' }
+      yield { keys: [key], detail: coded.finding.noEnd() }
   },
 }
 
 const receiptGiven: Rule<Read<Order>> = {
   name: 'receipt-given',
-  sentence:
-    'Money that was taken or returned has a receipt, with the number of a terminal; what is still due has none.',
   *findings({ key, value: { payments, refunds } }) {
     const taken = payments.filter(({ status }) => status === 'captured')
     const returned = refunds.filter(({ status }) => status !== 'due')
     for (const { receipt = '', amountMinor } of [...taken, ...returned])
-      if (!receiptForm.test(receipt)) yield { keys: [key], detail: `${amountMinor} has receipt "${receipt}"` }
+      if (!receiptForm.test(receipt))
+        yield { keys: [key], detail: coded.finding.receiptWrong(amountMinor, receipt) }
     for (const { status, receipt, amountMinor } of refunds)
       if (status === 'due' && receipt !== undefined)
-        yield { keys: [key], detail: `${amountMinor} is due, and has receipt "${receipt}"` }
+        yield { keys: [key], detail: coded.finding.dueHasReceipt(amountMinor, receipt) }
   },
 }
 
@@ -62,8 +58,6 @@ export const numberFormRules = [orderNumber, invoiceNumber, reservationEnd, rece
 
 const orderNumbers: Rule<Facts> = {
   name: 'order-numbers',
-  sentence:
-    "A terminal's order numbers run from 1 to its ledger's last, each given once, but for those a record leaves out.",
   *findings(facts) {
     const given = new Numbers()
     for (const { key, number } of facts.orders.values()) given.add(orderNumberForm, number, key)
@@ -73,8 +67,6 @@ const orderNumbers: Rule<Facts> = {
 
 const receiptNumbers: Rule<Facts> = {
   name: 'receipt-numbers',
-  sentence:
-    "A terminal's receipt numbers run from 1 to its ledger's last, each given once, but for those a record leaves out.",
   *findings(facts) {
     const given = new Numbers()
     for (const { key, receipts } of facts.orders.values())
@@ -85,8 +77,6 @@ const receiptNumbers: Rule<Facts> = {
 
 const invoiceNumbers: Rule<Facts> = {
   name: 'invoice-numbers',
-  sentence:
-    "A terminal's invoice numbers run from 1 to its ledger's last, each given once, but for those a record leaves out.",
   *findings(facts) {
     const given = new Numbers()
     for (const { key, invoice } of facts.orders.values())
@@ -140,11 +130,15 @@ export function* gapsIn(
   given: readonly Given[],
   last: number,
   lastKey: string,
-  what: string,
+  what: Skipped['kind'] | 'shift' | 'movement' | 'Z' | 'signature',
 ): Generator<Finding> {
   const none = (from: number, to: number): Finding => ({
     keys: [lastKey],
-    detail: `nothing has ${what} number ${from === to ? from : `${from} to ${to}`}, and its last is ${last}`,
+    detail: coded.finding.numberMissing(
+      coded.term[what](),
+      from === to ? String(from) : coded.finding.range(from, to),
+      last,
+    ),
   })
   let reached = 0
   let before: Given | undefined
@@ -153,7 +147,7 @@ export function* gapsIn(
     reached = Math.max(reached, next.n)
     if (next.key === undefined) continue
     if (before?.key !== undefined && next.n === before.n)
-      yield { keys: [before.key, next.key], detail: `${what} number ${next.n} twice` }
+      yield { keys: [before.key, next.key], detail: coded.finding.numberTwice(coded.term[what](), next.n) }
     before = next
   }
   if (reached < last) yield none(reached + 1, last)
@@ -161,6 +155,6 @@ export function* gapsIn(
   if (beyond)
     yield {
       keys: [lastKey, ...(beyond.key === undefined ? [] : [beyond.key])],
-      detail: `${what} numbers up to ${reached} are given, and its last is ${last}`,
+      detail: coded.finding.numbersBeyond(coded.term[what](), reached, last),
     }
 }

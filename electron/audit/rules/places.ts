@@ -1,4 +1,5 @@
 import { isAction } from '#shared/contract/actions'
+import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../keyspace'
 import { type Area, type Claim, claimKeyOf, type Facts, isLeaving, zoneAt } from '../reading/facts'
 import type { Rule } from '../rule'
@@ -21,16 +22,15 @@ const isBroughtBack = ({ orders }: Facts, owner: string) =>
 
 const claimPlace: Rule<Facts> = {
   name: 'claim-place',
-  sentence: "A claim's slot is one of its area: a seat of its section, or a number below its capacity.",
   *findings(facts) {
     for (const [key, claim] of settledClaims(facts)) {
       const area = areaOf(facts, claim)
-      if (!area) yield { keys: [key], detail: `there is no area ${claim.areaId} in event ${claim.eventId}` }
+      if (!area) yield { keys: [key], detail: coded.finding.noAreaInEvent(claim.areaId, claim.eventId) }
       else if (area.kind === 'general-admission' && claim.slot >= area.capacity)
-        yield { keys: [key, area.key], detail: `${area.key} ends before number ${area.capacity}` }
+        yield { keys: [key, area.key], detail: coded.finding.beyondCapacity(area.key, area.capacity) }
       else if (area.kind === 'seated' && knowsSeats(facts, area)) {
         if (zoneAt(facts, area, claim.slot) === undefined)
-          yield { keys: [key, area.sectionKey], detail: `${area.sectionKey} has no seat ${claim.slot}` }
+          yield { keys: [key, area.sectionKey], detail: coded.finding.noSeat(area.sectionKey, claim.slot) }
       }
     }
   },
@@ -38,8 +38,6 @@ const claimPlace: Rule<Facts> = {
 
 const claimTicketType: Rule<Facts> = {
   name: 'claim-ticket-type',
-  sentence:
-    "A claim's ticket type is one of its event, sells its slot or did before a move, and has its price type or had it once.",
   *findings(facts) {
     const offered = (typeKey: string, { priceTypes }: { priceTypes: string[] }) => [
       ...priceTypes,
@@ -50,23 +48,22 @@ const claimTicketType: Rule<Facts> = {
       const typeKey = keyspace.ticketType.key(claim.eventId, claim.ticketType)
       const type = facts.ticketTypes.get(typeKey)
       const area = areaOf(facts, claim)
-      if (!type) yield { keys: [key, typeKey], detail: `there is no ${typeKey}` }
+      if (!type) yield { keys: [key, typeKey], detail: coded.finding.noKey(typeKey) }
       else if (
         area &&
         !sells(facts, type, area, claim.slot) &&
         !isFromBeforeMove(facts, claim) &&
         !isBroughtBack(facts, claim.owner)
       )
-        yield { keys: [key, typeKey], detail: `${typeKey} does not sell this place` }
+        yield { keys: [key, typeKey], detail: coded.finding.placeNotOffered(typeKey) }
       else if (!offered(typeKey, type).includes(claim.priceType))
-        yield { keys: [key, typeKey], detail: `${typeKey} has no price for ${claim.priceType}` }
+        yield { keys: [key, typeKey], detail: coded.finding.noPrice(typeKey, claim.priceType) }
     }
   },
 }
 
 const capacity: Rule<Facts> = {
   name: 'capacity',
-  sentence: 'No area has more claims than its capacity.',
   *findings(facts) {
     const claimed = new Map<Area, number>()
     for (const [, claim] of settledClaims(facts)) {
@@ -75,13 +72,12 @@ const capacity: Rule<Facts> = {
     }
     for (const [area, count] of claimed)
       if (count > area.capacity)
-        yield { keys: [area.key], detail: `${count} claims, and a capacity of ${area.capacity}` }
+        yield { keys: [area.key], detail: coded.finding.overCapacity(count, area.capacity) }
   },
 }
 
 const oneSpot: Rule<Facts> = {
   name: 'one-spot',
-  sentence: 'A wheelchair place and a seat that it replaces are never both held, reserved or sold.',
   *findings(facts) {
     for (const [key, claim] of settledClaims(facts)) {
       const area = claim.state === 'block' ? undefined : areaOf(facts, claim)
@@ -90,7 +86,7 @@ const oneSpot: Rule<Facts> = {
         const otherKey = claimKeyOf({ ...claim, slot })
         const other = facts.claims.get(otherKey)
         if (other && other.state !== 'block' && !isLeaving(facts, otherKey, other))
-          yield { keys: [key, otherKey], detail: `stands where ${otherKey} is` }
+          yield { keys: [key, otherKey], detail: coded.finding.sameSpot(otherKey) }
       }
     }
   },
@@ -98,11 +94,10 @@ const oneSpot: Rule<Facts> = {
 
 const keptSeat: Rule<Facts> = {
   name: 'kept-seat',
-  sentence: 'A seat is kept for a guest only while their performance is being moved to another plan.',
   *findings({ keptSeats, claims, moving }) {
     for (const key of keptSeats.values())
       if (!moving.has(claims.get(key)?.eventId ?? ''))
-        yield { keys: [key], detail: 'is kept for a guest, and no move is going on' }
+        yield { keys: [key], detail: coded.finding.keptWithoutMove() }
   },
 }
 

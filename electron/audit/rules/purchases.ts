@@ -1,11 +1,10 @@
+import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../keyspace'
 import { type Facts, type Order, purchaseText } from '../reading/facts'
 import type { Rule } from '../rule'
 
 const purchaseIndex: Rule<Facts> = {
   name: 'purchase-index',
-  sentence:
-    'An order with a buyer has one purchase for each event in it, which says what the order says; there is no other.',
   *findings({ orders, purchases }) {
     const expected = new Set<string>()
     for (const order of orders.values()) {
@@ -13,14 +12,13 @@ const purchaseIndex: Rule<Facts> = {
         expected.add(purchaseKey)
         const found = purchases.get(purchaseKey)
         if (found === undefined)
-          yield { keys: [order.key, purchaseKey], detail: `there is no ${purchaseKey}` }
+          yield { keys: [order.key, purchaseKey], detail: coded.finding.noKey(purchaseKey) }
         else if (found !== text)
-          yield { keys: [purchaseKey, order.key], detail: `says "${found}", and its order "${text}"` }
+          yield { keys: [purchaseKey, order.key], detail: coded.finding.orderDiffers(found, text) }
       }
     }
     for (const purchaseKey of purchases.keys())
-      if (!expected.has(purchaseKey))
-        yield { keys: [purchaseKey], detail: 'there is no such order of this buyer for this event' }
+      if (!expected.has(purchaseKey)) yield { keys: [purchaseKey], detail: coded.finding.noOrderOfBuyer() }
   },
 }
 

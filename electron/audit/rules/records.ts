@@ -1,20 +1,19 @@
 import { isAction } from '#shared/contract/actions'
+import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../keyspace'
 import { byHandText, type Facts, ownersOf } from '../reading/facts'
 import type { Rule } from '../rule'
 
 const numberRecord: Rule<Facts> = {
   name: 'number-record',
-  sentence:
-    'A number is found: the first audit record that has it tells of its order. The last ones are those of the ledger.',
   *findings({ orders, numberRecords, chains, ledgers, evidence }) {
     for (const { key, number, receipts, invoice, createRevision } of orders.values())
       for (const text of [number, ...receipts, ...(invoice === undefined ? [] : [invoice])]) {
         if (!evidence.isDue('numbers', text.slice(0, text.lastIndexOf('-')), createRevision)) continue
         const record = numberRecords.get(text)
-        if (!record) yield { keys: [key], detail: `no audit record gave ${text}` }
+        if (!record) yield { keys: [key], detail: coded.finding.numberUnrecorded(text) }
         else if (record.subject !== key)
-          yield { keys: [key, record.key], detail: `${text} is found by a record of ${record.subject}` }
+          yield { keys: [key, record.key], detail: coded.finding.foundElsewhere(text, record.subject) }
       }
     for (const [terminalId, { key, given, createRevision }] of chains) {
       const ledger = ledgers.get(terminalId)
@@ -24,7 +23,7 @@ const numberRecord: Rule<Facts> = {
       if (inLedger !== inRecord)
         yield {
           keys: [keyspace.ledger.key(terminalId), key],
-          detail: `the ledger's last numbers are ${inLedger}, and those of its last record ${inRecord}`,
+          detail: coded.finding.lastNumbersDiffer(inLedger, inRecord),
         }
     }
   },
@@ -32,8 +31,6 @@ const numberRecord: Rule<Facts> = {
 
 const orderSteps: Rule<Facts> = {
   name: 'order-steps',
-  sentence:
-    'A step that an order says was carried out on it has its audit record, and such a record is of a step of its order.',
   *findings({ orders, steps }) {
     for (const { key, steps: said } of orders.values())
       for (const { recordKey, action, operationId } of said) {
@@ -42,24 +39,22 @@ const orderSteps: Rule<Facts> = {
         const isTold = isAction(action, 'reservation-split')
           ? orders.has(keyspace.order.key(operationId))
           : record?.action === action && record.operationId === operationId
-        if (!isTold)
-          yield { keys: [key, recordKey], detail: `${recordKey} does not tell of its step "${action}"` }
+        if (!isTold) yield { keys: [key, recordKey], detail: coded.finding.stepUnrecorded(recordKey, action) }
       }
     for (const [recordKey, { subject, operationId, action }] of steps)
       if (!orders.get(subject)?.operations.includes(operationId))
-        yield { keys: [recordKey, subject], detail: `"${action}" is no step of ${subject}` }
+        yield { keys: [recordKey, subject], detail: coded.finding.noStep(action, subject) }
   },
 }
 
 const priceByHand: Rule<Facts> = {
   name: 'price-by-hand',
-  sentence: 'A price that was changed by hand has a reason, and an audit record with that and who said yes.',
   *findings(facts) {
     for (const { key, byHand } of ownersOf(facts))
       for (const line of byHand)
-        if (line.reason.trim() === '') yield { keys: [key], detail: 'a price was changed without a reason' }
+        if (line.reason.trim() === '') yield { keys: [key], detail: coded.finding.priceWithoutReason() }
         else if (!facts.pricedByHand.has(byHandText(line)))
-          yield { keys: [key], detail: `no record tells of a price that ${line.approvedBy} agreed to` }
+          yield { keys: [key], detail: coded.finding.priceUnrecorded(line.approvedBy) }
   },
 }
 

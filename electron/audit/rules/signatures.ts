@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../keyspace'
 import type { Facts } from '../reading/facts'
 import type { Rule } from '../rule'
@@ -6,36 +7,32 @@ import { gapsIn } from './numbers'
 
 const signaturePaper: Rule<Facts> = {
   name: 'signature-paper',
-  sentence: 'A signature names the audit record and the hash of its receipt or Z report.',
   *findings({ drawers: { signing } }) {
     for (const { key, terminalId, record, hash } of signing.signatures) {
       // A sale that is made while the device is being switched on may be signed too.
       if (record < (signing.since.get(terminalId) ?? 0)) continue
       const paper = signing.papers.get(key)
       if (paper?.record !== record || paper.hash !== hash)
-        yield { keys: [key], detail: 'no audit record says the same' }
+        yield { keys: [key], detail: coded.finding.unrecorded() }
     }
   },
 }
 
 const signatureValue: Rule<Facts> = {
   name: 'signature-value',
-  sentence:
-    "A signature of the stand-in is the checksum of the stand-in's name, its counter, the time and the hash.",
   *findings({ drawers: { signing } }) {
     for (const { key, terminalId, signed, at, hash } of signing.signatures) {
       // Only its maker's key can check what a certified device has signed.
       if (!signed || (signed.hasLegalValue && !signed.serial.startsWith('STAND-IN-'))) continue
       const text = `STAND-IN-${terminalId}\n${signed.counter}\n${at}\n${hash}`
       if (signed.value !== createHash('sha256').update(text).digest('hex'))
-        yield { keys: [key], detail: 'its hash is not that of what it says' }
+        yield { keys: [key], detail: coded.finding.hashWrong() }
     }
   },
 }
 
 const signatureCounters: Rule<Facts> = {
   name: 'signature-counters',
-  sentence: "The counters of a terminal's signatures run from 1 to its device's last, each given once.",
   *findings({ drawers: { signing } }) {
     const tills = signing.signatures.map(({ terminalId }) => terminalId)
     for (const till of new Set([...signing.lastCounters.keys(), ...tills])) {

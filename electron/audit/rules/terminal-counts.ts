@@ -1,3 +1,4 @@
+import { coded } from '#shared/languages/coded'
 import { keyspace, type StoredShown } from '../../keyspace'
 import type { Facts } from '../reading/facts'
 import type { Rule } from '../rule'
@@ -8,19 +9,20 @@ const nothing = [0, 0, 0, 0] as const
 /** Checked only when the terminals were asked. */
 export const terminalCounts: Rule<Facts> = {
   name: 'terminal-counts',
-  sentence: 'What a terminal shows as taken of an area is what the cluster has, at the same revision.',
   *findings({ taken, shown }) {
     for (const { terminalId, taken: areas } of shown) {
       const own = byArea(areas)
       for (const key of new Set([...own.keys(), ...taken.keys()])) {
         const [shows, has] = [own.get(key) ?? nothing, taken.get(key) ?? nothing]
         const differing = kinds.flatMap((kind, at) =>
-          shows[at] === has[at] ? [] : `${shows[at]} ${kind} shown, ${has[at]} stored`,
+          shows[at] === has[at]
+            ? []
+            : coded.finding.countDiffers(shows[at] ?? 0, coded.term[kind](), has[at] ?? 0),
         )
         if (differing.length > 0)
           yield {
             keys: [key, keyspace.terminal.key(terminalId)],
-            detail: `${terminalId}: ${differing.join('; ')}`,
+            detail: coded.finding.countsDiffer(terminalId, ...differing),
           }
       }
     }

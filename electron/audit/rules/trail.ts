@@ -1,4 +1,5 @@
 import type { ActionName } from '#shared/contract/actions'
+import { coded } from '#shared/languages/coded'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import { type ChainEnd, type Facts, type Given, nothingGiven } from '../reading/facts'
 import type { Read } from '../reading/read'
@@ -22,14 +23,12 @@ export const numberOf = ({ parts }: Read<AuditRecord>) => Number(parts[1])
 
 const auditChain: Rule<Link> = {
   name: 'audit-chain',
-  sentence:
-    "A terminal's audit records are numbered from 1 without gap, and each seals itself and the one before it.",
   *findings({ record, before = noRecord }) {
     const { key, value, text } = record
-    if (recordHash(text) !== value.hash) yield { keys: [key], detail: 'its hash is not that of what it says' }
-    if (numberOf(record) !== before.n + 1) yield { keys: [key], detail: `comes after number ${before.n}` }
+    if (recordHash(text) !== value.hash) yield { keys: [key], detail: coded.finding.hashWrong() }
+    if (numberOf(record) !== before.n + 1) yield { keys: [key], detail: coded.finding.comesAfter(before.n) }
     else if (value.previousHash !== before.hash)
-      yield { keys: before.n === 0 ? [key] : [key, before.key], detail: 'does not seal the record before it' }
+      yield { keys: before.n === 0 ? [key] : [key, before.key], detail: coded.finding.recordUnsealed() }
   },
 }
 
@@ -38,13 +37,10 @@ export const skipping: ActionName = 'numbers-skipped'
 
 const auditNumbers: Rule<Link> = {
   name: 'audit-numbers',
-  sentence:
-    'An audit record has the last numbers that its terminal had given: each is that of the record before, or the next, ' +
-    'unless it says that some are left out after a restore.',
   *findings({ evidence, record, before = noRecord }) {
     const { key, value } = record
     if (!evidence.isDue('numbers', value.terminalId, before.createRevision)) return
-    if (!value.numbers) yield { keys: [key], detail: 'does not say which numbers were given' }
+    if (!value.numbers) yield { keys: [key], detail: coded.finding.numbersUnsaid() }
     // The numbers can only be checked if the previous record exists.
     else if (numberOf(record) === before.n + 1) {
       const given = givenBy(value)
@@ -54,7 +50,10 @@ const auditNumbers: Rule<Link> = {
           given[kind] !== before.given[kind] + 1 &&
           !(value.action === skipping && given[kind] > before.given[kind])
         )
-          yield { keys: [key], detail: `${kind} number ${given[kind]} comes after ${before.given[kind]}` }
+          yield {
+            keys: [key],
+            detail: coded.finding.numberComesAfter(coded.term[kind](), given[kind], before.given[kind]),
+          }
     }
   },
 }
@@ -69,46 +68,43 @@ export const chainRules = [auditChain, auditNumbers]
 
 const auditLedger: Rule<Facts> = {
   name: 'audit-ledger',
-  sentence: "A terminal's chain of audit records ends at the number and the hash in its ledger.",
   *findings({ ledgers, chains }) {
     for (const terminalId of new Set([...ledgers.keys(), ...chains.keys()])) {
       const end = chains.get(terminalId) ?? { key: undefined, n: 0, hash: '' }
       const ledger = ledgers.get(terminalId)
       const keys = [keyspace.ledger.key(terminalId), ...(end.key === undefined ? [] : [end.key])]
-      if (!ledger) yield { keys, detail: `terminal ${terminalId} has audit records and no ledger` }
+      if (!ledger) yield { keys, detail: coded.finding.noLedger(terminalId) }
       else if (ledger.lastAudit !== end.n)
-        yield { keys, detail: `ends at ${end.n}, and the ledger at ${ledger.lastAudit}` }
-      else if (ledger.auditHash !== end.hash)
-        yield { keys, detail: `the ledger has another hash than record ${end.n}` }
+        yield { keys, detail: coded.finding.endDiffers(end.n, ledger.lastAudit) }
+      else if (ledger.auditHash !== end.hash) yield { keys, detail: coded.finding.otherHashThanRecord(end.n) }
     }
   },
 }
 
 const saleAudit: Rule<Facts> = {
   name: 'sale-audit',
-  sentence: 'A sold order has exactly one audit record of its sale, by its terminal and with its total.',
   *findings({ orders, sales }) {
     for (const { key, status, soldBy, soldForMinor } of orders.values()) {
       if (status !== 'sold') continue
       const records = sales.get(key) ?? []
       const [first, ...more] = records
-      if (!first) yield { keys: [key], detail: 'no audit record tells of its sale' }
+      if (!first) yield { keys: [key], detail: coded.finding.saleUnrecorded() }
       else if (more.length > 0)
         yield {
           keys: [key, ...records.map(record => record.key)],
-          detail: `${records.length} audit records of its sale`,
+          detail: coded.finding.saleRecordedOften(records.length),
         }
       else if (first.total !== soldForMinor || first.terminalId !== soldBy)
         yield {
           keys: [key, first.key],
-          detail: `sold by ${soldBy} for ${soldForMinor}; audited by ${first.terminalId} with ${first.total}`,
+          detail: coded.finding.saleDiffers(soldBy, soldForMinor, first.terminalId, String(first.total)),
         }
     }
     for (const [subject, records] of sales)
       if (!orders.has(subject))
         yield {
           keys: [...records.map(record => record.key), subject],
-          detail: `tells of a sale of ${subject}: there is none`,
+          detail: coded.finding.noSale(subject),
         }
   },
 }

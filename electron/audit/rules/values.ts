@@ -1,3 +1,4 @@
+import { coded } from '#shared/languages/coded'
 import type { Aggregate, Decoded } from '../../keyspace'
 import type { Read } from '../reading/read'
 import type { Rule } from '../rule'
@@ -11,15 +12,13 @@ export interface Raw {
 
 const unknownKey: Rule<Raw> = {
   name: 'unknown-key',
-  sentence: 'Every key is of a kind that this application or a later release writes.',
   *findings({ key, decoded }) {
-    if (!decoded) yield { keys: [key], detail: 'is of no kind that there is' }
+    if (!decoded) yield { keys: [key], detail: coded.finding.unknownKind() }
   },
 }
 
 const unreadableValue: Rule<Raw> = {
   name: 'unreadable-value',
-  sentence: 'Every value is JSON in the shape of its kind.',
   *findings({ key, decoded }) {
     if (decoded && !decoded.ok) yield { keys: [key], detail: `${decoded.problem}: ${decoded.detail}` }
   },
@@ -33,26 +32,24 @@ export type Typed = Read<unknown> & { kind: Aggregate }
 
 const keyForm: Rule<Typed> = {
   name: 'key-form',
-  sentence: 'A key is written in the one form its kind has: two forms would be two owners of one place.',
   *findings({ key, kind, parts }) {
     const { digits } = kind.traits
     const last = parts.at(-1) ?? ''
     if (digits !== undefined && !(last.length === digits && /^\d+$/.test(last)))
-      yield { keys: [key], detail: `"${last}" is not a number of ${digits} digits` }
+      yield { keys: [key], detail: coded.finding.digitsWrong(last, digits) }
     else if (kind.key(...parts) !== key)
-      yield { keys: [key], detail: `would be written as ${kind.key(...parts)}` }
+      yield { keys: [key], detail: coded.finding.otherForm(kind.key(...parts)) }
   },
 }
 
 const keyAndValue: Rule<Typed> = {
   name: 'key-and-value',
-  sentence: 'A value names the ids that its key is made of.',
   *findings({ key, kind, parts, value }) {
     for (const field of kind.traits.repeats) {
       const index = kind.partNames.indexOf(field)
       const named = (value as Record<string, unknown>)[field]
       const part = typeof named === 'number' ? Number(parts[index]) : parts[index]
-      if (named !== part) yield { keys: [key], detail: `${field} is ${JSON.stringify(named)}` }
+      if (named !== part) yield { keys: [key], detail: coded.finding.fieldIs(field, JSON.stringify(named)) }
     }
   },
 }
@@ -64,21 +61,17 @@ function endsByItself({ kind, value }: Typed): boolean {
 
 const permanentOnLease: Rule<Typed> = {
   name: 'permanent-on-lease',
-  sentence:
-    'Nothing but baskets, holds, presence, proofs, tasks and the API’s calls and sessions hangs on a lease: what was sold never goes by itself.',
   *findings(read) {
     if (read.leaseId !== undefined && !endsByItself(read))
-      yield { keys: [read.key], detail: `hangs on lease ${read.leaseId}` }
+      yield { keys: [read.key], detail: coded.finding.onLease(read.leaseId) }
   },
 }
 
 const withoutLease: Rule<Typed> = {
   name: 'without-lease',
-  sentence:
-    'Every basket, hold, presence, proof, task, and call or session of the API hangs on a lease: a till that dies keeps no place for ever.',
   *findings(read) {
     if (read.leaseId === undefined && endsByItself(read))
-      yield { keys: [read.key], detail: 'hangs on no lease' }
+      yield { keys: [read.key], detail: coded.finding.onNoLease() }
   },
 }
 

@@ -38,7 +38,9 @@ With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]
     })
     const { revision, orders, claims, kept, violations } = result
     const ok = violations.length === 0
-    if (flags.json) io.out(JSON.stringify({ ok, revision, orders, claims, kept, violations, terminals }))
+    const told = violations.map(({ rule, keys, detail }) => ({ rule, keys, detail }))
+    if (flags.json)
+      io.out(JSON.stringify({ ok, revision, orders, claims, kept, violations: told, terminals }))
     else for (const line of [...reportLines(result), ...terminalLines(terminals)]) io.out(line)
     return ok ? 0 : 1
   },

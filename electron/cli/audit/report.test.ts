@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import type { Violation } from '../../audit/rule'
 import { reportLines } from './report'
 
 const result = {
@@ -24,13 +25,19 @@ it('says what was read, and that all is well', () => {
 })
 
 it('says rule by rule what is wrong, with its keys, and does not fill the screen with one rule', () => {
-  const violations = [
+  const violations: Violation[] = [
     ...Array.from({ length: 22 }, (_, n) => ({
-      rule: 'capacity',
+      rule: 'capacity' as const,
       keys: [`area:e:${n}`],
       detail: 'too many',
+      message: 'too many',
     })),
-    { rule: 'owner-claim', keys: ['order:1', 'claim:e:a:000001'], detail: 'there is none' },
+    {
+      rule: 'owner-claim',
+      keys: ['order:1', 'claim:e:a:000001'],
+      detail: 'there is none',
+      message: 'there is none',
+    },
   ]
   const lines = reportLines({ ...result, violations })
   expect(lines).toContain('23 violations of 2 rules:')

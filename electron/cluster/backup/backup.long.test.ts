@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { englishOf } from '#shared/languages/coded'
 import { defaultCacheDir } from '../../data-folder'
 import { startFaultProxy } from '../../testing/fault-proxy'
 import { quietLog as log } from '../../testing/log'
@@ -300,7 +301,7 @@ describe('restoring', () => {
     const { dataDir, cluster, connection, named } = data
     truncateSync(join(named('etcd-restored-'), 'node-1', 'data', 'member', 'snap', 'db'), 5_000)
     await cluster.restart()
-    expect(cluster.undone).toContain('node-1: ended')
+    expect(englishOf(cluster.undone ?? '')).toContain('node-1: ended')
     expect(await contentOf(connection)).toEqual({ now: 'v' })
     expect(readdirSync(dataDir)).toEqual(asBefore)
     await cluster.restart()
@@ -336,7 +337,7 @@ describe('restoring', () => {
     }
     writeFileSync(planPath, killed)
     await cluster.restart()
-    expect(cluster.undone).toContain('was closed before it was finished')
+    expect(englishOf(cluster.undone ?? '')).toContain('was closed before it was finished')
     expect(await contentOf(connection)).toEqual({ now: 'v' })
   })
 

@@ -4,10 +4,12 @@ import { readdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
+import type { Message } from '#shared/base/message'
+import { coded, messageIn } from '#shared/languages/coded'
 import { syncFolder, writeWhole } from '../../files/write-whole'
 import type { Log } from '../../logging/log'
 import { readOrDrawCluster, withoutNotes, writeCluster } from '../local/cluster-file'
-import { dataFolderFailure, LocalClusterFailure, messageOf } from '../local/failure'
+import { dataFolderFailure, LocalClusterFailure } from '../local/failure'
 import { endLeftovers } from '../local/leftovers'
 import type { EtcdBinary } from '../local/obtain/binary'
 import { identify } from '../local/processes'
@@ -105,12 +107,12 @@ export async function prepareReplacement(
 export async function startReplaced<T extends { stop(): Promise<void> }>(
   dataDir: string,
   log: Log,
-  start: (undone?: string) => Promise<T>,
+  start: (undone?: Message) => Promise<T>,
 ): Promise<T> {
   const planned = await readPlan(planPath(dataDir))
   if (!planned || !isDeepStrictEqual(planned.by, await identify(process.pid))) {
     const isUndone = await undoReplacement(dataDir, log)
-    return start(isUndone ? 'The application was closed before it was finished.' : undefined)
+    return start(isUndone ? coded.backup.closedEarly() : undefined)
   }
   try {
     await replace(dataDir, planned)
@@ -127,7 +129,7 @@ export async function startReplaced<T extends { stop(): Promise<void> }>(
   } catch (error) {
     log.error({ 'event.action': 'restore-failed', err: error }, 'the restored cluster does not start')
     if (!(await undoReplacement(dataDir, log))) throw error
-    return start(messageOf(error))
+    return start(messageIn(error))
   }
 }
 

@@ -1,5 +1,6 @@
 import { mkdir, stat } from 'node:fs/promises'
 import { delimiter, dirname, join } from 'node:path'
+import { coded } from '#shared/languages/coded'
 import type { ClusterFile } from '../local/cluster-shape'
 import { refuseOlderEtcd } from '../local/fit-etcd'
 import { nodeDataPath, peerUrl } from '../local/node-arguments'
@@ -19,10 +20,7 @@ const patienceMs = 30 * 60_000
 export async function findRestoreTool({ path, version }: EtcdBinary): Promise<string> {
   const tool = await findOnPath(toolName, [dirname(path), process.env.PATH].join(delimiter))
   if (tool) return tool
-  throw new BackupFailure(
-    'no-tool',
-    `${toolName}, which comes with etcd, is not on this computer. Put the one from etcd ${version} next to ${path}, or on the PATH.`,
-  )
+  throw new BackupFailure('no-tool', coded.backup.noTool(toolName, version, path))
 }
 
 /** A member to be restored from a snapshot, with the URLs at which its peers will reach it. */
@@ -85,7 +83,7 @@ export async function restoreMembers(
     }
     const told = restoreArguments(snapshot, member, { dataDir: nodeDataPath(home), members, token, skip })
     await runTool(tool, told, { timeoutMs: patienceMs }).catch((error: Error) => {
-      throw new BackupFailure('failed', `The backup cannot be restored: ${error.message}`, { cause: error })
+      throw new BackupFailure('failed', coded.backup.notRestored(error.message), { cause: error })
     })
   }
 }

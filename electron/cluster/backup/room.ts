@@ -1,3 +1,4 @@
+import { coded } from '#shared/languages/coded'
 import { freeBytes } from '../../files/free-bytes'
 import { BackupFailure, fileFailure } from './failure'
 
@@ -11,6 +12,5 @@ export async function requireRoom(folder: string, bytes: number): Promise<void> 
   })
   const neededMb = Math.ceil((bytes + leftBytes) / 1e6)
   const freeMb = Math.floor(free / 1e6)
-  if (freeMb < neededMb)
-    throw new BackupFailure('full', `This needs ${neededMb} MB in ${folder}, but only ${freeMb} MB are free.`)
+  if (freeMb < neededMb) throw new BackupFailure('full', coded.backup.noRoom(neededMb, folder, freeMb))
 }

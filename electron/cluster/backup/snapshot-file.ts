@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import { open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { coded } from '#shared/languages/coded'
 import { syncFolder } from '../../files/write-whole'
 import { beginsLikeDatabase } from '../local/database-file'
 import type { Connection } from '../model'
@@ -48,11 +49,7 @@ export async function saveSnapshot(
     } finally {
       await file.close()
     }
-    if (!check.agrees())
-      throw new BackupFailure(
-        'damaged',
-        'The connection to the cluster broke before the backup was complete.',
-      )
+    if (!check.agrees()) throw new BackupFailure('damaged', coded.backup.connectionBroke())
     await rename(draft, path)
     await syncFolder(dirname(path))
     return bytes
@@ -75,15 +72,15 @@ export async function checkSnapshot(path: string): Promise<number> {
       highWaterMark: 1024 * 1024,
     }) as AsyncIterable<Buffer>) {
       if (bytes === 0 && !beginsLikeDatabase(part))
-        throw new BackupFailure('no-backup', `${path} is not a cluster backup.`)
+        throw new BackupFailure('no-backup', coded.backup.notABackup(path))
       check.take(part)
       bytes += part.length
     }
   } catch (error) {
     throw fileFailure(path, error)
   }
-  if (bytes === 0) throw new BackupFailure('no-backup', `${path} is empty.`)
-  if (!check.agrees()) throw new BackupFailure('damaged', `${path} is damaged. Use another backup.`)
+  if (bytes === 0) throw new BackupFailure('no-backup', coded.backup.empty(path))
+  if (!check.agrees()) throw new BackupFailure('damaged', coded.backup.damaged(path))
   return bytes
 }
 

@@ -1,6 +1,7 @@
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { coded } from '#shared/languages/coded'
 import type { Log } from '../../logging/log'
 import type { Credentials } from '../access/model'
 import { type ConnectOptions, connect } from '../connection'
@@ -47,10 +48,7 @@ async function enter(copy: ConnectOptions, credentials: Credentials | undefined)
       if (!(error instanceof ClusterFailure) || error.reason !== 'permission-denied') throw error
     }
   }
-  throw new BackupFailure(
-    'not-root',
-    'The cluster in this backup has users, and only its user “root” may read all of it. Sign in with the name and password that root had when the backup was taken.',
-  )
+  throw new BackupFailure('not-root', coded.backup.needsRoot())
 }
 
 /** A stopped cluster, and the node whose data is wanted. */

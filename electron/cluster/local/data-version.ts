@@ -1,4 +1,6 @@
 import { join } from 'node:path'
+import type { Message } from '#shared/base/message'
+import { coded } from '#shared/languages/coded'
 import { readSmallBucket } from './database-file'
 import { LocalClusterFailure } from './failure'
 import { databasePath } from './node-arguments'
@@ -29,11 +31,9 @@ export async function versionOfData(data: string): Promise<string | undefined> {
 }
 
 /** @param tried a sentence about each etcd that was looked at */
-export function needsNewer(data: string, needed: string, tried: readonly string[]): LocalClusterFailure {
-  const sentences = [
-    `The data of ${data} needs etcd ${needed} or newer.`,
-    'It is not damaged, and nothing was changed.',
-    'Install such an etcd on the PATH, or name it in ETCD_BIN.',
-  ]
-  return new LocalClusterFailure('etcd-unfit', [...sentences, ...tried].join(' '))
+export function needsNewer(data: string, needed: string, tried: readonly Message[]): LocalClusterFailure {
+  return new LocalClusterFailure(
+    'etcd-unfit',
+    coded.start.inTurn(coded.cluster.needsNewer(data, needed), ...tried),
+  )
 }

@@ -1,3 +1,6 @@
+import type { Message } from '#shared/base/message'
+import { coded, MessageError } from '#shared/languages/coded'
+
 /**
  * Why the embedded cluster cannot be had:
  * - `etcd-missing`: no source gave an etcd; the message lists what was tried and what a person can do;
@@ -20,11 +23,11 @@ export type LocalClusterReason =
   | 'not-started'
 
 /** Everything `obtainEtcd` and `startLocalCluster` reject with; the message is a sentence for a person. */
-export class LocalClusterFailure extends Error {
+export class LocalClusterFailure extends MessageError {
   override readonly name = 'LocalClusterFailure'
   constructor(
     readonly reason: LocalClusterReason,
-    message: string,
+    message: Message,
     options?: ErrorOptions,
   ) {
     super(message, options)
@@ -37,7 +40,7 @@ export function messageOf(error: unknown): string {
 }
 
 export function dataFolderFailure(path: string, error: unknown): LocalClusterFailure {
-  return new LocalClusterFailure('data-folder', `${path} cannot be used: ${messageOf(error)}`, {
+  return new LocalClusterFailure('data-folder', coded.cluster.unusable(path, messageOf(error)), {
     cause: error,
   })
 }

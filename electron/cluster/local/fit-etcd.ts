@@ -1,3 +1,4 @@
+import { coded } from '#shared/languages/coded'
 import type { Log } from '../../logging/log'
 import type { ClusterFile } from './cluster-shape'
 import { needsNewer, versionOfData } from './data-version'
@@ -14,7 +15,7 @@ import { isAtLeast, minorOf, newestKnown } from './obtain/versions'
 export async function refuseOlderEtcd({ path, version }: EtcdBinary, data: string): Promise<void> {
   const needed = await versionOfData(data)
   if (needed && !isAtLeast(version, needed))
-    throw needsNewer(data, needed, [`${path}: etcd ${version} is older than the data.`])
+    throw needsNewer(data, needed, [coded.cluster.olderThanData(path, version)])
 }
 
 /** How etcd names what it does not know (Go's package flag; etcd, pkg/featuregate/feature_gate.go). */
@@ -47,8 +48,4 @@ export async function unknownSettings(binary: EtcdBinary, cluster: ClusterFile, 
 }
 
 const tooNew = (version: string, flag: string) =>
-  new LocalClusterFailure(
-    'etcd-unfit',
-    `etcd ${version} is too new for this application: it does not know --${flag}. ` +
-      'Update the application, or name another etcd in ETCD_BIN.',
-  )
+  new LocalClusterFailure('etcd-unfit', coded.cluster.tooNew(version, flag))

@@ -1,4 +1,5 @@
 import { readFile, rm } from 'node:fs/promises'
+import { coded } from '#shared/languages/coded'
 import type { Log } from '../../logging/log'
 import { dataFolderFailure, LocalClusterFailure, messageOf } from './failure'
 import { endProcesses, isRunning } from './processes'
@@ -13,23 +14,16 @@ export async function endLeftovers(recordPath: string, log: Log): Promise<void> 
   const record = await readRecord(recordPath, log)
   if (record === undefined) return
   if (record.owner.pid !== process.pid && (await isRunning(record.owner))) {
-    throw new LocalClusterFailure(
-      'in-use',
-      `This data folder's cluster is already running in another copy of the application (process ${record.owner.pid}). Close that one first.`,
-    )
+    throw new LocalClusterFailure('in-use', coded.cluster.runsElsewhere(record.owner.pid))
   }
   try {
     // The supervisor first: it would start its nodes again.
     await endProcesses([record.supervisor])
     await endProcesses(record.nodes)
   } catch (error) {
-    throw new LocalClusterFailure(
-      'in-use',
-      `A process from an earlier run is still there. ${messageOf(error)}`,
-      {
-        cause: error,
-      },
-    )
+    throw new LocalClusterFailure('in-use', coded.cluster.leftover(messageOf(error)), {
+      cause: error,
+    })
   }
   await rm(recordPath, { force: true })
   log.warn({ 'event.action': 'cluster-leftovers-ended' }, 'ended the nodes an earlier run had left')

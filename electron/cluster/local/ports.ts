@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto'
 import { createServer, type Server } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
+import { coded } from '#shared/languages/coded'
 import { LocalClusterFailure } from './failure'
 import { findPortHolder } from './port-holder'
 import { markPort } from './port-marks'
@@ -44,8 +45,7 @@ export async function refuseTakenPorts(ports: readonly number[]): Promise<void> 
     }
     throw new LocalClusterFailure(
       'port-taken',
-      `Port ${port}, which belongs to this data folder's cluster, is used by ${holder ?? 'another program'}. ` +
-        'Close that program, then start again.',
+      coded.cluster.portTaken(port, holder ?? coded.cluster.anotherProgram()),
     )
   }
 }

@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs'
 import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { Message } from '#shared/base/message'
+import { coded, MessageError } from '#shared/languages/coded'
 import type { Log } from '../../logging/log'
 import { startReplaced } from '../backup/replace-cluster'
 import { portsOf, readOrDrawCluster, withOneMore } from './cluster-file'
@@ -51,7 +53,7 @@ export interface LocalNode {
 /** The embedded cluster: real etcd processes on this computer's loopback, as children of a supervisor. */
 export interface LocalCluster {
   /** Why a planned restore was undone, if it was. The previous cluster is running then. */
-  readonly undone?: string | undefined
+  readonly undone?: Message | undefined
   /** The endpoints of the current nodes. */
   readonly endpoints: string[]
   readonly nodes: LocalNode[]
@@ -86,7 +88,7 @@ export function startLocalCluster(options: LocalClusterOptions): Promise<LocalCl
   return startReplaced(options.dataDir, options.log, undone => startNodes(options, undone))
 }
 
-async function startNodes(options: LocalClusterOptions, undone: string | undefined): Promise<LocalCluster> {
+async function startNodes(options: LocalClusterOptions, undone: Message | undefined): Promise<LocalCluster> {
   const { dataDir, log } = options
   const binary = await etcdFor(options)
   const folder = join(dataDir, 'etcd')
@@ -245,7 +247,7 @@ function localNode(node: ClusterNode, pids: ReadonlyMap<string, number>): LocalN
     },
     signal: name => {
       const pid = pids.get(node.name)
-      if (pid === undefined) throw new Error(`${node.name} is not running.`)
+      if (pid === undefined) throw new MessageError(coded.cluster.notRunning(node.name))
       kill(pid, name)
     },
   }

@@ -1,4 +1,6 @@
 import { join } from 'node:path'
+import type { Message } from '#shared/base/message'
+import { coded, englishOf } from '#shared/languages/coded'
 import { LocalClusterFailure } from './failure'
 import { lastComplaint } from './node-log'
 import { waitForQuorum } from './quorum'
@@ -30,8 +32,8 @@ export function startWatch(folder: string): StartWatch {
   let size = Number.POSITIVE_INFINITY
   let delayed = () => {}
 
-  const explain = async (): Promise<string> => {
-    if (lastDeath?.type !== 'exited') return `Too few of its nodes answered within ${patienceMs / 1000} s.`
+  const explain = async (): Promise<Message> => {
+    if (lastDeath?.type !== 'exited') return coded.cluster.tooFewAnswered(patienceMs / 1000)
     const { name, problem, signal, exitCode } = lastDeath
     const ending = problem ?? (signal ? `ended by ${signal}` : `ended with status ${exitCode}`)
     const complaint = await lastComplaint(join(folder, name))
@@ -56,8 +58,8 @@ export function startWatch(folder: string): StartWatch {
         await waitForQuorum(endpoints, AbortSignal.any([hopeless.signal, AbortSignal.timeout(patienceMs)]))
       } catch (error) {
         const why = await explain()
-        const reason = olderThanData.test(why) ? 'etcd-unfit' : 'not-started'
-        throw new LocalClusterFailure(reason, `The embedded cluster does not start. ${why}`, { cause: error })
+        const reason = olderThanData.test(englishOf(why)) ? 'etcd-unfit' : 'not-started'
+        throw new LocalClusterFailure(reason, coded.cluster.doesNotStart(why), { cause: error })
       } finally {
         clearTimeout(timer)
         delayed = () => {}

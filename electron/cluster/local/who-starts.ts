@@ -1,3 +1,5 @@
+import type { Message } from '#shared/base/message'
+import { coded } from '#shared/languages/coded'
 import type { ClusterNode } from './cluster-shape'
 import { LocalClusterFailure } from './failure'
 import { compareLogs, type LogEnd } from './log-end'
@@ -89,16 +91,16 @@ export function goingOnWith(name: string, nodes: readonly ClusterNode[]): Starti
   ]
 }
 
-const dataWords: Record<NodeData, string> = {
-  whole: 'is intact',
-  none: 'has no data',
-  older: 'has an older copy of its data',
-  another: 'has the data of another node',
+const dataWords: Record<NodeData, (node: string) => Message> = {
+  whole: coded.cluster.intact,
+  none: coded.cluster.noData,
+  older: coded.cluster.olderData,
+  another: coded.cluster.otherData,
 }
 
-function sentenceOf(voters: readonly FoundNode[]): string {
-  if (voters.every(({ end }) => !end)) return 'The data of all nodes on this computer is gone.'
+function sentenceOf(voters: readonly FoundNode[]): Message {
+  if (voters.every(({ end }) => !end)) return coded.cluster.allDataGone()
   const needed = Math.floor(voters.length / 2) + 1
-  const each = voters.map(({ node, end }) => `${node.name} ${dataWords[dataOf(end, node)]}`)
-  return `Only with ${needed} of ${voters.length} nodes intact it is certain that no sale is missing: ${each.join(', ')}.`
+  const each = voters.map(({ node, end }) => dataWords[dataOf(end, node)](node.name))
+  return coded.cluster.tooFewIntact(needed, voters.length, ...each)
 }

@@ -1,16 +1,19 @@
 import { ORPCError } from '@orpc/server'
 import { apiErrors, type ErrorBody } from '#shared/api/http/errors'
 import type { RefusalCode, RefusalData } from '#shared/contract/refusals'
+import { englishOf } from '#shared/languages/coded'
 import { refusalText } from '#shared/languages/en/refusals/index'
 import type { Sentence } from '#shared/languages/sentence'
+import { isCoded } from '#shared/languages/wording'
 
 /** What a refusal says for the staff alone: who has a place or an address, and at which till. */
 const forStaff = new Set(['sellerName', 'byName', 'usedBy', 'email', 'terminalId'])
 
-/** A refusal's data as a program may see it, and as it may be stored. */
+/** A refusal's data as a program may see it, and as it may be stored. Its messages are English text. */
 export const publicData = (data: unknown): Record<string, unknown> =>
   JSON.parse(
     JSON.stringify(data ?? {}, function (this: { state?: string }, name, value: unknown) {
+      if (isCoded(value)) return englishOf(value)
       return forStaff.has(name) || (name === 'reason' && this.state === 'block') ? undefined : value
     }),
   )

@@ -2,6 +2,7 @@ import { hash, randomBytes } from 'node:crypto'
 import { type ApiKey, actorOf, apiKeysAtMost } from '#shared/api/api-keys'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
+import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../keyspace'
 import { type ReplicaState, settingOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
@@ -53,7 +54,7 @@ export function createApiKeys(options: ApiKeysOptions): ApiKeys {
         if (others.some(({ name }) => name === key.name))
           throw new Refusal('EDITED_MEANWHILE', { what: key.name })
         if (others.length >= apiKeysAtMost)
-          throw new Refusal('LIMIT_EXCEEDED', { name: 'keys of the API', limit: apiKeysAtMost })
+          throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.apiKeys(), limit: apiKeysAtMost })
         return {
           value: { ...now, keys: [...others, { ...key, secretHash: hashOf(secret) }] },
           action: 'api-key-made',

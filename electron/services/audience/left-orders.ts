@@ -1,5 +1,6 @@
 import type { LeftOrder } from '#shared/audience/staff-contract'
 import type { Service } from '#shared/contract/service'
+import { coded } from '#shared/languages/coded'
 import type { Order } from '#shared/orders/order'
 import { keptLines, openCard } from '#shared/orders/order-rules'
 import { keyspace, type Pickup } from '../../keyspace'
@@ -79,7 +80,7 @@ export function createLeftOrders(options: TerminalParts): LeftOrders {
     rules: async () => audienceRulesOf(replica.state),
     async setRules(by, { seen, wanted }) {
       const kind = keyspace.config.audience
-      await editRecord(options, { kind, key: kind.key(), by, what: 'window' }, stored => {
+      await editRecord(options, { kind, key: kind.key(), by, what: coded.thing.window() }, stored => {
         const next = withChangedFields('window', { now: { ...seen, ...stored }, seen, wanted })
         if (!next) return { value: stored }
         return { value: next, action: 'window-set', detail: wanted, onWritten }

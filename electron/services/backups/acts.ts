@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Backup, BackupTask } from '#shared/backups/contract'
+import { coded, messageIn } from '#shared/languages/coded'
 import { checkBackupAside } from '../../audit/checker-process'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
@@ -73,7 +74,7 @@ export function createActs(options: ActsOptions) {
     const late = AbortSignal.timeout(checkWithinMs)
     const found = await checkBackupAside(toCheck, log, AbortSignal.any([signal, late])).catch(
       (error: unknown) => {
-        throw late.aborted ? new BackupFailure('silent', `${path} cannot be read in time.`) : error
+        throw late.aborted ? new BackupFailure('silent', coded.backup.tooSlow(path)) : error
       },
     )
     const noted = { at: instantOf(clock), ...found }
@@ -148,7 +149,7 @@ export function createActs(options: ActsOptions) {
       signal.throwIfAborted()
       onStep('replacing')
       await cluster.restart().catch((error: Error) => {
-        throw new BackupFailure('stopped', error.message, { cause: error })
+        throw new BackupFailure('stopped', messageIn(error), { cause: error })
       })
       if (cluster.undone !== undefined) throw new BackupFailure('undone', cluster.undone)
     },

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { coded } from '#shared/languages/coded'
 import { BackupFailure } from '../../cluster/backup/failure'
 
 /** A disk may have to wake up first. */
@@ -40,5 +41,5 @@ async function askAside(script: string, path: string, patienceMs = wakesWithinMs
   asking.kill('SIGKILL')
   asking.stdout.destroy()
   asking.unref()
-  throw new BackupFailure('silent', `${path} does not answer.`)
+  throw new BackupFailure('silent', coded.cluster.silent(path))
 }

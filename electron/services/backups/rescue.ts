@@ -3,13 +3,13 @@ import { join } from 'node:path'
 import type { Backup } from '#shared/backups/contract'
 import type { NodeCopy } from '#shared/backups/rescue-contract'
 import { Refusal } from '#shared/contract/refusals'
+import { coded, messageIn } from '#shared/languages/coded'
 import { checkBackupAside } from '../../audit/checker-process'
 import { BackupFailure, fileFailure } from '../../cluster/backup/failure'
 import { snapshotNode } from '../../cluster/backup/node-copy'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import { temporaryFolder } from '../../cluster/backup/throw-away'
 import { type EtcdBinary, nodeCopies } from '../../cluster/local'
-import { messageOf } from '../../cluster/local/failure'
 import type { Log } from '../../logging/log'
 import { type Clock, instantOf } from '../../terminal/clock'
 import { listBackups } from './folder'
@@ -65,7 +65,7 @@ export function createRescue(options: {
     } catch (error) {
       if (error instanceof Refusal) throw error
       log.warn({ 'event.action': 'rescue-failed', err: error }, 'a rescue of the cluster came to nothing')
-      throw new Refusal('RESCUE_FAILED', { detail: messageOf(error) }, { cause: error })
+      throw new Refusal('RESCUE_FAILED', { detail: messageIn(error) }, { cause: error })
     }
   }
   const expectIdle = () => {
@@ -160,10 +160,7 @@ export function createRescue(options: {
         } finally {
           await rm(copies, { recursive: true, force: true })
         }
-        throw new BackupFailure(
-          'damaged',
-          'The data of every node on this computer is damaged. Restore a backup instead.',
-        )
+        throw new BackupFailure('damaged', coded.backup.allNodesDamaged())
       }),
 
     restore: (folder, name) =>

@@ -1,4 +1,5 @@
 import type { BackupProblem } from '#shared/backups/backups'
+import type { Message } from '#shared/base/message'
 import { BackupFailure } from '../../cluster/backup/failure'
 import type { Connection } from '../../cluster/model'
 import type { Log } from '../../logging/log'
@@ -18,7 +19,7 @@ export interface BackupToSave {
 export type FromSaver =
   | { share: number }
   | { bytes: number }
-  | { problem: { reason: BackupProblem; detail: string } }
+  | { problem: { reason: BackupProblem; detail: Message } }
 
 /**
  * Writes everything the cluster has to a file, in a process of its own.

@@ -1,3 +1,4 @@
+import { coded } from '#shared/languages/coded'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { ClusterFailure } from '../../cluster/model'
 
@@ -24,8 +25,8 @@ export function whileAnswering<T>(
       clearTimeout(late)
       late = setTimeout(() => reject(failure), patienceMs)
     }
-    const forFolder = waitFor(new BackupFailure('silent', `${folder} does not answer.`))
-    const forCluster = waitFor(new ClusterFailure('unavailable', 'The cluster does not answer.'))
+    const forFolder = waitFor(new BackupFailure('silent', coded.cluster.silent(folder)))
+    const forCluster = waitFor(new ClusterFailure('unavailable', coded.cluster.clusterSilent()))
     forFolder()
     work({ forFolder, forCluster })
       .finally(() => clearTimeout(late))

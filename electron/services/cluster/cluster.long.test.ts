@@ -257,7 +257,10 @@ describe('tasks with the cluster', () => {
     await client.maintenance.alarm({ action: 'Activate', alarm: 'Corrupt', memberID })
     client.close()
     const problem = 'The data of node-3 is damaged. Replace that node: the alarm goes with it.'
-    expect(await open.run({ task: 'disarm' })).toMatchObject({ phase: 'failed', problem })
+    expect(await open.run({ task: 'disarm' })).toMatchObject({
+      phase: 'failed',
+      problem: { english: problem },
+    })
     await expect(write()).rejects.toMatchObject({ reason: 'corrupt' })
     expect(await open.run({ task: 'replace', node: 'node-3' })).toMatchObject({ phase: 'done' })
     await write()

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { englishOf } from '#shared/languages/coded'
 import { ClusterFailure } from '../../cluster/model'
 import { problemSentence } from './problem-sentence'
 
@@ -8,6 +9,6 @@ it.each([
   [new ClusterFailure('refused', 'etcdserver: permission denied', 'permission-denied'), /this till’s user/],
   [new Error('It was called off.'), /^It was called off\.$/],
 ])('tells an admin of %s what to do', (error, sentence) => {
-  expect(problemSentence(error)).toMatch(sentence)
-  expect(problemSentence(error)).not.toContain('etcdserver')
+  expect(englishOf(problemSentence(error))).toMatch(sentence)
+  expect(englishOf(problemSentence(error))).not.toContain('etcdserver')
 })

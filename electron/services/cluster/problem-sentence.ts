@@ -1,18 +1,18 @@
+import type { Message } from '#shared/base/message'
+import { coded, messageIn } from '#shared/languages/coded'
 import { ClusterFailure } from '../../cluster/model'
 
 /** What an admin sees when a task fails. etcd's own message is in the log. */
-export function problemSentence(error: unknown): string {
-  if (!(error instanceof ClusterFailure)) return error instanceof Error ? error.message : String(error)
+export function problemSentence(error: unknown): Message {
+  if (!(error instanceof ClusterFailure)) return messageIn(error)
   switch (error.reason) {
     case 'no-space':
-      return 'The cluster is full. Make room first.'
+      return coded.cluster.full()
     case 'corrupt':
-      return 'The data of a node is damaged. Replace that node first.'
+      return coded.cluster.someNodeDamaged()
     case 'permission-denied':
-      return 'The cluster does not let this till’s user do that. Ask whoever runs the cluster.'
+      return coded.cluster.denied()
     default:
-      return error.kind === 'refused'
-        ? `The cluster refused: ${error.message}.`
-        : 'Too few nodes answered in time. Check under Health that all of them answer, then try again.'
+      return error.kind === 'refused' ? coded.cluster.refused(error.message) : coded.cluster.tooFewInTime()
   }
 }

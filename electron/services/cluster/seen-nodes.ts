@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { quorumOf } from '#shared/cluster/quorum'
 import { Refusal } from '#shared/contract/refusals'
+import { coded, MessageError } from '#shared/languages/coded'
 import type { HealthWatch, Node } from '../../cluster/health'
 
 const answersWithinMs = 30_000
@@ -34,7 +35,7 @@ export function expectOthers(health: HealthWatch, name: string, counted: 'still'
 export async function untilAnswers(health: HealthWatch, name: string): Promise<void> {
   const giveUpAt = performance.now() + answersWithinMs
   while (!health.nodes.some(node => node.name === name && answers(node))) {
-    if (performance.now() > giveUpAt) throw new Error(`${name} does not answer.`)
+    if (performance.now() > giveUpAt) throw new MessageError(coded.cluster.silent(name))
     await pause(250)
   }
 }

@@ -1,4 +1,5 @@
 import type { ClusterTask, TaskState } from '#shared/cluster/contract'
+import { coded, englishOf, MessageError } from '#shared/languages/coded'
 import type { SessionUser } from '#shared/users/session-contract'
 import { hasStrays, replaceLeftOut } from '../../cluster/local'
 import { keyspace } from '../../keyspace'
@@ -50,7 +51,7 @@ export function createTasks(options: TaskOptions): Tasks {
         ...task,
         outcome: phase,
         ...(pauseMs !== undefined && { pauseMs }),
-        ...(problem && { problem }),
+        ...(problem && { problem: englishOf(problem) }),
       },
     })
 
@@ -89,7 +90,7 @@ export function createTasks(options: TaskOptions): Tasks {
         'began a task with the cluster',
       )
       const calledOff = new AbortController()
-      callOff = () => calledOff.abort(new Error('It was called off.'))
+      callOff = () => calledOff.abort(new MessageError(coded.cluster.calledOff()))
       work(step => tell({ step }), calledOff.signal)
         .finally(endTurn)
         .then(

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { ClusterTask } from '#shared/cluster/contract'
 import { Refusal } from '#shared/contract/refusals'
+import { coded, MessageError } from '#shared/languages/coded'
 import type { HealthWatch } from '../../cluster/health'
 import { mayFail } from '../../cluster/health/may-fail'
 import { ClusterFailure, type Connection } from '../../cluster/model'
@@ -54,10 +55,7 @@ export function upkeep(task: Upkeep, { connection, health }: WorkOptions): Work 
     await care.disarm()
     const [damaged] = (await care.alarms()).filter(({ alarm }) => alarm === 'CORRUPT')
     const node = damaged && health.nodes.find(({ memberId }) => memberId === damaged.memberId)
-    if (damaged)
-      throw new Error(
-        `The data of ${node?.name ?? 'a node'} is damaged. Replace that node: the alarm goes with it.`,
-      )
+    if (damaged) throw new MessageError(coded.cluster.nodeDamaged(node?.name ?? coded.cluster.aNode()))
     return {}
   }
 

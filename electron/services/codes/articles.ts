@@ -1,6 +1,7 @@
 import { type Article, goodsLimits } from '#shared/codes/goods-contract'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
+import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../keyspace'
 import { type EditOptions, editRecord } from '../../terminal/edit-record'
 
@@ -33,6 +34,6 @@ function withArticle(articles: readonly Article[], article: Article): Article[] 
   const at = articles.findIndex(({ articleId }) => articleId === article.articleId)
   if (at >= 0) return articles.with(at, article)
   if (articles.length >= goodsLimits.articles)
-    throw new Refusal('LIMIT_EXCEEDED', { name: 'articles', limit: goodsLimits.articles })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.articles(), limit: goodsLimits.articles })
   return [...articles, article]
 }

@@ -4,6 +4,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { noName, usualRetention } from '#shared/customers/profile'
 import type { Erasure } from '#shared/customers/records-contract'
+import { coded } from '#shared/languages/coded'
 import type { Order } from '#shared/orders/order'
 import type { Compare, Connection, Op } from '../../cluster/model'
 import { put, remove } from '../../cluster/txn'
@@ -66,7 +67,7 @@ export function createRights(parts: Parts): Rights {
         told ??= now
         if (await eraseAsRead(parts, by, all, { ...moment, why: 'asked', operationId })) return told
       }
-      throw new Refusal('EDITED_MEANWHILE', { what: 'customer' })
+      throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.customer() })
     },
   }
 }

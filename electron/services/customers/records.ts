@@ -2,6 +2,7 @@ import { validate as isGenerated } from 'uuid'
 import type { Action } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import { type Profile, profile } from '#shared/customers/profile'
+import { coded } from '#shared/languages/coded'
 import type { BuyerName } from '#shared/orders/find-orders'
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
@@ -103,5 +104,5 @@ export async function writeRecords({ book }: EditOptions, plan: () => Promise<Wr
     const same = read.map(({ kv }) => asRead(kv))
     if ((await book.administer({ compare: [...same, ...compare], success, entry })).succeeded) return
   }
-  throw new Refusal('EDITED_MEANWHILE', { what: 'customer' })
+  throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.customer() })
 }

@@ -1,5 +1,6 @@
 import type { Service } from '#shared/contract/service'
 import { invoiceKeptUntil } from '#shared/customers/profile'
+import { coded } from '#shared/languages/coded'
 import type { Order } from '#shared/orders/order'
 import { ClusterFailure } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
@@ -141,11 +142,15 @@ export function createRetention(parts: Parts): Retaining {
     },
 
     async setRetention(by, { months, invoiceYears }) {
-      await editRecord(parts, { kind: retention, key: retention.key(), by, what: 'retention' }, now => ({
-        value: { ...now, months, invoiceYears },
-        action: 'retention-set',
-        detail: { months, invoiceYears },
-      }))
+      await editRecord(
+        parts,
+        { kind: retention, key: retention.key(), by, what: coded.thing.retention() },
+        now => ({
+          value: { ...now, months, invoiceYears },
+          action: 'retention-set',
+          detail: { months, invoiceYears },
+        }),
+      )
     },
 
     async eraseDue(by, signal) {

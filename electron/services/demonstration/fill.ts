@@ -18,8 +18,7 @@ export async function fillWithDemo(
   if (settingOf(replica.state, 'demo')?.users.length) return 0
   // Loaded on demand: a cluster needs the demo's texts and seat plans only once.
   const { loadDemo } = await import('./house')
-  const onProgress = (sentence: string) => status.starting(sentence)
-  const loaded = await loadDemo({ connection, now: clock.now(), seed, log, onProgress })
+  const loaded = await loadDemo({ connection, now: clock.now(), seed, log, onProgress: status.starting })
   if (loaded.outcome === 'not-empty') throw new Refusal('ALREADY_SET_UP', {})
   const marked = await connection.get(keyspace.config.demo.key())
   if (marked) await replica.reached(marked.modRevision)

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { Action } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
+import { coded } from '#shared/languages/coded'
 import type { Compare, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import {
@@ -64,7 +65,7 @@ export async function carryOut<Result>(
     await given.note(read.cash.series)
     return result
   }
-  throw new Refusal('EDITED_MEANWHILE', { what: 'the drawers' })
+  throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.drawers() })
 }
 
 async function readCashBook({ connection, replica, book, terminalId, clock }: StepOptions, by: Actor) {

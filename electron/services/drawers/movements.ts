@@ -10,6 +10,7 @@ import {
 } from '#shared/drawers/movement'
 import { reportOf } from '#shared/drawers/report'
 import { type Drawer, safe, tillOf } from '#shared/drawers/shift'
+import { coded } from '#shared/languages/coded'
 import { mayCall } from '#shared/users/roles'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
@@ -105,7 +106,8 @@ export function createMovements(
           'movement',
           String(number),
         )
-        if (!isReversible(wrong, sameDay)) throw new Refusal('EDITED_MEANWHILE', { what: 'the drawers' })
+        if (!isReversible(wrong, sameDay))
+          throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.drawers() })
         const { kind, drawer, currency, amountMinor, reason, corrects } = wrong
         const [to, from] = [wrong.from, wrong.to].map(
           end => end && (end.drawer === safe ? cash.safeShift() : cash.shift(end)),

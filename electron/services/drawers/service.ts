@@ -3,6 +3,7 @@ import type { ProcedureName, Service } from '#shared/contract/service'
 import type { DrawersState, ProvisionalCount } from '#shared/drawers/contract'
 import type { LastNumbers } from '#shared/drawers/last-numbers'
 import { markOf, safe, tillOf, usualRules } from '#shared/drawers/shift'
+import { coded } from '#shared/languages/coded'
 import { ClusterFailure } from '../../cluster/model'
 import { drawerKey, keyspace } from '../../keyspace'
 import { drawerRulesOf, houseCurrency, type Told, toldState } from '../../replica'
@@ -92,7 +93,7 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
     },
     async setRules(by, { seen, wanted }) {
       const kind = keyspace.config.drawers
-      const what = 'the drawers'
+      const what = coded.thing.drawers()
       await editRecord(options, { kind, key: kind.key(), by, what }, (now = usualRules) => {
         const value = withChangedFields(what, { now, seen, wanted })
         return value ? { value, action: 'drawer-rules-set', detail: value } : { value: now }

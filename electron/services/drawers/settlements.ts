@@ -10,6 +10,7 @@ import {
   type Settlement,
 } from '#shared/drawers/settlement'
 import { safe } from '#shared/drawers/shift'
+import { coded } from '#shared/languages/coded'
 import { put } from '../../cluster/txn'
 import { keyspace, prefixEnd, seriesKey, settlementKey } from '../../keyspace'
 import { chainHash } from '../../keyspace/audit-chain'
@@ -60,7 +61,7 @@ export function createSettlements(options: SettlementOptions): Settlements {
         const { now, revision } = await readStatement(currency, cash.now.today, closed)
         const draft = draftOf(closed, { eventIds, currency, now, last: cash.series }, seen)
         if (!draft || !hasNews(draft) || chainHash(draft) !== chainHash(seen))
-          throw new Refusal('EDITED_MEANWHILE', { what: 'the settlement' })
+          throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.settlement() })
         const movement = isInCash ? payAtSafe(cash, draft, witness?.username) : undefined
         const { at, terminalId, version } = cash.now
         const occasion = { house: house().venueName ?? '', at, by: by.username, terminalId, version }

@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import type { Area } from '#shared/events/event'
+import { coded } from '#shared/languages/coded'
 import { slotState } from '#shared/selling/occupancy'
 import type { Connection } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
@@ -85,7 +86,7 @@ export async function setCapacity(
     }
     const { capacity, withdraw, restore } = plan
     if (withdraw.length + restore.length > movedAtOnce)
-      throw new Refusal('LIMIT_EXCEEDED', { name: 'places changed in one step', limit: movedAtOnce })
+      throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.placesInStep(), limit: movedAtOnce })
     const gone = new Set(restore)
     const next: Area = {
       ...area,

@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { type Event, type TicketType, ticketTypesAtMost } from '#shared/events/event'
+import { coded } from '#shared/languages/coded'
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'
@@ -26,7 +27,7 @@ export async function readTypes(connection: Connection, eventId: string): Promis
   const rangeEnd = prefixEnd(prefix)
   const { kvs, revision } = await connection.range(prefix, rangeEnd)
   if (kvs.length > ticketTypesAtMost)
-    throw new Refusal('LIMIT_EXCEEDED', { name: 'ticket types in one event', limit: ticketTypesAtMost })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.ticketTypesInEvent(), limit: ticketTypesAtMost })
   const sameTypes: Compare = { key: prefix, rangeEnd, target: 'mod', is: '<', revision: revision + 1 }
   return { kvs, unchanged: [unchanged(eventKey, event?.modRevision ?? 0), sameTypes] }
 }

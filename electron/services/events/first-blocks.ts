@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Event } from '#shared/events/event'
+import { coded } from '#shared/languages/coded'
 import { blockedAtOnce } from '#shared/selling/block'
 import type { Connection, Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
@@ -38,7 +39,7 @@ export async function firstBlocks(
     ]
   })
   if (blocks.length > blockedAtOnce)
-    throw new Refusal('LIMIT_EXCEEDED', { name: 'places changed in one step', limit: blockedAtOnce })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.placesInStep(), limit: blockedAtOnce })
   return blocks
 }
 

@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { type Event, type TicketType, ticketTypesAtMost } from '#shared/events/event'
+import { coded } from '#shared/languages/coded'
 import type { KeyValue } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'
@@ -84,7 +85,7 @@ function ticketTypeEdits(
           }
           if (types.kvs.length >= ticketTypesAtMost)
             throw new Refusal('LIMIT_EXCEEDED', {
-              name: 'ticket types in one event',
+              name: coded.thing.ticketTypesInEvent(),
               limit: ticketTypesAtMost,
             })
           requireSells([value], await areasOf(options, event))

@@ -3,6 +3,7 @@ import type { Service } from '#shared/contract/service'
 import { type Price, pricesAtMost, type TicketType } from '#shared/events/event'
 import type { NewPrice } from '#shared/events/make-events'
 import type { PriceChange } from '#shared/events/productions'
+import { coded } from '#shared/languages/coded'
 import type { Actor } from '../../terminal/book'
 import { type Change, found } from '../../terminal/edit-record'
 import { editType, isToSet } from './edits'
@@ -59,7 +60,7 @@ async function added(
   price: NewPrice,
 ): Promise<Change<TicketType>> {
   if (value.prices.length >= pricesAtMost)
-    throw new Refusal('LIMIT_EXCEEDED', { name: `prices of ${value.name}`, limit: pricesAtMost })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.pricesOf(value.name), limit: pricesAtMost })
   return {
     value: { ...value, prices: [...value.prices, price] },
     ...(await listedPrices(options, [price])),

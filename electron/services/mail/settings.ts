@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { catalogues } from '#shared/languages/all'
+import { coded } from '#shared/languages/coded'
 import { keepsPassword, mailServer } from '#shared/mail/mail'
 import { keyspace } from '../../keyspace'
 import { editRecord, found } from '../../terminal/edit-record'
@@ -28,7 +29,7 @@ export function serverSettings(
     server: async () => ({ server: mailServer.safeParse(await saved()).data ?? null }),
 
     async setServer(by, { operationId, server, password }) {
-      const edit = { kind: setting, key: setting.key(), by, what: 'mail server', operationId }
+      const edit = { kind: setting, key: setting.key(), by, what: coded.thing.mailServer(), operationId }
       await editRecord(options, edit, before => {
         const kept = server && keepsPassword(before, server) ? before?.mailPassword : undefined
         const mailPassword = server?.user && (password ?? kept)

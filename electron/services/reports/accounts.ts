@@ -1,4 +1,5 @@
 import type { Service } from '#shared/contract/service'
+import { coded } from '#shared/languages/coded'
 import { type Accounts, accountsOf } from '#shared/reports/accounts'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
@@ -6,7 +7,7 @@ import { withChangedFields } from '../../terminal/changed-fields'
 import { type EditOptions, editRecord } from '../../terminal/edit-record'
 
 const kind = keyspace.config.accounts
-const what = 'the accounts'
+const what = coded.thing.accounts()
 
 /** The accounts of the house's booking lines. */
 export async function readAccounts(connection: Connection): Promise<Accounts> {

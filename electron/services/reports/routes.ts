@@ -2,7 +2,6 @@ import type { Service } from '#shared/contract/service'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
 import type { Warehouse } from '../../warehouse'
-import { sales, tables } from '../../warehouse/schema/tables'
 import type { Settlements } from '../drawers'
 import type { Settings } from '../settings'
 import type { Summaries } from './summaries'
@@ -28,13 +27,6 @@ export const reportRoutes = ({
     ...settlements,
     state: (_, signal) => statesOf(warehouse, signal),
     query: ({ sql }) => warehouse.query(sql),
-    schema: () => ({
-      tables: [sales, ...tables].map(({ name, about, columns }) => ({
-        name,
-        about,
-        columns: Object.entries(columns).map(([column, own]) => ({ name: column, about: own.about })),
-      })),
-    }),
   },
   summaries: {
     state: (_, signal) => statesOf(summaries, signal),

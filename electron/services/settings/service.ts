@@ -3,6 +3,7 @@ import { allEnglish } from '#shared/base/house-languages'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { Venue } from '#shared/halls/venue'
+import { coded } from '#shared/languages/coded'
 import type { HouseSettings, SellingSettings } from '#shared/settings/contract'
 import { put, unchanged } from '../../cluster/txn'
 import { requireWritable } from '../../files/writable-folder'
@@ -136,7 +137,7 @@ export function createSettings(options: SettingsOptions): Settings {
 
     async setLanguages(by, { seen, wanted }) {
       const { venueId } = await chosenHouse(options)
-      const edit = { kind: config.venue, key: config.venue.key(), by, what: 'languages' }
+      const edit = { kind: config.venue, key: config.venue.key(), by, what: coded.thing.languages() }
       await editRecord(options, edit, stored => {
         const languages = withChangedFields(edit.what, { now: stored?.languages ?? allEnglish, seen, wanted })
         if (!languages) return { value: stored }
@@ -150,7 +151,7 @@ export function createSettings(options: SettingsOptions): Settings {
     },
 
     async setSelling(by, { seen, wanted }) {
-      const edit = { kind: config.selling, key: config.selling.key(), by, what: 'selling rules' }
+      const edit = { kind: config.selling, key: config.selling.key(), by, what: coded.thing.sellingRules() }
       const rules = await editRecord(options, edit, stored => {
         const now = sellingOf(stored ?? {}, inForce())
         const next = withChangedFields(edit.what, { now, seen, wanted })

@@ -1,5 +1,6 @@
 import { type DuckDBConnection, type DuckDBPreparedStatement, StatementType } from '@duckdb/node-api'
 import { Refusal } from '#shared/contract/refusals'
+import { coded } from '#shared/languages/coded'
 import type { QueryAnswer } from '#shared/reports/contract'
 import type { Store } from '../store'
 import { inCell, readable } from './readable'
@@ -25,9 +26,7 @@ export function queryCopy(store: Store, sql: string, withinMs = longestMs): Prom
       return { revision: Number(loaded?.[0] ?? 0), ...(await answerOf(await oneSelect(reader, sql))) }
     } catch (error) {
       if (error instanceof Refusal) throw error
-      const detail = isLate
-        ? `It took longer than ${withinMs / 1_000} seconds and was stopped.`
-        : messageOf(error)
+      const detail = isLate ? coded.query.tooSlow(withinMs / 1_000) : messageOf(error)
       throw new Refusal('QUERY_FAILED', { detail })
     } finally {
       clearTimeout(limit)
@@ -53,8 +52,7 @@ async function oneSelect(reader: DuckDBConnection, sql: string): Promise<DuckDBP
   return prepare(last, StatementType.SELECT)
 }
 
-const notOneSelect = () =>
-  new Refusal('QUERY_FAILED', { detail: 'Type a single SELECT. Nothing can be changed here.' })
+const notOneSelect = () => new Refusal('QUERY_FAILED', { detail: coded.query.notOneSelect() })
 
 async function answerOf(
   statement: DuckDBPreparedStatement,

@@ -1,3 +1,5 @@
+import type { tablesText } from '#shared/languages/en/reports/tables'
+
 /** The kinds of values in the warehouse. `minor` is money in the currency's smallest unit. */
 interface ValueOf {
   text: string
@@ -11,10 +13,8 @@ interface ValueOf {
 }
 export type ColumnKind = keyof ValueOf
 
-/** One column, with the sentence that the documentation of the warehouse says about it. */
 export interface Column<K extends ColumnKind = ColumnKind, Optional extends boolean = boolean> {
   kind: K
-  about: string
   isOptional: Optional
 }
 
@@ -29,7 +29,6 @@ export type RowOf<C extends Columns> = {
 
 export interface Table<C extends Columns = Columns> {
   name: string
-  about: string
   /** The column whose value all rows of one record share: they are written anew together. */
   key: keyof C & string
   columns: C
@@ -40,9 +39,7 @@ export interface Table<C extends Columns = Columns> {
   endsIn?: keyof C & string
 }
 
-const column =
-  <K extends ColumnKind>(kind: K) =>
-  (about: string): Column<K, false> => ({ kind, about, isOptional: false })
+const column = <K extends ColumnKind>(kind: K): Column<K, false> => ({ kind, isOptional: false })
 
 export const text = column('text')
 export const count = column('count')
@@ -56,12 +53,25 @@ export function optional<K extends ColumnKind>(own: Column<K, false>): Column<K,
   return { ...own, isOptional: true }
 }
 
-export function table<const C extends Columns>(
-  name: string,
+type TableName = keyof typeof tablesText
+type ColumnName<Name extends TableName> = keyof (typeof tablesText)[Name]['columns']
+
+/** Exactly the columns that the catalogue describes for this table. */
+type Described<Name extends TableName, C> = C &
+  Record<ColumnName<Name>, Column> &
+  Record<Exclude<keyof C, ColumnName<Name>>, never>
+
+/** The columns of a view. Like those of a table, each needs its description in the catalogue. */
+export const described = <Name extends TableName, const C extends Columns>(
+  _view: Name,
+  columns: Described<Name, C>,
+): C => columns
+
+export function table<Name extends TableName, const C extends Columns>(
+  name: Name,
   key: keyof C & string,
-  about: string,
-  columns: C,
+  columns: Described<Name, C>,
   more: Pick<Table<C>, 'endsIn'> = {},
 ): Table<C> {
-  return { name, about, key, columns, ...more }
+  return { name, key, columns, ...more }
 }

@@ -2,6 +2,7 @@ import type { CardProblem } from '#shared/cards/card-terminal'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Sentence } from '#shared/languages/sentence'
 import { Disconnected } from '../../transport/failures'
+import { worded } from '../../ui/text/language'
 import { named, text } from './words'
 
 /** What a guest is told. With a `code`, the staff has something to do: docs/office/audience.md says what. */
@@ -38,7 +39,8 @@ export function troubleOf(failure: unknown): Trouble {
   const say = text.refused
   if (isRefusal(failure, 'ASK_AT_COUNTER')) return say.atCounter[failure.data.why]
   if (isRefusal(failure, 'TOO_MANY_PLACES')) return say.tooMany[failure.data.of](failure.data.limit)
-  if (isRefusal(failure, 'LIMIT_EXCEEDED')) return say.limit(named(failure.data.name), failure.data.limit)
+  if (isRefusal(failure, 'LIMIT_EXCEEDED'))
+    return say.limit(named(worded(failure.data.name)), failure.data.limit)
   if (isRefusal(failure, 'SOLD_OUT')) return say.soldOut(failure.data.left)
   if (isRefusal(failure, 'SIGN_IN_PAUSED')) return say.paused(Math.ceil(failure.data.retryAfterMs / 1_000))
   if (isRefusal(failure, 'PRICE_NOT_MET'))

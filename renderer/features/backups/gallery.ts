@@ -1,3 +1,4 @@
+import { coded } from '#shared/languages/coded'
 import { recordedAt } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { notUp, withStatus } from '../../gallery/troubles'
@@ -7,7 +8,7 @@ export const states: Record<string, State> = {
     ...notUp,
     ...withStatus({
       phase: 'starting',
-      notStarted: 'The embedded cluster does not start. Too few of its nodes answered within 30 s.',
+      notStarted: coded.cluster.doesNotStart(coded.cluster.tooFewAnswered(30)),
     }),
     answers: {
       ...notUp.answers,
@@ -26,7 +27,7 @@ export const states: Record<string, State> = {
     path: '/cluster/backups',
     change: ({ answers }) =>
       Object.assign(answers['backups.state'], {
-        problem: { reason: 'silent', at: recordedAt, detail: '/srv/foyer does not answer.' },
+        problem: { reason: 'silent', at: recordedAt, detail: coded.cluster.silent('/srv/foyer') },
       }),
     shows: ({ backupsText }) => backupsText.problems.silent.what,
   },

@@ -7,7 +7,7 @@ import { Card } from '../../ui/card'
 import { dayAndTime } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
-import { translated } from '../../ui/text'
+import { worded } from '../../ui/text'
 import { backupsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useNow } from '../../ui/use-now'
@@ -57,7 +57,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
         <FailureCallout state={backUp.state} />
         {problem && !task && (
           <Callout tone="danger" title={backupsText.problems[problem.reason].what}>
-            {translated(problem.detail)} {backupsText.problems[problem.reason].next}
+            {worded(problem.detail)} {backupsText.problems[problem.reason].next}
           </Callout>
         )}
         {restored && !task && !problem && isStillTold(restored.at, time) && (

@@ -1,10 +1,11 @@
+import { coded } from '#shared/languages/coded'
 import type { State } from '../../gallery/state'
 import { loseQuorum, notUp, withStatus } from '../../gallery/troubles'
 
 export const states: Record<string, State> = {
   'starting/full': {
     ...notUp,
-    ...withStatus({ phase: 'starting', starting: 'Starting 3 etcd nodes on this computer' }),
+    ...withStatus({ phase: 'starting', starting: coded.start.startingNodes(3) }),
     shows: () => '3 etcd',
   },
   'health/full': { path: '/cluster/health', shows: ({ healthText }) => healthText.mayFail.question },

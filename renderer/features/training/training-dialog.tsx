@@ -7,7 +7,7 @@ import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { closeOverlay, useOverlay } from '../../ui/overlay'
 import { OverlayDialog } from '../../ui/overlay-dialog'
-import { commonText, translated } from '../../ui/text'
+import { commonText, worded } from '../../ui/text'
 import { trainingText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { situationNow } from '../selling/keys/commands'
@@ -29,7 +29,7 @@ export function TrainingDialog() {
     const prepared = await terminal.training.prepare()
     if (prepared.is === 'nothing-on-sale') return setObstacle(text.nothingOnSale)
     if (prepared.is === 'not-started')
-      return setObstacle({ what: text.notStarted, next: translated(prepared.why) })
+      return setObstacle({ what: text.notStarted, next: worded(prepared.why) })
     // The cashier may have closed the dialog meanwhile, to serve somebody.
     if (useOverlay.getState().open === 'training' && !hasCustomer()) reloadInto(prepared.trainingId)
   })

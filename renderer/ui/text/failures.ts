@@ -1,8 +1,7 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
-import { translatorOf } from '#shared/languages/core-text'
+import { isCoded } from '#shared/languages/wording'
 import { Disconnected } from '../../transport/failures'
-import { failureText, named, refusalText, type Sentence, translated } from '.'
-import { catalogue } from './language'
+import { failureText, named, refusalText, type Sentence, worded } from '.'
 
 /** Whatever a call to the terminal rejected with, in words. */
 export function failureSentence(failure: unknown): Sentence {
@@ -17,21 +16,12 @@ export function refusalSentence({ code, data }: Refusal): Sentence {
   return sentence(inOwnWords(data))
 }
 
-const thing = translatorOf(catalogue.coreText.things)
-
-/** The fields of a refusal that hold English text or stored names. */
-const translators: Record<string, (text: string) => string> = {
-  what: thing,
-  name: name => thing(named(name)),
-  areaName: named,
-  placeLabel: named,
-  places: named,
-  detail: translated,
-  reason: translated,
-}
+/** The fields of a refusal that hold stored names. */
+const names = ['name', 'areaName', 'placeLabel', 'places']
 
 function inOwnWords(data: unknown, field = ''): unknown {
-  if (typeof data === 'string') return translators[field]?.(data) ?? data
+  if (typeof data === 'string') return names.includes(field) ? named(data) : data
+  if (isCoded(data)) return worded(data)
   if (Array.isArray(data)) return data.map(each => inOwnWords(each, field))
   if (typeof data !== 'object' || data === null) return data
   return Object.fromEntries(Object.entries(data).map(([name, value]) => [name, inOwnWords(value, name)]))

@@ -1,8 +1,8 @@
 /** The words of this page's language. The page loads them before any screen, and reloads to change them. */
-import { translatorOf } from '#shared/languages/core-text'
 import { catalogue } from './language'
 
 export type { Sentence } from '#shared/languages/sentence'
+export { worded } from './language'
 export { named } from './own-names'
 
 export const {
@@ -43,6 +43,3 @@ export const {
 } = catalogue
 
 export const { amountText, bytes, count, decimal, duration, formatMoney, listOf } = format
-
-/** A sentence that the core wrote in English. Messages of etcd and of the system stay as they are. */
-export const translated = translatorOf(catalogue.coreText.sentences)

@@ -1,8 +1,10 @@
 import { knownLanguage, type Language } from '#shared/base/language'
+import type { Message } from '#shared/base/message'
 import { completed } from '#shared/languages/compare'
 import * as english from '#shared/languages/en/first'
 import type { Catalogue } from '#shared/languages/index'
 import { pretended } from '#shared/languages/pretend'
+import { wordedIn } from '#shared/languages/wording'
 
 /** This page's language and its words. The staff's page sets both once, before any screen is loaded. */
 export let language: Language = 'en'
@@ -28,6 +30,9 @@ export const catalogueOf = async (wanted: Language): Promise<Catalogue> =>
 /** These groups of English words, in this page's language. */
 export const inPageLanguage = <Group extends keyof Catalogue>(words: Pick<Catalogue, Group>) =>
   forced() === 'long' ? pretended(words) : completed(words, translation)
+
+/** What the core says, in this page's language. Messages of etcd and of the system stay as they are. */
+export const worded = (message: Message): string => wordedIn(translation as Catalogue | undefined, message)
 
 /** `?language=de` in the address goes before every choice, and `?language=long` shows the pretend language. */
 const forced = () => new URLSearchParams(globalThis.location?.search).get('language')

@@ -200,6 +200,7 @@ export const ordersText: Catalogue['ordersText'] = {
     alone: reason => `ohne Aufsicht: „${reason}“`,
     approved: name => `mit Zustimmung von ${name}`,
     reason: reason => `„${reason}“`,
+    eventCancelled: 'Die Veranstaltung wurde abgesagt',
   },
   actsTitle: 'Aktionen',
   ofLaterRelease:

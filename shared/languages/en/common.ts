@@ -82,9 +82,3 @@ export const failureText = {
 
 /** Words that people type in dates and searches, with their English meaning. The platform adds months and weekdays. */
 export const typedWords: Record<string, string> = {}
-
-/**
- * The core writes some sentences in English, because logs and commands print them too. Other languages translate them here,
- * by the English text; `{}` stands for a name or a number. `things` are the nouns in refusals.
- */
-export const coreText: Record<'things' | 'sentences', Record<string, string>> = { things: {}, sentences: {} }

@@ -222,6 +222,7 @@ export const ordersText = {
     alone: (reason: string) => `without a supervisor: “${reason}”`,
     approved: (name: string) => `approved by ${name}`,
     reason: (reason: string) => `“${reason}”`,
+    eventCancelled: 'The event was cancelled',
   },
 
   // Acts

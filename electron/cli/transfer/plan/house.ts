@@ -6,6 +6,7 @@ import type { HallRow } from '#shared/halls/contract'
 import { unpackPlan } from '#shared/halls/packed'
 import type { HallPlan } from '#shared/halls/plan'
 import { catalogues } from '#shared/languages/all'
+import { allInEnglish } from '#shared/languages/coded'
 import type { Catalogue } from '#shared/languages/index'
 import type { Sentence } from '#shared/languages/sentence'
 import { createReplica, settingOf, venueOf } from '../../../replica'
@@ -60,7 +61,7 @@ export function withHouse<T>(invocation: Access, work: (house: House) => Promise
 }
 
 function sentenceOf({ code, data }: Refusal): string {
-  const { what, next } = (catalogues.en.refusalText[code] as (data: unknown) => Sentence)(data)
+  const { what, next } = (catalogues.en.refusalText[code] as (data: unknown) => Sentence)(allInEnglish(data))
   return `${what} ${next}`
 }
 

@@ -1,5 +1,7 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { Message } from '#shared/base/message'
+import { coded } from '#shared/languages/coded'
 import { runTool } from './run-tool'
 
 const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg'
@@ -8,7 +10,7 @@ const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg'
 export class DebianPackages {
   constructor(
     private readonly environment: NodeJS.ProcessEnv,
-    private readonly onProgress: (sentence: string) => void,
+    private readonly onProgress: (step: Message) => void,
   ) {}
 
   /** Whether those tools are here. */
@@ -30,7 +32,7 @@ export class DebianPackages {
     for (const mirror of mirrors) {
       try {
         const apt = await privateApt(draft, `deb [signed-by=${keyring}] ${mirror} sid main\n`)
-        this.onProgress("Reading Debian sid's list of packages.")
+        this.onProgress(coded.cluster.readingPackages())
         await this.run('apt-get', [...apt, 'update'])
         return await this.fetchAndUnpack(draft, apt)
       } catch (error) {
@@ -50,7 +52,7 @@ export class DebianPackages {
   }
 
   private async fetchAndUnpack(draft: string, apt: readonly string[]): Promise<string> {
-    this.onProgress("Downloading the distribution's etcd package.")
+    this.onProgress(coded.cluster.downloadingPackage())
     await this.run('apt-get', [...apt, 'download', 'etcd-server'], draft)
     const file = (await readdir(draft)).find(name => name.startsWith('etcd-server_') && name.endsWith('.deb'))
     if (file === undefined) throw new Error('apt-get brought no package')

@@ -1,4 +1,6 @@
 import { join } from 'node:path'
+import type { Message } from '#shared/base/message'
+import { coded, englishOf } from '#shared/languages/coded'
 import type { Log } from '../../../logging/log'
 import { needsNewer, versionOfData } from '../data-version'
 import { LocalClusterFailure } from '../failure'
@@ -16,7 +18,7 @@ export interface ObtainOptions {
   data?: string
   log: Log
   /** Called with a sentence about each slow step. */
-  onProgress?(sentence: string): void
+  onProgress?: (step: Message) => void
   /** Where ETCD_BIN, PATH and TICKETCD_ETCD_MIRROR are read. Default: this process's own. */
   environment?: NodeJS.ProcessEnv
   /** The archive to download. Default: the one pinned for this computer. */
@@ -44,7 +46,7 @@ export async function obtainEtcd(options: ObtainOptions): Promise<EtcdBinary> {
   const warn = (action: string, sentence: string) =>
     log.warn(
       { 'event.action': action, 'service.version': found.version },
-      [sentence, ...search.tried].join(' '),
+      [sentence, ...search.tried.map(englishOf)].join(' '),
     )
   if (!fit) warn('etcd-below-floor', `etcd ${found.version} serves for a demonstration, not for real sales.`)
   else if (environment.ETCD_BIN && fit.path !== environment.ETCD_BIN)
@@ -65,12 +67,7 @@ async function searchEverywhere(search: Search, options: ObtainOptions): Promise
   return fetched
 }
 
-function missingText(tried: readonly string[]): string {
-  const how = process.platform === 'darwin' ? 'with "brew install etcd"' : "with the system's package manager"
-  return [
-    'No usable etcd was found, and none could be downloaded.',
-    ...tried,
-    `Install etcd ${floorText} from etcd.io or ${how}, so that it is on the PATH; or set ETCD_BIN to the path of the program;`,
-    'or set TICKETCD_ETCD_MIRROR to a reachable copy of its release folder.',
-  ].join(' ')
+function missingText(tried: readonly Message[]): Message {
+  const how = process.platform === 'darwin' ? coded.cluster.withBrew() : coded.cluster.withPackages()
+  return coded.start.inTurn(coded.cluster.noEtcd(), ...tried, coded.cluster.installEtcd(floorText, how))
 }

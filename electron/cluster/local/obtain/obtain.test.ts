@@ -4,6 +4,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import type { Message } from '#shared/base/message'
+import { englishOf } from '#shared/languages/coded'
 import { quietLog } from '../../../testing/log'
 import { eventually } from '../../../testing/patience'
 import { obtainEtcd } from './index'
@@ -67,7 +69,7 @@ describe.skipIf(process.platform === 'win32')('obtaining etcd (Windows runs no s
     const { release, content } = packRelease(folder, '3.6.11')
     await using server = await serveReleases((_path, response) => response.end(content))
     const sentences: string[] = []
-    const onProgress = (sentence: string) => sentences.push(sentence)
+    const onProgress = (step: Message) => sentences.push(englishOf(step))
     const mirror = { TICKETCD_ETCD_MIRROR: `${server.url}/` }
 
     const found = await obtain(mirror, { release, onProgress })

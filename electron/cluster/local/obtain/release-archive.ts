@@ -1,5 +1,7 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { Message } from '#shared/base/message'
+import { coded } from '#shared/languages/coded'
 import { LocalClusterFailure } from '../failure'
 import { download } from './download'
 import { runTool } from './run-tool'
@@ -62,22 +64,23 @@ export async function unpackRelease(
   release: ReleaseArchive,
   baseUrl: string,
   draft: string,
-  onProgress: (sentence: string) => void,
+  onProgress: (step: Message) => void,
 ): Promise<string> {
   const archive = join(draft, release.fileName)
   const url = `${baseUrl.replace(/\/+$/, '')}/v${release.version}/${release.fileName}`
-  onProgress(`Downloading etcd ${release.version}.`)
+  onProgress(coded.cluster.downloading(release.version))
   const sum = await download(url, archive, (doneBytes, totalBytes) => {
-    const total = totalBytes === undefined ? '' : ` of ${megabytes(totalBytes)}`
-    onProgress(`Downloading etcd ${release.version}: ${megabytes(doneBytes)}${total} MB.`)
+    const done = String(megabytes(doneBytes))
+    onProgress(
+      totalBytes === undefined
+        ? coded.cluster.downloaded(release.version, done)
+        : coded.cluster.downloadedOf(release.version, done, String(megabytes(totalBytes))),
+    )
   })
   if (sum !== release.sha256) {
-    throw new LocalClusterFailure(
-      'checksum',
-      `${url} is not the archive that etcd published: its SHA-256 is ${sum}, but should be ${release.sha256}.`,
-    )
+    throw new LocalClusterFailure('checksum', coded.cluster.archiveAltered(url, sum, release.sha256))
   }
-  onProgress(`Unpacking etcd ${release.version}.`)
+  onProgress(coded.cluster.unpacking(release.version))
   const unpacked = join(draft, 'unpacked')
   await mkdir(unpacked)
   // GNU tar reads the .tar.gz of Linux; the tar of macOS and Windows also reads the .zip made for them.

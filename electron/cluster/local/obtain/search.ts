@@ -1,3 +1,5 @@
+import type { Message } from '#shared/base/message'
+import { coded } from '#shared/languages/coded'
 import { LocalClusterFailure, messageOf } from '../failure'
 import type { EtcdBinary } from './binary'
 import type { Source } from './sources'
@@ -6,7 +8,7 @@ import { floorText, isAtLeast, oldestThatRuns } from './versions'
 /** Tries sources until one has a recent enough etcd, and remembers the results of the others. */
 export class Search {
   /** A sentence for each source that failed. */
-  readonly tried: string[] = []
+  readonly tried: Message[] = []
   /** The first etcd that can do the job, but has known faults. */
   belowFloor: EtcdBinary | undefined
 
@@ -20,14 +22,18 @@ export class Search {
       const unfit = this.whyUnfit(found)
       if (!unfit && !found.belowFloor) return found
       if (!unfit) this.belowFloor ??= found
-      this.tried.push(`${source.name}: etcd ${found.version} ${unfit ?? `is older than ${floorText}`}.`)
+      this.tried.push(
+        unfit
+          ? coded.cluster[unfit](source.name, found.version)
+          : coded.cluster.olderThan(source.name, found.version, floorText),
+      )
     }
     return undefined
   }
 
-  private whyUnfit({ version }: EtcdBinary): string | undefined {
-    if (!isAtLeast(version, oldestThatRuns)) return 'is too old for this application'
-    return this.needed && !isAtLeast(version, this.needed) ? 'is older than the data' : undefined
+  private whyUnfit({ version }: EtcdBinary): 'tooOld' | 'olderThanData' | undefined {
+    if (!isAtLeast(version, oldestThatRuns)) return 'tooOld'
+    return this.needed && !isAtLeast(version, this.needed) ? 'olderThanData' : undefined
   }
 
   private async ask(source: Source): Promise<EtcdBinary | undefined> {

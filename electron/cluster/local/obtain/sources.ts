@@ -1,3 +1,4 @@
+import type { Message } from '#shared/base/message'
 import { type EtcdBinary, inspectEtcd } from './binary'
 import { type CacheFolder, etcdFileName } from './cache-folder'
 import { DebianPackages } from './debian-package'
@@ -32,7 +33,7 @@ export function sourcesElsewhere(
   environment: NodeJS.ProcessEnv,
   cache: CacheFolder,
   release: ReleaseArchive | undefined,
-  onProgress: (sentence: string) => void,
+  onProgress: (step: Message) => void,
 ): Source[] {
   const baseUrl = environment.TICKETCD_ETCD_MIRROR || releaseBaseUrl
   const packages = new DebianPackages(environment, onProgress)

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import type { Message } from '#shared/base/message'
+import { englishOf } from '#shared/languages/coded'
 import type { Connection, KeyValue } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
 import { keyspace, problemWith } from '../../../keyspace'
@@ -27,7 +29,13 @@ describe('loading the demonstration', () => {
   it('fills an empty cluster with values that can be read, and people who can sign in, once', async () => {
     const connection = (await workerCluster()).connection()
     const sentences: string[] = []
-    const options = { connection, now, seed: 1, log, onProgress: (text: string) => sentences.push(text) }
+    const options = {
+      connection,
+      now,
+      seed: 1,
+      log,
+      onProgress: (step: Message) => sentences.push(englishOf(step)),
+    }
     const loaded = await loadDemo(options)
 
     const kvs = await everything(connection)

@@ -1,3 +1,5 @@
+import type { Message } from '#shared/base/message'
+import { coded } from '#shared/languages/coded'
 import { type Entry, sendUntilAnswered, writeAll } from '../../../cluster/bulk'
 import type { Compare, Connection } from '../../../cluster/model'
 import { get, packed, put, unchanged, valueAt } from '../../../cluster/txn'
@@ -40,7 +42,7 @@ export async function loadDemo(options: {
   now: number
   seed: number
   log: Log
-  onProgress?(sentence: string): void
+  onProgress?: (step: Message) => void
 }): Promise<DemoOutcome> {
   const { connection, log, onProgress } = options
   const begun = await begin(connection, {
@@ -58,7 +60,8 @@ export async function loadDemo(options: {
   await writeAll({
     connection,
     entries,
-    onProgress: keys => onProgress?.(`Moving into ${demoHouse.venue.name}: ${percent(keys, entries.length)}`),
+    onProgress: keys =>
+      onProgress?.(coded.start.movingIn(demoHouse.venue.name, percent(keys, entries.length))),
   })
   const values = await users
   const shown = demoHouse.users.map(({ username, password, pin }, index) => {

@@ -6,6 +6,7 @@ import {
   type TakenPlace,
 } from '#shared/contract/refusals'
 import { placeCount, withdrawnOf } from '#shared/events/event'
+import { coded } from '#shared/languages/coded'
 import type { Place } from '#shared/orders/order'
 import type { Wanted } from '#shared/selling/contract'
 import { type GroupPart, type GroupWanted, largestGroup } from '#shared/selling/group'
@@ -86,7 +87,7 @@ export function createGroups(options: {
         const asked = parts.reduce((sum, part) => sum + sizeOf(part), 0)
         const before = baskets.get(basketId)?.stored.lines ?? []
         if (asked + before.length > largestGroup)
-          throw new Refusal('LIMIT_EXCEEDED', { name: 'one basket', limit: largestGroup })
+          throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneBasket(), limit: largestGroup })
         const events = new Set(parts.map(part => part.eventId))
         const keysBefore = new Set(before.map(claimKey))
         // Compare keys, not counts: a supervisor may also have freed places that the basket had before.
@@ -159,7 +160,7 @@ function refuseTooLong(parts: readonly GroupPart[]): void {
   const longest = Math.max(...parts.map(bytesOf))
   const limit = Math.floor(claimBytesAtMost / longest)
   const asked = parts.reduce((sum, part) => sum + sizeOf(part), 0)
-  if (asked > limit) throw new Refusal('LIMIT_EXCEEDED', { name: 'one basket', limit })
+  if (asked > limit) throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneBasket(), limit })
 }
 
 const isShortage = (refusal: Refusal) => shortages.includes(refusal.code)

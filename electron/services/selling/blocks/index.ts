@@ -1,6 +1,7 @@
 import type { ActionName } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
+import { coded } from '#shared/languages/coded'
 import type { Place } from '#shared/orders/order'
 import { blockedAtOnce, rangesOf, type SlotRange, slotCount, slotsOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
@@ -228,7 +229,7 @@ function entry<Name extends ActionName, More>(
  */
 function findPlaces({ replica }: BlocksOptions, eventId: string, ranges: readonly SlotRange[]) {
   if (slotCount(ranges) > blockedAtOnce)
-    throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit: blockedAtOnce })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneStep(), limit: blockedAtOnce })
   const house = replica.state.houses.get(eventId)
   if (!house?.event) throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
   const places = slotsOf(ranges).map(place => {
@@ -240,7 +241,7 @@ function findPlaces({ replica }: BlocksOptions, eventId: string, ranges: readonl
     areaId => house.areas.get(areaId)?.area ?? [],
   )
   if (areas.length > areasAtOnce)
-    throw new Refusal('LIMIT_EXCEEDED', { name: 'areas in one step', limit: areasAtOnce })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.areasInStep(), limit: areasAtOnce })
   requireNoRivals(replica.state, places, places, 'block')
   const rivals = places.flatMap(place => rivalsOf(replica.state, place))
   const shownFree = [...places, ...rivals].every(({ areaId, slot }) => {

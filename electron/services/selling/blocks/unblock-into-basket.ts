@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { withPartyShares } from '#shared/events/price-terms'
+import { coded } from '#shared/languages/coded'
 import type { Place } from '#shared/orders/order'
 import type { BlockKind } from '#shared/selling/block'
 import type { Wanted } from '#shared/selling/contract'
@@ -104,7 +105,7 @@ async function tryOnce(
   const rivals = lines.flatMap(line => rivalsOf(replica.state, line))
   if (lines.length + rivals.length > comparedAtOnce)
     throw new Refusal('LIMIT_EXCEEDED', {
-      name: 'one step',
+      name: coded.thing.oneStep(),
       limit: Math.max(1, comparedAtOnce - rivals.length),
     })
   const step = { basket: next, basketRevision, added: lines, blocks, rivals, ticketTypes, leaseId }

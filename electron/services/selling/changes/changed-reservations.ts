@@ -7,6 +7,7 @@ import {
   withPartyShares,
   withSharesOf,
 } from '#shared/events/price-terms'
+import { coded } from '#shared/languages/coded'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { withLinesInstead } from '#shared/orders/order-rules'
 import { largestGroup } from '#shared/selling/group'
@@ -50,7 +51,7 @@ export function changeReservationPlan(
     const { lines, totalMinor, currency } = changed
     if (lines.length === 0) throw new Refusal('NO_TICKET_LEFT', {})
     if (lines.length > largestGroup)
-      throw new Refusal('LIMIT_EXCEEDED', { name: 'one basket', limit: largestGroup })
+      throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneBasket(), limit: largestGroup })
     // A part that was split off a group is below the group's terms from its beginning.
     requirePricesMet(lines, unmetPrice(order.lines) ? order.lines : [])
     const { order: after, others = [] } = await withDepositsBack(connection, by, changed, numbers)

@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { requirePricesMet, withSharesOf } from '#shared/events/price-terms'
+import { coded } from '#shared/languages/coded'
 import { placeNow } from '#shared/moves/moved-tickets'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/orders/order-rules'
@@ -55,7 +56,7 @@ export function exchangePlan(
     requirePricesMet([...kept.filter(line => !given.some(one => isSamePlace(one, line))), ...taken], kept)
     const exchangedBefore = (order.exchanges ?? []).reduce((sum, one) => sum + tickets(one), 0)
     if (exchangedBefore + tickets({ from: given, to: taken }) > exchangedAtMost)
-      throw new Refusal('LIMIT_EXCEEDED', { name: 'exchanges of one order', limit: exchangedAtMost })
+      throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.exchangesOfOrder(), limit: exchangedAtMost })
     const account = withLinesInstead(order, given, withNewPaper(order, taken))
     const differenceMinor = account.totalMinor - order.totalMinor
     requireLeft(order, -differenceMinor)

@@ -1,5 +1,6 @@
 import { isAction } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
+import { coded } from '#shared/languages/coded'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { claimKey } from '../../../keyspace'
 import { requireKept, requireStatus } from './refunds'
@@ -19,7 +20,7 @@ const everyLine = ({ lines, exchanges = [] }: Order) => [...lines, ...exchanges.
 function nextIssue(order: Order): number {
   const issue = everyLine(order).reduce((most, { issue: own = 1 }) => Math.max(most, own), 1) + 1
   if (issue > lastIssue)
-    throw new Refusal('LIMIT_EXCEEDED', { name: `reprints of ${order.number}`, limit: lastIssue })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.reprintsOf(order.number), limit: lastIssue })
   return issue
 }
 
@@ -57,7 +58,7 @@ export function reissuePlan({ places }: { places: readonly Place[] }): PlanStep 
       again.has(line) ? { ...line, issue: (line.issue ?? 1) + 1 } : line,
     )
     if (lines.some(({ issue = 1 }) => issue > lastIssue))
-      throw new Refusal('LIMIT_EXCEEDED', { name: `reprints of ${order.number}`, limit: lastIssue })
+      throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.reprintsOf(order.number), limit: lastIssue })
     const issues = lines.filter((_, n) => lines[n] !== order.lines[n]).map(({ issue }) => issue)
     return { order: { ...order, lines }, action: 'reprint', detail: { tickets: again.size, issues } }
   }

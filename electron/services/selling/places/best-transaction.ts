@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { withPartyShares } from '#shared/events/price-terms'
+import { coded } from '#shared/languages/coded'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { Compare, Op, Txn, TxnResult } from '../../../cluster/model'
@@ -42,7 +43,7 @@ export function oneOf(
   const room = maxOps - compare.length
   if (first.length > room) {
     const rivals = first.filter(place => place.ends).length
-    throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit: Math.max(1, room - rivals) })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneStep(), limit: Math.max(1, room - rivals) })
   }
   const common = first.filter(line => others.every(lines => lines.includes(line)))
   const readBack = (lines: readonly NeededFree[]): Op[] => [...reads, ...lines.map(claimKey)].map(get)

@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import { type Event, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { termsOf } from '#shared/events/price-terms'
+import { coded } from '#shared/languages/coded'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { Wanted } from '#shared/selling/contract'
@@ -95,10 +96,10 @@ export function choose(
   requireNoRivals(state, lines, all)
   for (const type of ticketTypes.values()) withinLimit(type.value, all)
   if (lines.length > 100 || ticketTypes.size > 20)
-    throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit: 100 })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneStep(), limit: 100 })
   // A larger basket could be held but not sold, because a sale is one transaction.
   if (all.length > largestGroup)
-    throw new Refusal('LIMIT_EXCEEDED', { name: 'one basket', limit: largestGroup })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneBasket(), limit: largestGroup })
   const [currency, other] = currencies
   if (currency === undefined || other !== undefined) throw new Refusal('ONE_CURRENCY', {})
   const offers = best.length > 0 ? together(lines, best) : [lines]

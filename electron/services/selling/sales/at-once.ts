@@ -1,6 +1,7 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { requirePricesMet, withPartyShares } from '#shared/events/price-terms'
+import { coded } from '#shared/languages/coded'
 import type { Order, Place } from '#shared/orders/order'
 import type { Wanted } from '#shared/selling/contract'
 import { maxOps } from '../../../cluster/txn'
@@ -118,5 +119,5 @@ function requireOneStep(
 ): void {
   const gifts = payments.filter(({ method }) => method === 'gift').length
   const limit = maxOps - 2 - ticketTypes.length - gifts
-  if (lines.length > limit) throw new Refusal('LIMIT_EXCEEDED', { name: 'one step', limit })
+  if (lines.length > limit) throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneStep(), limit })
 }

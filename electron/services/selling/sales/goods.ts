@@ -1,6 +1,7 @@
 import { joined } from '#shared/base/folded'
 import { goodsLimits, type WantedPiece } from '#shared/codes/goods-contract'
 import { Refusal } from '#shared/contract/refusals'
+import { coded } from '#shared/languages/coded'
 import type { GoodsLine } from '#shared/orders/order'
 import { settingOf } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
@@ -33,7 +34,7 @@ export async function goodsOf(
 
 function requireFewAndDistinct(codes: readonly string[]): void {
   if (codes.length > goodsLimits.gifts)
-    throw new Refusal('LIMIT_EXCEEDED', { name: 'gift cards of one order', limit: goodsLimits.gifts })
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.giftsOfOrder(), limit: goodsLimits.gifts })
   const meant = codes.map(joined)
   const code = codes.find((own, n) => meant.indexOf(joined(own)) < n)
   if (code !== undefined) throw new Refusal('CODE_TAKEN', { code })

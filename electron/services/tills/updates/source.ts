@@ -1,6 +1,7 @@
 import { copyFile, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
+import { coded, MessageError } from '#shared/languages/coded'
 import { download } from '../../../cluster/local/obtain/download'
 import { sha256Of } from '../../../files/sha256'
 import { type Release, release, releaseFileName } from '../../../installation/release'
@@ -40,7 +41,7 @@ async function readList(source: string): Promise<{ text: string; from: string }>
   const reading = readings.get(source) ?? readInFolder(source).finally(() => readings.delete(source))
   readings.set(source, reading)
   const text = await Promise.race([reading, delay(answerWithinMs, undefined, { ref: false })])
-  if (text === undefined) throw new Error(`${source} does not answer.`)
+  if (text === undefined) throw new MessageError(coded.cluster.silent(source))
   return { text, from: source }
 }
 

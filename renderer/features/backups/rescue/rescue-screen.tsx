@@ -1,9 +1,10 @@
 import type { NodeCopy } from '#shared/backups/rescue-contract'
+import type { Message } from '#shared/base/message'
 import { terminal } from '../../../transport'
 import { Brand } from '../../../ui/brand'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { translated } from '../../../ui/text'
+import { worded } from '../../../ui/text'
 import { rescueText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { BeginAnew } from './begin-anew'
@@ -16,7 +17,7 @@ const startAgain = async () => void (await terminal.rescue.startAgain())
 const rebuild = async () => void (await terminal.rescue.rebuild())
 
 /** Shown when this till's own nodes do not start: the recovery options, the most harmless first. */
-export function RescueScreen({ why }: { why: string }) {
+export function RescueScreen({ why }: { why: Message }) {
   const { state, answer } = useRead(look)
   const nodes = answer?.nodes ?? []
   /** If all nodes are whole, their data is not the cause. */
@@ -49,7 +50,7 @@ export function RescueScreen({ why }: { why: string }) {
         <div className="grid content-start gap-4">
           {answer ? <NodesCard nodes={nodes} /> : <FailureCallout state={state} />}
           <Card title={text.why}>
-            <p className="max-h-24 overflow-y-auto break-words p-4 text-ink-soft">{translated(why)}</p>
+            <p className="max-h-24 overflow-y-auto break-words p-4 text-ink-soft">{worded(why)}</p>
           </Card>
         </div>
       </div>

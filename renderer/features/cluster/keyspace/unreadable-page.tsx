@@ -8,7 +8,7 @@ import { Tag } from '../../../ui/chip'
 import { Page } from '../../../ui/page'
 import { keyPath } from '../../../ui/paths'
 import { Table } from '../../../ui/table'
-import { count, translated } from '../../../ui/text'
+import { count } from '../../../ui/text'
 import { adminText } from '../../../ui/text/later'
 
 const text = adminText.unreadable
@@ -41,7 +41,7 @@ export function UnreadablePage() {
             {
               id: 'detail',
               title: text.columns.detail,
-              cell: ({ detail }) => translated(detail),
+              cell: ({ problem, detail }) => (problem === 'unknown-key' ? text.noSuchKind : detail),
               className: 'text-ink-soft',
             },
             {

@@ -1,5 +1,5 @@
 import type { TaskState } from '#shared/cluster/contract'
-import { translated } from '../../../ui/text'
+import { worded } from '../../../ui/text'
 import { maintenanceText } from '../../../ui/text/later'
 
 /** The longest that a cashier should have to wait for a leader election. */
@@ -8,6 +8,6 @@ const longPauseMs = 5_000
 /** A task's current step, or its outcome. */
 export function taskSentence({ phase, step, pauseMs, problem }: TaskState): string {
   if (phase === 'running') return step ? maintenanceText.steps[step.is](step.node ?? '', step.version) : ''
-  if (phase === 'failed') return translated(problem ?? '')
+  if (phase === 'failed') return worded(problem ?? '')
   return pauseMs === undefined ? '' : maintenanceText.pause(pauseMs, pauseMs < longPauseMs)
 }

@@ -2,7 +2,7 @@ import { Check, X } from 'lucide-react'
 import { Link } from 'wouter'
 import type { ProofResult, ProofTopic, ProofViolation } from '#shared/cluster/proof-contract'
 import { keyPath, orderPath } from '../../../ui/paths'
-import { translated } from '../../../ui/text'
+import { worded } from '../../../ui/text'
 import { proofText as text } from '../../../ui/text/later'
 
 /** One topic of a proof: its figures if it holds; otherwise the violations, their keys and what to do. */
@@ -27,7 +27,7 @@ export function TopicRow({ topic, result }: { topic: ProofTopic; result: ProofRe
         </p>
         <ul className="mt-1.5 grid gap-1.5">
           {told.map(violation => (
-            <Violation key={`${violation.sentence} ${violation.keys.join()}`} violation={violation} />
+            <Violation key={`${worded(violation.sentence)} ${violation.keys.join()}`} violation={violation} />
           ))}
         </ul>
         {found > told.length && <p className="mt-1 text-ink-soft">{text.more(found - told.length)}</p>}
@@ -42,8 +42,8 @@ function Violation({ violation: { sentence, keys, detail } }: { violation: Proof
   const orderId = keys.find(key => key.startsWith(orderPrefix))?.slice(orderPrefix.length)
   return (
     <li className="rounded-control bg-sunken px-3 py-2 text-meta">
-      <p className="text-ink-soft">{translated(sentence)}</p>
-      <p className="break-words">{translated(detail)}</p>
+      <p className="text-ink-soft">{worded(sentence)}</p>
+      <p className="break-words">{worded(detail)}</p>
       <p className="mt-0.5 flex flex-wrap gap-x-3 gap-y-0.5">
         {keys.map(key => (
           <Link

@@ -4,7 +4,7 @@ import { isSomething } from '#shared/orders/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, type Tone } from '../../../ui/chip'
 import { clockTime, dayAndTime, dayKey, dayName } from '../../../ui/dates'
-import { formatMoney, translated } from '../../../ui/text'
+import { formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { placeWords } from '../rules/place-words'
@@ -82,6 +82,8 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
   const changed = detailOf(record, 'reservation-changed')
   const any = detailOf(record, ...orderActionNames) ?? { alone: undefined }
   const word = 'lastWord' in any ? any.lastWord : undefined
+  // Only the cancellation of an event makes a refund that names one. Its stored reason is English.
+  const isForCancelledEvent = detailOf(record, 'refund')?.eventId !== undefined
   const reason =
     ('reason' in any && any.reason) || word?.reason || refunds.find(refund => refund.reason)?.reason
   return [
@@ -105,6 +107,6 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
     word?.by && detail.word[word.by],
     any.alone && detail.alone(any.alone),
     approver && detail.approved(approver),
-    reason && detail.reason(translated(reason)),
+    reason && detail.reason(isForCancelledEvent ? detail.eventCancelled : reason),
   ].flatMap(line => line || [])
 }

@@ -5,7 +5,7 @@ import { type AreaView, look } from '../../../seat-map/occupancy/looks'
 import type { SeatWords } from '../../../seat-map/seat-words'
 import { areaOf, labelOf, marksOf, type Plan, rowOf, seatKinds } from '../../../seat-plan/plan'
 import { type Offer, offerForZone, priceFor } from '../../../till/rules/offers'
-import { counterText, formatMoney, named, placeText, translated } from '../../../ui/text'
+import { counterText, formatMoney, named, placeText } from '../../../ui/text'
 
 export interface SeatFacts {
   board: Board
@@ -105,7 +105,7 @@ function stateOf(facts: SeatFacts, index: number): string {
 function blockWords(facts: SeatFacts, index: number): string {
   const why = viewOf(facts, index)?.blocks?.[slotOf(facts, index)]
   if (!why) return counterText.seatLook.blocked
-  return counterText.withReason(counterText.blockKind[why.kind], translated(why.reason))
+  return counterText.withReason(counterText.blockKind[why.kind], why.reason)
 }
 
 function holderWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 'till'> {

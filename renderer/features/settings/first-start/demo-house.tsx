@@ -5,7 +5,7 @@ import { refreshWelcome, useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { translated } from '../../../ui/text'
+import { worded } from '../../../ui/text'
 import { firstStartText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 
@@ -38,13 +38,13 @@ export function DemoHouse() {
 
 function Progress() {
   const events = useProgramme().ids.length
-  const doing = useTerminal(state => state.status?.starting)
+  const doing = useTerminal(({ status }) => status?.starting && worded(status.starting))
   const [lastDoing, setLastDoing] = useState<string>()
   // The terminal reports nothing between two steps, so keep showing the last step.
   if (doing !== undefined && doing !== lastDoing) setLastDoing(doing)
   return (
     <p role="status" className="text-ink-soft">
-      {lastDoing ? translated(lastDoing) : text.demoProgress(events)}
+      {lastDoing ?? text.demoProgress(events)}
     </p>
   )
 }

@@ -112,6 +112,7 @@ ORDER BY bezahlt DESC`,
       'newer-version': 'neuere Version',
       'unknown-key': 'unbekannter Schlüssel',
     },
+    noSuchKind: 'keine Schlüsselart heißt so',
     hints: {
       'not-json': 'Ein anderes Programm hat ihn geschrieben.',
       'wrong-shape': 'Ein Feld fehlt oder hat den falschen Typ.',

@@ -1,6 +1,47 @@
-import type { callRefusals } from '../../../base/refusals'
+import type { callRefusals, Thing } from '../../../base/refusals'
 import type { Sentences } from '../../sentence'
 import { says, unchanged } from './phrases'
+
+const nouns: Record<Thing, string> = {
+  area: 'Bereich',
+  backup: 'Sicherung',
+  basket: 'Warenkorb',
+  'basket put aside': 'geparkter Warenkorb',
+  customer: 'Kunde',
+  event: 'Veranstaltung',
+  'gift card': 'Geschenkkarte',
+  hall: 'Saal',
+  'invited till': 'eingeladene Kasse',
+  invoice: 'Rechnung',
+  layout: 'Bestuhlung',
+  'lost sale': 'fehlender Verkauf',
+  'mail server': 'Mailserver',
+  message: 'Nachricht',
+  movement: 'Geldbewegung',
+  node: 'Knoten',
+  'node of this application': 'Knoten dieses Programms',
+  order: 'Auftrag',
+  'other price': 'weiterer Preis',
+  payment: 'Zahlung',
+  place: 'Platz',
+  plan: 'Plan',
+  price: 'Preis',
+  'print job': 'Druckauftrag',
+  record: 'Eintrag',
+  'seated area': 'Sitzbereich',
+  section: 'Block',
+  shift: 'Schicht',
+  'standing area': 'Stehbereich',
+  'ticket key': 'Ticketschlüssel',
+  'ticket type': 'Ticketart',
+  till: 'Kasse',
+  training: 'Übung',
+  tray: 'Kassenlade',
+  user: 'Benutzer',
+  venue: 'Spielstätte',
+  voucher: 'Gutschein',
+  zone: 'Zone',
+}
 
 export const callSentences: Sentences<typeof callRefusals> = {
   BAD_REQUEST: ({ issues }) =>
@@ -10,7 +51,7 @@ export const callSentences: Sentences<typeof callRefusals> = {
     ),
   NOT_FOUND: ({ what, id }) =>
     says(
-      `Nicht gefunden: ${what} „${id}“.`,
+      `Nicht gefunden: ${nouns[what]} „${id}“.`,
       'Vielleicht wurde der Eintrag gerade entfernt. Wählen Sie einen anderen.',
     ),
   EDITED_MEANWHILE: ({ what }) =>

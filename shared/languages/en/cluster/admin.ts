@@ -116,6 +116,7 @@ ORDER BY paid DESC`,
       'newer-version': 'newer version',
       'unknown-key': 'unknown key',
     } satisfies Record<UnreadableValue['problem'], string>,
+    noSuchKind: 'no kind of key has this name',
     hints: {
       'not-json': 'Something other than this application wrote it.',
       'wrong-shape': 'A field is missing or has the wrong type.',

@@ -1,0 +1,58 @@
+import type { Coded, Message } from '../base/message'
+import { messages } from './en/messages'
+import { isCoded, textOf, type Words } from './wording'
+
+/** Where the catalogue takes a text, the core may give another message. */
+type Given<Data> = { [At in keyof Data]: string extends Data[At] ? Message : Data[At] }
+
+type Makers<Group> = {
+  [Name in keyof Group]: Group[Name] extends (...data: infer Data) => string
+    ? (...data: Given<Data>) => Coded
+    : () => Coded
+}
+
+export const englishOf = (message: Message): string =>
+  typeof message === 'string' ? message : message.english
+
+const plain = (value: unknown) => (isCoded(value) ? value.english : value)
+
+/** A refusal's data with its messages in English. */
+export const allInEnglish = (data: object): object =>
+  Object.fromEntries(Object.entries(data).map(([field, value]) => [field, plain(value)]))
+
+const makersOf = (group: string, all: Record<string, Words>) =>
+  Object.fromEntries(
+    Object.entries(all).map(([name, words]) => [
+      name,
+      (...data: unknown[]): Coded => ({
+        code: `${group}.${name}`,
+        data,
+        english: textOf(words, data.map(plain)),
+      }),
+    ]),
+  )
+
+/** Makes the messages of the English catalogue: `coded.backup.empty(path)`. */
+export const coded = Object.fromEntries(
+  Object.entries(messages).map(([group, all]) => [group, makersOf(group, all)]),
+) as { [Group in keyof typeof messages]: Makers<(typeof messages)[Group]> }
+
+/** An error that people will read. Its `message` is English, for logs and commands; `messageIn` gives its code. */
+export class MessageError extends Error {
+  readonly #said: Message
+
+  constructor(said: Message, options?: ErrorOptions) {
+    super(englishOf(said), options)
+    this.#said = said
+  }
+
+  get said(): Message {
+    return this.#said
+  }
+}
+
+/** What any thrown value says, with its code if it has one. */
+export function messageIn(error: unknown): Message {
+  if (error instanceof MessageError) return error.said
+  return error instanceof Error ? error.message : String(error)
+}

@@ -1,0 +1,25 @@
+import type { Catalogue } from '../..'
+
+export const backup: Catalogue['messages']['backup'] = {
+  missing: path => `${path} existiert nicht.`,
+  isFolder: path => `${path} ist ein Ordner.`,
+  denied: path => `Auf ${path} darf dieses Programm nicht zugreifen.`,
+  readOnly: path => `${path} ist schreibgeschützt.`,
+  diskFull: path => `${path} passt nicht: Das Laufwerk ist voll.`,
+  unusable: (path, code) => `${path} lässt sich nicht nutzen (${code}).`,
+  closedEarly: 'Das Programm wurde vor dem Ende geschlossen.',
+  noTool: (tool, version, path) =>
+    `${tool} fehlt auf diesem Computer. Legen Sie das von etcd ${version} neben ${path} oder in den Suchpfad.`,
+  notRestored: why => `Die Sicherung lässt sich nicht einspielen: ${why}`,
+  noRoom: (neededMb, folder, freeMb) =>
+    `Das braucht ${neededMb} MB in ${folder}, doch nur ${freeMb} MB sind frei.`,
+  connectionBroke: 'Die Verbindung zum Cluster brach vor dem Ende der Sicherung ab.',
+  notABackup: path => `${path} ist keine Sicherung.`,
+  empty: path => `${path} ist leer.`,
+  damaged: path => `${path} ist beschädigt. Nutzen Sie eine andere Sicherung.`,
+  needsRoot:
+    'Der Cluster in dieser Sicherung hat Benutzer, und nur „root“ darf alles lesen. Melden Sie sich mit dem Passwort an, das root bei der Sicherung hatte.',
+  tooSlow: path => `${path} lässt sich nicht rechtzeitig lesen.`,
+  allNodesDamaged:
+    'Die Daten jedes Knotens auf diesem Computer sind beschädigt. Spielen Sie eine Sicherung ein.',
+}

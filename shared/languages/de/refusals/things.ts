@@ -1,0 +1,25 @@
+import type { Catalogue } from '../..'
+
+export const thing: Catalogue['messages']['thing'] = {
+  customer: 'Kunde',
+  retention: 'Aufbewahrung',
+  window: 'Selbstbedienung',
+  mailServer: 'Mailserver',
+  languages: 'Sprachen',
+  sellingRules: 'Verkaufsregeln',
+  accounts: 'Konten',
+  drawers: 'Kassenladen',
+  settlement: 'Abrechnung',
+  tills: 'Liste der Kassen',
+  oneBasket: 'einen Warenkorb',
+  oneStep: 'einen Schritt',
+  apiKeys: 'Schlüssel der API',
+  placesInStep: 'Plätze in einem Schritt',
+  areasInStep: 'Bereiche in einem Schritt',
+  ticketTypesInEvent: 'Ticketarten einer Veranstaltung',
+  exchangesOfOrder: 'Umtausche eines Auftrags',
+  giftsOfOrder: 'Geschenkkarten eines Auftrags',
+  articles: 'Artikel',
+  pricesOf: name => `Preise von ${name}`,
+  reprintsOf: number => `Nachdrucke von ${number}`,
+}

@@ -1,0 +1,313 @@
+import type { Catalogue } from '../..'
+
+const when = {
+  happened_at: 'Der Zeitpunkt in UTC.',
+  day: 'Der Geschäftstag: Ein Verkauf um ein Uhr nachts gehört zum Vorabend.',
+  weekday: 'Der Wochentag des Geschäftstags: 1 ist Montag, 7 ist Sonntag.',
+  hour: 'Die Stunde in der Zeit des Hauses, 0 bis 23.',
+}
+
+const who = {
+  terminal_id: 'Die Kasse des Vorgangs, etwa T03.',
+  seller: 'Der Benutzername der handelnden Person.',
+}
+
+const ofOrder = {
+  order_id: 'Der zugehörige Auftrag.',
+  currency: 'Die Währung des Auftrags, etwa EUR. Beträge zweier Währungen werden nie addiert.',
+}
+
+const booked = {
+  day: 'Der Geschäftstag der Buchung.',
+  currency: 'Die Währung.',
+}
+
+const tickets = {
+  ...ofOrder,
+  movement:
+    '„sale“, „refund“ oder „exchange“. Ein Umtausch hat je eine Zeile für das alte und das neue Ticket.',
+  quantity: 'Änderung der Ticketzahl: 1 oder -1. 0, wenn nur Geld floss, etwa bei späterer Auszahlung.',
+  ...when,
+  ...who,
+  customer: 'Der Benutzername des Kunden, falls es einen gibt.',
+  event_id: 'Wofür das Ticket gilt.',
+  area_id: 'Der Bereich des Hauses.',
+  slot: 'Die Nummer des Platzes in seinem Bereich.',
+  place: 'Die gespeicherte Bezeichnung des Platzes mit Reihe und Nummer.',
+  ticket_type: 'Die Ticketart: ticket_types hat den Namen.',
+  price_type: 'Die Kennung der Preisart.',
+  price_name: 'Dasselbe in Worten, wie auf dem Ticket.',
+  price_key: 'Veranstaltung, Ticketart und Preisart, durch Doppelpunkte getrennt: gut zum Gruppieren.',
+  is_comp: 'Ob es eine Freikarte war.',
+  listed_minor: 'Der Listenpreis.',
+  price_minor: 'Der verlangte Preis vor Rabatten und Gebühren.',
+  discount_minor: 'Der Abzug durch Rabatte und Gutscheine.',
+  fee_minor: 'Die Gebühr darauf.',
+  tax_minor: 'Die Steuer in paid_minor + due_minor.',
+  tax_rate: 'Der Steuersatz des Auftrags in Hundertstel Prozent.',
+  due_minor:
+    'Negativ, wenn eine Erstattung fällig wurde; positiv bei ihrer Auszahlung. paid_minor + due_minor ist der Erlös.',
+  paid_minor: 'Die Einnahme mit Steuer und Gebühr; negativ bei Erstattung.',
+  refunded_minor: 'paid_minor bei einer Erstattung, sonst 0: Die Summe ist das Erstattete.',
+  owed_minor: 'Wie viel mehr bis zur Vorstellung in Tickets geschuldet ist, ohne Gebühren.',
+  event_day: 'Der Geschäftstag der Vorstellung laut Ticket.',
+}
+
+const payments = {
+  ...ofOrder,
+  payment_id: 'Die Kennung der Zahlung.',
+  direction: '„in“, oder „out“ bei Erstattung.',
+  method: '„cash“, „card“, „gift“, „voucher“, „transfer“ oder „invoice“.',
+  ...when,
+  ...who,
+  receipt: 'Die Belegnummer.',
+  rounding_minor: 'Was die Kassenlade durch Rundung mehr hat als amount_minor.',
+  amount_minor: 'Der beglichene Betrag; negativ bei Erstattung.',
+  shift: 'Die Nummer der Schicht.',
+}
+
+export const tablesText: Catalogue['tablesText'] = {
+  sales: {
+    about: 'Wie tickets, aber mit allen aktuellen Namen. Die meisten Abfragen beginnen hier.',
+    columns: {
+      ...tickets,
+      event: 'Der Name der Veranstaltung.',
+      event_type: 'Konzert, Theater…',
+      starts_at: 'Der Beginn der Veranstaltung in UTC.',
+      ticket: 'Der Name der Ticketart.',
+      seller_name: 'Der Name der verkaufenden Person.',
+      terminal: 'Der Name der Kasse.',
+    },
+  },
+  tickets: {
+    about:
+      'Jedes verkaufte, erstattete oder umgetauschte Ticket, je Vorgang eine Zeile. Die Summen sind die Einnahmen.',
+    columns: tickets,
+  },
+  payments: {
+    about:
+      'Jeder eingenommene oder erstattete Betrag an seinem Tag. Er bezahlt Tickets, Waren und Anzahlungen.',
+    columns: payments,
+  },
+  stray_charges: {
+    about: 'Kartenzahlungen ohne Kauf und ihre Erstattung. Sie stehen nicht in payments.',
+    columns: payments,
+  },
+  goods: {
+    about: 'Jeder verkaufte oder zurückgegebene Artikel und jede Geschenkkarte.',
+    columns: {
+      ...ofOrder,
+      ...when,
+      ...who,
+      kind: 'article für Artikel, gift für Geschenkkarten.',
+      name: 'Der Name.',
+      quantity: '1, oder -1 bei einer Rückgabe.',
+      tax_rate: 'Der Steuersatz in Hundertstel Prozent.',
+      tax_minor: 'Die Steuer in paid_minor.',
+      paid_minor: 'Der beglichene Betrag; negativ bei Erstattung.',
+    },
+  },
+  deposits: {
+    about: 'Jede angenommene, verrechnete oder erstattete Anzahlung.',
+    columns: {
+      ...ofOrder,
+      ...when,
+      ...who,
+      held_minor: 'Wie viel mehr das Haus an Anzahlungen hält.',
+      due_minor: 'Negativ, was zu erstatten wurde; positiv bei der Auszahlung.',
+    },
+  },
+  reservations: {
+    about: 'Plätze, die für einen unbezahlten Auftrag belegt sind. Kein Umsatz.',
+    columns: {
+      ...ofOrder,
+      event_id: 'Die Kennung der Veranstaltung.',
+      area_id: 'Der Bereich des Hauses.',
+      slot: 'Die Nummer des Platzes in seinem Bereich.',
+      price_minor: 'Der verlangte Preis.',
+    },
+  },
+  orders: {
+    about: 'Jeder Auftrag nach aktuellem Stand.',
+    columns: {
+      order_id: 'Die Kennung.',
+      number: 'Die Nummer, wie sie auf dem Beleg steht: T03-000123.',
+      status: '„sold“, „reserved“, „paying“, „released“ oder „void“.',
+      ...when,
+      ...who,
+      customer: 'Der Benutzername des Kunden, falls es einen gibt.',
+      currency: 'Die Währung.',
+      started_at: 'Wann der Warenkorb geöffnet wurde.',
+      seconds: 'Vom Öffnen des Warenkorbs bis zum Auftrag.',
+      ticket_count: 'Wie viele Tickets er noch hat.',
+      total_minor: 'Der Preis der Tickets und Waren nach Rabatten, mit Gebühren.',
+      reserved_until: 'Wann die Reservierung endet.',
+      name: 'Der Name auf Reservierung oder Rechnung.',
+      phone: 'Die Telefonnummer auf der Reservierung.',
+      mischarged_minor: 'Kartenzahlungen ohne Ticket, die noch nicht erstattet sind.',
+      invoice: 'Die Rechnungsnummer.',
+    },
+  },
+  holds: {
+    about:
+      'Der letzte Inhalt jedes Warenkorbs nach Veranstaltung und Ticketart, seit es diese Kopie gibt: Der Cluster vergisst Warenkörbe.',
+    columns: {
+      basket_key:
+        'Kasse und Warenkorb zusammen. Nach einer Übergabe ändert sich der Wert, der Auftrag bleibt.',
+      order_id: 'Der geplante Auftrag. Fehlt er in orders, kam er nicht zustande.',
+      currency: 'Die Währung.',
+      ...when,
+      ...who,
+      event_id: 'Die Kennung der Veranstaltung.',
+      ticket_type: 'Der Inhalt: ticket_types hat den Namen.',
+      quantity: 'Die Anzahl.',
+      price_minor: 'Der verlangte Preis für alle zusammen.',
+      open_until: 'Wann seine Zeit ablief, falls er nicht vorher endete.',
+      ended_at: 'Sein Ende; leer, solange er offen ist.',
+    },
+  },
+  events: {
+    about: 'Die Veranstaltungen mit ihren aktuellen Namen.',
+    columns: {
+      event_id: 'Die Kennung der Veranstaltung.',
+      name: 'Der Name.',
+      presenter: 'Der Veranstalter.',
+      type: 'Konzert, Theater…',
+      venue_id: 'Die Spielstätte: venues hat ihren Namen.',
+      location: 'Der Ort, wie auf dem Ticket.',
+      status: '„draft“, „on-sale“, „closed“, „cancelled“ oder „archived“.',
+      currency: 'Die Währung der Preise.',
+      starts_at: 'Der Beginn in UTC.',
+      day: 'Der Geschäftstag der Vorstellung.',
+      weekday: 'Der Wochentag: 1 ist Montag.',
+      hour: 'Die Stunde des Beginns, in der Zeit des Hauses.',
+    },
+  },
+  venues: {
+    about: 'Die Spielstätten.',
+    columns: {
+      venue_id: 'Die Kennung der Spielstätte.',
+      name: 'Der Name.',
+      city: 'Der Ort.',
+      capacity: 'Wie viele Personen hineinpassen.',
+    },
+  },
+  areas: {
+    about: 'Die Bereiche jeder Veranstaltung.',
+    columns: {
+      area_key: 'Veranstaltung und Bereich zusammen.',
+      event_id: 'Die Kennung der Veranstaltung.',
+      area_id: 'Die Kennung des Bereichs.',
+      name: 'Der Name.',
+      capacity: 'Die Zahl der Plätze.',
+      section_id: 'Die Kennung des Blocks mit den Sitzen.',
+      section_key: 'Spielstätte und Block zusammen.',
+    },
+  },
+  replaced_seats: {
+    about: 'Sitze, die entfallen, solange der Rollstuhlplatz an ihrer Stelle belegt ist.',
+    columns: {
+      section_key: 'Spielstätte und Block zusammen.',
+      section_id: 'Die Kennung des Blocks mit den Sitzen.',
+      slot: 'Die Nummer des Platzes in seinem Bereich.',
+      wheelchair_slot: 'Die Nummer des Rollstuhlplatzes.',
+    },
+  },
+  zones: {
+    about: 'Die Sitze jeder Preiszone, in Folgen von Nummern.',
+    columns: {
+      section_key: 'Spielstätte und Block zusammen.',
+      zone: 'Die Kennung der Preiszone.',
+      first_slot: 'Die erste Nummer der Folge.',
+      last_slot: 'Die letzte Nummer der Folge.',
+      capacity: 'Die Zahl der Plätze.',
+    },
+  },
+  ticket_types: {
+    about: 'Die Ticketarten jeder Veranstaltung.',
+    columns: {
+      type_key: 'Veranstaltung und Ticketart zusammen.',
+      event_id: 'Die Kennung der Veranstaltung.',
+      ticket_type: 'Die Kennung der Ticketart.',
+      name: 'Der Name.',
+      first_price_minor: 'Der Listenpreis.',
+    },
+  },
+  offers: {
+    about: 'Was jede Ticketart verkauft: einen Bereich oder Preiszonen.',
+    columns: {
+      type_key: 'Veranstaltung und Ticketart zusammen.',
+      area_id: 'Die Kennung des Bereichs.',
+      zone: 'Die Kennung der Preiszone.',
+    },
+  },
+  blocks: {
+    about: 'Plätze, die gerade gesperrt sind.',
+    columns: {
+      claim_key: 'Der Platz: Veranstaltung, Bereich und Nummer zusammen.',
+      event_id: 'Die Kennung der Veranstaltung.',
+      area_id: 'Die Kennung des Bereichs.',
+      slot: 'Die Nummer des Platzes in seinem Bereich.',
+      kind: 'Der Zweck der Sperre, etwa Presse oder Begleitung.',
+      reason: 'Der angegebene Grund der Sperre.',
+    },
+  },
+  people: {
+    about: 'Personal und Kunden mit Namen.',
+    columns: {
+      username: 'Der Benutzername.',
+      name: 'Der Name der Person.',
+      phone: 'Die Telefonnummer der Person.',
+      role: '„cashier“, „manager“, „admin“ oder „customer“.',
+    },
+  },
+  terminals: {
+    about: 'Die Kassen des Hauses.',
+    columns: {
+      terminal_id: 'Die Kennung, etwa T03.',
+      name: 'Die Bezeichnung.',
+      hosted_by: 'Bei einer Kasse ohne Bedienung: die Kasse, auf der sie läuft.',
+    },
+  },
+  movements: {
+    about: 'Bargeld, das ohne Verkauf floss.',
+    columns: {
+      movement_key: 'Tag und Nummer zusammen.',
+      number: 'Die Nummer.',
+      ...booked,
+      kind: 'Die Art: float, drop, petty-cash, bank-bag…',
+      from_account: 'Das Konto, von dem es kam: cash, safe…',
+      to_account: 'Das Konto, auf das es ging.',
+      reason: 'Der angegebene Grund.',
+      amount_minor: 'Der Betrag.',
+    },
+  },
+  counts: {
+    about: 'Die Zählung jeder abgeschlossenen Schicht, nach Währung.',
+    columns: {
+      closing_key: 'Tag und Nummer zusammen.',
+      z: 'Die Nummer des Z-Berichts.',
+      shift: 'Die Nummer der Schicht.',
+      ...booked,
+      account: 'cash für eine Kassenlade, safe für den Tresor.',
+      found_minor: 'Das gezählte Bargeld ohne Anfangsbestand und Bewegungen.',
+    },
+  },
+  payouts: {
+    about: 'Abrechnungen mit Veranstaltern, die per Überweisung bezahlt werden.',
+    columns: {
+      settlement_key: 'Nummer und Nachtrag zusammen.',
+      paper: '#3 ist Abrechnung 3, und #3.1 ihr erster Nachtrag.',
+      ...booked,
+      amount_minor: 'Was der Veranstalter erhält; negativ, was er schuldet.',
+    },
+  },
+  issued_gifts: {
+    about: 'Geschenkkarten, die die Leitung ohne Verkauf ausgab oder stornierte.',
+    columns: {
+      audit_key: 'Kasse und Nummer des Protokolleintrags zusammen.',
+      ...booked,
+      amount_minor: 'Der aufgeladene Betrag; negativ, was abgezogen wurde.',
+    },
+  },
+}

@@ -1,0 +1,23 @@
+/** Why a backup or a restore failed. */
+export const backup = {
+  missing: (path: string) => `${path} does not exist.`,
+  isFolder: (path: string) => `${path} is a folder.`,
+  denied: (path: string) => `${path} cannot be accessed by this application.`,
+  readOnly: (path: string) => `${path} is on a read-only disk.`,
+  diskFull: (path: string) => `${path} does not fit: the disk is full.`,
+  unusable: (path: string, code: string) => `${path} cannot be used (${code}).`,
+  closedEarly: 'The application was closed before it was finished.',
+  noTool: (tool: string, version: string, path: string) =>
+    `${tool}, which comes with etcd, is not on this computer. Put the one from etcd ${version} next to ${path}, or on the PATH.`,
+  notRestored: (why: string) => `The backup cannot be restored: ${why}`,
+  noRoom: (neededMb: number, folder: string, freeMb: number) =>
+    `This needs ${neededMb} MB in ${folder}, but only ${freeMb} MB are free.`,
+  connectionBroke: 'The connection to the cluster broke before the backup was complete.',
+  notABackup: (path: string) => `${path} is not a cluster backup.`,
+  empty: (path: string) => `${path} is empty.`,
+  damaged: (path: string) => `${path} is damaged. Use another backup.`,
+  needsRoot:
+    'The cluster in this backup has users, and only its user “root” may read all of it. Sign in with the name and password that root had when the backup was taken.',
+  tooSlow: (path: string) => `${path} cannot be read in time.`,
+  allNodesDamaged: 'The data of every node on this computer is damaged. Restore a backup instead.',
+}

@@ -1,0 +1,9 @@
+import { backup } from './backups/messages'
+import { finding, rule, term } from './cluster/audit'
+import { cluster } from './cluster/messages'
+import { thing } from './refusals/things'
+import { query } from './reports/messages'
+import { start } from './tills/start'
+
+/** What the core says by code. Commands and the API print the English, so scripts may rely on it. */
+export const messages = { backup, cluster, finding, query, rule, start, term, thing }

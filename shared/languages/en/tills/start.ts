@@ -1,0 +1,39 @@
+/** What a till does while it starts, and why it does not start. */
+export const start = {
+  begun: 'Starting',
+  backingUp: (version: string) => `Backing up before the first start of version ${version}`,
+  lookingForEtcd: 'Looking for etcd',
+  startingNode: 'Starting etcd on this computer',
+  startingNodes: (nodes: number) => `Starting ${nodes} etcd nodes on this computer`,
+  reading: 'Reading what is on sale',
+  waiting: 'Waiting for the cluster to answer',
+  movingIn: (house: string, share: string) => `Moving into ${house}: ${share}`,
+  decideOrRestore: (command: string) =>
+    `Start the application without --headless to decide what is done, or restore a backup: ${command} restore FILE.`,
+  noDisplay: 'This computer has no display.',
+  noBrowser: 'No browser was found on this computer. Install Chromium, Chrome or Edge, then start again.',
+  opensInBrowser: 'The application cannot open its own window on this computer, so it opens in a browser.',
+  folderUnsupported: (path: string) =>
+    `The data folder ${path} is on a file system that is not supported: choose another one with --data-dir.`,
+  folderDenied: (path: string, user: string) =>
+    `The data folder ${path} cannot be written by ${user}: choose another one with --data-dir.`,
+  folderReadOnly: (path: string) =>
+    `The data folder ${path} is on a read-only disk: choose another one with --data-dir.`,
+  notAFolder: (path: string) =>
+    `The data folder ${path} is not a folder: choose another one with --data-dir.`,
+  diskFull: (path: string) =>
+    `The disk with the data folder ${path} is full: free some space, then start again.`,
+  folderUnusable: (path: string, why: string) => `The data folder ${path} cannot be used: ${why}.`,
+  identityUnreadable: (path: string) =>
+    `${path} cannot be read: restore it, or move it away to enrol this computer as a new terminal.`,
+  noHome:
+    'This user has no home folder: set HOME, or name folders in TICKETCD_DATA_DIR and TICKETCD_CACHE_DIR.',
+  writtenByNewer: (path: string) =>
+    `${path} was written by a newer version of this application. Install that version or a later one. Do not delete or move anything in the data folder: it is not damaged.`,
+  houseIsNewer:
+    'This house needs a newer version of the application. Install the version that its other tills have. Keep the data folder as it is.',
+  runsTwice: (till: string, folder: string) =>
+    `Terminal ${till} is already running from ${folder}. A data folder must not be copied: close the other one, or start this one with an empty data folder.`,
+  /** Several sentences, one after another. */
+  inTurn: (...sentences: string[]) => sentences.join(' '),
+}

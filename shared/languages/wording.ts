@@ -1,0 +1,24 @@
+import type { Coded, Message } from '../base/message'
+
+/** A text, or a function that makes one from data. */
+export type Words = string | ((...data: never[]) => string)
+
+export const isCoded = (value: unknown): value is Coded => typeof Object(value).english === 'string'
+
+export const textOf = (words: Words, data: readonly unknown[]): string =>
+  typeof words === 'string' ? words : words(...(data as never[]))
+
+/** A message in the language of `catalogue`; in English if there is none, or if it lacks the code. */
+export function wordedIn(
+  catalogue: { messages?: Record<string, Record<string, Words>> } | undefined,
+  message: Message,
+): string {
+  if (typeof message === 'string') return message
+  const [group = '', name = ''] = message.code.split('.')
+  const words = catalogue?.messages?.[group]?.[name]
+  if (!words) return message.english
+  return textOf(
+    words,
+    message.data.map(one => (isCoded(one) ? wordedIn(catalogue, one) : one)),
+  )
+}

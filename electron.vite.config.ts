@@ -4,6 +4,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'electron-vite'
 import { initialChunkOf, initialScriptLimit } from './resources/build/initial-script.mjs'
 import { leanHttp } from './resources/build/lean-http.mjs'
+import { singleIcons, zodWithoutJsonSchema } from './resources/build/lean-libraries.mjs'
 import { secondPage } from './resources/build/second-page.mjs'
 import { wholeLanguages } from './resources/build/whole-languages.mjs'
 
@@ -69,6 +70,8 @@ export default defineConfig({
     },
     plugins: [
       ...page.plugins,
+      singleIcons(),
+      zodWithoutJsonSchema(),
       wholeLanguages(),
       initialScriptLimit(),
       secondPage(resolve(root, 'renderer/audience.html'), pageConfig),

@@ -1,0 +1,4 @@
+import type { Plugin } from 'vite'
+
+export function singleIcons(): Plugin
+export function zodWithoutJsonSchema(): Plugin

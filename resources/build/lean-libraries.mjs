@@ -1,0 +1,56 @@
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { dirname, join } from 'node:path'
+
+/**
+ * Imports each icon from its own file. Through the package's index, the first script would reach, and so carry, the
+ * icons of every screen.
+ * @returns {import('vite').Plugin}
+ */
+export function singleIcons() {
+  const folder = join(dirname(createRequire(import.meta.url).resolve('lucide-react')), '../esm')
+  const index = readFileSync(join(folder, 'lucide-react.mjs'), 'utf8')
+  const files = new Map()
+  for (const [, names, file] of index.matchAll(/^export \{(.*)\} from '(.*)';$/gm))
+    for (const [, name] of names.matchAll(/default as (\w+)/g)) files.set(name, join(folder, file))
+  return {
+    name: 'single-icons',
+    apply: 'build',
+    transform: {
+      filter: { id: { exclude: /node_modules/ }, code: 'lucide-react' },
+      handler(code) {
+        const importOf = named => {
+          const [name, local = name] = named.split(/\s+as\s+/)
+          if (!files.has(name)) this.error(`lucide-react has no file for ${name}`)
+          return `import ${local} from ${JSON.stringify(files.get(name))};`
+        }
+        return code.replace(/^import \{([^}]*)\} from ["']lucide-react["'];?/gm, (_, names) =>
+          (names.match(/\w+(\s+as\s+\w+)?/g) ?? []).map(importOf).join(' '),
+        )
+      },
+    },
+  }
+}
+
+/**
+ * Leaves out zod's conversion to JSON Schema, which every schema carries as a method. Only the core calls it, for the
+ * API's description; in a page it throws.
+ * @returns {import('vite').Plugin}
+ */
+export function zodWithoutJsonSchema() {
+  const absent = `() => () => { throw new Error('A page is built without JSON Schema') }`
+  return {
+    name: 'zod-without-json-schema',
+    apply: 'build',
+    transform: {
+      filter: { id: /zod[\\/]v4[\\/]classic[\\/]schemas\.js$/ },
+      handler: code =>
+        code
+          .replace(/^ *inst\._zod\.processJSONSchema = .*;$/gm, '')
+          .replace(
+            /^import \{(.*)\} from "\.\.\/core\/to-json-schema\.js";$/m,
+            (_, names) => `const ${names.replace(/\w+/g, `$& = ${absent}`)};`,
+          ),
+    },
+  }
+}

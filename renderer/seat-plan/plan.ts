@@ -1,14 +1,8 @@
 import type { House } from '#shared/events/contract'
 import type { Box, Point } from '#shared/halls/edits/geometry'
 import type { StandingArea } from '#shared/halls/plan'
-import {
-  type Fixture,
-  type Seat,
-  type SeatKind,
-  type Section,
-  type Stage,
-  seatKind,
-} from '#shared/halls/venue'
+import { seatKind } from '#shared/halls/seat-kind'
+import type { Fixture, Seat, SeatKind, Section, Stage } from '#shared/halls/venue'
 import { boundsOf, pitchOf } from './extent'
 import { badgeOf, createMarkList, noMarks, type SeatMarks } from './marks'
 import { inRowOrder, isPlanned, turnAt } from './row-order'

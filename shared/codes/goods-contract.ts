@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
 import { currency, priceMinor } from '../base/money'
+import { goodsLimits } from './goods'
 
 /** What the counter sells beside tickets and gift cards, such as a programme. `tax` is included in its price. */
 export const article = z.strictObject({
@@ -16,9 +17,6 @@ export const article = z.strictObject({
     .optional(),
 })
 export type Article = z.infer<typeof article>
-
-/** How many articles a house lists, how many pieces one order has, and how many of them are gift cards. */
-export const goodsLimits = { articles: 30, pieces: 200, gifts: 20 }
 
 export const wantedArticle = z.strictObject({ kind: z.literal('article'), articleId: id, priceMinor })
 

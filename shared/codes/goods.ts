@@ -2,6 +2,9 @@ import type { GoodsLine, Order } from '../orders/order'
 import { goodsMinor, leftMinor, taxIn } from '../orders/order-rules'
 import { countsAsRevenue, stateOf } from '../orders/order-states'
 
+/** How many articles a house lists, how many pieces one order has, and how many of them are gift cards. */
+export const goodsLimits = { articles: 30, pieces: 200, gifts: 20 }
+
 /** The goods that no step has taken back; none for a released or voided order. */
 export const keptGoods = (order: Pick<Order, 'status' | 'goods'>): GoodsLine[] =>
   stateOf(order).keepsPlacesAs === 'none' ? [] : (order.goods ?? []).filter(line => !line.returnedIn)

@@ -1,7 +1,9 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
 import { holdKind } from '../selling/block'
-import { coordinate, fixture, outline, seatKind, seatMarks, zone } from './venue'
+import { coordinate } from './coordinate'
+import { seatKind } from './seat-kind'
+import { fixture, outline, seatMarks, zone } from './venue'
 
 /** The most seats of one plan. */
 export const seatsAtMost = 60_000
@@ -109,6 +111,3 @@ export function placesOf(plan: HallPlan): number {
   for (const { seat } of seatsIn(plan)) if (!seat.insteadOf) places++
   return places
 }
-
-/** Rounds a coordinate to the thousandth of a seat that plans keep. */
-export const rounded = (value: number): number => Math.round(value * 1_000) / 1_000 + 0

@@ -1,16 +1,13 @@
 import { z } from 'zod'
 import { usualDayStart } from '../base/business-day'
 import { id } from '../base/ids'
+import { coordinate } from './coordinate'
+import { seatKind } from './seat-kind'
 
-/** The kind of a place in a section. A companion seat names the wheelchair place beside it. */
-export const seatKind = z.enum(['seat', 'wheelchair', 'companion', 'restricted-view', 'other'])
 export type SeatKind = z.infer<typeof seatKind>
 
 /** The purposes for which a hall holds seats back in every performance. `quota` is another seller's. */
 export const holdKinds = ['house', 'artist', 'press', 'technical', 'access', 'quota'] as const
-
-/** A point of the house's plan; 1 is the width of one seat, y grows away from the stage. */
-export const coordinate = z.number().min(-10_000).max(10_000)
 
 /** The corners of a shape on the plan. */
 export const outline = z.array(z.tuple([coordinate, coordinate])).min(1)

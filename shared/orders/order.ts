@@ -3,7 +3,7 @@ import { id, nameId } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
 import { shiftMark } from '../drawers/shift-mark'
 import { instant } from '../events/event'
-import { seatKind } from '../halls/venue'
+import { seatKind } from '../halls/seat-kind'
 import { invoice } from './invoice'
 import { orderState } from './order-states'
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
-import { goodsLimits } from '../codes/goods-contract'
+import { goodsLimits } from '../codes/goods'
 import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { goodsLine } from '../orders/order'

@@ -2,7 +2,8 @@ import { z } from 'zod'
 import { id, nameId } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { pin, presentPassword } from './session-contract'
+import { pin } from './pin'
+import { presentPassword } from './session-contract'
 import { stepNames, stepsAlone } from './yes'
 
 /** The token that a page gets for a PIN and sends with its request. Valid for that one step, for some minutes. */

@@ -2,8 +2,9 @@ import { z } from 'zod'
 import { id, nameId } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
+import { pin } from './pin'
 import { role } from './roles'
-import { newPassword, newUser, pin } from './session-contract'
+import { newPassword, newUser } from './session-contract'
 
 const state = z.enum(['active', 'disabled'])
 

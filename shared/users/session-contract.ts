@@ -4,12 +4,11 @@ import { id, nameId } from '../base/ids'
 import { language } from '../base/language'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
+import { pin } from './pin'
 import { role } from './roles'
 
 /** An existing password, which may be shorter than today's minimum. */
 export const presentPassword = z.string().min(1).max(200)
-/** Short enough to be typed with one hand while a customer looks away. */
-export const pin = z.string().regex(/^\d{4,8}$/)
 export const newPassword = z.string().min(8).max(200)
 
 /** A new user who can sign in. The page generates `operationId`; resending it retries the same step. */

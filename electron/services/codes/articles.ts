@@ -1,4 +1,5 @@
-import { type Article, goodsLimits } from '#shared/codes/goods-contract'
+import { goodsLimits } from '#shared/codes/goods'
+import type { Article } from '#shared/codes/goods-contract'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'

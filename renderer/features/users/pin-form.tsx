@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react'
-import { pin as pinRule } from '#shared/users/session-contract'
+import { pin as pinRule } from '#shared/users/pin'
 import { useDemoPassword } from '../../stores/demo-password'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'

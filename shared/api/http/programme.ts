@@ -3,7 +3,7 @@ import { id } from '../../base/ids'
 import { currency } from '../../base/money'
 import { eventStatus, instant } from '../../events/event'
 import { newEvent, newPrice } from '../../events/new-event'
-import { seatKind } from '../../halls/venue'
+import { seatKind } from '../../halls/seat-kind'
 import { apiTasks } from '../api-keys'
 import { numberInQuery, operation } from './operation'
 

@@ -1,6 +1,5 @@
-import { rounded } from '../plan'
+import { coordinate, rounded } from '../coordinate'
 import { distance, type Point } from '../seating-blocks'
-import { coordinate } from '../venue'
 
 export type { Point }
 

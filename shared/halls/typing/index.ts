@@ -1,6 +1,7 @@
 import { folded } from '../../base/folded'
+import { rounded } from '../coordinate'
 import { newIdFor, withIdsOf } from '../ids'
-import { type HallPlan, type PlanSection, rounded, type StandingArea, seatsIn } from '../plan'
+import { type HallPlan, type PlanSection, type StandingArea, seatsIn } from '../plan'
 import type { Fixture } from '../venue'
 import { lineReader, type Vocabulary } from './lines'
 import { type LineProblem, readHall, type TypedHall, type UsualNames } from './reading'

@@ -1,6 +1,7 @@
 import { folded } from '../../base/folded'
+import { rounded } from '../coordinate'
 import { newIdFor, newSeatIds } from '../ids'
-import { type PlanSeat, type PlanSection, rounded, seatsAtMost, zonesAtMost } from '../plan'
+import { type PlanSeat, type PlanSection, seatsAtMost, zonesAtMost } from '../plan'
 import type { Zone } from '../venue'
 import type { Line } from './lines'
 import { labelsFrom, seatsFrom, type TypedRow } from './rows'

@@ -1,5 +1,6 @@
+import { rounded } from '../coordinate'
 import { rowLabels, seatLabels } from '../numbering'
-import { type PlanRow, type PlanSeat, rounded } from '../plan'
+import type { PlanRow, PlanSeat } from '../plan'
 import type { Line } from './lines'
 
 /** A typed row before its section is laid out: `x` runs along the row, and `y` is still 0. */

@@ -1,8 +1,6 @@
 /** The words in the page's first script. */
 export * from './app'
-export * from './backups/missing'
 export * from './closing'
-export * from './cluster/findings'
 export * from './common'
 export { format } from './format'
 export * from './forms'

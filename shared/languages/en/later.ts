@@ -2,10 +2,12 @@
 
 export * from './api'
 export * from './audience'
+export * from './backups/missing'
 export * from './backups/rescue'
 export * from './backups/screens'
 export * from './cards'
 export * from './cluster/admin'
+export * from './cluster/findings'
 export * from './cluster/health'
 export * from './cluster/maintenance'
 export * from './cluster/proof'

@@ -5,8 +5,8 @@ import { article } from '#shared/codes/goods-contract'
 import { profile } from '#shared/customers/profile'
 import { madeKind } from '#shared/drawers/movement'
 import { stage } from '#shared/halls/venue'
+import { pin } from '#shared/users/pin'
 import { role } from '#shared/users/roles'
-import { pin } from '#shared/users/session-contract'
 import customersFile from '../../../../resources/demo/customers.json' with { type: 'json' }
 import houseFile from '../../../../resources/demo/house.json' with { type: 'json' }
 import lastSeasonFile from '../../../../resources/demo/last-season.json' with { type: 'json' }

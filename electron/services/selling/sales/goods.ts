@@ -1,5 +1,6 @@
 import { joined } from '#shared/base/folded'
-import { goodsLimits, type WantedPiece } from '#shared/codes/goods-contract'
+import { goodsLimits } from '#shared/codes/goods'
+import type { WantedPiece } from '#shared/codes/goods-contract'
 import { Refusal } from '#shared/contract/refusals'
 import { coded } from '#shared/languages/coded'
 import type { GoodsLine } from '#shared/orders/order'

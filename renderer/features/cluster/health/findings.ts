@@ -1,5 +1,5 @@
 import type { ClusterTask, Finding } from '#shared/cluster/contract'
-import { findingSentence, findingText } from '../../../ui/text'
+import { findingSentence, findingText } from '../../../ui/text/later'
 
 /** The maintenance task that fixes a finding. A safe task helps at once, and does not disturb selling. */
 export const remedies: Partial<Record<Finding['is'], { helps: ClusterTask['task']; isSafe?: true }>> = {

@@ -1,4 +1,4 @@
-import { goodsLimits } from '#shared/codes/goods-contract'
+import { goodsLimits } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
 import { currentBill, notify, useTill } from '../../../till/page-till'
 import type { Piece } from '../../../till/rules/goods'

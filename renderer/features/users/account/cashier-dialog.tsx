@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import { pin } from '#shared/users/session-contract'
+import { pin } from '#shared/users/pin'
 import { takeOver, useUser } from '../../../stores/session'
 import { terminal } from '../../../transport'
 import { ApprovalFields } from '../../../ui/approval-fields'

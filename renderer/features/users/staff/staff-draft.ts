@@ -1,6 +1,6 @@
 import { type StaffRecord, staffRecord, type UserSummary } from '#shared/users/contract'
+import { pin as pinRule } from '#shared/users/pin'
 import { mayCall } from '#shared/users/roles'
-import { pin as pinRule } from '#shared/users/session-contract'
 import { accountProblems } from '../../../ui/account'
 import { pinText } from '../../../ui/text'
 

@@ -1,4 +1,5 @@
-import { type HallPlan, type PlanSeat, rounded, seatsIn } from '../../plan'
+import { rounded } from '../../coordinate'
+import { type HallPlan, type PlanSeat, seatsIn } from '../../plan'
 import type { Point } from '../../seating-blocks'
 import type { Fixture } from '../../venue'
 import { boxOf, middleOf } from '../geometry'

@@ -1,5 +1,6 @@
+import { rounded } from '../../coordinate'
 import { newIdFor, newSeatIds } from '../../ids'
-import { type HallPlan, type PlanSeat, rounded, sectionSeatsAtMost } from '../../plan'
+import { type HallPlan, type PlanSeat, sectionSeatsAtMost } from '../../plan'
 import type { Point } from '../../seating-blocks'
 import { type Draft, type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
 import { seatIdFor } from '../guids'

@@ -1,5 +1,5 @@
+import { coordinate } from '../../coordinate'
 import { distance, type Point } from '../../seating-blocks'
-import { coordinate } from '../../venue'
 import { type Draft, type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
 import { type Box, boxOf, medianOf, move, Nearby, pairsOf } from '../geometry'
 import type { Reading } from '../reading'

@@ -1,5 +1,4 @@
 import { CSPProvider } from '@base-ui/react/csp-provider'
-import { lazy, Suspense } from 'react'
 import { Router } from 'wouter'
 import { Features } from '../declared/features'
 import { SignInScreen } from '../features/users/sign-in/sign-in-screen'
@@ -7,7 +6,7 @@ import { useSession } from '../stores/session'
 import { useTerminal } from '../stores/terminal'
 import { hasAccess, useConnection } from '../transport'
 import { trainingId } from '../transport/training-memory'
-import { loadedLater } from '../ui/loaded-later'
+import { loadedLater, Nothing } from '../ui/loaded-later'
 import { Banners } from './banners'
 import { ErrorBoundary } from './error-boundary'
 import { features } from './features'
@@ -17,27 +16,33 @@ import { Shell } from './shell'
 import { StartingScreen } from './starting-screen'
 
 /** Needed once in the life of a house. */
-const FirstStartScreen = lazy(async () => ({
-  default: (await import('../features/settings/first-start/first-start-screen')).FirstStartScreen,
-}))
+const FirstStartScreen = loadedLater(
+  'FirstStartScreen',
+  () => import('../features/settings/first-start/first-start-screen'),
+  Nothing,
+)
 
 /** Seldom needed, and it pulls in the forms of the cluster's screens. */
-const KeptOutScreen = lazy(async () => ({
-  default: (await import('../features/tills/kept-out/kept-out-screen')).KeptOutScreen,
-}))
+const KeptOutScreen = loadedLater(
+  'KeptOutScreen',
+  () => import('../features/tills/kept-out/kept-out-screen'),
+  Nothing,
+)
 
 /** Needed even more seldom. */
-const RescueScreen = lazy(async () => ({
-  default: (await import('../features/backups/rescue/rescue-screen')).RescueScreen,
-}))
+const RescueScreen = loadedLater(
+  'RescueScreen',
+  () => import('../features/backups/rescue/rescue-screen'),
+  Nothing,
+)
 
-const ClosingQuestion = lazy(async () => ({
-  default: (await import('./closing/closing-question')).ClosingQuestion,
-}))
+const ClosingQuestion = loadedLater('ClosingQuestion', () => import('./closing/closing-question'), Nothing)
 
 /** A page in a training shows nothing before its mark has loaded. */
 const TrainingFrame = loadedLater(
-  async () => (await import('../features/training/training-frame')).TrainingFrame,
+  'TrainingFrame',
+  () => import('../features/training/training-frame'),
+  Nothing,
 )
 
 /** The page: the shell with its screens, or a screen that comes before them, such as sign-in. */
@@ -63,11 +68,7 @@ function Gate() {
   const welcome = useTerminal(state => state.welcome)
 
   if (isForeign) return <WrongAddress why="foreignKey" />
-  const question = status?.closing && (
-    <Suspense>
-      <ClosingQuestion tills={status.closing} />
-    </Suspense>
-  )
+  const question = status?.closing && <ClosingQuestion tills={status.closing} />
   if (session.status === 'signed-in' && welcome)
     return (
       <>
@@ -79,23 +80,14 @@ function Gate() {
   if (question) return question
   if (!welcome || session.status === 'unknown') {
     if (connecting && !status) return <Connecting />
-    if (status?.notStarted !== undefined)
-      return (
-        <Suspense>
-          <RescueScreen why={status.notStarted} />
-        </Suspense>
-      )
+    if (status?.notStarted !== undefined) return <RescueScreen why={status.notStarted} />
     if (status?.phase !== 'kept-out') return <StartingScreen />
-    return (
-      <Suspense>
-        <KeptOutScreen status={status} />
-      </Suspense>
-    )
+    return <KeptOutScreen status={status} />
   }
   return (
     <div className="flex h-full flex-col">
       <Banners />
-      <Suspense>{welcome.empty ? <FirstStartScreen /> : <SignInScreen />}</Suspense>
+      {welcome.empty ? <FirstStartScreen /> : <SignInScreen />}
     </div>
   )
 }

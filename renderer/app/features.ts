@@ -1,7 +1,8 @@
 import { mayCall, type Role } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
-import { type Feature, inOrder, later, type Screen } from '../declared/feature'
+import { type Feature, inOrder, type Screen } from '../declared/feature'
 import { trainingId } from '../transport/training-memory'
+import { loadedLater } from '../ui/loaded-later'
 import { appText } from '../ui/text'
 
 const { manage, cluster, admin } = appText.screens
@@ -14,7 +15,7 @@ const offices: Feature = {
       help: 'office/events',
       name: manage,
       needs: 'manager',
-      Component: later('ManageScreen', load),
+      Component: loadedLater('ManageScreen', load),
     },
     {
       place: 70,
@@ -22,7 +23,7 @@ const offices: Feature = {
       help: 'operating/health',
       name: cluster,
       needs: 'admin',
-      Component: later('ClusterScreen', load),
+      Component: loadedLater('ClusterScreen', load),
     },
     {
       place: 80,
@@ -30,7 +31,7 @@ const offices: Feature = {
       help: 'operating/staff',
       name: admin,
       needs: 'admin',
-      Component: later('AdminScreen', load),
+      Component: loadedLater('AdminScreen', load),
     },
   ],
 }

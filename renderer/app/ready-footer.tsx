@@ -1,19 +1,19 @@
-import { lazy, Suspense } from 'react'
 import { mayCall } from '#shared/users/roles'
 import { useUser } from '../stores/session'
+import { loadedLater, Nothing } from '../ui/loaded-later'
 
-const ReadyButton = lazy(async () => ({
-  default: (await import('../features/cluster/readiness/ready-button')).ReadyButton,
-}))
+const ReadyButton = loadedLater(
+  'ReadyButton',
+  () => import('../features/cluster/readiness/ready-button'),
+  Nothing,
+)
 
 /** Offers managers and admins the check whether the doors can open. */
 export function ReadyFooter() {
   if (!mayCall('manager', useUser()?.role)) return null
   return (
     <div className="flex min-h-14 items-center justify-end border-line border-t px-4">
-      <Suspense>
-        <ReadyButton />
-      </Suspense>
+      <ReadyButton />
     </div>
   )
 }

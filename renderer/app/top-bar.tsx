@@ -1,5 +1,4 @@
 import { CircleArrowUp, Search } from 'lucide-react'
-import { lazy, Suspense } from 'react'
 import { Link, useRoute } from 'wouter'
 import type { SessionUser } from '#shared/users/session-contract'
 import type { Screen } from '../declared/feature'
@@ -7,15 +6,23 @@ import { useTerminal } from '../stores/terminal'
 import { BrandMark } from '../ui/brand'
 import { classes } from '../ui/classes'
 import { Kbd } from '../ui/kbd'
-import { loadedLater } from '../ui/loaded-later'
+import { loadedLater, Nothing } from '../ui/loaded-later'
 import { toggleOverlay } from '../ui/overlay'
 import { appText, commonText, updatesText } from '../ui/text'
 import { UserName, userLook } from './user-name'
 
-const StatusChip = loadedLater(async () => (await import('./status-chip')).StatusChip)
+const StatusChip = loadedLater('StatusChip', () => import('./status-chip'), Nothing)
 
 /** Loaded just after the counter, so that the counter does not wait for a menu. */
-const UserMenu = lazy(async () => ({ default: (await import('./user-menu')).UserMenu }))
+const UserMenu = loadedLater(
+  'UserMenu',
+  () => import('./user-menu'),
+  ({ user }) => (
+    <div className={userLook}>
+      <UserName user={user} />
+    </div>
+  ),
+)
 
 /** Shows the house, the navigation, the cluster's state and the user. Its columns match the counter's. */
 export function TopBar({ user, screens }: { user: SessionUser; screens: readonly Screen[] }) {
@@ -48,15 +55,7 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
             {welcome.terminalId}
           </span>
         )}
-        <Suspense
-          fallback={
-            <div className={userLook}>
-              <UserName user={user} />
-            </div>
-          }
-        >
-          <UserMenu user={user} />
-        </Suspense>
+        <UserMenu user={user} />
       </div>
     </header>
   )

@@ -1,5 +1,5 @@
 import type { LucideIcon } from 'lucide-react'
-import { type ComponentType, lazy } from 'react'
+import type { ComponentType } from 'react'
 import type { RequiredRole } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import type { Finder } from '../ui/finder'
@@ -8,8 +8,8 @@ import type { laterText } from '../ui/text/later'
 
 /**
  * What a capability adds to the page. Each has one such declaration, as `feature` in the `index.ts` of its folder, where
- * the page finds it. That file is in the first script, so it loads its components with `later`. The states for the
- * gallery stand beside it, in `gallery.ts`.
+ * the page finds it. That file is in the first script, so it loads its components with `loadedLater`. The states for
+ * the gallery stand beside it, in `gallery.ts`.
  */
 export interface Feature {
   screens?: readonly Screen[]
@@ -87,12 +87,6 @@ export interface Feed {
   /** @returns a function that stops it */
   follow(): () => void
 }
-
-/** A component whose code is loaded when it is first shown. */
-export const later = <Name extends string>(
-  name: Name,
-  load: () => Promise<Record<NoInfer<Name>, ComponentType>>,
-): ComponentType => lazy<ComponentType>(async () => ({ default: (await load())[name] }))
 
 export const inOrder = <Thing extends Placed>(things: readonly Thing[]): Thing[] =>
   things.toSorted((one, other) => one.place - other.place)

@@ -1,12 +1,13 @@
-import { lazy, Suspense, useEffect } from 'react'
+import { Suspense, useEffect } from 'react'
 import type { Screen } from '../../declared/feature'
 import { useDeclared } from '../../declared/features'
+import { loadedLater, Nothing } from '../../ui/loaded-later'
 import { KeysWait } from '../../ui/next-screen'
 import { useOverlay } from '../../ui/overlay'
 
 const loadPalette = () => import('../palette/palette')
-const Palette = lazy(async () => ({ default: (await loadPalette()).Palette }))
-const KeySheet = lazy(async () => ({ default: (await import('./key-sheet')).KeySheet }))
+const Palette = loadedLater('Palette', loadPalette, Nothing)
+const KeySheet = loadedLater('KeySheet', () => import('./key-sheet'), Nothing)
 
 /** By then the screen itself has loaded. */
 const preloadAfterMs = 1_500
@@ -24,10 +25,8 @@ export function Overlays({ screens }: { screens: readonly Screen[] }) {
   return (
     <>
       {open === 'palette' && isEntered && <KeysWait />}
-      <Suspense>
-        {open === 'palette' && <Palette screens={screens} />}
-        {open === 'keys' && <KeySheet />}
-      </Suspense>
+      {open === 'palette' && <Palette screens={screens} />}
+      {open === 'keys' && <KeySheet />}
       <Suspense fallback={dialog?.keysWait && <KeysWait />}>{dialog && <dialog.Component />}</Suspense>
     </>
   )

@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   pages: [
@@ -6,7 +7,7 @@ export const feature: Feature = {
       path: '/admin/programs',
       help: 'operating/programs',
       entry: { place: 20, name: words => words.programsText.title },
-      Component: later('ProgramsPage', () => import('./programs-page')),
+      Component: loadedLater('ProgramsPage', () => import('./programs-page')),
     },
   ],
 }

@@ -1,5 +1,6 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
 import { followMissing } from '../../stores/missing'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   pages: [
@@ -7,7 +8,7 @@ export const feature: Feature = {
       path: '/cluster/backups',
       help: 'operating/backups',
       entry: { place: 20, name: words => words.clusterText.pages.backups },
-      Component: later('BackupsPage', () => import('./backups-page')),
+      Component: loadedLater('BackupsPage', () => import('./backups-page')),
     },
   ],
   parts: [
@@ -15,7 +16,7 @@ export const feature: Feature = {
       slot: 'counter-top',
       place: 10,
       needs: 'cashier',
-      Component: later('MissingStrip', () => import('./missing-strip')),
+      Component: loadedLater('MissingStrip', () => import('./missing-strip')),
     },
   ],
   feeds: [{ needs: 'cashier', notInTraining: true, follow: followMissing }],

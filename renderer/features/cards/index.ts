@@ -1,6 +1,7 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
 import { useCardRefunds } from '../../stores/card-refunds'
 import { useTerminal } from '../../stores/terminal'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   parts: [
@@ -9,20 +10,20 @@ export const feature: Feature = {
       place: 20,
       needs: 'cashier',
       useIsShown: () => useTerminal(({ welcome }) => welcome?.cardDevice === 'driven'),
-      Component: later('CardTerminalStrip', () => import('./card-terminal-strip')),
+      Component: loadedLater('CardTerminalStrip', () => import('./card-terminal-strip')),
     },
     {
       slot: 'strips',
       place: 30,
       needs: 'cashier',
       useIsShown: () => useCardRefunds(({ refunds }) => refunds.length > 0),
-      Component: later('CardRefundStrip', () => import('./card-refund-strip')),
+      Component: loadedLater('CardRefundStrip', () => import('./card-refund-strip')),
     },
     {
       slot: 'settings',
       place: 40,
       needs: 'manager',
-      Component: later('CardDeviceCard', () => import('./card-device-card')),
+      Component: loadedLater('CardDeviceCard', () => import('./card-device-card')),
     },
   ],
 }

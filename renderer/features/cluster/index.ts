@@ -1,5 +1,6 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
 import { followUnreadable } from '../../stores/unreadable'
+import { loadedLater } from '../../ui/loaded-later'
 import { UnreadableMark } from './keyspace/unreadable-mark'
 
 export const feature: Feature = {
@@ -8,31 +9,31 @@ export const feature: Feature = {
       path: '/cluster/health',
       help: 'operating/health',
       entry: { place: 10, name: words => words.clusterText.pages.health },
-      Component: later('HealthPage', () => import('./health/health-page')),
+      Component: loadedLater('HealthPage', () => import('./health/health-page')),
     },
     {
       path: '/cluster/proof',
       help: 'operating/health',
       entry: { place: 30, name: words => words.clusterText.pages.proof },
-      Component: later('ProofPage', () => import('./proof/proof-page')),
+      Component: loadedLater('ProofPage', () => import('./proof/proof-page')),
     },
     {
       path: '/cluster/maintenance',
       help: 'operating/health',
       entry: { place: 40, name: words => words.clusterText.pages.maintenance },
-      Component: later('MaintenancePage', () => import('./maintenance/maintenance-page')),
+      Component: loadedLater('MaintenancePage', () => import('./maintenance/maintenance-page')),
     },
     {
       path: '/admin/keyspace',
       help: 'operating/health',
       entry: { place: 50, name: words => words.adminText.pages.keyspace },
-      Component: later('KeyspacePage', () => import('./keyspace/keyspace-page')),
+      Component: loadedLater('KeyspacePage', () => import('./keyspace/keyspace-page')),
     },
     {
       path: '/admin/unreadable',
       help: 'operating/health',
       entry: { place: 60, name: words => words.adminText.pages.unreadable, Mark: UnreadableMark },
-      Component: later('UnreadablePage', () => import('./keyspace/unreadable-page')),
+      Component: loadedLater('UnreadablePage', () => import('./keyspace/unreadable-page')),
     },
   ],
   parts: [
@@ -40,7 +41,7 @@ export const feature: Feature = {
       slot: 'corner',
       place: 10,
       needs: 'admin',
-      Component: later('Alerts', () => import('./alerts/alerts')),
+      Component: loadedLater('Alerts', () => import('./alerts/alerts')),
     },
   ],
   feeds: [{ needs: 'admin', follow: followUnreadable }],

@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   pages: [
@@ -6,19 +7,19 @@ export const feature: Feature = {
       path: '/manage/vouchers',
       help: 'office/codes',
       entry: { place: 40, name: words => words.manageText.pages.vouchers },
-      Component: later('VouchersPage', () => import('./vouchers-page')),
+      Component: loadedLater('VouchersPage', () => import('./vouchers-page')),
     },
     {
       path: '/manage/gifts',
       help: 'office/codes',
       entry: { place: 50, name: words => words.manageText.pages.gifts },
-      Component: later('GiftsPage', () => import('./gifts-page')),
+      Component: loadedLater('GiftsPage', () => import('./gifts-page')),
     },
     {
       path: '/manage/articles',
       help: 'office/codes',
       entry: { place: 60, name: words => words.manageText.pages.articles },
-      Component: later('ArticlesPage', () => import('./articles-page')),
+      Component: loadedLater('ArticlesPage', () => import('./articles-page')),
     },
   ],
 }

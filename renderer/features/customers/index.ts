@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 import { appText, paletteText } from '../../ui/text'
 
 export const feature: Feature = {
@@ -9,7 +10,7 @@ export const feature: Feature = {
       help: 'counter/customers',
       name: appText.screens.customers,
       needs: 'cashier',
-      Component: later('CustomersScreen', () => import('./customers-screen')),
+      Component: loadedLater('CustomersScreen', () => import('./customers-screen')),
     },
   ],
   finders: [

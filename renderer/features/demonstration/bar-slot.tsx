@@ -1,10 +1,10 @@
-import { lazy, Suspense } from 'react'
 import { useUser } from '../../stores/session'
 import { useTerminal } from '../../stores/terminal'
 import { trainingId } from '../../transport/training-memory'
+import { loadedLater, Nothing } from '../../ui/loaded-later'
 import { useIsBarHidden } from './bar-memory'
 
-const Bar = lazy(async () => ({ default: (await import('./demonstration-bar')).DemonstrationBar }))
+const Bar = loadedLater('DemonstrationBar', () => import('./demonstration-bar'), Nothing)
 
 /** Keeps the room for the demonstration's bar while that loads, so that no screen moves. A real house has none. */
 export function BarSlot() {
@@ -13,9 +13,7 @@ export function BarSlot() {
   if (useIsBarHidden() || trainingId || !user || !users?.length) return null
   return (
     <div className="h-7 shrink-0 border-accent-line border-b bg-accent-soft print:hidden">
-      <Suspense>
-        <Bar user={user} users={users} />
-      </Suspense>
+      <Bar user={user} users={users} />
     </div>
   )
 }

@@ -1,5 +1,6 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
 import { followDrawers } from '../../stores/drawers'
+import { loadedLater } from '../../ui/loaded-later'
 import { appText } from '../../ui/text'
 
 export const feature: Feature = {
@@ -10,7 +11,7 @@ export const feature: Feature = {
       help: 'counter/drawer',
       name: appText.screens.drawer,
       needs: 'cashier',
-      Component: later('DrawerScreen', () => import('./drawer-screen')),
+      Component: loadedLater('DrawerScreen', () => import('./drawer-screen')),
     },
   ],
   parts: [
@@ -18,7 +19,7 @@ export const feature: Feature = {
       slot: 'settings',
       place: 10,
       needs: 'manager',
-      Component: later('DrawersCard', () => import('./drawers-card')),
+      Component: loadedLater('DrawersCard', () => import('./drawers-card')),
     },
   ],
   feeds: [{ needs: 'cashier', follow: followDrawers }],

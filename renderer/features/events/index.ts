@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   pages: [
@@ -6,13 +7,13 @@ export const feature: Feature = {
       path: '/manage/events/*?',
       help: 'office/events',
       entry: { place: 10, name: words => words.manageText.pages.events },
-      Component: later('EventRoutes', () => import('./event-routes')),
+      Component: loadedLater('EventRoutes', () => import('./event-routes')),
     },
     {
       path: '/manage/lists',
       help: 'office/events',
       entry: { place: 30, name: words => words.manageText.pages.lists },
-      Component: later('ListsPage', () => import('./lists/lists-page')),
+      Component: loadedLater('ListsPage', () => import('./lists/lists-page')),
     },
   ],
 }

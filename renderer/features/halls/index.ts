@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   pages: [
@@ -6,7 +7,7 @@ export const feature: Feature = {
       path: '/manage/halls/*?',
       help: 'office/halls',
       entry: { place: 20, name: words => words.manageText.pages.halls },
-      Component: later('HallRoutes', () => import('./hall-routes')),
+      Component: loadedLater('HallRoutes', () => import('./hall-routes')),
     },
   ],
 }

@@ -1,5 +1,6 @@
 import { CircleHelp } from 'lucide-react'
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText } from '../../ui/text'
 
@@ -13,5 +14,5 @@ export const feature: Feature = {
       choose: () => toggleOverlay('help'),
     },
   ],
-  dialogs: [{ name: 'help', Component: later('HelpDialog', () => import('./help-dialog')) }],
+  dialogs: [{ name: 'help', Component: loadedLater('HelpDialog', () => import('./help-dialog')) }],
 }

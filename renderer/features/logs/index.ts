@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   pages: [
@@ -6,7 +7,7 @@ export const feature: Feature = {
       path: '/admin/logs',
       help: 'operating/health',
       entry: { place: 40, name: words => words.logsText.title },
-      Component: later('LogsPage', () => import('./logs-page')),
+      Component: loadedLater('LogsPage', () => import('./logs-page')),
     },
   ],
 }

@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   pages: [
@@ -6,7 +7,7 @@ export const feature: Feature = {
       path: '/manage/outbox',
       help: 'office/mail',
       entry: { place: 70, name: words => words.mailText.outbox.title },
-      Component: later('OutboxPage', () => import('./outbox-page')),
+      Component: loadedLater('OutboxPage', () => import('./outbox-page')),
     },
   ],
   parts: [
@@ -14,7 +15,7 @@ export const feature: Feature = {
       slot: 'settings',
       place: 70,
       needs: 'admin',
-      Component: later('MailServerCard', () => import('./mail-server-card')),
+      Component: loadedLater('MailServerCard', () => import('./mail-server-card')),
     },
   ],
 }

@@ -1,11 +1,12 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   pages: [
     {
       path: '/manage/halls/move/*',
       help: 'office/halls',
-      Component: later('MoveRoutes', () => import('./move-routes')),
+      Component: loadedLater('MoveRoutes', () => import('./move-routes')),
     },
   ],
 }

@@ -1,6 +1,7 @@
 import { Bell } from 'lucide-react'
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
 import { trainingId } from '../../transport/training-memory'
+import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText } from '../../ui/text'
 
@@ -11,7 +12,7 @@ export const feature: Feature = {
       place: 10,
       needs: 'cashier',
       useIsShown: () => !trainingId,
-      Component: later('NotificationLine', () => import('./notification-line')),
+      Component: loadedLater('NotificationLine', () => import('./notification-line')),
     },
   ],
   menu: [
@@ -26,7 +27,7 @@ export const feature: Feature = {
   dialogs: [
     {
       name: 'notifications',
-      Component: later('NotificationsDialog', () => import('./notifications-dialog')),
+      Component: loadedLater('NotificationsDialog', () => import('./notifications-dialog')),
     },
   ],
 }

@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 import { appText, paletteText } from '../../ui/text'
 
 export const feature: Feature = {
@@ -9,7 +10,7 @@ export const feature: Feature = {
       help: 'counter/after-the-sale',
       name: appText.screens.orders,
       needs: 'cashier',
-      Component: later('OrdersScreen', () => import('./orders-screen')),
+      Component: loadedLater('OrdersScreen', () => import('./orders-screen')),
     },
   ],
   finders: [

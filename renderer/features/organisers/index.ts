@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 import { appText } from '../../ui/text'
 
 export const feature: Feature = {
@@ -9,7 +10,7 @@ export const feature: Feature = {
       help: 'office/organisers',
       name: appText.screens.organiser,
       needs: 'organiser',
-      Component: later('OrganiserScreen', () => import('./own/organiser-screen')),
+      Component: loadedLater('OrganiserScreen', () => import('./own/organiser-screen')),
     },
   ],
   pages: [
@@ -17,7 +18,7 @@ export const feature: Feature = {
       path: '/manage/organisers',
       help: 'office/organisers',
       entry: { place: 80, name: words => words.organisersText.title },
-      Component: later('OrganisersPage', () => import('./organisers-page')),
+      Component: loadedLater('OrganisersPage', () => import('./organisers-page')),
     },
   ],
 }

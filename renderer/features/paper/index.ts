@@ -1,5 +1,6 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
 import { followPaper } from '../../stores/paper'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   parts: [
@@ -7,13 +8,13 @@ export const feature: Feature = {
       slot: 'settings',
       place: 30,
       needs: 'manager',
-      Component: later('PrinterCard', () => import('./printer-card')),
+      Component: loadedLater('PrinterCard', () => import('./printer-card')),
     },
     {
       slot: 'settings',
       place: 80,
       needs: 'admin',
-      Component: later('TicketKeysCard', () => import('./ticket-keys-card')),
+      Component: loadedLater('TicketKeysCard', () => import('./ticket-keys-card')),
     },
   ],
   feeds: [{ needs: 'cashier', follow: followPaper }],

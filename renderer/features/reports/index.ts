@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 import { appText } from '../../ui/text'
 
 export const feature: Feature = {
@@ -9,7 +10,7 @@ export const feature: Feature = {
       help: 'office/reports',
       name: appText.screens.reports,
       needs: 'manager',
-      Component: later('ReportsScreen', () => import('./reports-screen')),
+      Component: loadedLater('ReportsScreen', () => import('./reports-screen')),
     },
   ],
   pages: [
@@ -17,7 +18,7 @@ export const feature: Feature = {
       path: '/admin/sales',
       help: 'office/reports',
       entry: { place: 30, name: words => words.adminText.pages.salesQuery },
-      Component: later('SalesQueryPage', () => import('./sales-query/sales-query-page')),
+      Component: loadedLater('SalesQueryPage', () => import('./sales-query/sales-query-page')),
     },
   ],
   parts: [
@@ -25,7 +26,7 @@ export const feature: Feature = {
       slot: 'settings',
       place: 60,
       needs: 'manager',
-      Component: later('SummariesCard', () => import('./summaries-card')),
+      Component: loadedLater('SummariesCard', () => import('./summaries-card')),
     },
   ],
 }

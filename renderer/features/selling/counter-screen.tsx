@@ -3,7 +3,7 @@ import { useLocation, useRoute } from 'wouter'
 import { Slot } from '../../declared/slot'
 import { showHouse } from '../../stores/house'
 import { resumeTill } from '../../till/page-till'
-import { loadedLater } from '../../ui/loaded-later'
+import { loadedLater, Nothing } from '../../ui/loaded-later'
 import { counterPath } from '../../ui/paths'
 import { BasketPanel } from './basket/basket-panel'
 import { chooseUsual } from './choice'
@@ -16,7 +16,7 @@ import { useCounterKeys } from './keys/use-counter-keys'
 import { finder } from './seating/find-seats'
 import { enterEvent } from './seating/seat-keys'
 
-const DrawerLine = loadedLater(async () => (await import('./drawer/drawer-line')).DrawerLine)
+const DrawerLine = loadedLater('DrawerLine', () => import('./drawer/drawer-line'), Nothing)
 
 /** The cashier's main screen. The event's id is in the URL, so that it survives a reload. */
 export function CounterScreen() {

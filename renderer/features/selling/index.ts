@@ -1,11 +1,12 @@
 import { Users } from 'lucide-react'
 import { useRoute } from 'wouter'
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
 import { followAside } from '../../stores/aside'
 import { followBaskets } from '../../stores/baskets'
 import { followEvents } from '../../stores/events'
 import { showHouse } from '../../stores/house'
 import { useTill } from '../../till/page-till'
+import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText, paletteText } from '../../ui/text'
 import { CounterScreen } from './counter-screen'
@@ -31,7 +32,7 @@ export const feature: Feature = {
         const [isCounter] = useRoute('/counter/*?')
         return useTill(({ sale }) => sale.step === 'device') && !isCounter
       },
-      Component: later('CardWaitsStrip', () => import('./tender/card-waits-strip')),
+      Component: loadedLater('CardWaitsStrip', () => import('./tender/card-waits-strip')),
     },
   ],
   menu: [

@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   pages: [
@@ -6,7 +7,7 @@ export const feature: Feature = {
       path: '/manage/settings',
       help: 'office/settings',
       entry: { place: 90, name: words => words.manageText.pages.settings },
-      Component: later('SettingsPage', () => import('./settings-page')),
+      Component: loadedLater('SettingsPage', () => import('./settings-page')),
     },
   ],
 }

@@ -1,4 +1,5 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 
 export const feature: Feature = {
   parts: [
@@ -6,7 +7,7 @@ export const feature: Feature = {
       slot: 'settings',
       place: 50,
       needs: 'manager',
-      Component: later('SigningCard', () => import('./signing-card')),
+      Component: loadedLater('SigningCard', () => import('./signing-card')),
     },
   ],
 }

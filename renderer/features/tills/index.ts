@@ -1,5 +1,6 @@
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
 import { useTerminal } from '../../stores/terminal'
+import { loadedLater } from '../../ui/loaded-later'
 import { setupPath } from '../../ui/paths'
 
 export const feature: Feature = {
@@ -8,19 +9,19 @@ export const feature: Feature = {
       path: setupPath,
       help: 'operating/devices',
       entry: { place: 100, name: words => words.setupText.title },
-      Component: later('SetupPage', () => import('./setup/setup-page')),
+      Component: loadedLater('SetupPage', () => import('./setup/setup-page')),
     },
     {
       path: '/cluster/tills',
       help: 'operating/tills',
       entry: { place: 50, name: words => words.clusterText.pages.tills },
-      Component: later('TillsPage', () => import('./tills-page')),
+      Component: loadedLater('TillsPage', () => import('./tills-page')),
     },
     {
       path: '/cluster/access',
       help: 'operating/tills',
       entry: { place: 60, name: words => words.clusterText.pages.access },
-      Component: later('AccessPage', () => import('./access/access-page')),
+      Component: loadedLater('AccessPage', () => import('./access/access-page')),
     },
   ],
   parts: [
@@ -29,7 +30,7 @@ export const feature: Feature = {
       place: 40,
       needs: 'admin',
       useIsShown: () => useTerminal(({ welcome }) => welcome?.isSwitchedOn === false),
-      Component: later('SwitchOnBanner', () => import('./switch-on-banner')),
+      Component: loadedLater('SwitchOnBanner', () => import('./switch-on-banner')),
     },
   ],
 }

@@ -1,6 +1,7 @@
 import { GraduationCap } from 'lucide-react'
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
 import { trainingId } from '../../transport/training-memory'
+import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText } from '../../ui/text'
 
@@ -11,7 +12,7 @@ export const feature: Feature = {
       place: 10,
       needs: 'cashier',
       useIsShown: () => Boolean(trainingId),
-      Component: later('ExercisePanel', () => import('./exercise-panel')),
+      Component: loadedLater('ExercisePanel', () => import('./exercise-panel')),
     },
   ],
   menu: [
@@ -23,5 +24,7 @@ export const feature: Feature = {
       choose: () => toggleOverlay('training'),
     },
   ],
-  dialogs: [{ name: 'training', Component: later('TrainingDialog', () => import('./training-dialog')) }],
+  dialogs: [
+    { name: 'training', Component: loadedLater('TrainingDialog', () => import('./training-dialog')) },
+  ],
 }

@@ -1,5 +1,6 @@
 import { Hash, KeyRound } from 'lucide-react'
-import { type Feature, later } from '../../declared/feature'
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText } from '../../ui/text'
 
@@ -9,13 +10,13 @@ export const feature: Feature = {
       path: '/manage/pin',
       help: 'office/settings',
       entry: { place: 110, name: words => words.manageText.pages.pin },
-      Component: later('PinPage', () => import('./pin-page')),
+      Component: loadedLater('PinPage', () => import('./pin-page')),
     },
     {
       path: '/admin/users',
       help: 'operating/staff',
       entry: { place: 10, name: words => words.adminText.pages.users },
-      Component: later('UsersPage', () => import('./staff/users-page')),
+      Component: loadedLater('UsersPage', () => import('./staff/users-page')),
     },
   ],
   menu: [
@@ -35,11 +36,11 @@ export const feature: Feature = {
     },
   ],
   dialogs: [
-    { name: 'password', Component: later('PasswordDialog', () => import('./account/password-dialog')) },
-    { name: 'pin', Component: later('PinDialog', () => import('./account/pin-dialog')) },
+    { name: 'password', Component: loadedLater('PasswordDialog', () => import('./account/password-dialog')) },
+    { name: 'pin', Component: loadedLater('PinDialog', () => import('./account/pin-dialog')) },
     {
       name: 'cashier',
-      Component: later('CashierDialog', () => import('./account/cashier-dialog')),
+      Component: loadedLater('CashierDialog', () => import('./account/cashier-dialog')),
       keysWait: true,
     },
   ],

@@ -10,7 +10,7 @@ import {
   useLastSale,
   useTill,
 } from '../../../till/page-till'
-import { loadedBeside, loadedLater } from '../../../ui/loaded-later'
+import { loadedBeside, loadedLater, Nothing } from '../../../ui/loaded-later'
 import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { ExchangeChecking, ExchangedStrip, NoneTakenYet, ReturningLines } from '../exchange/parts'
@@ -36,10 +36,10 @@ import { BasketTools, RecallButton } from './tools'
 import { UndoStrip } from './undo-strip'
 import { YesForm } from './yes-form'
 
-const GoodsList = loadedBeside(async () => (await import('../goods/goods-list')).GoodsList)
-const CashCorrection = loadedBeside(async () => (await import('./cash-correction')).CashCorrection)
-const MailLine = loadedBeside(async () => (await import('../paper/mail-line')).MailLine)
-const DrawerQuestion = loadedLater(async () => (await import('../drawer/drawer-question')).DrawerQuestion)
+const GoodsList = loadedBeside('GoodsList', () => import('../goods/goods-list'))
+const CashCorrection = loadedBeside('CashCorrection', () => import('./cash-correction'))
+const MailLine = loadedBeside('MailLine', () => import('../paper/mail-line'))
+const DrawerQuestion = loadedLater('DrawerQuestion', () => import('../drawer/drawer-question'), Nothing)
 
 /** The right side of the counter: the sale before this one, what this customer takes, and what they pay. */
 export function BasketPanel() {

@@ -8,14 +8,14 @@ import { placesStanding } from '../../../till/rules/availability'
 import { type Offer, priceFor } from '../../../till/rules/offers'
 import { classes } from '../../../ui/classes'
 import { LiveText } from '../../../ui/live-text'
-import { loadedLater } from '../../../ui/loaded-later'
+import { loadedLater, Nothing } from '../../../ui/loaded-later'
 import { counterText, formatMoney, named } from '../../../ui/text'
 import type { Choice } from '../choice'
 import { useDesk } from '../desk'
 import type { SeatOffer } from './seat-offers'
 import { usePlacesOf } from './use-places-of'
 
-const BestSeats = loadedLater(async () => (await import('./best-seats')).BestSeats)
+const BestSeats = loadedLater('BestSeats', () => import('./best-seats'), Nothing)
 
 const swatches = [
   'bg-zone-a border-zone-a-line',

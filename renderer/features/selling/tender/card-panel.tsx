@@ -6,7 +6,7 @@ import type { DeviceStands, Sale } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
 import { unlessDoubtful } from '../../../ui/doubt'
-import { loadedLater } from '../../../ui/loaded-later'
+import { loadedLater, Nothing } from '../../../ui/loaded-later'
 import { changeDoubt } from '../../../ui/odd-change'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
@@ -21,7 +21,7 @@ import { showPanel, useTender } from './tender-store'
 import { typingKeys } from './typing-keys'
 
 const text = tenderText.card
-const NotCharged = loadedLater(async () => (await import('./driven-card')).NotCharged)
+const NotCharged = loadedLater('NotCharged', () => import('./driven-card'), Nothing)
 
 /** A card payment: instructions for the device, its result, and the next steps. */
 export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling' } }) {

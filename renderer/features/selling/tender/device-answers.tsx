@@ -4,7 +4,7 @@ import type { CardDeviceKind } from '#shared/cards/card-device'
 import type { AskedCard, DeviceWord } from '../../../till/payment/card-device'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
-import { loadedLater } from '../../../ui/loaded-later'
+import { loadedLater, Nothing } from '../../../ui/loaded-later'
 import { noteIgnoredKey } from '../../../ui/stray-enter'
 import { counterText, tenderText } from '../../../ui/text'
 import { useMeantEnter } from '../../../ui/use-meant-enter'
@@ -14,7 +14,7 @@ import { Problem } from './panel'
 
 const text = tenderText.card
 
-const AtDriven = loadedLater(async () => (await import('./driven-card')).AtDriven)
+const AtDriven = loadedLater('AtDriven', () => import('./driven-card'), Nothing)
 
 interface Asked {
   card: AskedCard

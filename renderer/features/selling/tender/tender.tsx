@@ -20,8 +20,8 @@ import { Sums } from './sums'
 import { useTender } from './tender-store'
 import { Ways } from './ways'
 
-const InvoicePanel = loadedBeside(async () => (await import('./invoice-panel')).InvoicePanel)
-const ReservePanel = loadedBeside(async () => (await import('./reserve-panel')).ReservePanel)
+const InvoicePanel = loadedBeside('InvoicePanel', () => import('./invoice-panel'))
+const ReservePanel = loadedBeside('ReservePanel', () => import('./reserve-panel'))
 
 /** Until an event is chosen, the tender shows this currency's notes to keep its layout. */
 const fallbackCurrency = 'EUR'

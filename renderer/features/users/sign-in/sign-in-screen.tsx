@@ -5,7 +5,7 @@ import { loadedBeside } from '../../../ui/loaded-later'
 import { SignInForm } from './sign-in-form'
 import { Tonight } from './tonight'
 
-const DemoUsers = loadedBeside(async () => (await import('./demo-users')).DemoUsers)
+const DemoUsers = loadedBeside('DemoUsers', () => import('./demo-users'))
 
 /** Shows tonight's events and the sign-in form, and in the demonstration its three cards. */
 export function SignInScreen() {

@@ -18,7 +18,7 @@ import { keyOf } from '../../keys/keys'
 import { closeTool, toggleTool } from '../basket-tool'
 import { TicketLanguage, takeLanguageOf } from '../ticket-language'
 
-const NewCustomerForm = loadedBeside(async () => (await import('./new-customer-form')).NewCustomerForm)
+const NewCustomerForm = loadedBeside('NewCustomerForm', () => import('./new-customer-form'))
 
 /** The basket's buyer, found by typing or newly created. A walk-up sale needs no buyer. */
 export function BuyerField() {

@@ -22,3 +22,17 @@ test('the keyboard searches, chooses and opens', async ({ counter }) => {
   await counter.page.keyboard.press('Enter')
   await expect(counter.page.getByRole('heading', { level: 1, name: 'Schubert After Dark' })).toBeVisible()
 })
+
+test('a long list follows the cursor, and fills wherever it is scrolled to', async ({ counter }) => {
+  const list = counter.page.getByRole('listbox', { name: 'Events' })
+  const rows = list.getByRole('option')
+  await expect(rows.first()).toBeVisible()
+  const first = list.locator(`[id="${await rows.first().getAttribute('id')}"]`)
+  await list.focus()
+  for (let pages = 0; pages < 4; pages++) await counter.page.keyboard.press('PageDown')
+  await expect(first).toHaveCount(0)
+  const active = list.locator(`[id="${await list.getAttribute('aria-activedescendant')}"]`)
+  await expect(active).toBeInViewport({ ratio: 1 })
+  await list.locator('..').evaluate(scroller => scroller.scrollTo(0, 0))
+  await expect(first).toBeInViewport({ ratio: 1 })
+})

@@ -22,45 +22,13 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'revenue by type of event from the reporting copy, beside adding up the orders’ keys',
     load: async () => (await import('./report')).benchReport,
   },
-  copy: {
-    summary: 'a sale with the reporting copy kept beside it and without, and how far the copy is behind',
-    load: async () => (await import('./copy')).benchCopy,
-  },
   start: {
     summary: 'a second npm start to a counter that answers, beside bare etcd and a bare page',
     load: async () => (await import('./start')).benchStart,
   },
-  closing: {
-    summary: 'a Z report over --sold orders, beside reading its audit records',
-    load: async () => (await import('./closing')).benchClosing,
-  },
-  search: {
-    summary: 'a search among 100,000 customers, letter by letter, beside a plain scan of their names',
-    load: async () => (await import('./search')).benchSearch,
-  },
-  profile: {
-    summary: 'profile and purchases of one among 100,000 customers, beside two bare reads',
-    load: async () => (await import('./profile')).benchProfile,
-  },
-  printer: {
-    summary: 'a till whose printer waits for paper, beside the same till at rest',
-    load: async () => (await import('./printer')).benchPrinter,
-  },
-  move: {
-    summary: 'moving a performance with 500 sold seats to another plan, beside the same transactions',
-    load: async () => (await import('./halls')).benchMove,
-  },
-  publish: {
-    summary: 'publishing a plan of 50,000 seats, beside the same transactions',
-    load: async () => (await import('./halls')).benchPublish,
-  },
   import: {
     summary: 'populate, beside one put after another',
     load: async () => (await import('./import')).benchImport,
-  },
-  ticketcd: {
-    summary: 'the import of 10,000 aggregates of TickETCD, beside writing the same keys',
-    load: async () => (await import('./ticketcd')).benchTicketcd,
   },
 }
 
@@ -76,16 +44,13 @@ ${Object.entries(benches)
   --clients N        how many at once, where that can be chosen
   --pairs N          how many pairs, at least 12 for a figure to be quoted (12)
   --nodes N          how many nodes, where that can be chosen: 1, 3 or 5 (3)
-  --sold N           for slope: how many orders the fullest cluster has (500000); for report: how many there are (100000);
-                     for closing: how many the shift has (10000)
-  --rate N           for copy: orders a second (200)
+  --sold N           for slope: how many orders the fullest cluster has (500000); for report: how many there are (100000)
   --tickets N        for report: over how many tickets each is read (5000000)`,
   options: {
     clients: { type: 'string' },
     pairs: { type: 'string' },
     nodes: { type: 'string' },
     sold: { type: 'string' },
-    rate: { type: 'string' },
     tickets: { type: 'string' },
   },
 

@@ -85,7 +85,7 @@ export async function startRecordedTerminal(house: House): Promise<RecordedTermi
       }),
     },
     baskets: {
-      aside: os.baskets.aside.handler(({ signal }) => only(signal, { baskets: [], terminals: [] })),
+      aside: os.baskets.aside.handler(({ signal }) => only(signal, { baskets: [] })),
     },
     selling: {
       baskets: os.selling.baskets.handler(async function* ({ signal }) {

@@ -51,9 +51,11 @@ it('writes version 1 until the house is raised; then every till has the new one,
 
   const sale = newSale()
   await two.selling.hold({ ...sale, wanted: seats(4) })
-  await one.baskets.free({ terminalId: 'T02', basketId: sale.basketId })
+  const basketId = newId()
+  await two.baskets.putAside({ basketId: sale.basketId, newBasketId: basketId, customerName: 'Ms Okafor' })
+  await one.baskets.recall({ terminalId: 'T02', basketId, newBasketId: newId(), orderId: newId() })
   await expect
-    .poll(() => two.selling.quote({ basketId: sale.basketId, vouchers: [] }).catch(error => error.data))
+    .poll(() => two.selling.quote({ basketId, vouchers: [] }).catch(error => error.data))
     .toMatchObject({ byName: admin.name })
   const trail = await valuesOf('audit:')
   expect(trail.filter(text => text.includes('house-raised'))).toHaveLength(1)

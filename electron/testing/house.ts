@@ -110,3 +110,16 @@ export async function openSmallHouse(connection: Connection, floorCapacity = 200
     ],
   })
 }
+
+/** Changes a ticket type of the small house past the terminals, as an import or an earlier release may have left it. */
+export async function changeTicketType(
+  connection: Connection,
+  type: string,
+  change: Partial<TicketType>,
+): Promise<void> {
+  const key = keyspace.ticketType.key(smallHouse.eventId, type)
+  const kv = await connection.get(key)
+  if (!kv) throw new Error(`the small house has no ticket type ${type}`)
+  const changed = keyspace.ticketType.encode({ ...keyspace.ticketType.read(kv), ...change })
+  await connection.txn({ compare: [], success: [put(key, changed)] })
+}

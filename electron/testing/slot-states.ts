@@ -22,7 +22,7 @@ interface SlotStep {
  * in which it is blocked, so that it cannot miss a concurrent edit.
  */
 export const slotSteps = {
-  hold: { from: 'free', to: 'held', owner: 'no claim', by: 'selling.hold, baskets.holdGroup' },
+  hold: { from: 'free', to: 'held', owner: 'no claim', by: 'selling.hold' },
   drop: {
     from: 'held',
     to: 'free',
@@ -34,7 +34,7 @@ export const slotSteps = {
     from: 'held',
     to: 'held',
     owner: 'basket',
-    by: 'baskets.putAside, recall, handOver, takeOver, reassign, extend',
+    by: 'baskets.putAside, recall, takeOver, extend',
   },
   commit: { from: 'held', to: 'sold', owner: 'basket and order', by: 'selling.commit' },
   sellAtOnce: { from: 'free', to: 'sold', owner: 'no claim', by: 'selling.sellAtOnce' },

@@ -226,7 +226,6 @@ export const audienceContract = {
     .input(z.strictObject({ email: z.string().trim().max(254), password: presentPassword }))
     .output(profile)
     .errors(refusing('SIGN_IN_FAILED', 'SIGN_IN_PAUSED', 'ACCOUNT_DISABLED', 'ACCOUNT_MERGED')),
-  signOut: acts.input(nothing).output(done),
 
   // The rest is for the customer who is signed in, and refuses others with `NOT_SIGNED_IN`.
   editProfile: acts

@@ -68,10 +68,6 @@ export const codesContract = {
     .input(z.strictObject({ code: nameId }))
     .output(gift)
     .errors(refusing('NOT_FOUND')),
-  voucher: reads('cashier')
-    .input(z.strictObject({ code: nameId }))
-    .output(voucher)
-    .errors(refusing('NOT_FOUND')),
   /** A scanner's keys can be read in several ways. Answers with the first reading that the house knows. */
   recognise: reads('cashier')
     .input(z.strictObject({ readings: z.array(z.string().max(400)).max(4) }))

@@ -7,7 +7,7 @@ import { standingArea } from '../halls/plan'
 import { fixture, stage, zone } from '../halls/venue'
 import { blockWhy } from '../selling/block'
 import { slotState } from '../selling/occupancy'
-import { area, event, eventStatus, instant, price, ticketType } from './event'
+import { area, event, eventStatus, price, ticketType } from './event'
 import { makeEventsContract } from './make-events'
 
 /**
@@ -111,12 +111,6 @@ const find = z.strictObject({
   limit: z.number().int().min(1).max(500).default(200),
 })
 
-/** The sales window. `null` means the default for that end: at once, until half an hour after the event's start. */
-const salesWindow = { from: instant.nullable(), until: instant.nullable() }
-const isForward = ({ from, until }: { from: string | null; until: string | null }) =>
-  !from || !until || Date.parse(from) < Date.parse(until)
-const backwards = { path: ['until'], message: 'ends before it begins' }
-
 const limit = z.number().int().min(1).nullable()
 const capacity = z.number().int().min(0).max(1_000_000)
 
@@ -148,10 +142,6 @@ export const eventsContract = {
       }),
     ),
 
-  setTicketTypeState: writes('manager')
-    .input(z.strictObject({ eventId: id, type: id, state: z.enum(['on-sale', 'closed']) }))
-    .output(ticketType)
-    .errors(cannotEdit),
   /** `seenMinor`: the price that the editor saw. */
   setPrice: writes('manager')
     .input(
@@ -170,14 +160,6 @@ export const eventsContract = {
     .input(z.strictObject({ eventId: id, type: id, perOrder: limit, seenPerOrder: limit }))
     .output(ticketType)
     .errors(cannotEdit),
-  setTicketTypeWindow: writes('manager')
-    .input(z.strictObject({ eventId: id, type: id, ...salesWindow }).refine(isForward, backwards))
-    .output(ticketType)
-    .errors(cannotEdit),
-  setSalesWindow: writes('manager')
-    .input(z.strictObject({ eventId: id, ...salesWindow }).refine(isForward, backwards))
-    .output(event)
-    .errors(cannotEditAll),
   /** Opens or closes the sale of a whole event. */
   setEventState: writes('manager')
     .input(z.strictObject({ eventId: id, state: z.enum(['on-sale', 'closed']) }))

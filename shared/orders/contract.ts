@@ -10,7 +10,6 @@ import { collectTender, refundMethod, tender } from '../selling/tender'
 import { approval } from '../users/approvals-contract'
 import type { StepName } from '../users/yes'
 import { findOrders, foundOrders, orderView, whichOrder } from './find-orders'
-import { openInvoice } from './invoices'
 import { order } from './order'
 
 const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
@@ -194,10 +193,6 @@ export const ordersContract = {
   /** Frees its places. Its deposits are due back. */
   releaseReservation: changes('reservation-let-go').input(step).errors(refusing('INVOICED')),
 
-  /** The unpaid invoices, earliest due date first. */
-  openInvoices: reads('cashier')
-    .input(z.strictObject({}))
-    .output(z.looseObject({ invoices: z.array(openInvoice) })),
   /** Releases the places of an unpaid invoice. Its number stays used. */
   cancelInvoice: changes('invoice-cancelled').input(step.extend({ reason: reason.unwrap() })),
 

@@ -13,18 +13,3 @@ export const invoiceTo = z.strictObject({
   taxId: text(40).optional(),
   reference: text(80).optional(),
 })
-
-/** An unpaid invoice. `overdue` is by the answering terminal's clock, and triggers nothing automatically. */
-export const openInvoice = z.looseObject({
-  orderId: z.string(),
-  orderNumber: z.string(),
-  number: z.string(),
-  issuedAt: z.string(),
-  dueAt: z.string(),
-  buyer: invoiceBuyer,
-  tickets: z.number(),
-  totalMinor: z.number(),
-  currency: z.string(),
-  overdue: z.boolean(),
-})
-export type OpenInvoice = z.infer<typeof openInvoice>

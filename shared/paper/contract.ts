@@ -140,20 +140,11 @@ export const paperContract = {
   /** The printer and what it prints, live. */
   jobs: reads('cashier').input(z.strictObject({ resume })).output(feedOf(desk, desk)),
 
-  /**
-   * Prints an order's tickets (all that it keeps, or those of `places`) or its receipt. Refuses tickets that this
-   * terminal has already printed: use `reprint` for those.
-   */
-  print: reads('cashier')
-    .input(
-      z.strictObject({
-        orderId: id,
-        what: z.enum(['tickets', 'receipt', 'both']),
-        places: places.optional(),
-      }),
-    )
+  /** Prints an order's receipt, as a copy if its original is out. */
+  printReceipt: reads('cashier')
+    .input(z.strictObject({ orderId: id }))
     .output(z.looseObject({ jobId: z.string() }))
-    .errors({ ...cannotPrint, ...refusing('ALREADY_PRINTED') }),
+    .errors(cannotPrint),
   /**
    * Raises the issue number of these tickets, so that the door accepts only the new paper. If this terminal has a
    * printer, prints them marked as a reprint. The page generates `operationId`, as for every step on an order.

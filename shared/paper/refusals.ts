@@ -1,4 +1,3 @@
-import { z } from 'zod'
 import { none } from '../base/refusal-data'
 
 /** Printing and e-mail. */
@@ -6,8 +5,6 @@ export const paperRefusals = {
   NO_PRINTER: { status: 409, data: none },
   /** This till signs no tickets until an admin generates a new key for it. */
   TICKET_KEY_REVOKED: { status: 409, data: none },
-  /** This issue of the ticket has been printed, or may have been. Another copy needs a reprint. */
-  ALREADY_PRINTED: { status: 409, data: z.looseObject({ number: z.string() }) },
   /** Neither the order's buyer nor an earlier message gives an address. */
   NO_MAIL_ADDRESS: { status: 409, data: none },
   /** The saved password was for another server or user. */

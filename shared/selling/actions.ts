@@ -24,6 +24,7 @@ export const placeActions = {
   'price-restored': repriced,
   'basket-put-aside': basketMoved,
   'basket-recalled': basketMoved,
+  /** Only in the trails of earlier releases. */
   'basket-handed-over': basketMoved,
   'basket-taken-over': basketMoved,
   'basket-moved': basketMoved,

@@ -28,8 +28,6 @@ export const basket = z.looseObject({
   taxes: order.shape.taxes,
   totalMinor: z.number(),
   deadlineInMs: z.number(),
-  /** The target number of places, while a group is being held in steps. */
-  growingTo: z.number().optional(),
 })
 export type Basket = z.infer<typeof basket>
 

@@ -53,17 +53,6 @@ export const sellingRefusals = {
   },
   /** The basket has been extended as often as the house allows. */
   HELD_LONG_ENOUGH: { status: 409, data: z.looseObject({ limit: z.number() }) },
-  TERMINAL_GONE: { status: 409, data: z.looseObject({ terminalId: z.string() }) },
-  /** `held`: how many of the group's places are in the basket anyway. `left`: the event's free places, by area. */
-  GROUP_NOT_HELD: {
-    status: 409,
-    data: z.looseObject({
-      asked: z.number(),
-      held: z.number(),
-      left: z.array(placesLeft),
-      taken: z.array(takenPlace),
-    }),
-  },
   PAYMENT_WRONG: {
     status: 409,
     data: z.looseObject({ dueMinor: z.number(), paidMinor: z.number(), currency: z.string() }),

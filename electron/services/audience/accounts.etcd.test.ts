@@ -65,7 +65,7 @@ it('row 31: a customer signs up, out and in, and finds their purchases, favourit
   await window.setFavourite({ eventId, is: true })
   await window.subscribe({ eventId, limit: 5 })
   await window.editProfile({ name: 'Mira O.', phone: '030 1234' })
-  await window.signOut({})
+  await window.leave({})
   expect(await refusalOf(window.purchases({}))).toEqual({ code: 'NOT_SIGNED_IN' })
 
   expect(await window.signIn({ email, password })).toEqual({ name: 'Mira O.', email, phone: '030 1234' })

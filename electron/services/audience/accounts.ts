@@ -85,7 +85,6 @@ export function createAccounts(parts: AudienceParts, visit: Visit) {
           admit(parts, visit, await customers.checkPassword(email, password)),
         ),
       ),
-    signOut: async () => signOut(parts, visit),
 
     async editProfile({ name, phone = '', language }: Input<'audience', 'editProfile'>) {
       const customer = customerOf(visit)

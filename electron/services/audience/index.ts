@@ -11,10 +11,9 @@ export { wasHandedOut } from './pickups'
 /** What the staff have to do with the audience's window. */
 export const leftOrdersCapability = capability({
   alsoIn: ['training'],
-  start(terminal: Terminal & { selling: Selling; paper: Paper }) {
+  start(terminal: Terminal & { selling: Selling }) {
     const leftOrders = terminal.running.add(createLeftOrders(terminal))
     terminal.selling.onDone(leftOrders.after)
-    terminal.paper.onPrinted(leftOrders.printed)
     return { leftOrders }
   },
   routes: ({ leftOrders }): Routes<'audienceDesk'> => ({ audienceDesk: leftOrders }),

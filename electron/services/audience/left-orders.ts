@@ -19,8 +19,6 @@ export interface LeftOrders extends Service<'audienceDesk', 'rules' | 'setRules'
   left(nothing: unknown, signal: AbortSignal | undefined): AsyncGenerator<{ orders: LeftOrder[] }, void, void>
   /** An order is no longer left to the counter once a cashier has printed it, settled its card or taken it back. */
   after(done: DoneStep): void
-  /** A cashier has printed the order's tickets, so the window must not. */
-  printed(orderId: string): void
   close(): void
 }
 
@@ -72,10 +70,6 @@ export function createLeftOrders(options: TerminalParts): LeftOrders {
       const isOut = step?.action === 'reprint' || step?.action === 'sale' || keptLines(order).length === 0
       if (step && (isOut || order.status !== 'sold')) dealtWith({ username: step.by }, order).catch(failed)
     },
-    printed: orderId =>
-      void readOrder(connection, orderId)
-        .then(order => dealtWith({ username: options.terminalId }, order))
-        .catch(failed),
 
     rules: async () => audienceRulesOf(replica.state),
     async setRules(by, { seen, wanted }) {

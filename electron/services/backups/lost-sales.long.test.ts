@@ -10,7 +10,7 @@ import { openSmallHouse, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog as log } from '../../testing/log'
-import { cash, newSale } from '../../testing/terminal'
+import { cash, inHundreds, newSale } from '../../testing/terminal'
 import { journalName } from '../selling/journal'
 import { keepLostSales } from '../selling/journal/lost-sales'
 import { createLostSales } from './lost-sales'
@@ -29,10 +29,7 @@ it('keeps the 2,000 places of a group that was lost, and brings it back with the
   const till = await house.start()
   const forget = await forgetfulFromNow(house.keys)
   const sale = newSale()
-  const parts = [
-    { pick: 'any' as const, eventId, count: 2_000, ticketType: floor.ticketType, priceType: 'adult' },
-  ]
-  await till.selling.baskets.holdGroup(till.seller, { ...sale, parts, ifNotAll: 'let-go' })
+  for (const wanted of inHundreds(2_000)) await till.selling.hold(till.seller, { ...sale, wanted })
   await till.selling.commit(till.seller, { ...sale, payments: cash(2_000 * floor.adultMinor) })
   await forget()
   await till.caughtUp()

@@ -23,6 +23,8 @@ const said = (code: string, wanted: VoucherSettings, seen?: VoucherSettings) => 
   wanted,
   ...(seen && { seen }),
 })
+const listedVoucher = async (code: string) =>
+  (await codes.vouchers({ startsWith: code, limit: 1 })).vouchers[0]
 
 beforeAll(async () => {
   cluster = await workerCluster()
@@ -77,9 +79,9 @@ it('changes a voucher and keeps how often it was used', async () => {
     success: [{ op: 'put', key, value: keyspace.voucher.encode(used as never) }],
   })
   await codes.setVoucher(manager, said('HALF', { ...half, name: 'Half price' }, seen))
-  const after = await codes.voucher({ code: 'HALF' })
+  const after = await listedVoucher('HALF')
   expect(after).toMatchObject({ name: 'Half price', uses: 2 })
-  expect(after.maxUses).toBeUndefined()
+  expect(after?.maxUses).toBeUndefined()
 })
 
 it('keeps what two managers change of one voucher at once, and refuses the second of the same field', async () => {
@@ -87,15 +89,14 @@ it('keeps what two managers change of one voucher at once, and refuses the secon
   await codes.setVoucher(manager, said('HALF', { ...half, maxUses: 20 }, half))
   const until = '2031-05-01T12:00:00.000Z'
   await codes.setVoucher(manager, said('HALF', { ...half, until }, half))
-  expect(await codes.voucher({ code: 'HALF' })).toMatchObject({ ...half, maxUses: 20, until })
+  expect(await listedVoucher('HALF')).toMatchObject({ ...half, maxUses: 20, until })
   const again = codes.setVoucher(manager, said('HALF', { ...half, maxUses: 500 }, half))
   await expect(again).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })
-  expect(await codes.voucher({ code: 'HALF' })).toMatchObject({ maxUses: 20, until })
+  expect(await listedVoucher('HALF')).toMatchObject({ maxUses: 20, until })
 })
 
-it('says so when there is no such card or voucher', async () => {
+it('says so when there is no such card', async () => {
   await expect(codes.gift({ code: 'nope' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
-  await expect(codes.voucher({ code: 'nope' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
 })
 
 it('makes no new voucher under the code of another one', async () => {
@@ -104,7 +105,7 @@ it('makes no new voucher under the code of another one', async () => {
   expect(await codes.setVoucher(manager, made)).toMatchObject({ code: 'NEW', uses: 0 })
   const other = said('NEW', { ...half, name: 'Another' })
   await expect(codes.setVoucher(manager, other)).rejects.toMatchObject({ code: 'CODE_TAKEN' })
-  expect(await codes.voucher({ code: 'NEW' })).toMatchObject({ name: 'Half' })
+  expect(await listedVoucher('NEW')).toMatchObject({ name: 'Half' })
 })
 
 it('lists the codes of each kind in parts, without those that cannot be read', async () => {

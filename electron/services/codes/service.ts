@@ -69,13 +69,6 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
       return { owedMinor }
     },
 
-    async voucher({ code: typed }) {
-      const code = await storedCode(connection, keyspace.voucher, typed)
-      const kv = await connection.get(keyspace.voucher.key(code))
-      if (!kv) throw new Refusal('NOT_FOUND', { what: 'voucher', id: code })
-      return { code, ...keyspace.voucher.read(kv) }
-    },
-
     recognise: async ({ readings }) => ({ known: await recognise(options, readings) }),
 
     async issueGift(by, { operationId, code, amountMinor, currency }) {

@@ -1,12 +1,13 @@
 import { describe, expect, it, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { isRefusal, type RefusalCode } from '#shared/contract/refusals'
+import { detailsOf } from '#shared/events/event-details'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { ClusterFailure } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, slotPart } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
-import { smallHouse } from '../../testing/house'
+import { changeTicketType, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
@@ -249,23 +250,29 @@ describe('what is on sale', () => {
     }
     const past = new Date(Date.now() - 60_000).toISOString()
     const future = new Date(Date.now() + 60_000).toISOString()
+    const setWindow = async (salesFrom: string | null, salesUntil: string | null) => {
+      const seen = detailsOf(
+        keyspace.event.read((await house.keys.get(keyspace.event.key(eventId))) ?? never()),
+      )
+      await north.events.edit(by, { eventId, seen, wanted: { ...seen, salesFrom, salesUntil } })
+    }
     // No need to wait for the other till's replica: the transaction compares what that till has seen.
-    await north.events.setSalesWindow(by, { eventId, from: null, until: past })
+    await setWindow(null, past)
     expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({ reason: 'ended' })
-    await north.events.setSalesWindow(by, { eventId, from: null, until: null })
+    await setWindow(null, null)
     await reopened()
-    await north.events.setSalesWindow(by, { eventId, from: future, until: null })
+    await setWindow(future, null)
     expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({ reason: 'not-yet' })
-    await north.events.setSalesWindow(by, { eventId, from: null, until: null })
+    await setWindow(null, null)
     await reopened()
     await north.events.setEventState(by, { eventId, state: 'closed' })
     expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({ reason: 'closed' })
     await north.events.setEventState(by, { eventId, state: 'on-sale' })
     await reopened()
     const type = hall.ticketType
-    await north.events.setTicketTypeWindow(by, { eventId, type, from: null, until: past })
+    await changeTicketType(house.keys, type, { salesUntil: past })
     expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({ reason: 'ended' })
-    await north.events.setTicketTypeWindow(by, { eventId, type, from: null, until: null })
+    await changeTicketType(house.keys, type, { salesUntil: undefined })
     await reopened()
     await north.events.setLimit(by, { eventId, type, perOrder: 1, seenPerOrder: null })
     expect(await refusedWith('LIMIT_EXCEEDED', hold())).toMatchObject({ limit: 1 })
@@ -420,7 +427,7 @@ describe('an event with many ticket types', () => {
     const types = await readTypes(house.keys, eventId)
     const isAsRead = async () => (await house.keys.txn({ compare: types.unchanged, success: [] })).succeeded
     expect(await isAsRead()).toBe(true)
-    await north.events.setTicketTypeState(by, { eventId, type: 'type-150', state: 'closed' })
+    await north.events.setLimit(by, { eventId, type: 'type-150', perOrder: 4, seenPerOrder: null })
     expect(await isAsRead()).toBe(false)
   })
 

@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
-import type { Input, ProcedureName, Service } from '#shared/contract/service'
+import type { ProcedureName, Service } from '#shared/contract/service'
 import { keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import { found } from '../../terminal/edit-record'
@@ -39,13 +39,6 @@ export function createEvents(options: EventsOptions): Events {
     edit: (by, step) => editDetails(options, by, step),
     remove: (by, { eventId }) => removeEvent(options, by, eventId),
 
-    setTicketTypeState: (by, { eventId, type, state }) =>
-      editType(options, by, { eventId, type }, value => ({
-        value: { ...value, state },
-        action: 'sale-state-set',
-        detail: { state },
-      })),
-
     setLimit: (by, { perOrder, seenPerOrder, ...step }) =>
       editType(options, by, step, value => {
         const { perOrder: before, ...limits } = value.limits
@@ -57,20 +50,6 @@ export function createEvents(options: EventsOptions): Events {
           detail: { perOrder, before },
         }
       }),
-
-    setTicketTypeWindow: (by, { from, until, ...step }) =>
-      editType(options, by, step, value => ({
-        value: inWindow(value, { from, until }),
-        action: 'sales-window-set',
-        detail: { from, until },
-      })),
-
-    setSalesWindow: (by, { eventId, from, until }) =>
-      editEvent(options, by, eventId, value => ({
-        value: inWindow(value, { from, until }),
-        action: 'sales-window-set',
-        detail: { from, until },
-      })),
 
     setEventState: (by, { eventId, state }) =>
       editEvent(options, by, eventId, value => {
@@ -106,12 +85,4 @@ export function createEvents(options: EventsOptions): Events {
       return cancelled
     },
   }
-}
-
-function inWindow<T extends { salesFrom?: string | undefined; salesUntil?: string | undefined }>(
-  value: T,
-  { from, until }: Omit<Input<'events', 'setSalesWindow'>, 'eventId'>,
-): T {
-  const { salesFrom: _from, salesUntil: _until, ...rest } = value
-  return { ...rest, ...(from && { salesFrom: from }), ...(until && { salesUntil: until }) } as T
 }

@@ -169,7 +169,6 @@ describe('an order for two events, of which one is cancelled', () => {
       status: 'released',
       invoice: { number: 'T01-I000001', cancelled: { by: 'ines' } },
     })
-    expect(await south.selling.openInvoices()).toEqual([])
   })
 
   it('is let go where it was reserved for nothing else', async () => {

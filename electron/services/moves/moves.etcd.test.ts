@@ -200,8 +200,14 @@ describe('a move', () => {
     const { cashier, move } = await open(named('左'), named('右'))
     const sale = newSale()
     const ticket = { eventId, areaId: 's1', ticketType: 'front', priceType: 'adult' }
-    const parts = [{ pick: 'slots' as const, ...ticket, slots: [...Array(2_000).keys()] }]
-    await cashier.selling.baskets.holdGroup(cashier.seller, { ...sale, parts, ifNotAll: 'keep' })
+    for (let first = 0; first < 2_000; first += 100) {
+      const wanted = Array.from({ length: 100 }, (_, n) => ({
+        pick: 'slot' as const,
+        ...ticket,
+        slot: first + n,
+      }))
+      await cashier.selling.hold(cashier.seller, { ...sale, wanted })
+    }
     await cashier.selling.reserve(cashier.seller, { ...sale, until: inDays(0.5) })
     expect(await refusedWith('NOT_MOVED', move())).toMatchObject({ kind: 'too-many' })
   })

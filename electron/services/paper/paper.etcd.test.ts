@@ -1,6 +1,6 @@
 import { appendFile, readFile, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { isDefinedError, ORPCError, safe } from '@orpc/client'
+import { ORPCError } from '@orpc/client'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { startApp } from '../../testing/app'
@@ -18,7 +18,7 @@ import {
   until,
 } from '../../testing/printing-till'
 import { soaking } from '../../testing/seed'
-import { cash, newSale, seats, standing } from '../../testing/terminal'
+import { cash, inHundreds, newSale, seats, standing } from '../../testing/terminal'
 import { workerCluster } from '../../testing/worker-cluster'
 
 describe('after a sale', () => {
@@ -242,13 +242,11 @@ describe('after a crash', () => {
 })
 
 describe('a second paper', () => {
-  it('is refused as such, and as a reprint raises the issue, says so, and is logged, once', async () => {
+  it('is a reprint, which raises the issue, says so, and is logged, once', async () => {
     await using till = await startPrintingTill()
     const { page, printer } = till
     const { order } = await sellSeats(page, 3, 4)
     await until(page, jobIs('printed'))
-    const [refused] = await safe(page.paper.print({ orderId: order.orderId, what: 'tickets' }))
-    expect(isDefinedError(refused) && refused.code).toBe('ALREADY_PRINTED')
 
     const { eventId, hall } = smallHouse
     const places = [{ eventId, areaId: hall.areaId, slot: 4 }]
@@ -281,9 +279,9 @@ describe('a second paper', () => {
     const step = { orderId: order.orderId, operationId: newId(), places: elsewhere }
     expect(await codeOf(page.paper.reprint(step))).toBe('NOT_ITS_TICKETS')
     await page.orders.void({ orderId: order.orderId, operationId: newId() })
-    expect(await codeOf(page.paper.print({ orderId: order.orderId, what: 'tickets' }))).toBe('ORDER_IS')
+    expect(await codeOf(page.paper.pdf({ orderId: order.orderId, what: 'tickets' }))).toBe('ORDER_IS')
     await page.paper.setPrinter({ operationId: newId(), printer: null })
-    expect(await codeOf(page.paper.print({ orderId: order.orderId, what: 'receipt' }))).toBe('NO_PRINTER')
+    expect(await codeOf(page.paper.printReceipt({ orderId: order.orderId }))).toBe('NO_PRINTER')
   })
 })
 
@@ -293,15 +291,8 @@ describe('a document', () => {
     await using till = await startPrintingTill({ printsTickets: false, opensDrawer: false })
     const { page } = till
     const sale = newSale()
-    const { floor, eventId } = smallHouse
-    const part = {
-      pick: 'any' as const,
-      eventId,
-      ticketType: floor.ticketType,
-      priceType: 'adult',
-      count,
-    }
-    await page.baskets.holdGroup({ ...sale, parts: [part], ifNotAll: 'let-go' })
+    const { floor } = smallHouse
+    for (const wanted of inHundreds(count)) await page.selling.hold({ ...sale, wanted })
     const { order } = await page.selling.commit({ ...sale, payments: cash(count * floor.adultMinor) })
     const startedAt = performance.now()
     const making = page.paper.pdf({ orderId: order.orderId, what: 'tickets' })

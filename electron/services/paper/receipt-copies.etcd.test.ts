@@ -8,7 +8,7 @@ it('gives out each receipt once as the original, on the roll or as a document, a
   const { page, printer } = till
   async function markOfNext(orderId: string) {
     const before = printer.sheets.length
-    await page.paper.print({ orderId, what: 'receipt' })
+    await page.paper.printReceipt({ orderId })
     await printer.printed(before + 1)
     return /COPY|KOPIE/.exec(printer.sheets[before]?.lines.join() ?? '')?.[0]
   }

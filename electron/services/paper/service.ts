@@ -39,7 +39,7 @@ import type { SystemPrinters } from './system/host'
 export interface Paper
   extends Pick<Documents, 'pdf' | 'sheets' | 'codedTickets'>,
     DrawerPapers,
-    Service<'paper', 'print' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket' | 'systemPrinters'>,
+    Service<'paper', 'printReceipt' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket' | 'systemPrinters'>,
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
   readonly desk: Feed<PaperDesk, PaperDesk>
   /**
@@ -47,8 +47,6 @@ export interface Paper
    * waits for it, and the same step is never printed again.
    */
   after(done: DoneStep): void
-  /** Calls `listener` when a cashier has sent an order's tickets to the printer by hand. */
-  onPrinted(listener: (orderId: string) => void): void
   /** Asks the cashier whether to print an interrupted sale that a restart found completed. */
   recovered(order: Order): Promise<void>
   /** Prints tickets whose issue was raised; nothing without a printer. */
@@ -83,7 +81,6 @@ const rememberedDrawers = 100
 /** Opens the print journal and the printer's settings. The cashier is asked about an earlier run's unfinished jobs. */
 export async function createPaper(options: PaperOptions): Promise<Paper> {
   const { connection, replica, dataDir, clock, book, printers, log } = options
-  const listeners: ((orderId: string) => void)[] = []
   const ticketKey = await openTerminalKey(options)
   const settings = await createSettings(options)
   const journal = await openPrintJournal(join(dataDir, 'paper.ndjson'), log, clock.now())
@@ -218,19 +215,13 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       const job = saleOf(order, printing)
       if (piecesOf(job) > 0 && !journal.jobs.has(job.jobId)) await spool.ask(job)
     },
-    async print({ orderId, what, places }) {
-      requirePrinter(what === 'tickets' ? hasTicketPrinter : hasReceiptPrinter)
+    async printReceipt({ orderId }) {
+      requirePrinter(hasReceiptPrinter)
       const order = await readOrder(connection, orderId)
-      const lines = what === 'receipt' ? [] : documents.ticketsOf(order, places)
-      if (lines.some(line => isPrinted(order, line)))
-        throw new Refusal('ALREADY_PRINTED', { number: order.number })
-      const gifts = what === 'receipt' || places ? [] : giftsOf(order)
-      const job = jobOf(options, order, lines, { gifts, receipt: what !== 'tickets' })
+      const job = jobOf(options, order, [], { receipt: true })
       await spool.add(job, { kick: false, order })
-      if (what !== 'receipt') for (const listener of listeners) listener(orderId)
       return { jobId: job.jobId }
     },
-    onPrinted: listener => void listeners.push(listener),
     async reprinted(order, places) {
       if (!settings.current) return {}
       // A retried reprint prints nothing: its issue is already printed or queued.

@@ -10,7 +10,7 @@ import { hallTicket, openHall } from '../../testing/hall'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { seeds } from '../../testing/seed'
-import { newSale, type TestTerminal } from '../../testing/terminal'
+import { inHundreds, newSale, type TestTerminal } from '../../testing/terminal'
 import { seededRandom } from '../demonstration/house/random'
 
 /*
@@ -132,10 +132,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
     const sale = newSale()
     const kind = random()
     if (kind < 0.12) {
-      const { eventId, floor } = smallHouse
-      const ticket = { eventId, ticketType: floor.ticketType, priceType: 'adult' }
-      const parts = [{ pick: 'any' as const, ...ticket, count: sizeUpTo(2_000) }]
-      await selling.baskets.holdGroup(seller, { ...sale, parts, ifNotAll: 'let-go' })
+      for (const wanted of inHundreds(sizeUpTo(2_000))) await selling.hold(seller, { ...sale, wanted })
     } else if (kind < 0.4) await selling.hold(seller, { ...sale, wanted: many(sizeUpTo(24)) })
     else {
       // One more and one more, as a cashier presses the key: the group moves each time.

@@ -1,25 +1,21 @@
 import { beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { largestGroup } from '#shared/selling/group'
-import { keyspace } from '../../keyspace'
 import type { TestCluster } from '../../testing/cluster'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
-import { newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
+import { inHundreds, newSale, seats, type TestTerminal } from '../../testing/terminal'
 
-const { eventId, hall, floor } = smallHouse
+const { eventId } = smallHouse
 
 const house = houseForEachTest({ floor: largestGroup + 10 })
 let north: TestTerminal
 let south: TestTerminal
 /** What happens after north has read a page of baskets, before it acts on it. */
 let afterBaskets: () => Promise<unknown>
-/** What happens right before north's next transaction arrives. */
-let beforeNext: (() => Promise<unknown>) | undefined
 
 beforeEach(async () => {
   afterBaskets = async () => {}
-  beforeNext = undefined
   north = await house.start('T01', { connection: disturbed })
   south = await house.start('T02')
 })
@@ -33,12 +29,6 @@ const disturbed: TestCluster['connection'] = (...wanted) => {
         if (prefix === 'basket:') await afterBaskets()
         yield page
       }
-    },
-    async txn(...call) {
-      const disturb = beforeNext
-      beforeNext = undefined
-      await disturb?.()
-      return connection.txn(...call)
     },
   }
 }
@@ -60,28 +50,9 @@ it('frees the baskets of a cancelled event, though one of them moves each time w
   expect(await basketCount()).toBe(0)
 })
 
-it('lets go of a group and of nothing else, though a place of before it was freed meanwhile', async () => {
-  const sale = newSale()
-  const { stored } = await north.selling.hold(north.seller, { ...sale, wanted: seats(0, 1) })
-  await south.caughtUp()
-  const { terminalId, basketId } = stored
-  const freed = { eventId, areaId: hall.areaId, slot: 0 }
-  const part = { pick: 'any' as const, eventId, ticketType: floor.ticketType, priceType: 'adult', count: 150 }
-  const held = north.selling.baskets.holdGroup(north.seller, { ...sale, parts: [part], ifNotAll: 'let-go' })
-  beforeNext = async () => {
-    // After the first hundred.
-    beforeNext = () => south.selling.baskets.free(south.seller, { terminalId, basketId, places: [freed] })
-  }
-
-  await expect(held).rejects.toMatchObject({ code: 'BASKET_CHANGED' })
-  const left = await house.keys.get(keyspace.basket.key(terminalId, basketId))
-  expect(left && keyspace.basket.read(left).lines.map(({ slot }) => slot)).toEqual([1])
-})
-
 it('holds no more in one basket than can be sold in one transaction', async () => {
   const sale = newSale()
-  for (let held = 0; held < largestGroup; held += 100)
-    await north.selling.hold(north.seller, { ...sale, wanted: standing(100) })
+  for (const wanted of inHundreds(largestGroup)) await north.selling.hold(north.seller, { ...sale, wanted })
   await expect(north.selling.hold(north.seller, { ...sale, wanted: seats(0) })).rejects.toMatchObject({
     code: 'LIMIT_EXCEEDED',
     data: { limit: largestGroup },

@@ -84,9 +84,6 @@ describe('a hall with a plan', () => {
     await refusedWith('NOT_FOUND', block(0, 4))
     expect(await refusedWith('SOLD_OUT', hold(best(4)))).toMatchObject({ left: 3 })
     await hold(seats(4))
-    const parts = [{ pick: 'slots' as const, ...ticket, areaId: 's1', slots: [4] }]
-    const group = till.selling.baskets.holdGroup(till.seller, { ...newSale(), parts, ifNotAll: 'keep' })
-    expect(await refusedWith('GROUP_NOT_HELD', group)).toMatchObject({ left: [{ left: 2 }] })
   })
 
   it('shows an open counter the new plan at once, even if only its zones differ', async () => {
@@ -151,12 +148,9 @@ describe('a wheelchair place instead of two seats', () => {
     await sell(seats(1))
     const ends = { slot: spare, placeLabel: 'Row 1, seat W' }
     const taken = [{ slot: 1, placeLabel: 'Row 1, seat 2', state: 'sale', ends }]
-    const parts = [{ pick: 'slots' as const, ...ticket, areaId: 's1', slots: [spare] }]
-    const group = () => till.selling.baskets.holdGroup(till.seller, { ...newSale(), parts, ifNotAll: 'keep' })
     expect(await refusedWith('SEAT_TAKEN', hold(seats(spare)))).toMatchObject({ taken })
     expect(await refusedWith('SEAT_TAKEN', sell(seats(spare)))).toMatchObject({ taken })
     expect(await refusedWith('SEAT_TAKEN', block(spare))).toMatchObject({ taken })
-    expect(await refusedWith('GROUP_NOT_HELD', group())).toMatchObject({ taken })
     await refusedWith('SOLD_OUT', hold(best(1, 1)))
   })
 
@@ -201,17 +195,10 @@ describe('a wheelchair place instead of two seats', () => {
     }
   })
 
-  it('leaves room in each step of a large group for the compares of its rivals', async () => {
+  it('refuses a hold that has no room for the compares of its rivals', async () => {
     await sellOwnHall(till, planWithSpares(60))
     const slots = Array.from({ length: 60 }, (_, row) => 4 * row + spare)
     await refusedWith('LIMIT_EXCEEDED', hold(seats(...slots)))
-    const parts = [{ pick: 'slots' as const, ...ticket, areaId: 's1', slots }]
-    const held = await till.selling.baskets.holdGroup(till.seller, {
-      ...newSale(),
-      parts,
-      ifNotAll: 'let-go',
-    })
-    expect(held.basket.stored.lines).toHaveLength(60)
   })
 
   it('is neither kept for a lost sale nor brought back once a seat was sold since', async () => {

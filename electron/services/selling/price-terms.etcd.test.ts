@@ -95,8 +95,9 @@ it('keeps the sum exact when tickets join a party, leave it, or are held in step
   )
   const after = await retype(lines.slice(4, 7).concat(lines.slice(1, 2)), 'adult')
   expect(pricesOf({ lines: after.stored.lines.filter(line => line.party) })).toEqual(shares)
-  const group = { ...newSale(), parts: [pit(2, 'adult'), pit(120, 'family')], ifNotAll: 'let-go' as const }
-  await selling.baskets.holdGroup(seller, group)
+  const group = newSale()
+  for (const wanted of [[pit(2, 'adult'), pit(98, 'family')], [pit(22, 'family')]])
+    await selling.hold(seller, { ...group, wanted })
   expect(await selling.quote({ ...group, vouchers: [] })).toMatchObject({
     totalMinor: 40_00 + 30 * familyMinor,
   })

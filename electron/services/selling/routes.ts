@@ -50,14 +50,10 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
     baskets: {
       ...baskets,
       aside: (_, signal) => baskets.aside.follow(undefined, signal),
-      everywhere: (_, signal) => baskets.everywhere.follow(undefined, signal),
       extend: (by, input) => baskets.extend(by, input).then(view),
       putAside: (by, input) => withGoods(settings, baskets.putAside)(by, input).then(view),
       recall: (by, input) =>
         baskets.recall(by, input).then(own => ({ ...view(own), goods: own.stored.goods })),
-      takeOver: (by, input) => baskets.takeOver(by, input).then(view),
-      holdGroup: (by, input) =>
-        baskets.holdGroup(by, input).then(held => ({ ...held, basket: view(held.basket) })),
     },
     blocks: {
       ...blocks,
@@ -79,7 +75,6 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
       },
       get: ({ orderId }) => readOrder(connection, orderId),
       releaseReservation: (by, step) => selling.releaseReservation(by, { ...step, why: 'let-go' }),
-      openInvoices: async () => ({ invoices: await selling.openInvoices() }),
       settlePayment(user, word) {
         if (word.by === 'supervisor' && !mayCall('manager', user.role))
           throw new Refusal('FORBIDDEN', { needs: 'manager' })

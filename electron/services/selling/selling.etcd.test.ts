@@ -2,7 +2,7 @@ import { appendFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { keyspace, type StoredOrder } from '../../keyspace'
-import { openSmallHouse, smallHouse } from '../../testing/house'
+import { changeTicketType, openSmallHouse, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { refusedWith } from '../../testing/refused'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
@@ -207,7 +207,7 @@ describe('edits between hold and Pay', () => {
       seenMinor: 40_00,
       priceMinor: 99_00,
     })
-    await north.events.setTicketTypeState(by, { eventId, type: hall.ticketType, state: 'closed' })
+    await changeTicketType(house.keys, hall.ticketType, { state: 'closed' })
     const { order } = await north.selling.commit(north.seller, { ...sale, payments: cash(40_00) })
     expect(order.totalMinor).toBe(40_00)
     await north.caughtUp()

@@ -94,7 +94,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
   const now = (): Till => ({ baskets: baskets.list(), ...untoldIn(journal), paying: openPayments.list() })
   const till = new Feed<Till, Till>(() => ({ epoch, revision: changes, value: now() }))
   const holding = createHolding({ ...options, random, leases, baskets })
-  const desk = createBaskets({ ...options, leases, baskets, holding })
+  const desk = createBaskets({ ...options, leases, baskets })
   const listeners = [({ order }: DoneStep) => openPayments.note(order)]
   const onDone = (done: DoneStep) => {
     for (const listener of listeners) listener(done)

@@ -27,7 +27,7 @@ it('signs each receipt and Z report once with a counter, notes a failure, and se
   await use(null)
   await sellFor(cashier, 'card')
   await printer.printed(6)
-  await cashier.paper.print({ orderId, what: 'receipt' })
+  await cashier.paper.printReceipt({ orderId })
   await printer.printed(7)
 
   const papers = printer.sheets.map(({ lines }) => lines.join('\n'))

@@ -26,12 +26,12 @@ it('a host without the system’s printers says so, keeps the tickets, and goes 
   const { order } = await sellSeats(page, 3)
   const [job] = (await until(page, jobIs('failed'))).jobs
   expect(job).toMatchObject({ problem: 'needs-desktop', tickets: 1, receipt: false, sent: 0 })
-  const receipt = { orderId: order.orderId, what: 'receipt' } as const
-  await expect(page.paper.print(receipt)).rejects.toMatchObject({ code: 'NO_PRINTER' })
+  const receipt = { orderId: order.orderId }
+  await expect(page.paper.printReceipt(receipt)).rejects.toMatchObject({ code: 'NO_PRINTER' })
 
   // The roll printer beside it takes the receipts.
   await page.paper.setPrinter({ operationId: newId(), printer: settingsFor(printer.port), systemPrinter })
-  await page.paper.print(receipt)
+  await page.paper.printReceipt(receipt)
   await printer.printed(1)
 
   await page.paper.setPrinter({ operationId: newId(), printer: settingsFor(printer.port) })

@@ -10,10 +10,7 @@ interface WatchArrivalsOptions extends Uses<'connection' | 'replica' | 'terminal
   baskets: OpenBaskets
 }
 
-/**
- * Opens baskets that came to this terminal by a move: another till handed it over, or a move of ours was carried out
- * after its answer was lost.
- */
+/** Opens the baskets that a move brought to this terminal after its answer was lost. */
 export function watchArrivals(options: WatchArrivalsOptions): { close(): void } {
   const { replica, terminalId, log, baskets } = options
   const arriving = new Set<string>()
@@ -30,7 +27,7 @@ export function watchArrivals(options: WatchArrivalsOptions): { close(): void } 
         .catch((error: unknown) => {
           log.warn(
             { 'event.action': 'basket-not-adopted', err: error },
-            'could not take over a basket that was handed over; its lease will end it',
+            'could not take over a basket that was moved here; its lease will end it',
           )
         })
         .finally(() => arriving.delete(basketId))

@@ -2,12 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { systemClock } from '../../../terminal/clock'
-import { keepPresence } from '../../../terminal/presence'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
-import { keptInMemory } from '../../../testing/kept'
-import { quietLog } from '../../../testing/log'
 import { refusedWith } from '../../../testing/refused'
 import { cash, held, newSale, seats, type TestTerminal } from '../../../testing/terminal'
 
@@ -16,19 +12,6 @@ const { eventId, hall } = smallHouse
 const house = houseForEachTest()
 
 const { start } = house
-
-const presenceOf = async (terminalId: string) => {
-  const presence = await keepPresence({
-    connection: house.keys,
-    terminalId,
-    folder: terminalId,
-    lastLife: keptInMemory(),
-    clock: systemClock,
-    log: quietLog,
-    onBeat() {},
-  })
-  return { [Symbol.asyncDispose]: () => presence.close() }
-}
 
 const { claimOf } = house
 
@@ -177,42 +160,6 @@ describe('a basket put aside', () => {
   })
 })
 
-describe('a basket handed over', () => {
-  it('is in the till of the other terminal at once, and sold there', async () => {
-    await using north = await start('T01')
-    await using south = await start('T02')
-    await using _there = await presenceOf('T02')
-    const { basketId } = await held(north, 0, 1)
-    const newBasketId = newId()
-    await north.selling.baskets.handOver(north.seller, { basketId, newBasketId, toTerminalId: 'T02' })
-    await expect.poll(() => tillOf(south)).toMatchObject([{ basketId: newBasketId }])
-    expect(await tillOf(north)).toEqual([])
-    expect(
-      await refusedWith(
-        'BASKET_TAKEN',
-        north.selling.commit(north.seller, { basketId, orderId: newId(), payments: cash(80_00) }),
-      ),
-    ).toMatchObject({ how: 'handed-over', terminalId: 'T02' })
-    const { order } = await south.selling.commit(south.seller, {
-      basketId: newBasketId,
-      orderId: newId(),
-      payments: cash(80_00),
-    })
-    expect(order.number).toBe('T02-000001')
-  })
-
-  it('to a terminal that is not running is refused, and stays as it was', async () => {
-    await using north = await start('T01')
-    const { basketId, basket } = await held(north, 0)
-    await refusedWith(
-      'TERMINAL_GONE',
-      north.selling.baskets.handOver(north.seller, { basketId, newBasketId: newId(), toTerminalId: 'T09' }),
-    )
-    expect(await claimOf(0)).toMatchObject({ basketId, leaseId: basket.leaseId })
-    await north.selling.commit(north.seller, { basketId, orderId: newId(), payments: cash(40_00) })
-  })
-})
-
 describe('a supervisor', () => {
   const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }
 
@@ -238,26 +185,12 @@ describe('a supervisor', () => {
     expect((await auditOf('T02'))[0]).toMatchObject({ action: 'basket-taken-over', actor: 'ines' })
   })
 
-  it('takes over, frees and hands on what a dead terminal left, on the list with its deadline', async () => {
+  it('takes over and frees what a dead terminal left', async () => {
     const dead = await start('T01')
     await using south = await start('T02')
-    await using _here = await presenceOf('T02')
-    const [a, b, c] = [await held(dead, 0), await held(dead, 1, 2), await held(dead, 3)]
+    const [a, b] = [await held(dead, 0), await held(dead, 1, 2)]
     dead.crash()
     await south.caughtUp()
-    const stop = new AbortController()
-    const first = await south.selling.baskets.everywhere.follow(undefined, stop.signal).next()
-    stop.abort()
-    if (first.done) throw new Error('no list')
-    expect(first.value.value.terminals).toEqual(['T02'])
-    expect(first.value.value.baskets).toHaveLength(3)
-    expect(first.value.value.baskets[0]).toMatchObject({
-      terminalId: 'T01',
-      terminalPresent: false,
-      openUntil: a.basket.stored.openUntil,
-      places: [{ areaName: 'Hall', count: 1 }],
-    })
-
     const { baskets } = south.selling
     const sale = newSale()
     await baskets.takeOver(chief, {
@@ -274,38 +207,13 @@ describe('a supervisor', () => {
     await baskets.free(chief, { terminalId: 'T01', basketId: b.basketId })
     expect(await house.keys.get(b.basket.key)).toBeUndefined()
     expect(await claimOf(2)).toBeUndefined()
-    await baskets.reassign(chief, {
-      terminalId: 'T01',
-      basketId: c.basketId,
-      newBasketId: newId(),
-      toTerminalId: 'T02',
-    })
-    expect((await tillOf(south)).flatMap(each => each.lines.map(line => line.slot))).toEqual([0, 3])
+    expect((await tillOf(south)).flatMap(each => each.lines.map(line => line.slot))).toEqual([0])
     expect((await auditOf('T02')).map(record => record.action)).toEqual([
-      ...['basket-taken-over', 'basket-freed', 'basket-freed', 'basket-handed-over'],
+      'basket-taken-over',
+      'basket-freed',
+      'basket-freed',
     ])
     await refusedWith('BASKET_TAKEN', baskets.free(chief, { terminalId: 'T01', basketId: b.basketId }))
-  })
-
-  it('sees on the list that a terminal comes and goes, and its baskets with it', async () => {
-    await using north = await start('T01')
-    await using south = await start('T02')
-    const presence = await presenceOf('T01')
-    await held(north, 0)
-    await south.caughtUp()
-    const stop = new AbortController()
-    const list = south.selling.baskets.everywhere.follow(undefined, stop.signal)
-    const next = async () => {
-      const item = await list.next()
-      if (item.done) throw new Error('the list ended')
-      const { baskets, terminals } = item.value.value
-      return { terminals, present: baskets.map(basket => basket.terminalPresent) }
-    }
-    expect(await next()).toEqual({ terminals: ['T01'], present: [true] })
-    const gone = next()
-    await presence[Symbol.asyncDispose]()
-    expect(await gone).toEqual({ terminals: [], present: [false] })
-    stop.abort()
   })
 
   it('and its cashier at once: exactly one of them has the basket', async () => {

@@ -72,7 +72,6 @@ export function createExtending(options: ExtendingOptions): Extending {
       const moved = await moves.move({ terminalId, basketId }, newBasketId, stored => ({
         how: 'moved' as const,
         by: seller,
-        terminalId,
         forMs: holdTtlMs(),
         change: { extensions: oneMore(replica, stored), aside: stored.aside },
       }))

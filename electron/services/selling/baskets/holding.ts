@@ -57,12 +57,6 @@ export interface Holding {
   release(basketId: string): Promise<void>
 }
 
-/** Like `Holding`, for a caller that already has the basket's turn and takes several steps. */
-export interface HoldingInTurn {
-  holdNow: Holding['hold']
-  dropNow(basket: OpenBasket, places: readonly Place[]): Promise<OpenBasket | undefined>
-}
-
 interface HoldingOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
   leases: HoldLeases
   baskets: OpenBaskets
@@ -70,7 +64,7 @@ interface HoldingOptions extends Uses<'connection' | 'replica' | 'terminalId' | 
   random: () => number
 }
 
-export function createHolding(options: HoldingOptions): Holding & HoldingInTurn {
+export function createHolding(options: HoldingOptions): Holding {
   const { replica, terminalId, clock, leases, baskets, holdTtlMs, random } = options
 
   const blank = blankBaskets({ terminalId, clock, leases, holdTtlMs })
@@ -187,7 +181,7 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
     return basket
   }
 
-  const dropNow: HoldingInTurn['dropNow'] = async (basket, places) => {
+  const dropNow = async (basket: OpenBasket, places: readonly Place[]) => {
     const keys = new Set(places.map(claimKey))
     const dropped = basket.stored.lines.filter(line => keys.has(claimKey(line)))
     if (dropped.length === 0) return basket
@@ -221,8 +215,6 @@ export function createHolding(options: HoldingOptions): Holding & HoldingInTurn 
   }
 
   return {
-    holdNow,
-    dropNow,
     retype: input => baskets.withBasket(input.basketId, basket => retypeNow(basket, input)),
     hold: (seller, input) => baskets.inTurn(input.basketId, () => holdNow(seller, input)),
     drop: (basketId, places) => baskets.withBasket(basketId, basket => dropNow(basket, places)),

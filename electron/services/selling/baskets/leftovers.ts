@@ -14,9 +14,8 @@ interface TakeLeftoversOptions extends Uses<'connection' | 'terminalId' | 'clock
 
 /**
  * Frees the baskets from before a restart, including those fetched from another terminal: their customers have left.
- * Two kinds are kept, with their remaining time: a basket put aside, whose customer will return, and a basket handed
- * over, which may just have arrived. A freed basket's lease is revoked too, because a late message of the earlier run
- * could reopen the basket.
+ * A basket put aside is kept with its remaining time, because its customer will return. A freed basket's lease is
+ * revoked too, because a late message of the earlier run could reopen the basket.
  */
 export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void> {
   const { connection, terminalId, leases, log, baskets } = options
@@ -30,8 +29,8 @@ export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void
         if (kv.leaseId !== undefined) kept.add(kv.leaseId)
         continue
       }
-      const { basketId, aside, movedFrom, lines } = decoded.value
-      const isKept = aside !== undefined || movedFrom?.how === 'handed-over'
+      const { basketId, aside, lines } = decoded.value
+      const isKept = aside !== undefined
       if (kv.leaseId !== undefined) (isKept ? kept : freed).add(kv.leaseId)
       if (isKept) {
         await baskets.inTurn(basketId, () => adopt(options, basketId))

@@ -2,12 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Connection, Txn } from '../../../cluster/model'
 import { keyspace, slotPart } from '../../../keyspace'
-import { systemClock } from '../../../terminal/clock'
-import { keepPresence } from '../../../terminal/presence'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
-import { keptInMemory } from '../../../testing/kept'
-import { quietLog } from '../../../testing/log'
 import { cash, held, newSale, type TestTerminal } from '../../../testing/terminal'
 import { freeStep } from './move-transactions'
 
@@ -133,27 +129,6 @@ describe('what a crash left', () => {
     expect([await isClaimed(0), await isClaimed(1)]).toEqual([false, false])
     await again.caughtUp()
     await expect.poll(() => tillOf(again)).toEqual([])
-  })
-
-  it('does not include what was handed over to it', async () => {
-    await using north = await start('T01')
-    const south = await start('T02')
-    const presence = await keepPresence({
-      connection: house.keys,
-      terminalId: 'T02',
-      folder: 'T02',
-      lastLife: keptInMemory(),
-      clock: systemClock,
-      log: quietLog,
-      onBeat() {},
-    })
-    const { basketId } = await held(north, 0)
-    const newBasketId = newId()
-    await north.selling.baskets.handOver(north.seller, { basketId, newBasketId, toTerminalId: 'T02' })
-    await presence.close()
-    south.crash()
-    await using again = await start('T02')
-    expect(await tillOf(again)).toMatchObject([{ basketId: newBasketId }])
   })
 })
 

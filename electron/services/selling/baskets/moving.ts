@@ -1,7 +1,6 @@
 import { newId } from '#shared/base/ids'
 import { type BasketEnd, Refusal } from '#shared/contract/refusals'
 import { ClusterFailure, type KeyValue } from '../../../cluster/model'
-import { present } from '../../../cluster/txn'
 import { keyspace, type StoredBasket } from '../../../keyspace'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
@@ -11,12 +10,11 @@ import type { HoldLeases } from './hold-lease'
 import { type Found, moveStep, nameForOlderTills } from './move-transactions'
 import type { OpenBasket, OpenBaskets } from './open-basket'
 
-/** Where a basket goes, and what is different about it there. */
+/** How a basket comes to this terminal, and what is different about it then. */
 export interface Destination {
-  how: Exclude<BasketEnd, 'freed'>
+  how: Exclude<BasketEnd, 'freed' | 'handed-over'>
   by: Seller
-  terminalId: string
-  /** How long the basket lasts there. Undefined: until it would have ended anyway. */
+  /** How long the basket lasts here. Undefined: until it would have ended anyway. */
   forMs: number | undefined
   change: Partial<Pick<StoredBasket, 'seller' | 'sellerName' | 'orderId' | 'aside' | 'goods' | 'extensions'>>
 }
@@ -24,9 +22,9 @@ export interface Destination {
 /** Moves a basket with all its claims to a new key and a new lease, in one transaction. */
 export interface Moves {
   /**
-   * Moves the basket wherever it is; the same move asked for again is done once.
+   * Moves the basket here from wherever it is; the same move asked for again is done once.
    * @param newBasketId never used before
-   * @returns the new basket, if it is this terminal's.
+   * @returns the new basket, unless the move is repeated after that basket has ended.
    */
   move(
     from: { terminalId: string; basketId: string },
@@ -65,7 +63,7 @@ export function createMoves(options: MovesOptions): Moves {
     newBasketId: string,
     to: Destination,
   ) => {
-    const { how, by, terminalId } = to
+    const { how, by } = to
     const { basketId: oldId, terminalId: oldTerminal } = found.stored
     const nowMs = clock.now()
     const forMs = to.forMs ?? Math.max(0, Date.parse(found.stored.openUntil) - nowMs)
@@ -73,23 +71,20 @@ export function createMoves(options: MovesOptions): Moves {
       ...found.stored,
       aside: undefined,
       ...to.change,
-      terminalId,
+      terminalId: here,
       basketId: newBasketId,
       stepId: newId(),
       movedFrom: { terminalId: oldTerminal, basketId: oldId, how, byName: by.name },
       openUntil: new Date(nowMs + forMs).toISOString(),
     }
-    const detail = { how, byName: by.name, terminalId }
+    const detail = { how, byName: by.name, terminalId: here }
     const places = stored.lines.length
     const startedAt = clock.monotonic()
     const leaseId = await leases.forMovedBasket(forMs)
     const step = moveStep(found, stored, leaseId)
-    const presence = keyspace.presence.key(terminalId)
-    const elsewhere = terminalId !== here
     try {
       const { succeeded, revision, results } = await book.administerInTurn({
         ...step,
-        compare: [...step.compare, ...(elsewhere ? [present(presence)] : [])],
         entry: {
           actor: by.username,
           action: `basket-${how}`,
@@ -100,10 +95,9 @@ export function createMoves(options: MovesOptions): Moves {
       if (!succeeded) {
         leases.revoke(leaseId)
         const [fromKv] = results.map(result => (result.op === 'get' ? result.kvs[0] : undefined))
-        throw refusalOf(found, own, fromKv, terminalId)
+        throw refusalOf(found, own, fromKv)
       }
       if (own) baskets.movedAway(own, newBasketId, detail)
-      if (elsewhere) return undefined
       const basket: OpenBasket = {
         key: keyspace.basket.key(here, newBasketId),
         stored,
@@ -123,13 +117,7 @@ export function createMoves(options: MovesOptions): Moves {
     }
   }
 
-  const refusalOf = (
-    found: Found,
-    own: OpenBasket | undefined,
-    now: KeyValue | undefined,
-    terminalId: string,
-  ): Refusal => {
-    if (now?.modRevision === found.modRevision) return new Refusal('TERMINAL_GONE', { terminalId })
+  const refusalOf = (found: Found, own: OpenBasket | undefined, now: KeyValue | undefined): Refusal => {
     if (own) return baskets.moved(own, now)
     return takenBy(found.key) ?? new Refusal('BASKET_CHANGED', {})
   }

@@ -15,8 +15,6 @@ export interface OpenBasket {
   deadline: number
   /** A message about it had no answer: it is fenced before anything else is done with it. */
   inDoubt: boolean
-  /** How many places a group that is being held in steps shall have. */
-  growingTo?: number | undefined
 }
 
 /** The baskets of this terminal: one operation at a time on each, and each let go at its deadline. */
@@ -37,10 +35,8 @@ export interface OpenBaskets {
   changed(basket: OpenBasket, stored: StoredBasket, revision: number): void
   /** Adopts the cluster's version of the basket (undefined: it is gone). @returns the refusal that reports this */
   moved(basket: OpenBasket, kv: KeyValue | undefined): Refusal
-  /** A group has stopped growing. */
-  settled(basketId: string): void
   ended(basket: OpenBasket, why: EndReason): void
-  /** This terminal moved the basket to a new id, here or at another terminal. */
+  /** This terminal moved the basket to a new id. */
   movedAway(basket: OpenBasket, newBasketId: string, by: BasketEndDetail): void
   /** The basket's new id, if this terminal moved it. */
   movedTo(basketId: string): string | undefined

@@ -95,13 +95,6 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
       return over.refusal(basket.stored.basketId)
     },
 
-    settled(basketId) {
-      const basket = open.get(basketId)
-      if (basket?.growingTo === undefined) return
-      basket.growingTo = undefined
-      onChange()
-    },
-
     ended: (basket, why) => end(basket, { why }),
     movedAway: (basket, movedTo, by) => end(basket, { why: 'moved', movedTo, by }),
     movedTo: over.movedTo,
@@ -134,10 +127,9 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
     },
     isSpent: over.has,
     list: () => [...open.values()].filter(basket => !basket.stored.aside).map(baskets.view),
-    view({ stored, deadline, growingTo }) {
+    view({ stored, deadline }) {
       const { basketId, orderId, currency, lines } = withEventsNow(replica.state, stored)
       return {
-        ...(growingTo !== undefined && { growingTo }),
         basketId,
         orderId,
         currency,

@@ -1,4 +1,3 @@
-import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import type { Replica } from '../../../replica'
@@ -17,11 +16,6 @@ export interface PassingOn {
     seller: Seller,
     input: { terminalId: string; basketId: string; newBasketId: string; orderId: string },
   ): Promise<OpenBasket>
-  /** Gives the basket to another terminal that is running, which shows it at once. */
-  handOver(
-    seller: Seller,
-    input: { basketId: string; newBasketId: string; toTerminalId: string },
-  ): Promise<void>
 }
 
 export function createPassingOn(options: {
@@ -39,7 +33,6 @@ export function createPassingOn(options: {
         return {
           how: 'put-aside' as const,
           by: seller,
-          terminalId,
           forMs: Math.min(forMs ?? asideTtlMs, asideTtlMs),
           change: { extensions: oneMore(replica, stored), aside: { customerName }, goods },
         }
@@ -53,24 +46,11 @@ export function createPassingOn(options: {
         return {
           how: 'recalled' as const,
           by: seller,
-          terminalId,
           forMs: holdTtlMs(),
           change: { seller: seller.username, sellerName: seller.name, orderId },
         }
       })
       return orChanged(basket)
-    },
-
-    async handOver(seller, { basketId, newBasketId, toTerminalId }) {
-      if (toTerminalId === terminalId) throw new Refusal('BASKET_CHANGED', {})
-      await moves.move({ terminalId, basketId }, newBasketId, stored => ({
-        how: 'handed-over' as const,
-        by: seller,
-        terminalId: toTerminalId,
-        forMs: holdTtlMs(),
-        // The other till makes a separate sale, under a new order id.
-        change: { extensions: oneMore(replica, stored), orderId: newId() },
-      }))
     },
   }
 }

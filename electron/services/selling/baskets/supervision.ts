@@ -25,11 +25,6 @@ export interface Supervision {
     supervisor: Seller,
     input: BasketName & { newBasketId: string; orderId: string; keepsEnd?: boolean },
   ): Promise<OpenBasket>
-  /** Gives the basket to another terminal that is running. */
-  reassign(
-    supervisor: Seller,
-    input: BasketName & { newBasketId: string; toTerminalId: string },
-  ): Promise<void>
 }
 
 interface SupervisionOptions extends Uses<'terminalId' | 'book' | 'replica'> {
@@ -87,21 +82,10 @@ export function createSupervision(options: SupervisionOptions): Supervision {
       const basket = await moves.move(name, newBasketId, () => ({
         how: 'taken-over' as const,
         by: supervisor,
-        terminalId: here,
         forMs: keepsEnd ? undefined : holdTtlMs(),
         change: { seller, sellerName, orderId },
       }))
       return orChanged(basket)
-    },
-
-    async reassign(supervisor, { newBasketId, toTerminalId, ...name }) {
-      await moves.move(name, newBasketId, () => ({
-        how: 'handed-over' as const,
-        by: supervisor,
-        terminalId: toTerminalId,
-        forMs: holdTtlMs(),
-        change: { orderId: newId() },
-      }))
     },
   }
 }

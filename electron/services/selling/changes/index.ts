@@ -1,5 +1,4 @@
 import type { ProcedureName, Service } from '#shared/contract/service'
-import type { OpenInvoice } from '#shared/orders/invoices'
 import type { Order, Place, StepId } from '#shared/orders/order'
 import { agoMs } from '../../../terminal/house-clock'
 import type { TerminalParts } from '../../../terminal/uses'
@@ -17,7 +16,7 @@ import { changeReservationPlan } from './changed-reservations'
 import { correctPaymentPlan, correctTenderedPlan } from './corrections'
 import { depositPlan } from './deposits'
 import { exchangePlan, swapPlan } from './exchanges'
-import { cancelInvoicePlan, openInvoices } from './invoices'
+import { cancelInvoicePlan } from './invoices'
 import { notePlan } from './notes'
 import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
@@ -27,14 +26,7 @@ import type { Tender } from './tenders'
 
 export type { RefundMethod, Tender } from './tenders'
 
-type ServedOtherwise =
-  | 'get'
-  | 'find'
-  | 'view'
-  | 'openInvoices'
-  | 'releaseReservation'
-  | 'splitReservation'
-  | 'settleStep'
+type ServedOtherwise = 'get' | 'find' | 'view' | 'releaseReservation' | 'splitReservation' | 'settleStep'
 
 /** Everything that can happen to an order after it was made. Each is one transaction, carried out once. */
 export interface OrderChanges
@@ -44,8 +36,6 @@ export interface OrderChanges
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
   /** Collects a reservation whose cards were charged elsewhere, so that no device is waited for. */
   collectPaid(by: Approved, step: StepId & { payments: readonly Tender[] }): Promise<Order>
-  /** The unpaid invoices. */
-  openInvoices(): Promise<OpenInvoice[]>
   /** Raises the issue of tickets that are printed again. */
   reissue(by: Approved, step: StepId & { places: readonly Place[] }): Promise<Order>
   /** A step's definite outcome: the order after it, or undefined once it can never be carried out. */
@@ -125,7 +115,6 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     extendReservation: (by, step) => change(by, step, extendPlan({ ...step, nowMs: clock.now() })),
     releaseReservation: (by, step) => change(by, step, releasePlan(connection, by, step)),
     cancelInvoice: (by, step) => change(by, step, cancelInvoicePlan(connection, by, step)),
-    openInvoices: () => openInvoices(options),
     settlePayment: (by, step) => change(by, step, settlePaymentPlan(connection, { word: step, terminalId })),
     payInstead: (by, step) => change(by, step, payInsteadPlan(connection, { ...step, terminalId })),
     paidBack: (by, step) => change(by, step, paidBackPlan(by, step.only)),

@@ -103,31 +103,16 @@ describe('an invoice', () => {
     expect(back).toMatchObject({ status: 'void', refunds: [{ method: 'transfer', amountMinor: 80_00 }] })
   })
 
-  it('that is overdue is on the list, at every till and after a restart, and keeps its seats', async () => {
+  it('that is overdue keeps its seats, at every till and after a restart, and can still be paid', async () => {
     const soon = new Date(Date.now() + 300).toISOString()
     const late = await issue([0], soon)
-    const open = await issue([1])
-    const sale = newSale()
-    await north.selling.hold(north.seller, { ...sale, wanted: seats(2) })
-    await north.selling.reserve(north.seller, { ...sale, until: inDays(1) })
     await south.caughtUp()
-    await expect
-      .poll(async () => (await south.selling.openInvoices()).map(({ overdue }) => overdue), {
-        timeout: 5_000,
-      })
-      .toEqual([true, false])
-    for (const till of [north, south]) await till.expiry.look()
-    expect(await claims()).toEqual(Array(3).fill('reservation'))
-    expect(await south.selling.openInvoices()).toMatchObject([
-      { orderId: late.orderId, number: 'T01-I000001', buyer: to, totalMinor: 40_00, tickets: 1 },
-      { orderId: open.orderId, number: 'T01-I000002' },
-    ])
+    await expect.poll(() => Date.now()).toBeGreaterThan(Date.parse(soon))
     await using later = await house.start('T03')
-    expect(await later.selling.openInvoices()).toHaveLength(2)
-    await later.expiry.look()
+    for (const till of [north, south, later]) await till.expiry.look()
+    expect(await claims()).toEqual(['reservation'])
     await south.selling.collect(south.seller, { ...step(late.orderId), payments: cash(40_00) })
-    await later.caughtUp()
-    expect(await later.selling.openInvoices()).toMatchObject([{ orderId: open.orderId }])
+    expect(await claims()).toEqual(['sale'])
   })
 
   it('is neither let go nor kept longer like a reservation, but cancelled with a reason, once', async () => {

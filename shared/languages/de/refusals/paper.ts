@@ -16,9 +16,4 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
   NO_MAIL_ADDRESS: () => says('Dieser Auftrag hat keine E-Mail-Adresse.', 'Geben Sie die Adresse ein.'),
   MAIL_PASSWORD_NEEDED: () =>
     says('Das gespeicherte Passwort galt für andere Einstellungen.', 'Geben Sie das Passwort neu ein.'),
-  ALREADY_PRINTED: ({ number }) =>
-    says(
-      `Die Tickets von ${number} sind schon gedruckt.`,
-      'Drucken Sie sie nach: Am Einlass gelten dann nur die neuen.',
-    ),
 }

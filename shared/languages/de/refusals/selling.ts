@@ -73,19 +73,6 @@ export const sellingSentences: Sentences<typeof sellingRefusals> = {
       `Dieser Warenkorb wurde schon ${count(limit)}-mal verlängert; öfter geht es nicht.`,
       'Verkaufen Sie jetzt, oder geben Sie die Plätze frei.',
     ),
-  TERMINAL_GONE: ({ terminalId }) =>
-    says(`${terminalId} läuft nicht.`, 'Der Warenkorb bleibt, wo er ist. Wählen Sie eine andere Kasse.'),
-  GROUP_NOT_HELD: ({ asked, held, left, taken }) =>
-    says(
-      [
-        `Nicht alle ${count(asked)} Plätze lassen sich halten.`,
-        ...(taken.length > 0 ? [takenText(taken)] : []),
-        leftText(left),
-      ].join(' '),
-      held === 0
-        ? 'Für Sie wurde nichts gehalten. Wählen Sie weniger oder andere Plätze.'
-        : `Im Warenkorb: ${seats(held)}. Ergänzen Sie andere, oder geben Sie sie frei.`,
-    ),
   PAYMENT_WRONG: ({ dueMinor, paidMinor, currency }) =>
     says(
       `${formatMoney(dueMinor, currency)} sind fällig, doch ${formatMoney(paidMinor, currency)} wurden bezahlt.`,

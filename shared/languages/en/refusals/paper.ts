@@ -18,8 +18,4 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
     what: 'The saved password was for other settings.',
     next: 'Type the password again.',
   }),
-  ALREADY_PRINTED: ({ number }) => ({
-    what: `The tickets of ${number} have already been printed.`,
-    next: 'Print them again as a reprint: the door then accepts only the new tickets.',
-  }),
 }

@@ -80,21 +80,6 @@ export const sellingSentences: Sentences<typeof sellingRefusals> = {
     what: `This basket’s time has already been extended ${isOne(limit) ? 'once' : `${count(limit)} times`}, which is the limit.`,
     next: 'Sell it now, or release its places.',
   }),
-  TERMINAL_GONE: ({ terminalId }) => ({
-    what: `${terminalId} is not running.`,
-    next: 'The basket stays where it is. Choose another till.',
-  }),
-  GROUP_NOT_HELD: ({ asked, held, left, taken }) => ({
-    what: [
-      `These ${count(asked)} places cannot all be held.`,
-      ...(taken.length > 0 ? [takenText(taken)] : []),
-      leftText(left),
-    ].join(' '),
-    next:
-      held === 0
-        ? 'No places were held for you. Choose fewer, or other places.'
-        : `${count(held)} of them are in the basket. Add others, or release them.`,
-  }),
   PAYMENT_WRONG: ({ dueMinor, paidMinor, currency }) => ({
     what: `${formatMoney(dueMinor, currency)} is due, but ${formatMoney(paidMinor, currency)} was paid.`,
     next: 'Nothing was sold. Correct the amount and take the payment again.',

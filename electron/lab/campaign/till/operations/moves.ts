@@ -1,3 +1,4 @@
+import { isRefusal } from '#shared/contract/refusals'
 import { aBasket, forget, hasBasket, newIds, type Window } from '../window'
 import type { Operation } from './operation'
 
@@ -8,19 +9,7 @@ const aside = (window: Window) => standing(window).filter(basket => basket.aside
 const elsewhere = (window: Window) =>
   standing(window).filter(({ terminalId }) => terminalId !== window.terminal.id)
 
-/** The other terminals that run, as far as this one knows. */
-const others = ({ terminal }: Window) =>
-  [...terminal.replica.state.presences.keys()].filter(id => id !== terminal.id)
-/** Baskets that were handed over to this terminal, and which this window does not serve yet. */
-const sentHere = (window: Window) =>
-  standing(window).filter(
-    ({ terminalId, movedFrom, basketId }) =>
-      terminalId === window.terminal.id &&
-      movedFrom?.how === 'handed-over' &&
-      !window.held.some(held => held.basketId === basketId),
-  )
-
-/** Operations that put a basket aside, or pass it to another terminal or a supervisor. */
+/** Operations that put a basket aside, or take it from another terminal. */
 export const moveOperations: readonly Operation[] = [
   {
     name: 'put aside',
@@ -61,50 +50,6 @@ export const moveOperations: readonly Operation[] = [
     },
   },
   {
-    name: 'hand over',
-    weight: 1,
-    can: window => hasBasket(window) && others(window).length > 0,
-    async run(window) {
-      const { terminal, recorder, random } = window
-      const basket = aBasket(window)
-      const { basketId } = basket
-      const newBasketId = newIds().basketId
-      const toTerminalId = random.pick(others(window))
-      const told = await recorder.attempt('hand over', { does: 'open-basket', basketId: newBasketId }, () =>
-        terminal.selling.baskets.handOver(terminal.seller, { basketId, newBasketId, toTerminalId }),
-      )
-      if (told.outcome !== 'refused') forget(window, basket)
-    },
-  },
-  {
-    name: 'serve whom another till sent',
-    weight: 3,
-    can: window => sentHere(window).length > 0,
-    async run(window) {
-      const { basketId, orderId, lines } = window.random.pick(sentHere(window))
-      window.held.push({ basketId, orderId, lines })
-    },
-  },
-  {
-    name: 'reassign',
-    weight: 0.5,
-    can: window => standing(window).length > 0 && others(window).length > 0,
-    async run(window) {
-      const { terminal, recorder, random } = window
-      const { terminalId, basketId } = random.pick(standing(window))
-      const newBasketId = newIds().basketId
-      const toTerminalId = random.pick(others(window))
-      await recorder.attempt('reassign', { does: 'open-basket', basketId: newBasketId }, () =>
-        terminal.selling.baskets.reassign(terminal.seller, {
-          terminalId,
-          basketId,
-          newBasketId,
-          toTerminalId,
-        }),
-      )
-    },
-  },
-  {
     name: 'free',
     weight: 0.5,
     can: window => standing(window).length > 0,
@@ -141,12 +86,17 @@ export const moveOperations: readonly Operation[] = [
       const { terminal, recorder, random } = window
       const ids = newIds()
       const part = { pick: 'any', eventId: 'matinee', ticketType: 'floor', priceType: 'adult' } as const
-      const parts = [{ ...part, count: 101 + random.below(120) }]
+      const hold = (count: number) =>
+        terminal.selling.hold(terminal.seller, { ...ids, wanted: [{ ...part, count }] })
       // Not checked: a group that cannot be held in full still opens a basket, which is then released.
-      const told = await recorder.attempt('hold a group', { does: 'nothing-checked' }, () =>
-        terminal.selling.baskets.holdGroup(terminal.seller, { ...ids, parts, ifNotAll: 'let-go' }),
-      )
-      if (told.outcome === 'ok') window.held.push({ ...ids, lines: told.value.basket.stored.lines })
+      const told = await recorder.attempt('hold a group', { does: 'nothing-checked' }, async () => {
+        await hold(100)
+        return hold(1 + random.below(100)).catch(async (error: unknown) => {
+          if (isRefusal(error)) await terminal.selling.release(ids.basketId)
+          throw error
+        })
+      })
+      if (told.outcome === 'ok') window.held.push({ ...ids, lines: told.value.stored.lines })
     },
   },
 ]

@@ -29,7 +29,7 @@ export { lostToRivals, rivalSlots, shownState, shownText } from './shown-slots'
 export type { AreaState, BasketEndDetail, HouseState, ReplicaState, Touched, Versioned } from './state'
 export { keptOf } from './state'
 export { type Told, toldState } from './told-state'
-export { eventRow, summarise, venueOf } from './views'
+export { eventRow, listedEvent, summarise, venueOf } from './views'
 
 /** How long a house nobody looks at is kept up to date, so that a page coming back resumes. */
 const quietHouseMs = 60_000

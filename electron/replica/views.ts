@@ -1,6 +1,6 @@
 import type { EventSummary, House, HouseChange } from '#shared/events/contract'
-import { isListed, placeCount, withdrawnOf } from '#shared/events/event'
-import { isForOne } from '#shared/events/price-terms'
+import { type Event, isListed, placeCount, withdrawnOf } from '#shared/events/event'
+import { isPaidByOne } from '#shared/events/price-terms'
 import type { Venue } from '#shared/halls/venue'
 import { settingOf } from './house-settings'
 import { holderOf } from './packed-claims'
@@ -8,11 +8,16 @@ import { planOf, stagesOf } from './seating'
 import { lostToRivals, rivalSlots, shownState, shownText } from './shown-slots'
 import type { HouseState, ReplicaState, Touched } from './state'
 
-/** The event's row, or undefined when it is not to be listed at `nowMs` (draft, archived, long over, unreadable). */
-export function summarise(house: HouseState | undefined, nowMs: number): EventSummary | undefined {
+/** The event, or undefined when it is not to be listed at `nowMs` (draft, archived, long over, unreadable). */
+export function listedEvent(house: HouseState | undefined, nowMs: number): Event | undefined {
   const event = house?.event?.value
   if (!event || event.status === 'draft' || event.status === 'archived') return undefined
-  return isListed(event, nowMs) ? eventRow(house) : undefined
+  return isListed(event, nowMs) ? event : undefined
+}
+
+/** The row of an event that is listed at `nowMs`. */
+export function summarise(house: HouseState | undefined, nowMs: number): EventSummary | undefined {
+  return listedEvent(house, nowMs) && eventRow(house)
 }
 
 /** The row of any event, listed or not; undefined if the event is unreadable. */
@@ -49,7 +54,7 @@ function lowestPaidMinor(house: HouseState): number | undefined {
   let lowest: number | undefined
   for (const type of house.ticketTypes.values())
     for (const price of type.value.prices)
-      if (price.priceMinor > 0 && isForOne(price))
+      if (isPaidByOne(price))
         lowest = Math.min(price.priceMinor, lowest ?? price.priceMinor)
   return lowest
 }

@@ -35,6 +35,9 @@ export function atPrice(line: TicketLine, price: Price): TicketLine {
 /** Whether one person alone can buy a ticket at this price. */
 export const isForOne = ({ party, fromCount }: Price): boolean => !party && !fromCount
 
+/** Whether one person alone can buy a ticket at this price, and pays for it. */
+export const isPaidByOne = (price: Price): boolean => price.priceMinor > 0 && isForOne(price)
+
 /** Tickets with the same name form parties, in their order. */
 const partyName = (ticket: Ticket) =>
   [ticket.eventId, ticket.ticketType, ticket.priceType, ticket.party, ticket.partyMinor].join(' ')

@@ -4,14 +4,14 @@ import { Refusal } from '#shared/contract/refusals'
 import { type Event, placeCount, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { feeIn } from '#shared/selling/charges'
 import { canBeTaken } from '#shared/selling/occupancy'
-import { isComp } from '#shared/users/yes'
+import { pricesForPrograms } from '#shared/events/outsider-prices'
 import {
   eventRow,
   type HouseState,
   houseCharges,
   type ReplicaState,
   shownState,
-  summarise,
+  listedEvent,
   venueOf,
 } from '../../replica'
 import { houseClockMs } from '../../terminal/house-clock'
@@ -22,17 +22,12 @@ interface Published {
   event: Event
 }
 
-/** An event with its house, unless it is a draft. */
-function published(house: HouseState | undefined): Published | undefined {
-  const event = house?.event?.value
-  return house && event && event.status !== 'draft' ? { house, event } : undefined
-}
-
-/** @throws Refusal `NOT_FOUND`, also for a draft */
+/** Programs may still ask for an event that is no longer listed. @throws Refusal `NOT_FOUND`, also for a draft */
 export function publishedHouse({ houses }: ReplicaState, eventId: string): Published {
-  const found = published(houses.get(eventId))
-  if (!found) throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
-  return found
+  const house = houses.get(eventId)
+  const event = house?.event?.value
+  if (!house || !event || event.status === 'draft') throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
+  return { house, event }
 }
 
 /** It stops at the first free place, so a feed of the whole programme stays cheap. */
@@ -63,15 +58,14 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
     left: eventRow(house)?.left ?? 0,
   })
 
-  /** Comps need a supervisor, so they are not offered. */
-  const offer = ({ house, event }: Published, type: TicketType): OfferedEvent['ticketTypes'][number] => ({
+  const offeredType = ({ house, event }: Published, type: TicketType): OfferedEvent['ticketTypes'][number] => ({
     ...type,
     ...type.sells,
     ticketType: type.type,
     isOnSale: sells(event, type),
     isSoldOut: !hasFreePlace(house, type),
     perOrder: type.limits.perOrder,
-    prices: type.prices.filter(({ priceType }) => !isComp({ ...type, priceType }, options.freeToAll())),
+    prices: pricesForPrograms(type, options.freeToAll()),
   })
 
   const offered = ({ house, event }: Published): OfferedEvent => {
@@ -81,15 +75,17 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
       ...row({ house, event }),
       timeZone: timeZone(),
       feeMinor: feeIn(event.currency, houseCharges(replica.state)),
-      ticketTypes: types.map(type => offer({ house, event }, type)),
+      ticketTypes: types.map(type => offeredType({ house, event }, type)),
     }
   }
 
   /** The next one first. */
   const listed = (): Published[] =>
     [...replica.state.houses.values()]
-      .filter(house => summarise(house, nowMs()))
-      .flatMap(house => published(house) ?? [])
+      .flatMap(house => {
+        const event = listedEvent(house, nowMs())
+        return event ? { house, event } : []
+      })
       .sort((a, b) => Date.parse(a.event.start) - Date.parse(b.event.start))
 
   return {

@@ -9,7 +9,7 @@ import { audienceRulesOf } from '../../replica'
 import { askAtCounter, isPlainReservation, letGo, shownOrder } from './orders'
 import { ownData } from './own-data'
 import type { AudienceParts } from './parts'
-import { published } from './programme'
+import { requireListed } from './programme'
 import { slowed } from './slowed'
 import type { Visit } from './visit'
 
@@ -102,7 +102,7 @@ export function createAccounts(parts: AudienceParts, visit: Visit) {
     favourites: async () => ({ eventIds: await customers.favourites(me()) }),
     async setFavourite({ eventId, is }: Input<'audience', 'setFavourite'>) {
       const username = me()
-      if (is) published(parts, eventId)
+      if (is) requireListed(parts, eventId)
       await customers.setFavourite(username, eventId, is)
     },
     subscriptions: async () => ({ subscriptions: await notifications.subscriptionsOf(me()) }),

@@ -1,11 +1,11 @@
 import { Refusal } from '#shared/contract/refusals'
+import { pricesForGuests } from '#shared/events/outsider-prices'
 import type { Wanted } from '#shared/selling/contract'
 import { audienceRulesOf, eventRow } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
-import { published } from './programme'
+import { requireListed } from './programme'
 import type { Reservations } from './reservations'
-import { pricesForGuests } from './shown'
 import type { Visit } from './visit'
 
 const countOf = (wanted: readonly Wanted[], eventId?: string) =>
@@ -24,7 +24,7 @@ export function createLimits(
 
   function requireOffered(want: Wanted) {
     const { eventId, ticketType } = want
-    published(parts, eventId)
+    requireListed(parts, eventId)
     const type = replica.state.houses.get(eventId)?.ticketTypes.get(ticketType)?.value
     const offered = pricesForGuests(found(type, 'ticket type', ticketType))
     for (const asked of (want.pick === 'best' && want.priceTypes) || [want.priceType ?? ''])

@@ -1,15 +1,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Event } from '#shared/events/event'
 import { feeIn } from '#shared/selling/charges'
-import { type Feed, type FeedItem, houseCharges, type Replica, summarise } from '../../replica'
+import { type Feed, type FeedItem, houseCharges, type Replica, listedEvent } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { shownChange, shownHouse, shownRow } from './shown'
 
 /** An event that guests may know of. @throws Refusal `NOT_FOUND` for a draft, as for one that is over */
-export function published({ replica, clock }: Uses<'replica' | 'clock'>, eventId: string): Event {
-  const house = replica.state.houses.get(eventId)
-  return found(summarise(house, clock.now()) && house?.event?.value, 'event', eventId)
+export function requireListed({ replica, clock }: Uses<'replica' | 'clock'>, eventId: string): Event {
+  return found(listedEvent(replica.state.houses.get(eventId), clock.now()), 'event', eventId)
 }
 
 /** What is on, live. A page that comes back gets a snapshot, because the fee may have changed meanwhile. */
@@ -30,15 +29,15 @@ export function createProgramme(parts: Uses<'replica' | 'clock'>) {
     search: (text: string) => ({
       eventIds: replica
         .search({ text, withTicketsLeft: false, limit: 500 })
-        .eventIds.filter(eventId => summarise(replica.state.houses.get(eventId), clock.now())),
+        .eventIds.filter(eventId => listedEvent(replica.state.houses.get(eventId), clock.now())),
     }),
 
     house(eventId: string, signal: AbortSignal | undefined) {
-      published(parts, eventId)
+      requireListed(parts, eventId)
       const feed = found(replica.house(eventId), 'event', eventId)
       return (async function* () {
         for await (const item of atEachFee(replica, feed, signal)) {
-          const feeMinor = feeIn(published(parts, eventId).currency, charges())
+          const feeMinor = feeIn(requireListed(parts, eventId).currency, charges())
           yield item.kind === 'snapshot'
             ? { ...item, value: shownHouse(item.value, feeMinor) }
             : { ...item, value: shownChange(item.value, feeMinor) }

@@ -1,6 +1,7 @@
 import type { GuestBasket, GuestTicket, ListedEvent } from '#shared/audience/contract'
 import type { EventSummary, House, HouseChange } from '#shared/events/contract'
-import type { Event, Price, TicketType } from '#shared/events/event'
+import type { Event, TicketType } from '#shared/events/event'
+import { pricesForGuests } from '#shared/events/outsider-prices'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { feesBorneMinor, paidPricesMinor } from '#shared/orders/order-rules'
 import { type Charges, feeIn, withFeeMinor } from '#shared/selling/charges'
@@ -8,12 +9,6 @@ import type { Basket } from '#shared/selling/contract'
 import { canBeTaken, type SlotState, slotState } from '#shared/selling/occupancy'
 
 /* What guests get to see of what the counter sees. The contract drops the other fields of rows and tickets. */
-
-/** A free ticket beside paid ones is a comp, or needs a proof that only a cashier can look at. */
-export function pricesForGuests({ prices }: Pick<TicketType, 'prices'>): Price[] {
-  const paid = prices.filter(({ priceMinor }) => priceMinor > 0)
-  return paid.length > 0 ? paid : prices
-}
 
 const shownType = (type: TicketType, feeMinor: number): TicketType => ({
   ...type,

@@ -1,5 +1,5 @@
 import { type TicketType, whyNotOnSale } from '#shared/events/event'
-import { isForOne } from '#shared/events/price-terms'
+import { isPaidByOne } from '#shared/events/price-terms'
 import type { Wanted } from '#shared/selling/contract'
 import { freeSlots, type HouseState, type ReplicaState, summarise, venueOf } from '../../replica'
 
@@ -47,7 +47,7 @@ export function nextCustomer(
 function wishesFor(house: HouseState, count: number, nowMs: number, timeZone?: string): Wanted[] {
   const event = house.event?.value
   return [...house.ticketTypes.values()].flatMap(({ value: type }) => {
-    const price = type.prices.find(own => own.priceMinor > 0 && isForOne(own))
+    const price = type.prices.find(isPaidByOne)
     if (!event || !price || whyNotOnSale(event, type, nowMs, timeZone)) return []
     if (type.sells.by === 'zones' && freeIn(house, type.sells) - count < leftOfZones) return []
     const isStanding =

@@ -1,7 +1,7 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import type { Event, TicketType } from '#shared/events/event'
-import { isForOne } from '#shared/events/price-terms'
+import { pricesForOrganisers } from '#shared/events/outsider-prices'
 import type { Order } from '#shared/orders/order'
 import type { QuotaOrder, QuotaPart } from '#shared/organisers/contract'
 import { untilAnswered } from '../../cluster/until-answered'
@@ -25,9 +25,6 @@ const dueInMs = 14 * 86_400_000
 export const isSoldBy = ({ sells }: TicketType, { area, zone }: PlaceFound) =>
   sells.by === 'area' ? sells.areaId === area.areaId : zone !== undefined && sells.zones.includes(zone)
 
-/** Comps need a supervisor, and a party's or a group's price needs the counter's checks. */
-const pricesOf = ({ prices }: TicketType) => prices.filter(price => price.priceMinor > 0 && isForOne(price))
-
 /** An event's blocks of the kind `quota`, with what they can be sold as. */
 export function quotaOf(state: ReplicaState, eventId: string): QuotaPart[] {
   const house = state.houses.get(eventId)
@@ -38,7 +35,7 @@ export function quotaOf(state: ReplicaState, eventId: string): QuotaPart[] {
       .flatMap(([slot, { kind }]) => (kind === 'quota' && placeAt(state, house, { areaId, slot })) || [])
       .sort((one, other) => one.slot - other.slot)
     return types.flatMap(type => {
-      const [own, prices] = [blocked.filter(place => isSoldBy(type, place)), pricesOf(type)]
+      const [own, prices] = [blocked.filter(place => isSoldBy(type, place)), pricesForOrganisers(type)]
       if (!own[0] || prices.length === 0) return []
       const places = own.map(({ slot, placeLabel }) => ({ slot, placeLabel }))
       return {
@@ -136,7 +133,7 @@ function requirePrice(
   seen: { ticketType: string; priceType: string; priceMinor: number },
 ): void {
   const type = found(houses.get(eventId)?.ticketTypes.get(seen.ticketType), 'ticket type', seen.ticketType)
-  const price = pricesOf(type.value).find(({ priceType }) => priceType === seen.priceType)
+  const price = pricesForOrganisers(type.value).find(({ priceType }) => priceType === seen.priceType)
   const { priceMinor: actualMinor } = found(price, 'price', seen.priceType)
   if (actualMinor !== seen.priceMinor)
     throw new Refusal('PRICE_CHANGED', { expectedMinor: seen.priceMinor, actualMinor, currency })

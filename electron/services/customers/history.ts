@@ -1,3 +1,4 @@
+import { allUnder } from '../../cluster/all-under'
 import type { Order } from '#shared/orders/order'
 import type { Connection } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
@@ -5,7 +6,6 @@ import { keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import { type OrderRecord, readOrders } from '../orders'
 import type { Parts } from './options'
-import { allUnder } from './personal-keys'
 import { livingPerson, personOf, withDoubles } from './records'
 
 /** What one order has for one event. `totalMinor` is that of the whole order. */

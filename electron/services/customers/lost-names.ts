@@ -1,8 +1,8 @@
+import { allUnder } from '../../cluster/all-under'
 import type { Connection } from '../../cluster/model'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredLostSale } from '../../keyspace'
 import { type Moment, nameless } from './nameless'
-import { allUnder } from './personal-keys'
 
 /** The records of lost sales, which are few. Each has a copy of its order. */
 export async function lostSales(connection: Connection) {

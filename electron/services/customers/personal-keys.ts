@@ -1,17 +1,7 @@
+import { allUnder } from '../../cluster/all-under'
 import type { Compare, Connection, KeyValue, Op } from '../../cluster/model'
 import { remove } from '../../cluster/txn'
 import { allKinds, keyspace, outboxKey, prefixEnd } from '../../keyspace'
-
-/** Every key under `prefix`, or those that `fits` chooses. */
-export async function allUnder(
-  connection: Connection,
-  prefix: string,
-  fits: (kv: KeyValue) => boolean = () => true,
-): Promise<KeyValue[]> {
-  const all: KeyValue[] = []
-  for await (const { kvs } of connection.pages(prefix)) all.push(...kvs.filter(fits))
-  return all
-}
 
 /** The kinds of keys that belong to a customer, beside their record and their orders. */
 const personalKinds = allKinds.filter(({ traits }) => traits.person === 'in-key')

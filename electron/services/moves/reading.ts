@@ -1,3 +1,4 @@
+import { allUnder } from '../../cluster/all-under'
 import type { Area, Event, PlanVersionId } from '#shared/events/event'
 import type { PlanVersion } from '#shared/halls/halls'
 import type { Section } from '#shared/halls/venue'
@@ -50,7 +51,7 @@ export async function readPerformance(
   const { kvs, revision } = await connection.range(key, `${key}\0`)
   const kv = found(kvs[0], 'event', eventId)
   const event = keyspace.event.read(kv)
-  const under = (kind: { prefix(eventId: string): string }) => all(connection, kind.prefix(eventId), revision)
+  const under = (kind: { prefix(eventId: string): string }) => allUnder(connection, kind.prefix(eventId), { revision })
   const [areaKvs, ticketTypes, claimKvs] = await Promise.all([
     under(keyspace.area),
     under(keyspace.ticketType),
@@ -110,10 +111,4 @@ function claimedAt(kv: KeyValue): Claimed {
   const [, areaId = '', slot] = keyspace.claim.parts(kv.key) ?? []
   const decoded = keyspace.claim.decode(kv.value)
   return { areaId, slot: Number(slot), kv, claim: decoded.ok ? decoded.value : undefined }
-}
-
-async function all(connection: Connection, prefix: string, revision: number): Promise<KeyValue[]> {
-  const kvs: KeyValue[] = []
-  for await (const page of connection.pages(prefix, { revision })) kvs.push(...page.kvs)
-  return kvs
 }

@@ -1,8 +1,8 @@
+import { allUnder } from '../../cluster/all-under'
 import { type Event, isListed, whyNotOnSale } from '#shared/events/event'
 import { slotState } from '#shared/selling/occupancy'
 import type { Offered } from '#shared/training/exercises'
 import type { Entry } from '../../cluster/bulk'
-import type { KeyValue } from '../../cluster/model'
 import { allKinds, type Claim, keyspace, releaseLevel, type Traits } from '../../keyspace'
 import { type AreaState, type HouseState, type ReplicaState, stateOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
@@ -46,11 +46,7 @@ export async function copyOfHouse(
   { connection, replica, clock, terminalId }: Uses<'connection' | 'replica' | 'clock' | 'terminalId'>,
   performances: readonly Event[],
 ): Promise<Entry[]> {
-  const under = async (prefix: string) => {
-    const all: KeyValue[] = []
-    for await (const { kvs } of connection.pages(prefix)) all.push(...kvs)
-    return all
-  }
+  const under = (prefix: string) => allUnder(connection, prefix)
   const ofEach = async (kind: { prefix(eventId: string): string }) =>
     (await Promise.all(performances.map(({ eventId }) => under(kind.prefix(eventId))))).flat()
   const asTheyAre = await Promise.all([

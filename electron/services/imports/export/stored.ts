@@ -1,3 +1,4 @@
+import { allUnder } from '../../../cluster/all-under'
 import type { Order } from '#shared/orders/order'
 import type { Connection } from '../../../cluster/model'
 import { type Decoded, keyspace } from '../../../keyspace'
@@ -6,7 +7,6 @@ import { venueOf } from '../../../replica'
 import { entriesOf } from '../../events'
 import { allOrders } from '../../orders'
 import { listKeys } from '../file/shapes'
-import { allUnder } from '../house/run'
 import { houseNow } from '../house/terms'
 
 interface Kind<Value> {

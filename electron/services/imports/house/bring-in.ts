@@ -1,9 +1,10 @@
+import { allUnder } from '../../../cluster/all-under'
 import type { KeyValue } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import { draftUnit, withStatus } from './events'
 import { orderUnits } from './orders'
 import { peopleUnits, wishUnits } from './people'
-import { allUnder, type Run } from './run'
+import { type Run } from './run'
 import type { Missing } from './survey'
 
 /** Writes what is missing. The events go on sale last. */

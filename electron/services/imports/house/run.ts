@@ -81,14 +81,3 @@ export function openRun(
     enter: state => send([], [], state),
   }
 }
-
-/** Every key under `prefix`. */
-export async function allUnder(
-  connection: Connection,
-  prefix: string,
-  options: { keysOnly?: boolean; revision?: number } = {},
-): Promise<KeyValue[]> {
-  const pages: KeyValue[][] = []
-  for await (const { kvs } of connection.pages(prefix, options)) pages.push(kvs)
-  return pages.flat()
-}

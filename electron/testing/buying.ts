@@ -1,11 +1,32 @@
 import { newId } from '#shared/base/ids'
 import type { NewCustomer } from '#shared/customers/contract'
 import { smallHouse } from './house'
-import { cash, newSale, seats, type TestTerminal } from './terminal'
+import { cash, newSale, seats, standing, type TestTerminal } from './terminal'
 
 /** Makes a customer at a till. @returns the username */
 export async function newCustomerAt(till: TestTerminal, customer: Omit<NewCustomer, 'username'>) {
   return (await till.customers.create(till.seller, { username: newId(), ...customer })).username
+}
+
+/** Sells any `count` places on the small house's floor for cash. */
+export function sellStanding({ selling, seller }: TestTerminal, count: number) {
+  const expectedMinor = count * smallHouse.floor.adultMinor
+  const sale = { orderId: newId(), wanted: standing(count), payments: cash(expectedMinor) }
+  return selling.sellAtOnce(seller, { ...sale, expectedMinor })
+}
+
+/** Holds seats of the small house. @returns the sale's ids, and what it costs */
+export async function holdSeats({ selling, seller }: TestTerminal, ...slots: number[]) {
+  const sale = newSale()
+  await selling.hold(seller, { ...sale, wanted: seats(...slots) })
+  return { ...sale, amountMinor: slots.length * smallHouse.hall.adultMinor }
+}
+
+/** Sells seats of the small house for cash. @returns the ids for a step on that order */
+export async function sellSeats(till: TestTerminal, ...slots: number[]) {
+  const { amountMinor, ...sale } = await holdSeats(till, ...slots)
+  await till.selling.commit(till.seller, { ...sale, payments: cash(amountMinor) })
+  return { orderId: sale.orderId, operationId: newId() }
 }
 
 /** The three ways in which somebody gets a seat of the small house. */

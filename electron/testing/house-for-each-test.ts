@@ -1,5 +1,6 @@
 import { afterEach, beforeAll, beforeEach, expect } from 'vitest'
 import { auditKeyspace } from '../audit/audit-keyspace'
+import { allUnder } from '../cluster/all-under'
 import type { Connection, KeyValue } from '../cluster/model'
 import { type Claim, claimKey, keyspace } from '../keyspace'
 import { startCluster, type TestCluster } from './cluster'
@@ -26,6 +27,8 @@ export interface HouseOfTest {
     slot: number,
     areaId?: string,
   ): Promise<(Claim & Pick<KeyValue, 'leaseId' | 'modRevision'>) | undefined>
+  /** The claims of the small house's event, or of one of its areas. */
+  claims(areaId?: string): Promise<(Claim & { slot: number })[]>
   /** A proxy in front of the cluster; its faults end before the terminals do. */
   proxy(): Promise<FaultProxy>
 }
@@ -90,6 +93,12 @@ export function houseForEachTest({ floor, audited = true, ownNode = false }: Opt
     async claimOf(slot, areaId = smallHouse.hall.areaId) {
       const kv = await keys.get(claimKey({ eventId: smallHouse.eventId, areaId, slot }))
       return kv && { ...keyspace.claim.read(kv), leaseId: kv.leaseId, modRevision: kv.modRevision }
+    },
+    async claims(areaId) {
+      const { claim } = keyspace
+      const { eventId } = smallHouse
+      const kvs = await allUnder(keys, areaId ? claim.prefix(eventId, areaId) : claim.prefix(eventId))
+      return kvs.map(kv => ({ slot: Number(claim.parts(kv.key)?.[2]), ...claim.read(kv) }))
     },
     async proxy() {
       const proxy = await startFaultProxy(cluster.endpoints[0] ?? '')

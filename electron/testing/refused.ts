@@ -12,3 +12,13 @@ export async function refusedWith(code: RefusalCode, work: Promise<unknown>): Pr
   expect(outcome.error.code).toBe(code)
   return outcome.error.data
 }
+
+/** The code with which `work` is refused, or `none`. Any other failure fails the test. */
+export const codeOf = (work: Promise<unknown>): Promise<RefusalCode | 'none'> =>
+  work.then(
+    () => 'none' as const,
+    (error: unknown) => {
+      if (isRefusal(error)) return error.code
+      throw error
+    },
+  )

@@ -54,8 +54,7 @@ function lowestPaidMinor(house: HouseState): number | undefined {
   let lowest: number | undefined
   for (const type of house.ticketTypes.values())
     for (const price of type.value.prices)
-      if (isPaidByOne(price))
-        lowest = Math.min(price.priceMinor, lowest ?? price.priceMinor)
+      if (isPaidByOne(price)) lowest = Math.min(price.priceMinor, lowest ?? price.priceMinor)
   return lowest
 }
 

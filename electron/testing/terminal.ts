@@ -128,8 +128,8 @@ export const standing = (count: number): Wanted[] => [
 ]
 
 /** Splits a wish for many standing places into holds of a hundred, which is the most that one hold takes. */
-export const inHundreds = (count: number, wish: (count: number) => Wanted[] = standing): Wanted[][] =>
-  Array.from({ length: Math.ceil(count / 100) }, (_, n) => wish(Math.min(100, count - 100 * n)))
+export const inHundreds = (count: number): Wanted[][] =>
+  Array.from({ length: Math.ceil(count / 100) }, (_, n) => standing(Math.min(100, count - 100 * n)))
 
 /** A cash payment; exact unless `tenderedMinor` is given. */
 export const cash = (amountMinor: number, tenderedMinor = amountMinor) => [

@@ -2,16 +2,16 @@ import type { Answer, Asked } from '#shared/api/http/index'
 import type { ListedEvent, OfferedEvent } from '#shared/api/http/programme'
 import { Refusal } from '#shared/contract/refusals'
 import { type Event, placeCount, type TicketType, whyNotOnSale } from '#shared/events/event'
+import { pricesForPrograms } from '#shared/events/outsider-prices'
 import { feeIn } from '#shared/selling/charges'
 import { canBeTaken } from '#shared/selling/occupancy'
-import { pricesForPrograms } from '#shared/events/outsider-prices'
 import {
   eventRow,
   type HouseState,
   houseCharges,
+  listedEvent,
   type ReplicaState,
   shownState,
-  listedEvent,
   venueOf,
 } from '../../replica'
 import { houseClockMs } from '../../terminal/house-clock'
@@ -26,7 +26,8 @@ interface Published {
 export function publishedHouse({ houses }: ReplicaState, eventId: string): Published {
   const house = houses.get(eventId)
   const event = house?.event?.value
-  if (!house || !event || event.status === 'draft') throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
+  if (!house || !event || event.status === 'draft')
+    throw new Refusal('NOT_FOUND', { what: 'event', id: eventId })
   return { house, event }
 }
 
@@ -58,7 +59,10 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
     left: eventRow(house)?.left ?? 0,
   })
 
-  const offeredType = ({ house, event }: Published, type: TicketType): OfferedEvent['ticketTypes'][number] => ({
+  const offeredType = (
+    { house, event }: Published,
+    type: TicketType,
+  ): OfferedEvent['ticketTypes'][number] => ({
     ...type,
     ...type.sells,
     ticketType: type.type,

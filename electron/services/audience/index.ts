@@ -1,6 +1,5 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
-import type { Paper } from '../paper'
 import type { Selling } from '../selling'
 import { keepWindow } from './keep-window'
 import { createLeftOrders } from './left-orders'

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Event } from '#shared/events/event'
 import { feeIn } from '#shared/selling/charges'
-import { type Feed, type FeedItem, houseCharges, type Replica, listedEvent } from '../../replica'
+import { type Feed, type FeedItem, houseCharges, listedEvent, type Replica } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { shownChange, shownHouse, shownRow } from './shown'

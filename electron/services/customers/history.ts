@@ -1,5 +1,5 @@
-import { allUnder } from '../../cluster/all-under'
 import type { Order } from '#shared/orders/order'
+import { allUnder } from '../../cluster/all-under'
 import type { Connection } from '../../cluster/model'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'

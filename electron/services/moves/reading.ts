@@ -1,9 +1,9 @@
-import { allUnder } from '../../cluster/all-under'
 import type { Area, Event, PlanVersionId } from '#shared/events/event'
 import type { PlanVersion } from '#shared/halls/halls'
 import type { Section } from '#shared/halls/venue'
 import { type Seating, type Slot, seatingOf, slotKey } from '#shared/moves/seating'
-import type { Connection, KeyValue } from '../../cluster/model'
+import { allUnder } from '../../cluster/all-under'
+import type { KeyValue } from '../../cluster/model'
 import { type Claim, keyspace, planKey } from '../../keyspace'
 import { planOf, type ReplicaState, sectionOf, venueOf } from '../../replica'
 import { found } from '../../terminal/edit-record'
@@ -51,7 +51,8 @@ export async function readPerformance(
   const { kvs, revision } = await connection.range(key, `${key}\0`)
   const kv = found(kvs[0], 'event', eventId)
   const event = keyspace.event.read(kv)
-  const under = (kind: { prefix(eventId: string): string }) => allUnder(connection, kind.prefix(eventId), { revision })
+  const under = (kind: { prefix(eventId: string): string }) =>
+    allUnder(connection, kind.prefix(eventId), { revision })
   const [areaKvs, ticketTypes, claimKvs] = await Promise.all([
     under(keyspace.area),
     under(keyspace.ticketType),

@@ -1,7 +1,7 @@
-import { allUnder } from '../../cluster/all-under'
 import { type Event, isListed, whyNotOnSale } from '#shared/events/event'
 import { slotState } from '#shared/selling/occupancy'
 import type { Offered } from '#shared/training/exercises'
+import { allUnder } from '../../cluster/all-under'
 import type { Entry } from '../../cluster/bulk'
 import { allKinds, type Claim, keyspace, releaseLevel, type Traits } from '../../keyspace'
 import { type AreaState, type HouseState, type ReplicaState, stateOf } from '../../replica'

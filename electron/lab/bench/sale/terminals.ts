@@ -22,8 +22,6 @@ export interface Figures {
 
 /** Terminals in processes of their own, and beside each a bare client. */
 export interface Terminals extends AsyncDisposable {
-  /** Where the terminals sell. */
-  readonly namespace: string
   /** All terminals sell a fresh event, for `forMs` or until half of it is sold. */
   sell(forMs: number): Promise<Figures>
   /** The bare clients replay the terminals' transactions, for at most `forMs`. */
@@ -71,7 +69,6 @@ export async function startTerminals(cluster: TestCluster, options: TerminalsOpt
   }
   const repeat = (forMs: number): Promise<Load[]> => processes.ask('repeat', { forMs })
   return {
-    namespace,
     sell: forMs => figuresOf(cluster, () => sell(forMs)),
     async repeat(forMs) {
       // On a slow computer one period uses up all that was sold, and the bare clients may go twice in a row.

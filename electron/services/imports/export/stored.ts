@@ -1,5 +1,5 @@
-import { allUnder } from '../../../cluster/all-under'
 import type { Order } from '#shared/orders/order'
+import { allUnder } from '../../../cluster/all-under'
 import type { Connection } from '../../../cluster/model'
 import { type Decoded, keyspace } from '../../../keyspace'
 import type { Log } from '../../../logging/log'

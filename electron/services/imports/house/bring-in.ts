@@ -4,7 +4,7 @@ import { keyspace } from '../../../keyspace'
 import { draftUnit, withStatus } from './events'
 import { orderUnits } from './orders'
 import { peopleUnits, wishUnits } from './people'
-import { type Run } from './run'
+import type { Run } from './run'
 import type { Missing } from './survey'
 
 /** Writes what is missing. The events go on sale last. */

@@ -3,7 +3,7 @@ import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
 import { withoutAddress } from '../file/read-shop'
 import { askingInto, type Shop, type ShopEvent, type ShopUser } from '../file/shop'
-import { type Run } from './run'
+import type { Run } from './run'
 
 /** The part of a file that the house does not have yet. `sales` has all that are the import's, written or not. */
 export type Missing = Omit<Shop, 'lists'>

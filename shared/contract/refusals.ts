@@ -13,14 +13,7 @@ import { reportRefusals } from '../reports/refusals'
 import { sellingRefusals } from '../selling/refusals'
 import { accessRefusals } from '../users/refusals'
 
-export {
-  type BasketEnd,
-  basketEnd,
-  type PlacesLeft,
-  placesLeft,
-  type TakenPlace,
-  takenPlace,
-} from '../base/refusal-data'
+export { type BasketEnd, basketEnd, type PlacesLeft, type TakenPlace } from '../base/refusal-data'
 
 /**
  * Every refusal of the application. The list is closed: a procedure names the refusals that it may return, the page has

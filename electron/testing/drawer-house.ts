@@ -9,6 +9,7 @@ import { auditKeyspace } from '../audit/audit-keyspace'
 import { type Clock, systemClock } from '../terminal/clock'
 import { startApp, type TestApp } from './app'
 import { openSmallHouse, smallHouse } from './house'
+import { untilReportsStart } from './patience'
 import { admin } from './printing-till'
 import { newSale, standing } from './terminal'
 import { asUpdatedHouse } from './updated-house'
@@ -121,7 +122,7 @@ export async function settlementAt(
     const [page] = await reports.read([{ names: ['statement'], filter }])
     return page?.reports[0]?.rows.map(lineOf) ?? []
   }
-  await expect.poll(read, { timeout: 20_000 }).toMatchObject([{ tickets }])
+  await expect.poll(read, untilReportsStart).toMatchObject([{ tickets }])
   const now = await read()
   const eventIds = now.map(({ eventId }) => eventId)
   const terms = { shareBasisPoints: 33_33, costsMinor: 0, costsFor: '', ...agreed }

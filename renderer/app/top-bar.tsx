@@ -8,7 +8,7 @@ import { classes } from '../ui/classes'
 import { Kbd } from '../ui/kbd'
 import { loadedLater, Nothing } from '../ui/loaded-later'
 import { toggleOverlay } from '../ui/overlay'
-import { appText, commonText, updatesText } from '../ui/text'
+import { appText, commonText } from '../ui/text'
 import { UserName, userLook } from './user-name'
 
 const StatusChip = loadedLater('StatusChip', () => import('./status-chip'), Nothing)
@@ -104,7 +104,7 @@ function ScreenLink({ screen }: { screen: Screen }) {
 function NewerVersion() {
   const version = useTerminal(state => state.status?.newerVersion)
   if (!version) return null
-  const says = updatesText.newer(version)
+  const says = appText.newerVersion(version)
   return (
     <Link href="/cluster/tills" title={says} aria-label={says} className="shrink-0 text-accent">
       <CircleArrowUp size={20} aria-hidden />

@@ -11,6 +11,7 @@ import { keyspace } from '../../keyspace'
 import { isSignedIn } from '../../services/codes/tickets/ticket-keys'
 import { makeKey, newEvent, programAt } from '../../testing/api-house'
 import { apiHouse } from '../../testing/api-tills'
+import { untilReportsStart } from '../../testing/patience'
 
 const house = apiHouse()
 const keys = {} as Record<ApiTask, { secret: string }>
@@ -145,7 +146,9 @@ it('row 21: a client made from the OpenAPI document calls every operation for us
     '@type': 'Event',
     name: 'A Recital',
   })
-  expect(await books('getSales')).toMatch(/^\W?eventId,event,.*\r\nrecital,A Recital,.*,45\.00,.*EUR\r\n/)
+  await expect
+    .poll(() => books('getSales'), untilReportsStart)
+    .toMatch(/^\W?eventId,event,.*\r\nrecital,A Recital,.*,45\.00,.*EUR\r\n/)
   const [headings, ...lines] = (await books('getSales', { by: 'order', decimals: 'comma' }))
     .trim()
     .split('\r\n')

@@ -9,6 +9,7 @@ import { keyspace, printable } from '../../keyspace'
 import { makeKey, programAt, serveApi } from '../../testing/api-house'
 import { chosen, type Foyer, firstOf, refusalOf, startFoyer, visitWhen } from '../../testing/foyer'
 import { smallHouse } from '../../testing/house'
+import { untilReportsStart } from '../../testing/patience'
 import { settingsFor } from '../../testing/printing-till'
 import { held, seats, standing } from '../../testing/terminal'
 import { startUnluckyTerminal, type UnluckyTerminal } from '../../testing/unlucky-terminal'
@@ -52,7 +53,7 @@ it('row 33: a guest pays several ticket types at the card terminal, once however
   const filter = { from: '2000-01-01', until: '2100-01-01' }
   const tills = async () =>
     JSON.stringify(await foyer.staff.reports.read([{ names: ['by-terminal'], filter }]))
-  await expect.poll(tills, { timeout: 20_000 }).toMatch(/T02.*9500/)
+  await expect.poll(tills, untilReportsStart).toMatch(/T02.*9500/)
 })
 
 it('keeps a program’s cards apart from the card terminal’s, and lets it void nothing that the foyer has printed', async () => {
@@ -70,7 +71,7 @@ it('keeps a program’s cards apart from the card terminal’s, and lets it void
   const filter = { from: '2000-01-01', until: '2100-01-01' }
   const tills = async () => JSON.stringify(await foyer.staff.reports.read([{ names: ['by-shift'], filter }]))
   await expect
-    .poll(tills, { timeout: 20_000 })
+    .poll(tills, untilReportsStart)
     .toMatch(/"T01","[^"]*","card",4000\].*"T02","[^"]*","card",1500\]/)
 })
 

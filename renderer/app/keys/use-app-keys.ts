@@ -1,7 +1,6 @@
 import { useEffect } from 'react'
 import { carryOut } from '../../features/selling/keys/commands'
 import { commandOf, isKeptFromBrowser, rowOf } from '../../features/selling/keys/keys'
-import { leaveTraining } from '../../stores/training'
 import { trainingId } from '../../transport/training-memory'
 import { focusPlace } from '../../ui/focus-place'
 import { hearKeys } from '../../ui/heard-keys'
@@ -54,7 +53,8 @@ export function useAppKeys(): void {
       const command = commandOf(event, focusPlace(focused))
       if (!command || rowOf(command.does).group !== 'everywhere') return false
       // In a training, the key for leaving the till to somebody else leaves the training.
-      if (command.does === 'cashier' && trainingId) void leaveTraining()
+      if (command.does === 'cashier' && trainingId)
+        void import('../../stores/training').then(({ leaveTraining }) => leaveTraining())
       else carryOut(command)
       return true
     })

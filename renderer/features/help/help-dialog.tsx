@@ -6,10 +6,10 @@ import { Button } from '../../ui/button'
 import { TextField } from '../../ui/field'
 import { OverlayDialog } from '../../ui/overlay-dialog'
 import { appText, counterText } from '../../ui/text'
+import { helpText as text } from '../../ui/text/later'
 import './help.css'
 import { contents, type Part, pageAsHtml, partsWith } from './manual'
 
-const text = appText.help
 const bodyLook = 'h-[calc(100dvh---spacing(74))] overflow-y-auto pr-2 outline-none'
 
 type Spot = Pick<Part, 'page' | 'place'>
@@ -30,7 +30,7 @@ export function HelpDialog() {
     search.current?.focus()
   }
   return (
-    <OverlayDialog title={text.title} width="w-200" initialFocus={search}>
+    <OverlayDialog title={appText.help} width="w-200" initialFocus={search}>
       <TextField
         ref={search}
         label={text.search}

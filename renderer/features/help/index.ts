@@ -9,7 +9,7 @@ export const feature: Feature = {
     {
       place: 70,
       needs: 'signed-in',
-      label: appText.help.title,
+      label: appText.help,
       Icon: CircleHelp,
       choose: () => toggleOverlay('help'),
     },

@@ -8,7 +8,8 @@ import { Card } from '../../ui/card'
 import { timeOfDay } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
-import { updatesText as text } from '../../ui/text'
+import { appText } from '../../ui/text'
+import { updatesText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useChecked } from '../../ui/use-form'
 
@@ -28,7 +29,7 @@ export function UpdatesCard({ state }: { state: UpdatesState }) {
     <Card title={text.title}>
       <form onSubmit={submit} noValidate className="grid gap-3 p-4">
         {newer && (
-          <Callout tone="ok" title={text.newer(newer.version)}>
+          <Callout tone="ok" title={appText.newerVersion(newer.version)}>
             {newer.canInstall ? text.restarts : text.byHand}
           </Callout>
         )}

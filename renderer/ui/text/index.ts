@@ -34,7 +34,6 @@ export const {
   stateWords,
   tenderText,
   tillText,
-  updatesText,
   zoomText,
   format,
 } = catalogue

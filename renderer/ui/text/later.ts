@@ -28,6 +28,7 @@ export const {
   findingText,
   firstStartText,
   hallsText,
+  helpText,
   healthText,
   joinText,
   keptOutText,
@@ -57,6 +58,7 @@ export const {
   subscriptionsText,
   tillsText,
   trainingText,
+  updatesText,
   typingText,
 } = laterText
 

@@ -4,14 +4,8 @@ import { count, decimal, duration, isOne } from './format'
 const off = (aheadMs: number) => `${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'nach' : 'vor'}`
 
 export const appText: Catalogue['appText'] = {
-  help: {
-    title: 'Hilfe',
-    search: 'Im Handbuch suchen',
-    nothing: 'Keine Seite enthält diese Wörter. Suchen Sie auf Englisch, oder öffnen Sie den Inhalt.',
-    contents: 'Inhalt',
-    close: 'Schließen',
-    language: 'Das Handbuch gibt es nur auf Englisch.',
-  },
+  help: 'Hilfe',
+  newerVersion: version => `Version ${version} ist verfügbar`,
   screens: {
     organiser: 'Meine Veranstaltungen',
     counter: 'Verkauf',

@@ -3,14 +3,8 @@ import { count, duration, isOne } from './format'
 
 /** What the shell around the screens says. */
 export const appText = {
-  help: {
-    title: 'Help',
-    search: 'Search the manual',
-    nothing: 'No page has these words. Try fewer, or open Contents.',
-    contents: 'Contents',
-    close: 'Close',
-    language: '',
-  },
+  help: 'Help',
+  newerVersion: (version: string) => `Version ${version} is available`,
   screens: {
     organiser: 'My events',
     counter: 'Counter',

@@ -4,7 +4,6 @@ import { useBasketTool } from '../../../till/basket-tool'
 import { useExchange, useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'
 import { Doubt } from '../../../ui/doubt'
-import { loadedBeside } from '../../../ui/loaded-later'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { ExchangeSums, ExchangeTender } from '../exchange/parts'
@@ -14,14 +13,11 @@ import { CardPanel } from './card-panel'
 import { typedTender } from './cash'
 import { CashButton } from './cash-button'
 import { CashReceived } from './cash-received'
+import { InvoicePanel, ReservePanel, SplitPanel } from './later-panels'
 import { QuickNotes } from './quick-notes'
-import { SplitPanel } from './split-panel'
 import { Sums } from './sums'
 import { useTender } from './tender-store'
 import { Ways } from './ways'
-
-const InvoicePanel = loadedBeside('InvoicePanel', () => import('./invoice-panel'))
-const ReservePanel = loadedBeside('ReservePanel', () => import('./reserve-panel'))
 
 /** Until an event is chosen, the tender shows this currency's notes to keep its layout. */
 const fallbackCurrency = 'EUR'

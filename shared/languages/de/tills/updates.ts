@@ -7,7 +7,6 @@ export const updatesText: Catalogue['updatesText'] = {
   wrongSource: 'Geben Sie den vollständigen Pfad eines Ordners ein oder eine Adresse mit https://.',
   look: 'Jetzt suchen',
   newest: (version, at) => `Version ${version} ist die neueste, Stand ${at}.`,
-  newer: version => `Version ${version} ist verfügbar`,
   install: 'Installieren und neu starten',
   restarts: 'Diese Kasse pausiert einige Sekunden. Betreibt sie die Knoten, pausieren alle.',
   byHand: 'Installieren Sie sie so wie diese Version, wenn niemand verkauft.',

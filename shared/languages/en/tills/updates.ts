@@ -5,7 +5,6 @@ export const updatesText = {
   wrongSource: 'Enter the full path of a folder, or an address with https://.',
   look: 'Look now',
   newest: (version: string, at: string) => `Version ${version} is the newest, as of ${at}.`,
-  newer: (version: string) => `Version ${version} is available`,
   install: 'Install and restart',
   restarts: 'This till pauses for some seconds. If it runs the nodes, all tills do.',
   byHand: 'Install it the way this version was installed, when nobody is selling.',

@@ -4,7 +4,6 @@ import { coded } from '#shared/languages/coded'
 
 vi.stubGlobal('document', { documentElement: {} })
 // A module keeps the words that it has taken from the catalogue, so the language is chosen before it loads.
-vi.resetModules()
 await (await import('./language')).speak('de')
 const { refusalSentence } = await import('./failures')
 

@@ -55,6 +55,9 @@ test(
     await open()
     await press('Alt+t')
     await expect(acts).toContainText('Cash, exact€95.00')
+    // As at the counter, too little cash and the card's key leave the rest to the card.
+    await press('2', '0', 'F9')
+    await expect(acts).toContainText(/Cash.*€20\.00.*Card.*€75\.00/)
   },
 )
 

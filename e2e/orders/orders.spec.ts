@@ -90,7 +90,7 @@ test('a reservation made at the counter is found by its name, collected in two p
   await keyboard.type('30')
   await expect(orders.acts).toContainText('€2.00 short')
   // Twelve on a card, and the rest in cash.
-  for (const key of ['F10', ...'12', 'F9']) await keyboard.press(key)
+  for (const key of ['Escape', 'F10', ...'12', 'F9']) await keyboard.press(key)
   await expect(orders.acts).toContainText('Still to pay€20.00')
   for (const key of [...'38', 'Enter']) await keyboard.press(key)
   await expect(orders.acts).toContainText('€18.00')
@@ -192,4 +192,31 @@ test('a buyer is made at the counter while they stand there, and their order is 
   await expect(counter.basket.getByRole('option').first()).toContainText('zoe@example.com')
   await page.keyboard.press('Enter')
   await expect(counter.basket.getByRole('button', { name: 'Zoë Quist', exact: true })).toBeVisible()
+})
+
+test('the change of a collection replaces what an earlier undo gave back', async ({ counter }) => {
+  const { page, lastSale, basket } = counter
+  const press = async (...keys: string[]) => {
+    for (const key of keys) await page.keyboard.press(key)
+  }
+  await counter.openEvent(event)
+  await press('F1', 'Control+Enter')
+  await page.getByLabel('Who will collect it').fill('Mr Tansey')
+  await press('Enter')
+  const reserved = await counter.orderNumber()
+  await press('F1', 'Enter')
+  await counter.orderNumber(reserved)
+  await press('Control+z')
+  await page.getByRole('button', { name: /^Undo/ }).click()
+  await expect(basket).toContainText('was undone')
+
+  const orders = new OrdersPage(page)
+  await orders.open()
+  await orders.openOrder(reserved)
+  await press('Alt+t')
+  await expect(orders.acts).toContainText('Cash, exact')
+  await press('5', '0', 'Enter')
+  await expect(orders.acts).toContainText('is paid')
+  await page.getByRole('link', { name: 'Counter', exact: true }).first().click()
+  await expect(lastSale).toContainText('€34.00')
 })

@@ -202,12 +202,18 @@ test('a card that is declined beside a gift card: the gift card pays its part on
   await expect(main).toContainText('not charged')
 })
 
-test('a basket put aside at one window is recalled at another till', async ({ counter, till, startTill }) => {
+test('a basket put aside at one window is recalled at another till, with its voucher', async ({
+  counter,
+  till,
+  startTill,
+}) => {
   const southTill = await startTill({ endpoints: till.endpoints })
   const south = await openCounter(southTill, 'manager')
   await counter.openEvent('The Salt Road')
   await counter.page.keyboard.press('F1')
   await expect(counter.basket.getByRole('timer')).toBeVisible()
+  for (const key of ['Alt+v', ...'weigh10', 'Enter']) await counter.page.keyboard.press(key, { delay: 60 })
+  await expect(counter.basket).toContainText('WEIGH10')
   await counter.page.keyboard.press('Control+ArrowDown')
   await counter.page.keyboard.press('Enter')
   await expect(counter.basket.getByRole('alert')).toContainText('Say who will come back for it')
@@ -220,6 +226,7 @@ test('a basket put aside at one window is recalled at another till', async ({ co
   await expect(south.page.getByRole('button', { name: 'Recall the basket of אביגיל 🎭' })).toBeFocused()
   await south.page.keyboard.press('Enter')
   await expect(south.basket.getByRole('timer')).toBeVisible()
+  await expect(south.basket).toContainText('WEIGH10')
   await expect(counter.basket).not.toContainText('put aside')
   await south.page.keyboard.press('Alt+x')
   await south.pay.click()

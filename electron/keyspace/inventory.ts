@@ -6,6 +6,7 @@ import { basketEnd } from '#shared/contract/refusals'
 import { shiftMark } from '#shared/drawers/shift-mark'
 import { instant } from '#shared/events/event'
 import { goodsLine, type Order, place, order as settledOrder } from '#shared/orders/order'
+import { entered } from '#shared/selling/baskets-contract'
 import { blockReason, storedBlockKind } from '#shared/selling/block'
 import { aggregate } from './aggregate'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
@@ -89,6 +90,8 @@ export const basket = aggregate(
     aside: z.looseObject({ customerName: z.string().max(80) }).optional(),
     /** The articles and gift cards that were last put aside with it. The page that recalls it takes them over. */
     goods: z.array(goodsLine).optional(),
+    /** The same for its vouchers, buyer and language. */
+    entered: entered.loose().optional(),
     /** The basket this one was moved from, how, and by whom. The receiving terminal may not know of the move yet. */
     movedFrom: z
       .looseObject({

@@ -41,6 +41,8 @@ export interface Screen extends Placed {
   path: string
   name: string
   help: ManualPage
+  /** Paths below it that another page of the manual explains. */
+  helpAt?: Record<string, ManualPage>
   /** Organisers have their own screens, and no others. */
   needs: RequiredRole | 'organiser'
   Component: ComponentType

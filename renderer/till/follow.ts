@@ -87,6 +87,10 @@ function followLastSale({ useTill, undoing }: Till, orders: Orders) {
         now.user.username === before.user.username
       if (before.status === 'signed-in' && !isSame) undoing.dismiss()
     }),
+    // Money that was taken on an order's page is a newer sale too, and its change must show.
+    useTill.subscribe((now, before) => {
+      if (now.undo && now.lastSale && !before.lastSale) undoing.dismiss()
+    }),
     // Cancel an unconfirmed undo when selling continues: the next Enter is meant for the new sale.
     useTill.subscribe((now, before) => {
       const isPicked = now.picks !== before.picks && now.picks.length > 0

@@ -269,9 +269,14 @@ function billOf<Line extends Priced['lines'][number]>(
   }
 }
 
-/** What has gone back for tickets and goods. A deposit that was paid back is no refund of a price. */
-export const refundedMinor = ({ refunds }: Pick<Order, 'refunds'>): number =>
-  returnedMinor({ refunds: refunds.filter(own => !own.isDeposit && own.status !== 'due') })
+/** What has gone back for tickets and goods. What a deposit or an exchange gave back is off the order's total already. */
+export function refundedMinor({ refunds, exchanges = [] }: Pick<Order, 'refunds' | 'exchanges'>): number {
+  const isOfExchange = (own: Order['refunds'][number]) =>
+    exchanges.some(({ operationId }) => operationId === own.operationId)
+  return returnedMinor({
+    refunds: refunds.filter(own => !own.isDeposit && !isOfExchange(own) && own.status !== 'due'),
+  })
+}
 
 /** The money taken and not yet refunded, in minor units: the upper limit for further refunds. */
 export function leftMinor(order: Pick<Order, 'payments' | 'refunds'>): number {

@@ -1,8 +1,10 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
+import { language } from '../base/language'
 import { goodsLimits } from '../codes/goods'
 import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
+import { buyerName } from '../orders/find-orders'
 import { goodsLine } from '../orders/order'
 import { basket } from './contract'
 
@@ -29,6 +31,8 @@ const standingBasket = z.looseObject({
   places: z.array(placesOf),
   /** How many articles and gift cards were put aside with it. */
   goodsCount: z.number().optional(),
+  /** The total is without them. */
+  vouchers: z.array(z.string()).optional(),
   currency: z.string(),
   totalMinor: z.number(),
 })
@@ -40,6 +44,13 @@ export type StandingBaskets = z.infer<typeof standing>
 /** A moved basket gets a new id, which the page generates. Resending the same id retries the same move. */
 const moved = z.strictObject({ basketId: id, newBasketId: id })
 const cannotMove = refusing('NOT_FOUND', 'BASKET_TAKEN', 'BASKET_CHANGED', 'HOLD_EXPIRED', 'NOT_ON_SALE')
+
+/** What the cashier had entered for the customer of a basket that is put aside. `buyer` is a username. */
+export const entered = z.object({
+  vouchers: z.array(id).max(100).optional(),
+  buyer: z.string().max(200).optional(),
+  language: language.optional(),
+})
 
 /** What happens to a basket between its first place and its sale. */
 export const basketsContract = {
@@ -61,13 +72,16 @@ export const basketsContract = {
         customerName: z.string().trim().min(1).max(80),
         forMs: z.number().int().min(60_000).max(86_400_000).optional(),
         goods: z.array(z.strictObject(goodsLine.shape)).max(goodsLimits.pieces).optional(),
+        entered: entered.strict().optional(),
       }),
     )
     .output(basket)
     .errors({ ...cannotMove, ...refusing('HELD_LONG_ENOUGH') }),
-  /** Brings a basket that was put aside, at any terminal, to this terminal, with its goods. */
+  /** Brings a basket that was put aside, at any terminal, to this terminal, with all that was put aside with it. */
   recall: writes('cashier')
     .input(moved.extend({ terminalId: id, orderId: id }))
-    .output(basket.extend({ goods: z.array(goodsLine).optional() }))
+    .output(
+      basket.extend({ ...entered.shape, goods: z.array(goodsLine).optional(), buyer: buyerName.optional() }),
+    )
     .errors(cannotMove),
 }

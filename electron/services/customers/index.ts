@@ -6,6 +6,7 @@ import { createPasswordKeeper } from '../users'
 import { createCustomers } from './service'
 
 export { removal } from './personal-keys'
+export { buyerNamed } from './records'
 export type { Customers } from './service'
 
 export const customersCapability = capability({

@@ -50,6 +50,12 @@ export async function personOf(connection: Connection, username: string): Promis
   return record
 }
 
+/** The customer as the counter shows them; undefined if they were erased. */
+export async function buyerNamed(connection: Connection, username: string): Promise<BuyerName | undefined> {
+  const record = await personOf(connection, username)
+  return record && !record.user.erasedAt ? buyerOf(profileOf(record.user)) : undefined
+}
+
 /** As `personOf`. @throws Refusal `NOT_FOUND`, also for somebody who was erased */
 export async function livingPerson(connection: Connection, username: string): Promise<PersonRecord> {
   const record = await personOf(connection, username)

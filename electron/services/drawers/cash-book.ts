@@ -62,12 +62,12 @@ export class CashBook {
     return shift
   }
 
-  /** Puts a tray into this till. The one that was in it goes into the state `displaced`. */
-  putIn(shift: Shift, displaced: 'paused' | 'counting'): void {
+  /** Puts a tray into this till. The one that was in it is paused, unless its day is over. */
+  putIn(shift: Shift): void {
     const { terminalId, today } = this.now
     const before = [...this.drawers.values()].find(own => tillOf(own.shift) === terminalId)?.shift
     if (before === shift) return
-    if (before) this.takeOut(before, before.day < today ? 'counting' : displaced)
+    if (before) this.takeOut(before, before.day < today ? 'counting' : 'paused')
     this.takeOut(shift, 'paused')
     const ledger = this.#ledger(terminalId)
     ledger.shift = markOf(shift)

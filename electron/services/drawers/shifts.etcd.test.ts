@@ -58,6 +58,9 @@ it('lets a tray go from till to till, and the queue go on in the next tray', asy
 
   const next = await openShift(two.cashier, 2, 50_00)
   expect(await sellFor(two.cashier, 'cash', 4)).toMatchObject({ shift: next })
+  // The tray that had to make room can go on, until it is taken out for its count.
+  await one.cashier.drawers.putIn({ ...step(), shift })
+  await one.cashier.drawers.takeOut({ ...step(), shift, to: 'counting' })
   await expect(two.cashier.drawers.putIn({ ...step(), shift })).rejects.toMatchObject({
     data: { state: 'counting' },
   })

@@ -23,7 +23,7 @@ export function createShifts(
         if (drawer.shift) throw shiftIs(drawer.shift)
         const { currency, today: day } = cash.now
         const shift = cash.open(drawer, { ...drawer.rest, [currency]: floatMinor })
-        cash.putIn(shift, 'counting')
+        cash.putIn(shift)
         const moreMinor = floatMinor - (drawer.rest[currency] ?? 0)
         if (moreMinor !== 0)
           cash.move(
@@ -44,7 +44,7 @@ export function createShifts(
         const shift = cash.shift(step.shift)
         if (shift.day < cash.now.today) throw new Refusal('SHIFT_IS', { drawer: shift.drawer, state: 'over' })
         if (!maySell(cash, shift) || (tillOf(shift) ?? terminalId) !== terminalId) throw shiftIs(shift)
-        cash.putIn(shift, 'paused')
+        cash.putIn(shift)
         return { action: 'drawer-put-in', ...about(shift), result: { is: 'put-in', shift, isHere: true } }
       }).then(tell),
 
@@ -71,7 +71,7 @@ export function createShifts(
         const detail = { ...markOf(shift), from: shift.cashier }
         shift.cashier = by.username
         const sells = maySell(cash, shift)
-        if (sells) cash.putIn(shift, 'paused')
+        if (sells) cash.putIn(shift)
         else if (shift.drawer !== safe) cash.takeOut(shift, 'counting')
         const result = sells ? { is: 'put-in' as const, shift, isHere: true } : undefined
         return { action: 'shift-taken-over', ...about(shift), detail, result }

@@ -5,6 +5,7 @@ import { mayCall } from '#shared/users/roles'
 import type { Actor } from '../../terminal/book'
 import type { Routes } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
+import { buyerNamed } from '../customers'
 import { type Orders, readOrder } from '../orders'
 import { onceSwitchedOn, type Settings } from '../settings'
 import type { Selling } from './service'
@@ -52,8 +53,12 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
       aside: (_, signal) => baskets.aside.follow(undefined, signal),
       extend: (by, input) => baskets.extend(by, input).then(view),
       putAside: (by, input) => withGoods(settings, baskets.putAside)(by, input).then(view),
-      recall: (by, input) =>
-        baskets.recall(by, input).then(own => ({ ...view(own), goods: own.stored.goods })),
+      async recall(by, input) {
+        const own = await baskets.recall(by, input)
+        const { goods, entered: { vouchers, language, buyer } = {} } = own.stored
+        const named = buyer === undefined ? undefined : await buyerNamed(connection, buyer)
+        return { ...view(own), goods, vouchers, language, buyer: named }
+      },
     },
     blocks: {
       ...blocks,

@@ -122,7 +122,8 @@ export const bookQueries = {
   'by-shift': `
     SELECT shift, terminal_id, coalesce(name, terminal_id), method, sum(amount_minor + rounding_minor)
     FROM (${takenAt}) LEFT JOIN terminals USING (terminal_id)
-    WHERE currency = $currency AND day BETWEEN $from::DATE AND $until::DATE GROUP BY ALL ORDER BY ALL`,
+    WHERE currency = $currency AND day BETWEEN $from::DATE AND $until::DATE AND amount_minor <> 0
+    GROUP BY ALL ORDER BY ALL`,
   bookings: `${lines}
     SELECT * FROM (
       SELECT day, account, CASE WHEN account IN (${quoted(taxed)}) THEN rate END AS rate, sum(amount) AS amount,

@@ -156,10 +156,8 @@ function Option(props: { id: string; entry: Entry; isActive: boolean; onPoint: (
         isActive && 'bg-accent-soft text-ink',
       )}
     >
-      <span className="min-w-0 truncate text-label">{entry.title}</span>
-      {entry.detail && (
-        <span className="min-w-0 shrink-[4] truncate text-ink-soft text-meta">{entry.detail}</span>
-      )}
+      <span className="max-w-3/4 shrink-0 truncate text-label">{entry.title}</span>
+      {entry.detail && <span className="min-w-0 truncate text-ink-soft text-meta">{entry.detail}</span>}
       {entry.aside && <span className="ml-auto shrink-0 text-label tabular-nums">{entry.aside}</span>}
       {entry.keys && (
         <span className="ml-auto shrink-0">

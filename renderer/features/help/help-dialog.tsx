@@ -17,7 +17,11 @@ type Spot = Pick<Part, 'page' | 'place'>
 /** The manual, opened at the page of the screen in view. It needs no network. */
 export function HelpDialog() {
   const [location] = useLocation()
-  const own = [...useDeclared('pages'), ...useDeclared('screens')].find(({ path }) =>
+  const screens = useDeclared('screens')
+  const below = screens.flatMap(({ helpAt = {} }) =>
+    Object.entries(helpAt).map(([path, help]) => ({ path, help })),
+  )
+  const own = [...below, ...useDeclared('pages'), ...screens].find(({ path }) =>
     location.startsWith(path.replace(/\/\*\??$/, '')),
   )
   const [spot, setSpot] = useState<Spot>({ page: own?.help ?? contents, place: 0 })

@@ -52,7 +52,8 @@ export interface Part {
 }
 
 const pages = Object.keys(texts).map(path => path.slice(docs.length, -'.md'.length))
-const parts = pages.filter(page => page !== contents).flatMap(partsOf)
+// The reference is for programmers, and would crowd out what the staff looks for.
+const parts = pages.filter(page => page !== contents && !page.startsWith('reference/')).flatMap(partsOf)
 const index = new MiniSearch({ fields: ['title', 'pageTitle', 'words'] })
 index.addAll(parts.map((part, id) => ({ ...part, id })))
 

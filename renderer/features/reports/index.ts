@@ -8,6 +8,11 @@ export const feature: Feature = {
       place: 50,
       path: '/reports',
       help: 'office/reports',
+      helpAt: {
+        '/reports/day': 'office/accounts',
+        '/reports/bookings': 'office/accounts',
+        '/reports/statement': 'office/accounts',
+      },
       name: appText.screens.reports,
       needs: 'manager',
       Component: loadedLater('ReportsScreen', () => import('./reports-screen')),

@@ -2,10 +2,11 @@ import { create } from 'zustand'
 import type { Seating } from '#shared/selling/why-best'
 import { allOf } from '../../stores/follow-feed'
 import { exchangeInForce } from '../../till/exchange/exchange-store'
-import { notify, undoing, useExchange, useTill } from '../../till/page-till'
+import { notify, undoing, useExchange, useNotice, useTill } from '../../till/page-till'
 import type { Sale } from '../../till/payment/sale'
 import type { PlaceId } from '../../till/rules/places'
 import { isTillInUse } from '../../till/till-store'
+import { counterText } from '../../ui/text'
 
 /** Seats that the price keys chose. The next key moves the group to the best seats for its new size. */
 export interface Group {
@@ -81,6 +82,11 @@ export function followTill(onNextCustomer: () => void): () => void {
     useTill.subscribe((now, before) => {
       // Digits end with their sale.
       if (isTillInUse(before) && !isTillInUse(now)) clearDigits()
+      // So does the reason why a key did nothing in it.
+      const isWhyNot = Object.values<string>(counterText.keyNeeds).includes(
+        useNotice.getState().notice?.what ?? '',
+      )
+      if (isWhyNot && isTillInUse(before) && !isTillInUse(now)) notify(undefined)
       // After a declined card they were the cash instead, and end when the card is asked again or the sale is made.
       if (isDeclined(before.sale) && !isDeclined(now.sale)) clearDigits()
       // At an empty basket they were a count. If no price key has used it, it must not become the guest's cash.

@@ -73,9 +73,11 @@ export function createBasketActs(options: BasketActsOptions) {
       alone(async () => {
         const basketId = await held()
         if (basketId === undefined) return
-        const goods = till.getState().goods.map(({ currency: _, ...line }) => line)
-        const newBasketId = tries.idFor(['put aside', basketId, customerName, goods])
-        const aside = { basketId, newBasketId, customerName, ...(goods.length > 0 && { goods }) }
+        const { vouchers, buyer, language, goods: pieces } = till.getState()
+        const goods = pieces.map(({ currency: _, ...line }) => line)
+        const entered = { vouchers: [...vouchers], buyer: buyer?.username, language }
+        const newBasketId = tries.idFor(['put aside', basketId, customerName, goods, entered])
+        const aside = { basketId, newBasketId, customerName, entered, ...(goods.length > 0 && { goods }) }
         const { wasLost } = await move(() => baskets.putAside(aside))
         till.setState(nextCustomer)
         if (wasLost) notify({ tone: 'warn', ...tillText.isPutAside(customerName) })
@@ -91,7 +93,9 @@ export function createBasketActs(options: BasketActsOptions) {
         )
         tries.done()
         const goods = (recalled.goods ?? []).map(line => ({ ...line, currency: recalled.currency }))
-        till.setState({ ...nextCustomer, basketId: recalled.basketId, orderId: recalled.orderId, goods })
+        const { vouchers = [], buyer, language } = recalled
+        const ids = { basketId: recalled.basketId, orderId: recalled.orderId }
+        till.setState({ ...nextCustomer, ...ids, goods, vouchers, buyer, language })
       }),
   }
 }

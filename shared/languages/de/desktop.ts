@@ -6,7 +6,8 @@ export const desktopText: Catalogue['desktopText'] = {
   savesOnlyOwn: 'Die Kasse speichert nur ihre eigenen Tabellen, Bilder und Dokumente.',
   cannotWrite: folder => `In ${folder} lässt sich nichts schreiben.`,
   notOpened: file => `${file} wurde nicht geöffnet.`,
-  noPdfProgram: 'Auf diesem Computer gibt es kein Programm, das PDF-Dateien öffnet.',
+  noPdfProgram:
+    'Auf diesem Computer gibt es kein Programm, das PDF-Dateien öffnet. Speichern Sie Beleg oder Z-Bericht jetzt: Auf dem nächsten steht KOPIE.',
   saveIt: 'Speichern…',
   noOtherAddresses: 'Die Kasse öffnet keine anderen Adressen. Verwenden Sie dafür einen Browser.',
   stopsEveryTill: 'Wenn Sie dieses Fenster schließen, stoppt jede Kasse.',

@@ -58,7 +58,7 @@ function open(office: Office, occasion: Occasion, drawer: number): void {
     const floatMinor = demoWeek.float
     const amountMinor = floatMinor - (cash.drawer(drawer).rest[currency] ?? 0)
     const shift = cash.open(cash.drawer(drawer), { [currency]: floatMinor })
-    cash.putIn(shift, 'counting')
+    cash.putIn(shift)
     if (amountMinor > 0)
       cash.move(
         { kind: 'float', drawer, currency, amountMinor, reason: '' },

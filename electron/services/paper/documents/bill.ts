@@ -67,13 +67,22 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
     : undefined
   const name = nameOn(order)
   const at = deposit?.at ?? order.settledAt ?? order.startedAt
+  const when = (instant: string) => `${shortDate(instant)}, ${timeOfDay(instant)}`
+  const exchanges = hasValidTickets(order) ? (order.exchanges ?? []) : []
+  const bill = common(order, house)
+  const givenUp = itemsOf({ ...order, lines: exchanges.flatMap(({ from }) => from), refunds: [] }, house)
   return {
-    ...common(order, house),
+    ...bill,
+    items: [
+      ...bill.items,
+      ...givenUp.map(item => ({ ...item, detail: `${item.detail} · ${text.givenInExchange}`, amount: '–' })),
+    ],
     title: hasValidTickets(order) ? text.receipt : deposit ? text.depositReceipt : stateWords[order.status],
     number: deposit?.receipt ?? (receiptNumbers(order) || order.number),
     facts: [
       { label: text.order, value: order.number },
-      { label: text.date, value: `${shortDate(at)}, ${timeOfDay(at)}` },
+      { label: text.date, value: when(at) },
+      ...exchanges.slice(-1).map(last => ({ label: text.exchanged, value: when(last.at) })),
       { label: text.servedBy, value: order.sellerName },
       { label: text.till, value: order.settledBy ?? order.terminalId },
     ],
@@ -191,9 +200,13 @@ function settlementOf(order: Order, house: PaperHouse): Sum[] {
   const money = (minor: number) => formatMoney(minor, currency)
   const taken = payments.filter(payment => payment.status !== 'declined' && payment.status !== 'pending')
   // A deposit shows what was kept, not the notes that were handed over for it.
-  const changeMinor = taken
-    .filter(({ isDeposit }) => !isDeposit)
-    .reduce((sum, { tenderedMinor, amountMinor }) => sum + (tenderedMinor ?? amountMinor) - amountMinor, 0)
+  const changeOf = (visit: Payment[]) =>
+    visit
+      .filter(({ isDeposit }) => !isDeposit)
+      .reduce((sum, { tenderedMinor, amountMinor }) => sum + (tenderedMinor ?? amountMinor) - amountMinor, 0)
+  const visits = [...new Set(taken.map(({ receipt }) => receipt))].map(number =>
+    taken.filter(({ receipt }) => receipt === number),
+  )
   const refundName = (method: Payment['method'], isDue: boolean) =>
     (isDue ? text.refundDue : text.refunded)(methodWords[method])
   const toPay = {
@@ -204,11 +217,13 @@ function settlementOf(order: Order, house: PaperHouse): Sum[] {
     minor === 0 ? [] : [{ name: text.rounding, amount: `${minor < 0 ? '−' : '+'}${money(Math.abs(minor))}` }]
   return [
     ...taken.flatMap(({ roundingMinor }) => rounding(roundingMinor)),
-    ...taken.filter(isSomething).map(payment => ({
-      name: payment.isDeposit ? text.deposit(paymentName(payment, house)) : paymentName(payment, house),
-      amount: money(payment.isDeposit ? movedMinor(payment) : handedMinor(payment)),
-    })),
-    ...(changeMinor > 0 ? [{ name: text.change, amount: money(changeMinor) }] : []),
+    ...visits.flatMap(visit => [
+      ...visit.filter(isSomething).map(payment => ({
+        name: payment.isDeposit ? text.deposit(paymentName(payment, house)) : paymentName(payment, house),
+        amount: money(payment.isDeposit ? movedMinor(payment) : handedMinor(payment)),
+      })),
+      ...(changeOf(visit) > 0 ? [{ name: text.change, amount: money(changeOf(visit)) }] : []),
+    ]),
     ...payments.flatMap(({ method, status: stands, amountMinor }) =>
       stands === 'refund-due' || stands === 'refunded'
         ? [{ name: refundName(method, stands === 'refund-due'), amount: `−${money(amountMinor)}` }]

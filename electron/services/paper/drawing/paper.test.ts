@@ -209,4 +209,31 @@ describe('a receipt', () => {
       { name: 'Change', amount: '€10.00' },
     ])
   })
+
+  it('tells when tickets were exchanged, which were given for them, and the change of each visit', () => {
+    const [sold, exchanged] = ['2026-11-21T18:42:00Z', '2026-11-22T10:05:00Z']
+    const cash = { status: 'captured', method: 'cash' } as const
+    const from = [line({ eventName: 'The first choice' })]
+    const paper = receiptPaper(
+      order({
+        exchanges: [{ operationId: 'x', from, to: [], differenceMinor: 5_00, at: exchanged, by: 'mira' }],
+        payments: [
+          { ...cash, paymentId: '1', receipt: 'R1', at: sold, amountMinor: 30_00, tenderedMinor: 50_00 },
+          { ...cash, paymentId: '2', receipt: 'R2', at: exchanged, amountMinor: 5_00 },
+        ],
+      }),
+      house,
+    )
+    expect(paper.facts).toContainEqual({ label: 'Exchanged', value: expect.stringContaining('22 Nov') })
+    expect(paper.items.at(-1)).toMatchObject({
+      name: 'The first choice',
+      detail: expect.stringMatching(/given in exchange$/),
+      amount: '–',
+    })
+    expect(paper.settlement.map(({ name, amount }) => `${name} ${amount}`)).toEqual([
+      'Cash €50.00',
+      'Change €20.00',
+      'Cash €5.00',
+    ])
+  })
 })

@@ -51,6 +51,7 @@ function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
     extensions: basket.extensions ?? 0,
     places: [...places.values()],
     ...(goods && { goodsCount: goods.length }),
+    vouchers: basket.entered?.vouchers,
     currency,
     totalMinor: basketSums(basket, houseCharges(state)).totalMinor + goodsMinor(goods),
   }

@@ -16,7 +16,9 @@ export interface Destination {
   by: Seller
   /** How long the basket lasts here. Undefined: until it would have ended anyway. */
   forMs: number | undefined
-  change: Partial<Pick<StoredBasket, 'seller' | 'sellerName' | 'orderId' | 'aside' | 'goods' | 'extensions'>>
+  change: Partial<
+    Pick<StoredBasket, 'seller' | 'sellerName' | 'orderId' | 'aside' | 'goods' | 'entered' | 'extensions'>
+  >
 }
 
 /** Moves a basket with all its claims to a new key and a new lease, in one transaction. */

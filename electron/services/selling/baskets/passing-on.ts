@@ -27,14 +27,14 @@ export function createPassingOn(options: {
   const { replica, terminalId, moves, holdTtlMs } = options
 
   return {
-    async putAside(seller, { basketId, newBasketId, customerName, forMs, goods }) {
+    async putAside(seller, { basketId, newBasketId, customerName, forMs, goods, entered }) {
       const basket = await moves.move({ terminalId, basketId }, newBasketId, stored => {
         const { asideTtlMs } = holdLimits(replica)
         return {
           how: 'put-aside' as const,
           by: seller,
           forMs: Math.min(forMs ?? asideTtlMs, asideTtlMs),
-          change: { extensions: oneMore(replica, stored), aside: { customerName }, goods },
+          change: { extensions: oneMore(replica, stored), aside: { customerName }, goods, entered },
         }
       })
       return orChanged(basket)

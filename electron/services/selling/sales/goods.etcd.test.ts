@@ -192,6 +192,25 @@ it('keeps the goods of a basket that is put aside, for whichever till recalls it
   expect((await other.baskets.recall(last)).goods).toBeUndefined()
 })
 
+it('keeps the vouchers, buyer and language of a basket that is put aside', async () => {
+  await using house = await startGoodsHouse()
+  const { cashier } = house
+  const { basketId } = await holdSeats(cashier, 0)
+  const { username } = await cashier.customers.create({ username: 'ada', name: 'Ada Byrne' })
+  const entered = { vouchers: ['TEN'], buyer: username, language: 'de' as const }
+  const aside = await cashier.baskets.putAside({
+    basketId,
+    newBasketId: newId(),
+    customerName: 'Ada',
+    entered,
+  })
+  const recall = { terminalId: 'T01', basketId: aside.basketId, newBasketId: newId(), orderId: newId() }
+  expect(await cashier.baskets.recall(recall)).toMatchObject({
+    ...entered,
+    buyer: { username, name: 'Ada Byrne' },
+  })
+})
+
 it('sells no goods beside an older till until the house is raised, and stores plain orders as it reads them', async () => {
   await using house = await startGoodsHouse({ isRaised: false })
   const { manager: page } = house

@@ -16,6 +16,7 @@ import { drawerPaperText, drawerText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
 import { useOwnKeys } from '../../../ui/use-own-keys'
+import { forgetCountDraft } from './use-count-draft'
 
 const text = drawerText.closing
 const closeKey = 'Alt+Z'
@@ -33,6 +34,7 @@ export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: 
   const [tries] = useState(createTryIds)
   const { state, busy, run } = useAction(async () => {
     await tries.send(terminal.drawers.close, { shift: markOf(shift), restMinor, note })
+    forgetCountDraft(shift)
     navigate(closedShiftPath(shift), { replace: true })
   })
   const { problems, submit } = useChecked(

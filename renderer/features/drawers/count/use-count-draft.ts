@@ -15,15 +15,20 @@ const countDraft = z.object({
 })
 export type CountDraft = z.infer<typeof countDraft>
 
-/** A shift's count as it is typed. It survives a reload, and a look at an order. */
-export function useCountDraft({ number, openedAt, stints }: Shift) {
-  const name = `ticketcd.count.${number}.${openedAt}`
+const nameOf = ({ number, openedAt }: Shift) => `ticketcd.count.${number}.${openedAt}`
+
+export const forgetCountDraft = (shift: Shift): void => localStorage.removeItem(nameOf(shift))
+
+/** A shift's count as it is typed. It survives a look at an order, and the end of the application. */
+export function useCountDraft(shift: Shift) {
+  const { stints } = shift
+  const name = nameOf(shift)
   const [draft, setDraft] = useState<CountDraft>(
-    () => recalled(sessionStorage, name, countDraft) ?? { typed: {}, isSum: false },
+    () => recalled(localStorage, name, countDraft) ?? { typed: {}, isSum: false },
   )
   const change = (part: Partial<CountDraft>) => {
     const next = { ...draft, ...(part.typed && { stints: stints.length }), ...part }
-    sessionStorage.setItem(name, JSON.stringify(next))
+    localStorage.setItem(name, JSON.stringify(next))
     setDraft(next)
   }
   return { draft, change, isOld: draft.stints !== undefined && draft.stints < stints.length }

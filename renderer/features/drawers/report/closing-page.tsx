@@ -34,6 +34,7 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
     read.setAnswer(await tries.send(terminal.drawers.approve, { shift })),
   )
   const [isCorrecting, setCorrecting] = useState(false)
+  const [corrections, setCorrections] = useState(0)
   const isManager = mayCall('manager', useUser()?.role)
   const mayCorrect = isManager && closing && !isCorrecting
   const mayApprove = mayCorrect && !closing.approved
@@ -58,9 +59,14 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
             <CashVerdict key={section.currency} shift={closing.shift} section={section} />
           ))}
           <CardsVerdict shift={closing.shift} />
-          {isManager && <LaterCorrections key={String(isCorrecting)} closing={closing} today={house.today} />}
+          {isManager && <LaterCorrections key={corrections} closing={closing} today={house.today} />}
           {isCorrecting ? (
-            <Correction house={house} closing={closing} onLeave={() => setCorrecting(false)} />
+            <Correction
+              house={house}
+              closing={closing}
+              onMoved={() => setCorrections(corrections + 1)}
+              onLeave={() => setCorrecting(false)}
+            />
           ) : (
             <PaperButtons paper={{ is: 'z', shift }}>
               {mayApprove && (

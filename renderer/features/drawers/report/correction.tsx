@@ -12,8 +12,13 @@ import { MovementForm } from '../movement-form'
 import { drawerAt } from '../rules/trays'
 
 /** Corrects a closed shift with a movement of the safe, where its takings went. Then it offers the slip. */
-export function Correction(props: { house: DrawersState; closing: Closing; onLeave(): void }) {
-  const { house, closing, onLeave } = props
+export function Correction(props: {
+  house: DrawersState
+  closing: Closing
+  onMoved(): void
+  onLeave(): void
+}) {
+  const { house, closing, onMoved, onLeave } = props
   const [moved, setMoved] = useState<Moved>()
   useOwnKeys({ Escape: onLeave })
   return (
@@ -34,7 +39,10 @@ export function Correction(props: { house: DrawersState; closing: Closing; onLea
             corrects={markOf(closing.shift)}
             currency={closing.shift.currency}
             onLeave={onLeave}
-            onDone={setMoved}
+            onDone={done => {
+              setMoved(done)
+              onMoved()
+            }}
           />
         </>
       )}

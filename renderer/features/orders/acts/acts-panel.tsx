@@ -77,7 +77,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
       if (event.defaultPrevented || isPaletteOpen()) return
       const chord = chordOf(event)
       const act = acts.find(({ key }) => key === chord && !(key === 'Delete' && isTyping()))
-      setCounterKey(!act && !opened && /^F([1-9]|10)$/.test(chord))
+      setCounterKey(!act && !opened && /^(F[1-9]|F10|Ctrl\+Z)$/.test(chord))
       if (act) {
         event.preventDefault()
         if (!act.whyNot && !isBusy && !event.repeat) choose(act.name)

@@ -8,9 +8,9 @@ export function Legend({ now, before }: LegendProps) {
   return (
     <p className="flex min-w-0 items-center gap-1.5 text-ink-faint text-meta">
       <span aria-hidden className="size-2.5 shrink-0 rounded-[3px] bg-accent-fill" />
-      <span className="truncate">{now}</span>
+      <span className="truncate print:whitespace-normal">{now}</span>
       <span aria-hidden className="ml-1.5 size-2.5 shrink-0 rounded-[3px] bg-line-control" />
-      <span className="truncate">{before}</span>
+      <span className="truncate print:whitespace-normal">{before}</span>
     </p>
   )
 }

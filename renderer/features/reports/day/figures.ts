@@ -29,8 +29,15 @@ export interface Day {
   safe: { atEndMinor: number; nowMinor: number; differenceMinor: number }
 }
 
-export const withoutShift = ({ taken }: Day): Taken[] =>
-  taken.filter(({ shift, amountMinor }) => shift === undefined && amountMinor !== 0)
+/** A row of 0 counts too: as much was paid out as was taken. */
+export const withoutShift = ({ taken }: Day): Taken[] => taken.filter(({ shift }) => shift === undefined)
+
+/** The difference that a count of the safe found on this day, less the day's corrections of it. */
+export function safeDifferenceOf({ safe: { differenceMinor }, movements }: Day) {
+  const corrections = differenceMinor === 0 ? [] : movements.filter(own => own.corrects?.drawer === safe)
+  const correctedMinor = sum(corrections.map(own => endsOf(own).safeMinor ?? 0))
+  return { correctedMinor, leftMinor: differenceMinor + correctedMinor }
+}
 
 /** The currencies in which a count found more or less than was expected, less what has been corrected since. */
 export const differencesOf = (closing: Closing, day: Day) =>
@@ -82,7 +89,7 @@ export function floatsLeft({ closings, unclosed, currency }: Day): [drawer: numb
 
 const inOrderOfClosing = (closings: readonly Closing[]) => closings.toSorted((one, other) => one.z - other.z)
 
-/** The day's takings, less refunds, and the cash differences of its closed trays. */
+/** The day's takings, less refunds, and the cash differences of its closed trays and of the safe. */
 export function totalsOf(day: Day) {
   const { taken, closings, currency } = day
   const by = (method: string) => amountOf(taken.filter(own => own.method === method))
@@ -94,7 +101,7 @@ export function totalsOf(day: Day) {
     allMinor: amountOf(taken),
     cashMinor: by('cash'),
     cardMinor: by('card'),
-    differenceMinor: offMinor,
+    differenceMinor: offMinor + safeDifferenceOf(day).leftMinor,
   }
 }
 

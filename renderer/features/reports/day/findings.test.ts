@@ -134,3 +134,24 @@ it('names a correction, and what it leaves of the difference', () => {
     { is: 'corrected', of: 7, minor: 3_00 },
   ])
 })
+
+it('does not call a day right whose cash without a shift went in and out in equal sums', () => {
+  expect(found({ closings: [], taken: [taken('cash', 0, { shift: undefined })] })).toMatchObject([
+    { is: 'balanced' },
+  ])
+})
+
+it('counts the safe’s difference in the total, until it is corrected', () => {
+  const safe = { atEndMinor: 0, nowMinor: 0, differenceMinor: -10_00 }
+  expect(totalsOf(day({ safe })).differenceMinor).toBe(-10_00)
+  const corrects = shift({ number: 1, drawer: 0 })
+  const movements = [{ kind: 'correction-in', amountMinor: 10_00, to: { drawer: 0 }, corrects }] as never
+  expect(totalsOf(day({ safe, movements })).differenceMinor).toBe(0)
+  expect(found({ safe, movements })).toEqual([{ is: 'right' }, { is: 'safeCorrected', minor: 10_00 }])
+})
+
+it('does not say that everything adds up beside an approved difference', () => {
+  const other = closing({ z: 8, shift: shift({ number: 3, counts: [] }), report: { sections: [] } })
+  const closings = [closing({ cash: 135_00, approved }), other]
+  expect(found({ closings }).map(({ is }) => is)).toEqual(['waiting', 'accepted'])
+})

@@ -1,7 +1,7 @@
 import { amountOf } from '#shared/drawers/figures'
 import { safe } from '#shared/drawers/shift'
 import { sinceClosing } from '#shared/drawers/since-closing'
-import { cardsByTill, type Day, differencesOf, withoutShift } from './figures'
+import { cardsByTill, type Day, differencesOf, safeDifferenceOf, withoutShift } from './figures'
 
 /** The things that can be said of a day, the most urgent first, each with how bad it is. */
 export const tones = {
@@ -13,12 +13,15 @@ export const tones = {
   machine: 'warn',
   alone: 'warn',
   uncounted: 'warn',
+  balanced: 'warn',
   going: 'warn',
   unapproved: 'ok',
+  waiting: 'ok',
   due: 'warn',
   accepted: 'ok',
   right: 'ok',
   corrected: 'ok',
+  safeCorrected: 'ok',
   rebooked: 'ok',
   empty: 'ok',
 } as const
@@ -38,12 +41,14 @@ const urgency = Object.keys(tones)
 /** Whether a day was right. The first finding is the answer, and there is always one. */
 export function findingsOf(day: Day): Finding[] {
   const found = [...ofOpenShifts(day), ...ofClosings(day), ...ofMachines(day), ...ofLooseCash(day)]
-  if (day.safe.differenceMinor !== 0) found.push({ is: 'safe', minor: day.safe.differenceMinor })
+  const { correctedMinor, leftMinor } = safeDifferenceOf(day)
+  if (leftMinor !== 0) found.push({ is: 'safe', minor: leftMinor })
+  if (correctedMinor !== 0) found.push({ is: 'safeCorrected', minor: correctedMinor })
   const alone = day.alone?.filter(({ approved }) => !approved).length
   if (alone) found.push({ is: 'alone', of: alone })
   if (day.dueMinor) found.push({ is: 'due', minor: day.dueMinor })
   for (const of of day.openCards ?? []) found.push({ is: 'card', of })
-  const isSettled = found.every(({ is }) => is === 'rebooked' || is === 'corrected')
+  const isSettled = found.every(({ is }) => is === 'rebooked' || is === 'corrected' || is === 'safeCorrected')
   if (isSettled)
     found.push({
       is: day.taken.length + day.closings.length + day.movements.length === 0 ? 'empty' : 'right',
@@ -75,7 +80,8 @@ function ofClosings(day: Day): Finding[] {
     return own
   })
   const waiting = day.closings.filter(({ approved }) => !approved).length
-  return waiting > 0 ? [...found, { is: 'unapproved', of: waiting }] : found
+  const is = found.some(own => own.is === 'accepted') ? 'waiting' : 'unapproved'
+  return waiting > 0 ? [...found, { is, of: waiting }] : found
 }
 
 /** A machine's total is final only when the day's shifts are closed. */
@@ -88,5 +94,6 @@ const ofMachines = (day: Day): Finding[] =>
 
 function ofLooseCash(day: Day): Finding[] {
   const cash = withoutShift(day).filter(({ method }) => method === 'cash')
-  return cash.length > 0 ? [{ is: 'uncounted', minor: amountOf(cash) }] : []
+  const minor = amountOf(cash)
+  return cash.length > 0 ? [{ is: minor === 0 ? 'balanced' : 'uncounted', minor }] : []
 }

@@ -31,7 +31,7 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
   const { eventId: _event, ...anyEvent } = asked
   const { eventType: _type, ...anyType } = asked
   return (
-    <fieldset className="flex min-h-8 shrink-0 flex-wrap items-center gap-2 print:hidden">
+    <fieldset className="flex min-h-8 max-w-full shrink-0 flex-wrap items-center gap-2 print:hidden">
       <legend className="sr-only">{text.label}</legend>
       {usual === 'none' ? (
         <span className="pr-2 text-ink-soft">{text.asItStands}</span>

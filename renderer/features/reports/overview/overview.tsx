@@ -34,7 +34,7 @@ export function Overview({ opening }: { opening: Period }) {
   const choices = useChoices(moment.day, asked.currency)
   const filter = filterOf(asked, usual, moment.day)
   const before = comparisonOf(period, filter, moment)
-  const against = before && reportsText.figures.against(daysText(before.days), before.upTo?.hour)
+  const against = before && reportsText.figures.against(daysText(before.days))
   const questions: ReportQuestion[] = [
     { names: ['overview', 'by-event-type', 'by-event', 'by-hour'], filter },
     { names: ['by-day', 'by-hour'], filter: { ...filter, ...daysOf('28-days', moment.day) } },

@@ -12,6 +12,8 @@ import { closeTool } from './basket-tool'
 export function LineForm(props: {
   label: string
   hint?: string
+  /** It stands in the field at first, and typing replaces it. */
+  suggested?: string | undefined
   /** A scanned voucher or gift card is entered here. */
   takesCodes?: boolean
   action: ReactNode
@@ -20,10 +22,13 @@ export function LineForm(props: {
   onType?(): void
   onSubmit(text: string): void
 }) {
-  const { label, hint, takesCodes, action, busy, problem, onType, onSubmit } = props
-  const [text, setText] = useState('')
+  const { label, hint, suggested = '', takesCodes, action, busy, problem, onType, onSubmit } = props
+  const [text, setText] = useState(suggested)
   const field = useRef<HTMLInputElement>(null)
-  useEffect(() => field.current?.focus(), [])
+  useEffect(() => {
+    field.current?.focus()
+    field.current?.select()
+  }, [])
   const root = useOwnKeys<HTMLFormElement>({ Escape: closeTool, Enter: () => root.current?.requestSubmit() })
   const submit = (event: FormEvent) => {
     event.preventDefault()

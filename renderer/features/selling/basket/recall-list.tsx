@@ -53,6 +53,7 @@ export function RecallList() {
             openUntil,
             places,
             goodsCount,
+            vouchers = [],
             totalMinor,
             currency,
           }) => (
@@ -74,7 +75,10 @@ export function RecallList() {
                       ({ count, eventName, ticketName }) =>
                         `${count} × ${named(eventName)}, ${named(ticketName)}`,
                     )
-                    .concat(goodsCount ? basketText.goods.count(goodsCount) : [])
+                    .concat(
+                      goodsCount ? basketText.goods.count(goodsCount) : [],
+                      vouchers.map(basketText.lessVoucher),
+                    )
                     .join('; ')}
                 </span>
                 <span className="text-right text-ink-faint text-meta">

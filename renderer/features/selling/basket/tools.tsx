@@ -109,6 +109,7 @@ function AsideForm() {
   return (
     <LineForm
       label={basketText.forWhom}
+      suggested={useTill.getState().buyer?.name}
       action={basketText.putAside}
       busy={busy}
       problem={problem ?? (state.status === 'failed' ? failureSentence(state.failure).what : undefined)}

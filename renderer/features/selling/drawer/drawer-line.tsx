@@ -46,7 +46,7 @@ export function DrawerLine() {
         </p>
       )}
       <Inbox size={16} aria-hidden className="narrow:hidden shrink-0" />
-      <p aria-live="polite" className="min-w-min flex-1 leading-3.5">
+      <p aria-live="polite" className="min-w-min flex-1 py-1 leading-3.5">
         {shift ? drawerName(shift.drawer) : isSpent ? text.needsNew : text.none}
       </p>
       <Button

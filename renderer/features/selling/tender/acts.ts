@@ -1,8 +1,7 @@
-import { typedMinor } from '#shared/base/money'
 import { sellingNow } from '../../../stores/use-selling'
 import { currentBill, devicePayments, payments, useTill } from '../../../till/page-till'
 import { closeTool } from '../basket/basket-tool'
-import { clearDigits, useDesk } from '../desk'
+import { clearDigits } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
 import { checkTerms } from '../prices/terms-met'
 import { counterTendersOf, type Part } from './split'
@@ -27,17 +26,11 @@ export function goesOnWithParts(): boolean {
   return hasParts
 }
 
-/** Cash that was typed and is too little becomes the first part of a split. @returns whether it did */
-function splitsTypedCash(rest?: 'card'): boolean {
+function splitsTypedCash(rest: Panel | 'card'): boolean {
   const { totalMinor, currency } = currentBill()
-  const minor = currency && typedMinor(useDesk.getState().typed, currency)
-  if (!minor || minor >= totalMinor || useTender.getState().parts.length > 0) return false
-  clearDigits()
-  closeTool()
-  const cash: Part = { method: 'cash', amountMinor: minor, tenderedMinor: minor }
-  const parts: Part[] = rest ? [cash, { method: rest, amountMinor: totalMinor - minor }] : [cash]
-  useTender.setState({ panel: 'split', parts })
-  return true
+  const did = useTender.splitTypedCash(totalMinor, currency, rest)
+  if (did) closeTool()
+  return did
 }
 
 /** Pays the total by card: stores the order as waiting, then asks the device. Retries after a declined card. */
@@ -66,7 +59,7 @@ export function payByCard(): void {
 export function togglePanel(panel: Panel): void {
   const isOpen = useTender.getState().panel === panel
   if (!isOpen && !canTender()) return
-  if (!isOpen && panel === 'split' && splitsTypedCash()) return
+  if (!isOpen && splitsTypedCash(panel)) return
   clearDigits()
   closeTool()
   showPanel(isOpen ? 'notes' : panel)

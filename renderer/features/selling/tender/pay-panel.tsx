@@ -49,8 +49,12 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
       () => pay([{ method: 'cash', amountMinor: totalMinor, tenderedMinor }]),
       clearDigits,
     )
-  const payByCard = () => void pay([{ method: 'card', amountMinor: totalMinor }])
+  function payByCard() {
+    if (useTender.splitTypedCash(totalMinor, currency, 'card')) return
+    void pay([{ method: 'card', amountMinor: totalMinor }])
+  }
   const open = (form: (typeof forms)[number]) => () => {
+    if (useTender.splitTypedCash(totalMinor, currency, form)) return
     clearDigits()
     useTender.show(form)
   }

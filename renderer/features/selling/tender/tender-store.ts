@@ -1,7 +1,9 @@
 import { z } from 'zod'
 import { create } from 'zustand'
+import { typedMinor } from '#shared/base/money'
 import { useTill } from '../../../till/page-till'
 import { isTillInUse, recalled } from '../../../till/till-store'
+import { clearDigits, useDesk } from '../desk'
 import { type Part, part } from './split'
 
 /** The tender's content: the banknotes, or the form of another way to pay. */
@@ -29,6 +31,23 @@ export function createTender(about: string, parts = partsKept(about)) {
     show: (panel: Panel) =>
       store.setState(now => ({ panel: panel === 'notes' && now.parts.length > 0 ? 'split' : panel })),
     end: () => store.setState(atRest),
+    /**
+     * Cash that was typed and is too little becomes the first part of a split, and the rest goes the chosen way.
+     * @returns whether it did
+     */
+    splitTypedCash(totalMinor: number, currency: string | undefined, rest: Panel | 'card'): boolean {
+      const minor = currency && typedMinor(useDesk.getState().typed, currency)
+      const isPart = rest !== 'notes' && rest !== 'reserve' && rest !== 'invoice'
+      if (!isPart || !minor || minor >= totalMinor || store.getState().parts.length > 0) return false
+      clearDigits()
+      const cash: Part = { method: 'cash', amountMinor: minor, tenderedMinor: minor }
+      store.setState(
+        rest === 'card'
+          ? { panel: 'split', parts: [cash, { method: 'card', amountMinor: totalMinor - minor }] }
+          : { panel: rest, parts: [cash] },
+      )
+      return true
+    },
   })
 }
 export type TenderStore = ReturnType<typeof createTender>

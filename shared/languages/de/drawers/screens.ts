@@ -9,7 +9,7 @@ export const drawerText: Catalogue['drawerText'] = {
   standings: {
     open: 'Offen',
     paused: 'Unterbrochen',
-    counting: 'Wird gezählt',
+    counting: 'Abzuschließen',
     over: 'Überfällig',
     provisional: 'Vorläufig',
     closed: 'Abgeschlossen',
@@ -74,7 +74,7 @@ export const drawerText: Catalogue['drawerText'] = {
     toSafe: sum => `${sum} vom Rest der Kassenlade gehen in den Tresor.`,
     started: sum => `Schicht mit ${sum} begonnen`,
     goesOn: 'Ihre Schicht geht weiter.',
-    leaves: name => `${name} wird entnommen.`,
+    leaves: name => `${name} wird entnommen und bleibt zum Fortsetzen oder Zählen.`,
   },
   noSale: {
     title: 'Kassenlade ohne Verkauf öffnen',
@@ -152,7 +152,7 @@ export const drawerText: Catalogue['drawerText'] = {
     doubt:
       'Eine Kartenzahlung ist noch offen. Nach dem Vergleich kommt sie nicht mehr auf diesen Z-Bericht. Trotzdem vergleichen?',
     answer: 'Klären',
-    basket: name => `Geparkt für ${name}`,
+    basket: name => `Geparkt: ${name}`,
     recall: 'Holen',
   },
   since: {

@@ -47,6 +47,8 @@ export const paperText: Catalogue['paperText'] = {
   change: 'Rückgeld',
   tendered: 'Gegeben',
   returned: 'zurückgegeben',
+  exchanged: 'Umgetauscht',
+  givenInExchange: 'in Tausch gegeben',
   refundReceipt: 'Erstattungsbeleg',
   refundTotal: 'Erstattung',
   notRefunded: 'Rabatte und Einbehalt',

@@ -33,8 +33,8 @@ export const dayPageText: Catalogue['dayPageText'] = {
       next: 'Sehen Sie die Schicht an, und fragen Sie nach. Mit der Freigabe nehmen Sie die Differenz an.',
     },
     safe: {
-      says: ({ sum, isLess }) => `Die Zählung des Tresors ergab ${sum} zu ${isLess ? 'wenig' : 'viel'}.`,
-      next: 'Prüfen Sie die Bewegungen seit der letzten Zählung.',
+      says: ({ sum, isLess }) => `Der Tresor wurde gezählt und hat ${sum} zu ${isLess ? 'wenig' : 'viel'}.`,
+      next: 'Prüfen Sie die Bewegungen seit der letzten Zählung. Freigabe und Korrektur finden Sie unter Kassenlade.',
     },
     machine: {
       says: ({ of, sum, isLess }) =>
@@ -48,7 +48,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     },
     uncounted: {
       says: ({ sum, isLess }) =>
-        `${sum} in bar wurden ohne Schicht ${isLess ? 'ausgezahlt' : 'eingenommen'} und daher nicht gezählt.`,
+        `Per Saldo wurden ${sum} in bar ohne Schicht ${isLess ? 'ausgezahlt' : 'eingenommen'} und daher nicht gezählt.`,
       next: 'Zählen Sie von Hand. Schichten für alles Bargeld verlangen Sie unter Verwaltung → Einstellungen.',
     },
     going: {
@@ -59,6 +59,20 @@ export const dayPageText: Catalogue['dayPageText'] = {
     due: {
       says: ({ sum }) => `${sum} sind noch an Kunden zu erstatten.`,
       next: 'Der Bericht „Zu erstatten“ nennt sie.',
+    },
+    balanced: {
+      says: () =>
+        'Ohne Schicht wurde gleich viel Bargeld eingenommen und ausgezahlt. Es steht auf keinem Z-Bericht.',
+      next: 'Schichten für alles Bargeld verlangen Sie unter Verwaltung → Einstellungen.',
+    },
+    waiting: {
+      says: ({ of }) => `${counted(Number(of), 'Schicht wartet', 'Schichten warten')} auf Ihre Freigabe.`,
+      next: 'Alt+A gibt die nächste frei.',
+    },
+    safeCorrected: {
+      says: ({ sum, isLess }) =>
+        `Eine Korrektur der Tresorzählung hat ${sum} ${isLess ? 'entnommen' : 'eingelegt'}.`,
+      next: '',
     },
     unapproved: {
       says: ({ of }) =>
@@ -98,7 +112,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     counted: 'Bar gezählt',
     status: 'Stand',
     report: z => `Z ${z}`,
-    states: { open: 'Offen', paused: 'Unterbrochen', counting: 'Wird gezählt' },
+    states: { open: 'Offen', paused: 'Unterbrochen', counting: 'Abzuschließen' },
     approve: 'Freigeben',
     recounted: sums => `Gezählt ${sums.join(', dann ')}`,
     spotCounted: difference => `Zwischenzählung, Differenz ${difference}`,
@@ -109,7 +123,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     none: 'Es wurde keine Schicht geöffnet.',
   },
   cards: { title: 'Kartenzahlungen nach Kasse', machine: 'Gerät', none: 'Niemand hat mit Karte bezahlt.' },
-  withoutShift: { title: 'Ohne Schicht eingenommen', none: 'Nichts.' },
+  withoutShift: { title: 'Ohne Schicht: Einnahmen minus Auszahlungen', none: 'Nichts.' },
   movements: {
     ofZ: z => `Z-Bericht ${z}`,
     title: 'Bewegungen',

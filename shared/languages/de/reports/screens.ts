@@ -190,8 +190,7 @@ export const reportsText: Catalogue['reportsText'] = {
     ticketsOnly: 'Diese Zahlen gelten für Tickets.',
     beside: sum => `Artikel, Geschenkkarten und Anzahlungen: ${sum}.`,
     inAll: sum => `Alles Geld, vor Barrundung: ${sum}.`,
-    against: (days, hour) =>
-      `Verglichen mit ${days}${hour === undefined ? '' : `, jeweils bis ${String(hour).padStart(2, '0')}:00`}`,
+    against: days => `Verglichen mit ${days}`,
     until: hour => `Bis ${String(hour).padStart(2, '0')}:00:`,
     from: value => `zuvor ${value}`,
     ofTaken: share => `${share} der Einnahmen`,

@@ -11,7 +11,7 @@ export const exchangeText: Catalogue['exchangeText'] = {
   choose: n => `${isOne(n) ? 'neuen Platz' : 'neue Plätze'} wählen, hier oder in einer anderen Veranstaltung`,
   waits: (n, number) => `${tickets(n)} aus Auftrag ${number} umzutauschen`,
   waitsFor: 'Verkaufen oder parken Sie zuerst den Warenkorb.',
-  chosen: (n, all) => `${count(n)} von ${count(all)} gewählt`,
+  chosen: (n, all) => `${count(n)} ${n > all ? 'für' : 'von'} ${count(all)} gewählt`,
   leave: 'Abbrechen',
   leaveHint: 'Die Tickets bleiben, wie sie sind',
   comesBack: 'Kommt zurück',

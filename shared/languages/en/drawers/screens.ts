@@ -9,7 +9,7 @@ export const drawerText = {
   standings: {
     open: 'Open',
     paused: 'Paused',
-    counting: 'Being counted',
+    counting: 'To be closed',
     over: 'Not closed',
     provisional: 'Provisional',
     closed: 'Closed',
@@ -72,7 +72,7 @@ export const drawerText = {
     toSafe: (sum: string) => `${sum} of what was in the drawer goes into the safe.`,
     started: (sum: string) => `Shift started with ${sum}`,
     goesOn: 'Its shift goes on.',
-    leaves: (name: string) => `${name} comes out.`,
+    leaves: (name: string) => `${name} comes out, and stays to be resumed or counted.`,
   },
   noSale: {
     title: 'Open the drawer without a sale',
@@ -141,7 +141,7 @@ export const drawerText = {
     doubt:
       'A card payment is still open. Once you compare, it can no longer get onto this Z report. Compare all the same?',
     answer: 'Answer',
-    basket: (name: string) => `Put aside for ${name}`,
+    basket: (name: string) => `Basket put aside: ${name}`,
     recall: 'Recall',
   },
   since: {

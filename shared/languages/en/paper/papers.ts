@@ -47,6 +47,8 @@ export const paperText = {
   change: 'Change',
   tendered: 'Cash given',
   returned: 'returned',
+  exchanged: 'Exchanged',
+  givenInExchange: 'given in exchange',
   refundReceipt: 'Refund receipt',
   refundTotal: 'Refund',
   notRefunded: 'Discounts and amounts kept',

@@ -44,8 +44,8 @@ export const dayPageText = {
       'View the shift and ask its cashier. Approve it to accept the difference.',
     ),
     safe: finding(
-      about => `The count of the safe was ${shortOrOver(about)}.`,
-      'Check the movements since its last count.',
+      about => `The safe was counted, and is ${shortOrOver(about)}.`,
+      'Check the movements since its last count. You approve or correct its Z report under Drawer.',
     ),
     machine: finding(
       ({ of, sum, isLess }) =>
@@ -58,8 +58,12 @@ export const dayPageText = {
     ),
     uncounted: finding(
       ({ sum, isLess }) =>
-        `${sum} in cash was ${isLess ? 'paid out' : 'taken'} without a shift, so nobody has counted it.`,
+        `On balance, ${sum} in cash was ${isLess ? 'paid out' : 'taken'} without a shift, so nobody has counted it.`,
       'Count it by hand. To have all cash counted, ask for shifts under Manage → Settings.',
+    ),
+    balanced: finding(
+      () => 'Cash was taken and paid out without a shift, in equal sums. It is on no Z report.',
+      'To have all cash counted, ask for shifts under Manage → Settings.',
     ),
     going: finding(
       ({ of }) => `The day is not over: ${counted(Number(of), 'shift is', 'shifts are')} still to be closed.`,
@@ -71,6 +75,10 @@ export const dayPageText = {
         `Everything adds up. ${counted(Number(of), 'shift waits', 'shifts wait')} for your approval.`,
       'Alt+A approves the next one.',
     ),
+    waiting: finding(
+      ({ of }) => `${counted(Number(of), 'shift waits', 'shifts wait')} for your approval.`,
+      'Alt+A approves the next one.',
+    ),
     accepted: finding(
       about => `Z report ${about.of} is approved. Its cash is ${shortOrOver(about)}.`,
       'The difference has its own booking line. Nothing is left to do.',
@@ -79,6 +87,11 @@ export const dayPageText = {
     corrected: finding(
       ({ of, sum, isLess }) =>
         `A correction of Z report ${of} has ${isLess ? `taken ${sum} out of` : `put ${sum} into`} the safe.`,
+      '',
+    ),
+    safeCorrected: finding(
+      ({ sum, isLess }) =>
+        `A correction of the safe’s count has ${isLess ? `taken ${sum} out of it` : `put ${sum} into it`}.`,
       '',
     ),
     rebooked: finding(
@@ -107,7 +120,7 @@ export const dayPageText = {
     counted: 'Cash counted',
     status: 'State',
     report: (z: number) => `Z ${z}`,
-    states: { open: 'Open', paused: 'Paused', counting: 'Being counted' },
+    states: { open: 'Open', paused: 'Paused', counting: 'To be closed' },
     approve: 'Approve',
     recounted: (sums: string[]) => `Counted ${sums.join(', then ')}`,
     spotCounted: (difference: string) => `Spot count, difference ${difference}`,
@@ -118,7 +131,7 @@ export const dayPageText = {
     none: 'No shift was opened.',
   },
   cards: { title: 'Cards by till', machine: 'Terminal', none: 'Nobody paid by card.' },
-  withoutShift: { title: 'Taken without a shift', none: 'Nothing.' },
+  withoutShift: { title: 'Without a shift: taken, less paid out', none: 'Nothing.' },
   movements: {
     ofZ: (z: number) => `Z report ${z}`,
     title: 'Movements',

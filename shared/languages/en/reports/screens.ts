@@ -214,8 +214,7 @@ export const reportsText = {
     beside: (sum: string) => `Articles, gift cards and deposits: ${sum}.`,
     inAll: (sum: string) => `All money, before cash rounding: ${sum}.`,
     /** For an unfinished day, only the completed hours are compared. */
-    against: (days: string, hour: number | undefined) =>
-      `Compared with ${days}${hour === undefined ? '' : `, both until ${String(hour).padStart(2, '0')}:00`}`,
+    against: (days: string) => `Compared with ${days}`,
     until: (hour: number) => `Until ${String(hour).padStart(2, '0')}:00:`,
     from: (value: string) => `from ${value}`,
     ofTaken: (share: string) => `${share} of the amount taken`,

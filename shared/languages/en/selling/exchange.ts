@@ -22,7 +22,8 @@ export const exchangeText = {
   choose: (n: number) => `choose ${their(n)}, here or at another event`,
   waits: (n: number, number: string) => `${tickets(n)} of order ${number} to exchange`,
   waitsFor: 'Sell what is in the basket first, or put it aside.',
-  chosen: (n: number, all: number) => `${count(n)} of ${count(all)} chosen`,
+  chosen: (n: number, all: number) =>
+    n > all ? `${count(n)} chosen for ${count(all)}` : `${count(n)} of ${count(all)} chosen`,
   leave: 'Leave',
   leaveHint: 'The tickets stay as they are',
 

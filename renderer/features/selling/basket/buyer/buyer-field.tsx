@@ -26,7 +26,7 @@ export function BuyerField() {
   const isOpen = useBasketTool(state => state.tool === 'buyer')
   if (isOpen) return <BuyerSearch onClose={closeTool} />
   return (
-    <div className="flex h-7 shrink-0 items-center gap-2 border-line border-t pr-2 pl-4">
+    <div className="flex min-h-7 shrink-0 items-center gap-2 border-line border-t pr-2 pl-4">
       <UserRound size={16} aria-hidden className="shrink-0 text-ink-faint" />
       {buyer ? (
         <>
@@ -35,11 +35,11 @@ export function BuyerField() {
             type="button"
             dir="auto"
             onClick={() => toggleTool('buyer')}
-            className="min-w-0 grow truncate rounded-key text-left text-label hover:underline"
+            className="line-clamp-2 min-w-0 grow wrap-anywhere rounded-key text-left text-label hover:underline"
           >
-            {buyer.name}
+            {buyer.name}{' '}
             {buyer.accessNeeds && (
-              <span title={buyer.accessNeeds} className="pl-2 font-semibold text-meta text-warn">
+              <span title={buyer.accessNeeds} className="pl-1 font-semibold text-meta text-warn">
                 {buyer.accessNeeds}
               </span>
             )}

@@ -191,6 +191,11 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
   await second.page.getByLabel('Description').fill('By candle light')
   await second.page.getByLabel('Organiser', { exact: true }).fill('Second')
   await first.page.getByLabel('Organiser', { exact: true }).fill('First')
+  // What is typed outlasts a look at another screen.
+  await first.page.getByRole('link', { name: 'Counter', exact: true }).first().click()
+  await expect(first.changes).toBeHidden()
+  await first.page.goBack()
+  await expect(first.changes).toContainText('unsaved changes')
   await first.save()
   await expect(first.changes.getByText('Saved.')).toBeVisible()
 

@@ -1,4 +1,5 @@
 import { countKeys } from '../drivers/counted-keys'
+import { shownDocument } from '../drivers/document-tab'
 import { scan } from '../drivers/scanner'
 import { watchBooks } from '../drivers/watched-books'
 import { expect, test } from '../fixtures'
@@ -38,6 +39,7 @@ test(
     await expect(page.getByText(/^Changing reservation/)).toBeVisible()
     await press('F1', 'Enter')
     await expect(counter.basket).toContainText(/Reservation changed.*€133/)
+    expect((await shownDocument(page, () => press('Alt+t'))).name).toMatch(/^(receipt|reservation)-/)
     await press('F1')
     await counter.expectTotal('€38.00')
     await expect(counter.basket).not.toContainText('€133')

@@ -393,3 +393,27 @@ test('typed cash ends with a declined card, begins a split when it is short, and
   await tender.getByRole('button', { name: /^Charged/ }).click()
   await expect(waiting).toBeHidden()
 })
+
+test('a sum goes where the cashier meant it: after two cash parts, an undo’s question, and a refused key', async ({
+  counter,
+}) => {
+  const { page, lastSale, tender } = counter
+  const press = async (...keys: string[]) => {
+    for (const key of keys) await page.keyboard.press(key, { delay: 60 })
+  }
+  await counter.openEvent(event)
+  await press('F1', 'Alt+c', '5', '0', 'Enter')
+  await expect(page.getByText('may have been a slip')).toBeVisible()
+  await press('Escape', 'F1', 'F10', '1', '0', 'Enter', '5', '0', 'Enter')
+  await expect(tender).toContainText('€28.00')
+  await tender.getByRole('button', { name: /^Sell/ }).click()
+  const first = await counter.orderNumber()
+  await press('Alt+c', '4', '0', 'Enter')
+  await expect(lastSale).toContainText(/paid €40.*€8\.00/)
+
+  await press('F1', 'F1', 'Control+z')
+  await expect(page.getByRole('status', { name: `Undo ${first}?` })).toBeVisible()
+  await press('5', '0', 'Enter')
+  await counter.orderNumber(first)
+  await expect(lastSale).toContainText('€18.00')
+})

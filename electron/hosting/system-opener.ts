@@ -7,11 +7,12 @@ const openers: Partial<Record<NodeJS.Platform, [string, ...string[]]>> = {
   darwin: ['open'],
 }
 
-/** An opener that finds no program fails within this time. One that still runs has become that program. */
-const failsWithinMs = 3_000
-
-/** Hands an address or an absolute path to the program that the system has for it. @returns false if it has none */
-export async function openWithSystem(target: string): Promise<boolean> {
+/**
+ * Hands an address or an absolute path to the program that the system has for it.
+ * @param failsWithinMs an opener that still runs after this time has become that program
+ * @returns false if it has none
+ */
+export async function openWithSystem(target: string, failsWithinMs = 3_000): Promise<boolean> {
   const [program, ...args] = openers[process.platform] ?? ['xdg-open']
   const exit = once(spawn(program, [...args, target], { stdio: 'ignore', detached: true }), 'exit')
   const [status] = await Promise.race([exit.catch(() => [1]), delay(failsWithinMs, [0])])

@@ -10,6 +10,8 @@ const sellingTill = z.looseObject({
   /** The till's name, if somebody gave it one. */
   name: z.string().optional(),
   computer: z.string(),
+  /** It has no screen, and sells inside this other till. */
+  hostedBy: z.string().optional(),
   running: z.boolean(),
   /** The application's version, while the till runs. */
   version: z.string().optional(),

@@ -6,6 +6,7 @@ import { useHouse } from '../../stores/house'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { useAction } from '../../ui/use-action'
+import { unsavedDrafts } from '../../ui/use-unsaved'
 import { draftOf, type EventDraft } from './draft'
 import type { Overlap } from './production/overlap-question'
 import { bookingOf } from './production/placing'
@@ -17,12 +18,13 @@ const shownWithinMs = 1_000
 
 /** The event when editing began, and the edited draft. */
 type Edited = Record<'seen' | 'wanted', EventDraft>
+const useUnsaved = unsavedDrafts<Edited>()
 
 /** The edits of an event's form, and their saving: to the event, and to `others` of its production. */
 export function useSaving(event: Event, others: readonly Scheduled[], onSaved: () => void) {
   const timeZone = useTimeZone()
   const { eventId, productionId } = event
-  const [edited, setEdited] = useState<Edited>()
+  const [edited, setEdited] = useUnsaved(eventId)
   const [reach, setReach] = useState<Reach>(usualReach)
   const [overlaps, setOverlaps] = useState<Overlap[]>([])
   /** `skipped`: how many chosen performances could not get the prices. */
@@ -30,7 +32,7 @@ export function useSaving(event: Event, others: readonly Scheduled[], onSaved: (
   const edit = (next: Edited | undefined) => {
     setSaved(undefined)
     setOverlaps([])
-    setEdited(next)
+    setEdited(() => next)
     if (!next) setReach(usualReach)
   }
 

@@ -97,9 +97,10 @@ export function followTill(onNextCustomer: () => void): () => void {
     useExchange.subscribe((now, before) => {
       if (exchangeInForce(now) && !exchangeInForce(before)) clearChoice()
     }),
-    // A price key starts the next sale, so it cancels the question whether to undo the last one.
+    // A price key or a digit is for the next sale, so it cancels the question whether to undo the last one.
     useDesk.subscribe((now, before) => {
       if (now.gathering !== before.gathering && now.gathering) undoing.goOn()
+      if (now.typed.length > before.typed.length) undoing.goOn()
     }),
   ]
   return allOf([...stops, clearDigits])

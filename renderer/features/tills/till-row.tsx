@@ -27,6 +27,7 @@ export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses
   const about = [
     name && computer,
     isOwn && text.own,
+    till.hostedBy && text.hosted(till.hostedBy),
     running && text.version(till.version),
     invited && text.invited(dayAndTime(invited.since, Date.now(), timeZone)),
     invited && (invited.isRenewing ? text.renewing : text.until(dayAndYear(invited.until, timeZone))),

@@ -6,6 +6,7 @@ import { instant } from '#shared/events/event'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Payment, Refund } from '#shared/orders/order'
 import { type Order, paymentMethod } from '#shared/orders/order'
+import { sum } from '#shared/orders/worth'
 import { handedMinor, movedMinor, roundingIn } from '#shared/selling/cash'
 import type { SaleReceipt } from '#shared/selling/contract'
 import { billOfOrder, labelOf } from '../rules/bill'
@@ -131,6 +132,10 @@ export const lastSale = z.object({
   totalMinor: amountMinor,
   tenderedMinor: amountMinor,
   changeMinor: amountMinor,
+  /** The part of it that was paid in cash, and what was handed over for that. */
+  cash: z.object({ dueMinor: amountMinor, givenMinor: amountMinor }).optional(),
+  /** How it was paid, without deposits. */
+  methods: z.array(paymentMethod).default([]),
   /** The answer was lost, and a later check found that the sale was made. */
   checked: z.boolean(),
   as: z.enum(['cash', 'paid', 'reserved', 'invoice']).default('cash'),
@@ -151,6 +156,12 @@ export type LastSale = z.infer<typeof lastSale>
 export const canBeUndone = ({ as, depositMinor }: LastSale): boolean =>
   as !== 'invoice' && !(as === 'reserved' && depositMinor)
 
+/** The cash that a customer handed over for a sale, without earlier deposits. */
+export const cashPaymentsOf = ({ payments }: Pick<Order, 'payments'>): Payment[] =>
+  payments.filter(
+    own => own.method === 'cash' && own.status === 'captured' && !own.isDeposit && own.amountMinor > 0,
+  )
+
 /** Summarizes a receipt for the screen. */
 export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean): LastSale {
   const { orderId, number, currency } = order
@@ -160,11 +171,16 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
   const rest = payments.filter(({ isDeposit }) => !isDeposit)
   const totalMinor = order.totalMinor - depositMinor + roundingIn({ ...order, payments: rest })
   const tenderedMinor = rest.reduce((sum, paid) => sum + handedMinor(paid), 0)
+  const cash = cashPaymentsOf(order)
   const known = {
     orderId,
     number,
     currency,
     totalMinor,
+    methods: [...new Set(rest.map(({ method }) => method))],
+    ...(cash.length > 0 && {
+      cash: { dueMinor: sum(cash.map(movedMinor)), givenMinor: sum(cash.map(handedMinor)) },
+    }),
     tenderedMinor,
     changeMinor,
     checked,
@@ -177,7 +193,7 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
     return order.invoice
       ? { ...known, as: 'invoice', until: order.invoice.dueAt, invoice: order.invoice.number }
       : { ...known, as: 'reserved', until: order.reservedUntil }
-  return { ...known, as: payments.every(({ method }) => method === 'cash') ? 'cash' : 'paid' }
+  return { ...known, as: rest.every(({ method }) => method === 'cash') ? 'cash' : 'paid' }
 }
 
 /** `The Salt Road · Row E, seats 12–13` */

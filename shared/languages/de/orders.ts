@@ -197,6 +197,7 @@ export const ordersText: Catalogue['ordersText'] = {
     moved: (from, to) => `${from} → ${to}`,
     with: number => `mit ${number}`,
     word: { device: 'laut Kartenterminal', supervisor: 'von einer Aufsicht bestätigt' },
+    afterDeclined: 'statt einer abgelehnten Karte',
     alone: reason => `ohne Aufsicht: „${reason}“`,
     approved: name => `mit Zustimmung von ${name}`,
     reason: reason => `„${reason}“`,

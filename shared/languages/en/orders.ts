@@ -219,6 +219,7 @@ export const ordersText = {
       string,
       string
     >,
+    afterDeclined: 'instead of a card that was declined',
     alone: (reason: string) => `without a supervisor: “${reason}”`,
     approved: (name: string) => `approved by ${name}`,
     reason: (reason: string) => `“${reason}”`,

@@ -29,6 +29,7 @@ export function sellingTills(
       running: presences.has(hostedBy),
       version: presences.get(hostedBy)?.version,
       isOwn,
+      hostedBy: terminal.hostedBy,
       ...(name !== terminalId && { name }),
       ...(invited && invitation(invited)),
     }

@@ -10,6 +10,7 @@ import { TextArea } from '../../../ui/text-area'
 import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { unsavedDrafts } from '../../../ui/use-unsaved'
 import { ContactFields, contactProblems } from '../contact-fields'
 
 type Draft = Record<keyof PersonFields, string>
@@ -17,8 +18,7 @@ type Draft = Record<keyof PersonFields, string>
 const longest = { address: 300, accessNeeds: 300, notes: 2_000 }
 const longFields = Object.keys(longest) as (keyof typeof longest)[]
 
-/** What was typed for each customer and not saved. It is there again after a visit to another screen. */
-const unsaved = new Map<string, Partial<Draft>>()
+const useUnsaved = unsavedDrafts<Partial<Draft>>()
 
 function draftOf(person: Profile): Draft {
   const { name, email = '', phone = '', language = '', address = '', accessNeeds = '', notes = '' } = person
@@ -33,8 +33,7 @@ export function DetailsCard(props: {
 }) {
   const { person, reload, onEdited } = props
   const seen = draftOf(person)
-  const [typed, setTyped] = useState(() => unsaved.get(person.username) ?? {})
-  useEffect(() => void unsaved.set(person.username, typed), [person.username, typed])
+  const [typed = {}, setTyped] = useUnsaved(person.username)
   const [isSaved, setSaved] = useState(false)
   const draft = { ...seen, ...typed }
   const changes = Object.entries(typed).filter(([field, value]) => value !== seen[field as keyof Draft])

@@ -68,7 +68,12 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   useEffect(() => {
     const begun = (['collect', 'deposit'] as const).find(name => hasParts(`${name} ${orderId}`))
     if (begun) setOpen(begun)
-    return () => useOpenAct.setState(now => (now.orderId === orderId ? { name: undefined } : now))
+    return () => {
+      useOpenAct.setState(now => (now.orderId === orderId ? { name: undefined } : now))
+      // Whoever opens the order later must not read “Give back” and pay a second time.
+      const last = steps.store.getState()
+      if (last.is === 'done' && last.step.orderId === orderId) steps.clear()
+    }
   }, [orderId])
 
   // Listen before the first paint: a practised cashier presses keys at once.

@@ -1,10 +1,18 @@
 import { navigate } from 'wouter/use-hash-location'
+import { useSession } from '../../../stores/session'
 import { devicePayments, outcomes } from '../../../till/page-till'
 import { terminal } from '../../../transport'
 import { createSteps } from './step-store'
 
 /** The steps of this page. */
 export const steps = createSteps({ outcomes, storage: sessionStorage, address: () => location.hash })
+
+// What one cashier was told to hand out is not for the next.
+useSession.subscribe((now, before) => {
+  const isOther =
+    now.status === 'signed-in' && before.status === 'signed-in' && now.user.username !== before.user.username
+  if (isOther) steps.clear()
+})
 
 /** A form stays open for another try, unless its step was done. */
 export const leaveWhenDone = (onLeave: () => void) => () => {

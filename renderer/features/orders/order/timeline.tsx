@@ -104,7 +104,7 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
     until && detail.until(when(until)),
     differenceMinor !== undefined && detail.difference(differenceMinor, currency),
     number && detail.with(number),
-    word?.by && detail.word[word.by],
+    'insteadOf' in any && any.insteadOf ? detail.afterDeclined : word?.by && detail.word[word.by],
     any.alone && detail.alone(any.alone),
     approver && detail.approved(approver),
     reason && detail.reason(isForCancelledEvent ? detail.eventCancelled : reason),

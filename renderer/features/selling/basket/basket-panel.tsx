@@ -15,6 +15,7 @@ import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { ExchangeChecking, ExchangedStrip, NoneTakenYet, ReturningLines } from '../exchange/parts'
 import { GoodsButton } from '../goods/goods-button'
+import { papersOf } from '../paper/documents'
 import { LeftOrderStrips } from '../paper/left-orders'
 import { useMailing } from '../paper/mailing'
 import { PaperLine } from '../paper/paper-line'
@@ -65,7 +66,7 @@ export function BasketPanel() {
   const isElsewhere = sale.step === 'checking' || sale.step === 'device' || sale.step === 'settling'
   // The next customer's tickets need the room, but printer problems are still shown.
   const hasNext = isElsewhere || whole.itemCount > 0
-  const printed = done ? { ...done, as: 'paid' as const } : toldSale
+  const printed = done ? papersOf(done) : toldSale
   const bill = isElsewhere
     ? { ...whole, ticketCount: 0, itemCount: 0, discounts: [], fees: [], taxes: [] }
     : whole
@@ -132,7 +133,7 @@ export function BasketPanel() {
 
 function EmptyBasket() {
   return (
-    <div className="grid h-full place-content-center justify-items-center gap-0.5 p-6 text-center">
+    <div className="grid min-h-full place-content-center justify-items-center gap-0.5 px-6 py-2 text-center">
       <ShoppingBasket size={28} strokeWidth={1.5} aria-hidden className="mb-1.5 text-ink-off" />
       <p className="text-label">{counterText.emptyBasket}</p>
       <p className="text-ink-faint text-meta">{counterText.emptyBasketHint}</p>

@@ -1,8 +1,10 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { newId } from '#shared/base/ids'
 import { typedMinor } from '#shared/base/money'
+import { sum } from '#shared/orders/worth'
+import { handedMinor } from '#shared/selling/cash'
 import { outcomes, useTill } from '../../../till/page-till'
-import { changeMinorOf, type LastSale, lastSaleOf } from '../../../till/payment/sale'
+import { cashPaymentsOf, changeMinorOf, type LastSale, lastSaleOf } from '../../../till/payment/sale'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FormFoot } from '../../../ui/form-foot'
@@ -16,9 +18,13 @@ import { correctCash } from './correcting'
 const text = basketText.cashCorrection
 const onLeave = () => correctCash(undefined)
 
-/** Corrects the cash received and shows the new change: the customer found coins, or the cashier mistyped. */
+/**
+ * Corrects all the cash received and shows the new change: the customer found coins, or the cashier mistyped. Of several
+ * cash parts, the last takes the difference.
+ */
 export function CashCorrection({ sale }: { sale: LastSale }) {
-  const { orderId, currency, totalMinor, tenderedMinor } = sale
+  const { orderId, currency } = sale
+  const { dueMinor: totalMinor = 0, givenMinor: tenderedMinor = 0 } = sale.cash ?? {}
   const [operationId] = useState(newId)
   const [typed, setTyped] = useState('')
   const givenMinor = typedMinor(typed.trim(), currency)
@@ -28,12 +34,16 @@ export function CashCorrection({ sale }: { sale: LastSale }) {
   useEffect(() => field.current?.focus(), [])
 
   const { state, busy, run } = useFormAction(async (minor: number) => {
-    const { payments } = await terminal.orders.get({ orderId })
-    const paid = payments.find(({ method, status }) => method === 'cash' && status === 'captured')
+    const earlier = cashPaymentsOf(await terminal.orders.get({ orderId }))
+    const paid = earlier.pop()
     if (!paid) return onLeave()
     const step = { orderId, operationId }
     const send = () =>
-      terminal.orders.correctTendered({ ...step, paymentId: paid.paymentId, tenderedMinor: minor })
+      terminal.orders.correctTendered({
+        ...step,
+        paymentId: paid.paymentId,
+        tenderedMinor: minor - sum(earlier.map(handedMinor)),
+      })
     const end = await outcomes.ofStep(step, send)
     if (end.how === 'not-done') throw end.refused
     const corrected = lastSaleOf({ order: end.order, changeMinor: changeMinorOf(end.order) }, false)

@@ -27,7 +27,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
   const hasChange = changeMinor > 0
   const isUnpaid = sale.as === 'reserved' || sale.as === 'invoice'
   const isLarge = !useIsKeyPressed() && hasChange && !isUnpaid
-  const canCorrect = isOwn && sale.as === 'cash' && totalMinor > 0
+  const canCorrect = isOwn && sale.cash !== undefined && (sale.as === 'cash' || hasChange)
   const sum = isUnpaid
     ? formatMoney(totalMinor, currency)
     : hasChange
@@ -39,8 +39,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
     !isUnpaid && 'text-ok',
     isLarge && 'order-last basis-full',
   )
-  const methods =
-    sale.as === 'paid' ? tenderText.paidBy([...new Set(sale.back.map(({ method }) => method))]) : ''
+  const methods = sale.as === 'paid' ? tenderText.paidBy(sale.methods) : ''
   if (hasNext)
     return (
       <BriefStrip

@@ -67,7 +67,7 @@ export function RecallList() {
               >
                 <span className="truncate text-label">{customerName}</span>
                 <span className="text-right text-label tabular-nums">
-                  {formatMoney(totalMinor, currency)}
+                  {formatMoney(totalMinor, currency)} {vouchers.length > 0 && basketText.lessVoucher}
                 </span>
                 <span className="truncate text-ink-faint text-meta">
                   {places
@@ -75,10 +75,7 @@ export function RecallList() {
                       ({ count, eventName, ticketName }) =>
                         `${count} × ${named(eventName)}, ${named(ticketName)}`,
                     )
-                    .concat(
-                      goodsCount ? basketText.goods.count(goodsCount) : [],
-                      vouchers.map(basketText.lessVoucher),
-                    )
+                    .concat(goodsCount ? basketText.goods.count(goodsCount) : [])
                     .join('; ')}
                 </span>
                 <span className="text-right text-ink-faint text-meta">

@@ -98,6 +98,9 @@ const acts: Record<CommandName, (given: Command) => void> = {
 export function carryOut(command: Command): void {
   const unmet = unmetOf(rowOf(command.does).needs, situationNow())
   if (unmet) noteIgnoredKey()
+  // After any other key, the next Enter is another one.
+  const wasSlip = useNotice.getState().notice?.what === counterText.strayEnter.what
+  if (wasSlip && command.does !== 'confirm' && command.does !== 'back') notify(undefined)
   if (!unmet) acts[command.does](command)
   else if (isSaid(unmet)) sayWhyNot(unmet)
 }
@@ -150,10 +153,10 @@ export function situationNow(): Situation {
   }
 }
 
-/** Corrects a cash sale at the counter. For any other sale, opens its order's page. */
+/** Corrects the last sale's cash at the counter. For a sale without cash, opens its order's page. */
 function correctLastSale(): void {
   const { lastSale } = useTill.getState()
-  if (lastSale?.as === 'cash') correctCash(lastSale.orderId)
+  if (lastSale?.cash) correctCash(lastSale.orderId)
   else if (lastSale) navigate(orderPath(lastSale.orderId))
 }
 

@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import { newId } from '#shared/base/ids'
 import type { DocumentKind, PaperJob } from '#shared/paper/contract'
+import type { Exchanged } from '../../../till/exchange/exchange-store'
 import { notify, useExchange, useTill } from '../../../till/page-till'
 import type { LastSale } from '../../../till/payment/sale'
 import { noticeOf } from '../../../till/rules/notices'
@@ -50,5 +51,9 @@ export function openLastDocument(wanted?: 'receipt'): void {
 /** The order whose documents this page offers: the last exchange, else the last sale. */
 export function lastPapers(): Pick<LastSale, 'orderId' | 'as' | 'hasOnlyReceipt'> | undefined {
   const { done } = useExchange.getState()
-  return done ? { orderId: done.orderId, as: 'paid' } : useTill.getState().lastSale
+  return done ? papersOf(done) : useTill.getState().lastSale
 }
+
+/** A reservation that was changed is still a reservation, and has no tickets yet. */
+export const papersOf = ({ orderId, reservedMinor }: Exchanged) =>
+  ({ orderId, as: reservedMinor === undefined ? 'paid' : 'reserved' }) as const

@@ -111,7 +111,7 @@ export const eventsText: Catalogue['eventsText'] = {
   tickets: {
     title: 'Tickets',
     intro:
-      'Lassen Sie Preise leer, die Sie nicht anbieten. Die Kasse zeigt die Tickets in dieser Reihenfolge.',
+      'Jedes Ticket braucht einen Preis; lassen Sie leer, was Sie nicht anbieten. Die Kasse zeigt die Tickets in dieser Reihenfolge.',
     name: 'Ticket',
     sells: 'Gilt für',
     note: 'Hinweis',

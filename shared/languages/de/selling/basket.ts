@@ -63,7 +63,7 @@ export const basketText: Catalogue['basketText'] = {
   forWhomMissing: 'Geben Sie an, wer wiederkommt.',
   nameTooLong: most => `Höchstens ${most} Zeichen.`,
   recallTitle: 'Geparkt',
-  lessVoucher: code => `Gutschein ${code} geht noch ab`,
+  lessVoucher: 'vor Rabatt',
   recallNone: 'Nichts ist geparkt.',
   recallOne: name => `Warenkorb von ${name} holen`,
   at: (terminalId, until) => `${terminalId} · bis ${until}`,

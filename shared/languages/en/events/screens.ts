@@ -110,7 +110,8 @@ export const eventsText = {
 
   tickets: {
     title: 'Tickets',
-    intro: 'Leave a price empty if you do not offer it. The counter shows the tickets in this order.',
+    intro:
+      'Each ticket needs a price; leave those empty that you do not offer. The counter shows the tickets in this order.',
     name: 'Ticket',
     sells: 'Sells',
     note: 'Note',

@@ -70,7 +70,7 @@ export const basketText = {
   nameTooLong: (most: number) => `At most ${most} characters.`,
 
   recallTitle: 'Put aside',
-  lessVoucher: (code: string) => `voucher ${code} still comes off`,
+  lessVoucher: 'less its voucher',
   recallNone: 'Nothing is put aside.',
   recallOne: (name: string) => `Recall the basket of ${name}`,
   at: (terminalId: string, until: string) => `${terminalId} · until ${until}`,

@@ -348,7 +348,7 @@ export const counterText = {
     noParts: 'A part has been paid already. Take the rest, or remove the part.',
     paidNow: 'A reservation is paid when it is collected. Enter changes it.',
     noExchange: 'This key does nothing during an exchange.',
-    lastSale: 'This key is for the sale just made. Find any other under Orders.',
+    lastSale: 'This key is for the sale just made. Find an exchange or an earlier sale under Orders.',
     papers: 'There is no last sale with tickets or a receipt.',
     unprinted: 'Nothing is waiting to be printed.',
     noTraining: 'This key does nothing in a training.',

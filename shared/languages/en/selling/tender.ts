@@ -74,7 +74,7 @@ export const tenderText = {
     yesNextHint: 'asks for the next card',
     no: 'No, not charged',
     noHint: 'another way to pay',
-    dueBack: 'Charged, but refund it',
+    dueBack: 'Charged: refund',
     dueBackHint: 'releases the places',
     reservedHint: 'stays reserved',
     findOut: 'Ask terminal',

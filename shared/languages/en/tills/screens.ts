@@ -2,6 +2,7 @@ export const tillsText = {
   title: 'Tills',
   intro: 'All tills that sell through this cluster',
   list: 'Tills of this cluster',
+  hosted: (till: string) => `sells inside ${till}, without a cashier`,
   own: 'this till',
   running: 'running',
   version: (version = '0.3.0 or older') => `version ${version}`,

@@ -196,6 +196,7 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
   await expect(first.changes).toBeHidden()
   await first.page.goBack()
   await expect(first.changes).toContainText('unsaved changes')
+  await first.page.getByText('Organiser, description, sales window, currency').click()
   await first.save()
   await expect(first.changes.getByText('Saved.')).toBeVisible()
 

@@ -155,6 +155,8 @@ test('to another, cheaper event, and the difference goes back in cash with a sup
   await counter.page.keyboard.press('Enter')
   await expect(exchange.done(1)).toContainText('Hand out')
   await expect(exchange.done(1)).toContainText('€2.00')
+  // The next customer gets the performance that was being sold.
+  await expect(counter.page.getByRole('heading', { level: 1 })).not.toHaveText('Night Freight')
   const order = await storedOrder(till, number)
   expect(order).toMatchObject({ totalMinor: 16_00, refunds: [{ method: 'cash', amountMinor: 2_00 }] })
 })

@@ -73,6 +73,10 @@ test('no answer and a reload: the cashier says whether it was charged, each answ
   await unanswered()
   await page.keyboard.press('Alt+r')
   await expect(counter.notice).toContainText('€16.00 must be refunded to the card')
+  const task = counter.page.getByText('Refund €16.00 at the card terminal', { exact: true })
+  await expect(task).toBeVisible()
+  await counter.page.keyboard.press('Shift+F10')
+  await expect(task).toBeHidden()
   await expect.poll(() => counter.placesLeft()).toBe(before)
 })
 

@@ -4,7 +4,7 @@ import { amountOf } from '#shared/drawers/figures'
 import type { Order } from '#shared/orders/order'
 import { drivesCards } from './card-terminal'
 
-/** Money that the cashier must key into the card terminal. `only` is the step that made it due. */
+/** Money that the cashier must key into the card terminal. `only` is the step that made it due, or the order if it was charged and not sold. */
 export interface CardRefund {
   orderId: string
   number: string
@@ -25,9 +25,11 @@ export const useCardRefunds = create<{ refunds: readonly CardRefund[] }>(() => (
 useCardRefunds.subscribe(({ refunds }) => memory?.setItem(storageName, JSON.stringify(refunds)))
 
 /** What a step has made due to cards, and nobody has confirmed yet. */
-export const dueToCardsMinor = ({ refunds }: Order, operationId: string): number =>
+export const dueToCardsMinor = ({ orderId, payments, refunds }: Order, only: string): number =>
   amountOf(
-    refunds.filter(own => own.operationId === operationId && own.method === 'card' && own.status === 'due'),
+    only === orderId
+      ? payments.filter(own => own.status === 'refund-due')
+      : refunds.filter(own => own.operationId === only && own.method === 'card' && own.status === 'due'),
   )
 
 export function noteCardRefund(order: Order, only: string): void {

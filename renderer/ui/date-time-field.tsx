@@ -27,7 +27,13 @@ export function DateTimeField({ timeZone, near = '', ...field }: DateTimeFieldPr
           ? value
           : `${weekday(instant, timeZone)} ${dayAndYear(instant, timeZone)}, ${timeOfDay(instant, timeZone)}`
       }
-      read={typed => readTyped(typed, localAt(Date.now(), timeZone), instant === undefined ? near : value)}
+      read={(typed, before) =>
+        readTyped(
+          typed,
+          localAt(Date.now(), timeZone),
+          instantAt(before, timeZone) === undefined ? near : before,
+        )
+      }
       day={instant === undefined ? '' : value.slice(0, 10)}
       hint={hint ?? commonText.clockOf(zoneName(timeZone))}
     />

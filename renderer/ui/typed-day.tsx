@@ -7,8 +7,11 @@ import { commonText } from './text'
 export interface TypedDayProps extends TextFieldProps {
   /** The formatted value, shown while the user is not typing. */
   written: string
-  /** Parses a text. Returns undefined for an unreadable text, which is then passed on as typed. */
-  read(typed: string): string | undefined
+  /**
+   * Parses a text. Returns undefined for an unreadable text, which is then passed on as typed.
+   * @param before the value when the typing began. What a half-typed text happened to mean must not count.
+   */
+  read(typed: string, before: string): string | undefined
   /** The day of the value, `2026-11-20`, where the calendar opens. */
   day: string
   least?: string | undefined
@@ -19,6 +22,7 @@ export interface TypedDayProps extends TextFieldProps {
 export function TypedDay({ written, read, day, least, most, ...field }: TypedDayProps) {
   const { onValue, onBlur } = field
   const [typed, setTyped] = useState<string>()
+  const before = useRef('')
   const calendar = useRef<HTMLInputElement>(null)
   return (
     <TextField
@@ -27,8 +31,9 @@ export function TypedDay({ written, read, day, least, most, ...field }: TypedDay
       autoComplete="off"
       spellCheck={false}
       onValue={text => {
+        if (typed === undefined) before.current = field.value
         setTyped(text)
-        onValue(text.trim() === '' ? '' : (read(text) ?? text))
+        onValue(text.trim() === '' ? '' : (read(text, before.current) ?? text))
       }}
       onBlur={event => {
         setTyped(undefined)
@@ -57,7 +62,7 @@ export function TypedDay({ written, read, day, least, most, ...field }: TypedDay
             min={least}
             max={most}
             onChange={({ target }) => {
-              const chosen = target.value && read(target.value)
+              const chosen = target.value && read(target.value, field.value)
               if (chosen) onValue(chosen)
             }}
             className="pointer-events-none absolute right-0 bottom-0 size-0 opacity-0"

@@ -15,6 +15,8 @@ describe('a date and a time as somebody types them', () => {
     ['26/12/26 19h30', '2026-12-26T19:30'],
     ['26-12 1930', '2026-12-26T19:30'],
     ['12/26/2026 7:00 pm', '2026-12-26T19:00'],
+    ['26 Dec 7.15pm', '2026-12-26T19:15'],
+    ['7/15 20:00', '2027-07-15T20:00'],
     ['3/1 20:00', '2027-01-03T20:00'],
     ['2 jan 20', '2027-01-02T20:00'],
     ['2026-12-26T19:00', '2026-12-26T19:00'],
@@ -47,4 +49,9 @@ describe('a date and a time as somebody types them', () => {
     '-5',
     '26 dec x',
   ])('is not guessed from “%s”', typed => expect(readLocal(typed, now)).toBeUndefined())
+})
+
+it('reads a time with a dot as a time on the same day', () => {
+  const read = (typed: string) => readLocal(typed, '2026-12-27T10:00', '2026-12-27T19:00')?.slice(5)
+  expect(['7.15', '7.15pm', '18.45'].map(read)).toEqual(['12-27T07:15', '12-27T19:15', '12-27T18:45'])
 })

@@ -22,7 +22,7 @@ const dayForms: readonly [RegExp, (parts: Parts, today: Day) => Day | undefined]
   [/(?<year>\d{4})-(?<month>\d\d?)-(?<day>\d\d?)t?/, dated],
   [new RegExp(`(?<day>\\d\\d?)(?:st|nd|rd|th|\\.)?\\s*${monthName}${year}`), dated],
   [new RegExp(`${monthName}\\s*(?<day>\\d\\d?)(?:st|nd|rd|th)?(?!\\d|:)${year}`), dated],
-  [/(?<day>\d\d?)[/.-](?<month>\d\d?)(?:[/.-](?<year>\d{4}|\d\d)?)?(?![\d:])/, dated],
+  [/(?<day>\d\d?)(?<mark>[/.-])(?<month>\d\d?)(?:[/.-](?<year>\d{4}|\d\d)?)?(?![\d:])/, dated],
   [/\b(?<word>today|tonight|tomorrow)\b/, named],
   [/\b(?<word>sun|mon|tue|wed|thu|fri|sat)[a-z]*/, named],
 ]
@@ -72,9 +72,10 @@ function readTime(text: string, isAfterDay: boolean): string | undefined {
   return `${String(hours).padStart(2, '0')}:${minute}`
 }
 
-function dated({ day, month, name, year }: Parts, today: Day): Day | undefined {
+function dated({ day, mark, month, name, year }: Parts, today: Day): Day | undefined {
   let [d, m] = [Number(day), name ? months.indexOf(name) + 1 : Number(month)]
-  if (!name && m > 12 && d <= 12) [d, m] = [m, d]
+  // `7/15` is in July, but `7.15` is a time.
+  if (!name && m > 12 && d <= 12 && (mark !== '.' || year)) [d, m] = [m, d]
   if (year) {
     const written = Number(year.replace("'", ''))
     return realDay({ year: written < 100 ? 2_000 + written : written, month: m, day: d })

@@ -20,7 +20,7 @@ export const cause = z.discriminatedUnion('is', [
   /** Cash is missing: perhaps this refund, which the books still call due, was paid from the drawer. */
   z.looseObject({ is: z.literal('refund-due'), ...ofOrder }),
   /** Perhaps the cash was never moved. */
-  z.looseObject({ is: z.literal('movement'), number: z.number() }),
+  z.looseObject({ is: z.literal('movement'), number: z.number(), reason: z.string() }),
   /** Perhaps one note or coin was miscounted, or given as wrong change. */
   z.looseObject({ is: z.literal('piece'), valueMinor: z.number() }),
 ])
@@ -55,8 +55,11 @@ export function causesOf(
       heldFor(orderId, posted) >= valueMinor,
   )
   const outsideMinor = amountOf(
-    outside.flatMap(({ posting }) =>
-      posting.currency === currency ? posting.money.filter(({ method }) => method === 'cash') : [],
+    // A payment that is booked to another method moves no cash.
+    outside.flatMap(({ posting, action }) =>
+      posting.currency === currency && action !== 'payment-corrected'
+        ? posting.money.filter(({ method }) => method === 'cash')
+        : [],
     ),
   )
   return [
@@ -65,7 +68,7 @@ export function causesOf(
       : []),
     ...movements
       .filter(own => own.currency === currency && movedInto(shift, own) === -differenceMinor)
-      .map(({ number }): Cause => ({ is: 'movement', number })),
+      .map(({ number, reason }): Cause => ({ is: 'movement', number, reason })),
     ...due
       .slice(-ordersAtMost)
       .map(({ orderId, orderNumber }): Cause => ({ is: 'refund-due', orderId, orderNumber })),

@@ -319,5 +319,5 @@ export function madeAt({
   )
 }
 
-/** A free order, and a reservation that its deposit has paid, end with a payment of nothing. No screen or paper lists that. */
+/** A free order, and a reservation that its deposit has paid, end with a payment of nothing. No screen lists that. */
 export const isSomething = ({ amountMinor }: { amountMinor: number }): boolean => amountMinor !== 0

@@ -29,7 +29,7 @@ async function expectCustomers(page: TerminalClient, { customer, erased }: Serve
   expect((await page.customerRecords.read({ username: erased })).person).toHaveProperty('erasedAt')
 }
 
-async function expectGuests(app: App, { guest, imported }: Served) {
+async function expectGuests(app: App, { visitor: guest, imported }: Served) {
   const window = guestOf(app)
   expect(await window.find({ codes: [guest.code] })).toMatchObject({ status: 'reserved' })
   await window.signIn(guest.account)

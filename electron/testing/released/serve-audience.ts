@@ -165,5 +165,6 @@ export const serveAudience = async (app: App, page: TerminalClient) => ({
   program: await sellAsProgram(page),
   organiser: await sellAsOrganiser(app, page),
   imported: await importShop(app),
-  guest: await reserveAsGuest(app),
+  // The packed folders have it under this name.
+  visitor: await reserveAsGuest(app),
 })

@@ -9,19 +9,29 @@ import { PaperButtons } from './report/paper-buttons'
 export type Moved = Pick<Movement, 'day' | 'number' | 'kind' | 'amountMinor' | 'currency'>
 
 /** Says that a movement is recorded, and offers its slip. */
-export function MovedNote({ moved, children }: { moved: Moved; children?: ReactNode }) {
+export function MovedNote(props: { moved: Moved; onReversed?(): void; children?: ReactNode }) {
+  const { moved, onReversed, children } = props
   const { day, number, kind, amountMinor, currency } = moved
   const [reversed, setReversed] = useState<number>()
+  function onDone() {
+    setReversed(number)
+    onReversed?.()
+  }
   return (
     <>
       <Callout tone="ok" title={drawerText.movement[reversed === number ? 'reversed' : 'recorded']}>
         {drawerPaperText.numbered(number)} · {drawerPaperText.movements[kind]}:{' '}
         {formatMoney(amountMinor, currency)}
       </Callout>
-      <PaperButtons paper={{ is: 'slip', day, number }}>
-        <ReverseButton key={number} day={day} number={number} hasKey onDone={() => setReversed(number)} />
-        {children}
-      </PaperButtons>
+      {reversed === number ? (
+        // Its slip would say that the cash has moved.
+        <div className="flex">{children}</div>
+      ) : (
+        <PaperButtons paper={{ is: 'slip', day, number }}>
+          <ReverseButton key={number} day={day} number={number} hasKey onDone={onDone} />
+          {children}
+        </PaperButtons>
+      )}
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+import { type FormEvent, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { isRefusal } from '#shared/contract/refusals'
 import type { DrawersState } from '#shared/drawers/contract'
@@ -38,13 +38,15 @@ interface MovementProps {
   corrects?: ShiftMark
   /** Default: that of the drawer's shift. */
   currency?: string
+  /** The question that an unlikely movement gets before it is recorded. */
+  doubtOf?(kind: MadeKind, amountMinor: number): string | false
   onLeave(): void
   onDone(moved: Moved): void
 }
 
 /** Records cash that goes into or out of a drawer without a sale. The arrows choose the kind. */
 export function MovementForm(props: MovementProps) {
-  const { title = text.title, house, drawer, kinds, corrects, onLeave, onDone } = props
+  const { title = text.title, house, drawer, kinds, corrects, doubtOf, onLeave, onDone } = props
   const { number, shift } = drawer
   const currency = props.currency ?? shift?.currency ?? house.currency
   const { witnessFromMinor } = house.rules
@@ -71,7 +73,7 @@ export function MovementForm(props: MovementProps) {
   }
 
   const [tries] = useState(createTryIds)
-  /** The kind and the amount that the user has confirmed, although the books have less. */
+  /** The kind and the amount that the user has confirmed, although they are unlikely. */
   const sureOf = useRef('')
   const { draft, field, set, problems, submit, action } = useForm({
     blank: () => ({
@@ -113,15 +115,27 @@ export function MovementForm(props: MovementProps) {
       root.current?.requestSubmit()
     })
   })
+  const forgetPin = useEffectEvent(() => set({ witness: { ...draft.witness, pin: '' } }))
   useEffect(() => {
     if (isRefusal(failure, 'HOLDS_LESS')) askAgain()
+    if (isRefusal(failure, 'PIN_WRONG')) forgetPin()
   }, [failure])
+  function submitUnlessOdd(event: FormEvent<HTMLFormElement>) {
+    event.preventDefault()
+    const isAsked = sureOf.current !== `${draft.kind} ${draft.amount}` && draft.reason.trim() !== ''
+    const doubt = isAsked && doubtOf?.(draft.kind, minorOf(draft.amount))
+    if (!doubt) return submit(event)
+    unlessDoubtful(doubt, () => {
+      sureOf.current = `${draft.kind} ${draft.amount}`
+      root.current?.requestSubmit()
+    })
+  }
   const step = (by: number) => set({ kind: kinds[kinds.indexOf(draft.kind) + by] ?? draft.kind })
   const root = useOwnKeys<HTMLFormElement>({ Escape: onLeave })
   useLayoutEffect(() => root.current?.querySelector('input')?.focus(), [root])
 
   return (
-    <form ref={root} onSubmit={submit} noValidate aria-label={title} className="grid gap-2">
+    <form ref={root} onSubmit={submitUnlessOdd} noValidate aria-label={title} className="grid gap-2">
       <h2 className="text-panel">{title}</h2>
       <div className="grid grid-cols-2 items-start gap-1.5">
         <Select

@@ -3,6 +3,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Order, StepId } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
+import { noteCardRefund } from '../../stores/card-refunds'
 import { askForShift } from '../../stores/drawers'
 import { formatMoney, tillText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
@@ -123,6 +124,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
       0,
     )
     const inHand = cashMinor > 0 ? formatMoney(cashMinor, currency) : undefined
+    noteCardRefund(order, order.orderId)
     if (dueMinor > 0)
       notify({
         tone: 'danger',

@@ -3,7 +3,7 @@ import type { PaperLine } from '#shared/drawers/paper/index'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
 import { noPostalCode } from '#shared/orders/invoice'
 import { type Order, type Payment, type TicketLine, ticketsMinor } from '#shared/orders/order'
-import { goodsMinor, isSomething, keptLines, nameOn, taxesIn } from '#shared/orders/order-rules'
+import { goodsMinor, keptLines, nameOn, taxesIn } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { issuerOf, type PaperHouse } from './house'
@@ -70,24 +70,27 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
   const when = (instant: string) => `${shortDate(instant)}, ${timeOfDay(instant)}`
   const exchanges = hasValidTickets(order) ? (order.exchanges ?? []) : []
   const bill = common(order, house)
-  const givenUp = itemsOf({ ...order, lines: exchanges.flatMap(({ from }) => from), refunds: [] }, house)
+  const givenUp = exchanges.flatMap(({ from, at: exchangedAt }) =>
+    itemsOf({ ...order, lines: from, refunds: [] }, house).map(item => ({
+      ...item,
+      detail: `${text.givenInExchange(when(exchangedAt))} · ${item.detail}`,
+      amount: '–',
+    })),
+  )
+  const until = order.status === 'reserved' && !deposit && !order.invoice && order.reservedUntil
   return {
     ...bill,
-    items: [
-      ...bill.items,
-      ...givenUp.map(item => ({ ...item, detail: `${item.detail} · ${text.givenInExchange}`, amount: '–' })),
-    ],
+    items: [...bill.items, ...givenUp],
     title: hasValidTickets(order) ? text.receipt : deposit ? text.depositReceipt : stateWords[order.status],
     number: deposit?.receipt ?? (receiptNumbers(order) || order.number),
     facts: [
       { label: text.order, value: order.number },
       { label: text.date, value: when(at) },
-      ...exchanges.slice(-1).map(last => ({ label: text.exchanged, value: when(last.at) })),
       { label: text.servedBy, value: order.sellerName },
       { label: text.till, value: order.settledBy ?? order.terminalId },
     ],
-    billTo: deposit && name ? [name] : [],
-    closing: house.note ?? text.thanks,
+    billTo: stateOf(order).owes && name ? [name] : [],
+    closing: until ? text.keptUntil(when(until)) : (house.note ?? text.thanks),
   }
 }
 
@@ -218,10 +221,12 @@ function settlementOf(order: Order, house: PaperHouse): Sum[] {
   return [
     ...taken.flatMap(({ roundingMinor }) => rounding(roundingMinor)),
     ...visits.flatMap(visit => [
-      ...visit.filter(isSomething).map(payment => ({
-        name: payment.isDeposit ? text.deposit(paymentName(payment, house)) : paymentName(payment, house),
-        amount: money(payment.isDeposit ? movedMinor(payment) : handedMinor(payment)),
-      })),
+      ...visit
+        .filter(own => handedMinor(own) > 0)
+        .map(payment => ({
+          name: payment.isDeposit ? text.deposit(paymentName(payment, house)) : paymentName(payment, house),
+          amount: money(payment.isDeposit ? movedMinor(payment) : handedMinor(payment)),
+        })),
       ...(changeOf(visit) > 0 ? [{ name: text.change, amount: money(changeOf(visit)) }] : []),
     ]),
     ...payments.flatMap(({ method, status: stands, amountMinor }) =>

@@ -33,7 +33,7 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
       ...returned,
       status: 'sold',
       payments: [],
-      refunds: refunds.map(own => ({ ...own, lines: [] })),
+      refunds: refunds.flatMap(own => (own.receipt === last.receipt ? { ...own, lines: [] } : [])),
     },
     house,
   )
@@ -41,6 +41,9 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
   const money = (minor: number) => formatMoney(minor, order.currency)
   const listedMinor = sum([...lines, ...(returned.goods ?? [])].map(({ priceMinor }) => priceMinor))
   const backMinor = amountOf(refunds)
+  // A card's part is confirmed later, and has a receipt of its own. The step's first receipt names the tax.
+  const elsewhereMinor = amountOf(refunds.filter(own => own.receipt !== last.receipt))
+  const isFirst = given.find(isOfSteps)?.receipt === last.receipt
   const taxes = new Map<string, number>()
   for (const { tax, taxMinor } of [
     ...flows.map(({ worth }) => ({ tax: order.taxes[0], taxMinor: worth.taxMinor })),
@@ -60,12 +63,12 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
       { label: text.till, value: last.receipt.slice(0, last.receipt.lastIndexOf('-')) },
     ],
     billTo: name ? [name] : [],
-    sums:
-      backMinor < listedMinor
-        ? [{ name: text.notRefunded, amount: `−${money(listedMinor - backMinor)}` }]
-        : [],
-    total: { name: text.refundTotal, amount: money(backMinor) },
-    taxes: [...taxes].map(([tax, minor]) => ({ name: tax, amount: money(minor) })),
+    sums: [
+      { name: text.notRefunded, minor: listedMinor - backMinor },
+      { name: text.onOtherReceipt, minor: elsewhereMinor },
+    ].flatMap(({ name, minor }) => (minor > 0 ? { name, amount: `−${money(minor)}` } : [])),
+    total: { name: text.refundTotal, amount: money(backMinor - elsewhereMinor) },
+    taxes: isFirst ? [...taxes].map(([tax, minor]) => ({ name: tax, amount: money(minor) })) : [],
     toSign: text.customerSigns,
     closing: last.reason ?? '',
   }

@@ -2,9 +2,10 @@ import { spawnSync } from 'node:child_process'
 import jsQR from 'jsqr'
 import { describe, expect, it, vi } from 'vitest'
 import { allEnglish } from '#shared/base/house-languages'
-import type { Order, TicketLine } from '#shared/orders/order'
+import type { Order, Order, TicketLine } from '#shared/orders/order'
 import { createSigner, newPrivateKey, verifyTicket } from '../../codes/tickets/signature'
 import { invoicePaper, receiptPaper } from '../documents/bill'
+import { refundPaper } from '../documents/refund'
 import { ticketPaper } from '../documents/ticket'
 import { loadCanvas } from './canvas'
 import { isSimple } from './own-fonts'
@@ -210,6 +211,24 @@ describe('a receipt', () => {
     ])
   })
 
+  it('of a refund to cash and card is for its own part', () => {
+    const part = { operationId: 'x', lines: [], by: 'mira' }
+    const refunds: Order['refunds'] = [
+      { ...part, refundId: '1', method: 'cash', amountMinor: 20_00, receipt: 'T03-R1', at: '2026-11-21T19:00:00Z' },
+      { ...part, refundId: '2', method: 'card', amountMinor: 48_00, receipt: 'T03-R2', at: '2026-11-21T19:01:00Z' },
+    ]
+    const totalOf = (number: string) => refundPaper(order({ refunds }), house, number)?.total.amount
+    expect(['T03-R1', 'T03-R2'].map(totalOf)).toEqual(['€20.00', '€48.00'])
+  })
+
+  it('of a reservation says for whom it is kept, and until when', () => {
+    const reserved = { status: 'reserved', customerName: 'Lynch', reservedUntil: '2026-11-22T18:00:00Z' } as const
+    expect(receiptPaper(order({ ...reserved, payments: [] }), house)).toMatchObject({
+      billTo: ['Lynch'],
+      closing: expect.stringMatching(/^Kept for you until .*22 Nov/),
+    })
+  })
+
   it('tells when tickets were exchanged, which were given for them, and the change of each visit', () => {
     const [sold, exchanged] = ['2026-11-21T18:42:00Z', '2026-11-22T10:05:00Z']
     const cash = { status: 'captured', method: 'cash' } as const
@@ -224,10 +243,9 @@ describe('a receipt', () => {
       }),
       house,
     )
-    expect(paper.facts).toContainEqual({ label: 'Exchanged', value: expect.stringContaining('22 Nov') })
     expect(paper.items.at(-1)).toMatchObject({
       name: 'The first choice',
-      detail: expect.stringMatching(/given in exchange$/),
+      detail: expect.stringMatching(/^Given in exchange on .*22 Nov/),
       amount: '–',
     })
     expect(paper.settlement.map(({ name, amount }) => `${name} ${amount}`)).toEqual([

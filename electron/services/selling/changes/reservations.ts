@@ -94,12 +94,17 @@ export function releasePlan(connection: Connection, by: Seller, step: ReleaseRea
   }
 }
 
-/** Records that due money was paid back: all of it, or `only` the card refunds of that step. */
+/**
+ * Records that due money was paid back: all of it, or `only` the card refunds of that step. The order's own id
+ * names what cards were charged for a sale that was not made.
+ */
 export function paidBackPlan(by: Seller, only?: string): PlanStep {
   const isMeant = ({ status, method, operationId }: Refund) =>
     status === 'due' && (!only || (operationId === only && method === 'card'))
   return (order, numbers) => {
-    const charged = order.payments.filter(({ status }) => status === 'refund-due' && !only)
+    const charged = order.payments.filter(
+      ({ status }) => status === 'refund-due' && (only ?? order.orderId) === order.orderId,
+    )
     const due = order.refunds.filter(isMeant)
     if (charged.length + due.length === 0)
       throw new Refusal('ORDER_IS', { number: order.number, status: order.status })

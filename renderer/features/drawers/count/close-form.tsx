@@ -16,20 +16,22 @@ import { drawerPaperText, drawerText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
 import { useOwnKeys } from '../../../ui/use-own-keys'
+import { unsavedDrafts } from '../../../ui/use-unsaved'
 import { forgetCountDraft } from './use-count-draft'
 
 const text = drawerText.closing
 const closeKey = 'Alt+Z'
+const useUnsaved = unsavedDrafts<{ rest?: string; note?: string }>()
 
 /** Closes a counted shift. Enter, which led through the count, does not: a closed shift never opens again. */
 export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: boolean; onAgain(): void }) {
   const { currency } = shift
   const [, navigate] = useLocation()
   const cashMinor = shift.counts.at(-1)?.cash[currency] ?? 0
-  const [rest, setRest] = useState(amountText(Math.min(shift.float[currency] ?? 0, cashMinor), currency))
+  const [typed = {}, change] = useUnsaved(`${shift.number} ${shift.openedAt}`)
+  const { rest = amountText(Math.min(shift.float[currency] ?? 0, cashMinor), currency), note = '' } = typed
   const restMinor = typedMinor(rest.trim(), currency)
   const isRestGood = restMinor !== undefined && restMinor <= cashMinor
-  const [note, setNote] = useState('')
 
   const [tries] = useState(createTryIds)
   const { state, busy, run } = useAction(async () => {
@@ -47,10 +49,10 @@ export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: 
     Enter: () => root.current?.querySelector<HTMLElement>('[name=note]')?.focus(),
   })
   useLayoutEffect(() => {
-    const field = root.current?.querySelector<HTMLInputElement>(isRight ? 'input' : '[name=note]')
+    const field = root.current?.querySelector('input')
     field?.focus()
     field?.select()
-  }, [root, isRight])
+  }, [root])
 
   return (
     <Card className="p-4">
@@ -64,7 +66,7 @@ export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: 
             currency={currency}
             value={rest}
             error={problems.rest}
-            onValue={setRest}
+            onValue={rest => change(before => ({ ...before, rest }))}
           />
         )}
         <TextField
@@ -75,7 +77,7 @@ export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: 
           autoComplete="off"
           dir="auto"
           value={note}
-          onValue={setNote}
+          onValue={note => change(before => ({ ...before, note }))}
         />
         <p className="text-ink-soft">{text.forGood}</p>
         <Doubt />

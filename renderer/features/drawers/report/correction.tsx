@@ -1,10 +1,12 @@
 import { useState } from 'react'
 import type { DrawersState } from '#shared/drawers/contract'
-import type { Closing } from '#shared/drawers/report'
+import type { MadeKind } from '#shared/drawers/movement'
+import { type Closing, differenceMinor } from '#shared/drawers/report'
 import { markOf, safe } from '#shared/drawers/shift'
+import { sectionOf } from '#shared/drawers/since-closing'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { counterText } from '../../../ui/text'
+import { counterText, formatMoney } from '../../../ui/text'
 import { drawerText } from '../../../ui/text/later'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { type Moved, MovedNote } from '../moved-note'
@@ -21,10 +23,18 @@ export function Correction(props: {
   const { house, closing, onMoved, onLeave } = props
   const [moved, setMoved] = useState<Moved>()
   useOwnKeys({ Escape: onLeave })
+  const { currency } = closing.shift
+  const section = sectionOf(closing, currency)
+  const countedMinor = section ? differenceMinor(closing.shift, section) : 0
+  function doubtOf(kind: MadeKind, amountMinor: number) {
+    const afterMinor = countedMinor + (kind === 'correction-in' ? amountMinor : -amountMinor)
+    const sum = formatMoney(Math.abs(afterMinor), currency)
+    return Math.abs(afterMinor) > Math.abs(countedMinor) && drawerText.movement.widens(sum, afterMinor < 0)
+  }
   return (
     <Card className="grid max-w-120 gap-2 p-4">
       {moved ? (
-        <MovedNote moved={moved}>
+        <MovedNote moved={moved} onReversed={onMoved}>
           <Button size="touch" keys={counterText.keys.escape} onClick={onLeave}>
             {drawerText.movement.back}
           </Button>
@@ -37,7 +47,8 @@ export function Correction(props: {
             drawer={drawerAt(house, safe)}
             kinds={['correction-in', 'correction-out']}
             corrects={markOf(closing.shift)}
-            currency={closing.shift.currency}
+            currency={currency}
+            doubtOf={doubtOf}
             onLeave={onLeave}
             onDone={done => {
               setMoved(done)

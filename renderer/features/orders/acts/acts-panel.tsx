@@ -5,7 +5,8 @@ import type { OrderView } from '#shared/orders/find-orders'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { useDrawerQuestion } from '../../../stores/drawers'
-import { exchanging, useAsking } from '../../../till/page-till'
+import { exchangeInForce } from '../../../till/exchange/exchange-store'
+import { exchanging, useAsking, useExchange } from '../../../till/page-till'
 import { chordOf } from '../../../ui/chord'
 import { classes } from '../../../ui/classes'
 import { Kbd } from '../../../ui/kbd'
@@ -112,7 +113,9 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   /** The cashier picks the new places at the counter, with its usual map and keys. */
   function choosePlaces(given: readonly TicketLine[]) {
     const [first] = meant
-    if (first && exchanging.begin(view.order, given)) navigate(counterPath(first.eventId))
+    // While the customer before is still served, the counter stays at her performance.
+    const isBegun = first && exchanging.begin(view.order, given) && exchangeInForce(useExchange.getState())
+    if (isBegun) navigate(counterPath(first.eventId))
     else navigate('/counter')
   }
 

@@ -1,20 +1,23 @@
 import type { Order, Refund } from '#shared/orders/order'
+import { sum } from '#shared/orders/worth'
 import { movedMinor } from '#shared/selling/cash'
 import { drivesCards } from '../../../stores/card-terminal'
 import { ordersText } from '../../../ui/text/later'
 
-/** What has become of the money that a step gave back, or what the cashier must do for it. One sentence a part. */
+/** What has become of the money that a step gave back, or what the cashier must do for it. All cash is one sum. */
 export function moneyBackOf({ refunds, currency }: Order, operationId: string): string[] {
-  return refunds
-    .filter(own => own.operationId === operationId && own.amountMinor > 0)
-    .map(own => sentenceOf(own, currency))
+  const parts = refunds.filter(own => own.operationId === operationId && own.amountMinor > 0)
+  const cash = parts.filter(({ method, status }) => method === 'cash' && status !== 'due')
+  return [
+    ...(cash.length > 0 ? [ordersText.handOut(sum(cash.map(movedMinor)), currency)] : []),
+    ...parts.filter(own => !cash.includes(own)).map(own => sentenceOf(own, currency)),
+  ]
 }
 
 function sentenceOf(refund: Refund, currency: string): string {
   const { method, status, amountMinor, reference } = refund
   if (status === 'due')
     return `${ordersText.isDueBack(amountMinor, currency, method)}. ${method === 'card' ? '' : ordersText.notPaidYet}`.trim()
-  if (method === 'cash') return ordersText.handOut(movedMinor(refund), currency)
   if (method === 'card' && !status && !reference)
     return ordersText[drivesCards() ? 'toDrivenCard' : 'toCard'](amountMinor, currency)
   return `${ordersText.did.refund(amountMinor, currency, method)}.`

@@ -1,6 +1,8 @@
-import { useEffect } from 'react'
+import { useEffect, useEffectEvent } from 'react'
 import { useEvents } from '../../../stores/events'
 import { useHouse } from '../../../stores/house'
+import { exchangeInForce } from '../../../till/exchange/exchange-store'
+import { useExchange } from '../../../till/page-till'
 import { eventInFront } from './event-in-front'
 
 /**
@@ -15,7 +17,21 @@ export function useEventInFront(eventId: string | undefined, onOpen: (eventId: s
     const inFront = before() ?? next()
     if (inFront !== undefined) onOpen(inFront)
   }, [eventId, known])
+  const onExchanged = useEffectEvent(() => {
+    const isListed = beforeExchange !== undefined && useEvents.getState().byId.has(beforeExchange)
+    if (beforeExchange && isListed && beforeExchange !== eventId) onOpen(beforeExchange)
+  })
+  useEffect(
+    () => useExchange.subscribe((now, was) => void (exchangeInForce(was) && !now.exchange && onExchanged())),
+    [],
+  )
 }
+
+/** An exchange opens other performances. The next customer must not get a ticket for one of those. */
+let beforeExchange: string | undefined
+useExchange.subscribe((now, was) => {
+  if (now.exchange && !was.exchange) beforeExchange = before()
+})
 
 function before(): string | undefined {
   const state = useHouse.getState()

@@ -105,6 +105,8 @@ export const drawerText: Catalogue['drawerText'] = {
     recorded: 'Die Bewegung ist gebucht',
     correct: 'Korrigieren',
     back: 'Zurück',
+    widens: (sum, isLess) =>
+      `Damit ergibt die Zählung ${sum} zu ${isLess ? 'wenig' : 'viel'}, also eine größere Differenz. Stimmt das?`,
     corrects: z =>
       `Z-Bericht ${z} bleibt, wie er ist. Die Korrektur nennt seine Schicht und wird im Tresor gebucht.`,
   },
@@ -173,7 +175,8 @@ export const drawerText: Catalogue['drawerText'] = {
     paidOutside: sum =>
       `Diese Kasse hat ${sum} ausgezahlt, als keine Kassenlade eingesetzt war. Kam das Geld aus dieser Kassenlade?`,
     piece: value => `Wurden einmal ${value} verzählt oder falsch herausgegeben?`,
-    movement: number => `Wurde das Geld der Bewegung ${number} wirklich bewegt?`,
+    movement: (number, reason) =>
+      `Wurde das Geld der Bewegung ${number}${reason && ` („${reason}“)`} wirklich bewegt?`,
     orders: {
       'cash-sale': 'bar gebucht. Wurde mit Karte bezahlt?',
       'card-sale': 'mit Karte gebucht. Wurde bar bezahlt?',

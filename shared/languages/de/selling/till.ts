@@ -79,7 +79,7 @@ export const tillText: Catalogue['tillText'] = {
     }),
     refundDue: (number, minor, currency, inHand) => ({
       what: `${formatMoney(minor, currency)} müssen auf die Karte zurück: ${number} ist als „zu erstatten“ markiert.`,
-      next: `${handBack(inHand)}Erstatten Sie am Kartenterminal; die Leitung bucht es dann als ausgezahlt.`,
+      next: `${handBack(inHand)}Erstatten Sie am Kartenterminal, und bestätigen Sie es dann oben.`,
     }),
     refundDueDriven: inHand =>
       `${handBack(inHand)}Die Leitung zahlt es auf der Seite des Auftrags aus; die Kasse bietet dann die Erstattung auf die Karte an.`,

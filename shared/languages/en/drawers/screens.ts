@@ -96,6 +96,8 @@ export const drawerText = {
     record: 'Record',
     recorded: 'The movement is recorded',
     correct: 'Correct',
+    widens: (sum: string, isLess: boolean) =>
+      `With this, the count is ${sum} ${isLess ? 'short' : 'over'}, which is a larger difference. Is that right?`,
     back: 'Back',
     corrects: (z: number) =>
       `Z report ${z} stays as it is. The correction names its shift, and is booked in the safe.`,
@@ -164,7 +166,8 @@ export const drawerText = {
     paidOutside: (sum: string) =>
       `This till paid out ${sum} while no drawer was in it. Did that come from this drawer?`,
     piece: (value: string) => `Was one ${value} miscounted, or given as wrong change?`,
-    movement: (number: number) => `Was the cash of movement ${number} really moved?`,
+    movement: (number: number, reason: string) =>
+      `Was the cash of movement ${number}${reason && `, “${reason}”,`} really moved?`,
     orders: {
       'cash-sale': 'booked as cash. Was it paid by card?',
       'card-sale': 'booked as card. Was it paid in cash?',

@@ -83,8 +83,8 @@ export const tillText = {
       next: `${handBack(inHand)}It can still be collected on its page.`,
     }),
     refundDue: (number: string, dueMinor: number, currency: string, inHand?: string) => ({
-      what: `${formatMoney(dueMinor, currency)} must be refunded to the card: ${number} is marked “refund due”.`,
-      next: `${handBack(inHand)}Refund it on the card terminal; a manager then records it as paid back.`,
+      what: `${formatMoney(dueMinor, currency)} must be refunded to the card: ${number} has money due back.`,
+      next: `${handBack(inHand)}Refund it on the card terminal, then confirm that at the top of the screen.`,
     }),
     refundDueDriven: (inHand?: string) =>
       `${handBack(inHand)}A manager pays it back on the order’s page, and the till then offers to send it to the card.`,

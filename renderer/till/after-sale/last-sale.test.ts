@@ -13,6 +13,7 @@ it('tells the change as it was corrected', () => {
   expect(lastSaleNow(last, order({ payments }))).toEqual({
     ...last,
     tenderedMinor: 52_00,
+    cash: { dueMinor: 32_00, givenMinor: 52_00 },
     changeMinor: 20_00,
   })
 })

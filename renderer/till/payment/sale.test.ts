@@ -71,6 +71,8 @@ describe('lastSaleOf', () => {
     }
     expect(lastSaleOf({ order, changeMinor: 4_100 }, true)).toEqual({
       as: 'cash',
+      methods: ['cash'],
+      cash: { dueMinor: 5_900, givenMinor: 10_000 },
       orderId: 'order',
       number: 'T03-000123',
       currency: 'EUR',

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import jsQR from 'jsqr'
 import { describe, expect, it, vi } from 'vitest'
 import { allEnglish } from '#shared/base/house-languages'
-import type { Order, Order, TicketLine } from '#shared/orders/order'
+import type { Order, TicketLine } from '#shared/orders/order'
 import { createSigner, newPrivateKey, verifyTicket } from '../../codes/tickets/signature'
 import { invoicePaper, receiptPaper } from '../documents/bill'
 import { refundPaper } from '../documents/refund'
@@ -214,15 +214,33 @@ describe('a receipt', () => {
   it('of a refund to cash and card is for its own part', () => {
     const part = { operationId: 'x', lines: [], by: 'mira' }
     const refunds: Order['refunds'] = [
-      { ...part, refundId: '1', method: 'cash', amountMinor: 20_00, receipt: 'T03-R1', at: '2026-11-21T19:00:00Z' },
-      { ...part, refundId: '2', method: 'card', amountMinor: 48_00, receipt: 'T03-R2', at: '2026-11-21T19:01:00Z' },
+      {
+        ...part,
+        refundId: '1',
+        method: 'cash',
+        amountMinor: 20_00,
+        receipt: 'T03-R1',
+        at: '2026-11-21T19:00:00Z',
+      },
+      {
+        ...part,
+        refundId: '2',
+        method: 'card',
+        amountMinor: 48_00,
+        receipt: 'T03-R2',
+        at: '2026-11-21T19:01:00Z',
+      },
     ]
     const totalOf = (number: string) => refundPaper(order({ refunds }), house, number)?.total.amount
     expect(['T03-R1', 'T03-R2'].map(totalOf)).toEqual(['€20.00', '€48.00'])
   })
 
   it('of a reservation says for whom it is kept, and until when', () => {
-    const reserved = { status: 'reserved', customerName: 'Lynch', reservedUntil: '2026-11-22T18:00:00Z' } as const
+    const reserved = {
+      status: 'reserved',
+      customerName: 'Lynch',
+      reservedUntil: '2026-11-22T18:00:00Z',
+    } as const
     expect(receiptPaper(order({ ...reserved, payments: [] }), house)).toMatchObject({
       billTo: ['Lynch'],
       closing: expect.stringMatching(/^Kept for you until .*22 Nov/),

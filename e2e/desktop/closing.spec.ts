@@ -164,20 +164,21 @@ test(
       window(({ webContents }) =>
         webContents.isCrashed() ? '' : webContents.executeJavaScript('document.body.innerText'),
       )
-    const kill = async () => {
-      await window(({ webContents }) => {
+    const kill = async (whileDead?: () => Promise<unknown>) => {
+      await window(window => {
+        const { webContents } = window
         const loaded = new Promise(resolve => webContents.once('did-finish-load', () => resolve(undefined)))
+        Reflect.set(window, 'loadedAgain', loaded)
         process.kill(webContents.getOSProcessId(), 'SIGKILL')
-        return loaded
       })
+      await whileDead?.()
+      await window(window => Reflect.get(window, 'loadedAgain'))
     }
     await counter.openEvent('The Big Céilí')
     line.proxy.stall('requests')
     for (const key of ['F1', 'F1', '3', '0', 'Enter']) await counter.page.keyboard.press(key)
     await expect.poll(() => readFile(join(own.dataDir, 'journal.ndjson'), 'utf8')).toContain('"t":"begin"')
-    const killed = kill()
-    await line.proxy.resume()
-    await killed
+    await kill(() => line.proxy.resume())
     await expect.poll(shown).toMatch(/It was sold.*T\d\d-\d{6}/s)
 
     await kill()

@@ -78,7 +78,7 @@ export const config = {
       holdTtlMs: z.number().int().min(30_000).max(86_400_000),
       /** How long a basket may be put aside for somebody who comes back. */
       asideTtlMs: z.number().int().min(60_000).max(86_400_000).optional(),
-      /** How often a basket may be given more time: extended, put aside or handed over. */
+      /** How often a basket may be given more time: extended or put aside. */
       maxExtensions: z.number().int().min(0).max(100).optional(),
       /** The tax that is in every price and in the fee. */
       tax: tax.optional(),

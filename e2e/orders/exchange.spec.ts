@@ -25,14 +25,14 @@ async function sell(counter: CounterPage, row: string, count: number) {
 }
 
 /** Opens the order and presses Exchange, which opens the order's event at the counter. */
-async function beginExchange(counter: CounterPage, number: string) {
+async function beginExchange(counter: CounterPage, number: string, shown = event) {
   const orders = new OrdersPage(counter.page)
   await orders.open()
   await orders.openOrder(number)
   await counter.page.keyboard.press('Alt+x')
   const exchange = new ExchangePage(counter)
   await expect(exchange.strip).toContainText(number)
-  await expect(counter.page.getByRole('heading', { level: 1, name: event })).toBeVisible()
+  await expect(counter.page.getByRole('heading', { level: 1, name: shown })).toBeVisible()
   return { orders, exchange }
 }
 
@@ -184,10 +184,11 @@ test('a customer who is being served comes first, and a reload keeps the exchang
   await counter.openEvent('Night Freight')
   await counter.page.keyboard.press('F1')
   await counter.expectTotal('€16.00')
-  const { exchange } = await beginExchange(counter, number)
+  const { exchange } = await beginExchange(counter, number, 'Night Freight')
   await expect(exchange.strip).toContainText('Sell what is in the basket first, or put it aside.')
   await counter.page.keyboard.press('Enter')
   await expect(exchange.strip).toContainText('0 of 1 chosen')
+  await expect(counter.page.getByRole('heading', { level: 1, name: event })).toBeVisible()
   await counter.page.reload()
   await expect(exchange.strip).toContainText('0 of 1 chosen')
   await expect(exchange.old).toContainText('Row S, seat')

@@ -94,7 +94,7 @@ test('the parts of a split outlast a voucher and a reload, and go back the way t
   await orders.act(/^Refund/).click()
   await orders.act(/^All 4/).click()
   await orders.act(/^Give back €57.60 as it was paid/).click()
-  await expect(orders.acts).toContainText('€25.00 refunded on a gift card.Give back €32.60 from the drawer.')
+  await expect(orders.acts).toContainText('Give back €32.60 from the drawer.€25.00 refunded on a gift card.')
 })
 
 test('a customer comes first, F9 pays her reservation by card, and odd sums get a question', async ({

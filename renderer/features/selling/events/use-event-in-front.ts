@@ -7,7 +7,7 @@ import { eventInFront } from './event-in-front'
 
 /**
  * Opens an event when the URL names none, so that the price keys work at once: the event that the counter showed last,
- * else the next one on sale.
+ * else the next one on sale. An exchange that has waited for its turn opens its own event.
  */
 export function useEventInFront(eventId: string | undefined, onOpen: (eventId: string) => void): void {
   const known = useEvents(state => state.known)
@@ -17,12 +17,16 @@ export function useEventInFront(eventId: string | undefined, onOpen: (eventId: s
     const inFront = before() ?? next()
     if (inFront !== undefined) onOpen(inFront)
   }, [eventId, known])
-  const onExchanged = useEffectEvent(() => {
-    const isListed = beforeExchange !== undefined && useEvents.getState().byId.has(beforeExchange)
-    if (beforeExchange && isListed && beforeExchange !== eventId) onOpen(beforeExchange)
+  const open = useEffectEvent((wanted: string | undefined) => {
+    if (wanted && wanted !== eventId && useEvents.getState().byId.has(wanted)) onOpen(wanted)
   })
   useEffect(
-    () => useExchange.subscribe((now, was) => void (exchangeInForce(was) && !now.exchange && onExchanged())),
+    () =>
+      useExchange.subscribe((now, was) => {
+        const [taken, left] = [exchangeInForce(now), exchangeInForce(was)]
+        if (taken && !left) open((taken.places[0] ?? taken.order?.lines[0])?.eventId)
+        if (left && !now.exchange) open(beforeExchange)
+      }),
     [],
   )
 }

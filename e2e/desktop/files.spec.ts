@@ -91,6 +91,7 @@ test(
     await test.step('a cancelled dialog, and a folder that cannot be written', async () => {
       await save.click()
       await dialogs.answer(/^Save .*person-.*\.json$/)
+      await expect(page.getByText(/^person-.*\.json was not saved\.$/)).toBeVisible()
       await save.click()
       await dialogs.answer(/^Save /, join(folder, 'unplugged', 'maura.json'))
       await dialogs.answer(
@@ -98,7 +99,8 @@ test(
         'Choose another place…',
       )
       await dialogs.answer(/^Save /, join(folder, 'Μάουρα.json'))
-      await expect.poll(content('Μάουρα.json')).toContain('Maura Cotter')
+      await expect(page.getByText(`Μάουρα.json is saved in ${folder}.`)).toBeVisible()
+      expect(await content('Μάουρα.json')()).toContain('Maura Cotter')
     })
 
     await test.step('a name without its ending gets it, and no file is replaced unasked', async () => {

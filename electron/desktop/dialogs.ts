@@ -19,6 +19,12 @@ export async function tell(page: WebContents | undefined, saying: Saying): Promi
   await show(page, saying, ['OK'])
 }
 
+/** Shows a sentence that needs no answer at the foot of the page (renderer/app/desktop-note.tsx). */
+export function note(page: WebContents, sentence: string): void {
+  if (page.isDestroyed()) return
+  page.executeJavaScript(`window.showNote?.(${JSON.stringify(sentence)})`).catch(() => {})
+}
+
 /**
  * Offers one action beside Cancel.
  *

@@ -3,23 +3,23 @@ import { writeFile } from 'node:fs/promises'
 import { basename, dirname, extname, join } from 'node:path'
 import { app, dialog, type WebContents } from 'electron'
 import type { Log } from '../logging/log'
-import { offer, windowOf } from './dialogs'
+import { note, offer, windowOf } from './dialogs'
 import { desktopText } from './users-choice'
 
 /** Where the last file was saved. The next dialog opens there. */
 let lastFolder: string | undefined
 
-/** Asks where to keep a file, until it is written or the user cancels. */
+/** Asks where to keep a file, until it is written or the user cancels. The page says which: in GTK's dialog, Enter can cancel. */
 export async function saveAs(page: WebContents, name: string, content: Buffer, log: Log): Promise<void> {
   for (;;) {
     const target = await askWhere(page, name)
-    if (target === undefined) return
+    if (target === undefined) return note(page, desktopText().notSaved(name))
     const { path, wasAsked } = target
     if (!wasAsked && existsSync(path) && !(await agreesToReplace(page, path))) continue
     try {
       await writeFile(path, content)
       lastFolder = dirname(path)
-      return
+      return note(page, desktopText().saved(basename(path), lastFolder))
     } catch (error) {
       log.warn({ 'event.action': 'file-not-saved', err: error }, 'a file was not saved')
       const saying = { message: desktopText().notSaved(basename(path)), detail: whyNot(error, dirname(path)) }

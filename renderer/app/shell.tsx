@@ -6,6 +6,7 @@ import { trainingId } from '../transport/training-memory'
 import { KeysWait } from '../ui/next-screen'
 import { appText, commonText } from '../ui/text'
 import { Banners } from './banners'
+import { DesktopNote } from './desktop-note'
 import { ErrorBoundary } from './error-boundary'
 import { screensFor } from './features'
 import { Overlays } from './keys/overlays'
@@ -59,6 +60,7 @@ export function Shell({ user }: { user: SessionUser }) {
       <Overlays screens={screens} />
       {screens.some(({ path }) => path === '/orders') && <Scans />}
       <Slot name="corner" />
+      <DesktopNote />
     </div>
   )
 }

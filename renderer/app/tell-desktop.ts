@@ -1,6 +1,7 @@
 import { leaveBasket } from '../features/selling/leave-basket'
 import { toggleOverlay } from '../ui/overlay'
 import { language } from '../ui/text/language'
+import { showNote } from './desktop-note'
 import { useTheme } from './theme'
 
 /** Keeps the desktop's menus and dialogs in this page's language and theme, and tells it what to do before closing. */
@@ -10,6 +11,6 @@ export function tellDesktop(): void {
   useTheme.subscribe(tell)
   // Two users may have a window each.
   window.addEventListener('focus', tell)
-  // electron/desktop/leaving.ts and the Help menu call these.
-  Object.assign(window, { beforeClosing: leaveBasket, openHelp: () => toggleOverlay('help') })
+  // The files in electron/desktop call these.
+  Object.assign(window, { beforeClosing: leaveBasket, showNote, openHelp: () => toggleOverlay('help') })
 }

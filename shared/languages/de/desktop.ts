@@ -2,6 +2,7 @@ import type { Catalogue } from '..'
 
 export const desktopText: Catalogue['desktopText'] = {
   cancel: 'Abbrechen',
+  saved: (file, folder) => `${file} ist in ${folder} gespeichert.`,
   notSaved: file => `${file} wurde nicht gespeichert.`,
   savesOnlyOwn: 'Die Kasse speichert nur ihre eigenen Tabellen, Bilder und Dokumente.',
   cannotWrite: folder => `In ${folder} lässt sich nichts schreiben.`,

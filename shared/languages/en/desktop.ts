@@ -1,6 +1,7 @@
 /** The menus and dialogs of the desktop application. */
 export const desktopText = {
   cancel: 'Cancel',
+  saved: (file: string, folder: string) => `${file} is saved in ${folder}.`,
   notSaved: (file: string) => `${file} was not saved.`,
   savesOnlyOwn: 'The box office saves only its own tables, pictures and documents.',
   cannotWrite: (folder: string) => `Nothing can be written to ${folder}.`,

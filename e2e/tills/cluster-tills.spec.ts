@@ -1,11 +1,13 @@
+import { remove } from '../../electron/cluster/txn'
+import { keyspace } from '../../electron/keyspace'
 import { expectAccessible } from '../drivers/accessible'
+import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
 test('an admin invites a till, which enters the code on its first screen and sells with the others, until it is shut out and comes back', async ({
   startTill,
 }) => {
-  // An earlier spec may have raised the shared house.
   const till = await startTill({ demo: true, nodes: 1 })
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
@@ -16,6 +18,10 @@ test('an admin invites a till, which enters the code on its first screen and sel
     `--endpoints ${till.endpoints.join()}`,
   )
   await expectAccessible(page)
+  await expect(page.getByText('the highest that this version knows')).toBeVisible()
+  // A house that an earlier release set up has no level.
+  const keys = connectTo(till.endpoints)
+  await keys.txn({ compare: [], success: [remove(keyspace.config.level.key())] }).finally(() => keys.close())
   await page.getByRole('button', { name: 'Raise the level…' }).click()
   await page.getByRole('button', { name: /^Raise to level/ }).click()
   await expect(page.getByText('the highest that this version knows')).toBeVisible()

@@ -205,9 +205,16 @@ export type Till = DemoHouse['tills'][number]
 /** The till at which the manager works, and does the office's work too. */
 export const managersTill = tillOfManager()
 
+export const demoAdmin = userAs('admin')
+
+function userAs(wanted: z.infer<typeof role>) {
+  const user = demoHouse.users.find(({ role }) => role === wanted)
+  if (!user) throw new Error(`resources/demo: nobody has the role ${wanted}`)
+  return user
+}
+
 function tillOfManager(): Till {
-  const manager = demoHouse.users.find(({ role }) => role === 'manager')
-  const till = demoHouse.tills.find(({ seller }) => seller === manager?.username)
+  const till = demoHouse.tills.find(({ seller }) => seller === userAs('manager').username)
   if (!till) throw new Error('resources/demo: no till is run by a manager')
   return till
 }

@@ -1,1 +1,2 @@
+export { demoAdmin } from './content'
 export { type DemoOutcome, loadDemo } from './load'

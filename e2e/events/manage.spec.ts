@@ -24,6 +24,10 @@ test(
     const manage = await manager(till)
 
     await manage.fillNewEvent({ name: 'Boat Songs', start: inDays(1, '10:00'), adult: '18', child: '9,50' })
+    // What was typed waits while another screen is open.
+    await manage.open('Events')
+    await manage.page.getByRole('button', { name: 'New event' }).click()
+    await expect(manage.price('Adult')).toHaveValue(/^18/)
     await manage.putOnSale()
     await expect(manage.page.getByRole('heading', { level: 1, name: 'Boat Songs' })).toBeVisible()
 

@@ -32,6 +32,7 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
   useEffect(() => showHouse(copied), [copied])
   const original = house.status === 'shown' && house.eventId === copied ? house.house : undefined
   const isReady = choices && (copied === undefined || original)
+  const origin = JSON.stringify([copied, isSeries, layout])
   const titleOf = isSeries ? productionText.addTitle : text.copyTitle
   const first = (offered: EventChoices) => {
     if (!original) return firstDraft(offered, layout)
@@ -53,7 +54,9 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
           </Link>
         </Callout>
       ) : (
-        isReady && <NewEvent {...{ choices, original, isSeries }} first={first(choices)} onFailed={again} />
+        isReady && (
+          <NewEvent {...{ origin, choices, original, isSeries }} first={first(choices)} onFailed={again} />
+        )
       )}
     </Page>
   )

@@ -7,6 +7,7 @@ import { Button } from '../../ui/button'
 import { CheckBox } from '../../ui/check-box'
 import { dayKey } from '../../ui/dates'
 import { eventsText, productionText } from '../../ui/text/later'
+import { unsavedDrafts } from '../../ui/use-unsaved'
 import { SaveBar } from '../settings/parts/save-bar'
 import type { EventDraft } from './draft'
 import { EventForm } from './event-form'
@@ -22,7 +23,18 @@ const text = eventsText
 const nothingStands = { claimed: new Map<string, number>() }
 const nothingMade = new Set<string>()
 
+/** What was typed into the form. */
+interface Typed {
+  edited: EventDraft
+  pattern: Series
+  isSeveral: boolean
+  keepsBlocks: boolean
+}
+const useUnsaved = unsavedDrafts<Typed>()
+
 interface NewEventProps {
+  /** Names what the form began with. What is typed waits under it while another screen is open. */
+  origin: string
   choices: EventChoices
   first: EventDraft
   original: House | undefined
@@ -33,15 +45,24 @@ interface NewEventProps {
 }
 
 /** The form of a new event, or of several performances of one production. */
-export function NewEvent({ choices, first, original, isSeries, onFailed }: NewEventProps) {
+export function NewEvent({ origin, choices, first, original, isSeries, onFailed }: NewEventProps) {
   const timeZone = useTimeZone()
   const today = dayKey(Date.now(), timeZone)
-  const [edited, setEdited] = useState(first)
-  const [firstPlan] = useState(first.plan)
-  const [pattern, setPattern] = useState<Series>({ pattern: '', first: today, until: '', dropped: [] })
-  const [isSeveral, setSeveral] = useState(isSeries)
-  const [keepsBlocks, setKeepsBlocks] = useState(true)
-  const { question, dismiss, done, hasSent, ...creation } = useCreation()
+  const [blank] = useState<Typed>({
+    edited: first,
+    pattern: { pattern: '', first: today, until: '', dropped: [] },
+    isSeveral: isSeries,
+    keepsBlocks: true,
+  })
+  const [unsaved, setUnsaved] = useUnsaved(origin)
+  const { edited, pattern, isSeveral, keepsBlocks } = unsaved ?? blank
+  const firstPlan = blank.edited.plan
+  const forget = () => setUnsaved(() => undefined)
+  const { question, dismiss, done, hasSent, ...creation } = useCreation(forget)
+  const change = (changed: Partial<Typed>) => {
+    dismiss()
+    setUnsaved((before = blank) => ({ ...before, ...changed }))
+  }
   const series = isSeveral ? pattern : undefined
   const typed = onPublished(edited, choices)
   const { schedule } = choices
@@ -57,15 +78,11 @@ export function NewEvent({ choices, first, original, isSeries, onFailed }: NewEv
   const blocksOf = keepsBlocks && blocked > 0 ? original?.event.eventId : undefined
 
   const send = async (wish: Wish, isAnswered = false) => (await creation.run(wish, isAnswered)) || onFailed()
-  const onSeries = (next: Series) => {
-    dismiss()
-    setPattern(next)
-  }
+  const onSeries = (next: Series) => change({ pattern: next })
   const onSeveral = (isOn: boolean) => {
     const day = draft.details.start.slice(0, 10)
-    onSeries(isOn && pattern.pattern === '' && isDay(day) ? { ...pattern, first: day } : pattern)
-    setEdited(draft)
-    setSeveral(isOn)
+    const beginsThen = isOn && pattern.pattern === '' && isDay(day)
+    change({ edited: draft, isSeveral: isOn, pattern: beginsThen ? { ...pattern, first: day } : pattern })
   }
   const { plan } = draft
   const isReplaced = firstPlan && plan && isSameLayout(firstPlan, plan) && firstPlan.version !== plan.version
@@ -75,10 +92,7 @@ export function NewEvent({ choices, first, original, isSeries, onFailed }: NewEv
       {...{ draft, choices }}
       standing={nothingStands}
       made={nothingMade}
-      onDraft={next => {
-        dismiss()
-        setEdited(next)
-      }}
+      onDraft={next => change({ edited: next })}
       onSend={how => {
         const status = how === 'draft' ? 'draft' : 'on-sale'
         void send({ drafts, isProduction, status, original: original?.event, blocksOf })
@@ -94,7 +108,11 @@ export function NewEvent({ choices, first, original, isSeries, onFailed }: NewEv
       }
       aboutPlan={
         blocked > 0 && (
-          <CheckBox label={text.plan.keepBlocks(blocked)} checked={keepsBlocks} onChecked={setKeepsBlocks} />
+          <CheckBox
+            label={text.plan.keepBlocks(blocked)}
+            checked={keepsBlocks}
+            onChecked={isOn => change({ keepsBlocks: isOn })}
+          />
         )
       }
       bar={
@@ -129,6 +147,17 @@ export function NewEvent({ choices, first, original, isSeries, onFailed }: NewEv
             )
           }
         >
+          {unsaved && (
+            <Button
+              disabled={creation.busy}
+              onClick={() => {
+                dismiss()
+                forget()
+              }}
+            >
+              {text.bar.discard}
+            </Button>
+          )}
           <Button type="submit" value="draft" busy={creation.busy}>
             {text.bar.saveDraft}
           </Button>

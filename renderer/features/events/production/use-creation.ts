@@ -24,7 +24,7 @@ export interface Wish {
 }
 
 /** Creates an event, or the performances of a production. After a failure, the next try does the rest. */
-export function useCreation() {
+export function useCreation(onMade: () => void) {
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
   /** Kept from try to try: the ids, and for each start the draft that an earlier try may have saved. */
@@ -75,6 +75,7 @@ export function useCreation() {
       ? await makePerformances(wish, kin)
       : await make('', first, { operationId: tried.operationId, eventId: tried.id, status, blocksOf })
     navigate(`/manage/events/${eventId}`)
+    onMade()
   })
   return {
     ...action,

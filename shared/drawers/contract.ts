@@ -9,7 +9,7 @@ import { instant } from '../events/event'
 import { paymentMethod } from '../orders/order'
 import { doneAlone } from './alone'
 import { cause } from './causes'
-import { madeKind, movement, witness } from './movement'
+import { madeKind, movement, needsReason, witness } from './movement'
 import { closing, shiftReport } from './report'
 import { counted, drawer, drawerRules, shift, spotCount } from './shift'
 import { businessDay, drawerNumber, shiftMark } from './shift-mark'
@@ -123,20 +123,22 @@ export const drawersContract = {
    */
   move: writes('cashier')
     .input(
-      z.strictObject({
-        operationId: id,
-        shift: shiftMark.optional(),
-        kind: madeKind,
-        amountMinor: amountMinor.min(1),
-        currency,
-        reason: z.string().trim().min(1).max(300),
-        corrects: shiftMark.optional(),
-        witness: witness.optional(),
-        /** Nobody is there to approve a cash out. The house may allow that. */
-        isAlone: z.boolean().optional(),
-        /** Refuses more than the drawer or the safe should hold, so that the page can ask first. */
-        unlessShort: z.boolean().optional(),
-      }),
+      z
+        .strictObject({
+          operationId: id,
+          shift: shiftMark.optional(),
+          kind: madeKind,
+          amountMinor: amountMinor.min(1),
+          currency,
+          reason: z.string().trim().max(300),
+          corrects: shiftMark.optional(),
+          witness: witness.optional(),
+          /** Nobody is there to approve a cash out. The house may allow that. */
+          isAlone: z.boolean().optional(),
+          /** Refuses more than the drawer or the safe should hold, so that the page can ask first. */
+          unlessShort: z.boolean().optional(),
+        })
+        .refine(({ kind, reason }) => reason !== '' || !needsReason(kind), { path: ['reason'] }),
     )
     .output(movement.pick({ day: true, number: true }))
     .errors({
@@ -195,6 +197,8 @@ export const drawersContract = {
     .output(
       z.looseObject({
         closings: z.array(closing),
+        /** The safe's Z reports that were made on these days, whenever their shifts began. */
+        safeCounts: z.array(z.object({ day: businessDay, closing })).optional(),
         movements: z.array(movement),
         cardDays: z.array(cardDay).optional(),
         alone: z.array(doneAlone).optional(),

@@ -77,3 +77,7 @@ export const isReversible = (
 /** What a movement adds to the cash of a shift; negative if it takes cash out, 0 if it concerns others. */
 export const movedInto = (shift: number, { from, to, amountMinor }: Movement): number =>
   (to?.number === shift ? amountMinor : 0) - (from?.number === shift ? amountMinor : 0)
+
+/** Cash that only goes between a drawer and the safe explains itself. */
+export const needsReason = (kind: MadeKind): boolean =>
+  [movementWays[kind].from, movementWays[kind].to].includes('outside')

@@ -66,6 +66,8 @@ export const shift = shiftMark.extend({
   /** Who answers for it. Others may sell into it too. */
   cashier: nameId,
   openedAt: instant,
+  /** Who answered for it at first, if a manager has taken it over. */
+  openedBy: nameId.optional(),
   /** The currency that is always counted. */
   currency,
   float: cashSums,

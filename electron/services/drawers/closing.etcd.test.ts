@@ -234,3 +234,25 @@ it('books a sale that the cluster had lost into its shift again, at whichever ti
     },
   ])
 })
+
+it('lists the safe’s Z report on the day of its count, and takes change without a reason', async () => {
+  await using house = await startDrawerHouse()
+  const { manager } = await house.start()
+  const first = house.day()
+  const shift = await openShift(manager, 1, 0)
+  const moved = { shift, amountMinor: 20_00, currency: 'EUR', reason: '' }
+  await expect(manager.drawers.move({ ...step(), ...moved, kind: 'petty-cash' })).rejects.toThrow()
+  await manager.drawers.move({ ...step(), ...moved, kind: 'change-in' })
+  await closeWith(manager, shift, 20_00)
+  house.passDays(3)
+  const { drawers } = await drawersWhen(manager, ({ today }) => today === house.day())
+  const { z } = await closeWith(
+    manager,
+    markOf(drawers.find(({ number }) => number === safe)?.shift as Shift),
+    0,
+  )
+
+  const countsOn = async (day: string) => (await manager.drawers.days({ from: day, until: day })).safeCounts
+  await expect.poll(() => countsOn(house.day())).toMatchObject([{ day: house.day(), closing: { z } }])
+  expect([await countsOn(first), await countsOn(house.day(1))]).toEqual([undefined, undefined])
+})

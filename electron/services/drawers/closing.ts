@@ -12,6 +12,7 @@ import { type CashBook, shiftIs } from './cash-book'
 import { labelsOf } from './labels'
 import type { DrawerOptions, Staff } from './options'
 import { readDays, readRecords } from './records'
+import { safeCountsOf } from './safe-counts'
 import { requireReach } from './shifts'
 
 export type Closings = Service<'drawers', 'close' | 'approve' | 'approveAlone' | 'closing' | 'days', Staff>
@@ -98,8 +99,11 @@ export function createClosings(options: DrawerOptions): Closings {
         readCardDays([from, until], revision),
         readDays(connection, keyspace.alone, [from, until], revision),
       ])
+      const closed = closings.map(closing.read)
+      const safeCounts = await safeCountsOf(options, { from, until }, closed)
       return {
-        closings: closings.map(closing.read),
+        closings: closed,
+        ...(safeCounts.length > 0 && { safeCounts }),
         movements: movements.map(movement.read),
         ...(cardDays.length > 0 && { cardDays }),
         ...(alone.length > 0 && { alone: alone.map(keyspace.alone.read) }),

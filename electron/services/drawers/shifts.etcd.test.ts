@@ -112,7 +112,7 @@ it('lets a supervisor take over the shift of a dead till', async () => {
   await two.manager.drawers.takeOver({ ...step(), shift })
   await sellFor(two.manager, 'cash')
   expect(await closeWith(two.manager, shift, 30_00)).toMatchObject({
-    shift: { cashier: 'ines' },
+    shift: { cashier: 'ines', openedBy: 'cas' },
     report: { sections: [{ expectedMinor: 30_00 }] },
   })
 })

@@ -2,6 +2,8 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import { mayCall } from '#shared/users/roles'
+import { levels } from '../../keyspace'
+import { reaches } from '../../terminal/house-level'
 import { carryOut } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
 import type { DrawerDone } from './drawer-done'
@@ -11,7 +13,7 @@ import type { DrawerOptions, Staff } from './options'
 export function createShifts(
   options: DrawerOptions,
 ): Service<'drawers', 'open' | 'putIn' | 'takeOut' | 'takeOver', Staff> {
-  const { terminalId, tell } = options
+  const { replica, terminalId, tell } = options
   const about = (shift: Shift) => ({ drawer: shift.drawer, detail: markOf(shift) })
   const maySell = ({ now }: CashBook, shift: Shift) =>
     shift.drawer !== safe && shift.state !== 'counting' && shift.day >= now.today
@@ -69,6 +71,8 @@ export function createShifts(
       carryOut<DrawerDone | undefined>(options, by, step.operationId, cash => {
         const shift = cash.shift(step.shift)
         const detail = { ...markOf(shift), from: shift.cashier }
+        if (shift.cashier !== by.username && reaches(replica.state, levels.changes))
+          shift.openedBy ??= shift.cashier
         shift.cashier = by.username
         const sells = maySell(cash, shift)
         if (sells) cash.putIn(shift)

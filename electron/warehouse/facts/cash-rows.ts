@@ -39,6 +39,7 @@ export function movementRow(movement: Movement, key: string): MovementRow {
     from_account: from ? accountOf(from) : beyondShifts[kind],
     to_account: to ? accountOf(to) : beyondShifts[kind],
     reason: movement.reason,
+    reverses: movement.reverses ?? 0,
     amount_minor: movement.amountMinor,
   }
 }

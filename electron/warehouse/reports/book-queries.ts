@@ -71,8 +71,8 @@ const transfers: Transfer[] = [
     debit: 'to_account',
     credit: 'from_account',
     amount: 'amount_minor',
-    what: 'kind',
-    detail: "trim('#' || number || ' ' || reason)",
+    what: "if(reverses > 0, 'reversal', kind)",
+    detail: "trim('#' || number || if(reverses > 0, ' (#' || reverses || ')', '') || ' ' || reason)",
   },
   {
     from: 'payouts',

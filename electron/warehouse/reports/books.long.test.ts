@@ -236,6 +236,8 @@ it('books movements and differences, so that the accounts hold the cash that was
   await sellFor(page, 'cash', 3)
   const paidByCard = await sellFor(page, 'cash')
   await move('petty-cash', 8_00, { shift })
+  const wrong = await move('petty-cash', 9_00, { shift })
+  await page.drawers.reverse({ ...step(), ...wrong })
   await closeWith(page, shift, 135_00)
   const ofCash = { cash: 100_00, safe: 235_00, transit: -300_00, pettyCash: 8_00, ticketsOwed: -60_00 }
   expect(await house.booked(0)).toEqual([{ ...ofCash, differences: 17_00 }])
@@ -252,6 +254,10 @@ it('books movements and differences, so that the accounts hold the cash that was
     { safe: -201_00, transit: 200_00, differences: 1_00 },
   ])
   await house.books(async read => {
+    expect((await read('bookings', 0)).map(row => row.slice(-2))).toContainEqual([
+      'reversal',
+      `#${wrong.number + 1} (#${wrong.number}) Flowers`,
+    ])
     expect(await read('safe', 0)).toEqual([[235_00, 34_00, 0]])
     expect(await read('safe', 1)).toEqual([[34_00, 34_00, -1_00]])
     expect((await read('by-shift', 0)).map(([number, , , ...taken]) => [number, ...taken])).toEqual([

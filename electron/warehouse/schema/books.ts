@@ -35,6 +35,7 @@ export const movements = table('movements', 'movement_key', {
   from_account: text,
   to_account: text,
   reason: text,
+  reverses: count,
   amount_minor: minor,
 })
 export type MovementRow = RowOf<typeof movements.columns>

@@ -2,7 +2,7 @@ import { type FormEvent, useEffect, useEffectEvent, useLayoutEffect, useRef, use
 import { typedMinor } from '#shared/base/money'
 import { isRefusal } from '#shared/contract/refusals'
 import type { DrawersState } from '#shared/drawers/contract'
-import { isAboveCashOutLimit, type MadeKind, type Witness } from '#shared/drawers/movement'
+import { isAboveCashOutLimit, type MadeKind, needsReason, type Witness } from '#shared/drawers/movement'
 import { type Drawer, markOf, safe } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { pin } from '#shared/users/pin'
@@ -28,6 +28,8 @@ import type { Moved } from './moved-note'
 import { useAnswer } from './use-answer'
 
 const text = drawerText.movement
+const lacksReason = ({ kind, reason }: { kind: MadeKind; reason: string }) =>
+  needsReason(kind) && !reason.trim()
 
 interface MovementProps {
   title?: string
@@ -86,7 +88,7 @@ export function MovementForm(props: MovementProps) {
       const { witness } = backingOf(typed)
       return {
         ...(minorOf(typed.amount) === 0 && { amount: text.noAmount }),
-        ...(!typed.reason.trim() && { reason: drawerText.noReason }),
+        ...(lacksReason(typed) && { reason: drawerText.noReason }),
         ...(witness && !pin.safeParse(witness.pin).success && { witness: approvalText.missing }),
       }
     },
@@ -122,7 +124,7 @@ export function MovementForm(props: MovementProps) {
   }, [failure])
   function submitUnlessOdd(event: FormEvent<HTMLFormElement>) {
     event.preventDefault()
-    const isAsked = sureOf.current !== `${draft.kind} ${draft.amount}` && draft.reason.trim() !== ''
+    const isAsked = sureOf.current !== `${draft.kind} ${draft.amount}` && !lacksReason(draft)
     const doubt = isAsked && doubtOf?.(draft.kind, minorOf(draft.amount))
     if (!doubt) return submit(event)
     unlessDoubtful(doubt, () => {
@@ -155,6 +157,7 @@ export function MovementForm(props: MovementProps) {
       <TextField
         {...field('reason')}
         label={drawerPaperText.reason}
+        placeholder={needsReason(draft.kind) ? undefined : text.optional}
         size="touch"
         maxLength={300}
         dir="auto"

@@ -47,7 +47,9 @@ export function SpotCountForm({ shift, onLeave }: { shift: Shift; onLeave(): voi
         <Callout
           tone={offMinor === 0 ? 'ok' : 'warn'}
           title={offMinor === 0 ? text.verdict.right('') : text.verdict[offMinor < 0 ? 'short' : 'over'](off)}
-        />
+        >
+          {text.spot.counted(formatMoney(made.cashMinor, currency))}
+        </Callout>
       )}
       <MoneyField
         {...field('cash')}

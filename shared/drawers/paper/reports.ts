@@ -71,6 +71,7 @@ const shiftFacts = (shift: Shift, { text, day, time, person, drawerOf }: Writer)
   ...fact(text.shift, String(shift.number)),
   ...fact(text.till, [...new Set(shift.stints.map(({ terminalId }) => terminalId))].join(', ')),
   ...fact(text.cashier, person(shift.cashier)),
+  ...fact(text.takenFrom, shift.openedBy && person(shift.openedBy)),
   ...fact(text.opened, time(shift.openedAt)),
 ]
 

@@ -1,5 +1,6 @@
 import type { ProvisionalCount } from '../contract'
 import type { Movement } from '../movement'
+import { safe } from '../shift'
 import type { ShiftMark } from '../shift-mark'
 import { otherCountSections, pieceLines } from './cash'
 import type { DrawerPaper, PaperWords } from './model'
@@ -32,7 +33,10 @@ export function movementSlip(movement: Movement, words: PaperWords): DrawerPaper
   const { kind, from, to, corrects, reason, witness } = movement
   const { text, day, time, person, total } = writerOf(words, movement.currency)
   const named = (mark?: ShiftMark) =>
-    mark && `${text.drawerNamed(mark.drawer)}, ${text.shiftNumbered(mark.number)}`
+    mark &&
+    [text.drawerNamed(mark.drawer), ...(mark.drawer === safe ? [] : [text.shiftNumbered(mark.number)])].join(
+      ', ',
+    )
   return {
     title: text.titles.slip,
     number: text.numbered(movement.number),

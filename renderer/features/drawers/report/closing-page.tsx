@@ -33,12 +33,16 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
   const { state, busy, run } = useAction(async () =>
     read.setAnswer(await tries.send(terminal.drawers.approve, { shift })),
   )
-  const [isCorrecting, setCorrecting] = useState(false)
+  const [correction, setCorrection] = useState<'typed' | 'booked'>()
+  const [forms, setForms] = useState(0)
   const [corrections, setCorrections] = useState(0)
   const isManager = mayCall('manager', useUser()?.role)
-  const mayCorrect = isManager && closing && !isCorrecting
+  const mayCorrect = isManager && closing && correction !== 'typed'
   const mayApprove = mayCorrect && !closing.approved
-  const correct = () => setCorrecting(true)
+  function correct() {
+    setForms(forms + 1)
+    setCorrection('typed')
+  }
   useOwnKeys({
     'Alt+A': mayApprove ? () => void run() : undefined,
     'Alt+M': mayCorrect ? correct : undefined,
@@ -59,13 +63,19 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
             <CashVerdict key={section.currency} shift={closing.shift} section={section} />
           ))}
           <CardsVerdict shift={closing.shift} />
-          {isManager && <LaterCorrections key={corrections} closing={closing} today={house.today} />}
-          {isCorrecting ? (
+          {isManager && (
+            <LaterCorrections key={`since ${corrections}`} closing={closing} today={house.today} />
+          )}
+          {correction ? (
             <Correction
+              key={forms}
               house={house}
               closing={closing}
-              onMoved={() => setCorrections(corrections + 1)}
-              onLeave={() => setCorrecting(false)}
+              onMoved={() => {
+                setCorrection('booked')
+                setCorrections(corrections + 1)
+              }}
+              onLeave={() => setCorrection(undefined)}
             />
           ) : (
             <PaperButtons paper={{ is: 'z', shift }}>

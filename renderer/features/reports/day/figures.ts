@@ -12,6 +12,7 @@ export interface Day {
   day: string
   isOver: boolean
   currency: string
+  /** Of the trays' shifts that began on this day, and of the safe if it was counted on it. */
   closings: readonly Closing[]
   /** The ends of day of the card terminals that the tills drive. */
   cardDays?: readonly CardDay[] | undefined

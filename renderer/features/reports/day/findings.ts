@@ -67,7 +67,7 @@ function ofOpenShifts({ unclosed, day, isOver }: Day): Finding[] {
 
 function ofClosings(day: Day): Finding[] {
   const found = day.closings.flatMap(closing => {
-    // The safe's shift stands on the day it began. Its difference belongs to the day of its count.
+    // The safe has findings of its own.
     if (closing.shift.drawer === safe) return []
     const { z: of, approved } = closing
     const own = differencesOf(closing, day).map(

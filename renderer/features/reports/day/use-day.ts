@@ -26,7 +26,10 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
   const [shown, setShown] = useState<Day>()
   useEffect(() => {
     if (!page || !closed.answer) return
-    const closings = closed.answer.closings.filter(({ shift }) => shift.day === day)
+    const closings = [
+      ...closed.answer.closings.filter(({ shift }) => shift.day === day && shift.drawer !== safe),
+      ...(closed.answer.safeCounts ?? []).flatMap(count => (count.day === day ? count.closing : [])),
+    ]
     if (closings.some(({ revision }) => revision > page.revision)) return
     const isClosed = (number: number) => closings.some(({ shift }) => shift.number === number)
     const [atEndMinor = 0, nowMinor = 0, differenceMinor = 0] = rowsOf(page, 'safe')[0]?.map(Number) ?? []

@@ -18,6 +18,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   day: 'Geschäftstag',
   till: 'Kasse',
   cashier: 'Kassenkraft',
+  takenFrom: 'Übernommen von',
   opened: 'Geöffnet',
   closed: 'Abgeschlossen',
   closedBy: 'Abschluss durch',

@@ -91,6 +91,7 @@ export const drawerText: Catalogue['drawerText'] = {
     },
   },
   movement: {
+    optional: 'Freiwillig',
     title: 'Bargeld korrigieren',
     kind: 'Bewegung (↑ ↓)',
     amount: 'Betrag',
@@ -111,6 +112,7 @@ export const drawerText: Catalogue['drawerText'] = {
       `Z-Bericht ${z} bleibt, wie er ist. Die Korrektur nennt seine Schicht und wird im Tresor gebucht.`,
   },
   spot: {
+    counted: sum => `Sie haben ${sum} gezählt.`,
     cash: 'Bargeld in der Kassenlade',
     hint: 'Die Schicht geht weiter. Die Zählung wird festgehalten.',
   },

@@ -34,7 +34,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     },
     safe: {
       says: ({ sum, isLess }) => `Der Tresor wurde gezählt und hat ${sum} zu ${isLess ? 'wenig' : 'viel'}.`,
-      next: 'Prüfen Sie die Bewegungen seit der letzten Zählung. Freigabe und Korrektur finden Sie unter Kassenlade.',
+      next: 'Prüfen Sie die Bewegungen seit der letzten Zählung. Sein Z-Bericht steht unten bei den Schichten.',
     },
     machine: {
       says: ({ of, sum, isLess }) =>
@@ -172,7 +172,11 @@ export const accountsText: Catalogue['accountsText'] = {
     differences: 'Kassendifferenzen',
   },
   movements: drawerPaperText.movements,
-  occasions: { performed: 'Vorverkauf, jetzt gespielt', 'gift-cards': 'Verkaufte Geschenkkarten' },
+  occasions: {
+    performed: 'Vorverkauf, jetzt gespielt',
+    'gift-cards': 'Verkaufte Geschenkkarten',
+    reversal: drawerPaperText.reversal,
+  },
   columns: {
     date: 'Datum',
     account: 'Konto',

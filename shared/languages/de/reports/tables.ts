@@ -279,6 +279,7 @@ export const tablesText: Catalogue['tablesText'] = {
       from_account: 'Das Konto, von dem es kam: cash, safe…',
       to_account: 'Das Konto, auf das es ging.',
       reason: 'Der angegebene Grund.',
+      reverses: 'Die Nummer der Bewegung, die sie zurücknimmt, oder 0.',
       amount_minor: 'Der Betrag.',
     },
   },

@@ -19,6 +19,7 @@ export const drawerPaperText = {
   day: 'Business day',
   till: 'Till',
   cashier: 'Cashier',
+  takenFrom: 'Taken over from',
   opened: 'Opened',
   closed: 'Closed',
   closedBy: 'Closed by',

@@ -87,6 +87,7 @@ export const drawerText = {
     kind: 'Movement (↑ ↓)',
     amount: 'Amount',
     noAmount: 'Type an amount above 0.',
+    optional: 'Optional',
     witness: 'This amount needs a supervisor as its witness.',
     noWitness: 'This amount needs a witness, but no other supervisor has a PIN.',
     needsYes: 'A supervisor must approve this much cash out.',
@@ -102,7 +103,11 @@ export const drawerText = {
     corrects: (z: number) =>
       `Z report ${z} stays as it is. The correction names its shift, and is booked in the safe.`,
   },
-  spot: { cash: 'Cash in the drawer', hint: 'The shift goes on. The count is recorded.' },
+  spot: {
+    counted: (sum: string) => `You counted ${sum}.`,
+    cash: 'Cash in the drawer',
+    hint: 'The shift goes on. The count is recorded.',
+  },
   activity: {
     sales: 'Sales',
     cards: 'By card',

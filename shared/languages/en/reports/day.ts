@@ -45,7 +45,7 @@ export const dayPageText = {
     ),
     safe: finding(
       about => `The safe was counted, and is ${shortOrOver(about)}.`,
-      'Check the movements since its last count. You approve or correct its Z report under Drawer.',
+      'Check the movements since its last count. Its Z report stands among the shifts below.',
     ),
     machine: finding(
       ({ of, sum, isLess }) =>
@@ -181,7 +181,11 @@ export const accountsText = {
     differences: 'Cash differences',
   } satisfies Record<Account, string>,
   movements: drawerPaperText.movements,
-  occasions: { performed: 'Sold ahead, now performed', 'gift-cards': 'Gift cards sold' },
+  occasions: {
+    performed: 'Sold ahead, now performed',
+    'gift-cards': 'Gift cards sold',
+    reversal: drawerPaperText.reversal,
+  },
   columns: { date: 'Date', account: 'Account', rate: 'Tax rate (%)', amount: 'Amount', text: 'Text' },
   fileName: 'bookings',
   save: 'Save as CSV',

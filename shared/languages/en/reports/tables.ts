@@ -278,6 +278,7 @@ export const tablesText = {
       from_account: 'The account that it left: cash, safe…',
       to_account: 'The account that it went to.',
       reason: 'Why, in the words of who moved it.',
+      reverses: 'The number of the movement that it takes back, or 0.',
       amount_minor: 'How much.',
     },
   },

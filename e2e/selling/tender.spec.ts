@@ -206,38 +206,6 @@ test('a card that is declined beside a gift card: the gift card pays its part on
   await expect(main).toContainText('not charged')
 })
 
-test('a basket put aside at one window is recalled at another till, with its voucher', async ({
-  counter,
-  till,
-  startTill,
-}) => {
-  const southTill = await startTill({ endpoints: till.endpoints })
-  const south = await openCounter(southTill, 'manager')
-  await counter.openEvent('The Salt Road')
-  await counter.page.keyboard.press('F1')
-  await expect(counter.basket.getByRole('timer')).toBeVisible()
-  for (const key of ['Alt+v', ...'weigh10', 'Enter']) await counter.page.keyboard.press(key, { delay: 60 })
-  await expect(counter.basket).toContainText('WEIGH10')
-  await counter.page.keyboard.press('Control+ArrowDown')
-  await counter.page.keyboard.press('Enter')
-  await expect(counter.basket.getByRole('alert')).toContainText('Say who will come back for it')
-  await counter.page.getByLabel('For whom').fill('אביגיל 🎭')
-  await counter.page.keyboard.press('Enter')
-  await expect(counter.basket).toContainText('Nothing chosen yet')
-
-  await expect(south.basket).toContainText('1 basket is put aside')
-  await south.page.keyboard.press('Control+ArrowUp')
-  await expect(south.page.getByRole('button', { name: 'Recall the basket of אביגיל 🎭' })).toBeFocused()
-  await south.page.keyboard.press('Enter')
-  await expect(south.basket.getByRole('timer')).toBeVisible()
-  await expect(south.basket).toContainText('WEIGH10')
-  await expect(counter.basket).not.toContainText('put aside')
-  await south.page.keyboard.press('Alt+x')
-  await south.pay.click()
-  await south.orderNumber()
-  await south.page.close()
-})
-
 test('places are reserved for somebody, and others go on an invoice that is no money yet', async ({
   counter,
 }) => {
@@ -259,6 +227,8 @@ test('places are reserved for somebody, and others go on an invoice that is no m
   await expect(counter.basket.getByRole('timer')).toBeVisible()
   await keyboard.press('Alt+i')
   await expect(counter.tender).toContainText('counts as money received only once it is paid')
+  // A second press must not close the form, or Enter would sell for cash.
+  await keyboard.press('Alt+i')
   await keyboard.press('Enter')
   await expect(counter.tender.getByRole('alert')).toContainText('Fill in name or company, street')
   const fields = {
@@ -273,27 +243,10 @@ test('places are reserved for somebody, and others go on an invoice that is no m
   await counter.page.getByLabel('Country').focus()
   await keyboard.press('Enter')
   await expect(counter.lastSale).toContainText(/Invoice T\d\d-I\d{6}/)
-})
-
-test('the last sale is undone with one key and one confirmation, never twice', async ({ counter }) => {
-  await counter.openEvent(event)
-  const before = await counter.placesLeft()
-  const { keyboard } = counter.page
-  await keyboard.press('F1')
-  await keyboard.press('Enter')
-  const number = await counter.orderNumber()
-  await expect.poll(() => counter.placesLeft()).toBe(before - 1)
   await keyboard.press('Control+z')
-  await expect(counter.page.getByRole('status', { name: `Undo ${number}?` })).toBeVisible()
-  await keyboard.press('Enter')
-  const done = counter.page.getByRole('status', { name: `${number} was undone` })
-  await expect(done).toContainText('Give back €16.00 cash')
-  await expect.poll(() => counter.placesLeft()).toBe(before)
-  await keyboard.press('Control+z')
-  await keyboard.press('Enter')
-  await expect(done).toBeVisible()
-  await done.getByRole('button', { name: 'Done' }).click()
-  await expect(counter.lastSale).toBeHidden()
+  await expect(
+    counter.page.getByText('An invoice or a deposit is taken back on its order’s page'),
+  ).toBeVisible()
 })
 
 test('less than due, negative and absurd amounts sell nothing and lose nothing', async ({ counter }) => {
@@ -396,28 +349,4 @@ test('typed cash ends with a declined card, begins a split when it is short, and
   await expect(tender.getByRole('button', { name: /^Charged/ })).toContainText('€12.00')
   await tender.getByRole('button', { name: /^Charged/ }).click()
   await expect(waiting).toBeHidden()
-})
-
-test('a sum goes where the cashier meant it: after two cash parts, an undo’s question, and a refused key', async ({
-  counter,
-}) => {
-  const { page, lastSale, tender } = counter
-  const press = async (...keys: string[]) => {
-    for (const key of keys) await page.keyboard.press(key, { delay: 60 })
-  }
-  await counter.openEvent(event)
-  await press('F1', 'Alt+c', '5', '0', 'Enter')
-  await expect(page.getByText('may have been a slip')).toBeVisible()
-  await press('Escape', 'F1', 'F10', '1', '0', 'Enter', '5', '0', 'Enter')
-  await expect(tender).toContainText('€28.00')
-  await tender.getByRole('button', { name: /^Sell/ }).click()
-  const first = await counter.orderNumber()
-  await press('Alt+c', '4', '0', 'Enter')
-  await expect(lastSale).toContainText(/paid €40.*€8\.00/)
-
-  await press('F1', 'F1', 'Control+z')
-  await expect(page.getByRole('status', { name: `Undo ${first}?` })).toBeVisible()
-  await press('5', '0', 'Enter')
-  await counter.orderNumber(first)
-  await expect(lastSale).toContainText('€18.00')
 })

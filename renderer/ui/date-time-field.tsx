@@ -1,4 +1,5 @@
 import { instantAt, localAt } from '#shared/base/local-time'
+import { withClockTime } from '#shared/base/typed-time'
 import { dayAndYear, timeOfDay, weekday } from './dates'
 import type { TextFieldProps } from './field'
 import { commonText } from './text'
@@ -27,13 +28,10 @@ export function DateTimeField({ timeZone, near = '', ...field }: DateTimeFieldPr
           ? value
           : `${weekday(instant, timeZone)} ${dayAndYear(instant, timeZone)}, ${timeOfDay(instant, timeZone)}`
       }
-      read={(typed, before) =>
-        readTyped(
-          typed,
-          localAt(Date.now(), timeZone),
-          instantAt(before, timeZone) === undefined ? near : before,
-        )
-      }
+      read={(typed, before) => {
+        const known = instantAt(before, timeZone) === undefined ? near : before
+        return readTyped(withClockTime(typed, known !== ''), localAt(Date.now(), timeZone), known)
+      }}
       day={instant === undefined ? '' : value.slice(0, 10)}
       hint={hint ?? commonText.clockOf(zoneName(timeZone))}
     />

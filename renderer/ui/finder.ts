@@ -9,6 +9,8 @@ export interface Found {
   aside?: string
   /** The path to open, after the `#`, such as `/orders/…`. */
   path: string
+  /** What follows once the path is open. */
+  onOpened?(): void
 }
 
 /** Looks for things of one kind. The shell asks all finders of the screens that somebody may open. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readLocal } from './typed-time'
+import { readLocal, withClockTime } from './typed-time'
 
 /** A Wednesday. */
 const now = '2026-12-23T15:10'
@@ -54,4 +54,16 @@ describe('a date and a time as somebody types them', () => {
 it('reads a time with a dot as a time on the same day', () => {
   const read = (typed: string) => readLocal(typed, '2026-12-27T10:00', '2026-12-27T19:00')?.slice(5)
   expect(['7.15', '7.15pm', '18.45'].map(read)).toEqual(['12-27T07:15', '12-27T19:15', '12-27T18:45'])
+})
+
+it('reads 19.10 as a time only where the day is known or named', () => {
+  const typed = ['19.10', '19.10.', 'sat 19.10', '26.12', '19.10.2027']
+  expect(typed.map(own => withClockTime(own, true))).toEqual([
+    '19:10',
+    '19.10.',
+    'sat 19:10',
+    '26.12',
+    '19.10.2027',
+  ])
+  expect(['19.10', 'sat 19.10'].map(own => withClockTime(own, false))).toEqual(['19.10', 'sat 19:10'])
 })

@@ -44,6 +44,13 @@ export function readLocal(typed: string, now: string, before = ''): string | und
   return `${dateText(day)}T${time === '' ? before.slice(11) || '00:00' : time}`
 }
 
+/** Where the day is known or named, `19.10` is a time. `19.10.` stays a day. */
+export function withClockTime(typed: string, hasDay: boolean): string {
+  return typed.replace(/(^\s*|\p{L}\s+)([01]?\d|2[0-3])\.([0-5]\d)\s*$/u, (all, before, hour, minute) =>
+    hasDay || before.trim() ? `${before}${hour}:${minute}` : all,
+  )
+}
+
 /** Extracts the day from `text`. The rest is returned too, and may be a time. */
 function readDay(text: string, today: Day): { day: Day; rest: string } | undefined {
   for (const [form, read] of dayForms) {

@@ -95,12 +95,15 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
   const things = found.map(
     ({ heading, found: own }): Group => ({
       heading,
-      entries: own.map(({ id, title, detail, aside, path }) => ({
+      entries: own.map(({ id, title, detail, aside, path, onOpened }) => ({
         id: `${heading} ${id}`.replaceAll(/\W+/g, '-'),
         title,
         detail,
         aside,
-        run: open(path),
+        run() {
+          open(path)()
+          if (onOpened) setTimeout(onOpened)
+        },
       })),
     }),
   )

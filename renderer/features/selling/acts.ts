@@ -214,8 +214,6 @@ export function moveOffer(by: 1 | -1): void {
 }
 
 export function typeKey(key: string): void {
-  // The Enter that is pressed after new digits is another one.
-  if (useNotice.getState().notice?.what === counterText.strayEnter.what) notify(undefined)
   const currency = currentBill().currency ?? currentChoice()?.house.event.currency
   if (currency) useDesk.setState(({ typed }) => ({ typed: typedNext(typed, key, currency) }))
 }

@@ -8,7 +8,7 @@ import { showHouse } from '../../stores/house'
 import { useTill } from '../../till/page-till'
 import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
-import { appText, paletteText } from '../../ui/text'
+import { appText, basketText, paletteText } from '../../ui/text'
 import { CounterScreen } from './counter-screen'
 import { keyOf } from './keys/keys'
 
@@ -46,6 +46,12 @@ export const feature: Feature = {
     },
   ],
   finders: [
+    {
+      place: 5,
+      heading: basketText.recallTitle,
+      screen: '/counter',
+      find: async (...asked) => (await import('./basket/aside-finder')).basketsAside(...asked),
+    },
     {
       place: 20,
       heading: paletteText.events,

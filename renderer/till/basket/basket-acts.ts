@@ -96,6 +96,7 @@ export function createBasketActs(options: BasketActsOptions) {
         const { vouchers = [], buyer, language } = recalled
         const ids = { basketId: recalled.basketId, orderId: recalled.orderId }
         till.setState({ ...nextCustomer, ...ids, goods, vouchers, buyer, language })
+        return recalled
       }),
   }
 }

@@ -9,6 +9,7 @@ import { exchangeInForce } from '../../../till/exchange/exchange-store'
 import { exchanging, useAsking, useExchange } from '../../../till/page-till'
 import { chordOf } from '../../../ui/chord'
 import { classes } from '../../../ui/classes'
+import { focusPlace } from '../../../ui/focus-place'
 import { Kbd } from '../../../ui/kbd'
 import { isPaletteOpen } from '../../../ui/overlay'
 import { counterPath } from '../../../ui/paths'
@@ -83,7 +84,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
       if (event.defaultPrevented || isPaletteOpen()) return
       const chord = chordOf(event)
       const act = acts.find(({ key }) => key === chord && !(key === 'Delete' && isTyping()))
-      setCounterKey(!act && !opened && /^(F[1-9]|F10|Ctrl\+Z)$/.test(chord))
+      const isIdleEnter = chord === 'Enter' && focusPlace(document.activeElement) === 'page'
+      setCounterKey(!act && !opened && (isIdleEnter || /^(F[1-9]|F10|Ctrl\+Z)$/.test(chord)))
       if (act) {
         event.preventDefault()
         if (!act.whyNot && !isBusy && !event.repeat) choose(act.name)

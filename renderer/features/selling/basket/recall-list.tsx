@@ -1,14 +1,17 @@
 import { useEffect, useRef } from 'react'
+import { navigate } from 'wouter/use-hash-location'
 import { useAside } from '../../../stores/aside'
 import { useTimeZone } from '../../../stores/terminal'
 import { basketActs } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { timeOfDay } from '../../../ui/dates'
+import { counterPath } from '../../../ui/paths'
 import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { closeTool } from './basket-tool'
+import { useFoundBasket } from './found-basket'
 
 /** Baskets that were put aside at any till. Arrow keys move through them, Enter recalls one. */
 export function RecallList() {
@@ -16,7 +19,8 @@ export function RecallList() {
   const timeZone = useTimeZone()
   const list = useRef<HTMLUListElement>(null)
   const { state, busy, run } = useFormAction(async (from: { terminalId: string; basketId: string }) => {
-    await basketActs.recall(from)
+    const first = (await basketActs.recall(from))?.lines[0]
+    if (first) navigate(counterPath(first.eventId), { replace: true })
     closeTool()
   })
   const walk = (by: 1 | -1) => {
@@ -24,11 +28,13 @@ export function RecallList() {
     const at = buttons.indexOf(document.activeElement as HTMLButtonElement)
     buttons[Math.min(Math.max(at + by, 0), buttons.length - 1)]?.focus()
   }
+  const foundId = useFoundBasket(state => state.basketId)
   const isEmpty = baskets.length === 0
   // The first basket may arrive a moment after the list opens.
   useEffect(() => {
-    if (!isEmpty) list.current?.querySelector('button')?.focus()
-  }, [isEmpty])
+    const at = useAside.getState().baskets.findIndex(({ basketId }) => basketId === foundId)
+    if (!isEmpty) list.current?.querySelectorAll('button')[Math.max(0, at)]?.focus()
+  }, [isEmpty, foundId])
   const root = useOwnKeys({ Escape: closeTool, ArrowDown: () => walk(1), ArrowUp: () => walk(-1) })
   return (
     <section ref={root} aria-label={basketText.recallTitle} className="grid content-start">

@@ -2,6 +2,7 @@ import { navigate } from 'wouter/use-hash-location'
 import { useHouse } from '../../../stores/house'
 import { sellingNow } from '../../../stores/use-selling'
 import { currentBasket, notify, undoing, useNotice, useTill } from '../../../till/page-till'
+import { canBeUndone } from '../../../till/payment/sale'
 import { billOf } from '../../../till/rules/bill'
 import { keysBeyond } from '../../../till/rules/offers'
 import { toggleOverlay } from '../../../ui/overlay'
@@ -39,7 +40,7 @@ import { toggleMorePrices } from '../prices/more-prices'
 import { zoomMap } from '../seat-map/current-map'
 import { seatMapId } from '../seat-map/seat-map'
 import { otherSeats } from '../seating/seat-keys'
-import { payByCard, togglePanel } from '../tender/acts'
+import { openPanel, payByCard } from '../tender/acts'
 import { useTender } from '../tender/tender-store'
 import { type CommandName, type KeyRow, keyTable } from './key-table'
 import { type Command, rowOf } from './keys'
@@ -79,10 +80,10 @@ const acts: Record<CommandName, (given: Command) => void> = {
   putAside: () => toggleTool('aside'),
   recall: () => toggleTool('recall'),
   card: payByCard,
-  split: () => togglePanel('split'),
-  gift: () => togglePanel('gift'),
-  reserve: () => togglePanel('reserve'),
-  invoice: () => togglePanel('invoice'),
+  split: () => openPanel('split'),
+  gift: () => openPanel('gift'),
+  reserve: () => openPanel('reserve'),
+  invoice: () => openPanel('invoice'),
   tray: trayInOrOut,
   handOver: () => toggleQuestion('shift'),
   noSale: () => toggleQuestion('no-sale'),
@@ -142,6 +143,7 @@ export function situationNow(): Situation {
     hasOffers: (notice?.others?.length ?? 0) > 0,
     isCountAsked: notice?.isCount === true,
     hasLastSale: lastSale !== undefined,
+    canUndo: lastSale !== undefined && canBeUndone(lastSale),
     hasPapers: lastPapers() !== undefined,
     isUnprinted: (unprinted() ?? leftToPrint()) !== undefined,
     isChangingReservation: exchangeNow()?.isReserved === true,

@@ -101,7 +101,10 @@ export const keyTable = [
   row('gift', 'tender', ['Alt+G'], ['selling', 'items', 'answer', 'paidNow'], { inPalette }),
   row('reserve', 'tender', ['Ctrl+Enter'], [...ofSale, 'answer', 'noParts'], { inPalette }),
   row('invoice', 'tender', ['Alt+I'], [...ofSale, 'answer', 'noParts'], { inPalette }),
-  row('undo', 'tender', ['Ctrl+Z'], ['open', 'noExchange', 'lastSale'], { reach: 'control', inPalette }),
+  row('undo', 'tender', ['Ctrl+Z'], ['open', 'noExchange', 'lastSale', 'undoable'], {
+    reach: 'control',
+    inPalette,
+  }),
   row('lastOrder', 'tender', ['Alt+C'], ['open', 'lastSale'], { inPalette }),
   row('printAgain', 'tender', ['Ctrl+P'], ['unprinted'], { inPalette }),
   row('document', 'tender', ['Alt+T'], ['open', 'papers'], { inPalette }),

@@ -20,6 +20,7 @@ const needs = {
   noExchange: now => !now.isExchanging,
   paidNow: now => !now.isChangingReservation,
   lastSale: now => now.hasLastSale,
+  undoable: now => now.canUndo,
   papers: now => now.hasPapers,
   unprinted: now => now.isUnprinted,
   noTraining: () => !trainingId,

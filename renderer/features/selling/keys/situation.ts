@@ -19,6 +19,7 @@ export interface Situation {
   /** The message asks whether digits were a number of tickets. */
   isCountAsked: boolean
   hasLastSale: boolean
+  canUndo: boolean
   /** This page's last sale or exchange has documents to open. */
   hasPapers: boolean
   /** A print job of an earlier sale, or an order from the foyer, waits for the cashier to print it. */

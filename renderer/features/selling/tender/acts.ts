@@ -55,14 +55,12 @@ export function payByCard(): void {
   void payments.take({ way: 'card', tenders: [tender] })
 }
 
-/** Opens the form of a way to pay, or closes it when it is open. */
-export function togglePanel(panel: Panel): void {
-  const isOpen = useTender.getState().panel === panel
-  if (!isOpen && !canTender()) return
-  if (!isOpen && splitsTypedCash(panel)) return
+/** Opens the form of a way to pay. Its key does not close it again, since the next Enter would then sell for cash. */
+export function openPanel(panel: Panel): void {
+  if (useTender.getState().panel !== panel && (!canTender() || splitsTypedCash(panel))) return
   clearDigits()
   closeTool()
-  showPanel(isOpen ? 'notes' : panel)
+  showPanel(panel)
 }
 
 /** Sells with the parts of a split payment. */

@@ -77,7 +77,11 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
       <Doubt />
       {enter.refusal}
       <Problem>{problem}</Problem>
-      {panel === 'notes' ? (
+      {totalMinor === 0 && !isOff && typed === '' && panel === 'notes' ? (
+        <Button kind="primary" size="tender" keys={counterText.keys.enter} busy={isBusy} onClick={ways.Enter}>
+          <span className="grow text-left">{counterText.nothingDue}</span>
+        </Button>
+      ) : panel === 'notes' ? (
         <>
           <QuickNotes
             totalMinor={inCash(totalMinor, currency)}

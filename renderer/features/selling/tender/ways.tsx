@@ -6,7 +6,7 @@ import { tenderText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import { inTurn } from '../keys/in-turn'
 import { keyOf } from '../keys/keys'
-import { payByCard, togglePanel } from './acts'
+import { openPanel, payByCard } from './acts'
 import { useTender } from './tender-store'
 
 const others = ['split', 'gift', 'reserve', 'invoice'] as const
@@ -29,7 +29,7 @@ export function Ways({ disabled, hasTickets }: { disabled: boolean; hasTickets: 
           way={way}
           disabled={isOff || (!hasTickets && (way === 'reserve' || way === 'invoice'))}
           isOn={panel === way}
-          onPress={() => inTurn(() => togglePanel(way))}
+          onPress={() => inTurn(() => openPanel(way))}
         />
       ))}
     </fieldset>

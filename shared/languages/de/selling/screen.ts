@@ -237,6 +237,7 @@ export const counterText: Catalogue['counterText'] = {
   back: cashText.back,
   received: 'Bar erhalten',
   cashExact: 'Bar, passend',
+  nothingDue: 'Ausgeben: nichts zu zahlen',
   cash: 'Bar',
   selling: 'Wird verkauft',
   holding: 'Wird gehalten',
@@ -312,6 +313,8 @@ export const counterText: Catalogue['counterText'] = {
     paidNow: 'Eine Reservierung wird beim Abholen bezahlt. Enter ändert sie.',
     noExchange: 'Bei einem Umtausch bewirkt diese Taste nichts.',
     lastSale: 'Diese Taste gilt dem Verkauf von eben. Andere finden Sie unter Aufträge.',
+    undoable:
+      'Eine Rechnung oder Anzahlung nehmen Sie auf der Seite des Auftrags zurück. Klicken Sie auf seine Nummer.',
     papers: 'Es gibt keinen letzten Verkauf mit Tickets oder Beleg.',
     unprinted: 'Nichts wartet auf den Druck.',
     noTraining: 'Diese Taste tut in einer Übung nichts.',

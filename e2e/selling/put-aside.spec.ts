@@ -1,0 +1,39 @@
+import { expect, test } from '../fixtures'
+import { openCounter } from '../pages/counter-page'
+
+test('a basket put aside at one window is found by its name and recalled at another till, with its voucher', async ({
+  counter,
+  till,
+  startTill,
+}) => {
+  const southTill = await startTill({ endpoints: till.endpoints })
+  const south = await openCounter(southTill, 'manager')
+  await counter.openEvent('The Salt Road')
+  await counter.page.keyboard.press('F1')
+  await expect(counter.basket.getByRole('timer')).toBeVisible()
+  for (const key of ['Alt+v', ...'weigh10', 'Enter']) await counter.page.keyboard.press(key, { delay: 60 })
+  await expect(counter.basket).toContainText('WEIGH10')
+  await counter.page.keyboard.press('Control+ArrowDown')
+  await counter.page.keyboard.press('Enter')
+  await expect(counter.basket.getByRole('alert')).toContainText('Say who will come back for it')
+  await counter.page.getByLabel('For whom').fill('Abigail אביגיל 🎭')
+  await counter.page.keyboard.press('Enter')
+  await expect(counter.basket).toContainText('Nothing chosen yet')
+
+  await expect(south.basket).toContainText('1 basket is put aside')
+  await south.openEvent('Night Freight')
+  await south.page.keyboard.type('abig', { delay: 60 })
+  await south.page.keyboard.press('Enter')
+  await expect(
+    south.page.getByRole('button', { name: 'Recall the basket of Abigail אביגיל 🎭' }),
+  ).toBeFocused()
+  await south.page.keyboard.press('Enter')
+  await expect(south.basket.getByRole('timer')).toBeVisible()
+  await expect(south.basket).toContainText('WEIGH10')
+  await expect(south.page).toHaveURL(/counter\/salt-road/)
+  await expect(counter.basket).not.toContainText('put aside')
+  await south.page.keyboard.press('Alt+x')
+  await south.pay.click()
+  await south.orderNumber()
+  await south.page.close()
+})

@@ -1,0 +1,25 @@
+import { answersTo } from '#shared/base/folded'
+import { useAside } from '../../../stores/aside'
+import { useBasketTool } from '../../../till/basket-tool'
+import { type Finder, mostOfAKind } from '../../../ui/finder'
+import { formatMoney, named } from '../../../ui/text'
+import { carryOut } from '../keys/commands'
+import { useFoundBasket } from './found-basket'
+
+/** Finds baskets that were put aside, by their names. Enter shows one in the list, and a second Enter recalls it. */
+export const basketsAside: Finder['find'] = async text =>
+  useAside
+    .getState()
+    .baskets.filter(({ customerName = '' }) => answersTo(text, customerName))
+    .slice(0, mostOfAKind)
+    .map(({ basketId, customerName = '', places, totalMinor, currency }) => ({
+      id: basketId,
+      title: customerName,
+      detail: [...new Set(places.map(({ eventName }) => named(eventName)))].join(', '),
+      aside: formatMoney(totalMinor, currency),
+      path: '/counter',
+      onOpened() {
+        useFoundBasket.setState({ basketId })
+        if (useBasketTool.getState().tool !== 'recall') carryOut({ does: 'recall', key: '', at: 0 })
+      },
+    }))

@@ -179,3 +179,39 @@ test('a card that is answered from the count is on that shift’s report', async
   await toDrawer()
   await expect(page.getByRole('main')).toContainText('By card€16.00')
 })
+
+test('a doubted sum is typed over, and what was not done is said', async ({ startTill }) => {
+  const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
+  const { page } = counter
+  const { press } = countKeys(page)
+  const line = page.getByRole('region', { name: 'Cash drawer' })
+  const float = page.getByLabel('Float')
+  const correctIt = page.getByRole('button', { name: /^Correct it/ })
+  await counter.openEvent('Night Freight')
+  await press('Alt+s')
+  await expect(float).toBeFocused()
+  for (const answer of [['Escape'], []]) {
+    await float.fill('15000')
+    await press('Enter')
+    await expect(correctIt).toBeVisible()
+    await press(...answer, ...'180')
+    await expect(float).toHaveValue('180')
+  }
+
+  await press('F1')
+  await expect(line).toContainText('The shift was not started.')
+  await press('Alt+s')
+  await expect(float).toBeFocused()
+  await press('Enter')
+  await expect(line).toContainText('Shift started')
+
+  await page.getByRole('link', { name: 'Drawer', exact: true }).click()
+  await page.getByRole('button', { name: /^Cash out/ }).click()
+  await page.getByLabel('Amount').fill('60')
+  await page.getByLabel('Reason').fill('Flowers')
+  await page.getByLabel(/PIN/).fill('1234')
+  await press('Enter')
+  await expect(page.getByText('Petty cash: €60.00')).toBeVisible()
+  await press('Alt+z')
+  await expect(page.getByRole('alert')).toContainText('Ask somebody with the role Manager.')
+})

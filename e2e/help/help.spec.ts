@@ -1,6 +1,9 @@
 import { expectAccessible } from '../drivers/accessible'
+import { appOf } from '../drivers/electron-main'
+import { inMain } from '../drivers/in-main'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { journey, onlyIn } from '../hosts'
+import { SignInPage } from '../pages/sign-in-page'
 
 test(
   'Help opens the manual at the screen in view, with its picture, leads on to other pages, and finds words',
@@ -25,5 +28,21 @@ test(
     await page.keyboard.press('Escape')
     await expect(help).toBeHidden()
     await page.getByRole('link', { name: 'Counter', exact: true }).first().click()
+  },
+)
+
+test(
+  'the menu opens the manual while nobody is signed in',
+  onlyIn('desktop', 'a browser has no such menu'),
+  async ({ startTill }) => {
+    const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
+    await new SignInPage(page).ready()
+    await inMain(appOf(page), ({ BrowserWindow, Menu }) => {
+      const manual = Menu.getApplicationMenu()?.items.at(-1)?.submenu?.items[0]
+      manual?.click(undefined, BrowserWindow.getAllWindows()[0])
+    })
+    const help = page.getByRole('dialog', { name: 'Help' })
+    await help.getByRole('button', { name: 'After the sale' }).click()
+    await expect(help.getByRole('heading', { level: 1 })).toHaveText('After the sale')
   },
 )

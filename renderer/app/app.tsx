@@ -11,6 +11,7 @@ import { Banners } from './banners'
 import { ErrorBoundary } from './error-boundary'
 import { features } from './features'
 import { useHashAddress } from './hash-address'
+import { OverlayForAnybody } from './keys/overlays'
 import { Connecting, WrongAddress } from './plain-pages'
 import { Shell } from './shell'
 import { StartingScreen } from './starting-screen'
@@ -61,7 +62,6 @@ export function App() {
 
 /** Chooses what to show from the state of the connection, the terminal and the session. */
 function Gate() {
-  const connecting = useConnection(state => state.status !== 'connected')
   const isForeign = useConnection(state => state.status === 'connecting' && state.isForeign)
   const session = useSession()
   const status = useTerminal(state => state.status)
@@ -78,6 +78,19 @@ function Gate() {
     )
   // Here it stands alone, so that no field of the sign-in takes the focus.
   if (question) return question
+  return (
+    <>
+      <BeforeSignIn />
+      <OverlayForAnybody />
+    </>
+  )
+}
+
+function BeforeSignIn() {
+  const connecting = useConnection(state => state.status !== 'connected')
+  const session = useSession()
+  const status = useTerminal(state => state.status)
+  const welcome = useTerminal(state => state.welcome)
   if (!welcome || session.status === 'unknown') {
     if (connecting && !status) return <Connecting />
     if (status?.notStarted !== undefined) return <RescueScreen why={status.notStarted} />

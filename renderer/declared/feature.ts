@@ -80,6 +80,8 @@ export interface Dialog {
   Component: ComponentType
   /** A key opens it, so the next keys wait until its code has loaded. */
   keysWait?: true
+  /** It also opens while nobody is signed in. */
+  isForAnybody?: true
 }
 
 /** A store that follows the terminal while somebody with this role is signed in. */

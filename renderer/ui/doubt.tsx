@@ -7,13 +7,14 @@ import { hearKeys, isModifier } from './heard-keys'
 import { commonText } from './text'
 
 const yesKey = 'Alt+Y'
+const sumField = 'input[inputmode="decimal"]'
 
 const useDoubt = create<{
   doubt?: { question: string; act(): unknown; onNo?: (() => void) | undefined } | undefined
 }>(() => ({}))
 const forget = () => useDoubt.setState({ doubt: undefined })
 
-/** Acts at once, unless there is a question. Then `Doubt` shows that, and only its own key acts. `onNo` clears the wrong input. */
+/** Acts at once, unless there is a question. Then `Doubt` shows that, and only its own key acts. `onNo` clears the wrong input; without it, the form's sum is selected. */
 export function unlessDoubtful(
   question: string | false | undefined,
   act: () => unknown,
@@ -31,10 +32,16 @@ export function Doubt() {
     forget()
     doubt?.act()
   }
-  const no = () => {
+  /** What is typed next must replace the wrong sum, and not lengthen it. */
+  const no = (sum?: HTMLInputElement | null) => {
     forget()
-    doubt?.onNo?.()
+    if (doubt?.onNo) return doubt.onNo()
+    sum?.focus()
+    sum?.select()
   }
+  const focusedSum = () => document.querySelector<HTMLInputElement>(`${sumField}:focus`)
+  const correct = () =>
+    no(focusedSum() ?? root.current?.closest('form')?.querySelector<HTMLInputElement>(sumField))
   useLayoutEffect(() => forget, [])
   useLayoutEffect(() => {
     if (!doubt || !root.current?.checkVisibility()) return
@@ -44,7 +51,8 @@ export function Doubt() {
       const chord = chordOf(event)
       if (chord === yesKey) yes()
       else if (chord === 'Backspace') forget()
-      else if (chord !== 'Enter' && !isModifier(event)) no()
+      else if (chord === 'Escape') correct()
+      else if (chord !== 'Enter' && !isModifier(event)) no(focusedSum())
       return [yesKey, 'Enter', 'Escape'].includes(chord)
     })
     return () => {
@@ -60,7 +68,7 @@ export function Doubt() {
           <Button keys={yesKey} onClick={yes}>
             {commonText.doubt.yes}
           </Button>
-          <Button keys="Escape" onClick={no}>
+          <Button keys="Escape" onClick={correct}>
             {commonText.doubt.no}
           </Button>
         </span>

@@ -23,6 +23,7 @@ export function ReverseButton(
     onDone?.()
   })
   usePageKeys({ 'Alt+Z': hasKey && !isDone && run })
+  const failure = state.status === 'failed' && failureSentence(state.failure)
   if (isDone)
     return (
       <span role="status" className="self-center text-ok">
@@ -41,9 +42,9 @@ export function ReverseButton(
       >
         {text.reverse}
       </Button>
-      {state.status === 'failed' && (
+      {failure && (
         <span role="alert" className="block text-danger text-meta">
-          {failureSentence(state.failure).what}
+          {failure.what} {failure.next}
         </span>
       )}
     </>

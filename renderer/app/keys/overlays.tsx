@@ -31,3 +31,10 @@ export function Overlays({ screens }: { screens: readonly Screen[] }) {
     </>
   )
 }
+
+/** Renders the open overlay while nobody is signed in. */
+export function OverlayForAnybody() {
+  const open = useOverlay(state => state.open)
+  const dialog = useDeclared('dialogs').find(({ name }) => name === open)
+  return <Suspense>{dialog?.isForAnybody && <dialog.Component />}</Suspense>
+}

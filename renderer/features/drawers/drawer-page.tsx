@@ -26,7 +26,7 @@ import { ScrollingPage } from './scrolling-page'
 import { ShiftActivity } from './shift-activity'
 import { SpotCountForm } from './spot-count-form'
 import { StandingTag } from './standing-tag'
-import { useStarted } from './started'
+import { useStart } from './started'
 import { drawerName } from './words'
 
 /** The key of each act, in the order of the buttons. The first that is allowed is the main one. Those that share a key exclude each other. */
@@ -86,7 +86,7 @@ export function DrawerPage({
     if (allowed[act]) void run(act)
   })
   useEffect(() => wished && beginWished(wished), [wished])
-  const started = useStarted(now => now.says)
+  const start = useStart(now => now.start)
 
   const form =
     shown?.is === 'open' && allowed.open ? (
@@ -136,7 +136,7 @@ export function DrawerPage({
         <p className="text-ink-soft">{text.elsewhere}</p>
       )}
       <FailureCallout state={state} />
-      {started && <Callout tone="ok" title={started} />}
+      {start?.is === 'started' && <Callout tone="ok" title={start.says} />}
       {form && <Card className="max-w-120 p-4">{form}</Card>}
       {shown?.is === 'moved' && <MovedNote moved={shown.moved} />}
       {shown?.is === 'x' && <InterimReport house={house} interim={shown.interim} />}

@@ -18,7 +18,7 @@ import { useChecked } from '../../ui/use-form'
 import { useFormAction } from '../../ui/use-form-action'
 import { useOwnKeys } from '../../ui/use-own-keys'
 import { trayHere, usualFloatMinor } from './rules/trays'
-import { tellStarted } from './started'
+import { tellStart } from './started'
 import { drawerName, personName } from './words'
 
 const text = drawerText.opening
@@ -48,7 +48,8 @@ export function OpeningForm({ house, trays, waiting, onLeave, onDone }: OpeningP
   const { state, busy, run } = useFormAction(async () => {
     if (tray.shift) await tries.send(terminal.drawers.putIn, { shift: markOf(tray.shift) })
     else await tries.send(terminal.drawers.open, { drawer: tray.number, floatMinor: floatMinor ?? 0 })
-    if (!tray.shift) tellStarted(text.started(formatMoney(floatMinor ?? 0, currency, 'short')))
+    if (!tray.shift)
+      tellStart({ is: 'started', says: text.started(formatMoney(floatMinor ?? 0, currency, 'short')) })
     onDone()
   })
   const { problems, submit } = useChecked(

@@ -2,10 +2,12 @@ import { create } from 'zustand'
 
 const shownMs = 12_000
 
-/** The sentence that confirms a shift's start, for a few seconds. */
-export const useStarted = create<{ says?: string | undefined }>(() => ({}))
+type Start = { is: 'started'; says: string } | { is: 'left' }
 
-export function tellStarted(says: string): void {
-  useStarted.setState({ says })
-  setTimeout(() => useStarted.setState(now => (now.says === says ? { says: undefined } : now)), shownMs)
+/** How the form that starts a shift has ended, for a few seconds. */
+export const useStart = create<{ start?: Start | undefined }>(() => ({}))
+
+export function tellStart(start: Start): void {
+  useStart.setState({ start })
+  setTimeout(() => useStart.setState(now => (now.start === start ? { start: undefined } : now)), shownMs)
 }

@@ -14,5 +14,7 @@ export const feature: Feature = {
       choose: () => toggleOverlay('help'),
     },
   ],
-  dialogs: [{ name: 'help', Component: loadedLater('HelpDialog', () => import('./help-dialog')) }],
+  dialogs: [
+    { name: 'help', isForAnybody: true, Component: loadedLater('HelpDialog', () => import('./help-dialog')) },
+  ],
 }

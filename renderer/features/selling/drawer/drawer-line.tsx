@@ -7,7 +7,7 @@ import { classes } from '../../../ui/classes'
 import { timeOfDay } from '../../../ui/dates'
 import { drawerText } from '../../../ui/text/later'
 import { sellingShift } from '../../drawers/rules/trays'
-import { useStarted } from '../../drawers/started'
+import { useStart } from '../../drawers/started'
 import { drawerName } from '../../drawers/words'
 import { carryOut } from '../keys/commands'
 import { inTurn } from '../keys/in-turn'
@@ -21,12 +21,13 @@ export function DrawerLine() {
   const house = useDrawers()
   const shutAt = usePaper(paper => (paper.known ? paper.drawerShutAt : undefined))
   const timeZone = useTimeZone()
-  const started = useStarted(now => now.says)
+  const start = useStart(now => now.start)
   if (!house) return null
   const shift = sellingShift(house)
   const isSpent = !shift && house.here !== undefined
   const isOut = !shift && shiftToResume() !== undefined
-  const lacksOne = isSpent || isOut || (!shift && house.rules.isRequired)
+  const isLeft = !shift && start?.is === 'left'
+  const lacksOne = isSpent || isOut || isLeft || (!shift && house.rules.isRequired)
   return (
     <section
       aria-label={text.label}
@@ -40,9 +41,14 @@ export function DrawerLine() {
           {text.shut(timeOfDay(shutAt, timeZone))}
         </p>
       )}
-      {started && (
+      {isLeft && (
+        <p role="alert" className="w-full pt-2 font-semibold">
+          {drawerText.opening.left}
+        </p>
+      )}
+      {start?.is === 'started' && (
         <p role="status" className="w-full pt-2 font-semibold text-ok">
-          {started}
+          {start.says}
         </p>
       )}
       <Inbox size={16} aria-hidden className="narrow:hidden shrink-0" />

@@ -13,6 +13,7 @@ import { drawerText } from '../../../ui/text/later'
 import { NoSaleForm } from '../../drawers/no-sale-form'
 import { OpeningForm } from '../../drawers/opening-form'
 import { traysToPutIn } from '../../drawers/rules/trays'
+import { tellStart } from '../../drawers/started'
 import { useTender } from '../tender/tender-store'
 import { shiftToResume } from './acts'
 
@@ -27,7 +28,7 @@ export function DrawerQuestion() {
   if (!question || !house) return null
   return (
     <div className="border-line border-t bg-sunken px-4 py-3">
-      <LeaveOnChange />
+      <LeaveOnChange question={question} />
       {question.is === 'shift' ? (
         <AskShift house={house} question={question} />
       ) : (
@@ -38,7 +39,7 @@ export function DrawerQuestion() {
 }
 
 /** The cashier has gone on selling. A sale that waited must not be sent for another basket. */
-function LeaveOnChange() {
+function LeaveOnChange({ question }: { question: Question }) {
   const { totalMinor, ticketCount } = useBill()
   const now = [
     totalMinor,
@@ -48,8 +49,10 @@ function LeaveOnChange() {
   ].join()
   const [asked] = useState(now)
   useEffect(() => {
-    if (now !== asked) leave()
-  }, [now, asked])
+    if (now === asked) return
+    if (question.is === 'shift') tellStart({ is: 'left' })
+    leave()
+  }, [now, asked, question])
   return null
 }
 

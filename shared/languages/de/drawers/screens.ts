@@ -73,6 +73,7 @@ export const drawerText: Catalogue['drawerText'] = {
     fromSafe: sum => `${sum} davon kommen aus dem Tresor.`,
     toSafe: sum => `${sum} vom Rest der Kassenlade gehen in den Tresor.`,
     started: sum => `Schicht mit ${sum} begonnen`,
+    left: 'Die Schicht wurde nicht begonnen.',
     goesOn: 'Ihre Schicht geht weiter.',
     leaves: name => `${name} wird entnommen und bleibt zum Fortsetzen oder Zählen.`,
   },

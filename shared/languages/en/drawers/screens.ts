@@ -71,6 +71,7 @@ export const drawerText = {
     fromSafe: (sum: string) => `${sum} of it comes out of the safe.`,
     toSafe: (sum: string) => `${sum} of what was in the drawer goes into the safe.`,
     started: (sum: string) => `Shift started with ${sum}`,
+    left: 'The shift was not started.',
     goesOn: 'Its shift goes on.',
     leaves: (name: string) => `${name} comes out, and stays to be resumed or counted.`,
   },

@@ -40,7 +40,8 @@ test(
     await counter.eventRow('Night Freight').tap()
     await expect(page.getByRole('heading', { level: 1, name: 'Night Freight' })).toBeVisible()
     const more = page.getByRole('button', { name: 'Adult: one more' })
-    for (let n = 0; n < 3; n++) await more.tap()
+    for (let n = 0; n < 2; n++) await more.tap()
+    await page.getByRole('group', { name: 'Adult' }).getByText('Adult').tap()
     await page.getByRole('button', { name: 'Adult: one fewer' }).tap()
     await expect(counter.tender.getByRole('status', { name: 'Total' })).toHaveText('€32.00')
     for (const button of await counter.tender.getByRole('button').all()) {

@@ -1,10 +1,18 @@
-import { type FormEvent, type ReactNode, useEffect, useRef } from 'react'
+import {
+  type FormEvent,
+  type KeyboardEvent as FormKey,
+  type ReactNode,
+  useEffect,
+  useRef,
+  useState,
+} from 'react'
 import type { useSupervisor } from '../../../stores/approvals'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { Doubt } from '../../../ui/doubt'
 import { Kbd } from '../../../ui/kbd'
+import { approvalText } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useMeantEnter } from '../../../ui/use-meant-enter'
 
@@ -32,6 +40,7 @@ export function Form(props: {
   const disabled = props.disabled === true || supervisor?.isPinMissing === true
   const form = useRef<HTMLFormElement>(null)
   const enter = useMeantEnter()
+  const [lacksPin, setLacksPin] = useState(false)
   const asksYes = supervisor?.isNeeded === true
   useEffect(() => {
     const first = asksYes
@@ -66,11 +75,16 @@ export function Form(props: {
     if (!disabled && !busy && enter.isMeant()) onConfirm()
   }
 
+  function onKeyDown(event: FormKey) {
+    setLacksPin(event.key === 'Enter' && supervisor?.isPinMissing === true)
+    if (event.key === 'Enter' && !enter.isMeant()) event.preventDefault()
+  }
+
   return (
     <form
       ref={form}
       onSubmit={submit}
-      onKeyDown={event => event.key !== 'Enter' || enter.isMeant() || event.preventDefault()}
+      onKeyDown={onKeyDown}
       noValidate
       autoComplete="off"
       aria-label={title}
@@ -81,7 +95,7 @@ export function Form(props: {
       {supervisor?.isNeeded && (
         <div className="grid gap-1.5">
           <p className="text-ink-soft">{ordersText.needsYes}</p>
-          <ApprovalFields {...supervisor.fields} />
+          <ApprovalFields {...supervisor.fields} error={lacksPin ? approvalText.missing : undefined} />
         </div>
       )}
       <Doubt />

@@ -9,7 +9,7 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { FormFoot } from '../../../ui/form-foot'
 import { MoneyField } from '../../../ui/money-field'
-import { basketText, counterText, formatMoney } from '../../../ui/text'
+import { amountText, basketText, counterText, formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
@@ -71,7 +71,7 @@ export function CashCorrection({ sale }: { sale: LastSale }) {
           label={text.title}
           currency={currency}
           size="touch"
-          placeholder={formatMoney(tenderedMinor, currency)}
+          placeholder={amountText(tenderedMinor, currency)}
           value={typed}
           onValue={setTyped}
         />

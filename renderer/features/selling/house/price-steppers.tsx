@@ -1,4 +1,5 @@
 import { Minus, Plus } from 'lucide-react'
+import { useId } from 'react'
 import type { HouseFacts } from '../../../stores/house'
 import { useSelling } from '../../../stores/use-selling'
 import { useCurrentBasket, useTill } from '../../../till/page-till'
@@ -12,10 +13,11 @@ import { priceInWords } from '../prices/price-words'
 const buttonLook =
   'grid size-11 place-items-center text-ink-soft enabled:hover:bg-hover disabled:cursor-not-allowed disabled:text-ink-off -outline-offset-2'
 
-/** The count for each price, with touch-sized plus and minus buttons. */
+/** The count for each price, with touch-sized plus and minus buttons. A click on the price counts as plus. */
 export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer: Offer; left: number }) {
   const { eventId, currency } = house.event
   const { type } = offer
+  const id = useId()
   const picks = useTill(state => state.picks)
   const isOpen = useTill(state => state.sale.step === 'open')
   const canSell = useSelling().is === 'possible' && isOpen
@@ -34,12 +36,12 @@ export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer
           held.filter(line => sameKind(line, kind)).length
         return (
           <fieldset key={priceType} aria-label={named(name)} className="min-w-0">
-            <p className="flex justify-between gap-2 pb-1 text-meta">
+            <label htmlFor={id + priceType} className="flex select-none justify-between gap-2 pb-1 text-meta">
               <span className="truncate font-[550]">{priceInWords(price)}</span>
               <span className="text-ink-soft">
                 {priceMinor === 0 ? counterText.free : formatMoney(priceMinor, currency)}
               </span>
-            </p>
+            </label>
             <div className="flex items-center justify-between overflow-hidden rounded-control border border-line-strong bg-surface">
               <button
                 type="button"
@@ -53,6 +55,7 @@ export function PriceSteppers({ house, offer, left }: { house: HouseFacts; offer
               <output className="text-title tabular-nums">{count}</output>
               <button
                 type="button"
+                id={id + priceType}
                 aria-label={counterText.oneMore(name)}
                 disabled={picked + party > left || !canSell}
                 onClick={() => behindKeys(() => add({ ...kind, count: 1, accessible: 0 }))}

@@ -1,6 +1,6 @@
 import type { Catalogue } from '../..'
 import { count, counted, decimal, formatMoney, isOne, listOf, tickets } from '../format'
-import { ordersText } from '../orders'
+import { ordersText } from '../orders/screens'
 
 const size = (value: number) => `${decimal(value / 1e6, value < 1e7 ? 1 : 0)} MB`
 

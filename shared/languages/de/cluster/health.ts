@@ -7,7 +7,9 @@ const nodes = (howMany: number) => `${count(howMany)} Knoten`
 const onComputers = (howMany: number) =>
   isOne(howMany) ? 'auf einem Computer' : `auf ${count(howMany)} Computern`
 
-const lasted = (ms: number | undefined) => (ms === undefined ? '' : ` (Pause: ${duration(ms)})`)
+const inDative = (ms: number) => duration(ms).replace('Tage', 'Tagen')
+
+const lasted = (ms: number | undefined) => (ms === undefined ? '' : ` nach ${inDative(ms)}`)
 
 const safe = 'Alle bisherigen Verkäufe sind sicher.'
 
@@ -16,7 +18,7 @@ export const healthText: Catalogue['healthText'] = {
   intro: (howMany, on) => `${nodes(howMany)} ${onComputers(on)}`,
   measured: (ago, terminalId) => `Von ${terminalId} ${ago} gemessen`,
   now: 'gerade',
-  ago: ms => `vor ${duration(ms).replace('Tage', 'Tagen')}`,
+  ago: ms => `vor ${inDative(ms)}`,
   answers: 'Auf einen Blick',
   notTold: 'Der Benutzer dieser Kasse darf das nicht sehen.',
   drill: {
@@ -175,16 +177,15 @@ export const healthText: Catalogue['healthText'] = {
   happened: {
     'quorum-lost': ({ closedTill }) =>
       `Verkauf gestoppt: ${closedTill ? `${closedTill} wurde beendet` : 'Die Knoten bestätigen nicht'}`,
-    'quorum-back': ({ lastedMs }) => `Der Verkauf geht weiter${lasted(lastedMs)}`,
+    'quorum-back': ({ lastedMs }) => `Der Verkauf geht${lasted(lastedMs)} weiter`,
     leader: ({ node = '' }) => `${node} ist jetzt Leitknoten`,
     'node-silent': ({ node = '' }) => `${node} antwortet nicht`,
-    'node-back': ({ node = '', lastedMs }) => `${node} antwortet wieder${lasted(lastedMs)}`,
+    'node-back': ({ node = '', lastedMs }) => `${node} antwortet${lasted(lastedMs)} wieder`,
     joined: ({ node = '' }) => `${node} ist dem Cluster beigetreten`,
     left: ({ node = '' }) => `${node} hat den Cluster verlassen`,
     found: ({ node = '', finding }) => (finding ? findingSentence(finding, [node]) : ''),
-    mended: ({ node = '', lastedMs }) =>
-      `${node} ist wieder in Ordnung${lastedMs === undefined ? '' : ` (Dauer: ${duration(lastedMs)})`}`,
-    'till-started': ({ lastedMs }) => `Diese Kasse wurde gestartet${lasted(lastedMs)}`,
+    mended: ({ node = '', lastedMs }) => `${node} ist${lasted(lastedMs)} wieder in Ordnung`,
+    'till-started': ({ lastedMs }) => `Diese Kasse wurde${lasted(lastedMs)} gestartet`,
     'till-closed': () => 'Diese Kasse wurde beendet',
     'till-cut-off': () => 'Diese Kasse fiel aus: Stromausfall oder Absturz',
   },

@@ -1,7 +1,7 @@
 import type { Catalogue } from '../..'
 import { methodWords } from '../common'
 import { count, counted, formatMoney, isOne, tickets } from '../format'
-import { ordersText } from '../orders'
+import { ordersText } from '../orders/screens'
 
 const { inMethod } = ordersText
 

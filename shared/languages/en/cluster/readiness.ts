@@ -138,7 +138,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
     ready: ({ figure = 0 }) =>
       figure === 0
         ? 'No event begins within 24 hours'
-        : `${isOne(figure) ? 'The event' : `All ${count(figure)} events`} of the next 24 hours can be sold`,
+        : `Sales are open for ${isOne(figure) ? 'the event' : `all ${count(figure)} events`} of the next 24 hours`,
     wrong: finding => `${listed(finding)} ${namesOne(finding) ? 'begins' : 'begin'} soon and cannot be sold`,
     next: 'Open sales under Manage → Events.',
     unanswered: 'The events could not be checked',

@@ -1,6 +1,6 @@
 import type { DocumentKind } from '../../../paper/contract'
 import { isOne } from '../format'
-import { ordersText } from '../orders'
+import { ordersText } from '../orders/screens'
 
 export const documentsText = {
   title: 'Open as PDF',

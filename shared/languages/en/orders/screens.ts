@@ -1,0 +1,224 @@
+import type { OrderActionName } from '../../../contract/actions'
+import type { PaymentMethod } from '../../../orders/order'
+import { methodWords } from '../common'
+import { count, formatMoney, isOne, tickets } from '../format'
+
+import { actsText, inMethod } from './acts'
+
+/** The strings of the list of orders and of an order's page. */
+export const ordersText = {
+  tickets,
+  methods: methodWords,
+  inMethod,
+
+  // The list
+  title: 'Orders',
+  search: 'Find an order',
+  searchHint: 'Number, name, e-mail, seat such as F 9, or scan a ticket',
+  clearSearch: 'Clear the search',
+  thisTill: 'This till',
+  allTills: 'All tills',
+  lastOrders: 'Latest orders',
+  found: (n: number, more: boolean) =>
+    n === 1 && !more ? '1 order' : `${count(n)}${more ? '+' : ''} orders`,
+  columns: {
+    number: 'Number',
+    when: 'When',
+    status: 'State',
+    event: 'Event and places',
+    buyer: 'Buyer',
+    seller: 'Sold by',
+    total: 'Total',
+  },
+  noBuyer: 'Walk-up',
+  standing: (areaName: string, n: number) => `${areaName} · ${tickets(n)}`,
+  moreEvents: (n: number) => `and ${count(n)} more ${isOne(n) ? 'event' : 'events'}`,
+  soldAt: (name: string, terminalId: string) => `${name} · ${terminalId}`,
+  returned: (minor: number, currency: string) => `${formatMoney(minor, currency)} back`,
+  due: (minor: number, currency: string) => `${formatMoney(minor, currency)} due back`,
+  more: 'Show more',
+  nothing: (text: string) => `Nothing found for “${text.length > 60 ? `${text.slice(0, 60)}…` : text}”`,
+  nothingHint: 'Check the number, or try the name of the buyer or the seat: Row F 9.',
+  nothingScanned: 'No order has this code. It may be another venue’s ticket, or not a ticket at all.',
+  nothingYet: 'Nothing has been sold yet',
+  nothingYetHint: 'Orders appear here as they are made.',
+  notSold: {
+    free: (place: string) => `${place} is free: nobody has it.`,
+    held: (place: string) => `${place} is in a basket right now, not sold.`,
+    blocked: (place: string) => `${place} is blocked by the house, not sold.`,
+  },
+  keys: { slash: '/', enter: 'Enter', escape: 'Esc' },
+
+  invoiced: 'On invoice',
+  partly: 'Partly refunded',
+  refunded: 'Refunded',
+  dueBack: 'Money due back',
+
+  // The page
+  back: 'Orders',
+  notThere: 'This order does not exist',
+  notThereHint: 'The sale may not have gone through. Search by order number or seat.',
+  by: (name: string, terminalId: string) => `${name} at ${terminalId}`,
+  reservedUntil: (when: string) => `kept until ${when}`,
+  dueOn: (when: string) => `due ${when}`,
+  changedElsewhere: (what: string, who: string, where: string) =>
+    `${what}, by ${who} at ${where}, a moment ago.`,
+  ticketsTitle: 'Tickets',
+  choose: (name: string) => `Choose ${name}`,
+  chooseAll: 'Choose all tickets',
+  chosen: (n: number, all: number) => `${count(n)} of ${count(all)} chosen`,
+  gone: {
+    refunded: 'Returned',
+    exchanged: 'Exchanged',
+    'let-go': 'Released',
+    cancelled: 'Event cancelled',
+  },
+  door: (door: string) => `door ${door}`,
+  onPaper: (place: string) => `The guest’s ticket says ${place}`,
+  paper: {
+    moved: (place: string) => `The scanned ticket is valid. The seat is now ${place}.`,
+    movedFrom: (place: string) => `It says ${place}, but the performance has moved to a new plan.`,
+    replaced: 'The scanned ticket was replaced, and is no longer valid.',
+    replacedBy: (place: string) => `A new one was printed for ${place}.`,
+    givenUp: 'The scanned ticket is no longer valid: it was given back, exchanged or swapped.',
+    outdated: (n: number) => `${tickets(n)} still ${isOne(n) ? 'shows the old seat' : 'show the old seats'}.`,
+    outdatedNext:
+      'The performance has moved to a new plan. An old ticket stays valid until it is printed again.',
+  },
+  goods: 'Articles and gift cards',
+  deposit: {
+    name: 'Deposit',
+    hint: 'Type its amount and Enter, then take the money.',
+    stays: 'does not expire',
+    wrong: (restMinor: number, currency: string) => `Type a sum below ${formatMoney(restMinor, currency)}.`,
+    did: (minor: number, restMinor: number, currency: string, methods: PaymentMethod[]) =>
+      `${formatMoney(minor, currency)} deposit taken (${methods.map(method => methodWords[method]).join(', ')}), ${formatMoney(restMinor, currency)} still to pay`,
+    dueBack: (minor: number, currency: string) =>
+      `The deposit of ${formatMoney(minor, currency)} is then due back.`,
+  },
+  scanned: 'Scanned',
+  goOn: 'Next',
+  returnedAndDue: 'Returned: money due back',
+  isDueBack: (minor: number, currency: string, method: PaymentMethod) =>
+    `${formatMoney(minor, currency)} due back ${inMethod[method]}`,
+  notPaidYet: 'Press Alt+B and Enter when you hand it over.',
+  toCardFirst: (minor: number, currency: string) =>
+    `Refund ${formatMoney(minor, currency)} at the card terminal first.`,
+  note: {
+    name: 'Note',
+    hint: 'For all tills. It is printed nowhere.',
+    save: 'Save the note',
+    did: 'The note is saved',
+  },
+  change: {
+    thenCosts: 'It then costs',
+    depositBack: (minor: number, currency: string) =>
+      `${formatMoney(minor, currency)} of the deposit is then due back.`,
+    noneLeft: 'These are all its tickets. Release the reservation instead.',
+    priceType: 'New price',
+    did: (minor: number, currency: string) => `The reservation now costs ${formatMoney(minor, currency)}`,
+    depositCounts: (isNow: boolean): string =>
+      `The deposit is taken off the ${isNow ? 'tickets that are collected now' : 'later tickets'}.`,
+    allChosen: 'These are all of its tickets. Choose fewer, or press Alt+T to take the money for all.',
+    depositTooLarge: 'The deposit is more than either part costs. Choose more tickets, or fewer.',
+    onlyWhole: 'Its deposit is too large for a part. Press Alt+T to take the rest and hand over all tickets.',
+    splitWhy: 'The reservation becomes two, under the same name.',
+    later: (n: number) => `${tickets(n)} later`,
+    takeNow: (n: number) => `Go on to pay ${tickets(n)}`,
+    didSplit: (n: number) => `${tickets(n)} ${isOne(n) ? 'stays' : 'stay'} reserved`,
+    splitFrom: (number: string) => `was part of ${number}`,
+  },
+  money: 'Money',
+  ticketsSum: (n: number) => tickets(n),
+  total: 'Total',
+  paid: 'Paid',
+  openSum: 'Still to pay',
+  kept: 'Kept',
+  included: (name: string) => `${name} included`,
+  givenBack: 'Given back',
+  dueBackSum: 'Due back',
+  tendered: (minor: number, changeMinor: number, currency: string) =>
+    `${formatMoney(minor, currency)} given, ${formatMoney(changeMinor, currency)} change`,
+  lastFour: (digits: string) => `•••• ${digits}`,
+  paymentStatus: {
+    pending: 'still open',
+    captured: undefined,
+    refunded: 'paid back',
+    'refund-due': 'due back',
+    declined: 'not charged',
+  },
+  refundDue: 'not paid back yet',
+  invoiceOf: (number: string, name: string) => `Invoice ${number} · ${name}`,
+  timeline: 'History',
+
+  what: {
+    sold: 'Sold',
+    reserved: 'Reserved',
+    invoiced: 'Put on an invoice',
+    begun: 'Sale begun',
+    'payment-begun': 'Card payment started',
+    sale: 'Paid',
+    deposit: 'Deposit paid',
+    'reservation-extended': 'Reservation extended',
+    'reservation-changed': 'Reservation changed',
+    'reservation-split': 'Some tickets became a reservation of their own',
+    'note-set': 'Note changed',
+    'reservation-let-go': 'Reservation released',
+    'reservation-expired': 'Reservation expired and released',
+    'card-charged': 'Card charged, next card started',
+    'card-replaced': 'Card declined, another card started',
+    'payment-not-charged': 'Card not charged: not sold',
+    'payment-refund-due': 'Card charged but not sold: money due back',
+    'reservation-cancelled': 'Released: the event was cancelled',
+    'reservation-lessened': 'One of its events was cancelled',
+    'invoice-cancelled': 'Invoice cancelled',
+    void: 'Voided',
+    refund: 'Refunded',
+    'paid-back': 'Paid back',
+    exchange: 'Exchanged',
+    'card-asked': 'Card payment started for the difference',
+    'card-not-charged': 'Card not charged: nothing exchanged',
+    'card-refund-due': 'Card charged, nothing exchanged: money due back',
+    swap: 'Seat swapped with another order',
+    'payment-corrected': 'Payment corrected',
+    'tendered-corrected': 'Cash received corrected',
+    reprint: 'Tickets printed again',
+    'seats-moved': 'Moved with the performance to a new plan',
+    'brought-back': 'Recovered after the cluster had lost it',
+  } satisfies Record<
+    'sold' | 'reserved' | 'invoiced' | 'begun' | Exclude<OrderActionName, 'reservation' | 'invoice-issued'>,
+    string
+  > as Record<string, string>,
+  otherStep: 'Changed',
+  detail: {
+    tickets,
+    money: (minor: number, currency: string, method: PaymentMethod) =>
+      `${formatMoney(minor, currency)} ${inMethod[method]}`,
+    now: (n: number, minor: number, currency: string) =>
+      `now ${tickets(n)} for ${formatMoney(minor, currency)}`,
+    corrected: (from: string, to: string) => `${from} to ${to}`,
+    tendered: (fromMinor: number, toMinor: number, currency: string) =>
+      `${formatMoney(fromMinor, currency)} to ${formatMoney(toMinor, currency)}`,
+    until: (when: string) => `until ${when}`,
+    difference: (minor: number, currency: string) =>
+      minor === 0
+        ? 'at the same price'
+        : minor > 0
+          ? `${formatMoney(minor, currency)} more`
+          : `${formatMoney(-minor, currency)} less`,
+    moved: (from: string, to: string) => `${from} → ${to}`,
+    with: (number: string) => `with ${number}`,
+    word: { device: 'as the card terminal showed', supervisor: 'confirmed by a supervisor' } as Record<
+      string,
+      string
+    >,
+    afterDeclined: 'instead of a card that was declined',
+    alone: (reason: string) => `without a supervisor: “${reason}”`,
+    approved: (name: string) => `approved by ${name}`,
+    reason: (reason: string) => `“${reason}”`,
+    eventCancelled: 'The event was cancelled',
+  },
+
+  // Acts
+  ...actsText,
+}

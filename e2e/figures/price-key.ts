@@ -13,13 +13,13 @@ const betweenKeysMs = 120
 export function measurePriceKey(say: (line: string) => void): Promise<Figure[]> {
   return atCounter(async counter => {
     const figures: Figure[] = []
-    for (const [kind, event] of [
-      ['a seat, chosen and held', 'The Salt Road'],
-      ['a standing place', 'Glasshouse Riot'],
+    for (const [kind, event, unit] of [
+      ['a seat, chosen and held', 'The Salt Road', 'seat'],
+      ['a standing place', 'Glasshouse Riot', 'ticket'],
     ] as const) {
       say(`${baskets * ticketsInBasket} presses at ${event}`)
       await open(counter, event)
-      const ms = await pressMany(counter)
+      const ms = await pressMany(counter, unit)
       figures.push(
         {
           what: `from a price key to ${kind}, on the screen: p95`,
@@ -34,12 +34,12 @@ export function measurePriceKey(say: (line: string) => void): Promise<Figure[]> 
   })
 }
 
-async function pressMany(counter: CounterPage): Promise<number[]> {
-  const { page, tender } = counter
+async function pressMany(counter: CounterPage, unit: string): Promise<number[]> {
+  const { page } = counter
   const ms: number[] = []
   for (let basket = 0; basket < baskets; basket++) {
     for (let count = 1; count <= ticketsInBasket; count++) {
-      const watched = await tender.evaluateHandle(watchNextKey, `${count} ticket`)
+      const watched = await counter.basket.evaluateHandle(watchNextKey, `${count} ${unit}`)
       await page.keyboard.press('F1')
       ms.push(await watched.evaluate(({ drawnMs }) => drawnMs))
       await page.waitForTimeout(betweenKeysMs)
@@ -49,18 +49,22 @@ async function pressMany(counter: CounterPage): Promise<number[]> {
   return ms
 }
 
-/** In the page: the time from the next key until a frame is drawn in which the basket's sum says `words`. */
-function watchNextKey(sum: Element, words: string): { drawnMs: Promise<number> } {
+/** In the page: the time from the next key until a frame is drawn in which the basket says `words`. */
+function watchNextKey(basket: Element, words: string): { drawnMs: Promise<number> } {
   const pressed = new Promise<number>(resolve =>
     addEventListener('keydown', ({ timeStamp }) => resolve(timeStamp), { capture: true, once: true }),
   )
-  const drawn = new Promise<number>(resolve =>
+  const drawn = new Promise<number>((resolve, reject) => {
+    setTimeout(
+      () => reject(new Error(`The basket did not say "${words}", but: ${basket.textContent}`)),
+      30_000,
+    )
     new MutationObserver((_, observer) => {
-      if (!sum.textContent?.includes(words)) return
+      if (!basket.textContent?.includes(words)) return
       observer.disconnect()
       // A timer that is set in a frame runs after that frame's layout and painting.
       requestAnimationFrame(() => setTimeout(() => resolve(performance.now())))
-    }).observe(sum, { subtree: true, childList: true, characterData: true }),
-  )
+    }).observe(basket, { subtree: true, childList: true, characterData: true })
+  })
   return { drawnMs: Promise.all([pressed, drawn]).then(([from, until]) => until - from) }
 }

@@ -12,6 +12,8 @@ import { quantile } from './statistics'
 const [loaded, compiled] = [50, 200]
 /** Between two keys of a hurried hand, in milliseconds. */
 const betweenKeysMs = 20
+/** The till takes a quicker Enter behind F9 for a slip. */
+const chargeMs = 750
 /** No house of the demonstration has more rows. */
 const mostRows = 200
 /** Not today's events, whose sale may close during the run. Each has at least 500 standing places left. */
@@ -107,6 +109,7 @@ async function withFifty(counter: CounterPage) {
 async function byCard(counter: CounterPage) {
   await keys(counter, 'F1', 'F9')
   await counter.page.getByRole('status', { name: /into the card terminal$/ }).waitFor()
+  await counter.page.waitForTimeout(chargeMs)
   await keys(counter, 'Enter')
 }
 

@@ -12,7 +12,7 @@ export interface Tour {
   user: DemoUser
   /**
    * @param events sorted by their start
-   * @param waiting the performance of a basket that is open
+   * @param waiting the performance of a basket that is open, or else the one that the counter showed last
    */
   path(events: readonly AnnouncedEvent[], waiting?: string): string
 }

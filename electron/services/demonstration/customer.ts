@@ -6,8 +6,8 @@ import { freeSlots, type HouseState, type ReplicaState, summarise, venueOf } fro
 const partySizes = [1, 2, 2, 2, 3, 4]
 /** She leaves a tenth of each house, and at least this many places, to the person at the counter. */
 const leftAtLeast = 20
-/** She also leaves this many seats of each ticket type that sells zones. */
-const leftOfZones = 10
+/** She also leaves this many places of each ticket type. */
+const leftOfType = 10
 /** How many of her customers want the event that is in view. */
 const shareInView = 0.8
 /** The others want one of this many next events. */
@@ -34,33 +34,36 @@ export function nextCustomer(
       const row = summarise(house, nowMs)
       const count = row ? Math.min(size, row.left - Math.max(leftAtLeast, Math.ceil(row.capacity / 10))) : 0
       const wishes = count > 0 ? wishesFor(house, count, nowMs, venueOf(state)?.timeZone) : []
-      return row && wishes.length > 0 ? { ...row, count, wishes } : []
+      return row && wishes.length > 0 ? { ...row, wishes } : []
     })
     .sort((one, other) => one.start.localeCompare(other.start))
   const watched = open.filter(({ eventId }) => inView.includes(eventId))
   const event = oneOf(watched.length > 0 && random() < shareInView ? watched : open.slice(0, nextEvents))
-  const wanted = event && oneOf(event.wishes)
-  return wanted && { eventName: event.name, count: event.count, wanted }
+  return event && oneOf(event.wishes)
 }
 
-/** `count` places of each ticket type that is on sale, at its first price that is paid and needs no party. */
-function wishesFor(house: HouseState, count: number, nowMs: number, timeZone?: string): Wanted[] {
+/** Up to `most` places of each ticket type that is on sale, at its first price that is paid and needs no party. */
+function wishesFor(house: HouseState, most: number, nowMs: number, timeZone?: string): Customer[] {
   const event = house.event?.value
-  return [...house.ticketTypes.values()].flatMap(({ value: type }) => {
+  return [...house.ticketTypes.values()].flatMap(({ value: type }): Customer[] => {
     const price = type.prices.find(isPaidByOne)
     if (!event || !price || whyNotOnSale(event, type, nowMs, timeZone)) return []
-    if (type.sells.by === 'zones' && freeIn(house, type.sells) - count < leftOfZones) return []
+    const count = Math.min(most, freeIn(house, type.sells) - leftOfType)
+    if (count < 1) return []
     const isStanding =
       type.sells.by === 'area' && house.areas.get(type.sells.areaId)?.area?.value.kind !== 'seated'
     const wish = { eventId: event.eventId, ticketType: type.type, priceType: price.priceType, count }
-    return { ...wish, pick: isStanding ? 'any' : 'best' }
+    return [{ eventName: event.name, count, wanted: { ...wish, pick: isStanding ? 'any' : 'best' } }]
   })
 }
 
-function freeIn(house: HouseState, { zones }: TicketType['sells'] & { by: 'zones' }): number {
-  return [...house.areas.values()].flatMap(({ area, claims, section }) => {
+function freeIn(house: HouseState, sells: TicketType['sells']): number {
+  return [...house.areas].flatMap(([areaId, { area, claims, section }]) => {
     const free = new Set(freeSlots(claims, area?.value.capacity ?? 0))
+    if (sells.by === 'area') return areaId === sells.areaId ? [...free] : []
     const seats = section?.rows.flatMap(row => row.seats) ?? []
-    return seats.filter(({ slot, zone }) => free.has(slot) && zones.includes(zone))
+    return seats
+      .filter(({ slot, zone }) => free.has(slot) && sells.zones.includes(zone))
+      .map(({ slot }) => slot)
   }).length
 }

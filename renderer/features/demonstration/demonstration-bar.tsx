@@ -5,6 +5,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import { inOrder, useEvents } from '../../stores/events'
+import { useHouse } from '../../stores/house'
 import { signIn } from '../../stores/session'
 import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
@@ -42,13 +43,18 @@ export function DemonstrationBar({ user, users }: { user: SessionUser; users: re
   )
 }
 
+/** The performance that the counter showed before the last change of role. */
+let eventAtCounter: string | undefined
+
 function Roles({ user, tours }: { user: SessionUser; tours: readonly Tour[] }) {
-  const [, navigate] = useLocation()
+  const [location, navigate] = useLocation()
   const [name, setName] = useState('')
   const { state, run } = useAction(async ({ user: next, path }: Tour) => {
     setName(next.name)
     // A sign-in empties the stores, so the destination is chosen before it.
-    const destination = path(inOrder(useEvents.getState()), eventOfSale())
+    const house = useHouse.getState()
+    if (location.startsWith('/counter') && house.status === 'shown') eventAtCounter = house.eventId
+    const destination = path(inOrder(useEvents.getState()), eventOfSale() ?? eventAtCounter)
     // One person plays all roles, so those without a language of their own get the one on the screen.
     if (language !== computerLanguage()) chooseForComputer(language)
     if (next.username !== user.username) await signIn(next.username, next.password)

@@ -47,19 +47,19 @@ export function NodeCard({ node, points, isAdvanced }: NodeCardProps) {
         <Tag tone={tone}>{state}</Tag>
       </header>
       <p className="truncate text-ink-faint text-meta">{details.filter(Boolean).join(' · ')}</p>
-      {node.answers ? <Measured node={node} points={points} /> : <Silent node={node} />}
+      {node.answers ? <Measured node={node} points={points} /> : <Silent {...{ node, isAdvanced }} />}
       {isAdvanced && <RaftFigures node={node} />}
     </article>
   )
 }
 
-function Silent({ node: { endpoint, since, problem } }: { node: ClusterNode }) {
+function Silent({ node: { endpoint, since, problem }, isAdvanced }: Omit<NodeCardProps, 'points'>) {
   const timeZone = useTimeZone()
   if (endpoint === undefined) return <p className="mt-2 text-ink-soft">{text.notAsked}</p>
   return (
     <>
       {since && <p className="mt-2 text-danger">{text.silentSince(clockTime(since, timeZone))}</p>}
-      <p className="mt-1 break-words text-ink-soft text-meta">{problem}</p>
+      {isAdvanced && <p className="mt-1 break-words text-ink-soft text-meta">{problem}</p>}
     </>
   )
 }

@@ -97,7 +97,8 @@ export const proofText: Catalogue['proofText'] = {
   look: key => `${key} ansehen`,
   more: more => `und ${count(more)} weitere`,
   tills: 'Kassen',
-  tillsHint: 'Zeigte jede dieselben Plätze als belegt?',
+  tillsHint:
+    'Zeigte jede dieselben Plätze als belegt? Eine Kasse, die selbstständig verkauft, wird mit der Kasse geprüft, auf deren Computer sie läuft.',
   noTills: 'Keine Kasse lief.',
   till: { same: 'ja', differ: 'nein', silent: 'keine Antwort' },
   silentNext: 'Eine Kasse ohne Antwort hängt oder hat kein Netzwerk. Das ist kein Fehler in den Daten.',

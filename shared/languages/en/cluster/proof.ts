@@ -104,7 +104,8 @@ export const proofText = {
   look: (key: string) => `Look at ${key}`,
   more: (more: number) => `and ${count(more)} more`,
   tills: 'Tills',
-  tillsHint: 'Did each show the same places as taken?',
+  tillsHint:
+    'Did each show the same places as taken? A till that sells by itself is checked with the till on whose computer it runs.',
   noTills: 'No till was running.',
   till: { same: 'yes', differ: 'no', silent: 'no answer' },
   silentNext: 'A till that does not answer has frozen or lost the network. This is not an error in the data.',

@@ -2,6 +2,7 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expectAccessible } from '../drivers/accessible'
+import { savedFile } from '../drivers/saved-file'
 import { slowLine } from '../drivers/slow-line'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
@@ -54,6 +55,26 @@ test('a row leads on to what it is about, by mouse and by keyboard, and the addr
     await expect(reports.heading('Which orders were made?')).toBeVisible({ timeout: 2_000 })
   }).toPass()
   await expect(page.getByRole('button', { name: 'Show all again: One price' })).toBeVisible()
+  await page.close()
+})
+
+test('an exported table is sorted as on the screen', async ({ till }) => {
+  const { page } = await openCounter(till, 'manager')
+  const reports = new ReportsPage(page)
+  await reports.open()
+  await reports.openReport('Event types', 'Which kinds of events earn most?')
+  await page.getByRole('columnheader').first().getByRole('button').click()
+  const shown = await page.locator('main tbody td:first-child').allTextContents()
+  expect(shown.length).toBeGreaterThan(2)
+  expect(shown).toEqual(shown.toSorted())
+
+  await page.getByRole('button', { name: 'Export' }).click()
+  const { bytes } = await savedFile(page, () => page.getByRole('menuitem', { name: /CSV/ }).click())
+  const firstCells = bytes
+    .toString()
+    .split('\r\n')
+    .map(line => line.split(',')[0] ?? '')
+  expect(firstCells.filter(cell => shown.includes(cell))).toEqual(shown)
   await page.close()
 })
 

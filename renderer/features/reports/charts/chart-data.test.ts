@@ -44,6 +44,13 @@ describe('the pace of an event', () => {
   })
 })
 
+describe('columns of hours', () => {
+  it('end with the hours after midnight', () => {
+    const rows = [1, 4, 19].map(hour => [hour, hour, 0, 0, 0])
+    expect(drawn('load', rows)).toMatchObject({ points: [4, 19, 1].map(value => ({ value })) })
+  })
+})
+
 describe('bars', () => {
   it('are named by what tells them apart', () => {
     const chart = drawn('by-ticket-type', [

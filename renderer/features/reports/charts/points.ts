@@ -1,7 +1,7 @@
 import type { ReportName, TableColumn } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { ChartPlan } from '../pages'
-import { columnOf, type ReportRow, sortRows } from '../rules/table'
+import { columnOf, inUsualOrder, type ReportRow, sortRows } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
 import { everyDay, everyDayToGo } from './gaps'
 
@@ -33,7 +33,7 @@ export function pointsOf(source: ChartSource, value: TableColumn): ChartPoint[] 
       .join(', ')
   const earlier = before && new Map(before.map(row => [labelOf(row), Number(row[value.at])]))
   const whole = plan.of === undefined ? undefined : columnOf(name, plan.of)
-  const shown = whole ? sortRows(rows, value, 'descending') : rows
+  const shown = whole ? sortRows(rows, value, 'descending') : inUsualOrder(name, rows, told)
   return shown.map(row => {
     const label = labelOf(row)
     return {

@@ -17,6 +17,7 @@ import { pathOf } from '../pages'
 import { ReportHead } from '../report-head'
 import { addressOf } from '../rules/asked'
 import { daysOf, type Period, placeInDay, plusDays } from '../rules/days'
+import { Signatures } from '../signatures'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
 import { useHouseMoment, useTelling } from '../use-house'
@@ -111,13 +112,7 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
               <WithoutShiftCard day={day} />
             </div>
             <MovementsCard day={day} people={drawers.people} onReversed={again} />
-            <div className="hidden break-inside-avoid grid-cols-2 gap-12 pt-14 print:grid">
-              {text.signatures.map(who => (
-                <p key={who} className="border-ink border-t pt-1 text-meta">
-                  {who}
-                </p>
-              ))}
-            </div>
+            <Signatures of={text.signatures} />
           </>
         )}
       </div>

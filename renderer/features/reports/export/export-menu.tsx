@@ -29,6 +29,7 @@ import type { Asked } from '../rules/asked'
 import type { Days } from '../rules/days'
 import { narrowedTo } from '../rules/narrowed'
 import type { Telling } from '../rules/value-text'
+import { useSorted } from '../table/use-sorted'
 import { useAsked } from '../use-asked'
 import { rowsOf } from '../use-reports'
 import { csvOf } from './csv'
@@ -55,13 +56,15 @@ export interface ExportMenuProps {
 const text = reportsText.out
 /** Waits for the menu to close, so that it is not printed. */
 const menuClosed = () => new Promise(resolve => setTimeout(resolve, 100))
+/** The page draws nothing while its PDF is made, so the notice must be on the screen before. */
+const painted = () => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve)))
 
 /** Exports the page's report as a table, as a picture, or on paper. */
 export function ExportMenu({ page, name, pageName = name, when, event, days, chart, told }: ExportMenuProps) {
   const [asked] = useAsked()
   const [isMaking, setMaking] = useState(false)
   const { revision, at } = page
-  const rows = rowsOf(page, name)
+  const { sorted: rows } = useSorted(name, rowsOf(page, name), told)
   const house = useTerminal(state => state.welcome?.venueName)
   const booksLanguage = useTerminal(state => languageFor('books', state.welcome?.languages))
   /** Tables are in the language of the house's books, whatever the screen shows. */
@@ -93,6 +96,7 @@ export function ExportMenu({ page, name, pageName = name, when, event, days, cha
   const keepPage = async ({ pageAsPdf }: DesktopBridge) => {
     setMaking(true)
     await menuClosed()
+    await painted()
     const pdf = await pageAsPdf().finally(() => setMaking(false))
     if (pdf) saveFile(pdf, fileNameOf({ name: pageName, event: about, days, revision }, 'pdf'))
   }

@@ -1,6 +1,7 @@
 import { columnsOf, type ReportName, type TableColumn } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import { format } from '../../../ui/text'
+import { placeInDay } from './days'
 
 /** A row as the terminal returns it, with its values in the order of the report's columns. */
 export type ReportRow = readonly ReportValue[]
@@ -43,4 +44,15 @@ export const isFigure = ({ kind, at }: TableColumn) =>
 export function nameOf(row: ReportRow, name: ReportName): string {
   const naming = columnsOf(name).filter(column => !isFigure(column))
   return naming.map(({ at }) => row[at]).join(' ')
+}
+
+/** A report of hours follows the business day. Every other report keeps the order in which it came. */
+export function inUsualOrder(
+  name: ReportName,
+  rows: readonly ReportRow[],
+  days: Parameters<typeof placeInDay>[1],
+): readonly ReportRow[] {
+  if (columnsOf(name)[0]?.kind !== 'hour') return rows
+  const placeOf = ([hour]: ReportRow) => placeInDay(Number(hour), days)
+  return rows.toSorted((one, other) => placeOf(one) - placeOf(other))
 }

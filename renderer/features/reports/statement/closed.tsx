@@ -7,6 +7,7 @@ import { reportsText } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { ReportHead } from '../report-head'
 import { moneyText } from '../rules/value-text'
+import { Signatures } from '../signatures'
 import { useTelling } from '../use-house'
 import { Lines, presentersOf, Sums } from './figures'
 
@@ -84,13 +85,7 @@ export function ClosedSheet({ of, first, onBack }: SheetProps) {
         {of.paidBy === 'transfer' && <p className="text-ink-soft">{text.paidByTransfer}</p>}
         <p className="break-all text-ink-faint text-meta">{text.seal(of.hash)}</p>
       </Card>
-      <div className="hidden break-inside-avoid grid-cols-2 gap-12 pt-14 print:grid">
-        {text.signatures.map(who => (
-          <p key={who} className="border-ink border-t pt-1 text-meta">
-            {who}
-          </p>
-        ))}
-      </div>
+      <Signatures of={text.signatures} />
     </>
   )
 }

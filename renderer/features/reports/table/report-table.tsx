@@ -1,14 +1,15 @@
-import { useMemo, useRef, useState } from 'react'
+import { useMemo, useRef } from 'react'
 import { columnsOf, type ReportName } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
 import { booksText } from '../../../ui/text/later'
 import { useIsPrinting } from '../../../ui/use-printing'
 import { useVirtualRows } from '../../../ui/use-virtual-rows'
-import { isFigure, nameOf, type Order, type ReportRow, sortRows } from '../rules/table'
+import { isFigure, nameOf, type ReportRow } from '../rules/table'
 import type { Telling } from '../rules/value-text'
 import { Cell } from './cell'
 import { SumRow } from './sum-row'
 import { TableHead } from './table-head'
+import { useSorted } from './use-sorted'
 import { nameWidth, widthOf } from './widths'
 
 export interface ReportTableProps {
@@ -23,15 +24,11 @@ const rowHeight = 32
 /** A report's sortable rows with their sums. Only the visible rows are rendered. */
 export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
   const scrollRef = useRef<HTMLElement>(null)
-  const [order, setOrder] = useState<Order>()
+  const { sorted: shown, order, sortBy } = useSorted(name, rows, told)
   const columns = useMemo(
     () => columnsOf(name).filter(({ isId, isRare, at }) => !isId && (!isRare || rows.some(row => row[at]))),
     [name, rows],
   )
-  const shown = useMemo(() => {
-    const by = columns.find(({ key }) => key === order?.key)
-    return by && order ? sortRows(rows, by, order.direction) : rows
-  }, [rows, columns, order])
   const { virtual, scale } = useVirtualRows({
     count: shown.length,
     scroller: scrollRef,
@@ -66,7 +63,7 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
             <col key={key} style={{ width: widths[at] }} className="print:w-auto!" />
           ))}
         </colgroup>
-        <TableHead columns={columns} order={order} onOrder={setOrder} />
+        <TableHead columns={columns} order={order} onOrder={sortBy} />
         <tbody>
           <Gap height={first * rowHeight * scale} />
           {shown.slice(first, end).map((row, at) => (

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type BrowserWindow, type Rectangle, screen } from 'electron'
+import { BrowserWindow, type Rectangle, screen } from 'electron'
 import { z } from 'zod'
 import type { Log } from '../logging/log'
 
@@ -17,14 +17,15 @@ const place = z.looseObject({
 export type WindowPlace = z.infer<typeof place>
 
 const USUAL = { width: 1440, height: 900 }
+const STEP = 32
 /** Below this the counter no longer fits. */
 export const SMALLEST = { width: 960, height: 600 }
 
 const pathIn = (dataDir: string) => join(dataDir, 'window.json')
 
-/** Where the next window goes: where the last one was, if that is still on a screen, else in the middle. */
+/** Where the next window goes: beside an open one or where the last one was, if that is on a screen, else in the middle. */
 export function nextPlace(dataDir: string): { bounds: Partial<Rectangle>; maximized: boolean } {
-  const last = lastPlace(dataDir)
+  const last = besideOpenWindow() ?? lastPlace(dataDir)
   if (!last) return { bounds: clipped(USUAL), maximized: false }
   const { x, y, width, height, maximized } = last
   const size = clipped({ width, height })
@@ -45,6 +46,14 @@ export function rememberPlace(window: BrowserWindow, dataDir: string, log: Log):
   window.on('close', save)
   // A page that closes itself, as after Quit's question, sends only this event. Electron's types lack it.
   window.webContents.on('close' as 'destroyed', save)
+}
+
+/** A further window leaves the title bar and an edge of the one below it in view. */
+function besideOpenWindow(): (Rectangle & { maximized: boolean }) | undefined {
+  const below = BrowserWindow.getFocusedWindow()?.getNormalBounds()
+  if (!below) return undefined
+  const { x, y, width, height } = below
+  return { x: x + STEP, y: y + STEP, width: width - STEP, height: height - STEP, maximized: false }
 }
 
 /** A missing or invalid file is harmless: the window then opens in the middle of the screen. */

@@ -60,3 +60,10 @@ it('knows notes and coins in each currency’s own unit', () => {
   expect(piecesOf('EUR').slice(-6)).toEqual([50, 20, 10, 5, 2, 1])
   expect([piecesOf('JPY')[0], piecesOf('HUF').at(-1)]).toEqual([10_000, 5])
 })
+
+it('asks about the way back of a movement that was reversed', () => {
+  const reversal = { number: 4, reverses: 3, currency: 'EUR', amountMinor: 50_00, to: shift } as Movement
+  const reversed = { ...records, movements: [...records.movements, reversal] }
+  const [first] = causesOf({ differenceMinor: -50_00, currency: 'EUR', shift: 7 }, reversed, [])
+  expect(first).toMatchObject({ is: 'reversal', number: 3 })
+})

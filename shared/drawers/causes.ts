@@ -21,6 +21,8 @@ export const cause = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('refund-due'), ...ofOrder }),
   /** Perhaps the cash was never moved. */
   z.looseObject({ is: z.literal('movement'), number: z.number(), reason: z.string() }),
+  /** Perhaps the cash of this reversed movement was never moved back. */
+  z.looseObject({ is: z.literal('reversal'), number: z.number(), reason: z.string() }),
   /** Perhaps one note or coin was miscounted, or given as wrong change. */
   z.looseObject({ is: z.literal('piece'), valueMinor: z.number() }),
 ])
@@ -68,7 +70,13 @@ export function causesOf(
       : []),
     ...movements
       .filter(own => own.currency === currency && movedInto(shift, own) === -differenceMinor)
-      .map(({ number, reason }): Cause => ({ is: 'movement', number, reason })),
+      .map(
+        ({ number, reason, reverses }): Cause => ({
+          is: reverses ? 'reversal' : 'movement',
+          number: reverses ?? number,
+          reason,
+        }),
+      ),
     ...due
       .slice(-ordersAtMost)
       .map(({ orderId, orderNumber }): Cause => ({ is: 'refund-due', orderId, orderNumber })),

@@ -17,7 +17,7 @@ const section = figures.extend({
   sellers: z.array(tally.extend({ username: z.string() })),
   /** Negative amounts left the drawer. */
   movements: z.array(tally.extend({ kind: movementKind })),
-  /** The voids among the refunds. */
+  /** The voids, whether their money has gone back or is still due. */
   voids: tally.optional(),
   /** The invoices that were issued. They are no money yet. */
   invoices: tally.optional(),

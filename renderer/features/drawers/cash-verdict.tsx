@@ -50,7 +50,7 @@ function Likely({ cause, currency }: { cause: Cause; currency: string }) {
     return text[cause.amountMinor > 0 ? 'takenOutside' : 'paidOutside'](
       formatMoney(Math.abs(cause.amountMinor), currency),
     )
-  if (cause.is === 'movement') return text.movement(cause.number, cause.reason)
+  if (cause.is === 'movement' || cause.is === 'reversal') return text[cause.is](cause.number, cause.reason)
   return (
     <>
       <Link href={orderPath(cause.orderId)} className="text-accent underline">

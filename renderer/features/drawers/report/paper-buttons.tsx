@@ -29,7 +29,7 @@ export function PaperButtons({ paper, children }: { paper: DrawerPaperName; chil
     if (as === 'roll') await terminal.paper.printDrawerPaper(step)
     else showDocument(await terminal.paper.drawerPdf(step))
   })
-  useOwnKeys({ 'Alt+P': hasPrinter ? () => void run('roll') : undefined, 'Alt+V': () => void run('pdf') })
+  useOwnKeys({ 'Alt+P': () => void run(hasPrinter ? 'roll' : 'pdf'), 'Alt+V': () => void run('pdf') })
   return (
     <>
       <div className="flex flex-wrap items-center gap-1.5 print:hidden">

@@ -33,7 +33,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   ways: { in: 'Zahlungen', out: 'Erstattungen', corrected: 'Umgebuchte Zahlungen' },
   nets: 'Saldo je Zahlart',
   noticed: 'Stornos und Rechnungen',
-  voids: 'Stornos, in den Erstattungen',
+  voids: 'Stornos, erstattet oder offen',
   invoices: 'Rechnungen ausgestellt',
   reversal: 'Rückbuchung',
   spotCount: 'Zwischenzählung',

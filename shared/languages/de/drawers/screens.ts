@@ -180,6 +180,8 @@ export const drawerText: Catalogue['drawerText'] = {
     piece: value => `Wurden einmal ${value} verzählt oder falsch herausgegeben?`,
     movement: (number, reason) =>
       `Wurde das Geld der Bewegung ${number}${reason && ` („${reason}“)`} wirklich bewegt?`,
+    reversal: (number, reason) =>
+      `Die Bewegung ${number}${reason && ` („${reason}“)`} wurde zurückgebucht. Ging ihr Geld wirklich zurück?`,
     orders: {
       'cash-sale': 'bar gebucht. Wurde mit Karte bezahlt?',
       'card-sale': 'mit Karte gebucht. Wurde bar bezahlt?',

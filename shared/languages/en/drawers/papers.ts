@@ -34,7 +34,7 @@ export const drawerPaperText = {
   ways: { in: 'Payments taken', out: 'Refunds paid', corrected: 'Payments rebooked' },
   nets: 'Net by method',
   noticed: 'Voids and invoices',
-  voids: 'Voids, among the refunds',
+  voids: 'Voids, paid or due back',
   invoices: 'Invoices issued',
   reversal: 'Reversal',
   spotCount: 'Spot count',

@@ -174,6 +174,8 @@ export const drawerText = {
     piece: (value: string) => `Was one ${value} miscounted, or given as wrong change?`,
     movement: (number: number, reason: string) =>
       `Was the cash of movement ${number}${reason && `, “${reason}”,`} really moved?`,
+    reversal: (number: number, reason: string) =>
+      `Movement ${number}${reason && `, “${reason}”,`} was reversed. Did its cash really go back?`,
     orders: {
       'cash-sale': 'booked as cash. Was it paid by card?',
       'card-sale': 'booked as card. Was it paid in cash?',

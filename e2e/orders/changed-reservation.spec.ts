@@ -1,5 +1,4 @@
 import { countKeys } from '../drivers/counted-keys'
-import { shownDocument } from '../drivers/document-tab'
 import { scan } from '../drivers/scanner'
 import { watchBooks } from '../drivers/watched-books'
 import { expect, test } from '../fixtures'
@@ -20,6 +19,7 @@ test(
     await press('4', 'F1', 'Control+Enter', ...'Quigley', 'Enter')
     await expect(lastSale).toContainText('not paid yet')
     const path = (await lastSale.getByRole('link').getAttribute('href')) ?? ''
+    await counter.openEvent('Night Freight')
     const open = async () => {
       await page.evaluate(path => location.assign(path), path)
       await expect(acts).toContainText('Fewer tickets')
@@ -38,12 +38,19 @@ test(
     await press('Alt+w')
     await expect(page.getByText(/^Changing reservation/)).toBeVisible()
     await press('F1', 'Enter')
-    await expect(counter.basket).toContainText(/Reservation changed.*€133/)
-    expect((await shownDocument(page, () => press('Alt+t'))).name).toMatch(/^(receipt|reservation)-/)
-    await press('F1')
-    await counter.expectTotal('€38.00')
+    await expect(acts).toContainText('The reservation now costs €133.00')
+    await page.getByRole('link', { name: 'Counter' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Night Freight')
     await expect(counter.basket).not.toContainText('€133')
-    await counter.empty()
+    await open()
+    // The keys that follow at once are for the order, too.
+    await press('Alt+w')
+    await expect(page.getByText(/^Changing reservation/)).toBeVisible()
+    await press('F1', 'Enter', '5', 'Delete')
+    await expect(acts).toContainText('It then costs€133.00')
+    await press('Enter')
+    await expect(acts).toContainText('The reservation now costs €133.00')
+    await page.getByRole('link', { name: 'Counter' }).click()
 
     await open()
     await expect(page.getByRole('main')).toContainText('now 4 tickets for €133.00')

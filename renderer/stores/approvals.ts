@@ -44,6 +44,8 @@ export function useSupervisor(step: StepName, given?: Given) {
   }
   const isAlone = by.username === nobody
   const reason = by.reason?.trim() ?? ''
+  const asked: 'reason' | 'pin' = isAlone ? 'reason' : 'pin'
+  const isTyped = isAlone ? reason !== '' : pin.safeParse(by.pin).success
 
   useEffect(() => {
     if (!isNeeded) return
@@ -54,7 +56,8 @@ export function useSupervisor(step: StepName, given?: Given) {
 
   return {
     isNeeded,
-    isPinMissing: isNeeded && (isAlone ? reason === '' : !pin.safeParse(by.pin).success),
+    /** What must still be typed. */
+    missing: isNeeded && !isTyped ? asked : undefined,
     fields: { approvers, mayBeAlone, value: by, onValue: setTyped },
     /** @param about the order or basket that the approval is for */
     approve: async (about: string): Promise<string | undefined> => {

@@ -58,6 +58,7 @@ export function ApprovalFields(props: {
             maxLength={300}
             size="touch"
             value={value.reason ?? ''}
+            error={error}
             onKeyDown={onKeyDown}
             onValue={reason => onValue({ ...value, reason })}
           />

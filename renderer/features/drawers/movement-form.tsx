@@ -89,7 +89,7 @@ export function MovementForm(props: MovementProps) {
       return {
         ...(minorOf(typed.amount) === 0 && { amount: text.noAmount }),
         ...(lacksReason(typed) && { reason: drawerText.noReason }),
-        ...(witness && !pin.safeParse(witness.pin).success && { witness: approvalText.missing }),
+        ...(witness && !pin.safeParse(witness.pin).success && { witness: approvalText.missing.pin }),
       }
     },
     async send(typed) {

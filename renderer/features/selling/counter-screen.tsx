@@ -11,6 +11,7 @@ import { followTill } from './desk'
 import { EventsPanel } from './events/events-panel'
 import { useEventInFront } from './events/use-event-in-front'
 import { ExchangeStrip } from './exchange/parts'
+import { useBackToReservation } from './exchange/use-back-to-reservation'
 import { HousePanel } from './house/house-panel'
 import { useCounterKeys } from './keys/use-counter-keys'
 import { finder } from './seating/find-seats'
@@ -33,6 +34,8 @@ export function CounterScreen() {
   }, [])
   const open = (chosen: string) => navigate(counterPath(chosen), { replace: true })
   useEventInFront(eventId, open)
+  // Both change the address when an exchange ends, and this one must have the last word.
+  useBackToReservation()
   useEffect(() => {
     if (eventId === undefined) return
     enterEvent(eventId)

@@ -22,7 +22,7 @@ export const accountText: Catalogue['accountText'] = {
 export const approvalText: Catalogue['approvalText'] = {
   by: 'Aufsicht',
   pin: 'PIN',
-  missing: 'Geben Sie vier bis acht Ziffern ein.',
+  missing: { pin: 'Geben Sie vier bis acht Ziffern ein.', reason: 'Nennen Sie kurz den Grund.' },
   alone: 'Niemand ist da',
   why: 'Warum Sie allein weitermachen',
   aloneHint: 'Die Leitung zeichnet es nachträglich ab.',

@@ -25,7 +25,7 @@ export const accountText = {
 export const approvalText = {
   by: 'Supervisor',
   pin: 'PIN',
-  missing: 'Type four to eight digits.',
+  missing: { pin: 'Type four to eight digits.', reason: 'Say why, in a few words.' },
   alone: 'Nobody is here',
   why: 'Why you go on alone',
   aloneHint: 'A manager approves it afterwards.',

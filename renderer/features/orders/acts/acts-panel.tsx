@@ -24,7 +24,7 @@ import { ActForm } from './act-form'
 import { ChooseFirst } from './choose-first'
 import { useOpenAct } from './open-act'
 import { StepCard } from './step-card'
-import { steps } from './steps'
+import { steps, takeOverChange } from './steps'
 
 const tickMs = 1_000
 /** These acts apply to all tickets unless some are ticked. */
@@ -70,6 +70,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   useEffect(() => {
     const begun = (['collect', 'deposit'] as const).find(name => hasParts(`${name} ${orderId}`))
     if (begun) setOpen(begun)
+    takeOverChange(view.order)
     return () => {
       useOpenAct.setState(now => (now.orderId === orderId ? { name: undefined } : now))
       // Whoever opens the order later must not read “Give back” and pay a second time.

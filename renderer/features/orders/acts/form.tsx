@@ -37,10 +37,10 @@ export function Form(props: {
   children?: ReactNode
 }) {
   const { title, confirm, kind = 'primary', busy, supervisor, onConfirm, onLeave, children } = props
-  const disabled = props.disabled === true || supervisor?.isPinMissing === true
+  const disabled = props.disabled === true || supervisor?.missing !== undefined
   const form = useRef<HTMLFormElement>(null)
   const enter = useMeantEnter()
-  const [lacksPin, setLacksPin] = useState(false)
+  const [isTried, setTried] = useState(false)
   const asksYes = supervisor?.isNeeded === true
   useEffect(() => {
     const first = asksYes
@@ -76,7 +76,7 @@ export function Form(props: {
   }
 
   function onKeyDown(event: FormKey) {
-    setLacksPin(event.key === 'Enter' && supervisor?.isPinMissing === true)
+    setTried(event.key === 'Enter' && supervisor?.missing !== undefined)
     if (event.key === 'Enter' && !enter.isMeant()) event.preventDefault()
   }
 
@@ -95,7 +95,10 @@ export function Form(props: {
       {supervisor?.isNeeded && (
         <div className="grid gap-1.5">
           <p className="text-ink-soft">{ordersText.needsYes}</p>
-          <ApprovalFields {...supervisor.fields} error={lacksPin ? approvalText.missing : undefined} />
+          <ApprovalFields
+            {...supervisor.fields}
+            error={isTried && supervisor.missing ? approvalText.missing[supervisor.missing] : undefined}
+          />
         </div>
       )}
       <Doubt />

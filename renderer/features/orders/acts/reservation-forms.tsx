@@ -18,7 +18,7 @@ import { placesOf } from '../rules/refund'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form, Sum } from './form'
 import { useOpenAct } from './open-act'
-import { leaveWhenDone, steps } from './steps'
+import { costsNow, leaveWhenDone, steps } from './steps'
 
 const text = ordersText.change
 type Change = Pick<Parameters<typeof terminal.orders.changeReservation>[0], 'without' | 'retype'>
@@ -41,7 +41,7 @@ function ChangeForm(
   const supervisor = useSupervisor('reservation-changed', { backMinor, comps })
   const send = () =>
     void steps
-      .run({ orderId, act: JSON.stringify(change), did: text.did(totalMinor, currency) }, async ids =>
+      .run({ orderId, act: JSON.stringify(change), did: costsNow(view.order, totalMinor) }, async ids =>
         terminal.orders
           .changeReservation({ ...ids, ...change, approval: await supervisor.approve(orderId) })
           .catch((failure: unknown) => {

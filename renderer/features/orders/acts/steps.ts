@@ -1,7 +1,10 @@
 import { navigate } from 'wouter/use-hash-location'
+import { depositedMinor } from '#shared/orders/deposits'
+import type { Order } from '#shared/orders/order'
 import { useSession } from '../../../stores/session'
-import { devicePayments, outcomes } from '../../../till/page-till'
+import { devicePayments, outcomes, useExchange } from '../../../till/page-till'
 import { terminal } from '../../../transport'
+import { ordersText } from '../../../ui/text/later'
 import { createSteps } from './step-store'
 
 /** The steps of this page. */
@@ -13,6 +16,20 @@ useSession.subscribe((now, before) => {
     now.status === 'signed-in' && before.status === 'signed-in' && now.user.username !== before.user.username
   if (isOther) steps.clear()
 })
+
+/** What a changed reservation costs, and what its deposit leaves to pay. */
+export const costsNow = (order: Order, totalMinor: number): string =>
+  ordersText.change.did(totalMinor, Math.max(0, totalMinor - depositedMinor(order)), order.currency)
+
+/** Shows a change that the counter has just made to this reservation, like any other step. */
+export function takeOverChange(order: Order): void {
+  const { done } = useExchange.getState()
+  const { orderId, status } = order
+  if (done?.orderId !== orderId || done.reservedMinor === undefined || status !== 'reserved') return
+  useExchange.setState({ done: undefined })
+  const step = { orderId, operationId: '', did: costsNow(order, done.reservedMinor) }
+  steps.store.setState({ is: 'done', step, order, checked: done.checked }, true)
+}
 
 /** A form stays open for another try, unless its step was done. */
 export const leaveWhenDone = (onLeave: () => void) => () => {

@@ -10,9 +10,9 @@ import { Kbd } from '../../../ui/kbd'
 import { orderPath } from '../../../ui/paths'
 import { basketText, counterText, formatMoney, stateWords, tenderText } from '../../../ui/text'
 import { keyOf } from '../keys/keys'
-import { useIsKeyPressed } from '../keys/use-is-key-pressed'
 import { BriefStrip } from './brief-strip'
 import { correctCash } from './correcting'
+import { useIsFresh } from './use-is-fresh'
 
 /**
  * The last sale's number and change, with buttons to correct or undo it. Stays visible while the next sale begins.
@@ -26,7 +26,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
   const canUndo = isOwn && canBeUndone(sale)
   const hasChange = changeMinor > 0
   const isUnpaid = sale.as === 'reserved' || sale.as === 'invoice'
-  const isLarge = !useIsKeyPressed() && hasChange && !isUnpaid
+  const isLarge = useIsFresh(`${orderId} ${changeMinor}`) && hasChange && !isUnpaid
   const canCorrect = isOwn && sale.cash !== undefined && (sale.as === 'cash' || hasChange)
   const sum = isUnpaid
     ? formatMoney(totalMinor, currency)

@@ -32,7 +32,7 @@ export function PriceForm({ currency }: { currency: string }) {
   const problems = {
     amount: priceMinor === undefined ? text.noAmount : undefined,
     reason: reason.trim() === '' ? text.noReason : undefined,
-    pin: supervisor.isPinMissing ? approvalText.missing : undefined,
+    pin: supervisor.missing && approvalText.missing[supervisor.missing],
   }
 
   const field = useRef<HTMLInputElement>(null)

@@ -38,7 +38,7 @@ export function YesForm({ asked }: { asked: AskedYes }) {
   const submit = (event: FormEvent) => {
     event.preventDefault()
     setChecked(true)
-    if (!supervisor.isPinMissing) void run()
+    if (!supervisor.missing) void run()
   }
   const failure = state.status === 'failed' ? failureSentence(state.failure) : undefined
   return (
@@ -54,7 +54,9 @@ export function YesForm({ asked }: { asked: AskedYes }) {
       <div ref={pinField}>
         <ApprovalFields
           {...supervisor.fields}
-          error={checked && supervisor.isPinMissing && !failure ? approvalText.missing : undefined}
+          error={
+            checked && !failure && supervisor.missing ? approvalText.missing[supervisor.missing] : undefined
+          }
         />
       </div>
       <FormFoot failure={failure} onLeave={leave}>

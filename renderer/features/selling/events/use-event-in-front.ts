@@ -13,12 +13,14 @@ export function useEventInFront(eventId: string | undefined, onOpen: (eventId: s
   const known = useEvents(state => state.known)
   // biome-ignore lint/correctness/useExhaustiveDependencies: once an address, not again when the list changes
   useEffect(() => {
+    const isExchanging = useExchange.getState().exchange !== undefined
+    if (eventId !== undefined && !isExchanging) beforeExchange = undefined
     if (eventId !== undefined || !known) return
-    const inFront = before() ?? next()
+    const inFront = (isExchanging ? undefined : ifKnown(beforeExchange)) ?? before() ?? next()
     if (inFront !== undefined) onOpen(inFront)
   }, [eventId, known])
   const open = useEffectEvent((wanted: string | undefined) => {
-    if (wanted && wanted !== eventId && useEvents.getState().byId.has(wanted)) onOpen(wanted)
+    if (wanted && wanted !== eventId && ifKnown(wanted)) onOpen(wanted)
   })
   useEffect(
     () =>
@@ -34,13 +36,16 @@ export function useEventInFront(eventId: string | undefined, onOpen: (eventId: s
 /** An exchange opens other performances. The next customer must not get a ticket for one of those. */
 let beforeExchange: string | undefined
 useExchange.subscribe((now, was) => {
-  if (now.exchange && !was.exchange) beforeExchange = before()
+  if (now.exchange && !was.exchange) beforeExchange ??= before()
 })
 
 function before(): string | undefined {
   const state = useHouse.getState()
-  return state.status !== 'none' && useEvents.getState().byId.has(state.eventId) ? state.eventId : undefined
+  return state.status === 'none' ? undefined : ifKnown(state.eventId)
 }
+
+const ifKnown = (eventId: string | undefined) =>
+  eventId && useEvents.getState().byId.has(eventId) ? eventId : undefined
 
 function next(): string | undefined {
   const { ids, byId } = useEvents.getState()

@@ -9,7 +9,7 @@ import { orderPath } from '../../../ui/paths'
 import { exchangeText, formatMoney } from '../../../ui/text'
 import { BriefStrip } from '../basket/brief-strip'
 import { LostCard, Questions } from '../basket/lost-card'
-import { useIsKeyPressed } from '../keys/use-is-key-pressed'
+import { useIsFresh } from '../basket/use-is-fresh'
 
 /** Shows the change or refund from the last exchange, until the next sale. */
 export function ExchangedStrip({ done, hasNext }: { done: Exchanged; hasNext: boolean }) {
@@ -36,7 +36,7 @@ export function ExchangedStrip({ done, hasNext }: { done: Exchanged; hasNext: bo
   const what = [...settled, ...parts].join(' · ')
   const title = isReserved ? exchangeText.reservation.done : exchangeText.done(tickets)
   // Cash is large, like a sale's change: the cashier says it aloud and counts it out.
-  const isLarge = !useIsKeyPressed()
+  const isLarge = useIsFresh(done)
   const sum = cashMinor > 0 ? formatMoney(cashMinor, currency) : ''
   if (hasNext) return <BriefStrip label={title} {...{ title, orderId, number, sum }} />
   return (

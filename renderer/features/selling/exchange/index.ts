@@ -3,6 +3,7 @@ import { inCash } from '../../../stores/terminal'
 import { type Exchange, exchangeInForce, type Settlement } from '../../../till/exchange/exchange-store'
 import { currentBill, exchanging, notify, useExchange, useTill } from '../../../till/page-till'
 import { stillWanted } from '../../../till/rules/exchange-bill'
+import { keysWaitFor } from '../../../ui/next-screen'
 import { orderPath } from '../../../ui/paths'
 import { exchangeText } from '../../../ui/text'
 import { clearDigits } from '../desk'
@@ -34,7 +35,8 @@ export function settleExchange(settlement: Partial<Settlement>, isSure = false):
   if (!exchange || currentBill().ticketCount === 0 || !checkTerms()) return
   if (!isSure && !isMeant(() => settleExchange(settlement, true))) return
   clearDigits()
-  void exchanging.settle({ payments: [], ...settlement })
+  const settled = exchanging.settle({ payments: [], ...settlement })
+  if (exchange.isReserved) keysWaitFor(settled.then(() => exchangeNow() === undefined))
 }
 
 /** Makes the exchange, with the difference paid in cash. */

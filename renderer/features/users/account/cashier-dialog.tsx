@@ -58,7 +58,7 @@ function PinOf({ cashiers }: { cashiers: Awaited<ReturnType<typeof terminal.appr
         label={text.who}
         approvers={cashiers}
         value={value}
-        error={isShort ? approvalText.missing : undefined}
+        error={isShort ? approvalText.missing.pin : undefined}
         onValue={setValue}
       />
       <FailureCallout state={state} />

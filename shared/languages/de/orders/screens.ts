@@ -104,7 +104,8 @@ export const ordersText: Catalogue['ordersText'] = {
     depositBack: (minor, currency) => `${formatMoney(minor, currency)} der Anzahlung sind dann zu erstatten.`,
     noneLeft: 'Das sind alle ihre Tickets. Geben Sie die Reservierung stattdessen frei.',
     priceType: 'Neuer Preis',
-    did: (minor, currency) => `Die Reservierung kostet jetzt ${formatMoney(minor, currency)}`,
+    did: (minor, restMinor, currency) =>
+      `Die Reservierung kostet jetzt ${formatMoney(minor, currency)}${restMinor < minor ? `, noch ${formatMoney(restMinor, currency)} offen` : ''}`,
     depositCounts: isNow =>
       `Die Anzahlung wird auf die ${isNow ? 'jetzt abgeholten' : 'späteren'} Tickets angerechnet.`,
     allChosen: 'Das sind alle Tickets. Wählen Sie weniger, oder kassieren Sie alle mit Alt+T.',

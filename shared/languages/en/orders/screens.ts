@@ -116,7 +116,8 @@ export const ordersText = {
       `${formatMoney(minor, currency)} of the deposit is then due back.`,
     noneLeft: 'These are all its tickets. Release the reservation instead.',
     priceType: 'New price',
-    did: (minor: number, currency: string) => `The reservation now costs ${formatMoney(minor, currency)}`,
+    did: (minor: number, restMinor: number, currency: string) =>
+      `The reservation now costs ${formatMoney(minor, currency)}${restMinor < minor ? `, ${formatMoney(restMinor, currency)} still to pay` : ''}`,
     depositCounts: (isNow: boolean): string =>
       `The deposit is taken off the ${isNow ? 'tickets that are collected now' : 'later tickets'}.`,
     allChosen: 'These are all of its tickets. Choose fewer, or press Alt+T to take the money for all.',

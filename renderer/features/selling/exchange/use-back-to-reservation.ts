@@ -1,0 +1,15 @@
+import { useEffect } from 'react'
+import { navigate } from 'wouter/use-hash-location'
+import { useExchange } from '../../../till/page-till'
+import { orderPath } from '../../../ui/paths'
+
+/** Returns to a reservation's page once its new places are chosen: the cashier's next keys are for that order. */
+export function useBackToReservation(): void {
+  useEffect(
+    () =>
+      useExchange.subscribe(({ done }, was) => {
+        if (done !== was.done && done?.reservedMinor !== undefined) navigate(orderPath(done.orderId))
+      }),
+    [],
+  )
+}

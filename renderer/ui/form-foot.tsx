@@ -7,12 +7,14 @@ import type { failureSentence } from './text/failures'
 interface FormFootProps {
   failure: ReturnType<typeof failureSentence> | undefined
   onLeave(): void
+  /** The form has done its work, so leaving it takes nothing back. */
+  isDone?: boolean
   /** The button that sends the form. */
   children: ReactNode
 }
 
 /** The end of a form in the basket: why it failed, and its buttons. */
-export function FormFoot({ failure, onLeave, children }: FormFootProps) {
+export function FormFoot({ failure, onLeave, isDone, children }: FormFootProps) {
   return (
     <>
       {failure && (
@@ -23,7 +25,7 @@ export function FormFoot({ failure, onLeave, children }: FormFootProps) {
       <Doubt />
       <div className="flex justify-end gap-1.5">
         <Button kind="quiet" size="touch" keys={counterText.keys.escape} onClick={onLeave}>
-          {basketText.cancel}
+          {isDone ? basketText.close : basketText.cancel}
         </Button>
         {children}
       </div>

@@ -62,6 +62,7 @@ export function SpotCountForm({ shift, onLeave }: { shift: Shift; onLeave(): voi
       <FormFoot
         failure={action.state.status === 'failed' ? failureSentence(action.state.failure) : undefined}
         onLeave={onLeave}
+        isDone={made !== undefined}
       >
         <Button type="submit" kind="primary" size="touch" keys={counterText.keys.enter} busy={action.busy}>
           {text.counting.compare}

@@ -129,14 +129,7 @@ export function PartForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
   // The deposit stays in this order. It waits with the later tickets, unless it is more than they cost.
   const isDepositUsedNow = depositedMinor(order) > laterMinor
   const nowMinor = order.totalMinor - laterMinor - (isDepositUsedNow ? depositedMinor(order) : 0)
-  const canBeSplit = keptLines(order).some(
-    line => withoutLines(order, [line]).totalMinor >= depositedMinor(order),
-  )
-  const whyNot = !canBeSplit
-    ? text.onlyWhole
-    : later.length === 0
-      ? text.allChosen
-      : nowMinor < 0 && text.depositTooLarge
+  const whyNot = later.length === 0 ? text.allChosen : nowMinor < 0 && text.depositTooLarge
   async function split() {
     const places = placesOf(isDepositUsedNow ? later : chosen)
     await steps.run(

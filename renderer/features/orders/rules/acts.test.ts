@@ -13,6 +13,16 @@ const whyNot = (order: Order, name: string, more?: Parameters<typeof acts>[1]) =
   acts(order, more).find(act => act.name === name)?.whyNot
 
 describe('what can be done with an order', () => {
+  it('cannot be collected in parts when each part costs less than its deposit', () => {
+    const reservedWith = (amountMinor: number) =>
+      anOrder({
+        status: 'reserved',
+        payments: anOrder().payments.map(payment => ({ ...payment, amountMinor, isDeposit: true })),
+      })
+    expect(whyNot(reservedWith(40_00), 'part')).toBeUndefined()
+    expect(whyNot(reservedWith(40_01), 'part')).toEqual({ why: 'only-whole' })
+  })
+
   it('depends on how it stands', () => {
     expect(names(anOrder())).toEqual([
       ...['exchange', 'refund', 'reprint', 'void', 'tendered', 'correct', 'swap'],

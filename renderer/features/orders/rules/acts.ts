@@ -2,7 +2,7 @@ import { keptGoods } from '#shared/codes/goods'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order, Payment } from '#shared/orders/order'
-import { dueBackMinor, keptLines, openCard } from '#shared/orders/order-rules'
+import { dueBackMinor, keptLines, openCard, withoutLines } from '#shared/orders/order-rules'
 import type { Chord } from '../../../ui/chord'
 
 /** What can be done with an order after it was made. */
@@ -33,7 +33,9 @@ type AtCounter = 'exchange' | 'seats' | 'more'
 export type FormName = Exclude<ActName, AtCounter>
 
 /** Why this user cannot do an act now, although it applies to this kind of order. */
-export type WhyNot = { why: 'too-late'; limitMs: number } | { why: 'not-plain' | 'exchanged' | 'due-first' }
+export type WhyNot =
+  | { why: 'too-late'; limitMs: number }
+  | { why: 'not-plain' | 'exchanged' | 'due-first' | 'only-whole' }
 
 export interface Act {
   name: ActName
@@ -126,10 +128,15 @@ function hasSeats(order: Order): boolean {
   return keptLines(order).some(({ placeLabel, areaName }) => placeLabel !== areaName)
 }
 
+/** The deposit stays whole, so one of the two parts must cost at least as much. */
+const canBeSplit = (order: Order) =>
+  keptLines(order).some(line => withoutLines(order, [line]).totalMinor >= depositedMinor(order))
+
 function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs: number): WhyNot | undefined {
   // The customer would otherwise pay and be paid at once.
   if (['collect', 'deposit', 'more', 'part'].includes(name) && dueBackMinor(order) > 0)
     return { why: 'due-first' }
+  if (name === 'part' && !canBeSplit(order)) return { why: 'only-whole' }
   if (name === 'void' && order.exchanges) return { why: 'exchanged' }
   if (name === 'void' && order.refunds.length > 0) return { why: 'not-plain' }
   if (name === 'correct' || name === 'tendered') {

@@ -111,8 +111,6 @@ export const ordersText: Catalogue['ordersText'] = {
     allChosen: 'Das sind alle Tickets. Wählen Sie weniger, oder kassieren Sie alle mit Alt+T.',
     depositTooLarge:
       'Die Anzahlung ist höher als jeder der beiden Teile. Wählen Sie mehr Tickets oder weniger.',
-    onlyWhole:
-      'Für einen Teil ist die Anzahlung zu hoch. Kassieren Sie den Rest mit Alt+T und geben Sie alle Tickets aus.',
     splitWhy: 'Aus der Reservierung werden zwei, auf denselben Namen.',
     later: n => `${tickets(n)} später`,
     takeNow: n => `Weiter: ${tickets(n)} kassieren`,

@@ -69,4 +69,5 @@ export const basketText: Catalogue['basketText'] = {
   at: (terminalId, until) => `${terminalId} · bis ${until}`,
   waiting: n => counted(n, 'Warenkorb ist geparkt', 'Warenkörbe sind geparkt'),
   cancel: 'Abbrechen',
+  close: 'Schließen',
 }

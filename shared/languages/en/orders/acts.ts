@@ -66,6 +66,7 @@ export const actsText = {
   whyNot: {
     'too-late': (duration: string) => `Only within ${duration} of the sale.`,
     'due-first': 'Pay back what is due first.',
+    'only-whole': 'The deposit is more than any part costs. Hand over all tickets together.',
     'not-plain': 'Part of it was already given back. Refund the rest.',
     exchanged: 'Its tickets were exchanged. Refund them.',
   },

@@ -122,7 +122,6 @@ export const ordersText = {
       `The deposit is taken off the ${isNow ? 'tickets that are collected now' : 'later tickets'}.`,
     allChosen: 'These are all of its tickets. Choose fewer, or press Alt+T to take the money for all.',
     depositTooLarge: 'The deposit is more than either part costs. Choose more tickets, or fewer.',
-    onlyWhole: 'Its deposit is too large for a part. Press Alt+T to take the rest and hand over all tickets.',
     splitWhy: 'The reservation becomes two, under the same name.',
     later: (n: number) => `${tickets(n)} later`,
     takeNow: (n: number) => `Go on to pay ${tickets(n)}`,

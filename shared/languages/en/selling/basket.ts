@@ -76,4 +76,5 @@ export const basketText = {
   at: (terminalId: string, until: string) => `${terminalId} · until ${until}`,
   waiting: (n: number) => counted(n, 'basket is put aside', 'baskets are put aside'),
   cancel: 'Cancel',
+  close: 'Close',
 }

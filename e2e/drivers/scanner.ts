@@ -10,23 +10,27 @@ const beepMs = 60
 /**
  * Types a code as a barcode scanner does; unless told otherwise, with Enter after it. Sends all keys at once, each with
  * its own timestamp: on a busy machine, awaiting each key would be so slow that the page would take it for a person's.
+ * With `lateMs`, all keys but the first reach the page so much later, as they do on a busy computer.
  */
 export async function scan(
   page: Page,
   code: string,
-  scanner: Scanner & { end?: string } = {},
+  scanner: Scanner & { end?: string; lateMs?: number } = {},
 ): Promise<void> {
   const session = await page.context().newCDPSession(page)
   const keys = keysOf(code + (scanner.end ?? '\r'), scanner)
   const begun = Date.now()
+  const send = (key: ScannerKey, place: number) => {
+    const { text, ...event } = { ...eventOf(key), timestamp: (begun + place * gapMs) / 1_000 }
+    return Promise.all([
+      session.send('Input.dispatchKeyEvent', { type: 'keyDown', ...event, text }),
+      session.send('Input.dispatchKeyEvent', { type: 'keyUp', ...event }),
+    ])
+  }
+  const first = keys.findIndex(({ key }) => key.length === 1)
+  const late = scanner.lateMs === undefined ? undefined : delay(scanner.lateMs)
   await Promise.all(
-    keys.flatMap((key, place) => {
-      const { text, ...event } = { ...eventOf(key), timestamp: (begun + place * gapMs) / 1_000 }
-      return [
-        session.send('Input.dispatchKeyEvent', { type: 'keyDown', ...event, text }),
-        session.send('Input.dispatchKeyEvent', { type: 'keyUp', ...event }),
-      ]
-    }),
+    keys.map((key, place) => (late && place > first ? late.then(() => send(key, place)) : send(key, place))),
   )
   await session.detach()
   await delay(Math.max(0, begun + keys.length * gapMs + beepMs - Date.now()))

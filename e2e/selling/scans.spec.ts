@@ -68,8 +68,9 @@ test(
       await page.getByRole('link', { name: 'Gift cards', exact: true }).click()
       await expect(page.getByLabel('Code', { exact: true })).toBeVisible()
       // The test ticket teaches the page how this scanner is set.
-      await scan(page, testTicketCode, german)
+      await scan(page, testTicketCode, { ...german, lateMs: 500 })
       await expect(page.getByRole('alert')).toContainText('The scanner works')
+      await expect(page.getByRole('dialog')).toBeHidden()
       await page.getByLabel('Code', { exact: true }).focus()
       await scan(page, ']C0LAZY2468', german)
       await expect(page.getByLabel('Code', { exact: true })).toHaveValue('LAZY2468')

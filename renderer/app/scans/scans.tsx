@@ -5,13 +5,21 @@ import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
 import { keepKeysForNextScreen, keysWaitFor } from '../../ui/next-screen'
-import { closeOverlay } from '../../ui/overlay'
+import { closeOverlay, useOverlay } from '../../ui/overlay'
+import type { Scan } from '../../ui/scanner/bursts'
 import { useScans } from '../../ui/scanner/use-scans'
 import { appText } from '../../ui/text'
 import { isScanIn } from './fields'
 import { openScan } from './open-scan'
 
 const shownForMs = 10_000
+
+/** A busy computer may deliver a scan's first letters long before the others. They have then begun a search. */
+function closeSearchBegunBy({ codes }: Scan): void {
+  const { open, onlyFinds, text } = useOverlay.getState()
+  const typed = codes[0]?.map(({ key }) => key).join('')
+  if (open === 'palette' && onlyFinds && typed?.startsWith(text)) closeOverlay()
+}
 
 /**
  * Opens a scanned code from any screen. If it opens nothing, a notice shows the code and what to do. Keys that were
@@ -23,6 +31,7 @@ export function Scans() {
   const scans = useRef(0)
   useScans(isScanIn, heard => {
     setSaid(undefined)
+    closeSearchBegunBy(heard)
     const scan = ++scans.current
     const { hash } = window.location
     const isOpened = openScan(heard).then(opened => {

@@ -59,13 +59,13 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
     >
       {closing ? (
         <>
+          {isManager && (
+            <LaterCorrections key={`since ${corrections}`} closing={closing} today={house.today} />
+          )}
           {closing.report.sections.map(section => (
             <CashVerdict key={section.currency} shift={closing.shift} section={section} />
           ))}
           <CardsVerdict shift={closing.shift} />
-          {isManager && (
-            <LaterCorrections key={`since ${corrections}`} closing={closing} today={house.today} />
-          )}
           {correction ? (
             <Correction
               key={forms}

@@ -30,6 +30,7 @@ export function LaterCorrections({ closing, today }: { closing: Closing; today: 
     >
       {rebookedMinor !== 0 && <p>{text.rebooked(sum(rebookedMinor), rebookedMinor > 0)}</p>}
       {correctedMinor !== 0 && <p>{text.corrected(sum(correctedMinor), correctedMinor > 0)}</p>}
+      <p>{text.atClosing}</p>
     </Callout>
   )
 }

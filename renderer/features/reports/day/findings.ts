@@ -9,6 +9,7 @@ export const tones = {
   disagrees: 'danger',
   card: 'warn',
   difference: 'warn',
+  raised: 'warn',
   safe: 'warn',
   machine: 'warn',
   alone: 'warn',
@@ -70,17 +71,20 @@ function ofClosings(day: Day): Finding[] {
     // The safe has findings of its own.
     if (closing.shift.drawer === safe) return []
     const { z: of, approved } = closing
-    const own = differencesOf(closing, day).map(
-      (difference): Finding => ({ is: approved ? 'accepted' : 'difference', of, ...difference }),
-    )
-    const { correctedMinor, rebookedMinor, disagreesMinor } = sinceClosing(closing, day)
+    const { correctedMinor, rebookedMinor, disagreesMinor, leftMinor } = sinceClosing(closing, day)
+    // A payment can be rebooked after the approval, so the manager may never have seen what it added.
+    const isRaised = Math.abs(leftMinor) > Math.abs(leftMinor - rebookedMinor)
+    const own = differencesOf(closing, day).map((difference): Finding => {
+      const ifApproved = isRaised && difference.currency === day.currency ? 'raised' : 'accepted'
+      return { is: approved ? ifApproved : 'difference', of, ...difference }
+    })
     if (correctedMinor !== 0) own.push({ is: 'corrected', of, minor: correctedMinor })
     if (rebookedMinor !== 0) own.push({ is: 'rebooked', of, minor: rebookedMinor })
     if (disagreesMinor !== 0) own.push({ is: 'disagrees', of, minor: disagreesMinor })
     return own
   })
   const waiting = day.closings.filter(({ approved }) => !approved).length
-  const is = found.some(own => own.is === 'accepted') ? 'waiting' : 'unapproved'
+  const is = found.some(own => own.is === 'accepted' || own.is === 'raised') ? 'waiting' : 'unapproved'
   return waiting > 0 ? [...found, { is, of: waiting }] : found
 }
 

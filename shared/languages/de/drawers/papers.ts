@@ -37,7 +37,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   invoices: 'Rechnungen ausgestellt',
   reversal: 'Rückbuchung',
   spotCount: 'Zwischenzählung',
-  sellerWith: (name, n) => `${name}, ${counted(n, 'Vorgang', 'Vorgänge')}`,
+  sellerWith: (name, n) => `${name}, ${counted(n, 'Buchung', 'Buchungen')}`,
   sales: 'Verkauf',
   ticketsSold: 'Tickets verkauft',
   ticketsBack: 'Tickets zurück',

@@ -161,6 +161,7 @@ export const drawerText: Catalogue['drawerText'] = {
     recall: 'Holen',
   },
   since: {
+    atClosing: 'Darunter steht, was beim Abschluss festgestellt wurde.',
     settled: 'Seit dem Abschluss korrigiert: Es bleibt keine Differenz',
     left: (sum, isShort) => `Seit dem Abschluss korrigiert: jetzt ${sum} ${isShort ? 'zu wenig' : 'zu viel'}`,
     rebooked: (sum, isToCard) =>

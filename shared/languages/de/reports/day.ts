@@ -79,6 +79,11 @@ export const dayPageText: Catalogue['dayPageText'] = {
         `Alles stimmt. ${counted(Number(of), 'Schicht wartet', 'Schichten warten')} auf Ihre Freigabe.`,
       next: 'Alt+A gibt die nächste frei.',
     },
+    raised: {
+      says: ({ of, sum, isLess }) =>
+        `Z-Bericht ${of} ist freigegeben, aber nach dem Abschluss wurden Zahlungen umgebucht. Er hat jetzt ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
+      next: 'Die Freigabe kann älter sein. Prüfen Sie diese Zahlungen im Verlauf ihrer Aufträge.',
+    },
     accepted: {
       says: ({ of, sum, isLess }) =>
         `Z-Bericht ${of} ist freigegeben. Er hat ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
@@ -92,7 +97,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     },
     rebooked: {
       says: ({ of, sum, isLess }) =>
-        `${sum} aus Z-Bericht ${of} wurden später von ${isLess ? 'Karte auf bar' : 'bar auf Karte'} umgebucht.`,
+        `Im Saldo wurden ${sum} aus Z-Bericht ${of} später von ${isLess ? 'Karte auf bar' : 'bar auf Karte'} umgebucht.`,
       next: '',
     },
     empty: { says: () => 'An diesem Tag floss kein Geld.', next: '' },

@@ -38,7 +38,7 @@ export const drawerPaperText = {
   invoices: 'Invoices issued',
   reversal: 'Reversal',
   spotCount: 'Spot count',
-  sellerWith: (name: string, n: number) => `${name}, ${counted(n, 'transaction')}`,
+  sellerWith: (name: string, n: number) => `${name}, ${counted(n, 'booking')}`,
   sales: 'Sales',
   ticketsSold: 'Tickets sold',
   ticketsBack: 'Tickets returned',

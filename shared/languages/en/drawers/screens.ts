@@ -153,6 +153,7 @@ export const drawerText = {
     recall: 'Recall',
   },
   since: {
+    atClosing: 'Below is what was found at the closing.',
     settled: 'Corrected since the closing: no difference is left',
     left: (sum: string, isShort: boolean) =>
       `Corrected since the closing: now ${sum} ${isShort ? 'short' : 'over'}`,

@@ -79,6 +79,11 @@ export const dayPageText = {
       ({ of }) => `${counted(Number(of), 'shift waits', 'shifts wait')} for your approval.`,
       'Alt+A approves the next one.',
     ),
+    raised: finding(
+      about =>
+        `Z report ${about.of} is approved, but payments were rebooked after its closing. Its cash is now ${shortOrOver(about)}.`,
+      'The approval may be older. Check these payments in the history of their orders.',
+    ),
     accepted: finding(
       about => `Z report ${about.of} is approved. Its cash is ${shortOrOver(about)}.`,
       'The difference has its own booking line. Nothing is left to do.',
@@ -96,7 +101,7 @@ export const dayPageText = {
     ),
     rebooked: finding(
       ({ of, sum, isLess }) =>
-        `${sum} of Z report ${of} was later booked from ${isLess ? 'card to cash' : 'cash to card'}.`,
+        `On balance, ${sum} of Z report ${of} was later booked from ${isLess ? 'card to cash' : 'cash to card'}.`,
       '',
     ),
     empty: finding(() => 'No money moved on this day.', ''),

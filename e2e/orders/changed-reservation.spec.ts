@@ -57,7 +57,9 @@ test(
     await press('Alt+t', 'Alt+v')
     await expect(acts).toContainText('A code counts only in the basket')
     await press('Escape')
-    await press('1', 'Alt+h', 'Enter')
+    await press('1', 'Alt+t')
+    await expect(acts).toContainText('This pays for all 4 tickets')
+    await press('Escape', 'Alt+h', 'Enter')
     await expect(acts).toContainText('Cash, exact€38.00')
     await press('5', '0', 'Enter')
     await expect(acts).toContainText(/is paid: Cash.*€12\.00/)
@@ -92,6 +94,21 @@ test('money for a card is due back until the cashier confirms it, also after a r
   await expect(task).toBeHidden()
   await expect(page.getByRole('main')).toContainText(/refunded/i)
   await expect(page.getByRole('main')).not.toContainText('a moment ago')
+})
+
+test('an undone card sale asks for its refund only until that is confirmed', async ({ till }) => {
+  const counter = await openCounter(till, 'manager')
+  const { press } = countKeys(counter.page)
+  await counter.openEvent('Night Freight')
+  await press('F1', 'F9')
+  await expect(counter.tender).toContainText('into the card terminal')
+  await press('Enter')
+  await counter.orderNumber()
+  await press('Control+z', 'Enter')
+  await expect(counter.page.getByText('Refund €16.00 at the card terminal', { exact: true })).toBeVisible()
+  await expect(counter.basket).toContainText('Give back €16.00')
+  await press('Shift+F10')
+  await expect(counter.basket).not.toContainText('Give back')
 })
 
 test('a scan does not answer a question, and a cashier takes the till over with her PIN', async ({

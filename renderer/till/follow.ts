@@ -2,7 +2,10 @@ import type { StoreApi } from 'zustand'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Order } from '#shared/orders/order'
+import { dueBackMinor } from '#shared/orders/order-rules'
+import { hasValidTickets } from '#shared/orders/order-states'
 import { useBaskets } from '../stores/baskets'
+import { drivesCards } from '../stores/card-terminal'
 import { useEvents } from '../stores/events'
 import { allOf, followFeed } from '../stores/follow-feed'
 import { useHouse } from '../stores/house'
@@ -10,6 +13,7 @@ import { feedRefused, useSession } from '../stores/session'
 import { tillText } from '../ui/text'
 import type { Till } from '.'
 import { lastSaleNow } from './after-sale/last-sale'
+import type { Undo } from './after-sale/undone'
 import { afterFeed } from './basket/basket-feed'
 import { dropForeignGoods } from './basket/foreign-goods'
 import { withOrder } from './exchange/exchange-store'
@@ -72,8 +76,23 @@ function followLastSale({ useTill, undoing }: Till, orders: Orders) {
     const now = lastSaleNow(lastSale, order)
     if (JSON.stringify(now) !== JSON.stringify(lastSale)) useTill.setState({ lastSale: now })
   }
+  /** Once the cashier has refunded an undone sale at the card terminal, nothing may ask her to do so again. */
+  const dropRefundedCards = (order: Order) => {
+    const { undo } = useTill.getState()
+    if (undo?.orderId !== order.orderId || hasValidTickets(order) || dueBackMinor(order) > 0) return
+    const back = undo.back.filter(({ method }) => method !== 'card')
+    useTill.setState({ undo: back.length > 0 ? { ...undo, back } : undefined })
+  }
+  const waitsForCard = (undo: Undo | undefined) =>
+    undo?.is === 'done' && undo.back.some(({ method }) => method === 'card') && !drivesCards()
   return [
     followOrder(orders, useTill, ({ lastSale }) => lastSale?.orderId, show),
+    followOrder(
+      orders,
+      useTill,
+      ({ undo }) => (waitsForCard(undo) ? undo?.orderId : undefined),
+      dropRefundedCards,
+    ),
     useSession.subscribe(({ status }) => {
       if (status !== 'signed-out') return
       useTill.setState({ lastSale: undefined })

@@ -52,7 +52,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   }
   /** Digits are choosing the tickets of the open act, so its form waits for Enter. */
   const [isChoosing, setChoosing] = useState(false)
-  const [wasCounterKey, setCounterKey] = useState(false)
+  /** Why the last key did nothing. */
+  const [idleKey, setIdleKey] = useState<string>()
   const acts = actsOf({ ...view, nowMs })
   const { tickets: chosen, goods: chosenGoods } = choice
   const meant = chosen.length > 0 ? chosen : keptLines(view.order)
@@ -86,7 +87,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
       const chord = chordOf(event)
       const act = acts.find(({ key }) => key === chord && !(key === 'Delete' && isTyping()))
       const isIdleEnter = chord === 'Enter' && focusPlace(document.activeElement) === 'page'
-      setCounterKey(!act && !opened && (isIdleEnter || /^(F[1-9]|F10|Ctrl\+Z)$/.test(chord)))
+      const isCounterKey = !act && !opened && (isIdleEnter || /^(F[1-9]|F10|Ctrl\+Z)$/.test(chord))
+      setIdleKey(isCounterKey ? ordersText.actFirst : act?.whyNot && whyNotText(act.whyNot))
       if (act) {
         event.preventDefault()
         if (!act.whyNot && !isBusy && !event.repeat) choose(act.name)
@@ -147,9 +149,9 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
         ) : (
           <>
             <h2 className="mb-2 text-panel">{ordersText.actsTitle}</h2>
-            {wasCounterKey && (
+            {idleKey && (
               <p role="alert" className="mb-2 text-meta text-warn">
-                {ordersText.actFirst}
+                {idleKey}
               </p>
             )}
             {acts.length === 0 ? (

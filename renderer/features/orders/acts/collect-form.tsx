@@ -3,9 +3,10 @@ import { useRef, useState } from 'react'
 import { goodsRows } from '#shared/codes/goods'
 import type { Article } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
-import { goodsMinor } from '#shared/orders/order-rules'
+import { goodsMinor, keptLines } from '#shared/orders/order-rules'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
 import { Button, IconButton } from '../../../ui/button'
 import { Money } from '../../../ui/money'
 import { counterText, formatMoney, named } from '../../../ui/text'
@@ -16,10 +17,12 @@ import { Sum } from './form'
 import { TakeMoney } from './take-money'
 
 /** Takes the money for a reservation or an invoice, which sells the order. A reservation's guest may buy articles too. */
-export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
+export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormProps) {
   const { number, currency, invoice } = order
   const [added, setAdded] = useState<readonly Article[]>([])
   const totalMinor = restMinor(order) + goodsMinor(added)
+  const tickets = keptLines(order).length
+  const isSomeChosen = chosen.length > 0 && chosen.length < tickets
   const goods = added.map(({ articleId, priceMinor }) => ({
     kind: 'article' as const,
     articleId,
@@ -33,6 +36,7 @@ export function CollectForm({ view: { order }, busy, onLeave }: ActFormProps) {
       did={methods => ordersText.did.collect(number, methods)}
       send={step => terminal.orders.collect({ ...step, ...(goods.length > 0 && { goods }) })}
     >
+      {isSomeChosen && <Callout tone="warn" title={ordersText.change.paysAll(tickets)} />}
       {!invoice && <Articles currency={currency} added={added} onAdded={setAdded} />}
       <Sum name={ordersText.openSum}>
         <Money minor={totalMinor} currency={currency} />

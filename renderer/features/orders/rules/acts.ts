@@ -134,7 +134,7 @@ const canBeSplit = (order: Order) =>
 
 function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs: number): WhyNot | undefined {
   // The customer would otherwise pay and be paid at once.
-  if (['collect', 'deposit', 'more', 'part'].includes(name) && dueBackMinor(order) > 0)
+  if (['collect', 'deposit', 'more', 'part', 'price', 'seats'].includes(name) && dueBackMinor(order) > 0)
     return { why: 'due-first' }
   if (name === 'part' && !canBeSplit(order)) return { why: 'only-whole' }
   if (name === 'void' && order.exchanges) return { why: 'exchanged' }

@@ -94,6 +94,7 @@ export const reportPages: Record<Exclude<ReportName, PartOfPage>, ReportPage> = 
     leadsTo: { report: 'orders', by: { method: 'method' } },
   },
   'by-goods': {
+    none: reportsText.none.goods,
     group: 'sales',
     chart: { as: 'bars', by: ['what'], value: 'net' },
   },
@@ -101,7 +102,7 @@ export const reportPages: Record<Exclude<ReportName, PartOfPage>, ReportPage> = 
   occupancy: {
     group: 'house',
     period: 'none',
-    chart: { as: 'bars', by: ['event'], value: 'full' },
+    chart: { as: 'bars', by: ['event', 'starts'], value: 'full' },
     leadsTo: { report: 'pace', by: { eventId: 'eventId' } },
   },
   stock: {

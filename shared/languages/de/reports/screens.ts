@@ -34,6 +34,10 @@ export const reportsText: Catalogue['reportsText'] = {
     abandoned: 'Abbrüche',
   },
   none: {
+    goods: {
+      title: 'Neben Tickets wurde nichts verkauft',
+      body: 'Hier stünden Artikel, Geschenkkarten und Anzahlungen dieses Zeitraums.',
+    },
     dueBack: {
       title: 'Niemand bekommt noch Geld',
       body: 'Aufträge abgesagter Veranstaltungen stehen hier, bis sie erstattet sind.',

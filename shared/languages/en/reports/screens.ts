@@ -41,6 +41,10 @@ export const reportsText = {
     abandoned: 'Abandoned baskets',
   },
   none: {
+    goods: {
+      title: 'Nothing was sold beside tickets',
+      body: 'Articles, gift cards and deposits of this period would stand here.',
+    },
     dueBack: {
       title: 'Nobody is owed money',
       body: 'Orders of cancelled events stand here until they are paid back.',

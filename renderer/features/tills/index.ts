@@ -7,7 +7,7 @@ export const feature: Feature = {
   pages: [
     {
       path: setupPath,
-      help: 'operating/devices',
+      help: 'operating/installing',
       entry: { place: 100, name: words => words.setupText.title },
       Component: loadedLater('SetupPage', () => import('./setup/setup-page')),
     },

@@ -155,3 +155,13 @@ it('does not say that everything adds up beside an approved difference', () => {
   const closings = [closing({ cash: 135_00, approved }), other]
   expect(found({ closings }).map(({ is }) => is)).toEqual(['waiting', 'accepted'])
 })
+
+it('warns when rebooking has raised the difference of an approved shift', () => {
+  // The card sale of 25.00 is now booked as cash, which the count did not find.
+  const closings = [closing({ approved })]
+  expect(found({ closings, taken: [taken('cash', 65_00)] })[0]).toMatchObject({
+    is: 'raised',
+    of: 7,
+    minor: -25_00,
+  })
+})

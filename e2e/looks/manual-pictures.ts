@@ -11,6 +11,9 @@ const manual = readdirSync(docs, { recursive: true, encoding: 'utf8' })
   .map(name => readFileSync(join(docs, name), 'utf8'))
   .join('')
 
+/** The subject of these pictures stands below the first screenful. */
+const scrolled = new Set(['printer/full'])
+
 const { page, open, close } = await openGallery()
 rmSync(join(docs, 'pictures'), { recursive: true, force: true })
 for (const { name, shows } of states) {
@@ -19,6 +22,10 @@ for (const { name, shows } of states) {
   await open(name, 'en', shows(catalogues.en))
   // Parts of a screen load later.
   await page.waitForTimeout(1_000)
+  if (scrolled.has(name))
+    await page
+      .getByText(shows(catalogues.en))
+      .evaluate(subject => subject.scrollIntoView({ block: 'center' }))
   await page.screenshot({ path: join(docs, picture), animations: 'disabled' })
   process.stdout.write(`docs/${picture}\n`)
 }

@@ -238,6 +238,6 @@ test('nothing that was typed or chosen for one thing counts for the next', async
     await acts.getByRole('button', { name: /^Cash, exact/ }).click()
     await expect(acts).toContainText('Fewer tickets')
     await press(page, '1', 'Alt+h')
-    await expect(acts).toContainText('Its deposit is too large for a part.')
+    await expect(acts.getByRole('alert')).toContainText('The deposit is more than any part costs.')
   })
 })

@@ -27,4 +27,6 @@ export interface Model {
   scenarios: readonly Scenario[]
   /** Scenarios too large to search exhaustively; they get only random walks. */
   walks: readonly Scenario[]
+  /** Scenarios that go wrong with every rule in place. They mark where the protocol's promise ends. */
+  limits?: readonly Scenario[]
 }

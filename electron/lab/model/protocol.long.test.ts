@@ -20,6 +20,11 @@ describe.each(models)('$title', model => {
     expect(row.violation).toBeDefined()
   })
 
+  it.each(model.limits ?? [])('loses a sale, as the docs admit, when $title', ({ title, worldOf }) => {
+    expect(search(worldOf(keepsAll)).violation?.wrong).toMatch(/^a lost sale/)
+    expect(document).toContain(title)
+  })
+
   it('breaks as docs/internals/protocol.md says', () => {
     expect(document).toContain(tableOf(rows))
   })

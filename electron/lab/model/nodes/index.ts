@@ -3,7 +3,7 @@ import { createNumbering } from '../numbering'
 import type { World } from '../search'
 import { whatIsWrong } from './properties'
 import { rules } from './rules'
-import { type Scenario, scenarios } from './scenarios'
+import { beyondTheRules, type Scenario, scenarios } from './scenarios'
 import { firstState, type Left, nodeNames, type State } from './state'
 import { stepsFrom } from './steps'
 
@@ -13,6 +13,7 @@ export const nodes: Model = {
   rules,
   scenarios: scenarios.map(asModelScenario),
   walks: [],
+  limits: beyondTheRules.map(asModelScenario),
 }
 
 function asModelScenario(scenario: Scenario): ModelScenario {
@@ -30,12 +31,14 @@ function worldOf({ given = [], faults }: Scenario, keeps: Keeps, more: number): 
     olderCopies = [],
     unnotedCopies = false,
   } = faults
-  const everyNode = Array.from({ length: more }, () => nodeNames).flat()
+  // A copy that the notes cannot tell from the disk is the one fault that three nodes survive: see `beyondTheRules`.
+  const further = unnotedCopies ? 0 : more
+  const everyNode = Array.from({ length: further }, () => nodeNames).flat()
   const left: Left = {
     sales: sales + more,
     notes: notes + more,
-    powerCuts: powerCuts + more,
-    kills: kills + more,
+    powerCuts: powerCuts + further,
+    kills: kills + further,
     deaths: [...deaths, ...everyNode],
     lostDisks: [...lostDisks, ...everyNode],
     olderCopies: [...olderCopies, ...everyNode],

@@ -122,3 +122,18 @@ export const scenarios: readonly Scenario[] = [
     },
   },
 ]
+
+/** A node with a copy newer than the notes looks whole. If the only other node with a sale then fails, no rule can know of that sale. */
+export const beyondTheRules: readonly Scenario[] = [
+  {
+    title: 'a disk is put back as it was a moment ago, and another one is lost',
+    needs: [],
+    faults: { powerCuts: 1, olderCopies: ['node-2'], unnotedCopies: true, lostDisks: ['node-1'] },
+  },
+  {
+    title: 'a disk is put back as it was a moment ago, and the leader dies before that node has caught up',
+    needs: [],
+    given: ["node-2's disk is copied", 'node-1 writes sale 1', 'node-2 writes what node-1 has'],
+    faults: { deaths: ['node-2', 'node-1'], olderCopies: ['node-2'], unnotedCopies: true },
+  },
+]

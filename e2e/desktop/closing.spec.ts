@@ -107,6 +107,31 @@ test(
 )
 
 test(
+  'a customer’s unsaved note comes into view, and asks before its window closes',
+  desktop,
+  async ({ counter }) => {
+    const { page } = counter
+    const dialogs = await systemDialogs(appOf(page))
+    const notes = page.getByLabel('Notes')
+    await page.getByRole('link', { name: 'Customers' }).click()
+    await page.getByLabel('Name, e-mail or telephone').fill('Ragnhild Tveit')
+    await page.keyboard.press('Alt+n')
+    await page.getByLabel('Telephone').fill('030 5550177')
+    await page.keyboard.press('Enter')
+    await notes.fill('Likes the aisle')
+    await page.getByRole('link', { name: 'Counter' }).click()
+    await expect(notes).toBeHidden()
+
+    await closeWindow(page)
+    await dialogs.answer(/^Your changes are not saved yet\./, 'Cancel')
+    await expect(notes).toHaveValue('Likes the aisle')
+    // Without a change there is no question.
+    await notes.fill('')
+    await Promise.all([page.waitForEvent('close'), closeWindow(page)])
+  },
+)
+
+test(
   'an unsaved hall plan asks before its window closes, and outlasts a shutdown',
   desktop,
   async ({ till, startTill }) => {
@@ -131,7 +156,7 @@ test(
     await expect(page.getByText(/^(Saving…|Not saved)$/)).toBeVisible()
 
     await closeWindow(page)
-    await dialogs.answer(/^The hall plan is not saved yet\./, 'Cancel')
+    await dialogs.answer(/^Your changes are not saved yet\./, 'Cancel')
     expect(page.isClosed()).toBe(false)
     process.kill(first.pid, 'SIGTERM')
     // Without its cluster it takes seconds to end, and the next start has to wait for it.

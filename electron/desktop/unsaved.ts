@@ -4,17 +4,17 @@ import { offer } from './dialogs'
 import { isEnding } from './ending'
 import { desktopText } from './users-choice'
 
-/** The page saves at once when it is asked to close. A healthy cluster needs less than this. */
+/** The page saves a hall plan at once when it is asked to close. A healthy cluster needs less than this. */
 const savingMs = 1_000
 
 const question = () => ({
-  message: desktopText().planUnsaved,
-  detail: desktopText().changesAreKept,
+  message: desktopText().unsaved,
+  detail: desktopText().whatIsKept,
 })
 
 /**
- * Asks before a page with an unsaved hall plan is closed or loaded again, which Electron would refuse in silence. When the
- * application ends, nobody is asked.
+ * Asks before a page with an unsaved form or hall plan is closed or loaded again, which Electron would refuse in silence.
+ * When the application ends, nobody is asked.
  */
 export function askAboutUnsaved(window: BrowserWindow): void {
   const page = window.webContents
@@ -34,7 +34,7 @@ export function askAboutUnsaved(window: BrowserWindow): void {
     const mustAsk = step === 'ask'
     step = 'waiting'
     if (mustAsk)
-      step = (await offer(page, question(), desktopText().leavePlan, { isRisky: true })) ? 'leave' : 'save'
+      step = (await offer(page, question(), desktopText().leaveUnsaved, { isRisky: true })) ? 'leave' : 'save'
     else step = await delay(savingMs, 'ask' as const)
     if (step !== 'save' && !window.isDestroyed()) tryAgain()
   })

@@ -7,7 +7,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { useAction } from '../../ui/use-action'
 import { unsavedDrafts } from '../../ui/use-unsaved'
-import { draftOf, type EventDraft } from './draft'
+import { draftOf, type EventDraft, saysTheSame } from './draft'
 import type { Overlap } from './production/overlap-question'
 import { bookingOf } from './production/placing'
 import { pricedBy, type Reach, sharedChanges, usualReach } from './production/reach'
@@ -18,7 +18,7 @@ const shownWithinMs = 1_000
 
 /** The event when editing began, and the edited draft. */
 type Edited = Record<'seen' | 'wanted', EventDraft>
-const useUnsaved = unsavedDrafts<Edited>()
+const useUnsaved = unsavedDrafts<Edited>(({ seen, wanted }) => !saysTheSame(seen, wanted))
 
 /** The edits of an event's form, and their saving: to the event, and to `others` of its production. */
 export function useSaving(event: Event, others: readonly Scheduled[], onSaved: () => void) {

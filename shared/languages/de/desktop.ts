@@ -48,10 +48,10 @@ export const desktopText: Catalogue['desktopText'] = {
   replace: 'Ersetzen',
   fileIsOpen: 'Ein anderes Programm hat die Datei geöffnet.',
   noSpace: folder => `In ${folder} ist kein Platz mehr.`,
-  planUnsaved: 'Der Saalplan ist noch nicht gespeichert.',
-  changesAreKept:
-    'Dieser Computer behält Ihre Änderungen. Sie werden gespeichert, wenn Sie den Plan hier wieder öffnen.',
-  leavePlan: 'Plan verlassen',
+  unsaved: 'Ihre Änderungen sind noch nicht gespeichert.',
+  whatIsKept:
+    'Wenn Sie gehen, ist verloren, was Sie in ein Formular eingegeben haben. Ein Saalplan bleibt auf diesem Computer und wird gespeichert, wenn Sie ihn hier wieder öffnen.',
+  leaveUnsaved: 'Ohne Speichern verlassen',
   windowClosed: 'Ein Fenster ließ sich nicht anzeigen und wurde geschlossen.',
   checkPayment:
     'Falls dort gerade bezahlt wurde, sehen Sie unter Aufträge nach, ob der Verkauf zustande kam.',

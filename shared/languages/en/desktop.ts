@@ -47,9 +47,10 @@ export const desktopText = {
   replace: 'Replace',
   fileIsOpen: 'Another program has the file open.',
   noSpace: (folder: string) => `There is no space left in ${folder}.`,
-  planUnsaved: 'The hall plan is not saved yet.',
-  changesAreKept: 'This computer keeps your changes. They are saved when you open the plan here again.',
-  leavePlan: 'Leave the plan',
+  unsaved: 'Your changes are not saved yet.',
+  whatIsKept:
+    'If you leave, what you typed into a form is lost. A hall plan stays on this computer, and is saved when you open it here again.',
+  leaveUnsaved: 'Leave without saving',
   windowClosed: 'A window could not be drawn, and was closed.',
   checkPayment: 'If it was taking a payment, look under Orders whether the sale was made.',
 }

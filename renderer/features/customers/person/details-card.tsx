@@ -36,7 +36,9 @@ export function DetailsCard(props: {
   const [typed = {}, setTyped] = useUnsaved(person.username)
   const [isSaved, setSaved] = useState(false)
   const draft = { ...seen, ...typed }
-  const changes = Object.entries(typed).filter(([field, value]) => value !== seen[field as keyof Draft])
+  const changesIn = (fields: Partial<Draft>) =>
+    Object.entries(fields).filter(([field, value]) => value !== seen[field as keyof Draft])
+  const changes = changesIn(typed)
   const isEdited = changes.length > 0
   useEffect(() => onEdited(isEdited), [onEdited, isEdited])
 
@@ -44,7 +46,7 @@ export function DetailsCard(props: {
     const wanted = Object.fromEntries(changes.map(([field, value]) => [field, value.trim()]))
     await terminal.customerRecords.change({ username: person.username, seen, wanted }).finally(reload)
     // What was typed while the answer was on its way stays.
-    setTyped(now => (now === typed ? {} : now))
+    setTyped(now => (now === typed ? undefined : now))
     setSaved(true)
   })
   const tooLong = () =>
@@ -57,7 +59,11 @@ export function DetailsCard(props: {
   )
   const form = useRef<HTMLFormElement>(null)
   usePageKeys({ 'Ctrl+Enter': () => form.current?.requestSubmit() }, { keepsFocus: true })
-  const change = (part: Partial<Draft>) => setTyped(before => ({ ...before, ...part }))
+  const change = (part: Partial<Draft>) =>
+    setTyped(before => {
+      const next = { ...before, ...part }
+      return changesIn(next).length > 0 ? next : undefined
+    })
   const area = (name: keyof typeof longest) => ({
     name,
     label: text.fields[name],

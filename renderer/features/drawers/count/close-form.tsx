@@ -37,6 +37,7 @@ export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: 
   const { state, busy, run } = useAction(async () => {
     await tries.send(terminal.drawers.close, { shift: markOf(shift), restMinor, note })
     forgetCountDraft(shift)
+    change(() => undefined)
     navigate(closedShiftPath(shift), { replace: true })
   })
   const { problems, submit } = useChecked(

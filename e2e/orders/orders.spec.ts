@@ -149,7 +149,9 @@ test('a seat leads to its order, and a free one says that it is free', async ({ 
   await orders.search.fill('Row A 1')
   await expect(counter.page.getByText(/^\d+\+? orders?$/)).toBeVisible()
   await expect(orders.list.getByRole('row').nth(1)).toContainText(/Row A, seats? 1\b/)
-  // Arrows walk from the field into the list and Enter opens.
+  // Several events have this seat. Enter leads into the list, as the arrow does, and the next Enter opens.
+  await orders.search.press('Enter')
+  await expect(orders.list.getByRole('link').first()).toBeFocused()
   await orders.search.press('ArrowDown')
   await counter.page.keyboard.press('Enter')
   await expect(counter.page.getByRole('heading', { level: 1 })).toContainText(/^[TF]\d\d-\d{6}$/)

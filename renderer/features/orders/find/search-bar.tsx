@@ -29,12 +29,16 @@ export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; 
     if (autoFocus) input.current?.focus()
   }, [autoFocus])
 
-  /** Opens the order if exactly one matches; otherwise the list shows the result. */
+  /** Opens the order if exactly one matches; otherwise the list shows the result, with its first order in focus. */
   async function open() {
     if (text.trim() === '') return refresh()
     const { rows, next, shownFor = '' } = await settled()
     const [row, another] = rows
-    navigate(row && !another && !next ? foundOrderPath(row, shownFor) : '/orders')
+    if (row && !another && !next) return navigate(foundOrderPath(row, shownFor))
+    navigate('/orders')
+    // The list is drawn by the next frame.
+    await new Promise(requestAnimationFrame)
+    onDown?.()
   }
 
   return (

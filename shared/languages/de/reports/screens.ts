@@ -199,7 +199,7 @@ export const reportsText: Catalogue['reportsText'] = {
     from: value => `zuvor ${value}`,
     ofTaken: share => `${share} der Einnahmen`,
     perTicket: amount => `${amount} je Ticket`,
-    perOrder: sold => `${sold} Tickets je Auftrag`,
+    perOrder: sold => `je ${sold} Tickets, netto`,
     asOfNow: 'Stand jetzt',
   },
   cards: {

@@ -223,7 +223,7 @@ export const reportsText = {
     from: (value: string) => `from ${value}`,
     ofTaken: (share: string) => `${share} of the amount taken`,
     perTicket: (amount: string) => `${amount} per ticket`,
-    perOrder: (tickets: string) => `${tickets} tickets per order`,
+    perOrder: (tickets: string) => `${tickets} tickets each, net`,
     asOfNow: 'as of now',
   },
   cards: {

@@ -20,6 +20,9 @@ test(
     await help.getByRole('button', { name: 'Contents' }).click()
     await help.getByRole('button', { name: 'After the sale' }).click()
     await expect(help.getByRole('heading', { level: 1 })).toHaveText('After the sale')
+    for (let times = 0; times < 2; times++)
+      await help.getByRole('button', { name: 'Back', exact: true }).click()
+    await expect(help.getByRole('heading', { level: 1 })).toHaveText('The drawer')
 
     await page.keyboard.type('spot cou', { delay: 80 })
     await expect(help.getByRole('listitem').first()).toContainText('The drawer')

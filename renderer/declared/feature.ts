@@ -32,7 +32,7 @@ interface Shown extends Placed {
   useIsShown?(): boolean
 }
 
-/** The page of `docs/` that *Help* opens. */
+/** The page of `docs/` that *Help* opens, and after `#` the anchor of one of its headings. */
 type ManualPage = `${'counter' | 'office' | 'operating'}/${string}`
 
 /** A screen in the top navigation. */

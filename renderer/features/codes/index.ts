@@ -11,13 +11,13 @@ export const feature: Feature = {
     },
     {
       path: '/manage/gifts',
-      help: 'office/codes',
+      help: 'office/codes#give-a-gift-card-away',
       entry: { place: 50, name: words => words.manageText.pages.gifts },
       Component: loadedLater('GiftsPage', () => import('./gifts-page')),
     },
     {
       path: '/manage/articles',
-      help: 'office/codes',
+      help: 'office/codes#add-an-article',
       entry: { place: 60, name: words => words.manageText.pages.articles },
       Component: loadedLater('ArticlesPage', () => import('./articles-page')),
     },

@@ -8,11 +8,9 @@ import { OverlayDialog } from '../../ui/overlay-dialog'
 import { appText, counterText } from '../../ui/text'
 import { helpText as text } from '../../ui/text/later'
 import './help.css'
-import { contents, type Part, pageAsHtml, partsWith } from './manual'
+import { contents, type Part, pageAsHtml, partsWith, type Spot, spotAt } from './manual'
 
 const bodyLook = 'h-[calc(100dvh---spacing(74))] overflow-y-auto pr-2 outline-none'
-
-type Spot = Pick<Part, 'page' | 'place'>
 
 /** The manual, opened at the page of the screen in view. It needs no network. */
 export function HelpDialog() {
@@ -24,12 +22,15 @@ export function HelpDialog() {
   const own = [...below, ...useDeclared('pages'), ...screens].find(({ path }) =>
     location.startsWith(path.replace(/\/\*\??$/, '')),
   )
-  const [spot, setSpot] = useState<Spot>({ page: own?.help ?? contents, place: 0 })
+  const [first] = useState(() => spotAt(own?.help ?? contents))
+  const [followed, setFollowed] = useState<Spot[]>([])
+  const spot = followed.at(-1) ?? first
   const [words, setWords] = useState('')
   const search = useRef<HTMLInputElement>(null)
   const found = words.trim() ? partsWith(words) : undefined
-  function open({ page, place }: Spot) {
-    setSpot({ page, place })
+  const open = (next: Spot) => show([...followed, next])
+  function show(spots: Spot[]) {
+    setFollowed(spots)
     setWords('')
     search.current?.focus()
   }
@@ -47,7 +48,10 @@ export function HelpDialog() {
       />
       {found ? <Found parts={found} onOpen={open} /> : <Page spot={spot} onOpen={open} />}
       <div className="flex items-center gap-2">
-        <Button onClick={() => open({ page: contents, place: 0 })}>{text.contents}</Button>
+        <Button disabled={followed.length === 0} onClick={() => show(followed.slice(0, -1))}>
+          {text.back}
+        </Button>
+        <Button onClick={() => open(spotAt(contents))}>{text.contents}</Button>
         <p className="grow text-ink-faint text-meta">{text.language}</p>
         <Dialog.Close render={<Button keys={counterText.keys.escape}>{text.close}</Button>} />
       </div>
@@ -60,7 +64,7 @@ function Page({ spot, onOpen }: { spot: Spot; onOpen(spot: Spot): void }) {
   useEffect(() => article.current?.querySelectorAll('h1, h2, h3, h4')[spot.place]?.scrollIntoView(), [spot])
   function follow({ target }: MouseEvent) {
     const page = (target as Element).closest<HTMLElement>('[data-page]')?.dataset.page
-    if (page) onOpen({ page, place: 0 })
+    if (page) onOpen(spotAt(page))
   }
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the links are buttons, which keys click too

@@ -21,7 +21,7 @@ const resolved = (link: string, page: string) =>
   new URL(link, `file:///docs/${page}`).pathname.replace('/docs/', '')
 
 /**
- * A page of the manual, such as `counter/selling`, as HTML. A link to another page has that page's name in `data-page`.
+ * A page of the manual, such as `counter/selling`, as HTML. A link into the manual has its address in `data-page`.
  * Other links become plain text: they lead to the source code or the internet.
  */
 export function pageAsHtml(page: string): string {
@@ -30,8 +30,9 @@ export function pageAsHtml(page: string): string {
       link({ href, tokens }) {
         const words = this.parser.parseInline(tokens)
         const target = resolved(href, page).replace(/\.md$/, '')
-        const isOther = target !== page && `${docs}${target}.md` in texts
-        return isOther ? `<button type="button" data-page="${target}">${words}</button>` : words
+        if (!(`${docs}${target}.md` in texts)) return words
+        const anchor = /#.+/.exec(href)?.[0] ?? ''
+        return `<button type="button" data-page="${target}${anchor}">${words}</button>`
       },
     },
     walkTokens(token) {
@@ -49,6 +50,20 @@ export interface Part {
   place: number
   pageTitle: string
   title: string
+}
+
+/** A page, scrolled to one of its headings. */
+export type Spot = Pick<Part, 'page' | 'place'>
+
+/** Where an address such as `office/codes#add-an-article` leads. Anchors are made of headings as GitHub makes them. */
+export function spotAt(address: string): Spot {
+  const [page = contents, anchor] = address.split('#')
+  const anchorOf = ({ title }: Part) =>
+    title
+      .toLowerCase()
+      .replace(/[^\p{L}\d -]/gu, '')
+      .replaceAll(' ', '-')
+  return { page, place: partsOf(page).find(part => anchorOf(part) === anchor)?.place ?? 0 }
 }
 
 const pages = Object.keys(texts).map(path => path.slice(docs.length, -'.md'.length))

@@ -5,7 +5,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/admin/logs',
-      help: 'operating/health',
+      help: 'operating/health#read-the-logs',
       entry: { place: 40, name: words => words.logsText.title },
       Component: loadedLater('LogsPage', () => import('./logs-page')),
     },

@@ -5,7 +5,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/halls/move/*',
-      help: 'office/halls',
+      help: 'office/halls#move-a-performance-to-another-plan',
       Component: loadedLater('MoveRoutes', () => import('./move-routes')),
     },
   ],

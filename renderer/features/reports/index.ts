@@ -10,8 +10,8 @@ export const feature: Feature = {
       help: 'office/reports',
       helpAt: {
         '/reports/day': 'office/accounts',
-        '/reports/bookings': 'office/accounts',
-        '/reports/statement': 'office/accounts',
+        '/reports/bookings': 'office/accounts#give-the-accountant-booking-lines',
+        '/reports/statement': 'office/accounts#settle-with-an-organiser',
       },
       name: appText.screens.reports,
       needs: 'manager',

@@ -3,7 +3,7 @@ import type { Catalogue } from '../..'
 export const thing: Catalogue['messages']['thing'] = {
   customer: 'Kunde',
   retention: 'Aufbewahrung',
-  window: 'Selbstbedienung',
+  window: 'Publikumsfenster',
   mailServer: 'Mailserver',
   languages: 'Sprachen',
   sellingRules: 'Verkaufsregeln',

@@ -26,7 +26,7 @@ export const cutShortText: Catalogue['cutShortText'] = {
   askedCard: 'Wurde die Karte belastet, klären Sie die offene Kartenzahlung.',
   noGift: 'Von der Geschenkkarte wurde nichts abgebucht.',
   left: {
-    title: 'Von der Selbstbedienung an die Kasse verwiesen',
+    title: 'Vom Publikumsfenster an die Kasse verwiesen',
     why: { 'not-printed': 'Foyer: bezahlt, nicht gedruckt', 'card-unknown': 'Foyer: Kartenzahlung klären' },
     print: 'Drucken',
     settle: 'Klären',

@@ -36,7 +36,7 @@ export const settingsText: Catalogue['settingsText'] = {
     times: 'Mal',
   },
   window: {
-    title: 'Selbstbedienung',
+    title: 'Publikumsfenster',
     placesAtMost: 'Gäste wählen auf einmal bis zu',
     reservedAtMost: 'Ein Gast reserviert bis zu',
     reserveForMs: 'Die Reservierung gilt für',

@@ -25,7 +25,7 @@ export const cutShortText = {
   askedCard: 'If the card was charged, answer the open card payment.',
   noGift: 'Nothing was taken from the gift card.',
   left: {
-    title: 'Left to the counter by the self-service window',
+    title: 'Left to the counter by the audience’s window',
     why: { 'not-printed': 'Foyer: paid, not printed', 'card-unknown': 'Foyer: check the card payment' },
     print: 'Print',
     settle: 'Settle',

@@ -40,7 +40,7 @@ export const settingsText = {
   },
 
   window: {
-    title: 'Self-service window',
+    title: 'Audience’s window',
     placesAtMost: 'Guests choose at once up to',
     reservedAtMost: 'One guest reserves up to',
     reserveForMs: 'Their reservation is kept for',

@@ -67,7 +67,11 @@ async function sellOne(counter: CounterPage, n: number) {
     await open(counter, events[turn % events.length] ?? '')
   const before = await lastNumber(counter)
   await sell(counter)
-  await nextSale(counter.page, before)
+  await nextSale(counter.page, before).catch(async (cause: unknown) => {
+    throw new Error(`Sale ${n + 1} was not made. The counter says: ${await counter.page.innerText('body')}`, {
+      cause,
+    })
+  })
 }
 
 /** Searches for the event as a cashier does, because not all of the list is visible. */

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import { answersQuestion, carriesOut, isAnswerAgain } from './one-press'
+import { answersQuestion, carriesOut, clicksBetween, isAnswerAgain } from './one-press'
 
 const press = (key: string, timeStamp: number) => ({ key, code: '', timeStamp }) as KeyboardEvent
 
@@ -30,4 +30,12 @@ it('takes Enter, F1, Enter for two presses, also when the first Enter had to wai
   carriesOut(press('Enter', 9_000))
   answersQuestion()
   expect(isAnswerAgain(press('Enter', 9_200))).toBe(false)
+})
+
+it('takes the same key after a click for a press of its own', () => {
+  isAnswerAgain(press('Enter', 20_000))
+  carriesOut(press('Enter', 20_000))
+  answersQuestion()
+  clicksBetween()
+  expect(isAnswerAgain(press('Enter', 20_300))).toBe(false)
 })

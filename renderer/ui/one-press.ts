@@ -31,3 +31,8 @@ export function isAnswerAgain(event: KeyboardEvent): boolean {
   if (!isAgain) answer = undefined
   return isAgain
 }
+
+/** Records a click. Two presses with a click between them are two. */
+export function clicksBetween(): void {
+  lastPressed = undefined
+}

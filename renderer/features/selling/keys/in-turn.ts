@@ -1,7 +1,7 @@
 import { exchanging, notify, useExchange, useNotice, useTill } from '../../../till/page-till'
 import { focusPlace } from '../../../ui/focus-place'
 import { hearKeys, isModifier, pressAgain } from '../../../ui/heard-keys'
-import { carriesOut, isAnswerAgain } from '../../../ui/one-press'
+import { carriesOut, clicksBetween, isAnswerAgain } from '../../../ui/one-press'
 import { counterText } from '../../../ui/text'
 import { createTypeAhead } from '../../../ui/type-ahead'
 import { awaitedForm } from '../../../ui/use-form-action'
@@ -57,8 +57,9 @@ export function keepKeysInTurn(): () => void {
       },
     })
   })
-  // Drop queued keys on a click into a text field: they were meant for another field.
   const onPointerDown = ({ target }: PointerEvent) => {
+    clicksBetween()
+    // Drop queued keys on a click into a text field: they were meant for another field.
     if (focusPlace(target instanceof Element ? target : null) === 'text') typeAhead.forget()
   }
   window.addEventListener('pointerdown', onPointerDown, { capture: true })

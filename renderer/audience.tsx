@@ -7,7 +7,9 @@ import { createRoot } from 'react-dom/client'
 import { applyTheme } from './app/theme'
 import { AudienceWindow } from './features/audience/frame/audience-window'
 import { openWindow } from './features/audience/state/open-window'
+import { ignoreStrayClicks } from './ui/stray-click'
 
+ignoreStrayClicks()
 applyTheme()
 openWindow()
 

@@ -8,7 +8,9 @@ import { startStores } from './stores/start'
 import { followTerminal } from './till/follow'
 import { pageTill } from './till/page-till'
 import { hasAccess, terminal } from './transport'
+import { ignoreStrayClicks } from './ui/stray-click'
 
+ignoreStrayClicks()
 followLanguage()
 tellDesktop()
 followTerminal(pageTill, terminal)

@@ -1,0 +1,20 @@
+const pressable = 'button, a'
+
+/** What a button is called. Figures are left out, because a click on a price or a stepper changes them. */
+const nameOf = (button: Element) => (button.textContent ?? '').replace(/[^\p{L}]/gu, '')
+
+/**
+ * The first click of a double click can put another button under the pointer, such as *Charged* where *Card* was. Nobody has
+ * seen that button yet, so the second click does not press it.
+ */
+export function ignoreStrayClicks(): void {
+  let first: { button: Element; name: string } | undefined
+  const onClick = (event: MouseEvent) => {
+    const button = event.target instanceof Element ? event.target.closest(pressable) : null
+    if (event.detail === 1) first = button ? { button, name: nameOf(button) } : undefined
+    if (event.detail < 2 || !button || (button === first?.button && nameOf(button) === first.name)) return
+    event.preventDefault()
+    event.stopImmediatePropagation()
+  }
+  window.addEventListener('click', onClick, { capture: true })
+}

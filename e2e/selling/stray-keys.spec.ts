@@ -163,7 +163,54 @@ test('one Enter too many, or one at a dialog, takes no money', async ({ startTil
   // Nor does the Enter of the next guest's keys confirm this card.
   await press(page, 'F1', '5', '0', 'Enter', 'Alt+n')
   await expect(tender).toContainText('The card was declined')
+  // Nor do they pay it in cash, and neither does the Enter behind a key that cannot act here.
+  for (const keys of [['2', 'F1', '5', '0'], ['Control+Enter']]) {
+    await press(page, ...keys)
+    await expect(tender).toContainText('Finish this payment first.')
+    await press(page, 'Enter')
+    await expect(tender).toContainText('may have been a slip')
+  }
   await expect(lastSale).toBeHidden()
+})
+
+test('the second click of a double click presses no button that the first has brought', async ({
+  startTill,
+}) => {
+  const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
+  const { page, tender, lastSale } = counter
+  await counter.openEvent(standing)
+  // The same button still counts twice.
+  await page
+    .getByRole('button', { name: /^Adult/ })
+    .last()
+    .dblclick({ delay: 50 })
+  await counter.expectTotal('€32.00')
+  await tender.getByRole('button', { name: /^Card/ }).click()
+  await tender.getByRole('button', { name: /^Charged/ }).hover()
+  await page.mouse.down({ clickCount: 2 })
+  await page.mouse.up({ clickCount: 2 })
+  await press(page, 'Alt+n')
+  await expect(tender).toContainText('The card was declined')
+  await expect(lastSale).toBeHidden()
+})
+
+test('digits and questions are not lost to a form that is open', async ({ startTill }) => {
+  const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
+  const { page, tender, notice } = counter
+  await counter.openEvent(standing)
+  await press(page, 'F1', 'Enter')
+  await counter.orderNumber()
+  await press(page, 'Alt+c')
+  await expect(page.getByRole('form').getByRole('textbox')).toBeFocused()
+  await press(page, '3', 'F1')
+  await counter.expectTotal('€48.00')
+  await press(page, '1', '0', '0', 'F1', 'Alt+a')
+  await expect(notice).toContainText('100 × Adult?')
+  await expect(notice).toContainText('Answer this first.')
+
+  await counter.empty()
+  await press(page, 'Escape', 'Control+ArrowUp', 'F1')
+  await expect(tender.getByRole('button', { name: /^Cash, exact/ })).toBeVisible()
 })
 
 test('nothing that was typed or chosen for one thing counts for the next', async ({ startTill }) => {

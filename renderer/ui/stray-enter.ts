@@ -10,8 +10,6 @@ const strays = new WeakSet<Event>()
 /** When Enter or F9 was pressed, if no key or click has come since. */
 let leadAt: number | undefined
 let wasIgnored = false
-/** The key that did nothing had Alt, so it was to open a form, and a sum behind it is for that form too. */
-let wasForForm = false
 let handled: KeyboardEvent | undefined
 
 /** Whatever keys came before, the next Enter is meant: after a click, and after a scanner's keys. */
@@ -27,7 +25,8 @@ export function noteKey(event: KeyboardEvent, first?: KeyboardEvent): void {
   const isHasty = first ? strays.has(first) : leadAt !== undefined && timeStamp - leadAt < slipMs
   if (isEnter && (isHasty || wasIgnored)) strays.add(event)
   handled = event
-  wasIgnored &&= wasForForm && /^[\d.,]$/.test(key)
+  // A sum behind a key that did nothing is meant for the same missing thing.
+  wasIgnored &&= /^[\d.,]$/.test(key)
   if (!first) leadAt = isEnter || key === 'F9' ? timeStamp : undefined
   window.addEventListener('pointerdown', forgetKeys, { capture: true, once: true })
 }
@@ -35,7 +34,6 @@ export function noteKey(event: KeyboardEvent, first?: KeyboardEvent): void {
 /** The key that is being handled did nothing, so an Enter behind it is meant for something that is not there. */
 export function noteIgnoredKey(): void {
   wasIgnored = handled?.eventPhase !== Event.NONE
-  wasForForm = handled?.altKey ?? false
 }
 
 /** Whether the key that is being handled is an Enter at once after Enter or F9, or behind a key that did nothing. */

@@ -43,7 +43,14 @@ import { retypedWith, ticketsToAdd } from './prices/parties'
 import { checkTerms } from './prices/terms-met'
 import { sellBlocked, unblock } from './seat-map/blocked-seats'
 import { finder } from './seating/find-seats'
-import { addSeats, groupSize, moveGroup, otherSeats, takeSeatAway } from './seating/seat-keys'
+import {
+  addSeats,
+  areSeatsUnderWay,
+  groupSize,
+  moveGroup,
+  otherSeats,
+  takeSeatAway,
+} from './seating/seat-keys'
 import { goesOnWithParts } from './tender/acts'
 import { typedNext, typedTender } from './tender/cash'
 
@@ -60,6 +67,8 @@ export function pressPrice(index: number, away: boolean): void {
   const { line } = useDesk.getState()
   const isSold = type.prices.some(({ priceType }) => priceType === key.priceType)
   if (line && !away) retypeLine(line, key.priceType)
+  else if (away && currentBill().ticketCount === 0 && !areSeatsUnderWay())
+    notify({ tone: 'warn', what: counterText.keyNeeds.tickets, next: '' })
   else if (away && type.sells.by === 'zones') takeSeatAway(choice, key.priceType)
   else if (away) takeAway(type, key.priceType)
   else if (whyNot) refuseToSell(choice, type, whyNot)

@@ -1,6 +1,7 @@
 import { sellingNow } from '../../../stores/use-selling'
 import { type Tool, useBasketTool } from '../../../till/basket-tool'
 import { currentBill, useTill } from '../../../till/page-till'
+import { isTillInUse } from '../../../till/till-store'
 import { showPanel, useTender } from '../tender/tender-store'
 
 /** Opens a tool, or closes it when it is open; a tool that has nothing to work on stays closed. */
@@ -24,7 +25,8 @@ useTender.subscribe(({ panel }, before) => {
   if (panel !== before.panel && panel !== 'notes') closeTool()
 })
 
-// Close the tool when the sale's step or the customer changes.
+// Close the tool when the sale's step or the customer changes. Only an empty till recalls a basket.
 useTill.subscribe((now, before) => {
+  if (useBasketTool.getState().tool === 'recall' && isTillInUse(now) && !isTillInUse(before)) closeTool()
   if (now.sale.step !== before.sale.step || now.lastSale?.orderId !== before.lastSale?.orderId) closeTool()
 })

@@ -13,6 +13,9 @@ import { amountText, basketText, counterText, formatMoney } from '../../../ui/te
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
+import { useDesk } from '../desk'
+import { carryOut } from '../keys/commands'
+import { rowOf } from '../keys/keys'
 import { correctCash } from './correcting'
 
 const text = basketText.cashCorrection
@@ -29,7 +32,17 @@ export function CashCorrection({ sale }: { sale: LastSale }) {
   const [typed, setTyped] = useState('')
   const givenMinor = typedMinor(typed.trim(), currency)
   const isEnough = givenMinor !== undefined && givenMinor >= totalMinor
-  const root = useOwnKeys<HTMLFormElement>({ Escape: onLeave, Enter: () => root.current?.requestSubmit() })
+  /** The next customer has come, so the digits were her number of tickets. */
+  const sellInstead = (at: number) => () => {
+    onLeave()
+    if (/^\d+$/.test(typed)) useDesk.setState({ typed })
+    carryOut({ does: 'price', key: '', at })
+  }
+  const root = useOwnKeys<HTMLFormElement>({
+    ...Object.fromEntries(rowOf('price').keys.map((key, at) => [key, sellInstead(at)])),
+    Escape: onLeave,
+    Enter: () => root.current?.requestSubmit(),
+  })
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => field.current?.focus(), [])
 

@@ -3,7 +3,7 @@ import { answersTo } from '#shared/base/folded'
 import { isListed } from '#shared/events/event'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
-import { useTill } from '../../../till/page-till'
+import { useExchange, useTill } from '../../../till/page-till'
 import { eventStanding } from '../../../till/rules/availability'
 import { Chip } from '../../../ui/chip'
 import { counterText, named } from '../../../ui/text'
@@ -42,6 +42,7 @@ export function EventsPanel({
       ),
     [isTyping],
   )
+  useEffect(() => useExchange.subscribe((now, before) => before.exchange && !now.exchange && setText('')), [])
   const known = useEvents(state => state.known)
   const choose = (eventId: string) => {
     onChoose(eventId)

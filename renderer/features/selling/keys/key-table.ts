@@ -49,7 +49,7 @@ export const otherOfferKeys = ['Alt+J', 'Alt+K', 'Alt+L'] as const
 export const digits = ['0', '1', '2', '3', '4', '5', '6', '7', '8', '9'] as const
 const inPalette = true
 const repeats = true
-const ofSale = ['selling', 'noExchange', 'tickets'] as const
+const ofSale = ['selling', 'noExchange', 'tickets', 'answer'] as const
 
 /**
  * Every key of the counter, once: what it does, in which words, and what it needs. The keyboard, the buttons, the sheet
@@ -76,22 +76,22 @@ export const keyTable = [
   row('offer', 'places', ['PageUp', 'PageDown'], ['event'], { shows: ['PageUp', 'PageDown'] }),
   row('next', 'places', ['Alt+N'], ['next']),
   row('best', 'places', ['Alt+B'], ['selling', 'seats', 'answer'], { inPalette }),
-  row('bestBefore', 'places', ['Shift+ArrowLeft'], ['selling', 'seats']),
+  row('bestBefore', 'places', ['Shift+ArrowLeft'], ['selling', 'seats', 'tickets']),
   row('accessible', 'places', ['Alt+W'], ['selling', 'seats', 'answer'], { inPalette }),
   row('other', 'places', otherOfferKeys, ['selling', 'offer']),
   row('zoom', 'places', ['+', '-', '*'], ['seats'], { repeats }),
 
-  row('line', 'basket', ['Shift+ArrowUp', 'Shift+ArrowDown'], ['selling', 'tickets'], {
+  row('line', 'basket', ['Shift+ArrowUp', 'Shift+ArrowDown'], ['selling', 'tickets', 'numbered'], {
     shows: ['Shift', '↑', '↓'],
     repeats,
   }),
   row('dropLine', 'basket', ['Delete'], ['line']),
   row('extend', 'basket', ['Alt+X'], ['selling', 'held'], { inPalette }),
-  row('buyer', 'basket', ['Alt+U'], ['selling', 'noExchange'], { inPalette }),
-  row('goods', 'basket', ['Alt+A'], ['selling', 'noExchange'], { inPalette }),
+  row('buyer', 'basket', ['Alt+U'], ['selling', 'noExchange', 'answer'], { inPalette }),
+  row('goods', 'basket', ['Alt+A'], ['selling', 'noExchange', 'answer'], { inPalette }),
   row('takeGoodsAway', 'basket', ['Shift+Backspace'], ['selling', 'goods']),
   row('voucher', 'basket', ['Alt+V'], ofSale, { inPalette }),
-  row('reprice', 'basket', ['Alt+P'], ['selling', 'tickets'], { inPalette }),
+  row('reprice', 'basket', ['Alt+P'], ['selling', 'tickets', 'answer'], { inPalette }),
   row('ticketLanguage', 'basket', ['Alt+Y'], ofSale, { inPalette }),
   row('putAside', 'basket', ['Ctrl+ArrowDown'], [...ofSale, 'noParts'], { inPalette }),
   row('recall', 'basket', ['Ctrl+ArrowUp'], ['selling', 'noExchange', 'noItems'], { inPalette }),
@@ -99,8 +99,8 @@ export const keyTable = [
   row('card', 'tender', ['F9'], ['selling', 'items', 'answer', 'paidNow'], { inPalette }),
   row('split', 'tender', ['F10'], ['selling', 'items', 'answer', 'paidNow'], { inPalette }),
   row('gift', 'tender', ['Alt+G'], ['selling', 'items', 'answer', 'paidNow'], { inPalette }),
-  row('reserve', 'tender', ['Ctrl+Enter'], [...ofSale, 'answer', 'noParts'], { inPalette }),
-  row('invoice', 'tender', ['Alt+I'], [...ofSale, 'answer', 'noParts'], { inPalette }),
+  row('reserve', 'tender', ['Ctrl+Enter'], [...ofSale, 'noParts'], { inPalette }),
+  row('invoice', 'tender', ['Alt+I'], [...ofSale, 'noParts'], { inPalette }),
   row('undo', 'tender', ['Ctrl+Z'], ['open', 'noExchange', 'lastSale', 'undoable'], {
     reach: 'control',
     inPalette,

@@ -10,6 +10,7 @@ const needs = {
   offer: now => now.hasOffers,
   answer: now => !now.isCountAsked,
   tickets: now => now.ticketCount > 0,
+  numbered: now => now.hasNumbered,
   goods: now => now.hasGoods,
   items: now => now.ticketCount > 0 || now.hasGoods,
   noItems: now => now.ticketCount === 0 && !now.hasGoods,

@@ -11,6 +11,7 @@ import { changeDoubt } from '../../../ui/odd-change'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { clearDigits, useDesk } from '../desk'
+import { keyOf } from '../keys/keys'
 import { CardFrame } from './card-frame'
 import { typedTender } from './cash'
 import { CashReceived } from './cash-received'
@@ -18,7 +19,7 @@ import { DeviceAnswers } from './device-answers'
 import { SplitPanel } from './later-panels'
 import { counterTendersOf } from './split'
 import { showPanel, useTender } from './tender-store'
-import { typingKeys } from './typing-keys'
+import { useCashKeys } from './use-cash-keys'
 
 const text = tenderText.card
 const NotCharged = loadedLater('NotCharged', () => import('./driven-card'), Nothing)
@@ -132,8 +133,9 @@ function Instead({ payment }: { payment: DevicePayment }) {
   const { cardMinor, cards, currency } = payment
   const typed = useDesk(state => state.typed)
   const tender = typedTender(typed, cardMinor, currency)
+  const cash = useCashKeys(currency, [keyOf('reserve'), keyOf('invoice'), keyOf('putAside')])
   const payCash = () => {
-    if (tender.says !== 'enough') return
+    if (tender.says !== 'enough' || !cash.isMeant()) return
     const { tenderedMinor, changeMinor } = tender
     unlessDoubtful(
       changeDoubt(changeMinor, currency),
@@ -152,11 +154,12 @@ function Instead({ payment }: { payment: DevicePayment }) {
     F10: inParts,
     'Alt+G': () => showPanel('gift'),
     'Alt+L': letGo,
-    ...typingKeys(currency),
+    ...cash.keys,
   })
   const chargedMinor = cards.reduce((sum, card) => (card.isCharged ? sum + card.amountMinor : sum), 0)
   return (
     <div ref={root} className="contents">
+      {cash.refusal}
       <CashReceived currency={currency} disabled={false} tender={tender} />
       <Button kind="primary" size="tender" keys="Enter" disabled={tender.says !== 'enough'} onClick={payCash}>
         <span className="grow text-left">{text.cashAll}</span>

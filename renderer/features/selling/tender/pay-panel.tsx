@@ -8,7 +8,6 @@ import { Doubt, unlessDoubtful } from '../../../ui/doubt'
 import { changeDoubt } from '../../../ui/odd-change'
 import { QuickNotes } from '../../../ui/quick-notes'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
-import { useMeantEnter } from '../../../ui/use-meant-enter'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { clearDigits, useDesk } from '../desk'
 import { keyOf } from '../keys/keys'
@@ -18,7 +17,7 @@ import { SplitPanel } from './later-panels'
 import { Problem } from './panel'
 import { cashOf, type Part, tendersOf } from './split'
 import { createTender } from './tender-store'
-import { typingKeys } from './typing-keys'
+import { useCashKeys } from './use-cash-keys'
 import { WayButton } from './ways'
 
 const forms = ['split', 'gift', 'transfer'] as const
@@ -28,7 +27,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
   const [useTender] = useState(() => createTender(about))
   const panel = useTender(state => state.panel)
   const typed = useDesk(state => state.typed)
-  const enter = useMeantEnter()
+  const cash = useCashKeys(currency)
   const [problem, setProblem] = useState<string>()
   useEffect(() => clearDigits, [])
   const tender = typedTender(typed, totalMinor, currency)
@@ -62,7 +61,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
     Enter() {
       // The last digit may not have been drawn yet.
       const now = typedTender(useDesk.getState().typed, totalMinor, currency)
-      if (now.says === 'enough' && enter.isMeant()) payCash(now.tenderedMinor)
+      if (now.says === 'enough' && cash.isMeant()) payCash(now.tenderedMinor)
     },
     Escape: typed === '' ? undefined : clearDigits,
     [keyOf('card')]: payByCard,
@@ -71,11 +70,11 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
     'Alt+B': open('transfer'),
     [keyOf('voucher')]: () => setProblem(tenderText.noCodeOnOrder),
   }
-  const root = useOwnKeys(isLocked ? {} : { ...typingKeys(currency), ...(panel === 'notes' && ways) })
+  const root = useOwnKeys(isLocked ? {} : { ...cash.keys, ...(panel === 'notes' && ways) })
   return (
     <section ref={root} aria-label={counterText.tender} className="grid grid-cols-1 gap-1.5">
       <Doubt />
-      {enter.refusal}
+      {cash.refusal}
       <Problem>{problem}</Problem>
       {totalMinor === 0 && !isOff && typed === '' && panel === 'notes' ? (
         <Button kind="primary" size="tender" keys={counterText.keys.enter} busy={isBusy} onClick={ways.Enter}>

@@ -300,9 +300,12 @@ export const counterText: Catalogue['counterText'] = {
     event: 'Wählen Sie zuerst eine Veranstaltung.',
     seats: 'Diese Taste braucht eine Veranstaltung mit nummerierten Plätzen.',
     morePrices: 'Diese Veranstaltung hat keine Preise nach F8.',
-    next: 'Es gibt keine nächste Vorstellung.',
+    next: 'Diese Taste führt zur nächsten Vorstellung, sobald diese begonnen hat und es eine gibt.',
     offer: 'Für diese Taste gibt es gerade keinen Vorschlag.',
     answer: 'Antworten Sie zuerst hier. Ihre letzte Taste hat nichts bewirkt.',
+    payment: 'Schließen Sie erst diese Zahlung ab. Ihre letzte Taste hat nichts getan.',
+    numbered:
+      'Diese Taste gilt für nummerierte Plätze. Ein Stehplatz-Ticket entfernen Sie mit Umschalt und seiner Preistaste.',
     tickets: 'Diese Taste braucht ein Ticket im Warenkorb.',
     goods: 'Im Warenkorb ist kein Artikel und keine Geschenkkarte.',
     items: 'Es ist noch nichts zu zahlen.',

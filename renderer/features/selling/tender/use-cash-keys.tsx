@@ -1,0 +1,41 @@
+import { type ReactNode, useState } from 'react'
+import type { Chord } from '../../../ui/chord'
+import { noteIgnoredKey } from '../../../ui/stray-enter'
+import { counterText } from '../../../ui/text'
+import { useMeantEnter } from '../../../ui/use-meant-enter'
+import { clearDigits, useDesk } from '../desk'
+import { rowOf } from '../keys/keys'
+import { typedNext } from './cash'
+import { Problem } from './panel'
+
+/**
+ * For a panel that takes cash where the counter's own keys are off. Digits type the cash received. A price key belongs to the
+ * next customer: it drops the digits, says why it does nothing, and holds the next Enter back.
+ * @param others further keys of the counter that are treated like a price key
+ */
+export function useCashKeys(
+  currency: string,
+  others: readonly Chord[] = [],
+): { keys: Record<string, () => void>; isMeant(): boolean; refusal: ReactNode } {
+  const enter = useMeantEnter()
+  const [wasIgnored, setIgnored] = useState(false)
+  function ignore() {
+    noteIgnoredKey()
+    clearDigits()
+    setIgnored(true)
+  }
+  const typing = [...'0123456789.,'].map(key => [
+    key,
+    () => useDesk.setState(({ typed }) => ({ typed: typedNext(typed, key, currency) })),
+  ])
+  const ignored = [...rowOf('price').keys, ...others].map(key => [key, ignore])
+  const erase = () => useDesk.setState(({ typed }) => ({ typed: typed.slice(0, -1) }))
+  return {
+    keys: { ...Object.fromEntries([...typing, ...ignored]), Backspace: erase },
+    isMeant() {
+      setIgnored(false)
+      return enter.isMeant()
+    },
+    refusal: wasIgnored ? <Problem>{counterText.keyNeeds.payment}</Problem> : enter.refusal,
+  }
+}

@@ -1,3 +1,4 @@
+import type { KeyboardEvent } from 'react'
 import type { Approver } from '#shared/users/approvals-contract'
 import { nobody } from '#shared/users/yes'
 import { TextField } from './field'
@@ -32,8 +33,9 @@ export function ApprovalFields(props: {
     ...(mayBeAlone ? [{ value: nobody, label: approvalText.alone }] : []),
   ]
   const choose = (username: string) => onValue({ ...value, username, pin: '' })
-  const onKeyDown = ({ key }: { key: string }) => {
-    const by = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0
+  const onKeyDown = (event: KeyboardEvent) => {
+    const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    if (by !== 0) event.preventDefault()
     const next = by !== 0 && options[options.findIndex(own => own.value === value.username) + by]
     if (next) choose(next.value)
   }

@@ -1,4 +1,12 @@
-import { type FormEvent, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+import {
+  type FormEvent,
+  type KeyboardEvent,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
 import { typedMinor } from '#shared/base/money'
 import { isRefusal } from '#shared/contract/refusals'
 import type { DrawersState } from '#shared/drawers/contract'
@@ -132,7 +140,13 @@ export function MovementForm(props: MovementProps) {
       root.current?.requestSubmit()
     })
   }
-  const step = (by: number) => set({ kind: kinds[kinds.indexOf(draft.kind) + by] ?? draft.kind })
+  function onArrow(event: KeyboardEvent) {
+    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+    if (!by) return
+    // The arrow would also move the caret, and the next digit would land before the others.
+    event.preventDefault()
+    set({ kind: kinds[kinds.indexOf(draft.kind) + by] ?? draft.kind })
+  }
   const root = useOwnKeys<HTMLFormElement>({ Escape: onLeave })
   useLayoutEffect(() => root.current?.querySelector('input')?.focus(), [root])
 
@@ -151,7 +165,7 @@ export function MovementForm(props: MovementProps) {
           label={text.amount}
           size="touch"
           currency={currency}
-          onKeyDown={({ key }) => step(key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0)}
+          onKeyDown={onArrow}
         />
       </div>
       <TextField

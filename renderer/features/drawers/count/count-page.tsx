@@ -4,6 +4,7 @@ import type { CountResult, DrawersState, ToCount } from '#shared/drawers/contrac
 import { isOddFloat } from '#shared/drawers/plausible'
 import { type Counted, markOf, type Shift, safe } from '#shared/drawers/shift'
 import { useBaskets } from '../../../stores/baskets'
+import { useCardRefunds } from '../../../stores/card-refunds'
 import { drivesCards } from '../../../stores/card-terminal'
 import { useTerminal } from '../../../stores/terminal'
 import { useSelling } from '../../../stores/use-selling'
@@ -62,7 +63,8 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
   const isTakenOut = useRef(shift.drawer === safe || shift.state !== 'open')
   function onType(part: Partial<CountDraft>) {
     change({ ...part, sent: undefined })
-    if (isTakenOut.current || !isLive || !part.typed) return
+    if (isTakenOut.current || !isLive || !Object.values(part.typed ?? {}).some(typed => /\d/.test(typed)))
+      return
     isTakenOut.current = true
     terminal.drawers.takeOut({ operationId: newId(), shift: mark, to: 'paused' }).catch(() => {})
   }
@@ -73,12 +75,14 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
 
   const provisional = house.provisional.find(count => count.shift.number === shift.number)
   const isCardOpen = toCount.openPayments.length > 0 && shift.state !== 'counting'
+  const isRefundOpen =
+    useCardRefunds(({ refunds }) => refunds.length > 0) && shift.drawer !== safe && shift.state !== 'counting'
   function doubtOf({ cash }: Counted) {
     const minor = cash[shift.currency] ?? 0
     const isOdd = shift.drawer !== safe && isOddFloat(minor, undefined, shift.currency)
     return [
       isOdd && drawerText.opening.doubt(formatMoney(minor, shift.currency)),
-      isCardOpen && drawerText.stillOpen.doubt,
+      isCardOpen ? drawerText.stillOpen.doubt : isRefundOpen && drawerText.stillOpen.refundDoubt,
     ]
       .filter(Boolean)
       .join(' ')

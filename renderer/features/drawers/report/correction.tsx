@@ -12,6 +12,7 @@ import { useOwnKeys } from '../../../ui/use-own-keys'
 import { type Moved, MovedNote } from '../moved-note'
 import { MovementForm } from '../movement-form'
 import { drawerAt } from '../rules/trays'
+import { useSinceClosing } from './use-since-closing'
 
 /** Corrects a closed shift with a movement of the safe, where its takings went. Then it offers the slip. */
 export function Correction(props: {
@@ -24,12 +25,13 @@ export function Correction(props: {
   const [moved, setMoved] = useState<Moved>()
   useOwnKeys({ Escape: onLeave })
   const { currency } = closing.shift
+  const { answer: since } = useSinceClosing(closing, house.today)
   const section = sectionOf(closing, currency)
-  const countedMinor = section ? differenceMinor(closing.shift, section) : 0
+  const leftMinor = since?.leftMinor ?? (section ? differenceMinor(closing.shift, section) : 0)
   function doubtOf(kind: MadeKind, amountMinor: number) {
-    const afterMinor = countedMinor + (kind === 'correction-in' ? amountMinor : -amountMinor)
+    const afterMinor = leftMinor + (kind === 'correction-in' ? amountMinor : -amountMinor)
     const sum = formatMoney(Math.abs(afterMinor), currency)
-    return Math.abs(afterMinor) > Math.abs(countedMinor) && drawerText.movement.widens(sum, afterMinor < 0)
+    return Math.abs(afterMinor) > Math.abs(leftMinor) && drawerText.movement.widens(sum, afterMinor < 0)
   }
   return (
     <Card className="grid max-w-120 gap-2 p-4">

@@ -165,3 +165,10 @@ it('warns when rebooking has raised the difference of an approved shift', () => 
     minor: -25_00,
   })
 })
+
+it('warns when a correction after the approval has raised the difference', () => {
+  const out = { kind: 'correction-out', amountMinor: 3_00, currency: 'EUR', corrects: shift() }
+  const foundWith = (at: string) => found({ movements: [{ ...out, at }] as never })[0]
+  expect(foundWith('2026-11-21T08:00:00Z')).toMatchObject({ is: 'accepted', minor: -3_00 })
+  expect(foundWith('2026-11-21T10:00:00Z')).toMatchObject({ is: 'raised', minor: -3_00 })
+})

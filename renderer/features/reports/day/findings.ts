@@ -72,8 +72,10 @@ function ofClosings(day: Day): Finding[] {
     if (closing.shift.drawer === safe) return []
     const { z: of, approved } = closing
     const { correctedMinor, rebookedMinor, disagreesMinor, leftMinor } = sinceClosing(closing, day)
-    // A payment can be rebooked after the approval, so the manager may never have seen what it added.
-    const isRaised = Math.abs(leftMinor) > Math.abs(leftMinor - rebookedMinor)
+    // The manager has not seen corrections made after the approval. Rebookings have no time here, so any may be later.
+    const before = day.movements.filter(({ at }) => approved && Date.parse(at) <= Date.parse(approved.at))
+    const seenMinor = sinceClosing(closing, { ...day, movements: before }).leftMinor - rebookedMinor
+    const isRaised = Math.abs(leftMinor) > Math.abs(seenMinor)
     const own = differencesOf(closing, day).map((difference): Finding => {
       const ifApproved = isRaised && difference.currency === day.currency ? 'raised' : 'accepted'
       return { is: approved ? ifApproved : 'difference', of, ...difference }

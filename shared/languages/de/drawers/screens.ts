@@ -141,7 +141,7 @@ export const drawerText: Catalogue['drawerText'] = {
     groups: { notes: 'Scheine', coins: 'Münzen', other: 'Summen' },
     quantity: 'Anzahl',
     value: 'Wert',
-    vouchers: 'Papiergutscheine (leer: Codes wurden nur genannt)',
+    vouchers: 'Anzahl der Papiergutscheine, falls vorhanden',
     asSum: 'Eine Summe',
     byPieces: 'Scheine und Münzen',
     compare: 'Vergleichen',
@@ -156,6 +156,8 @@ export const drawerText: Catalogue['drawerText'] = {
     payment: (order, sum) => `Kartenzahlung ohne Antwort: ${order}, ${sum}`,
     doubt:
       'Eine Kartenzahlung ist noch offen. Nach dem Vergleich kommt sie nicht mehr auf diesen Z-Bericht. Trotzdem vergleichen?',
+    refundDoubt:
+      'Eine Erstattung auf eine Karte ist noch nicht bestätigt. Nach dem Vergleich kommt sie nicht mehr auf diesen Z-Bericht. Trotzdem vergleichen?',
     answer: 'Klären',
     basket: name => `Geparkt: ${name}`,
     recall: 'Holen',

@@ -81,8 +81,8 @@ export const dayPageText: Catalogue['dayPageText'] = {
     },
     raised: {
       says: ({ of, sum, isLess }) =>
-        `Z-Bericht ${of} ist freigegeben, aber nach dem Abschluss wurden Zahlungen umgebucht. Er hat jetzt ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
-      next: 'Die Freigabe kann älter sein. Prüfen Sie diese Zahlungen im Verlauf ihrer Aufträge.',
+        `Z-Bericht ${of} ist freigegeben, aber spätere Buchungen haben seine Differenz vergrößert. Er hat jetzt ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
+      next: 'Die Freigabe kann älter sein. Prüfen Sie die Korrekturen und Umbuchungen auf der Seite dieses Z-Berichts.',
     },
     accepted: {
       says: ({ of, sum, isLess }) =>

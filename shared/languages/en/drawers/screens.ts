@@ -133,7 +133,7 @@ export const drawerText = {
     groups: { notes: 'Notes', coins: 'Coins', other: 'Totals' },
     quantity: 'Quantity',
     value: 'Value',
-    vouchers: 'Paper vouchers (empty: codes were only spoken)',
+    vouchers: 'Number of paper vouchers, if any',
     asSum: 'One sum',
     byPieces: 'Notes and coins',
     compare: 'Compare',
@@ -148,6 +148,8 @@ export const drawerText = {
     payment: (order: string, sum: string) => `Card payment without an answer: ${order}, ${sum}`,
     doubt:
       'A card payment is still open. Once you compare, it can no longer get onto this Z report. Compare all the same?',
+    refundDoubt:
+      'A refund to a card is not confirmed yet. Once you compare, it can no longer get onto this Z report. Compare all the same?',
     answer: 'Answer',
     basket: (name: string) => `Basket put aside: ${name}`,
     recall: 'Recall',

@@ -81,8 +81,8 @@ export const dayPageText = {
     ),
     raised: finding(
       about =>
-        `Z report ${about.of} is approved, but payments were rebooked after its closing. Its cash is now ${shortOrOver(about)}.`,
-      'The approval may be older. Check these payments in the history of their orders.',
+        `Z report ${about.of} is approved, but later bookings have raised its difference. Its cash is now ${shortOrOver(about)}.`,
+      'The approval may be older. Check the corrections and rebooked payments on that Z report’s page.',
     ),
     accepted: finding(
       about => `Z report ${about.of} is approved. Its cash is ${shortOrOver(about)}.`,

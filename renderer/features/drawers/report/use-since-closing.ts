@@ -1,0 +1,16 @@
+import type { Closing } from '#shared/drawers/report'
+import { sinceClosing, takenIn } from '#shared/drawers/since-closing'
+import { terminal } from '../../../transport'
+import { useRead } from '../../../ui/use-latest'
+
+/** Reads what has been rebooked and corrected since a Z report was sealed. Only managers may. */
+export function useSinceClosing(closing: Closing, today: string) {
+  const { day, currency } = closing.shift
+  return useRead(async () => {
+    const [[page], { movements }] = await Promise.all([
+      terminal.reports.read([{ names: ['by-shift'], filter: { from: day, until: day, currency } }]),
+      terminal.drawers.days({ from: day, until: today }),
+    ])
+    return sinceClosing(closing, { currency, movements, taken: takenIn(page?.reports[0]?.rows ?? []) })
+  })
+}

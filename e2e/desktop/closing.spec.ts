@@ -125,8 +125,17 @@ test(
     await closeWindow(page)
     await dialogs.answer(/^Your changes are not saved yet\./, 'Cancel')
     await expect(notes).toHaveValue('Likes the aisle')
-    // Without a change there is no question.
     await notes.fill('')
+
+    // A form that keeps no draft asks too, while it is in view.
+    await page.evaluate('location.hash = "/customers"')
+    await page.getByLabel('Name, e-mail or telephone').fill('')
+    await page.keyboard.press('Alt+n')
+    await page.getByLabel('Telephone', { exact: true }).pressSequentially('030', { delay: 120 })
+    await closeWindow(page)
+    await dialogs.answer(/^Your changes are not saved yet\./, 'Cancel')
+    // Without a change there is no question.
+    await page.getByLabel('Telephone', { exact: true }).fill('')
     await Promise.all([page.waitForEvent('close'), closeWindow(page)])
   },
 )

@@ -1,10 +1,11 @@
-import { Suspense, useRef } from 'react'
+import { Suspense, useEffect, useRef } from 'react'
 import { Redirect, Route, Switch, useRoute } from 'wouter'
 import type { SessionUser } from '#shared/users/session-contract'
 import { Slot } from '../declared/slot'
 import { trainingId } from '../transport/training-memory'
 import { KeysWait } from '../ui/next-screen'
 import { appText, commonText } from '../ui/text'
+import { askAboutUnsaved } from '../ui/unsaved'
 import { Banners } from './banners'
 import { DesktopNote } from './desktop-note'
 import { ErrorBoundary } from './error-boundary'
@@ -17,6 +18,7 @@ import { TopBar } from './top-bar'
 
 /** The frame around every screen: the top bar and the banners, with the screen in the remaining space. */
 export function Shell({ user }: { user: SessionUser }) {
+  useEffect(askAboutUnsaved, [])
   const screens = screensFor(user)
   const first = screens[0]
   const screenRef = useRef<HTMLElement>(null)

@@ -1,7 +1,6 @@
 import { create } from 'zustand'
+import { draftScreens } from './unsaved'
 
-/** For each form with unsaved changes, the address of its screen. */
-const screens = new Map<string, string>()
 let kinds = 0
 
 /**
@@ -16,24 +15,9 @@ export function unsavedDrafts<Draft>(isChanged: (draft: Draft) => boolean = () =
     const change = (next: (before: Draft | undefined) => Draft | undefined) => {
       const draft = next(useDrafts.getState().get(id))
       useDrafts.setState(all => new Map(all).set(id, draft), true)
-      if (draft === undefined || !isChanged(draft)) screens.delete(`${kind} ${id}`)
-      else screens.set(`${kind} ${id}`, screens.get(`${kind} ${id}`) ?? location.hash)
+      if (draft === undefined || !isChanged(draft)) draftScreens.delete(`${kind} ${id}`)
+      else draftScreens.set(`${kind} ${id}`, draftScreens.get(`${kind} ${id}`) ?? location.hash)
     }
     return [useDrafts(all => all.get(id)), change] as const
   }
 }
-
-// The page reloads itself for another language or a training. It has decided by then, so it cannot take no for an answer.
-let isReloading = false
-globalThis.navigation?.addEventListener('navigate', event => {
-  isReloading = event.navigationType === 'reload'
-})
-
-globalThis.addEventListener?.('beforeunload', event => {
-  const unsaved = [...screens.values()]
-  const [first] = unsaved
-  if (first === undefined || isReloading) return
-  event.preventDefault()
-  // The form comes into view. A page cannot navigate during this event.
-  if (!unsaved.includes(location.hash)) setTimeout(() => location.assign(first))
-})

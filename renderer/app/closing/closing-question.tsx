@@ -8,6 +8,7 @@ import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { floatingLook } from '../../ui/floating-look'
 import { closingText as text } from '../../ui/text'
+import { unsavedScreen } from '../../ui/unsaved'
 import { useAction } from '../../ui/use-action'
 
 const stayOpen = async () => void (await terminal.system.stayOpen({}))
@@ -54,6 +55,7 @@ export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
           {paying.length > 0 && (
             <Callout tone="warn" title={text.cardOpen(paying.map(({ number }) => number))} />
           )}
+          {unsavedScreen() !== undefined && <Callout tone="warn" title={text.unsaved} />}
           <FailureCallout state={state} />
           <div className="flex flex-wrap justify-end gap-2">
             <Button kind="danger" onClick={() => void run(end)}>

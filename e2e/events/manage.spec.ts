@@ -179,6 +179,21 @@ test('a form that cannot be right says why at its field, and nothing is made', a
   await end(page)
 })
 
+test('a postponed event takes its doors with it', async ({ till }) => {
+  const manage = await manager(till)
+  const { page } = manage
+  await manage.openEvent('Schubert After Dark')
+  const starts = page.getByLabel('Starts', { exact: true })
+  const doors = page.getByLabel('Doors', { exact: true })
+  await starts.fill(inDays(60, '20:00'))
+  await doors.fill(inDays(60, '19:15'))
+  await starts.fill('no time')
+  await starts.fill(inDays(61, '15:00'))
+  await expect(doors).toHaveValue(/14:15/)
+  await manage.changes.getByRole('button', { name: 'Discard' }).click()
+  await end(page)
+})
+
 test('row 7: two people edit the same event: both changes stay, and the same field is told to the second', async ({
   till,
 }) => {

@@ -24,6 +24,7 @@ import { ReachFields } from './production/reach-fields'
 import { SaleCard } from './sale-card'
 import { hasBuyers, totalsOf } from './totals'
 import { useChoices } from './use-choices'
+import { usePostponing } from './use-postponing'
 import { useSaving } from './use-saving'
 
 const text = eventsText
@@ -62,6 +63,7 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
   const [firstStart] = useState(now.details.start)
   // Without edits, the form follows the live event.
   const draft = edited?.wanted ?? now
+  const withTimesMoved = usePostponing(draft)
   const isDirty = edited !== undefined && !saysTheSame(edited.seen, edited.wanted)
   const isCancelled = event.status === 'cancelled'
   // After a failure, the event may differ because a part of the changes is saved.
@@ -78,7 +80,7 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
       notice={!isCancelled && <NewerPlanCallout {...{ event, choices }} />}
       aboutPlan={!isCancelled && <MoveLink {...{ event, choices }} />}
       made={new Set(house.ticketTypes.map(({ type }) => type))}
-      onDraft={wanted => edit({ seen: edited?.seen ?? now, wanted })}
+      onDraft={wanted => edit({ seen: edited?.seen ?? now, wanted: withTimesMoved(wanted) })}
       onSend={() => void action.run(false)}
       locked={isCancelled}
       aside={

@@ -11,7 +11,7 @@ export const feature: Feature = {
     },
     {
       path: '/manage/lists',
-      help: 'office/events',
+      help: 'office/events#keep-the-lists',
       entry: { place: 30, name: words => words.manageText.pages.lists },
       Component: loadedLater('ListsPage', () => import('./lists/lists-page')),
     },

@@ -13,7 +13,8 @@ import { rowsOf, useReports } from './use-reports'
 
 /** Asks for the event, before a report that is about one event. */
 export function ChooseEvent({ name }: { name: ReportName }) {
-  const [asked] = useAsked()
+  // This list has no filters to show, so it must not inherit one.
+  const [{ eventType: _type, ...asked }] = useAsked()
   const { day } = useHouseMoment()
   const filter = filterOf({ ...asked, period: 'everything' }, 'everything', day)
   const { pages, state } = useReports([{ names: ['by-event'], filter }])

@@ -21,7 +21,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/admin/sales',
-      help: 'office/reports',
+      help: 'operating/health#look-at-the-stored-data',
       entry: { place: 30, name: words => words.adminText.pages.salesQuery },
       Component: loadedLater('SalesQueryPage', () => import('./sales-query/sales-query-page')),
     },

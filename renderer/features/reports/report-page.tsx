@@ -79,6 +79,8 @@ export function ReportPage(props: { name: ReportName; page: PageOfReport; openin
     .filter(Boolean)
     .join(' · ')
   const { question, about } = booksText.reports[name]
+  const legend = event &&
+    other && { now: `${event.name}, ${event.when}`, before: `${other.name}, ${other.when}` }
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 p-4 print:block print:h-auto print:p-0">
       <ReportHead title={question} about={about} when={subject}>
@@ -87,7 +89,7 @@ export function ReportPage(props: { name: ReportName; page: PageOfReport; openin
           <ExportMenu
             page={answer}
             days={isOfNow ? undefined : filter}
-            {...{ name, when: subject, event: event && `${event.name} ${event.when}`, chart, told }}
+            {...{ name, when: subject, event: event && `${event.name} ${event.when}`, chart, legend, told }}
           />
         )}
       </ReportHead>
@@ -115,9 +117,7 @@ export function ReportPage(props: { name: ReportName; page: PageOfReport; openin
         {answer && rows.length === 0 && <NothingToShow {...{ asked, isOfNow, period }} none={page.none} />}
         {chart && rows.length > 1 && (
           <Card className="shrink-0 p-4 print:mb-4 print:break-inside-avoid print:shadow-none">
-            {event && other && (
-              <Legend now={`${event.name}, ${event.when}`} before={`${other.name}, ${other.when}`} />
-            )}
+            {legend && <Legend {...legend} />}
             <Chart data={chart} height={heightOf(chart)} />
             {cutOf(chart) && <p className="text-right text-ink-faint text-meta">{cutOf(chart)}</p>}
           </Card>

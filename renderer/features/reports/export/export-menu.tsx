@@ -25,6 +25,7 @@ import { catalogueOf, language } from '../../../ui/text/language'
 import { booksText, reportsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { type ChartData, cutOf } from '../charts/chart-data'
+import type { LegendProps } from '../charts/legend'
 import type { Asked } from '../rules/asked'
 import type { Days } from '../rules/days'
 import { narrowedTo } from '../rules/narrowed'
@@ -50,6 +51,8 @@ export interface ExportMenuProps {
   days: Days | undefined
   event?: string | undefined
   chart: ChartData | undefined
+  /** Of a chart that compares two performances. */
+  legend?: LegendProps | undefined
   told: Telling
 }
 
@@ -60,7 +63,8 @@ const menuClosed = () => new Promise(resolve => setTimeout(resolve, 100))
 const painted = () => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve)))
 
 /** Exports the page's report as a table, as a picture, or on paper. */
-export function ExportMenu({ page, name, pageName = name, when, event, days, chart, told }: ExportMenuProps) {
+export function ExportMenu(props: ExportMenuProps) {
+  const { page, name, pageName = name, when, event, days, chart, legend, told } = props
   const [asked] = useAsked()
   const [isMaking, setMaking] = useState(false)
   const { revision, at } = page
@@ -90,7 +94,8 @@ export function ExportMenu({ page, name, pageName = name, when, event, days, cha
     pictureOf(
       data,
       booksText.reports[name].question,
-      [house, when, cutOf(data), reportsText.stamp.revision(revision)].filter(Boolean).join(' · '),
+      [house, when, cutOf(data), reportsText.stamp.revision(revision)].filter(Boolean).join(' · ') +
+        (legend ? `\n—— ${legend.now}     - - - ${legend.before}` : ''),
     )
   const { ticketcd: desktop } = window
   const keepPage = async ({ pageAsPdf }: DesktopBridge) => {

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Select } from '../../../ui/select'
+import { named } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
 import type { Asked } from '../rules/asked'
 import { daysOf, type NamedPeriod, namedPeriods, type Period } from '../rules/days'
@@ -57,7 +58,7 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
             value={asked.eventType ?? all}
             options={[
               { value: all, label: text.allTypes },
-              ...types.map(type => ({ value: type, label: type })),
+              ...types.map(type => ({ value: type, label: named(type) })),
             ]}
             onValue={eventType => onAsk(eventType === all ? anyType : { ...asked, eventType })}
           />

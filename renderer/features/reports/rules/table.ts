@@ -1,6 +1,7 @@
-import { columnsOf, type ReportName, type TableColumn } from '#shared/reports/reports'
+import { columnsOf, type ReportName, type TableColumn, valueInWords } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
-import { format } from '../../../ui/text'
+import { format, named } from '../../../ui/text'
+import { booksText } from '../../../ui/text/later'
 import { placeInDay } from './days'
 
 /** A row as the terminal returns it, with its values in the order of the report's columns. */
@@ -26,13 +27,19 @@ export interface Order {
 const texts = new Intl.Collator(format.locale, { numeric: true })
 
 /** Sorts the rows by a column. Unknown values come last in both directions. */
-export function sortRows(rows: readonly ReportRow[], { at }: TableColumn, direction: Order['direction']) {
+export function sortRows(
+  rows: readonly ReportRow[],
+  { at, kind }: TableColumn,
+  direction: Order['direction'],
+) {
+  const shown = (value: NonNullable<ReportRow[number]>) =>
+    kind === 'text' ? named(valueInWords(value, booksText)) : String(value)
   const sign = direction === 'ascending' ? 1 : -1
   return [...rows].sort((one, other) => {
     const [a = null, b = null] = [one[at], other[at]]
     if (a === null || b === null) return Number(a === null) - Number(b === null)
     if (typeof a === 'number' && typeof b === 'number') return sign * (a - b)
-    return sign * texts.compare(String(a), String(b))
+    return sign * texts.compare(shown(a), shown(b))
   })
 }
 

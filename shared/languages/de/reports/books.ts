@@ -230,6 +230,7 @@ export const booksText: Catalogue['booksText'] = {
   meanings: {
     sold: 'Bezahlte oder verschenkte Plätze, die nicht zurückkamen.',
     reserved: 'Plätze, die auf Zahlung warten: Reservierungen, offene Rechnungen und offene Kartenzahlungen.',
+    houseSold: 'Der Anteil der verkauften Plätze einer Vorstellung, gleich wann sie verkauft wurden.',
     blocked: 'Plätze, die das Haus nicht verkauft.',
     left: 'Plätze, die weder verkauft noch reserviert noch gesperrt sind.',
     tickets: 'Verkaufte Tickets abzüglich der zurückgegebenen.',

@@ -233,6 +233,7 @@ export const booksText = {
   meanings: {
     sold: 'Places that were paid for or given away, and not given back.',
     reserved: 'Places that wait for payment: reservations, open invoices and open card payments.',
+    houseSold: 'The share of a performance’s places that are sold, whenever that was.',
     blocked: 'Places that the house keeps from sale.',
     left: 'Places that are neither sold, reserved nor blocked.',
     tickets: 'Tickets sold, less those that came back.',

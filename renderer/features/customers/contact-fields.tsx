@@ -1,3 +1,4 @@
+import { type FocusEvent, useState } from 'react'
 import { languageNames, languages } from '#shared/base/language'
 import { personFields } from '#shared/customers/records-contract'
 import { TextField } from '../../ui/field'
@@ -31,6 +32,10 @@ export function ContactFields(props: {
   autoFocus?: boolean
 }) {
   const { draft, problems, onChange, autoFocus = false } = props
+  // The name that was searched for is only an offer: typing replaces it.
+  const [offered] = useState(draft.name)
+  const selectIfFirst = ({ target }: FocusEvent<HTMLInputElement>) =>
+    autoFocus && target.value === offered && target.select()
   const field = (name: keyof Contact) => ({
     name,
     label: text.fields[name],
@@ -39,7 +44,14 @@ export function ContactFields(props: {
   })
   return (
     <div className="grid grid-cols-2 gap-2.5">
-      <TextField {...field('name')} error={problems.name} dir="auto" maxLength={120} autoFocus={autoFocus} />
+      <TextField
+        {...field('name')}
+        error={problems.name}
+        dir="auto"
+        maxLength={120}
+        autoFocus={autoFocus}
+        onFocus={selectIfFirst}
+      />
       <TextField {...field('email')} error={problems.email} type="email" maxLength={254} />
       <TextField {...field('phone')} error={problems.phone} type="tel" maxLength={40} />
       <Select {...field('language')} options={languageOptions} />

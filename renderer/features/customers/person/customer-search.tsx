@@ -1,7 +1,7 @@
-import { useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { BuyerName } from '#shared/orders/find-orders'
 import { useCustomers } from '../../../stores/customers'
-import { CustomerChoices, onChoiceKeys } from '../../../ui/customer-choices'
+import { CustomerChoices, focusChoice, onChoiceKeys } from '../../../ui/customer-choices'
 import { TextField } from '../../../ui/field'
 import { buyerText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
@@ -17,7 +17,7 @@ interface CustomerSearchProps {
   onClose(): void
 }
 
-/** Finds another customer. Enter chooses the first of those that are shown for the typed text. */
+/** Finds another customer. Enter chooses the first of those that are shown for the typed text; in the empty field it only leads to the offers. */
 export function CustomerSearch({ label, without, offered = [], onChoose, onClose }: CustomerSearchProps) {
   const [typed, setTyped] = useState('')
   const { found, failure } = useCustomers(typed)
@@ -25,8 +25,12 @@ export function CustomerSearch({ label, without, offered = [], onChoose, onClose
     one => !without.some(own => own.username === one.username),
   )
   const [first] = customers
+  const root = useRef<HTMLElement>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the list grows downwards, perhaps below the window's edge
+  useEffect(() => void root.current?.scrollIntoView({ block: 'nearest' }), [customers.length])
   return (
     <search
+      ref={root}
       className="grid grid-cols-1 gap-2"
       onKeyDown={event => {
         onChoiceKeys(event)
@@ -45,9 +49,12 @@ export function CustomerSearch({ label, without, offered = [], onChoose, onClose
         onValue={setTyped}
         hint={found && !first && customersText.nobodyFits}
         error={failure === undefined ? undefined : failureSentence(failure).what}
-        onKeyDown={({ key }) =>
-          key === 'Enter' && first && (found?.text ?? '') === typed.trim() && onChoose(first)
-        }
+        onKeyDown={event => {
+          if (event.key !== 'Enter' || !first) return
+          event.preventDefault()
+          if (typed.trim() === '') focusChoice(root.current, 1)
+          else if (found?.text === typed.trim()) onChoose(first)
+        }}
       />
       <CustomerChoices title={buyerText.found} customers={customers} onChoose={onChoose} />
     </search>

@@ -23,7 +23,7 @@ const isText = (focused: Element | null) =>
 
 /**
  * The frame of an act's form, with a supervisor's PIN if the cashier needs an approval. Enter confirms, Esc leaves. The
- * focus starts on the PIN, else the first field, else the button; digits reach their field even after it has moved.
+ * focus starts on a field that must be filled first, else the PIN, else the first field, else the button; digits reach their field even after it has moved.
  */
 export function Form(props: {
   title: string
@@ -48,7 +48,10 @@ export function Form(props: {
       : 'input[data-takes-digits], input:checked, input, button[type=submit]'
     // The button that opened the form must not keep the next Enter.
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
-    form.current?.querySelector<HTMLElement>(first)?.focus()
+    const field =
+      form.current?.querySelector<HTMLElement>('[data-comes-first]') ??
+      form.current?.querySelector<HTMLElement>(first)
+    field?.focus()
   }, [asksYes])
 
   useEffect(() => {

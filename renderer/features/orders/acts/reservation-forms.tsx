@@ -155,7 +155,8 @@ export function PartForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
       ) : (
         <>
           <p className="text-ink-soft">
-            {text.splitWhy} {text.later(later.length)}: {formatMoney(laterMinor, currency)}.
+            {text.splitWhy} {text.later(later.length)}:{' '}
+            {formatMoney(laterMinor - (isDepositUsedNow ? 0 : depositedMinor(order)), currency)}.
           </p>
           {depositedMinor(order) > 0 && <p>{text.depositCounts(isDepositUsedNow)}</p>}
           <Sum name={ordersText.openSum}>

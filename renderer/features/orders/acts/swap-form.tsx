@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useState } from 'react'
+import { type KeyboardEvent, useRef, useState } from 'react'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
@@ -72,7 +72,7 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
           </p>
         )
       )}
-      <FindOther mineId={orderId} onFound={setOther} />
+      <FindOther mineId={orderId} eventId={mine?.eventId} onFound={setOther} />
       {other && mine && fitting.length === 0 && (
         <Callout tone="warn" title={ordersText.swapNotTheSame(other.number, named(mine.ticketName))} />
       )}
@@ -103,16 +103,25 @@ const fittingTo = (mine: TicketLine, other: Order) =>
     : []
 
 /** Finds the other order. The first Enter searches, the second confirms the form. */
-function FindOther({ mineId, onFound }: { mineId: string; onFound(order: Order | undefined): void }) {
+function FindOther(props: {
+  mineId: string
+  eventId: string | undefined
+  onFound(order: Order | undefined): void
+}) {
+  const { mineId, eventId, onFound } = props
   const [text, setText] = useState('')
   const [problem, setProblem] = useState<string>()
+  const field = useRef<HTMLInputElement>(null)
   const [foundFor, setFoundFor] = useState<string>()
   const { state, busy, run } = useAction(async () => {
     const wanted = text.trim()
     if (wanted === '') return
     onFound(undefined)
     const { rows } = await terminal.orders.find({ of: { by: 'text', text: wanted } })
-    const others = rows.filter(({ orderId }) => orderId !== mineId)
+    const all = rows.filter(({ orderId }) => orderId !== mineId)
+    // A seat or a name has orders in many performances.
+    const ofEvent = all.filter(({ events }) => events.some(event => event.eventId === eventId))
+    const others = ofEvent.length > 0 ? ofEvent : all
     const [row] = others
     if (!row || others.length > 1) {
       setProblem(row ? ordersText.swapSeveral(others.length) : ordersText.swapNone(wanted.slice(0, 40)))
@@ -120,6 +129,7 @@ function FindOther({ mineId, onFound }: { mineId: string; onFound(order: Order |
     }
     onFound(await terminal.orders.get({ orderId: row.orderId }))
     setFoundFor(wanted)
+    field.current?.form?.querySelector<HTMLElement>('input[type=password]')?.focus()
   })
   const onKeyDown = (event: KeyboardEvent) => {
     // Once the order is found, Enter submits the form again.
@@ -131,9 +141,11 @@ function FindOther({ mineId, onFound }: { mineId: string; onFound(order: Order |
   return (
     <div className="grid grid-cols-[minmax(0,1fr)_auto] items-start gap-1.5">
       <TextField
+        ref={field}
         label={ordersText.swapWith}
         data-takes-scans="order"
         data-scan-enters
+        data-comes-first
         size="touch"
         maxLength={400}
         value={text}

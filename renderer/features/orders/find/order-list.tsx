@@ -48,7 +48,7 @@ export function OrderList({ rows, ref }: { rows: readonly OrderRow[]; ref: Ref<L
       onKeyDown={onKeyDown}
       className="min-h-0 grow overflow-auto outline-offset-[-2px]"
     >
-      <table className="w-full table-fixed border-separate border-spacing-0">
+      <table className="w-full min-w-220 table-fixed border-separate border-spacing-0">
         <caption className="sr-only">{ordersText.title}</caption>
         <colgroup>
           <col className="w-30 narrow:w-27" />

@@ -107,7 +107,7 @@ export const ordersText: Catalogue['ordersText'] = {
     did: (minor, restMinor, currency) =>
       `Die Reservierung kostet jetzt ${formatMoney(minor, currency)}${restMinor < minor ? `, noch ${formatMoney(restMinor, currency)} offen` : ''}`,
     depositCounts: isNow =>
-      `Die Anzahlung wird auf die ${isNow ? 'jetzt abgeholten' : 'späteren'} Tickets angerechnet.`,
+      `Die Anzahlung ist schon auf die ${isNow ? 'jetzt abgeholten' : 'späteren'} Tickets angerechnet.`,
     paysAll: n => `Das bezahlt alle ${n} Tickets, nicht nur die gewählten.`,
     allChosen: 'Das sind alle Tickets. Wählen Sie weniger, oder kassieren Sie alle mit Alt+T.',
     depositTooLarge:

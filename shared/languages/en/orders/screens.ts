@@ -119,7 +119,7 @@ export const ordersText = {
     did: (minor: number, restMinor: number, currency: string) =>
       `The reservation now costs ${formatMoney(minor, currency)}${restMinor < minor ? `, ${formatMoney(restMinor, currency)} still to pay` : ''}`,
     depositCounts: (isNow: boolean): string =>
-      `The deposit is taken off the ${isNow ? 'tickets that are collected now' : 'later tickets'}.`,
+      `The deposit has been taken off the ${isNow ? 'tickets that are collected now' : 'later tickets'}.`,
     paysAll: (n: number) => `This pays for all ${n} tickets, not only for the chosen ones.`,
     allChosen: 'These are all of its tickets. Choose fewer, or press Alt+T to take the money for all.',
     depositTooLarge: 'The deposit is more than either part costs. Choose more tickets, or fewer.',

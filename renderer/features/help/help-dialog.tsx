@@ -2,6 +2,7 @@ import { Dialog } from '@base-ui/react/dialog'
 import { type MouseEvent, useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { useDeclared } from '../../declared/features'
+import { useUser } from '../../stores/session'
 import { Button } from '../../ui/button'
 import { TextField } from '../../ui/field'
 import { OverlayDialog } from '../../ui/overlay-dialog'
@@ -15,6 +16,8 @@ const bodyLook = 'h-[calc(100dvh---spacing(74))] overflow-y-auto pr-2 outline-no
 /** The manual, opened at the page of the screen in view. It needs no network. */
 export function HelpDialog() {
   const [location] = useLocation()
+  // The sign-in keeps the address of the last user's screen.
+  const user = useUser()
   const screens = useDeclared('screens')
   const below = screens.flatMap(({ helpAt = {} }) =>
     Object.entries(helpAt).map(([path, help]) => ({ path, help })),
@@ -22,7 +25,7 @@ export function HelpDialog() {
   const own = [...below, ...useDeclared('pages'), ...screens].find(({ path }) =>
     location.startsWith(path.replace(/\/\*\??$/, '')),
   )
-  const [first] = useState(() => spotAt(own?.help ?? contents))
+  const [first] = useState(() => spotAt((user && own?.help) ?? contents))
   const [followed, setFollowed] = useState<Spot[]>([])
   const spot = followed.at(-1) ?? first
   const [words, setWords] = useState('')

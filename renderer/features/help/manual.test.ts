@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { contents, pageAsHtml, spotAt } from './manual'
+import { contents, pageAsHtml, partsWith, spotAt } from './manual'
 
 it('has the page and the heading that each screen names', () => {
   const declarations = import.meta.glob<string>('../*/index.ts', {
@@ -23,6 +23,20 @@ it('links to its own pages only, and shows its own pictures', () => {
     'data-page="operating/health#prove-that-nothing-was-sold-twice">run the proof</button>',
   )
   expect(html).toMatch(/<img src="[^"]*day-full[^"]*"/)
-  expect(html).toContain('the README links the sources')
+  expect(html).toContain('README names the sources')
   expect(pageAsHtml(contents)).not.toContain('engineers')
+})
+
+it.each([
+  ['take a backup', 'Take a backup, and choose where it goes'],
+  ['reprint', 'Reprint, or correct a payment'],
+  ['lost ticket', 'Reprint, or correct a payment'],
+  ['cash up', 'Cash up: count and close'],
+  ['how do I refund', 'Refund or void'],
+])('finds the answer to “%s” among the first two', (words, title) => {
+  expect(
+    partsWith(words)
+      .slice(0, 2)
+      .map(part => part.title),
+  ).toContain(title)
 })

@@ -69,7 +69,11 @@ export function spotAt(address: string): Spot {
 const pages = Object.keys(texts).map(path => path.slice(docs.length, -'.md'.length))
 // The reference is for programmers, and would crowd out what the staff looks for.
 const parts = pages.filter(page => page !== contents && !page.startsWith('reference/')).flatMap(partsOf)
-const index = new MiniSearch({ fields: ['title', 'pageTitle', 'words'] })
+const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', 'of'])
+const index = new MiniSearch({
+  fields: ['title', 'pageTitle', 'words'],
+  processTerm: term => !fillers.has(term.toLowerCase()) && term.toLowerCase(),
+})
 index.addAll(parts.map((part, id) => ({ ...part, id })))
 
 function partsOf(page: string): (Part & { words: string })[] {
@@ -79,13 +83,19 @@ function partsOf(page: string): (Part & { words: string })[] {
     if (token.type === 'heading') {
       const title = token.text.replace(/[*`]/g, '')
       found.push({ page, place: found.length, pageTitle: found[0]?.title ?? title, title, words: '' })
-    } else if (last) last.words += token.raw
+    } else if (last) last.words += token.raw.replace(/\]\(.*?\)/g, ']')
   }
   return found
 }
 
 /** The parts that have every word, or a word that begins so; the best first. */
 export function partsWith(words: string): Part[] {
-  const found = index.search(words, { prefix: true, combineWith: 'AND', boost: { title: 4, pageTitle: 2 } })
+  const found = index.search(words, {
+    prefix: true,
+    combineWith: 'AND',
+    boost: { title: 4, pageTitle: 2 },
+    // Most readers are cashiers.
+    boostDocument: id => (parts[id]?.page.startsWith('counter/') ? 1.5 : 1),
+  })
   return found.slice(0, 12).flatMap(({ id }) => parts[id] ?? [])
 }

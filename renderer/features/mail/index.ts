@@ -5,7 +5,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/outbox',
-      help: 'office/mail',
+      help: 'office/mail#check-the-outbox',
       entry: { place: 70, name: words => words.mailText.outbox.title },
       Component: loadedLater('OutboxPage', () => import('./outbox-page')),
     },

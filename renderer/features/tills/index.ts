@@ -7,7 +7,7 @@ export const feature: Feature = {
   pages: [
     {
       path: setupPath,
-      help: 'operating/installing',
+      help: 'operating/installing#start-for-the-first-time',
       entry: { place: 100, name: words => words.setupText.title },
       Component: loadedLater('SetupPage', () => import('./setup/setup-page')),
     },
@@ -19,7 +19,7 @@ export const feature: Feature = {
     },
     {
       path: '/cluster/access',
-      help: 'operating/tills',
+      help: 'operating/tills#use-an-etcd-of-your-own',
       entry: { place: 60, name: words => words.clusterText.pages.access },
       Component: loadedLater('AccessPage', () => import('./access/access-page')),
     },

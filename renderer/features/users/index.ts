@@ -8,7 +8,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/pin',
-      help: 'office/settings',
+      help: 'office/settings#set-your-pin',
       entry: { place: 110, name: words => words.manageText.pages.pin },
       Component: loadedLater('PinPage', () => import('./pin-page')),
     },

@@ -8,7 +8,7 @@ export const desktopText: Catalogue['desktopText'] = {
   cannotWrite: folder => `In ${folder} lässt sich nichts schreiben.`,
   notOpened: file => `${file} wurde nicht geöffnet.`,
   noPdfProgram:
-    'Auf diesem Computer gibt es kein Programm, das PDF-Dateien öffnet. Speichern Sie diese jetzt, wenn Sie das Original brauchen: Auf einem zweiten Beleg oder Z-Bericht steht KOPIE.',
+    'Auf diesem Computer gibt es kein Programm, das PDF-Dateien öffnet. Speichern Sie die Datei jetzt. Ein Beleg oder Z-Bericht hat nur ein Original; auf jedem späteren steht KOPIE.',
   saveIt: 'Speichern…',
   noOtherAddresses: 'Die Kasse öffnet keine anderen Adressen. Verwenden Sie dafür einen Browser.',
   stopsEveryTill: 'Wenn Sie dieses Fenster schließen, stoppt jede Kasse.',

@@ -45,7 +45,7 @@ export const trainingText: Catalogue['trainingText'] = {
     wheelchair: {
       title: 'Ein Rollstuhl',
       says: '„Ich komme im Rollstuhl, und meine Freundin begleitet mich.“',
-      hint: 'Eine Vorstellung mit Sitzplätzen öffnen. [Alt W] hält den Platz, [F1] den daneben. [Enter] verkauft.',
+      hint: 'Eine Vorstellung mit Sitzplätzen öffnen. [Alt W] hält den Platz; bietet es eine andere Zone an, nimmt [Enter] sie. [F1] hält den Platz daneben. [Enter] verkauft.',
     },
     declined: {
       title: 'Karte abgelehnt',
@@ -70,7 +70,7 @@ export const trainingText: Catalogue['trainingText'] = {
     refund: {
       title: 'Eine Erstattung',
       says: '„Einer von uns ist krank. Kann ich ein Ticket zurückgeben?“',
-      hint: 'Unter Aufträge einen Verkauf mit mehreren Tickets öffnen. [Alt R], ein Ticket wählen, die PIN tippen.',
+      hint: 'Unter Aufträge einen Verkauf mit mehreren Tickets öffnen. [Alt R], die Ziffer eines Tickets, [Enter]. Die PIN tippen, [Enter].',
     },
     gift: {
       title: 'Eine Geschenkkarte',

@@ -7,7 +7,7 @@ export const desktopText = {
   cannotWrite: (folder: string) => `Nothing can be written to ${folder}.`,
   notOpened: (file: string) => `${file} was not opened.`,
   noPdfProgram:
-    'This computer has no program that opens PDF files. Save this one now if you need the original: a second receipt or Z report says COPY.',
+    'This computer has no program that opens PDF files. Save the file now. A receipt or Z report has only one original; each later one says COPY.',
   saveIt: 'Save it…',
   noOtherAddresses: 'The box office opens no other addresses. Use a browser for this one.',
   stopsEveryTill: 'Closing this window stops every till.',

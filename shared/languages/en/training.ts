@@ -44,7 +44,7 @@ export const trainingText = {
     wheelchair: {
       title: 'A wheelchair',
       says: '“I use a wheelchair, and my friend is coming with me.”',
-      hint: 'Open a performance with seats. [Alt W] holds the place, [F1] the seat beside it. [Enter] sells.',
+      hint: 'Open a performance with seats. [Alt W] holds the place; if it offers another zone, [Enter] takes that. [F1] adds the seat beside it. [Enter] sells.',
     },
     declined: {
       title: 'A declined card',
@@ -69,7 +69,7 @@ export const trainingText = {
     refund: {
       title: 'A refund',
       says: '“One of us is ill. Can I give one ticket back?”',
-      hint: 'Open a sale of several tickets under Orders. [Alt R], choose one ticket, and type the PIN.',
+      hint: 'Open a sale of several tickets under Orders. [Alt R], the digit of one ticket, [Enter]. Type the PIN, [Enter].',
     },
     gift: {
       title: 'A gift card',

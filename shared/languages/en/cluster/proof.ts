@@ -39,8 +39,8 @@ const topics: Record<ProofTopic, TopicText> = {
   },
   trail: {
     holds: ({ counts }) =>
-      `${counted(counts.records, 'record')} in the audit log, none missing, none changed afterwards`,
-    wrong: found => `${counted(found, 'record')} in the audit log missing or changed`,
+      `${counted(counts.records, 'record')} in the audit trail, none missing, none changed afterwards`,
+    wrong: found => `${counted(found, 'record')} in the audit trail missing or changed`,
     next: 'Something other than the tills wrote to the cluster. Find out who can reach its nodes.',
   },
   customers: {

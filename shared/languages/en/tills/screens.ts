@@ -2,7 +2,7 @@ export const tillsText = {
   title: 'Tills',
   intro: 'All tills that sell through this cluster',
   list: 'Tills of this cluster',
-  hosted: (till: string) => `sells by itself on the computer of ${till}`,
+  hosted: (till: string) => `part of ${till}: sells for guests, programs or the demonstration`,
   own: 'this till',
   running: 'running',
   version: (version = '0.3.0 or older') => `version ${version}`,

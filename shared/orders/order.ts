@@ -66,6 +66,8 @@ export const goodsLine = z.looseObject({
   code: id.optional(),
   /** The gift card exists already, as plastic or paper, so the till prints none. */
   isPreprinted: z.boolean().optional(),
+  /** The step that added it while a reservation was collected. If that payment is given up, the line goes. */
+  addedIn: id.optional(),
   /** The refund or the void that took it back. */
   returnedIn: id.optional(),
 })

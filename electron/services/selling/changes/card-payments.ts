@@ -2,7 +2,7 @@ import type { Detail } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order, Payment } from '#shared/orders/order'
-import { isCollected, openCard } from '#shared/orders/order-rules'
+import { goodsMinor, isCollected, openCard } from '#shared/orders/order-rules'
 import type { Connection } from '../../../cluster/model'
 import { giftMoves, giftsSpent } from './gifts'
 import { requireStatus } from './refunds'
@@ -122,12 +122,22 @@ export function settlePaymentPlan(
     )
     const isDue = payments.some(({ status }) => status === 'refund-due')
     return {
-      order: { ...order, status: isCollected(order) ? 'reserved' : 'released', payments },
+      order: isCollected(order)
+        ? { ...withoutAddedGoods(order), status: 'reserved', payments }
+        : { ...order, status: 'released', payments },
       action: isDue ? 'payment-refund-due' : 'payment-not-charged',
       detail: { outcome, lastWord },
       others: await giftMoves(connection, pendingGifts(order), order.currency),
     }
   }
+}
+
+/** The reservation as it was before the articles that its guest chose at the counter. */
+function withoutAddedGoods(order: Order): Order {
+  const { goods = [], ...rest } = order
+  const kept = goods.filter(({ addedIn }) => addedIn === undefined)
+  const totalMinor = order.totalMinor - goodsMinor(goods) + goodsMinor(kept)
+  return { ...rest, totalMinor, ...(kept.length > 0 && { goods: kept }) }
 }
 
 /**

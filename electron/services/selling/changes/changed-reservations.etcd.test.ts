@@ -48,6 +48,25 @@ it('takes a ticket out, makes one a child’s, moves one and adds one, and the d
   expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
 })
 
+it('drops the articles of a collection whose card is given up', async () => {
+  await using house = await startGoodsHouse()
+  const { cashier } = house
+  const order = await reserve(cashier, 0)
+  const payments = [{ method: 'card' as const, amountMinor: 44_50 }]
+  const paying = await cashier.orders.collect({ ...stepOn(order), payments, goods: [aProgramme] })
+  const { paymentId = '' } = paying.payments[0] ?? {}
+  const back = await cashier.orders.settlePayment({
+    ...stepOn(order),
+    paymentId,
+    by: 'device',
+    outcome: 'not-charged',
+  })
+  expect([back.status, back.totalMinor, back.goods]).toEqual(['reserved', 40_00, undefined])
+  await cashier.orders.collect({ ...stepOn(order), payments: cash(40_00) })
+  expect(await house.figures()).toMatchObject({ expectedMinor: 140_00 })
+  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+})
+
 it('collects some tickets now and the rest later', async () => {
   await using house = await startGoodsHouse()
   const { cashier } = house

@@ -32,7 +32,7 @@ export function collectPlan(
   const { operationId, payments, goods, isTaken } = step
   return async (reserved, numbers) => {
     requireStatus(reserved, 'reserved')
-    const order = goods ? await withGoods(options, reserved, goods) : reserved
+    const order = goods ? await withGoods(options, reserved, goods, operationId) : reserved
     requirePaid(payments, restMinor(order), order.currency)
     const money = { status: 'pending' as const, askedAt: terminalId, at: numbers.at }
     const asked = paymentsOf(payments, operationId, money)
@@ -49,12 +49,13 @@ async function withGoods(
   options: Uses<'connection' | 'replica'>,
   order: Order,
   wanted: readonly WantedPiece[],
+  addedIn: string,
 ): Promise<Order> {
   requireNoInvoice(order)
   const { goods } = await goodsOf(options, wanted, { ...order, isPaid: false })
   return {
     ...order,
-    goods: [...(order.goods ?? []), ...goods],
+    goods: [...(order.goods ?? []), ...goods.map(line => ({ ...line, addedIn }))],
     totalMinor: order.totalMinor + goodsMinor(goods),
   }
 }

@@ -15,8 +15,9 @@ const question = () => ({
 /**
  * Asks before a page with an unsaved form or hall plan is closed or loaded again, which Electron would refuse in silence.
  * When the application ends, nobody is asked.
+ * @returns a function that says whether the user has chosen to leave
  */
-export function askAboutUnsaved(window: BrowserWindow): void {
+export function askAboutUnsaved(window: BrowserWindow): () => boolean {
   const page = window.webContents
   let isClosing = false
   let step: 'save' | 'ask' | 'waiting' | 'leave' = 'save'
@@ -38,4 +39,5 @@ export function askAboutUnsaved(window: BrowserWindow): void {
     else step = await delay(savingMs, 'ask' as const)
     if (step !== 'save' && !window.isDestroyed()) tryAgain()
   })
+  return () => step === 'leave'
 }

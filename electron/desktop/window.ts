@@ -49,12 +49,12 @@ export function openWindow(
       devTools: !app.isPackaged,
     },
   })
+  const isDecided = askAboutUnsaved(window)
   if (!isKiosk) {
     rememberPlace(window, dataDir, log)
     offerEditing(window)
-    letPageLeave(window)
+    letPageLeave(window, isDecided)
   }
-  askAboutUnsaved(window)
   const show = () => {
     if (maximized && !isKiosk) window.maximize()
     window.show()

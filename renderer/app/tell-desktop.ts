@@ -1,6 +1,7 @@
 import { leaveBasket } from '../features/selling/leave-basket'
 import { toggleOverlay } from '../ui/overlay'
 import { language } from '../ui/text/language'
+import { unsavedScreen } from '../ui/unsaved'
 import { showNote } from './desktop-note'
 import { useTheme } from './theme'
 
@@ -12,5 +13,6 @@ export function tellDesktop(): void {
   // Two users may have a window each.
   window.addEventListener('focus', tell)
   // The files in electron/desktop call these.
-  Object.assign(window, { beforeClosing: leaveBasket, showNote, openHelp: () => toggleOverlay('help') })
+  const beforeClosing = (isDecided: boolean) => (isDecided || unsavedScreen() === undefined) && leaveBasket()
+  Object.assign(window, { beforeClosing, showNote, openHelp: () => toggleOverlay('help') })
 }

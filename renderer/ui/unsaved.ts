@@ -7,9 +7,9 @@ type Field = HTMLInputElement | HTMLTextAreaElement
 /** The fields that somebody has typed into since their form was last sent, each with its text before that. */
 const typedInto = new Map<Field, string>()
 
-/** The counter keeps its own sale, and nobody misses a search or a password. */
+/** The counter keeps its own sale, some forms keep their own drafts, and nobody misses a search or a password. */
 const isWorthKeeping = (field: Field) =>
-  field.closest('main form') &&
+  field.closest('main form:not([data-keeps-draft])') &&
   !field.matches('[type=password], search *') &&
   !location.hash.startsWith('#/counter')
 

@@ -1,4 +1,5 @@
 import { AlertDialog } from '@base-ui/react/alert-dialog'
+import { useEffect, useState } from 'react'
 import { leavingMs } from '#shared/base/leaving'
 import { leaveBasket } from '../../features/selling/leave-basket'
 import { useBaskets } from '../../stores/baskets'
@@ -16,6 +17,20 @@ const stayOpen = async () => void (await terminal.system.stayOpen({}))
 /** Every window shows the question, and one answer closes them all. */
 const windows = new BroadcastChannel('ticketcd.closing')
 windows.onmessage = hide
+
+/** Whether this window or another one has unsaved changes. A window that begins to ask gets an answer from each other. */
+function useIsUnsaved(): boolean {
+  const [isElsewhere, setElsewhere] = useState(false)
+  useEffect(() => {
+    const channel = new BroadcastChannel('ticketcd.unsaved')
+    const tell = () => unsavedScreen() !== undefined && channel.postMessage('here')
+    channel.onmessage = ({ data }) => (data === 'here' ? setElsewhere(true) : tell())
+    channel.postMessage('where')
+    tell()
+    return () => channel.close()
+  }, [])
+  return isElsewhere || unsavedScreen() !== undefined
+}
 
 const keepBasket = () => Promise.race([leaveBasket(), new Promise(resolve => setTimeout(resolve, leavingMs))])
 
@@ -39,6 +54,7 @@ async function end() {
 /** Shown when somebody quits, or closes the last window of the till that runs the nodes. */
 export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
   const { state, busy, run } = useAction((answer: () => Promise<void>) => answer())
+  const isUnsaved = useIsUnsaved()
   const paying = useBaskets(state => state.paying)
   return (
     <AlertDialog.Root open onOpenChange={isOpen => isOpen || void run(stayOpen)}>
@@ -55,7 +71,7 @@ export function ClosingQuestion({ tills }: { tills: readonly string[] }) {
           {paying.length > 0 && (
             <Callout tone="warn" title={text.cardOpen(paying.map(({ number }) => number))} />
           )}
-          {unsavedScreen() !== undefined && <Callout tone="warn" title={text.unsaved} />}
+          {isUnsaved && <Callout tone="warn" title={text.unsaved} />}
           <FailureCallout state={state} />
           <div className="flex flex-wrap justify-end gap-2">
             <Button kind="danger" onClick={() => void run(end)}>

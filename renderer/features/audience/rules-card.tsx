@@ -43,7 +43,10 @@ export function AudienceCard() {
   const changedAt = useTerminal(state => state.status?.welcomeRevision)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again
   useEffect(() => void load.run(), [load.run, changedAt])
-  const { draft, seen, isDirty, set, forget } = useDraft(each((name, factor) => String(now[name] / factor)))
+  const { draft, seen, isDirty, set, forget } = useDraft(
+    'audience',
+    each((name, factor) => String(now[name] / factor)),
+  )
   const save = useAction(async () => {
     await terminal.audienceDesk.setRules({ seen: rulesOf(seen), wanted: rulesOf(draft) })
     setNow(await terminal.audienceDesk.rules())

@@ -43,7 +43,7 @@ function problemsOf(draft: Draft): Problems {
 export function CardDeviceCard() {
   const now = useTerminal(state => state.welcome?.cardDevice ?? 'manual')
   const [saved, setSaved] = useState<CardTerminalSettings>()
-  const { draft, isDirty, set, forget } = useDraft(draftOf(now, saved))
+  const { draft, isDirty, set, forget } = useDraft('card-device', draftOf(now, saved))
   const load = useAction(async () => setSaved((await terminal.cardTerminal.settings({})).terminal))
   useEffect(() => {
     if (now === 'driven') void load.run()

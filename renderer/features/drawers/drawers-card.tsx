@@ -28,7 +28,7 @@ function RulesCard({ now, currency }: { now: DrawerRules; currency: string }) {
   } = now
   const witnessFrom = witnessFromMinor === null ? '' : amountText(witnessFromMinor, currency)
   const cashOutUpTo = amountText(cashOutUpToMinor, currency)
-  const { draft, seen, isDirty, set, forget } = useDraft({
+  const { draft, seen, isDirty, set, forget } = useDraft('drawers', {
     isRequired,
     printsSlips,
     goesOnAlone,

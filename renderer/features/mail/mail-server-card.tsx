@@ -27,7 +27,7 @@ const encryptions = mailHost.shape.encryption.options.map(value => ({
 export function MailServerCard() {
   const [saved, setSaved] = useState<MailServer | null>(null)
   const [tested, setTested] = useState<Awaited<ReturnType<typeof terminal.mail.test>>>()
-  const { draft, isDirty, set, forget } = useDraft(draftOf(saved))
+  const { draft, isDirty, set, forget } = useDraft('mail-server', draftOf(saved))
   const load = useAction(async () => setSaved((await terminal.mail.server({})).server))
   useEffect(() => void load.run(), [load.run])
   const save = useAction(async () => {

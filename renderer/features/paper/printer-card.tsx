@@ -36,7 +36,7 @@ function switchesOf(draft: PrinterDraft) {
 export function PrinterCard({ isAboveTestTicket = false }) {
   const paper = usePaper()
   const now = paper.known ? paper.printer : undefined
-  const { draft, isDirty, set, forget } = useDraft(draftOf(now?.settings, now?.systemPrinter))
+  const { draft, isDirty, set, forget } = useDraft('printer', draftOf(now?.settings, now?.systemPrinter))
   const [tested, setTested] = useState(false)
   const save = useAction(async (wanted: PrinterDraft) => {
     await terminal.paper.setPrinter({ operationId: newId(), ...printersFrom(wanted) })

@@ -17,7 +17,7 @@ const folderFrom = (typed: string) => typed.trim() || null
 /** Sets the folder for this till's daily summaries, and shows any problem with writing them. */
 export function SummariesCard() {
   const now = useSummaries()
-  const { draft, isDirty, set, forget } = useDraft({ folder: now?.folder ?? '' })
+  const { draft, isDirty, set, forget } = useDraft('summaries', { folder: now?.folder ?? '' })
   const save = useAction(async (typed: string) => {
     await terminal.summaries.setFolder({ operationId: newId(), folder: folderFrom(typed) })
     forget()

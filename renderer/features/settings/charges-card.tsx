@@ -60,7 +60,7 @@ export function ChargesCard({
   onSaved(selling: SellingSettings): void
 }) {
   const currency = now.fee?.currency ?? ofHouse
-  const { draft, seen, isDirty, set, forget } = useDraft(chargesOf(now))
+  const { draft, seen, isDirty, set, forget } = useDraft('charges', chargesOf(now))
   const save = useAction(async (before: SellingSettings, wanted: SellingSettings) => {
     onSaved(await terminal.settings.setSelling({ seen: before, wanted }))
     forget()

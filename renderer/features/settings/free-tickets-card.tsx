@@ -28,7 +28,7 @@ export function FreeTicketsCard({
   now: SellingSettings
   onSaved(selling: SellingSettings): void
 }) {
-  const { draft, seen, isDirty, set, forget } = useDraft({ names: now.freeToAll.join(', ') })
+  const { draft, seen, isDirty, set, forget } = useDraft('free-tickets', { names: now.freeToAll.join(', ') })
   const save = useAction(async (before: string[], wanted: string[]) => {
     const step = { seen: { ...now, freeToAll: before }, wanted: { ...now, freeToAll: wanted } }
     onSaved(await terminal.settings.setSelling(step))

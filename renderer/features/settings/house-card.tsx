@@ -43,7 +43,7 @@ export function HouseCard({
   onSaved(house: HouseSettings): void
 }) {
   const user = useUser()
-  const { draft, seen, isDirty, set, forget } = useDraft(now ?? noHouse)
+  const { draft, seen, isDirty, set, forget } = useDraft('house', now ?? noHouse)
   const exists = now !== undefined
   const save = useAction(async (before: HouseSettings, wanted: HouseSettings) => {
     onSaved(await terminal.settings.setHouse({ wanted, ...(exists && { seen: before }) }))

@@ -18,7 +18,7 @@ const draftOf = (stored: HouseLanguages) => ({
 /** The languages of the house's books and tickets, and its own names in each. */
 export function LanguagesCard() {
   const stored = useTerminal(state => state.welcome?.languages ?? allEnglish)
-  const { draft, seen, isDirty, set, forget } = useDraft(draftOf(stored))
+  const { draft, seen, isDirty, set, forget } = useDraft('languages', draftOf(stored))
   const read = languages.map(language => ({ language, ...readLines(draft.lines[language] ?? '', language) }))
   // Names in the languages of a later release stay.
   const names = [...read.flatMap(own => own.names), ...seen.names.filter(own => !knownLanguage(own.language))]

@@ -48,7 +48,7 @@ export function TimesCard({
   now: SellingSettings
   onSaved(selling: SellingSettings): void
 }) {
-  const { draft, seen, isDirty, set, forget } = useDraft(timesOf(now))
+  const { draft, seen, isDirty, set, forget } = useDraft('times', timesOf(now))
   const save = useAction(async (before: SellingSettings, wanted: SellingSettings) => {
     onSaved(await terminal.settings.setSelling({ seen: before, wanted }))
     forget()

@@ -13,7 +13,7 @@ const choices = (['none', ...signingDeviceKinds] as const).map(value => ({ value
 /** Chooses the device that signs this till's receipts and Z reports. */
 export function SigningCard() {
   const [saved, setSaved] = useState<SigningDeviceKind | 'none'>('none')
-  const { draft, isDirty, set, forget } = useDraft({ kind: saved })
+  const { draft, isDirty, set, forget } = useDraft('signing', { kind: saved })
   const load = useAction(async () => setSaved((await terminal.signing.device({})).device ?? 'none'))
   useEffect(() => void load.run(), [load.run])
   const save = useAction(async () => {

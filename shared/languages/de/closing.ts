@@ -7,7 +7,7 @@ export const closingText: Catalogue['closingText'] = {
   selling: tills => `Gerade mit ihm verbunden: ${listOf(tills)}.`,
   cardOpen: orders => `Eine Kartenzahlung wartet noch auf Ihre Antwort: ${listOf(orders)}.`,
   unsaved:
-    'Was Sie in diesem Fenster in ein Formular eingegeben haben, ist noch nicht gespeichert. Wenn Sie beenden, geht es verloren.',
+    'Was Sie in ein Formular eingegeben haben, ist noch nicht gespeichert. Wenn Sie beenden, geht es verloren.',
   closedWindow: 'Aus einem geschlossenen Fenster',
   stay: 'Offen lassen',
   hide: 'Im Hintergrund laufen',

@@ -66,6 +66,7 @@ export function CountForm({
   return (
     <form
       ref={root}
+      data-keeps-draft
       onSubmit={submit}
       onKeyDown={onKeyDown}
       noValidate

@@ -1,18 +1,29 @@
-import { useState } from 'react'
+import { unsavedDrafts } from '../../../ui/use-unsaved'
+
+interface Edited<T> {
+  seen: T
+  wanted: T
+}
+const isChanged = ({ seen, wanted }: Edited<unknown>) => JSON.stringify(seen) !== JSON.stringify(wanted)
+const useUnsaved = unsavedDrafts(isChanged)
 
 /**
  * A card's draft. It follows `now` until the user types, and then keeps both the typed values and the values `seen` at
- * that moment. Plain values only.
+ * that moment. Plain values only. It waits under the card's name while another screen is open.
  */
-export function useDraft<T>(now: T) {
-  const [edited, setEdited] = useState<{ seen: T; wanted: T }>()
+export function useDraft<T>(card: string, now: T) {
+  const [kept, change] = useUnsaved(card)
+  const edited = kept as Edited<T> | undefined
   return {
     draft: edited?.wanted ?? now,
     /** As it was when the typing began. */
     seen: edited?.seen ?? now,
-    isDirty: edited !== undefined && JSON.stringify(edited.seen) !== JSON.stringify(edited.wanted),
+    isDirty: edited !== undefined && isChanged(edited),
     set: (part: Partial<T>) =>
-      setEdited(before => ({ seen: before?.seen ?? now, wanted: { ...(before?.wanted ?? now), ...part } })),
-    forget: () => setEdited(undefined),
+      change(before => ({
+        seen: before?.seen ?? now,
+        wanted: { ...((before?.wanted ?? now) as T), ...part },
+      })),
+    forget: () => change(() => undefined),
   }
 }

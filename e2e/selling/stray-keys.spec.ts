@@ -13,56 +13,62 @@ async function press({ keyboard }: Page, ...keys: string[]) {
   for (const key of keys) await keyboard.press(key)
 }
 
-test('a surname and Enter find a guest, and never sell, void or move a drawer', journey, async ({ till }) => {
-  const counter = await openCounter(till, 'manager')
-  const { page } = counter
-  const search = page.getByRole('dialog', { name: 'Find or do' })
-  const go = (path: string) => page.evaluate(hash => location.assign(hash), path)
-  await counter.openEvent('The Salt Road')
-  await press(page, 'F1', 'Enter')
-  const number = await counter.orderNumber()
-  const order = (await counter.lastSale.getByRole('link').getAttribute('href')) ?? ''
-  const atCounter = new URL(page.url()).hash
-  await press(page, 'F1')
-  await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
-  using books = await watchBooks(till)
+test(
+  'a surname and Enter find a guest, and never sell, void or move a drawer',
+  journey,
+  async ({ startTill }) => {
+    // A house of its own: other tests' sales would decide the best seat, and some rows' names exist in two sections.
+    const till = await startTill({ demo: true, nodes: 1 })
+    const counter = await openCounter(till, 'manager')
+    const { page } = counter
+    const search = page.getByRole('dialog', { name: 'Find or do' })
+    const go = (path: string) => page.evaluate(hash => location.assign(hash), path)
+    await counter.openEvent('The Salt Road')
+    await press(page, 'F1', 'Enter')
+    const number = await counter.orderNumber()
+    const order = (await counter.lastSale.getByRole('link').getAttribute('href')) ?? ''
+    const atCounter = new URL(page.url()).hash
+    await press(page, 'F1')
+    await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
+    using books = await watchBooks(till)
 
-  for (const [path, heading, names] of [
-    [atCounter, 'The Salt Road', ['burke', 'Walsh', "O'Brien", 'Best']],
-    [order, number, ['vaughan']],
-    ['#/drawer', /Drawer/, ['smith']],
-  ] as const)
-    for (const name of names) {
-      await go(path)
-      await expect(page.getByRole('heading', { level: 1, name: heading })).toBeVisible()
-      await page.keyboard.type(name)
-      await expect(search.getByRole('combobox')).toHaveValue(name)
-      await expect(search).not.toContainText('Looking…')
+    for (const [path, heading, names] of [
+      [atCounter, 'The Salt Road', ['burke', 'Walsh', "O'Brien", 'Best']],
+      [order, number, ['vaughan']],
+      ['#/drawer', /Drawer/, ['smith']],
+    ] as const)
+      for (const name of names) {
+        await go(path)
+        await expect(page.getByRole('heading', { level: 1, name: heading })).toBeVisible()
+        await page.keyboard.type(name)
+        await expect(search.getByRole('combobox')).toHaveValue(name)
+        await expect(search).not.toContainText('Looking…')
+        await press(page, 'Enter')
+        if (await search.isVisible()) await press(page, 'Escape')
+        await expect(search).toBeHidden()
+      }
+    await go(atCounter)
+    await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
+    expect(await books.areUnchanged()).toBe(true)
+
+    await test.step('a seat is typed, and a key that cannot act says why', async () => {
+      const [seat = ''] = await counter.seatsHeld()
+      await counter.empty()
+      await press(page, 'Escape', 'Alt+v')
+      await expect(counter.notice).toContainText('This key needs a ticket in the basket.')
+      await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 60 })
       await press(page, 'Enter')
-      if (await search.isVisible()) await press(page, 'Escape')
-      await expect(search).toBeHidden()
-    }
-  await go(atCounter)
-  await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
-  expect(await books.areUnchanged()).toBe(true)
-
-  await test.step('a seat is typed, and a key that cannot act says why', async () => {
-    const [seat = ''] = await counter.seatsHeld()
-    await counter.empty()
-    await press(page, 'Escape', 'Alt+v')
-    await expect(counter.notice).toContainText('This key needs a ticket in the basket.')
-    await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 60 })
-    await press(page, 'Enter')
-    await expect.poll(() => counter.seatsHeld()).toEqual([seat])
-    await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 60 })
-    await expect(search).toContainText('Not free:')
-    await press(page, 'Enter')
-    await expect(counter.notice).toContainText('Nothing was held.')
-    await counter.empty()
-    await press(page, ...'tansey', 'Enter')
-    await expect(page.getByRole('main')).toContainText('Mr Tansey')
-  })
-})
+      await expect.poll(() => counter.seatsHeld()).toEqual([seat])
+      await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 60 })
+      await expect(search).toContainText('Not free:')
+      await press(page, 'Enter')
+      await expect(counter.notice).toContainText('Nothing was held.')
+      await counter.empty()
+      await press(page, ...'tansey', 'Enter')
+      await expect(page.getByRole('main')).toContainText('Mr Tansey')
+    })
+  },
+)
 
 test('the parts of a split outlast a voucher and a reload, and go back the way they came', async ({
   till,

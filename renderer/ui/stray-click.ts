@@ -5,14 +5,17 @@ const nameOf = (button: Element) => (button.textContent ?? '').replace(/[^\p{L}]
 
 /**
  * The first click of a double click can put another button under the pointer, such as *Charged* where *Card* was. Nobody has
- * seen that button yet, so the second click does not press it.
+ * seen that button yet, so the second click does not press it. Nor does it press the same button again inside `data-one-click`,
+ * where a second press would mean something else.
  */
 export function ignoreStrayClicks(): void {
   let first: { button: Element; name: string } | undefined
   const onClick = (event: MouseEvent) => {
     const button = event.target instanceof Element ? event.target.closest(pressable) : null
     if (event.detail === 1) first = button ? { button, name: nameOf(button) } : undefined
-    if (event.detail < 2 || !button || (button === first?.button && nameOf(button) === first.name)) return
+    if (event.detail < 2 || !button) return
+    if (button === first?.button && nameOf(button) === first.name && !button.closest('[data-one-click]'))
+      return
     event.preventDefault()
     event.stopImmediatePropagation()
   }

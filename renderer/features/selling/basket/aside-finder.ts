@@ -2,7 +2,7 @@ import { answersTo } from '#shared/base/folded'
 import { useAside } from '../../../stores/aside'
 import { useBasketTool } from '../../../till/basket-tool'
 import { type Finder, mostOfAKind } from '../../../ui/finder'
-import { formatMoney, named } from '../../../ui/text'
+import { basketText, formatMoney, named } from '../../../ui/text'
 import { carryOut } from '../keys/commands'
 import { useFoundBasket } from './found-basket'
 
@@ -12,11 +12,12 @@ export const basketsAside: Finder['find'] = async text =>
     .getState()
     .baskets.filter(({ customerName = '' }) => answersTo(text, customerName))
     .slice(0, mostOfAKind)
-    .map(({ basketId, customerName = '', places, totalMinor, currency }) => ({
+    .map(({ basketId, customerName = '', places, vouchers = [], totalMinor, currency }) => ({
       id: basketId,
       title: customerName,
       detail: [...new Set(places.map(({ eventName }) => named(eventName)))].join(', '),
-      aside: formatMoney(totalMinor, currency),
+      aside:
+        `${formatMoney(totalMinor, currency)} ${vouchers.length > 0 ? basketText.lessVoucher : ''}`.trim(),
       path: '/counter',
       onOpened() {
         useFoundBasket.setState({ basketId })

@@ -147,12 +147,15 @@ function Instead({ payment }: { payment: DevicePayment }) {
     )
   }
   const letGo = () => void devicePayments.say('not-charged')
-  const inParts = () => showPanel('split')
+  const open = (form: 'split' | 'gift') => () =>
+    useTender.splitTypedCash(cardMinor, currency, form) || showPanel(form)
+  const inParts = open('split')
+  const askAgain = () => useTender.splitTypedCash(cardMinor, currency, 'card') || devicePayments.askAgain()
   const root = useOwnKeys<HTMLDivElement>({
     Enter: payCash,
-    F9: devicePayments.askAgain,
+    F9: askAgain,
     F10: inParts,
-    'Alt+G': () => showPanel('gift'),
+    'Alt+G': open('gift'),
     'Alt+L': letGo,
     ...cash.keys,
   })
@@ -168,7 +171,7 @@ function Instead({ payment }: { payment: DevicePayment }) {
         )}
       </Button>
       <div className="grid grid-cols-2 gap-1.5">
-        <Button size="touch" keys="F9" onClick={devicePayments.askAgain}>
+        <Button size="touch" keys="F9" onClick={askAgain}>
           {text.again}
         </Button>
         <Button size="touch" keys="F10" onClick={inParts}>

@@ -4,6 +4,7 @@ import { typedMinor } from '#shared/base/money'
 import { Button, IconButton } from '../../../ui/button'
 import { unlessDoubtful } from '../../../ui/doubt'
 import { changeDoubt } from '../../../ui/odd-change'
+import { isStrayEnter } from '../../../ui/stray-enter'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { clearDigits, useDesk } from '../desk'
 import { Problem, TenderPanel } from './panel'
@@ -91,8 +92,10 @@ export function SplitPanel(props: {
     else if (isAsking || parts.length === 0) showPanel('notes')
     else takeBack(parts.length - 1)
   }
+  /** A second Enter behind a cash part would put all the rest on cash too. */
+  const isBounce = () => typed === '' && parts.at(-1)?.method === 'cash' && isStrayEnter()
   const keys = {
-    Enter: isPaid ? sell : () => add({ method: 'cash' }),
+    Enter: isPaid ? sell : () => isBounce() || add({ method: 'cash' }),
     F9: () => add({ method: 'card' }),
     'Alt+G': () => showPanel('gift'),
     'Alt+B': takesTransfer ? () => showPanel('transfer') : undefined,
@@ -159,7 +162,7 @@ export function SplitPanel(props: {
               className="min-w-0 grow bg-transparent text-right text-tender tabular-nums outline-none placeholder:font-normal placeholder:text-ink-faint"
             />
           </label>
-          <div className="flex flex-wrap gap-1.5 *:grow">
+          <div data-one-click className="flex flex-wrap gap-1.5 *:grow">
             <Button size="touch-tight" keys="↵" onClick={() => add({ method: 'cash' })}>
               {text.part.cash}
             </Button>

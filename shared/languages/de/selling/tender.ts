@@ -122,7 +122,7 @@ export const tenderText: Catalogue['tenderText'] = {
     notAnAmount: 'Geben Sie einen Betrag wie 20 oder 12,50 ein.',
     refused: {
       'no-amount': 'Ein Teil muss größer als null sein.',
-      'nothing-due': 'Alles ist bezahlt: Verkaufen Sie mit Enter, oder entfernen Sie einen Teil.',
+      'nothing-due': 'Die Teile decken die ganze Summe: Weiter mit Enter, oder entfernen Sie einen Teil.',
       'too-much': 'Nur Bargeld darf mehr sein, als offen ist.',
       'too-many':
         'Eine Zahlung hat höchstens zehn Teile. Entfernen Sie einen, und zahlen Sie den Rest in einem.',

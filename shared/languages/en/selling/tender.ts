@@ -127,7 +127,7 @@ export const tenderText = {
     notAnAmount: 'Type an amount such as 20 or 12.50.',
     refused: {
       'no-amount': 'A part must be more than zero.',
-      'nothing-due': 'Everything is paid: press Enter to sell, or remove a part.',
+      'nothing-due': 'The parts cover the whole sum: press Enter to go on, or remove a part.',
       'too-much': 'Only cash can be more than is still due.',
       'too-many': 'A payment has at most ten parts. Remove one, and pay the rest in one.',
       'one-card': 'Only one card per exchange: pay the rest in cash or with a gift card.',

@@ -145,6 +145,7 @@ export function DrawerPage({
           moved={shown?.is === 'moved' ? shown.moved.number : undefined}
           shift={drawer.shift}
           mayReverse={allowed.cashOut}
+          onReversed={() => shown?.is === 'moved' && show(undefined)}
         />
       )}
     </ScrollingPage>

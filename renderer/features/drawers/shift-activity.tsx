@@ -27,11 +27,13 @@ export function ShiftActivity({
   shift,
   moved,
   mayReverse,
+  onReversed,
 }: {
   shift: Shift
   /** The number of the movement that the page has just recorded. */
   moved: number | undefined
   mayReverse: boolean
+  onReversed(): void
 }) {
   const [readings, readAgain] = useReducer((n: number) => n + 1, 0)
   const timeZone = useTimeZone()
@@ -79,7 +81,14 @@ export function ShiftActivity({
               cell: row =>
                 mayReverse &&
                 isReversible(row, movements) && (
-                  <ReverseButton day={row.day} number={row.number} onDone={readAgain} />
+                  <ReverseButton
+                    day={row.day}
+                    number={row.number}
+                    onDone={() => {
+                      readAgain()
+                      onReversed()
+                    }}
+                  />
                 ),
             },
           ]}

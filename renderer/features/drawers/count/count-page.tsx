@@ -59,11 +59,19 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
     void run(sent)
   }
 
+  const isRefundOpen =
+    useCardRefunds(({ refunds }) => refunds.length > 0) && shift.drawer !== safe && shift.state !== 'counting'
   // From the first figure on, the shift is paused, so it can still be resumed. If this fails, the count itself takes the tray out.
+  // It stays in for an open card refund, which is booked to the shift in this till.
   const isTakenOut = useRef(shift.drawer === safe || shift.state !== 'open')
   function onType(part: Partial<CountDraft>) {
     change({ ...part, sent: undefined })
-    if (isTakenOut.current || !isLive || !Object.values(part.typed ?? {}).some(typed => /\d/.test(typed)))
+    if (
+      isTakenOut.current ||
+      isRefundOpen ||
+      !isLive ||
+      !Object.values(part.typed ?? {}).some(typed => /\d/.test(typed))
+    )
       return
     isTakenOut.current = true
     terminal.drawers.takeOut({ operationId: newId(), shift: mark, to: 'paused' }).catch(() => {})
@@ -75,8 +83,6 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
 
   const provisional = house.provisional.find(count => count.shift.number === shift.number)
   const isCardOpen = toCount.openPayments.length > 0 && shift.state !== 'counting'
-  const isRefundOpen =
-    useCardRefunds(({ refunds }) => refunds.length > 0) && shift.drawer !== safe && shift.state !== 'counting'
   function doubtOf({ cash }: Counted) {
     const minor = cash[shift.currency] ?? 0
     const isOdd = shift.drawer !== safe && isOddFloat(minor, undefined, shift.currency)
@@ -116,6 +122,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
             <p className="text-ink-soft">{text.endsSelling}</p>
           )}
           <FailureCallout state={state} />
+          {isRefundOpen && <Callout tone="warn" title={drawerText.stillOpen.refund} />}
           {stillOpen}
         </CountForm>
       )}

@@ -171,4 +171,8 @@ it('warns when a correction after the approval has raised the difference', () =>
   const foundWith = (at: string) => found({ movements: [{ ...out, at }] as never })[0]
   expect(foundWith('2026-11-21T08:00:00Z')).toMatchObject({ is: 'accepted', minor: -3_00 })
   expect(foundWith('2026-11-21T10:00:00Z')).toMatchObject({ is: 'raised', minor: -3_00 })
+  // Also where a rebooking has explained a larger difference.
+  const rebooked = { closings: [closing({ cash: 100_00, approved })], taken: [taken('card', 65_00)] }
+  const movements = [{ ...out, at: '2026-11-21T10:00:00Z' }] as never
+  expect(found({ ...rebooked, movements })[0]).toMatchObject({ is: 'raised', minor: -3_00 })
 })

@@ -74,8 +74,8 @@ function ofClosings(day: Day): Finding[] {
     const { correctedMinor, rebookedMinor, disagreesMinor, leftMinor } = sinceClosing(closing, day)
     // The manager has not seen corrections made after the approval. Rebookings have no time here, so any may be later.
     const before = day.movements.filter(({ at }) => approved && Date.parse(at) <= Date.parse(approved.at))
-    const seenMinor = sinceClosing(closing, { ...day, movements: before }).leftMinor - rebookedMinor
-    const isRaised = Math.abs(leftMinor) > Math.abs(seenMinor)
+    const seenMinor = sinceClosing(closing, { ...day, movements: before }).leftMinor
+    const isRaised = Math.abs(leftMinor) > Math.min(Math.abs(seenMinor), Math.abs(seenMinor - rebookedMinor))
     const own = differencesOf(closing, day).map((difference): Finding => {
       const ifApproved = isRaised && difference.currency === day.currency ? 'raised' : 'accepted'
       return { is: approved ? ifApproved : 'difference', of, ...difference }

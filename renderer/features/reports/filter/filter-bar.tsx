@@ -48,7 +48,7 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
         none={text.allEvents}
         events={events}
         eventId={asked.eventId}
-        onEvent={eventId => onAsk(eventId === undefined ? anyEvent : { ...asked, eventId })}
+        onEvent={eventId => onAsk(eventId === undefined ? anyEvent : { ...anyType, eventId })}
       />
       {types.length > 1 && asked.eventId === undefined && (
         <div className="w-36">

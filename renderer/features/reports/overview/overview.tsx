@@ -14,6 +14,7 @@ import { addressOf, filterOf } from '../rules/asked'
 import { comparisonOf } from '../rules/compare'
 import { daysOf, type Period } from '../rules/days'
 import { leadOf } from '../rules/leads'
+import { narrowedTo } from '../rules/narrowed'
 import { daysText, nameOfComparison, nameOfPeriod, periodText } from '../rules/period-text'
 import { Stamp } from '../stamp'
 import { ReportTable } from '../table/report-table'
@@ -45,12 +46,14 @@ export function Overview({ opening }: { opening: Period }) {
   const told = useTelling(now?.currency)
   const rows = rowsOf(now, 'by-event')
   const when = periodText(period, moment.day)
+  const event = choices.events.find(({ eventId }) => eventId === asked.eventId)
+  const named = event && `${event.name} ${event.when}`
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-2.5 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
       <ReportHead
         title={booksText.reports.overview.question}
         about={booksText.reports.overview.about}
-        when={when}
+        when={[named, when].filter(Boolean).join(' · ')}
       >
         <Stamp page={now} isWaiting={isWaiting} onAgain={again} />
         {now && !isOld && rows.length > 0 && (
@@ -60,7 +63,9 @@ export function Overview({ opening }: { opening: Period }) {
             pageName="overview"
             days={filter}
             chart={undefined}
-            {...{ when, told }}
+            when={[named, asked.eventType, ...narrowedTo(asked), when].filter(Boolean).join(' · ')}
+            event={named}
+            told={told}
           />
         )}
       </ReportHead>

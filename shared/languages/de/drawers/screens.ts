@@ -156,6 +156,8 @@ export const drawerText: Catalogue['drawerText'] = {
     payment: (order, sum) => `Kartenzahlung ohne Antwort: ${order}, ${sum}`,
     doubt:
       'Eine Kartenzahlung ist noch offen. Nach dem Vergleich kommt sie nicht mehr auf diesen Z-Bericht. Trotzdem vergleichen?',
+    refund:
+      'Eine Erstattung auf eine Karte ist noch offen. Beantworten Sie den Hinweis oben, bevor Sie vergleichen.',
     refundDoubt:
       'Eine Erstattung auf eine Karte ist noch nicht bestätigt. Nach dem Vergleich kommt sie nicht mehr auf diesen Z-Bericht. Trotzdem vergleichen?',
     answer: 'Klären',

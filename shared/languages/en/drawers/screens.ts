@@ -148,6 +148,7 @@ export const drawerText = {
     payment: (order: string, sum: string) => `Card payment without an answer: ${order}, ${sum}`,
     doubt:
       'A card payment is still open. Once you compare, it can no longer get onto this Z report. Compare all the same?',
+    refund: 'A refund to a card is still open. Answer the reminder at the top before you compare.',
     refundDoubt:
       'A refund to a card is not confirmed yet. Once you compare, it can no longer get onto this Z report. Compare all the same?',
     answer: 'Answer',

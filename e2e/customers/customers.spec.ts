@@ -47,6 +47,9 @@ test(
       await page.getByRole('button', { name: 'Save as new' }).click()
       await expect(page.getByText('Possible duplicates')).toBeVisible()
       await keyboard.press('Alt+m')
+      // In the empty field, Enter only leads to the offer.
+      await keyboard.press('Enter')
+      await expect(page.locator('[data-choice]').first()).toBeFocused()
       await keyboard.press('Enter')
       await expect(order).toBeVisible()
       await expectAccessible(page)

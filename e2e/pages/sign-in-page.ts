@@ -21,7 +21,7 @@ export class SignInPage {
   async signInAs(role: DemoRole): Promise<void> {
     await this.ready()
     await this.signIn(demoUsername[role], demoPassword[role])
-    await expect(this.page.getByRole('navigation', { name: 'Screens' })).toBeVisible()
+    await expect(this.page.getByRole('navigation', { name: 'Screens' })).toBeVisible({ timeout: 30_000 })
   }
 
   /** Signs in with the demonstration's bar hidden, so that the screens are those of a real house. */

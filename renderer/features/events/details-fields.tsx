@@ -55,7 +55,8 @@ export function DetailsFields(props: DetailsFieldsProps) {
     <DateTimeField
       {...field(name)}
       {...{ timeZone, near }}
-      hint={details[name] === '' ? hint : (ofFirst ?? hint)}
+      // The hints of the sale's times say what an empty field means.
+      hint={details[name] === '' ? hint : (ofFirst ?? (name.startsWith('sales') ? undefined : hint))}
     />
   )
   const controls: Record<EventField, ReactNode> = {

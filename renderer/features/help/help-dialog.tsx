@@ -76,7 +76,8 @@ function Page({ spot, onOpen }: { spot: Spot; onOpen(spot: Spot): void }) {
       lang="en"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
       tabIndex={0}
-      className={`manual ${bodyLook}`}
+      // The space at the end lets the last heading reach the top.
+      className={`manual ${bodyLook} ${spot.place > 0 ? 'after:block after:h-3/4' : ''}`}
       onClick={follow}
       // biome-ignore lint/security/noDangerouslySetInnerHtml: the build has put our own manual into this script
       dangerouslySetInnerHTML={{ __html: pageAsHtml(spot.page) }}

@@ -32,6 +32,8 @@ it.each([
   ['reprint', 'Reprint, or correct a payment'],
   ['lost ticket', 'Reprint, or correct a payment'],
   ['cash up', 'Cash up: count and close'],
+  ['Shift+F10', 'Give money back to a card'],
+  ['shift f10', 'Give money back to a card'],
   ['how do I refund', 'Refund or void'],
 ])('finds the answer to “%s” among the first two', (words, title) => {
   expect(

@@ -72,6 +72,8 @@ const parts = pages.filter(page => page !== contents && !page.startsWith('refere
 const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', 'of'])
 const index = new MiniSearch({
   fields: ['title', 'pageTitle', 'words'],
+  // The usual tokenizer leaves backticks on a word.
+  tokenize: words => words.split(/[^\p{L}\d]+/u).filter(Boolean),
   processTerm: term => !fillers.has(term.toLowerCase()) && term.toLowerCase(),
 })
 index.addAll(parts.map((part, id) => ({ ...part, id })))
@@ -88,8 +90,16 @@ function partsOf(page: string): (Part & { words: string })[] {
   return found
 }
 
-/** The parts that have every word, or a word that begins so; the best first. */
+/** The parts that name a key, such as `Alt S`, or else have every word, or a word that begins so; the best first. */
 export function partsWith(words: string): Part[] {
+  const key = `\`${words
+    .trim()
+    .toLowerCase()
+    .replace(/\s*[+ ]\s*/g, '+')}\``
+  const naming =
+    /^`(f\d+|(alt|ctrl|shift)\+.+)`$/.test(key) &&
+    parts.filter(part => part.words.toLowerCase().includes(key))
+  if (naming) return naming.slice(0, 12)
   const found = index.search(words, {
     prefix: true,
     combineWith: 'AND',

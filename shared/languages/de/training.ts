@@ -75,7 +75,7 @@ export const trainingText: Catalogue['trainingText'] = {
     gift: {
       title: 'Eine Geschenkkarte',
       says: '„Eine Geschenkkarte für meine Tante, bitte.“',
-      hint: '[Alt A], [Alt G], den Wert tippen, [Enter]. Ein weiteres [Enter] verkauft.',
+      hint: 'An der Kasse: [Alt A], [Alt G], den Wert tippen, [Enter]. Ein weiteres [Enter] verkauft.',
     },
     card: {
       title: 'Mit Karte',

@@ -74,7 +74,7 @@ export const trainingText = {
     gift: {
       title: 'A gift card',
       says: '“A gift card for my aunt, please.”',
-      hint: '[Alt A], [Alt G], type its value, [Enter]. Another [Enter] sells.',
+      hint: 'At the counter: [Alt A], [Alt G], type its value, [Enter]. Another [Enter] sells.',
     },
     card: {
       title: 'By card',

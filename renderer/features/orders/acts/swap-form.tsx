@@ -135,6 +135,7 @@ function FindOther(props: {
     // Once the order is found, Enter submits the form again.
     if (event.key !== 'Enter' || text.trim() === foundFor) return
     event.preventDefault()
+    event.stopPropagation()
     void run()
   }
   const failed = state.status === 'failed' ? failureSentence(state.failure).what : undefined

@@ -118,7 +118,7 @@ function followLastSale({ useTill, undoing }: Till, orders: Orders) {
   ]
 }
 
-function followExchange({ useTill, useExchange, places, notify }: Till, orders: Orders) {
+function followExchange({ useTill, useExchange, exchanging, places, notify }: Till, orders: Orders) {
   /** An exchange begins as soon as no other customer is at the till. */
   const takeUp = () => {
     const { exchange } = useExchange.getState()
@@ -126,7 +126,10 @@ function followExchange({ useTill, useExchange, places, notify }: Till, orders: 
     if (exchange?.stands.is === 'waiting' && isFree(till) && till.underWay === 0)
       useExchange.setState({ exchange: { ...exchange, stands: { is: 'choosing' } } })
   }
-  const show = (order: Order) => useExchange.setState(state => withOrder(state, order))
+  const show = (order: Order) => {
+    useExchange.setState(state => withOrder(state, order))
+    exchanging.follow(order)
+  }
   return [
     followOrder(orders, useExchange, ({ exchange }) => exchange?.orderId, show),
     useTill.subscribe((now, before) => {

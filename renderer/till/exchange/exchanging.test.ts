@@ -206,6 +206,19 @@ describe('the difference on a card', () => {
     expect(notices.at(-1)?.what).toContain('T01-000001')
   })
 
+  it('is not confirmed again once its charge is recorded on the order’s page', async () => {
+    const { settle, follow, charged, exchange, till, notices } = counter([])
+    const withCard = (status: string) => ({ payments: [{ paymentId: 'card-1', status }] }) as Order
+    await settle(card)
+    follow(withCard('pending'))
+    expect(till.getState().sale.step).toBe('exchanging')
+    follow(withCard('refund-due'))
+    await charged()
+    expect(exchange).not.toHaveBeenCalled()
+    expect(till.getState().sale.step).toBe('open')
+    expect(notices.at(-1)?.what).toContain('was settled on its page')
+  })
+
   it('is asked of no device while it is not on record', async () => {
     const { settle, askCard, now, notices } = counter([])
     askCard.mockRejectedValueOnce(new Refusal('NO_QUORUM', {}))

@@ -208,6 +208,15 @@ export function createExchanging(options: ExchangingOptions) {
       exchanges.setState({ exchange: undefined })
       notify({ tone: 'warn', ...tillText.exchange.leftOpen(exchange.number) })
     },
+    /** Ends the exchange if its card's charge was recorded on the order's page. Confirming it here too would book it twice. */
+    follow({ payments }: Order) {
+      const { exchange } = exchanges.getState()
+      if (exchange?.stands.is !== 'card' || isAsking) return
+      if (payments.find(own => own.paymentId === exchange.cardPaymentId)?.status !== 'refund-due') return
+      backToChoosing()
+      exchanges.setState({ exchange: undefined })
+      notify({ tone: 'warn', ...tillText.exchange.settledThere(exchange.number) })
+    },
     /** Cancels the exchange. The order is unchanged, and the new places are released. */
     leave() {
       const exchange = current()

@@ -27,6 +27,8 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
   const [useTender] = useState(() => createTender(about))
   const panel = useTender(state => state.panel)
   const typed = useDesk(state => state.typed)
+  // Parts from an earlier visit to this order stand where the cashier expects exact cash.
+  const [oldParts] = useState(() => useTender.getState().parts)
   const cash = useCashKeys(currency)
   const [problem, setProblem] = useState<string>()
   useEffect(() => clearDigits, [])
@@ -48,6 +50,10 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
       () => pay([{ method: 'cash', amountMinor: totalMinor, tenderedMinor }]),
       clearDigits,
     )
+  const oldDoubt = () =>
+    oldParts.length > 0 &&
+    useTender.getState().parts === oldParts &&
+    tenderText.split.fromEarlier(oldParts.map(({ method }) => tenderText.split.part[method]))
   function payByCard() {
     if (useTender.splitTypedCash(totalMinor, currency, 'card')) return
     void pay([{ method: 'card', amountMinor: totalMinor }])
@@ -117,7 +123,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
           isBusy={isLocked}
           takesTransfer
           confirm={tenderText.split.take}
-          onPay={parts => void pay(parts)}
+          onPay={parts => unlessDoubtful(oldDoubt(), () => pay(parts))}
         />
       )}
     </section>

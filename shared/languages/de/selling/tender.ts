@@ -112,6 +112,7 @@ export const tenderText: Catalogue['tenderText'] = {
     leaves: left => `Rest ${left}`,
     change: change => `Rückgeld ${change}`,
     take: 'Kassieren',
+    fromEarlier: ways => `Das wurde früher eingegeben: ${ways.join(', ')}. Wurde so bezahlt?`,
     reference: 'Verwendungszweck (optional)',
     add: 'Hinzufügen',
     sell: 'Verkaufen',

@@ -117,6 +117,8 @@ export const tenderText = {
     leaves: (left: string) => `${left} left on it`,
     change: (change: string) => `change ${change}`,
     take: 'Take payment',
+    fromEarlier: (ways: readonly string[]) =>
+      `This was entered earlier: ${ways.join(', ')}. Has the customer paid that way?`,
     reference: 'Reference of the transfer (optional)',
     add: 'Add',
     sell: 'Sell',

@@ -108,7 +108,7 @@ test('a voucher that a manager makes takes its share off at the till', async ({ 
   await manage.page.getByRole('textbox', { name: 'Percentage off' }).fill('25')
   await manage.page.getByLabel('Number of uses').fill('1')
   await manage.page.getByRole('button', { name: 'Create voucher' }).click()
-  await expect(manage.page.getByText(`${code} now works at every till.`)).toBeVisible()
+  await expect(manage.page.getByText(`${code} is saved, and every till knows it.`)).toBeVisible()
 
   await counter.openEvent('Night Freight')
   await counter.page.keyboard.press('F1')

@@ -10,13 +10,15 @@ interface DateTimeFieldProps extends TextFieldProps {
   timeZone: string
   /** A time that is typed into the empty field is on the day of this value. */
   near?: string
+  /** A day that is typed without a time counts to its end. */
+  isEnd?: boolean
 }
 
 /**
  * A date and time on the venue's clock (`2026-11-20T19:30`); `instantAt` reads the value. Unreadable text is passed on
  * as typed, and `momentProblem` reports it.
  */
-export function DateTimeField({ timeZone, near = '', ...field }: DateTimeFieldProps) {
+export function DateTimeField({ timeZone, near = '', isEnd = false, ...field }: DateTimeFieldProps) {
   const { value, hint } = field
   const instant = instantAt(value, timeZone)
   return (
@@ -30,7 +32,9 @@ export function DateTimeField({ timeZone, near = '', ...field }: DateTimeFieldPr
       }
       read={(typed, before) => {
         const known = instantAt(before, timeZone) === undefined ? near : before
-        return readTyped(withClockTime(typed, known !== ''), localAt(Date.now(), timeZone), known)
+        const now = localAt(Date.now(), timeZone)
+        const usual = isEnd ? `${now.slice(0, 10)}T23:59` : ''
+        return readTyped(withClockTime(typed, known !== ''), now, known || usual)
       }}
       day={instant === undefined ? '' : value.slice(0, 10)}
       hint={hint ?? commonText.clockOf(zoneName(timeZone))}

@@ -2,10 +2,11 @@ import { useEffect } from 'react'
 import type { OrderView } from '#shared/orders/find-orders'
 import { type CardRefund, dueToCardsMinor, forgetCardRefund, useCardRefunds } from '../../stores/card-refunds'
 import { followFeed } from '../../stores/follow-feed'
+import { notify, useNotice } from '../../till/page-till'
 import { terminal } from '../../transport'
 import { Banner } from '../../ui/banner'
 import { KeyedButton } from '../../ui/keyed-button'
-import { formatMoney } from '../../ui/text'
+import { formatMoney, tillText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { cardTerminalText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -39,6 +40,9 @@ function OneRefund({ refund }: { refund: CardRefund }) {
     if (performance.now() - confirmedAt < bounceMs) return
     await terminal.orders.paidBack({ orderId, operationId, only })
     confirmedAt = performance.now()
+    // The counter's message has asked for this refund.
+    const { what } = tillText.tender.refundDue(number, amountMinor, currency)
+    if (useNotice.getState().notice?.what === what) notify(undefined)
     forgetCardRefund(only)
   })
   return (

@@ -96,7 +96,13 @@ export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: Vouc
           </div>
           <NumberField label={text.maxUses} {...field('maxUses')} hint={text.maxUsesHint} />
           <DateTimeField label={text.from} {...field('from')} timeZone={timeZone} hint={text.fromHint} />
-          <DateTimeField label={text.until} {...field('until')} timeZone={timeZone} hint={text.untilHint} />
+          <DateTimeField
+            label={text.until}
+            {...field('until')}
+            timeZone={timeZone}
+            hint={text.untilHint}
+            isEnd
+          />
           <EventChoice draft={draft} problem={problems.events} onDraft={set} />
         </div>
         <div className="grid shrink-0 gap-2 border-line border-t bg-sunken p-4">

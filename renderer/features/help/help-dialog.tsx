@@ -64,7 +64,10 @@ export function HelpDialog() {
 
 function Page({ spot, onOpen }: { spot: Spot; onOpen(spot: Spot): void }) {
   const article = useRef<HTMLElement>(null)
-  useEffect(() => article.current?.querySelectorAll('h1, h2, h3, h4')[spot.place]?.scrollIntoView(), [spot])
+  useEffect(() => {
+    // In newer browsers this returns a promise, which React would take for a clean-up function.
+    article.current?.querySelectorAll('h1, h2, h3, h4')[spot.place]?.scrollIntoView()
+  }, [spot])
   function follow({ target }: MouseEvent) {
     const page = (target as Element).closest<HTMLElement>('[data-page]')?.dataset.page
     if (page) onOpen(spotAt(page))

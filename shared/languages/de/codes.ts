@@ -30,7 +30,7 @@ export const codesText: Catalogue['codesText'] = {
     keep: 'Abbrechen',
     change: 'Ändern',
     changeNamed: code => `${code} ändern`,
-    made: code => `${code} gilt jetzt an jeder Kasse.`,
+    made: code => `${code} ist gespeichert, und jede Kasse kennt den Code.`,
     name: 'Name',
     nameHint: 'Steht auf dem Beleg.',
     kind: 'Wirkung',

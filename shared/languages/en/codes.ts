@@ -31,7 +31,7 @@ export const codesText = {
     keep: 'Cancel',
     change: 'Change',
     changeNamed: (code: string) => `Change ${code}`,
-    made: (code: string) => `${code} now works at every till.`,
+    made: (code: string) => `${code} is saved, and every till knows it.`,
     name: 'Name',
     nameHint: 'Printed on the receipt.',
     kind: 'What it does',

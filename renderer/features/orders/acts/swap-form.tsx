@@ -23,10 +23,14 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
   const supervisor = useSupervisor('swap')
   const [mineKey, setMineKey] = useState<string>()
   const [other, setOther] = useState<Order>()
+  const [searched, setSearched] = useState('')
   const [theirsKey, setTheirsKey] = useState<string>()
   const mine = chosen.find(line => ticketKey(line) === mineKey) ?? chosen[0]
   const fitting = other && mine ? fittingTo(mine, other) : []
-  const theirs = fitting.find(line => ticketKey(line) === theirsKey) ?? fitting[0]
+  const theirs =
+    fitting.find(line => ticketKey(line) === theirsKey) ??
+    fitting.find(line => isNamedBy(searched, line)) ??
+    fitting[0]
 
   function confirm() {
     if (!mine || !theirs || !other) return
@@ -72,7 +76,14 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
           </p>
         )
       )}
-      <FindOther mineId={orderId} eventId={mine?.eventId} onFound={setOther} />
+      <FindOther
+        mineId={orderId}
+        eventId={mine?.eventId}
+        onFound={(found, text) => {
+          setOther(found)
+          setSearched(text)
+        }}
+      />
       {other && mine && fitting.length === 0 && (
         <Callout tone="warn" title={ordersText.swapNotTheSame(other.number, named(mine.ticketName))} />
       )}
@@ -90,6 +101,12 @@ export function SwapForm({ view: { order }, chosen, busy, onLeave }: ActFormProp
   )
 }
 
+const wordsOf = (text: string): string[] => text.toLowerCase().match(/\p{L}+|\d+/gu) ?? []
+
+/** Whether a search such as `E 13` names this ticket's seat. */
+const isNamedBy = (searched: string, { placeLabel }: TicketLine) =>
+  wordsOf(searched).every(word => wordsOf(named(placeLabel)).includes(word))
+
 const ticketChoice = (line: TicketLine) => ({
   value: ticketKey(line),
   label: named(line.placeLabel),
@@ -106,7 +123,7 @@ const fittingTo = (mine: TicketLine, other: Order) =>
 function FindOther(props: {
   mineId: string
   eventId: string | undefined
-  onFound(order: Order | undefined): void
+  onFound(order: Order | undefined, searched: string): void
 }) {
   const { mineId, eventId, onFound } = props
   const [text, setText] = useState('')
@@ -116,7 +133,7 @@ function FindOther(props: {
   const { state, busy, run } = useAction(async () => {
     const wanted = text.trim()
     if (wanted === '') return
-    onFound(undefined)
+    onFound(undefined, '')
     const { rows } = await terminal.orders.find({ of: { by: 'text', text: wanted } })
     const all = rows.filter(({ orderId }) => orderId !== mineId)
     // A seat or a name has orders in many performances.
@@ -127,7 +144,7 @@ function FindOther(props: {
       setProblem(row ? ordersText.swapSeveral(others.length) : ordersText.swapNone(wanted.slice(0, 40)))
       return
     }
-    onFound(await terminal.orders.get({ orderId: row.orderId }))
+    onFound(await terminal.orders.get({ orderId: row.orderId }), wanted)
     setFoundFor(wanted)
     field.current?.form?.querySelector<HTMLElement>('input[type=password]')?.focus()
   })

@@ -37,7 +37,7 @@ export function Timeline({ view }: { view: OrderView }) {
               </span>
               <div className="min-w-0">
                 <p className="text-label">{titleOf(happening)}</p>
-                {detailsOf(happening, view.order.currency, at => dayAndTime(at, now, timeZone)).map(line => (
+                {detailsOf(happening, view.order, at => dayAndTime(at, now, timeZone)).map(line => (
                   <p key={line} className="text-ink-soft text-meta">
                     {line}
                   </p>
@@ -70,7 +70,12 @@ function toneOf({ what }: Happening): Tone {
   return 'neutral'
 }
 
-function detailsOf(happening: Happening, currency: string, when: (instant: string) => string): string[] {
+function detailsOf(
+  happening: Happening,
+  order: OrderView['order'],
+  when: (instant: string) => string,
+): string[] {
+  const { currency } = order
   const { payments, refunds, tickets, said, what, approver, moved = [] } = happening
   const record = { action: what, detail: said }
   const { from, to } = detailOf(record, 'payment-corrected') ?? {}
@@ -103,7 +108,8 @@ function detailsOf(happening: Happening, currency: string, when: (instant: strin
     fromMinor !== undefined && toMinor !== undefined && detail.tendered(fromMinor, toMinor, currency),
     until && detail.until(when(until)),
     differenceMinor !== undefined && detail.difference(differenceMinor, currency),
-    number && detail.with(number),
+    // The record of a swap names the second order, also on that order's own page.
+    number !== order.number && number && detail.with(number),
     'insteadOf' in any && any.insteadOf ? detail.afterDeclined : word?.by && detail.word[word.by],
     any.alone && detail.alone(any.alone),
     approver && detail.approved(approver),

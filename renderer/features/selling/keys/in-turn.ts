@@ -1,6 +1,7 @@
 import { exchanging, notify, useExchange, useNotice, useTill } from '../../../till/page-till'
 import { focusPlace } from '../../../ui/focus-place'
 import { hearKeys, isModifier, pressAgain } from '../../../ui/heard-keys'
+import { keysWaitFor } from '../../../ui/next-screen'
 import { carriesOut, clicksBetween, isAnswerAgain } from '../../../ui/one-press'
 import { counterText } from '../../../ui/text'
 import { createTypeAhead } from '../../../ui/type-ahead'
@@ -49,13 +50,18 @@ export function keepKeysInTurn(): () => void {
     if (event.repeat) return typeAhead.isKeeping()
     if (isAnswerAgain(event)) return true
     carriesOut(event)
-    return typeAhead.keep({
+    const isKept = typeAhead.keep({
       awaited: () => awaitedBy(event),
       carryOut() {
         carriesOut(event)
         pressAgain(event, 'type-ahead')
       },
     })
+    // This Enter will lead back to the reservation's page, and the keys behind it are for that page.
+    const isReserved = () => useExchange.getState().exchange?.isReserved === true
+    if (isKept && event.key === 'Enter' && isReserved() && focusPlace(document.activeElement) === 'page')
+      keysWaitFor(until(() => !isReserved(), useExchange).then(() => true))
+    return isKept
   })
   const onPointerDown = ({ target }: PointerEvent) => {
     clicksBetween()

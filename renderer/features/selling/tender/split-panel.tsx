@@ -94,7 +94,13 @@ export function SplitPanel(props: {
   }
   /** A second Enter behind a cash part would put all the rest on cash too. */
   const isBounce = () => typed === '' && parts.at(-1)?.method === 'cash' && isStrayEnter()
+  /** A click may have taken the focus from the amount. */
+  const typeAmount = (digit: string) => () => {
+    setTyped(before => before + digit)
+    amount.current?.focus()
+  }
   const keys = {
+    ...(!isPaid && Object.fromEntries([...'0123456789'].map(digit => [digit, typeAmount(digit)]))),
     Enter: isPaid ? sell : () => isBounce() || add({ method: 'cash' }),
     F9: () => add({ method: 'card' }),
     'Alt+G': () => showPanel('gift'),

@@ -84,7 +84,7 @@ export const tillText = {
     }),
     refundDue: (number: string, dueMinor: number, currency: string, inHand?: string) => ({
       what: `${formatMoney(dueMinor, currency)} must be refunded to the card: ${number} has money due back.`,
-      next: `${handBack(inHand)}Refund it on the card terminal, then confirm that at the top of the screen.`,
+      next: `${handBack(inHand)}Refund the card’s part on the card terminal, then confirm that at the top of the screen.`,
     }),
     refundDueDriven: (inHand?: string) =>
       `${handBack(inHand)}A manager pays it back on the order’s page, and the till then offers to send it to the card.`,

@@ -318,7 +318,7 @@ test('every form of the tender passes axe', async ({ counter }) => {
   await expectAccessible(page)
 })
 
-test('typed cash ends with a declined card, begins a split when it is short, and Esc answers for no card', async ({
+test('typed cash that is short begins a split, also after a declined card, and Esc answers for no card', async ({
   counter,
 }) => {
   await counter.openEvent(event)
@@ -336,6 +336,8 @@ test('typed cash ends with a declined card, begins a split when it is short, and
   await press('Alt+n')
   await expect(waiting).toBeHidden()
   await press('1', '0', 'F9')
+  await expect(tender).toContainText('Cash€10.00')
+  await tender.getByRole('button', { name: /^Card terminal, €6.00/ }).click()
   await tender.getByRole('button', { name: /^Charged/ }).click()
   await counter.orderNumber()
   await press('F1', 'F1')

@@ -5,6 +5,7 @@ import { newId } from '#shared/base/ids'
 import { coded } from '#shared/languages/coded'
 import { keptIn } from '../data-folder'
 import { createReplica } from '../replica'
+import { openRecovery, type Recovery } from '../services/backups'
 import { answerProofs } from '../services/cluster/proof/answering'
 import type { Access } from '../services/tills/access'
 import { createBook } from '../terminal/book'
@@ -30,7 +31,10 @@ export interface TerminalOptions extends AppOptions {
 }
 
 /** Connects to the cluster, waiting for it if necessary, enrols this terminal and loads the replica. */
-export async function joinCluster(options: TerminalOptions, running: Running): Promise<Terminal> {
+export async function joinCluster(
+  options: TerminalOptions,
+  running: Running,
+): Promise<Terminal & { recovery: Recovery }> {
   const { cluster, access, clock, status, log, signal } = options
   const patience = patient(options)
   const ownDir = join(options.dataDir, options.folder ?? '')
@@ -68,7 +72,22 @@ export async function joinCluster(options: TerminalOptions, running: Running): P
   running.atEnd(answerProofs(own))
   await unlessAborted(replica.ready, signal)
   running.atEnd(stayEnrolled({ ...own, folder: dataFolder }))
-  const guarded = withinLevel(connection, replica)
+  const recovery = running.add(await openRecovery({ ...own, ownDir }))
+  const onRecovering = () => status.starting(coded.start.recovering())
+  await unlessAborted(recovery.untilOver(onRecovering), signal)
+  const guarded = withinLevel(recovery.connection, replica)
   const book = createBook({ connection: guarded, terminalId, clock, version: options.version })
-  return { terminalId, connection: guarded, replica, book, clock, log, ownDir, running, signal, patience }
+  return {
+    terminalId,
+    connection: guarded,
+    replica,
+    book,
+    clock,
+    log,
+    ownDir,
+    running,
+    signal,
+    patience,
+    recovery,
+  }
 }

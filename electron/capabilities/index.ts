@@ -1,6 +1,6 @@
 import { apiCapability, type OpenSites } from '../services/api'
 import { audienceCapability, leftOrdersCapability } from '../services/audience'
-import { backupsCapability } from '../services/backups'
+import { backupsCapability, type Recovery } from '../services/backups'
 import { cardsCapability } from '../services/cards'
 import { clusterCapability } from '../services/cluster'
 import { codesCapability } from '../services/codes'
@@ -67,6 +67,7 @@ export const floors = [
 /** What the application adds to its own terminal. */
 export interface Counter extends Terminal {
   computer: Computer
+  recovery: Recovery
   printers: SystemPrinters | undefined
   openSites: OpenSites
 }

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import pino from 'pino'
@@ -19,6 +20,7 @@ import {
 } from '../data-folder'
 import { defaultNamespace } from '../keyspace'
 import type { Log } from '../logging/log'
+import { journaledCommand } from '../services/backups/recovery/of-commands'
 import { CommandFailure, type Invocation } from './command'
 
 /** How long to wait for a starting application to publish its cluster's endpoints. */
@@ -45,10 +47,12 @@ export async function withCluster<T>(
     { credentials, namespace = defaultNamespace }: ClusterAccess = flags,
   ) => {
     const connection = connect({ endpoints: at, namespace, credentials, seed: `cli-${process.pid}`, log })
+    const journaled = journaledCommand(connection, await tillFolderIn(dataDir), log)
     try {
-      return await work(connection, log)
+      return await work(journaled.connection, log)
     } finally {
       connection.close()
+      await journaled.close()
     }
   }
   if (endpoints.length > 0) return onCluster(endpoints)
@@ -86,6 +90,12 @@ export async function withCluster<T>(
   } finally {
     await claim.folder.release()
   }
+}
+
+/** Where the till of this data folder keeps its journals; undefined if there is no such folder. */
+async function tillFolderIn(dataDir: string): Promise<string | undefined> {
+  const saved = await readAccess(dataDir).catch(() => undefined)
+  return existsSync(dataDir) ? join(dataDir, saved?.folder ?? '') : undefined
 }
 
 async function foundSoon(dataDir: string): Promise<RunRecord> {

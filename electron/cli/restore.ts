@@ -9,7 +9,7 @@ import { prepareReplacement } from '../cluster/backup/replace-cluster'
 import { checkSnapshot } from '../cluster/backup/snapshot-file'
 import { obtainEtcd } from '../cluster/local'
 import { claimDataFolder, defaultCacheDir, keptIn } from '../data-folder'
-import { defaultNamespace } from '../keyspace'
+import { defaultNamespace, eraKey } from '../keyspace'
 import { restoredStep, tellRestored } from '../services/backups/restored-step'
 import { createBook } from '../terminal/book'
 import { systemClock } from '../terminal/clock'
@@ -22,7 +22,7 @@ import { fileOf } from './file-argument'
 export const restoreCommand: Command = {
   usage: 'FILE',
   help: `Rebuilds the embedded cluster of the data folder from FILE, which \`cli backup\`, the application or etcdctl wrote. A folder
-without a cluster gets one. Sales made after the backup are no longer in the cluster. The previous data is moved aside,
+without a cluster gets one. What was done after the backup comes back when the tills start. The previous data is moved aside,
 never deleted: the output says where. If the restored cluster does not start, the previous data is put back. Close the
 application that uses the folder first. Afterwards, start the existing tills before any new one, so that each keeps its
 number. The exit status is 0 only if the restored data passes every rule.
@@ -45,7 +45,8 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
     const audited = await withCluster(invocation, async connection => {
       if (aside !== undefined && !existsSync(aside))
         throw new CommandFailure('The restored cluster does not start. Nothing was changed.')
-      if (terminalId)
+      // Where journals bring changes back, the till's trail must first go on as it did. Its start records the restore.
+      if (terminalId && !(await connection.get(eraKey)))
         await tellRestored(flags.dataDir, createBook({ connection, terminalId, clock: systemClock }))
       return auditKeyspace(connection)
     })

@@ -50,6 +50,15 @@ export interface TxnResult {
   /** The store's revision after the transaction. */
   revision: number
   results: OpResult[]
+  /** What the transaction wrote, if the call asked `withFormer`. */
+  written?: Written[]
+}
+
+/** A key before and after a transaction. A side is undefined where the key did not exist. */
+export interface Written {
+  key: string
+  former: Pick<KeyValue, 'value' | 'leaseId'> | undefined
+  now: Pick<KeyValue, 'value' | 'leaseId'> | undefined
 }
 
 export interface RangeResult {
@@ -64,8 +73,8 @@ export interface RangeResult {
 
 /** One key's change, in revision order. A delete carries only the key and the revision that deleted it. */
 export type Change =
-  | { type: 'put'; key: string; kv: KeyValue; revision: number }
-  | { type: 'delete'; key: string; revision: number }
+  | { type: 'put'; key: string; kv: KeyValue; revision: number; former?: KeyValue }
+  | { type: 'delete'; key: string; revision: number; former?: KeyValue }
 
 /**
  * Why a call did not answer with a result:
@@ -96,6 +105,9 @@ export class ClusterFailure extends MessageError {
       /** Never sent: the house is at a higher level than this release knows, or at a lower one than the value needs. */
       | 'house-newer'
       | 'house-older'
+      /** Never sent: changes are coming back after a restore, or one that could not has locked a key. */
+      | 'recovering'
+      | 'locked'
       | 'closed',
     options?: ErrorOptions,
   ) {
@@ -214,7 +226,7 @@ export interface Connection {
   /** When a quorum last confirmed a transaction, by `performance.now()`; 0: never. */
   readonly confirmedAt: number
   /** Sent exactly once, to one member. */
-  txn(txn: Txn, options?: CallOptions): Promise<TxnResult>
+  txn(txn: Txn, options?: CallOptions & { withFormer?: boolean }): Promise<TxnResult>
 
   leases: {
     /** @returns the new lease's id. */
@@ -255,6 +267,8 @@ export interface SnapshotPart {
 export interface WatchRequest {
   prefix: string
   startRevision: number
+  /** Each change also has the key's `former` state. */
+  withFormer?: boolean | undefined
   /** The endpoint whose watch just failed: another one is taken if one answers. */
   avoid?: string | undefined
   /** Revisions come whole and in order. */

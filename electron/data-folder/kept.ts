@@ -52,6 +52,9 @@ export function keptIn(dataDir: string) {
     ticketKey: keptValue(join(dataDir, 'ticket-key.json'), 'privateKey', z.string().min(1)),
     /** The cluster that was last compared with this terminal's journal. */
     clusterSeen: orNothing(keptValue(join(dataDir, 'cluster-seen.json'), 'clusterId', z.string())),
+    /** The revision of the last erasure after which this journal was rewritten. */
+    erasedFrom: (journal: 'sales' | 'changes') =>
+      orNothing(keptValue(join(dataDir, `erased-from-${journal}.json`), 'revision', z.number())),
     /** How full the cluster was in the last days, as this terminal saw it. */
     fillings: keptValue(
       join(dataDir, 'fillings.json'),

@@ -3,13 +3,16 @@ import { open, truncate } from 'node:fs/promises'
 import { createInterface } from 'node:readline'
 import { coded, MessageError } from '#shared/languages/coded'
 import type { Log } from '../logging/log'
+import { rewriteLines } from './rewrite-lines'
 
-/** A file of JSON lines that only ever grows. */
+/** A file of JSON lines. */
 export interface JournalFile<Line> {
   /** On return the line survives a crash of this process. It reaches the disk a moment later, or on `sync`. */
   append(line: Line): void
   /** Resolves when every line so far is on disk, where a power cut cannot take it back. */
   sync(): Promise<void>
+  /** As `rewriteLines`. Lines may be appended meanwhile; a `sync` then waits until they are in the new file. */
+  rewrite(edit: (line: Line) => Line): Promise<void>
   close(): Promise<void>
 }
 
@@ -18,28 +21,53 @@ const syncAfterMs = 100
 
 /** Opens (or makes) the file at `path` for more lines. */
 export async function openJournalFile<Line>(path: string): Promise<JournalFile<Line>> {
-  const file = await open(path, 'a', 0o600)
+  let file = await open(path, 'a', 0o600)
   /** A write that failed may have left half a line; the next one begins on a line of its own. */
   let torn = false
   let due: NodeJS.Timeout | undefined
-  const sync = () => {
+  let rewriting: { done: Promise<void>; held: Line[] } | undefined
+
+  async function sync(): Promise<void> {
     clearTimeout(due)
     due = undefined
-    return file.datasync()
+    if (rewriting) await rewriting.done
+    await file.datasync()
   }
+
+  // Writes synchronously to the system's cache: a line takes a few microseconds, and ten times as long through a
+  // worker thread. Only the flush to disk is awaited.
+  function append(line: Line): void {
+    if (rewriting) return void rewriting.held.push(line)
+    const text = `${torn ? '\n' : ''}${JSON.stringify(line)}\n`
+    torn = true
+    // Unlike `writeSync`, this throws if a nearly full disk takes only a part of the line.
+    writeFileSync(file.fd, text)
+    torn = false
+    // A disk that fails is reported by the next flush that somebody waits for.
+    due ??= setTimeout(() => sync().catch(() => {}), syncAfterMs).unref()
+  }
+
+  /** Windows replaces no file that is open. */
+  async function whileClosed(work: () => Promise<void>, held: Line[]): Promise<void> {
+    try {
+      await file.close()
+      await work()
+    } finally {
+      file = await open(path, 'a', 0o600)
+      rewriting = undefined
+      for (const line of held) append(line)
+    }
+  }
+
   return {
-    // Writes synchronously to the system's cache: a line takes a few microseconds, and ten times as long through a
-    // worker thread. Only the flush to disk is awaited.
-    append(line) {
-      const text = `${torn ? '\n' : ''}${JSON.stringify(line)}\n`
-      torn = true
-      // Unlike `writeSync`, this throws if a nearly full disk takes only a part of the line.
-      writeFileSync(file.fd, text)
-      torn = false
-      // A disk that fails is reported by the next flush that somebody waits for.
-      due ??= setTimeout(() => sync().catch(() => {}), syncAfterMs).unref()
-    },
+    append,
     sync,
+    rewrite: edit =>
+      rewriteLines(path, edit, work => {
+        const held: Line[] = []
+        rewriting = { held, done: whileClosed(work, held) }
+        return rewriting.done
+      }),
     async close() {
       await sync()
       await file.close()

@@ -24,7 +24,16 @@ export const apiCall = aggregate(
     at: instant,
     outcome: outcome.optional(),
   }),
-  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', onLease: true, since },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'newest',
+    onLease: true,
+    since,
+  },
 )
 export type StoredCall = ReturnType<typeof apiCall.read>
 
@@ -39,6 +48,7 @@ export const apiSession = aggregate(
     secrets: ['passwordMark'],
     repeats: [],
     training: 'none',
+    comesBack: 'never',
     onLease: true,
     since,
   },

@@ -19,6 +19,14 @@ export const pickup = aggregate(
     /** Set when the window has given up: the order stands open at the counter. */
     why: leftWhy.optional(),
   }),
-  { kept: true, person: 'nobody', secrets: [], repeats: ['orderId'], training: 'none', since: '0.10.0' },
+  {
+    kept: true,
+    person: 'nobody',
+    secrets: [],
+    repeats: ['orderId'],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.10.0',
+  },
 )
 export type Pickup = ReturnType<typeof pickup.read>

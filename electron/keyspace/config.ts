@@ -25,7 +25,7 @@ export interface Setting<S extends z.ZodType> extends Omit<Aggregate<S, [string]
 function setting<S extends z.ZodType>(
   name: string,
   schema: S,
-  own: Pick<Traits, 'secrets'> & { training: 'none' | 'all' } & Format<z.output<S>>,
+  own: Pick<Traits, 'secrets' | 'comesBack'> & { training: 'none' | 'all' } & Format<z.output<S>>,
 ): Setting<S> {
   const kind = aggregate('config', ['name'], schema, { kept: true, person: 'nobody', repeats: [], ...own })
   return { ...kind, key: () => kind.key(name) }
@@ -33,29 +33,39 @@ function setting<S extends z.ZodType>(
 
 /** Settings, each under `config:<name>`, where TickETCD kept its static lists. Each has its own schema. */
 export const config = {
-  eventTypes: setting('event-types', z.looseObject({ names }), { secrets: [], training: 'all' }),
-  locations: setting('locations', z.looseObject({ names }), { secrets: [], training: 'all' }),
+  eventTypes: setting('event-types', z.looseObject({ names }), {
+    secrets: [],
+    training: 'all',
+    comesBack: 'alone',
+  }),
+  locations: setting('locations', z.looseObject({ names }), {
+    secrets: [],
+    training: 'all',
+    comesBack: 'alone',
+  }),
   ticketTypes: setting(
     'ticket-types',
     z.looseObject({ types: z.array(z.looseObject({ type: id, name: z.string() })) }),
-    { secrets: [], training: 'all' },
+    { secrets: [], training: 'all', comesBack: 'alone' },
   ),
   /** In the order of the counter's keys. It has every price type that an event uses which is not over. */
   priceTypes: setting(
     'price-types',
     z.looseObject({ types: z.array(priceKind.extend({ name: z.string() })) }),
-    { secrets: [], training: 'all' },
+    { secrets: [], training: 'all', comesBack: 'alone' },
   ),
   /** In the order of the counter's keys. */
   articles: setting('articles', z.looseObject({ articles: z.array(article.loose()) }), {
     secrets: [],
     training: 'all',
+    comesBack: 'alone',
     since: '0.9.0',
   }),
   /** The highest `v` that may be written. Absent, meaning 1, until an admin raises the level. */
   level: setting('level', z.looseObject({ level: z.number().int().min(1) }), {
     secrets: [],
     training: 'none',
+    comesBack: 'with-trail',
   }),
   /** The house this cluster sells for. */
   venue: setting(
@@ -70,7 +80,7 @@ export const config = {
       accent: z.string().optional(),
       languages: houseLanguages.loose().optional(),
     }),
-    { secrets: [], training: 'all' },
+    { secrets: [], training: 'all', comesBack: 'alone' },
   ),
   selling: setting(
     'selling',
@@ -97,47 +107,68 @@ export const config = {
         .max(30 * 86_400_000)
         .optional(),
     }),
-    { secrets: [], training: 'all' },
+    { secrets: [], training: 'all', comesBack: 'alone' },
   ),
   /** Absent in a house that has updated, until a manager sets it. */
-  drawers: setting('drawers', drawerRules.loose(), { secrets: [], training: 'all', since: '0.9.0' }),
-  retention: setting('retention', retention.loose(), { secrets: [], training: 'none', since: '0.10.0' }),
+  drawers: setting('drawers', drawerRules.loose(), {
+    secrets: [],
+    training: 'all',
+    comesBack: 'alone',
+    since: '0.9.0',
+  }),
+  retention: setting('retention', retention.loose(), {
+    secrets: [],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.10.0',
+  }),
   /** The last day, in UTC, on which a till has looked for names whose time is over. */
   swept: setting('swept', z.looseObject({ day: z.string() }), {
     secrets: [],
     training: 'none',
+    comesBack: 'newest',
     since: '0.10.0',
   }),
   /** Every erasure writes it. Reporting copies and backups then get rid of what was deleted. */
   erased: setting('erased', z.looseObject({ at: instant }), {
     secrets: [],
     training: 'none',
+    comesBack: 'newest',
     since: '0.10.0',
   }),
   /** What the audience's window allows. Absent until a manager changes it. */
-  audience: setting('audience', audienceRules.loose(), { secrets: [], training: 'none', since: '0.10.0' }),
+  audience: setting('audience', audienceRules.loose(), {
+    secrets: [],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.10.0',
+  }),
   /** The codes that collect orders are made with it. Written once, when the audience's window is first used. */
   collectSecret: setting('collect-secret', z.looseObject({ collectSecret: z.string() }), {
     secrets: ['collectSecret'],
     training: 'none',
+    comesBack: 'alone',
     since: '0.10.0',
   }),
   /** The house's own names for the accounts of its booking lines. */
   accounts: setting('accounts', z.looseObject({ names: z.record(z.string(), z.string()) }), {
     secrets: [],
     training: 'none',
+    comesBack: 'alone',
     since: '0.9.0',
   }),
   /** The house's mail server. Every till signs in with the password, so it cannot be hashed. */
   mail: setting('mail', mailServer.extend({ mailPassword: z.string().optional() }).loose(), {
     secrets: ['mailPassword'],
     training: 'none',
+    comesBack: 'alone',
     since: '0.10.0',
   }),
   /** The cluster in which the outbox's messages wait. Another id shows that they come from a backup. */
   outbox: setting('outbox', z.looseObject({ clusterId: z.string() }), {
     secrets: [],
     training: 'none',
+    comesBack: 'newest',
     since: '0.10.0',
   }),
   /**
@@ -158,28 +189,34 @@ export const config = {
         }),
       ),
     }),
-    { secrets: [], training: 'none' },
+    { secrets: [], training: 'none', comesBack: 'alone' },
   ),
   /** Present only in a training's throw-away cluster. Every paper is marked then, and no cash drawer opens. */
   training: setting('training', z.looseObject({ copiedAt: instant }), {
     secrets: [],
     training: 'none',
+    comesBack: 'never',
     since: '0.9.0',
   }),
   /** The keys of the API. A revoked key is removed. */
   apiKeys: setting(
     'api-keys',
     z.looseObject({ keys: z.array(apiKey.extend({ secretHash: z.string() }).loose()) }),
-    { secrets: ['secretHash'], training: 'none', since: '0.10.0' },
+    { secrets: ['secretHash'], training: 'none', comesBack: 'alone', since: '0.10.0' },
   ),
   /** Identifies this house's backups in a folder that several houses share. A restore keeps the id. */
-  backupOwner: setting('backup-owner', z.looseObject({ ownerId: id }), { secrets: [], training: 'none' }),
-  backup: setting('backup', verifiedBackup, { secrets: [], training: 'none' }),
+  backupOwner: setting('backup-owner', z.looseObject({ ownerId: id }), {
+    secrets: [],
+    training: 'none',
+    comesBack: 'newest',
+  }),
+  backup: setting('backup', verifiedBackup, { secrets: [], training: 'none', comesBack: 'newest' }),
   /** Written after a restore, since the cluster itself has forgotten what came after the backup. */
-  restored: setting('restored', restoredCluster, { secrets: [], training: 'none' }),
+  restored: setting('restored', restoredCluster, { secrets: [], training: 'none', comesBack: 'never' }),
   /** Present while `populate` runs or is interrupted: how many batches of this run are known to be stored. */
   populate: setting('populate', z.looseObject({ run: z.string(), batchesDone: z.number().int().min(0) }), {
     secrets: [],
     training: 'none',
+    comesBack: 'newest',
   }),
 }

@@ -19,6 +19,7 @@ export const drawer = aggregate('drawer', ['number'], shifts.drawer, {
   secrets: [],
   repeats: ['number'],
   training: 'none',
+  comesBack: 'with-trail',
   ...format,
 })
 export const drawerKey = (number: number) => drawer.key(String(number))
@@ -29,6 +30,7 @@ export const movement = aggregate('movement', ['day', 'number'], movements.movem
   secrets: [],
   repeats: ['day', 'number'],
   training: 'none',
+  comesBack: 'with-trail',
   digits: 10,
   ...format,
 })
@@ -41,6 +43,7 @@ export const closing = aggregate('closing', ['day', 'shift'], reports.closing, {
   secrets: [],
   repeats: [],
   training: 'none',
+  comesBack: 'with-trail',
   digits: 10,
   ...format,
 })
@@ -53,6 +56,7 @@ export const settlement = aggregate('settlement', ['number', 'supplement'], sett
   secrets: [],
   repeats: ['number', 'supplement'],
   training: 'none',
+  comesBack: 'with-trail',
   digits: 10,
   ...format,
 })
@@ -66,6 +70,7 @@ export const cardDay = aggregate('card-day', ['day', 'terminalId', 'at'], cards.
   secrets: [],
   repeats: [],
   training: 'none',
+  comesBack: 'alone',
   ...format,
 })
 export const cardDayKey = ({ day, terminalId, at }: cards.CardDay) => cardDay.key(day, terminalId, at)
@@ -77,6 +82,7 @@ export const alone = aggregate('alone', ['day', 'operationId'], doneAlone, {
   secrets: [],
   repeats: [],
   training: 'none',
+  comesBack: 'alone',
   since: '0.11.0',
 })
 export const aloneKey = ({ day, operationId }: Pick<DoneAlone, 'day' | 'operationId'>) =>
@@ -87,7 +93,15 @@ export const series = aggregate(
   'series',
   ['of'],
   z.looseObject({ ...lastNumbers.shape, zHash: z.string() }),
-  { kept: true, person: 'nobody', secrets: [], repeats: [], training: 'none', ...format },
+  {
+    kept: true,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'with-trail',
+    ...format,
+  },
 )
 export type Series = ReturnType<typeof series.read>
 export const seriesKey = series.key('drawers')

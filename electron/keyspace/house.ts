@@ -17,6 +17,7 @@ export const venue = aggregate('venue', ['venueId'], place.venue, {
   secrets: [],
   repeats: ['venueId'],
   training: 'all',
+  comesBack: 'alone',
 })
 export const section = aggregate('section', ['venueId', 'sectionId'], place.section, {
   kept: true,
@@ -24,6 +25,7 @@ export const section = aggregate('section', ['venueId', 'sectionId'], place.sect
   secrets: [],
   repeats: ['venueId', 'sectionId'],
   training: 'all',
+  comesBack: 'alone',
   ...ofOwnHalls<place.Section>(({ rows }) => rows.some(row => row.seats.some(seat => seat.insteadOf))),
 })
 export const event = aggregate('event', ['eventId'], domain.event, {
@@ -32,6 +34,7 @@ export const event = aggregate('event', ['eventId'], domain.event, {
   secrets: [],
   repeats: ['eventId'],
   training: 'by-own-rule',
+  comesBack: 'alone',
 })
 export const area = aggregate('area', ['eventId', 'areaId'], domain.area, {
   kept: true,
@@ -39,6 +42,7 @@ export const area = aggregate('area', ['eventId', 'areaId'], domain.area, {
   secrets: [],
   repeats: ['eventId', 'areaId'],
   training: 'of-its-events',
+  comesBack: 'alone',
 })
 export const ticketType = aggregate('ticket', ['eventId', 'type'], domain.ticketType, {
   kept: true,
@@ -46,6 +50,7 @@ export const ticketType = aggregate('ticket', ['eventId', 'type'], domain.ticket
   secrets: [],
   repeats: ['eventId', 'type'],
   training: 'of-its-events',
+  comesBack: 'alone',
   ...ofOwnHalls<domain.TicketType>(({ prices }) => domain.needsNewerTills(prices)),
 })
 
@@ -55,6 +60,7 @@ export const hall = aggregate('hall', ['hallId'], halls.hall, {
   secrets: [],
   repeats: ['hallId'],
   training: 'all',
+  comesBack: 'alone',
 })
 export const plan = aggregate('plan', ['hallId', 'layoutId', 'version'], halls.planVersion, {
   kept: true,
@@ -62,13 +68,14 @@ export const plan = aggregate('plan', ['hallId', 'layoutId', 'version'], halls.p
   secrets: [],
   repeats: ['hallId', 'layoutId', 'version'],
   training: 'all',
+  comesBack: 'alone',
 })
 /** One piece of a packed plan. Only the editor reads it. */
 export const planText = aggregate(
   'plan-text',
   ['hallId', 'textId', 'n'],
   z.looseObject({ text: z.string() }),
-  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none' },
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', comesBack: 'alone' },
 )
 
 export const planKey = ({ hallId, layoutId, version }: domain.PlanVersionId): string =>

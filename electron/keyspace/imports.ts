@@ -28,6 +28,14 @@ export const importRun = aggregate(
     /** The command that wrote it last. After a lost answer, it shows whether the transaction was applied. */
     runId: id,
   }),
-  { kept: false, person: 'nobody', secrets: [], repeats: ['importId'], training: 'none', since: '0.10.0' },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: ['importId'],
+    training: 'none',
+    comesBack: 'with-trail',
+    since: '0.10.0',
+  },
 )
 export type StoredImport = ReturnType<typeof importRun.read>

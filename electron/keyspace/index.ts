@@ -40,6 +40,7 @@ export { noEvent, type StoredSubscription, textAtMost } from './notifications'
 export { claimKey, claimsOf, purchasesOf } from './order-texts'
 export { passwordMark, presenterIn, type User } from './people'
 export { printable } from './printable'
+export { type Era, eraKey } from './recovery'
 export type { StoredSigner } from './signing'
 export type {
   AuditRecord,

@@ -61,7 +61,15 @@ export const claim = aggregate(
       keptInsteadOf: place.omit({ eventId: true }).optional(),
     }),
   ]),
-  { kept: true, person: 'nobody', secrets: [], repeats: [], training: 'by-own-rule', digits: 6 },
+  {
+    kept: true,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'by-own-rule',
+    comesBack: 'alone',
+    digits: 6,
+  },
 )
 export type Claim = ReturnType<typeof claim.read>
 
@@ -108,6 +116,7 @@ export const basket = aggregate(
     secrets: [],
     repeats: ['terminalId', 'basketId'],
     training: 'none',
+    comesBack: 'never',
     onLease: true,
     shorten: value => ({ ...value, lines: packLines(value.lines) }),
   },
@@ -152,6 +161,7 @@ export const order = aggregate(
     secrets: [],
     repeats: ['orderId'],
     training: 'none',
+    comesBack: 'with-trail',
     version: levels.goods,
     downgrade: stored => (hasGoodsOrDeposits(stored) ? undefined : stored),
     shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)),
@@ -178,7 +188,15 @@ export const ledger = aggregate(
     /** The turnover of all its postings, by currency. */
     running: z.record(currency, z.number().int()).optional(),
   }),
-  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', ...risesWithHouse },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'trail',
+    ...risesWithHouse,
+  },
 )
 export type Ledger = ReturnType<typeof ledger.read>
 
@@ -188,6 +206,7 @@ export const voucher = aggregate('voucher', ['code'], domain.voucher, {
   secrets: [],
   repeats: [],
   training: 'none',
+  comesBack: 'alone',
 })
 
 /** A gift card. Its balance is always `issuedMinor`, less what orders paid with it, plus what they gave back to it. */
@@ -203,7 +222,7 @@ export const gift = aggregate(
     orderId: id.optional(),
     state: z.enum(['unpaid', 'cancelled', 'other']).optional(),
   }),
-  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none' },
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', comesBack: 'alone' },
 )
 
 /** A ticket that was admitted at the door. Created only if absent, so a ticket is admitted once. */
@@ -211,5 +230,13 @@ export const checkin = aggregate(
   'checkin',
   ['eventId', 'areaId', 'slot'],
   z.looseObject({ orderId: id, at: instant, terminalId: id, by: nameId }),
-  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', digits: 6 },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'alone',
+    digits: 6,
+  },
 )

@@ -19,7 +19,14 @@ const event = {
   currency: 'EUR',
 }
 
-const plain = { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none' } as const
+const plain = {
+  kept: false,
+  person: 'nobody',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+  comesBack: 'alone',
+} as const
 
 describe('keys', () => {
   it('come apart into the parts they were made of, whatever a name contains', () => {

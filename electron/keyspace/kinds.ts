@@ -10,6 +10,7 @@ import { logAnswer, logQuestion } from './logs'
 import { mail, outbox } from './mail'
 import { inbox, notification, told } from './notifications'
 import { email, favourite, keptInvoice, purchase, user } from './people'
+import { conflict, era, handed, recovered, stamp } from './recovery'
 import { signature, signer } from './signing'
 import { audit, lost, presence, proof, shown, step, task, terminal } from './terminals'
 
@@ -59,6 +60,11 @@ export const keyspace = {
   logAnswer,
   audit,
   lost,
+  era,
+  handed,
+  recovered,
+  conflict,
+  stamp,
   step,
   importRun,
   apiCall,

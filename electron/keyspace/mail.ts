@@ -32,6 +32,7 @@ export const mail = aggregate(
     secrets: [],
     repeats: ['about', 'mailId'],
     training: 'none',
+    comesBack: 'alone',
     since: '0.10.0',
   },
 )
@@ -44,6 +45,7 @@ export const outbox = aggregate('outbox', ['shelf', 'dueAt', 'about', 'mailId'],
   secrets: [],
   repeats: [],
   training: 'none',
+  comesBack: 'alone',
   since: '0.10.0',
 })
 

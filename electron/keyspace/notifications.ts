@@ -15,7 +15,7 @@ export const notification = aggregate(
     /** Reaching the limit is news. Without this, the limit may have been reached long before any till looked. */
     isArmed: z.boolean().optional(),
   }),
-  { kept: false, person: 'in-key', secrets: [], repeats: [], training: 'none' },
+  { kept: false, person: 'in-key', secrets: [], repeats: [], training: 'none', comesBack: 'alone' },
 )
 export type StoredSubscription = ReturnType<typeof notification.read>
 
@@ -35,7 +35,7 @@ export const inbox = aggregate(
     /** Its `News`, from which any language makes the text. A later release may have other kinds. */
     news: z.unknown().optional(),
   }),
-  { kept: false, person: 'in-key', secrets: [], repeats: [], training: 'none' },
+  { kept: false, person: 'in-key', secrets: [], repeats: [], training: 'none', comesBack: 'alone' },
 )
 
 /** Says that everybody has heard of a cause about an event, so that no till goes through its guests again. */
@@ -43,5 +43,13 @@ export const told = aggregate(
   'told',
   ['cause'],
   z.looseObject({ at: instant, people: z.number().int().min(0) }),
-  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', since: '0.10.0' },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.10.0',
+  },
 )

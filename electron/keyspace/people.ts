@@ -27,6 +27,7 @@ export const user = aggregate(
     secrets: ['passwordHash', 'pinHash'],
     repeats: ['username'],
     training: 'none',
+    comesBack: 'alone',
   },
 )
 export type User = ReturnType<typeof user.read>
@@ -46,6 +47,7 @@ export const email = aggregate('email', ['address'], z.looseObject({ username: n
   secrets: [],
   repeats: [],
   training: 'none',
+  comesBack: 'alone',
 })
 
 /** An index of orders by buyer, with enough fields for a list. The order has the rest. */
@@ -63,7 +65,14 @@ export const purchase = aggregate(
     /** How many of the tickets have been returned since. */
     givenBack: z.number().int().min(1).optional(),
   }),
-  { kept: false, person: 'by-own-rule', secrets: [], repeats: ['orderId'], training: 'none' },
+  {
+    kept: false,
+    person: 'by-own-rule',
+    secrets: [],
+    repeats: ['orderId'],
+    training: 'none',
+    comesBack: 'alone',
+  },
 )
 
 /** An invoice of somebody who was erased. Its address goes when bookkeeping no longer needs it, and then this key. */
@@ -73,6 +82,7 @@ export const keptInvoice = aggregate('kept-invoice', ['issuedAt', 'orderId'], z.
   secrets: [],
   repeats: [],
   training: 'none',
+  comesBack: 'alone',
   since: '0.10.0',
 })
 
@@ -82,4 +92,5 @@ export const favourite = aggregate('favourite', ['username', 'eventId'], z.loose
   secrets: [],
   repeats: [],
   training: 'none',
+  comesBack: 'alone',
 })

@@ -16,7 +16,15 @@ export const signer = aggregate(
     lastRecord: last,
     lastCounter: last,
   }),
-  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', ...format },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'with-trail',
+    ...format,
+  },
 )
 export type StoredSigner = ReturnType<typeof signer.read>
 
@@ -27,5 +35,6 @@ export const signature = aggregate('signature', ['terminalId', 'name'], signing.
   secrets: [],
   repeats: [],
   training: 'none',
+  comesBack: 'with-trail',
   ...format,
 })

@@ -63,7 +63,15 @@ export const terminal = aggregate(
      */
     comparedWith: z.string().optional(),
   }),
-  { kept: true, person: 'nobody', secrets: [], repeats: ['terminalId'], training: 'none', ...risesWithHouse },
+  {
+    kept: true,
+    person: 'nobody',
+    secrets: [],
+    repeats: ['terminalId'],
+    training: 'none',
+    comesBack: 'newest',
+    ...risesWithHouse,
+  },
 )
 export type StoredTerminal = ReturnType<typeof terminal.read>
 
@@ -92,7 +100,15 @@ export const presence = aggregate(
     clock: instant,
     beat: z.number().int().min(0),
   }),
-  { kept: true, person: 'nobody', secrets: [], repeats: ['terminalId'], training: 'none', onLease: true },
+  {
+    kept: true,
+    person: 'nobody',
+    secrets: [],
+    repeats: ['terminalId'],
+    training: 'none',
+    comesBack: 'never',
+    onLease: true,
+  },
 )
 export type StoredPresence = ReturnType<typeof presence.read>
 
@@ -101,7 +117,15 @@ export const task = aggregate(
   'task',
   ['of'],
   z.looseObject({ terminalId: id, username: nameId, task: z.string(), since: instant }),
-  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', onLease: true },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'never',
+    onLease: true,
+  },
 )
 export type RunningTask = ReturnType<typeof task.read>
 
@@ -112,6 +136,7 @@ export const proof = aggregate('proof', ['proofId'], z.looseObject({ proofId: id
   secrets: [],
   repeats: ['proofId'],
   training: 'none',
+  comesBack: 'never',
   onLease: true,
 })
 
@@ -133,6 +158,7 @@ export const shown = aggregate(
     secrets: [],
     repeats: ['proofId', 'terminalId'],
     training: 'none',
+    comesBack: 'never',
     onLease: true,
   },
 )
@@ -156,6 +182,7 @@ export const lost = aggregate(
     secrets: [],
     repeats: [],
     training: 'none',
+    comesBack: 'with-trail',
     shorten: value => ({ ...value, ...(value.order && { order: shortOrder(value.order) }) }),
   },
 )
@@ -184,7 +211,15 @@ export const audit = aggregate(
     previousHash: z.string(),
     hash: z.string(),
   }),
-  { kept: false, person: 'nobody', secrets: [], repeats: ['terminalId', 'n'], training: 'none', digits: 10 },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: ['terminalId', 'n'],
+    training: 'none',
+    comesBack: 'trail',
+    digits: 10,
+  },
 )
 export type AuditRecord = ReturnType<typeof audit.read>
 
@@ -196,5 +231,5 @@ export const step = aggregate(
   'step',
   ['operationId'],
   z.looseObject({ terminalId: id, n: z.number().int().min(1) }),
-  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none' },
+  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', comesBack: 'trail' },
 )

@@ -14,17 +14,20 @@ it('compiles no kind that leaves a trait out, or that has a username in its key 
     ['username'],
     'none',
   ] as const
+  const comesBack = 'alone'
+  // @ts-expect-error without `comesBack`
+  aggregate('waiting', parts, shape, { kept, person, secrets, repeats, training })
   // @ts-expect-error without `kept`
-  aggregate('waiting', parts, shape, { person, secrets, repeats, training })
+  aggregate('waiting', parts, shape, { person, secrets, repeats, training, comesBack })
   // @ts-expect-error without `person`
-  aggregate('waiting', parts, shape, { kept, secrets, repeats, training })
+  aggregate('waiting', parts, shape, { kept, secrets, repeats, training, comesBack })
   // @ts-expect-error without `secrets`
-  aggregate('waiting', parts, shape, { kept, person, repeats, training })
+  aggregate('waiting', parts, shape, { kept, person, repeats, training, comesBack })
   // @ts-expect-error without `repeats`
-  aggregate('waiting', parts, shape, { kept, person, secrets, training })
+  aggregate('waiting', parts, shape, { kept, person, secrets, training, comesBack })
   // @ts-expect-error the key names a person
-  aggregate('waiting', parts, shape, { kept, person: 'nobody', secrets, repeats, training })
-  const whole = aggregate('waiting', parts, shape, { kept, person, secrets, repeats, training })
+  aggregate('waiting', parts, shape, { kept, person: 'nobody', secrets, repeats, training, comesBack })
+  const whole = aggregate('waiting', parts, shape, { kept, person, secrets, repeats, training, comesBack })
   expect(whole.traits).toMatchObject({ kept, person })
 })
 

@@ -17,6 +17,14 @@ export interface Traits<Part extends string = string> {
    * `services/training` takes something out of the value first.
    */
   training: 'none' | 'all' | 'of-its-events' | 'by-own-rule'
+  /**
+   * How a change of such a key comes back from the tills' journals after a restore.
+   * - `alone`: if the key is as the change found it, even where the change's audit record no longer fits its trail.
+   * - `with-trail`: only together with its audit record, because the books are added up from those.
+   * - `trail`: the kind is a part of an audit trail.
+   * - `newest`: tills write the key by themselves, so another value keeps no change from coming back.
+   */
+  comesBack: 'never' | 'alone' | 'with-trail' | 'trail' | 'newest'
   /** The keys hang on a lease, and so end by themselves. */
   onLease?: true
   /** The key's last part is a number of this many digits, so that keys sort as the numbers do. */

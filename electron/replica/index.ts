@@ -21,7 +21,8 @@ export {
   houseLevel,
   settingOf,
 } from './house-settings'
-export { lostSalesIn, missingSalesIn } from './missing-sales'
+export { locksIn } from './locks'
+export { conflictsIn, eraIn, lostSalesIn, missingSalesIn } from './missing-sales'
 export { freeSlots, stateOf } from './packed-claims'
 export { type NeededFree, type PlaceFound, placeAt, rivalsOf } from './places'
 export { planOf, sectionOf, stagesOf } from './seating'

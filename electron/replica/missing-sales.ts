@@ -1,10 +1,20 @@
 import type { LostSale, MissingSales } from '#shared/backups/lost-sale'
-import type { ReplicaState } from './state'
+import type { Conflict } from '#shared/backups/recovery'
+import { type Era, eraKey, keyspace } from '../keyspace'
+import { isShown, locksIn } from './locks'
+import { keptOf, type ReplicaState } from './state'
+
+/** Undefined in a house whose tills keep no journal of changes, because it is below level 5. */
+export const eraIn = (state: ReplicaState): Era | undefined => keptOf(state, keyspace.era).get(eraKey)
+
+/** The changes that could not come back after a restore, settled or not, newest first. */
+export const conflictsIn = (state: ReplicaState): Conflict[] =>
+  [...keptOf(state, keyspace.conflict).values()].sort((a, b) => (a.at < b.at ? 1 : -1))
 
 /** The lost sales that a customer may ask about, settled or not, newest first. */
 export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): LostSale[] {
   return [...lostSales.values()]
-    .filter(({ action, tickets, totalMinor }) => action !== undefined || tickets > 0 || totalMinor > 0)
+    .filter(isShown)
     .map(({ order: _order, keepsPlaces: _kept, ...lost }) => lost)
     .sort((a, b) => (a.at < b.at ? 1 : -1))
 }
@@ -17,6 +27,8 @@ export function missingSalesIn({ state, epoch }: { state: ReplicaState; epoch: s
   const tills = [...state.terminals.values()].filter(({ comparedWith = epoch }) => comparedWith !== epoch)
   return {
     sales: lostSalesIn(state).filter(({ settled }) => !settled),
+    conflicts: conflictsIn(state).filter(({ settled }) => !settled),
+    locks: [...locksIn(state).values()],
     tills: tills.map(({ terminalId, name }) => ({ terminalId, name })),
   }
 }

@@ -44,6 +44,7 @@ export function apply(state: ReplicaState, change: Change, touched: Touched): vo
   const projection = kind && (projections[kind.name] ?? (kind.traits.kept ? asStored : undefined))
   if (state.unreadable.size > 0 && state.unreadable.delete(change.key)) touched.unreadable = true
   if (kind) touched.kinds.add(kind.name)
+  if (kind === keyspace.conflict || kind === keyspace.era) touched.lostSales = true
   if (kind === keyspace.mail) touched.mail.add(parts[0] ?? '')
   if (change.type === 'delete') {
     if (kind === keyspace.order) state.reservations.delete(change.key)

@@ -164,6 +164,7 @@ export interface Touched {
   /** Whether a hall, or a version of one of its layouts, changed. */
   halls: boolean
   drawers: boolean
+  /** Whether what a restore has lost, or brought back, changed. */
   lostSales: boolean
   unreadable: boolean
 }

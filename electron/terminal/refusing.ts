@@ -1,4 +1,4 @@
-import { Refusal } from '#shared/contract/refusals'
+import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { ClusterFailure } from '../cluster/model'
 import { keyspace } from '../keyspace'
 
@@ -13,6 +13,8 @@ export function refusalOf(failure: ClusterFailure): Refusal {
   if (failure.reason === 'house-newer')
     return new Refusal('UPDATE_NEEDED', { key: keyspace.config.level.key() }, because)
   if (failure.reason === 'house-older') return new Refusal('HOUSE_NOT_RAISED', {}, because)
+  if (failure.reason === 'recovering') return new Refusal('NO_QUORUM', { isRecovering: true }, because)
+  if (failure.reason === 'locked' && isRefusal(failure.cause)) return failure.cause
   if (failure.kind === 'unavailable') return new Refusal('NO_QUORUM', {}, because)
   const mayNot = failure.reason === 'permission-denied'
   return new Refusal('CLUSTER_REFUSED', { why: mayNot ? 'not-allowed' : 'not-accepted' }, because)

@@ -3,7 +3,7 @@ import type { MissingSales } from '#shared/backups/lost-sale'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 
-const nothing: MissingSales = { sales: [], tills: [] }
+const nothing: MissingSales = { sales: [], conflicts: [], locks: [], tills: [] }
 
 /** The sales that the cluster has forgotten, and the tills whose sales may also be missing. */
 export const useMissing = create<MissingSales>(() => nothing)

@@ -46,6 +46,8 @@ export const verifiedBackup = z.looseObject({
   revision: z.number().int(),
   bytes: z.number().int(),
   keys: z.number().int(),
+  /** When the oldest backup in that folder was taken. The tills' journals reach back to it. */
+  oldestAt: instant.optional(),
 })
 
 /**

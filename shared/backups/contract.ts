@@ -8,6 +8,7 @@ import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { backupFolder, backupProblem, restoredCluster, verifiedBackup } from './backups'
 import { lostSale, missingSales } from './lost-sale'
+import { conflict, recoveryOutcome } from './recovery'
 
 /** The result of restoring a backup into a separate cluster and auditing it there. */
 const found = z.looseObject({
@@ -61,6 +62,8 @@ const backupsState = z.looseObject({
   restored: restoredCluster.optional(),
   /** Sales and changes that tills made and the cluster has lost. */
   lostSales: z.array(lostSale),
+  conflicts: z.array(conflict),
+  recovered: recoveryOutcome.optional(),
 })
 export type BackupsState = z.infer<typeof backupsState>
 
@@ -111,6 +114,10 @@ export const backupsContract = {
     .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+  /** Marks a change that could not come back as dealt with, and lifts its locks. */
+  settleConflict: writes('admin')
+    .input(z.strictObject({ operationId: id, changeId: id }))
+    .output(z.looseObject({})),
   /** Recreates a lost sale as it was: its order, number, places and printed tickets are valid again. */
   bringBack: writes('admin')
     .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))

@@ -3,6 +3,7 @@ import { id, nameId } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
 import { instant } from '../events/event'
 import { orderState } from '../orders/order-states'
+import { conflict, lock } from './recovery'
 
 /**
  * A sale, or a step on an order, that a terminal's journal has as done but the cluster lacks, because the cluster was
@@ -37,6 +38,9 @@ export type LostSale = z.infer<typeof lostSale>
 export const missingSales = z.looseObject({
   /** The lost sales that still need a decision, the newest first. */
   sales: z.array(lostSale),
+  /** The other changes that could not come back, and still need a decision. */
+  conflicts: z.array(conflict),
+  locks: z.array(lock),
   /** Tills that may have more lost sales: they have not yet compared their journal with the cluster. */
   tills: z.array(z.looseObject({ terminalId: id, name: z.string() })),
 })

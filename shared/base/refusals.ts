@@ -2,6 +2,9 @@ import { z } from 'zod'
 import { message } from './message'
 import { none } from './refusal-data'
 
+/** The kinds of key that a restore can lock. */
+export const lockedKind = z.enum(['order', 'gift', 'voucher', 'drawer', 'settlement'])
+
 /** What can be missing. Each code is its English noun too, and programs read it. */
 export type Thing =
   | 'area'
@@ -52,7 +55,9 @@ export const callRefusals = {
   NOT_FOUND: { status: 404, data: z.looseObject({ what: z.string() as z.ZodType<Thing>, id: z.string() }) },
   EDITED_MEANWHILE: { status: 409, data: z.looseObject({ what: message }) },
   STARTING: { status: 503, data: none },
-  NO_QUORUM: { status: 503, data: none },
+  NO_QUORUM: { status: 503, data: z.looseObject({ isRecovering: z.boolean().optional() }) },
+  /** A change to it was lost in a restore, and waits for an admin's decision. */
+  LOCKED_AFTER_RESTORE: { status: 503, data: z.looseObject({ kind: lockedKind }) },
   OUTCOME_UNKNOWN: { status: 504, data: none },
   STORAGE_FULL: { status: 507, data: none },
   /** Etcd rejected the account or the request itself; a retry would fail too. */

@@ -20,6 +20,7 @@ export const clusterActions = {
   'cluster-restored': named.extend({ revision: number, takenAt: text, aside: text.nullable() }),
   /** Also holds the results of the backup's check. */
   'backup-made': z.looseObject({ name: text, folder: text, bytes: number }),
+  'conflict-settled': z.object({ topic: text }),
   'lost-sale-settled': z.object({ number: text }),
   'numbers-skipped': z.object({ lastOrder: number, lastReceipt: number, lastInvoice: number }),
 }

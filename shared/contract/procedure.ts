@@ -21,6 +21,7 @@ const base = oc
       'FORBIDDEN',
       'STARTING',
       'NO_QUORUM',
+      'LOCKED_AFTER_RESTORE',
       'CLUSTER_REFUSED',
       'UNREADABLE',
     ),

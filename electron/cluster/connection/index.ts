@@ -129,12 +129,12 @@ export function connect(options: ConnectOptions): Connection {
       return confirmedAt
     },
 
-    async txn(txn, { deadlineMs = deadlines.write } = {}) {
-      const request = wire.txn(txn)
+    async txn(txn, { deadlineMs = deadlines.write, withFormer = false } = {}) {
+      const request = wire.txn(txn, withFormer)
       try {
         const answer = await hosts.write((host, call) => host.calls.kv.txn(request, call), deadlineMs)
         confirmedAt = performance.now()
-        return wire.txnResult(answer)
+        return { ...wire.txnResult(answer), ...(withFormer && { written: wire.written(txn, answer) }) }
       } catch (error) {
         if (error instanceof ClusterFailure && error.reason === 'malformed')
           log.error(

@@ -70,16 +70,19 @@ export function watchMessageReader(namespace: string): (bytes: Uint8Array) => Wa
   function change(reader: protobuf.Reader): Change {
     let isDelete = false
     let kv: KeyValue | undefined
+    let former: KeyValue | undefined
     const end = endOfMessage(reader)
     while (reader.pos < end) {
       const tag = reader.uint32()
       if (tag >>> 3 === 1) isDelete = reader.uint32() === 1
       else if (tag >>> 3 === 2) kv = keyValue(reader)
+      else if (tag >>> 3 === 3) former = keyValue(reader)
       else reader.skipType(tag & 7)
     }
     if (!kv) throw new Error('etcd told of a change without its key')
     const { key, modRevision: revision } = kv
-    return isDelete ? { type: 'delete', key, revision } : { type: 'put', key, kv, revision }
+    const read: Change = isDelete ? { type: 'delete', key, revision } : { type: 'put', key, kv, revision }
+    return former ? { ...read, former } : read
   }
 
   return bytes => {

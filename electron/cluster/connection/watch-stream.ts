@@ -64,6 +64,7 @@ export function openWatchStream(host: Host, wire: Wire, request: WatchRequest): 
         start_revision: request.startRevision,
         progress_notify: true,
         fragment: true,
+        prev_kv: request.withFormer ?? false,
       },
     })
   }

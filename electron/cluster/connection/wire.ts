@@ -7,7 +7,7 @@ import type {
   ITxnRequest,
   ITxnResponse,
 } from 'etcd3'
-import type { Compare, KeyValue, Op, OpResult, RangeResult, Txn, TxnResult } from '../model'
+import type { Compare, KeyValue, Op, OpResult, RangeResult, Txn, TxnResult, Written } from '../model'
 
 const operators = { '=': 'Equal', '!=': 'NotEqual', '<': 'Less', '>': 'Greater' } as const
 const targets = { create: 'Create', mod: 'Mod', version: 'Version' } as const
@@ -73,21 +73,22 @@ export function wireFor(namespace: string) {
     }
   }
 
-  function request(op: Op): IRequestOp {
+  function request(op: Op, prev_kv: boolean): IRequestOp {
     switch (op.op) {
       case 'put':
         return {
           request_put: {
             key: key(op.key),
             value: Buffer.from(op.value),
+            prev_kv,
             ...(op.leaseId !== undefined && { lease: op.leaseId }),
             ...(op.ignoreLease && { ignore_lease: true }),
           },
         }
       case 'delete':
-        return { request_delete_range: { key: key(op.key) } }
+        return { request_delete_range: { key: key(op.key), prev_kv } }
       case 'delete-prefix':
-        return { request_delete_range: { key: from(op.prefix), range_end: prefixEnd(op.prefix) } }
+        return { request_delete_range: { key: from(op.prefix), range_end: prefixEnd(op.prefix), prev_kv } }
       case 'get':
         return { request_range: { key: key(op.key) } }
       case 'get-prefix':
@@ -100,15 +101,15 @@ export function wireFor(namespace: string) {
           },
         }
       case 'txn':
-        return { request_txn: txn(op.txn) }
+        return { request_txn: txn(op.txn, prev_kv) }
     }
   }
 
-  function txn(transaction: Txn): ITxnRequest {
+  function txn(transaction: Txn, withFormer = false): ITxnRequest {
     return {
       compare: transaction.compare.map(compare),
-      success: transaction.success.map(request),
-      failure: (transaction.failure ?? []).map(request),
+      success: transaction.success.map(op => request(op, withFormer)),
+      failure: (transaction.failure ?? []).map(op => request(op, withFormer)),
     }
   }
 
@@ -136,11 +137,26 @@ export function wireFor(namespace: string) {
     }
   }
 
+  /** What a transaction wrote that was sent `withFormer`. */
+  function written({ success, failure = [] }: Txn, { succeeded, responses }: ITxnResponse): Written[] {
+    return (succeeded ? success : failure).flatMap((op, at): Written[] => {
+      const { response_put, response_delete_range, response_txn }: Partial<IResponseOp> = responses[at] ?? {}
+      if (op.op === 'txn') return response_txn ? written(op.txn, response_txn) : []
+      if (op.op !== 'put')
+        return (response_delete_range?.prev_kvs ?? [])
+          .map(keyValue)
+          .map(former => ({ key: former.key, former, now: undefined }))
+      const former = response_put?.prev_kv ? keyValue(response_put.prev_kv) : undefined
+      const leaseId = op.ignoreLease ? former?.leaseId : op.leaseId
+      return [{ key: op.key, former, now: { value: op.value, leaseId } }]
+    })
+  }
+
   /** A no-op whose condition never holds. It still goes through a quorum's log, like every write. */
   const nothing = txn({
     compare: [{ key: '\0', target: 'version', is: '<', revision: 0 }],
     success: [{ op: 'put', key: '\0', value: '' }],
   })
 
-  return { namespace, key, from, prefixEnd, range, txn, txnResult, nothing }
+  return { namespace, key, from, prefixEnd, range, txn, txnResult, written, nothing }
 }

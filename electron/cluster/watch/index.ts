@@ -1,1 +1,3 @@
-export { type Mirror, type MirrorOptions, type MirrorState, mirror, type Picture } from './mirror'
+export { byRevision, type Mirror, type MirrorOptions, type MirrorState, mirror, type Picture } from './mirror'
+export { oldestKept } from './oldest-kept'
+export { watchOnce } from './watch-once'

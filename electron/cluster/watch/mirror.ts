@@ -188,7 +188,7 @@ function pauseBeforeTry(tries: number): number {
 }
 
 /** The changes in runs of one revision each; they come in revision order. */
-function byRevision(changes: readonly Change[]): [revision: number, changes: Change[]][] {
+export function byRevision(changes: readonly Change[]): [revision: number, changes: Change[]][] {
   const runs: [number, Change[]][] = []
   for (const change of changes) {
     const last = runs.at(-1)

@@ -18,6 +18,7 @@ export interface WatchOnceOptions {
   /** The cluster that the cursor belongs to. */
   clusterId: string
   avoid: string | undefined
+  withFormer?: boolean
   signal: AbortSignal
   /** The first revision that has not been delivered. */
   cursor(): number
@@ -60,6 +61,7 @@ export function watchOnce(options: WatchOnceOptions): Promise<Ended> {
       prefix,
       startRevision: beganAt,
       avoid,
+      withFormer: options.withFormer,
       onResponse(response) {
         if (response.clusterId !== clusterId) return end('snapshot', 'The watch answers from another cluster')
         if (response.revision < beganAt - 1 && !revisionVerified) {

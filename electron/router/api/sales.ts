@@ -12,7 +12,7 @@ export const sales: Serving<typeof salesOperations> = (
   { connection, replica, unattended, orders, customers, paper },
   { sessions },
 ) => {
-  const own = (key: ApiKey, orderId: string) => requireOrder(connection, key, orderId)
+  const own = (key: ApiKey, orderId: string) => requireOrder({ connection, replica }, key, orderId)
   const shown = (order: Order) => shownOrder(withEventsNow(replica.state, order))
 
   async function listed(query: FindOrders) {

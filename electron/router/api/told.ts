@@ -54,6 +54,9 @@ const forPrograms: { [Code in RefusalCode]?: (data: RefusalData<Code>) => Partia
   NOT_SIGNED_IN: () => ({ what: 'This session has ended.', next: 'Sign the customer in again.' }),
   OUTCOME_UNKNOWN: () => ({ next: again }),
   NO_QUORUM: () => ({ next: again }),
+  LOCKED_AFTER_RESTORE: () => ({
+    next: 'Do not order or charge again. Repeat the call later, with the same Idempotency-Key.',
+  }),
   REPORTS_NOT_READY: () => ({ next: 'Repeat the call in a minute.' }),
   STARTING: () => ({ next: again }),
 }

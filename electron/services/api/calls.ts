@@ -1,8 +1,8 @@
 import { createHmac, hash } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
+import { v5 } from 'uuid'
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
 import { apiError } from '#shared/api/http/errors'
-import { newId } from '#shared/base/ids'
 import type { KeyValue } from '../../cluster/model'
 import { get, put, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredCall } from '../../keyspace'
@@ -72,7 +72,9 @@ export function createOnce({ connection, replica, terminalId, clock, lease, book
         seen = await connection.get(key)
         continue
       }
-      const claimed = { callId: stored?.callId ?? newId(), fingerprint, terminalId, at: instantOf(clock) }
+      // The id follows from the call, so a repetition finds what the call made even where a restore lost its answer.
+      const callId = stored?.callId ?? v5(`${key} ${fingerprint}`, v5.URL)
+      const claimed = { callId, fingerprint, terminalId, at: instantOf(clock) }
       const { succeeded, revision, results } = await lease.with(leaseId =>
         connection.txn({
           compare: [unchanged(key, seen?.modRevision ?? 0)],

@@ -5,11 +5,12 @@ import { restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
-import type { Connection } from '../../cluster/model'
+import { locksIn } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import { houseClockMs } from '../../terminal/house-clock'
+import type { Uses } from '../../terminal/uses'
 import { wasHandedOut } from '../audience'
-import { readOrders } from '../orders'
+import { orderKey, readOrders } from '../orders'
 import type { Approved, Unattended } from '../selling'
 import type { Attempt } from './calls'
 import { fetchHold, hold, release } from './holds'
@@ -29,15 +30,24 @@ export const shownOrder = (order: Order): ApiOrder => ({
   payments: order.payments.map(one => (one.method === 'gift' ? { ...one, reference: undefined } : one)),
 })
 
-async function orderFor(connection: Connection, key: ApiKey, orderId: string): Promise<Order | undefined> {
+type Reader = Uses<'connection' | 'replica'>
+
+/** @throws Refusal `LOCKED_AFTER_RESTORE` for an order that is missing or out of date */
+async function orderFor(
+  { connection, replica }: Reader,
+  key: ApiKey,
+  orderId: string,
+): Promise<Order | undefined> {
   const order = (await readOrders(connection, [orderId]))[0]?.order
+  if (locksIn(replica.state).has(orderKey(orderId)))
+    throw new Refusal('LOCKED_AFTER_RESTORE', { kind: 'order' })
   if (!order) return undefined
   return key.task === 'read-sales' || order.seller === actorOf(key).username ? order : undefined
 }
 
 /** @throws Refusal `NOT_FOUND`, also for an order that is not this key's to see */
-export const requireOrder = async (connection: Connection, key: ApiKey, orderId: string): Promise<Order> =>
-  found(await orderFor(connection, key, orderId), 'order', orderId)
+export const requireOrder = async (reader: Reader, key: ApiKey, orderId: string): Promise<Order> =>
+  found(await orderFor(reader, key, orderId), 'order', orderId)
 
 /** `buyer` is asked only for an order that is not made yet: a repetition may come after its customer has left. */
 type Wish = NewOrder & { buyer(): Promise<string | undefined> }
@@ -50,7 +60,7 @@ export async function makeOrder(
   wish: Wish,
 ): Promise<Order> {
   const { holdId: orderId = callId, tickets } = wish
-  const made = await orderFor(terminal.connection, key, orderId)
+  const made = await orderFor(terminal, key, orderId)
   if (made) return requireMadeBy(callId, made)
   const order = () => orderHold(terminal, key, { orderId, callId }, wish)
   if (!tickets) return requireMadeBy(callId, await order())
@@ -85,25 +95,25 @@ async function orderHold(
 
 /** Pays a reservation. The program has charged its cards already, so one step books it all. */
 export async function payOrder(
-  { selling, connection }: Unattended,
+  { selling, connection, replica }: Unattended,
   key: ApiKey,
   { callId }: Attempt,
   { orderId, payments }: NewPayment,
 ): Promise<Order> {
-  await requireOrder(connection, key, orderId)
+  await requireOrder({ connection, replica }, key, orderId)
   return selling.collectPaid(unapproved(key), { orderId, operationId: callId, payments })
 }
 
 /** @throws Refusal `APPROVAL_NEEDED` once a counter or the foyer has touched a sale: it may have taken cash, or printed */
 export async function cancelOrder(
-  { selling, connection, book }: Unattended,
+  { selling, connection, replica, book }: Unattended,
   key: ApiKey,
   { callId }: Attempt,
   orderId: string,
 ): Promise<Order> {
   const by = unapproved(key)
   const step = { orderId, operationId: callId }
-  const order = await requireOrder(connection, key, orderId)
+  const order = await requireOrder({ connection, replica }, key, orderId)
   const { status, steps = [] } = order
   if (status !== 'sold' && status !== 'void')
     return selling.releaseReservation(by, { ...step, why: 'let-go' })

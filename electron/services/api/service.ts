@@ -1,6 +1,7 @@
 import type { ApiKey } from '#shared/api/api-keys'
 import { apiError } from '#shared/api/http/errors'
 import type { Uses } from '../../terminal/uses'
+import type { Recovery } from '../backups'
 import type { Unattended } from '../selling'
 import { createOnce } from './calls'
 import { createChannels } from './channels'
@@ -13,6 +14,7 @@ import { createTally } from './tally'
 
 interface ApiOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
   unattended(): Promise<Unattended>
+  recovery: Pick<Recovery, 'isUnderWay'>
   freeToAll(): readonly string[]
 }
 
@@ -30,8 +32,9 @@ export function createApi(options: ApiOptions) {
   const tally = createTally({ ...options, book })
   const channels = createChannels(options)
   return {
-    /** @throws `KEY_UNKNOWN` */
+    /** @throws `KEY_UNKNOWN`; `RECOVERING` while the keys may be a backup's */
     keyWith(secret: string): ApiKey {
+      if (options.recovery.isUnderWay.state()) throw apiError('RECOVERING')
       const key = keyWithSecret(replica.state, secret)
       if (!key) throw apiError('KEY_UNKNOWN')
       // A failure here comes again where the book is needed.

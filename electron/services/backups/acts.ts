@@ -83,9 +83,14 @@ export function createActs(options: ActsOptions) {
   }
 
   /** The write that announces a verified backup to every till. */
-  function telling(folder: string, { takenAt, bytes }: Backup, { revision, keys, violations }: Found): Op[] {
+  function telling(
+    folder: string,
+    { takenAt, bytes }: Backup,
+    { revision, keys, violations }: Found,
+    oldestAt?: string,
+  ): Op[] {
     const { backup } = keyspace.config
-    const verified = { takenAt, terminalId, folder, revision, bytes, keys }
+    const verified = { takenAt, terminalId, folder, revision, bytes, keys, oldestAt }
     return violations > 0 ? [] : [put(backup.key(), backup.encode(verified))]
   }
 
@@ -98,9 +103,11 @@ export function createActs(options: ActsOptions) {
       try {
         const found = await check(way, backup, true)
         const { size: bytes } = await whileAnswering(folder, patienceMs, () => stat(join(folder, name)))
+        const kept = await whileAnswering(folder, patienceMs, () => listBackups(folder))
+        const oldestAt = kept.findLast(({ ownerId }) => ownerId === backup.ownerId)?.takenAt
         await book.administer({
           compare: [],
-          success: telling(folder, { ...backup, bytes }, found),
+          success: telling(folder, { ...backup, bytes }, found, oldestAt),
           entry: {
             actor: by,
             action: 'backup-made',

@@ -7,12 +7,16 @@ import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
 import type { Settings } from '../settings'
+import type { Recovery } from './recovery'
 import { createBackups } from './service'
 
+export { openRecovery, type Recovery } from './recovery'
 export type { Backups } from './service'
 
 export const backupsCapability = capability({
-  start(terminal: Terminal & { computer: Computer; settings: Settings; welcome(): Welcome }) {
+  start(
+    terminal: Terminal & { computer: Computer; settings: Settings; recovery: Recovery; welcome(): Welcome },
+  ) {
     const { dataDir, nodes, runBy, health } = terminal.computer
     const backups = createBackups({
       ...terminal,
@@ -25,7 +29,7 @@ export const backupsCapability = capability({
     })
     return { backups: terminal.running.add(backups) }
   },
-  duties: ({ backups }) => [backups.schedule],
+  duties: ({ backups, recovery }) => [backups.schedule, ...recovery.duties],
   routes: ({ backups, settings }): Routes<'backups'> => ({
     backups: {
       ...backups,

@@ -13,7 +13,7 @@ import { freeingTxn, keptFor } from '../selling'
 import { bookedAgain } from './booked-again'
 
 /** What people decide about sales that the cluster has forgotten. */
-export type LostSales = Service<'backups', 'settleLost' | 'bringBack'>
+export type LostSales = Service<'backups', 'settleLost' | 'settleConflict' | 'bringBack'>
 
 /** Each place that is not kept for the sale is compared, and a transaction carries 128 compares. */
 const placesAtMost = 100
@@ -73,6 +73,20 @@ export function createLostSales(options: LostSalesOptions): LostSales {
         entry: { actor: by, action: 'lost-sale-settled', subject: kv.key, detail: { number: lost.number } },
       })
       if (!succeeded) throw new Refusal('EDITED_MEANWHILE', { what: lost.number })
+    },
+
+    async settleConflict({ username: by }, { operationId, changeId }) {
+      const { conflict } = keyspace
+      const kv = await connection.get(conflict.key(changeId))
+      // Another till's journal may just have brought the change back.
+      if (!kv || conflict.read(kv).settled) return
+      const listed = conflict.edit(kv)
+      await book.administer({
+        operationId,
+        compare: [unchanged(kv.key, kv.modRevision)],
+        success: [put(kv.key, conflict.encode({ ...listed, settled: { at: instantOf(clock), by } }))],
+        entry: { actor: by, action: 'conflict-settled', subject: kv.key, detail: { topic: listed.topic } },
+      })
     },
 
     /** Recreates the order as its terminal remembers it, with the same number, so that its tickets stay valid. */

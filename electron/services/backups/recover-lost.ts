@@ -1,11 +1,11 @@
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Log } from '../../logging/log'
-import { type Replica, settingOf } from '../../replica'
+import { eraIn, type Replica, settingOf } from '../../replica'
 import type { LostSales } from './lost-sales'
 
 /**
- * Recovers this terminal's lost sales automatically, if the restore asked for that. A sale whose places somebody else
+ * Recovers this terminal's lost sales automatically, after a rescue or a replay of the journals. A sale whose places somebody else
  * has by now stays on the list.
  */
 export function recoverLost({
@@ -35,7 +35,7 @@ export function recoverLost({
   }
   const look = () => {
     const restored = settingOf(replica.state, 'restored')
-    if (!restored?.recovers) return
+    if (!restored?.recovers && !eraIn(replica.state)?.outcome) return
     for (const { lostId, order, action, ...lost } of replica.state.lostSales.values()) {
       const isOpen = order && !action && !lost.settled
       if (lost.terminalId !== terminalId || !isOpen || tried.has(lostId)) continue

@@ -10,7 +10,7 @@ import type { Service } from '#shared/contract/service'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
 import type { HealthWatch } from '../../cluster/health'
-import { lostSalesIn, settingOf, type Told, toldState } from '../../replica'
+import { conflictsIn, eraIn, lostSalesIn, settingOf, type Told, toldState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
 import { type Duty, duty } from '../../terminal/duty'
@@ -104,6 +104,8 @@ export function createBackups(
       lastVerified: settingOf(replica.state, 'backup'),
       restored: settingOf(replica.state, 'restored'),
       lostSales: lostSalesIn(replica.state),
+      conflicts: conflictsIn(replica.state),
+      recovered: eraIn(replica.state)?.outcome,
     }
   }
   const { set: setState, ...told } = toldState(describe())

@@ -34,7 +34,7 @@ import {
 /** A customer's rights to see their data, and to have them deleted. */
 export type Rights = Service<'customerRecords', 'exportOf' | 'erasureOf' | 'erase'>
 
-export async function momentOf({ connection, clock }: Parts): Promise<Moment> {
+export async function momentOf({ connection, clock }: Pick<Parts, 'connection' | 'clock'>): Promise<Moment> {
   const { retention } = keyspace.config
   const kv = await connection.get(retention.key())
   return { at: instantOf(clock), retention: kv ? retention.read(kv) : usualRetention }

@@ -5,6 +5,14 @@ import type { Orders } from '../orders'
 import { createPasswordKeeper } from '../users'
 import { createCustomers } from './service'
 
+export {
+  afterErasures,
+  type Erased,
+  erasedAmong,
+  finishErasures,
+  isNamed,
+  withoutErasedNames,
+} from './erased'
 export { removal } from './personal-keys'
 export { buyerNamed } from './records'
 export type { Customers } from './service'

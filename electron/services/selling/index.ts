@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { keptIn } from '../../data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
+import { afterErasures } from '../customers'
 import type { Drawers } from '../drawers'
 import type { Orders } from '../orders'
 import { holdLimits, type Settings } from '../settings'
@@ -13,6 +14,8 @@ import { keepTime } from './time/expiry'
 export { placeOf } from './changes/refunds'
 export type { Tender } from './changes/tenders'
 export type { DoneStep } from './done-step'
+export { listLost } from './journal/lost-sales'
+export { lostOrder, lostStep } from './journal/missing-sales'
 export { freeingTxn, keptFor } from './lost-places'
 export { joinShift, posted } from './posting'
 export { actionOf, type Making, numbered } from './sales/order-transactions'
@@ -52,12 +55,13 @@ export const expiryCapability = capability({
 /** A training's cluster is never restored, so it loses no sales. */
 export const lostSalesCapability = capability({
   alsoIn: ['hosted'],
-  start: (_: Terminal) => ({}),
+  start: (_: Terminal & { selling: Selling }) => ({}),
   duties: terminal => [
     keepLostSales({
       ...terminal,
       journalPath: join(terminal.ownDir, journalName),
       seen: keptIn(terminal.ownDir).clusterSeen,
     }),
+    afterErasures(terminal, keptIn(terminal.ownDir).erasedFrom('sales'), terminal.selling.forgetErased),
   ],
 })

@@ -17,6 +17,7 @@ import { createUnblockIntoBasket, type UnblockIntoBasket } from './blocks/unbloc
 import { createOrderChanges, type OrderChanges } from './changes'
 import type { DoneStep } from './done-step'
 import { journalName, openJournal } from './journal'
+import { forgetErased } from './journal/forgetting'
 import { findSalesAhead, unlessIllegible } from './journal/recovering'
 import { untoldIn } from './journal/untold'
 import type { PostingOptions } from './posting'
@@ -59,6 +60,8 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   told(ids: readonly string[]): void
   /** Whether a restart interrupted this sale or step. The feed reports it until `told` is called. */
   wasCutShort(id: string): boolean
+  /** Takes the names of erased customers out of the terminal's journal. */
+  forgetErased(): Promise<void>
   close(): Promise<void>
 }
 
@@ -174,6 +177,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
     },
     recovered: () => untoldIn(journal).recovered,
     told,
+    forgetErased: () => forgetErased(options, journal, join(dataDir, journalName)),
     wasCutShort: id => journal.cutShort.has(id),
     async close() {
       desk.close()

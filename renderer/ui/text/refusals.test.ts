@@ -99,6 +99,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   INVITATION_UNUSABLE: { reason: 'over' },
   QUORUM_AT_RISK: { answering: 1, needed: 2 },
   HOUSE_NOT_RAISED: {},
+  LOCKED_AFTER_RESTORE: { kind: 'gift' },
   NO_SHIFT: { why: 'day-over' },
   SHIFT_IS: { drawer: 2, state: 'open', terminalId: 'T02' },
   HOLDS_LESS: { isSafe: false },

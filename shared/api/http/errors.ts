@@ -48,6 +48,11 @@ export const apiErrors = {
     what: 'Another till is still carrying out this call.',
     next: 'Repeat it in a few seconds, with the same Idempotency-Key.',
   },
+  RECOVERING: {
+    status: 503,
+    what: 'A backup was restored, and the box office is bringing back what was done since.',
+    next: 'Repeat the call in half a minute, with the same Idempotency-Key.',
+  },
   FAILED: {
     status: 500,
     what: 'The call failed because of a fault in the box office.',

@@ -55,6 +55,7 @@ export interface Journal {
   endedStep(operationId: string, order: Order | undefined, mark?: TrailMark): Promise<void>
   /** Records that a cashier has read the outcome of these sales and steps. */
   told(ids: readonly string[]): void
+  rewriteOrders(edit: (order: Order) => Order): Promise<void>
   close(): Promise<void>
 }
 
@@ -132,6 +133,8 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
     told(ids) {
       if (ids.length > 0) append({ t: 'told', ids })
     },
+    rewriteOrders: edit =>
+      file.rewrite(line => ('order' in line ? { ...line, order: edit(line.order) } : line)),
     async close() {
       // A cashier who closes the till has seen its last sale.
       if (memory.latest !== undefined && !memory.untold.has(memory.latest))

@@ -2,7 +2,7 @@ import { put, unchanged } from '../../../cluster/txn'
 import { keyspace, type StoredLostSale } from '../../../keyspace'
 import { type Duty, duty } from '../../../terminal/duty'
 import type { Kept } from '../../../terminal/kept'
-import type { TerminalParts } from '../../../terminal/uses'
+import type { TerminalParts, Uses } from '../../../terminal/uses'
 import { keepingTxn, keptFor } from '../lost-places'
 import { finishForOlder } from './finish-for-older'
 import { missingSales } from './missing-sales'
@@ -55,7 +55,7 @@ export function keepLostSales(options: KeepLostSalesOptions): Duty {
       stranger = clusterId
       return
     }
-    for (const lost of missing) await write(options, lost)
+    for (const lost of missing) await listLost(options, lost)
     if (missing.length > 0)
       log.warn(
         { 'event.action': 'sales-lost', count: missing.length },
@@ -103,8 +103,11 @@ export function keepLostSales(options: KeepLostSalesOptions): Duty {
   return comparing
 }
 
-/** Another terminal may know more of an order, since it changed it later. */
-async function write({ connection, replica }: KeepLostSalesOptions, lost: StoredLostSale): Promise<void> {
+/** Lists a lost sale or step, and keeps its places. Another terminal may know more of the order, since it changed it later. */
+export async function listLost(
+  { connection, replica }: Uses<'connection' | 'replica'>,
+  lost: StoredLostSale,
+): Promise<void> {
   const key = keyspace.lost.key(lost.terminalId, lost.lostId)
   for (;;) {
     const kv = await connection.get(key)

@@ -61,7 +61,7 @@ export async function missingSales(options: {
   return knowsUs || missing.length === 0 || options.isOurs() ? missing : undefined
 }
 
-const lostOrder = (order: Order): StoredLostSale => ({
+export const lostOrder = (order: Order): StoredLostSale => ({
   lostId: order.orderId,
   terminalId: order.terminalId,
   order,
@@ -70,7 +70,7 @@ const lostOrder = (order: Order): StoredLostSale => ({
 })
 
 /** The record of a step that is missing from an existing order. */
-function lostStep(order: Order, operationId: string, terminalId: string): StoredLostSale {
+export function lostStep(order: Order, operationId: string, terminalId: string): StoredLostSale {
   const step = order.steps?.find(one => one.operationId === operationId)
   return {
     lostId: operationId,

@@ -98,7 +98,7 @@ it('tells the room that etcd counts: its file, however little of it is in use', 
 })
 
 describe('what is to be done', () => {
-  const nothing = { sales: [], tills: [] }
+  const nothing = { sales: [], tills: [], conflicts: [], locks: [] }
 
   it('is nothing while all is well', () => {
     expect(toDo(health(), 'selling', nothing)).toEqual([])
@@ -153,7 +153,7 @@ describe('what is to be done', () => {
       tickets: 1,
     }
     const tills = [{ terminalId: 'T02', name: 'Foyer' }]
-    expect(toDo(health(), 'selling', { sales: [sale], tills })).toMatchObject([
+    expect(toDo(health(), 'selling', { sales: [sale], tills, conflicts: [], locks: [] })).toMatchObject([
       { is: 'not-compared', says: 'Places sold at Foyer (T02) may look free', page: 'backups' },
       { is: 'missing', says: '1 sale is missing from the cluster', page: 'backups' },
     ])

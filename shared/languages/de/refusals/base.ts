@@ -60,11 +60,29 @@ export const callSentences: Sentences<typeof callRefusals> = {
       'Prüfen Sie den neuen Stand, und versuchen Sie es erneut.',
     ),
   STARTING: () => says('Diese Kasse startet noch.', 'Warten Sie kurz, und versuchen Sie es erneut.'),
-  NO_QUORUM: () =>
+  LOCKED_AFTER_RESTORE: ({ kind }) =>
     says(
-      'Verkauf gestoppt: Zu wenige Knoten antworten.',
-      `${unchanged} Es geht von selbst weiter; versuchen Sie es dann erneut.`,
+      {
+        order:
+          'Dieser Auftrag ist gesperrt: Seit der Wiederherstellung fehlt eine Zahlung, Erstattung oder andere Änderung.',
+        gift: 'Diese Geschenkkarte ist gesperrt: Ihr Guthaben kann seit der Wiederherstellung falsch sein.',
+        voucher: 'Dieser Gutschein ist gesperrt: Seit der Wiederherstellung fehlt eine Einlösung.',
+        drawer:
+          'Diese Schicht ist gesperrt: Seit der Wiederherstellung fehlt eine Bargeldbewegung oder ihr Z-Bericht.',
+        settlement: 'Abrechnungen sind gesperrt: Seit der Wiederherstellung fehlt eine.',
+      }[kind],
+      'Nehmen Sie dafür kein Geld an, und zahlen Sie keines aus. Ein Admin hebt die Sperre unter Cluster → Sicherungen auf.',
     ),
+  NO_QUORUM: ({ isRecovering }) =>
+    isRecovering
+      ? says(
+          'Eine Sicherung wurde wiederhergestellt, und die Kassen holen zurück, was seitdem geschah.',
+          'Nichts wurde geändert. Versuchen Sie es in einer halben Minute noch einmal.',
+        )
+      : says(
+          'Verkauf gestoppt: Zu wenige Knoten antworten.',
+          `${unchanged} Es geht von selbst weiter; versuchen Sie es dann erneut.`,
+        ),
   OUTCOME_UNKNOWN: () =>
     says(
       'Die Antwort ging verloren: Ob es gebucht wurde, ist offen.',

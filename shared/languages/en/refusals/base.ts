@@ -18,10 +18,26 @@ export const callSentences: Sentences<typeof callRefusals> = {
     what: 'This till is still starting.',
     next: 'Wait a moment, then try again.',
   }),
-  NO_QUORUM: () => ({
-    what: 'Selling is stopped: too few nodes answer.',
-    next: 'Nothing was changed. Selling resumes by itself; then try again.',
+  LOCKED_AFTER_RESTORE: ({ kind }) => ({
+    what: {
+      order: 'This order is locked: a payment, refund or other change is missing since the restore.',
+      gift: 'This gift card is locked: its balance may be wrong since the restore.',
+      voucher: 'This voucher is locked: a use of it is missing since the restore.',
+      drawer: 'This shift is locked: cash that moved, or its Z report, is missing since the restore.',
+      settlement: 'Settlements are locked: one that was made is missing since the restore.',
+    }[kind],
+    next: 'Take and pay out no money for it. An admin unlocks it under Cluster → Backups.',
   }),
+  NO_QUORUM: ({ isRecovering }) =>
+    isRecovering
+      ? {
+          what: 'A backup was restored, and the tills are bringing back what was done since.',
+          next: 'Nothing was changed. Try again in half a minute.',
+        }
+      : {
+          what: 'Selling is stopped: too few nodes answer.',
+          next: 'Nothing was changed. Selling resumes by itself; then try again.',
+        },
   OUTCOME_UNKNOWN: () => ({
     what: 'The answer was lost: it may or may not have gone through.',
     next: 'Check what the screen shows before you try again.',

@@ -1,0 +1,46 @@
+import type { Lock } from '#shared/backups/recovery'
+import type { Order } from '#shared/orders/order'
+import { keyspace } from '../keyspace'
+import { keptOf, type ReplicaState } from './state'
+
+const { order, gift, voucher, conflict } = keyspace
+
+/** What stays as it is until an admin has decided about a change that a restore lost. By key, or by a kind's prefix. */
+export function locksIn(state: ReplicaState): Map<string, Lock> {
+  const keys = [
+    ...[...keptOf(state, conflict).values()].flatMap(({ settled, locks }) => (settled ? [] : locks)),
+    ...[...state.lostSales.values()].flatMap(lost =>
+      lost.settled || !isShown(lost)
+        ? []
+        : [order.key(lost.orderId), ...(lost.order ? codesOf(lost.order) : [])],
+    ),
+  ]
+  return new Map(
+    keys.map(key => {
+      const [kind, id = ''] = key.split(':')
+      return [key, { kind: kind as Lock['kind'], id }]
+    }),
+  )
+}
+
+/** A lost order whose tickets and money have all gone back needs no decision. */
+export const isShown = ({
+  action,
+  tickets,
+  totalMinor,
+}: {
+  action?: string | undefined
+  tickets: number
+  totalMinor: number
+}) => action !== undefined || tickets > 0 || totalMinor > 0
+
+function codesOf({ discounts, goods = [], payments, refunds }: Order): string[] {
+  const cards = [
+    ...goods.map(({ code }) => code),
+    ...[...payments, ...refunds].map(({ method, reference }) => (method === 'gift' ? reference : undefined)),
+  ]
+  return [
+    ...cards.flatMap(code => (code ? gift.key(code) : [])),
+    ...discounts.flatMap(({ code }) => (code ? voucher.key(code) : [])),
+  ]
+}

@@ -1,0 +1,105 @@
+import { hash } from 'node:crypto'
+import type { Written } from '../../../cluster/model'
+import { type Era, keyspace, kindOf, type Traits } from '../../../keyspace'
+import { chainHash } from '../../../keyspace/audit-chain'
+
+/** A confirmed transaction, as far as it comes back after a restore. */
+export interface Change extends Pick<Era, 'houseId' | 'eraId' | 'past'> {
+  revision: number
+  /** When the till heard of it. */
+  at: string
+  writes: Write[]
+}
+
+export interface Write {
+  key: string
+  /** Undefined if the key was deleted. */
+  value?: string | undefined
+  /** The `fingerprint` of what the transaction found. A revision would not do: a replay gives the key a new one. */
+  was?: string | undefined
+  /** It erases a person, and is carried out whatever the key has by now. */
+  erases?: true
+}
+
+type Position = Pick<Change, 'eraId' | 'revision'>
+
+export const idOf = ({ eraId, revision }: Position): string =>
+  `${eraId}.${String(revision).padStart(16, '0')}`
+
+export function positionOf(changeId: string): Position {
+  const [eraId = '', revision] = changeId.split('.')
+  return { eraId, revision: Number(revision) }
+}
+
+/** Whether a change is a part of the history that led to this era, or of the era itself. */
+export const isPartOf = (era: Pick<Era, 'eraId' | 'past'>, { eraId, revision }: Position): boolean =>
+  eraId === era.eraId || revision <= (era.past[eraId] ?? 0)
+
+/** A later release's kind comes back only in the safest way. */
+export const comesBack = (key: string): Traits['comesBack'] => kindOf(key)?.traits.comesBack ?? 'with-trail'
+
+/** A key's value as a journal sees it: a place that is only held counts as free. */
+export function lasting(key: string, state: Written['now']): string | undefined {
+  if (comesBack(key) === 'never') return undefined
+  return state?.leaseId === undefined || kindOf(key)?.traits.onLease ? state?.value : undefined
+}
+
+/** An erasure takes these fields out of an order, also in the journals, so its fingerprint leaves them out. */
+const erasable = new Set(['buyer', 'customerName', 'customerPhone', 'note', 'erasedAt'])
+
+export const holdsOrder = (key: string): boolean =>
+  key.startsWith(keyspace.order.prefix()) || key.startsWith(keyspace.lost.prefix())
+
+export function fingerprint(key: string, value: string | undefined): string | undefined {
+  if (value === undefined) return undefined
+  return ((holdsOrder(key) && hashWithoutNames(value)) || hash('sha256', value)).slice(0, 16)
+}
+
+function hashWithoutNames(value: string): string | undefined {
+  try {
+    return chainHash(JSON.parse(value, (name, field) => (erasable.has(name) ? undefined : field)))
+  } catch {
+    return undefined
+  }
+}
+
+/** @returns undefined for a transaction that has changed nothing lasting */
+export function changeOf(
+  era: Era,
+  revision: number,
+  at: string,
+  written: readonly Written[],
+): Change | undefined {
+  const all = written
+    .map(({ key, former, now }) => ({ key, former: lasting(key, former), value: lasting(key, now) }))
+    .filter(({ former, value }) => (former ?? value) !== undefined)
+  if (all.every(({ former, value }) => former === value)) return undefined
+  const writes = all.map(({ key, former, value }) => ({ key, value, was: fingerprint(key, former) }))
+  const { houseId, eraId, past } = era
+  return { houseId, eraId, past, revision, at, writes }
+}
+
+/** The readable values that a change has put under keys of one kind. */
+export function valuesOf<Value>(
+  { writes }: Pick<Change, 'writes'>,
+  kind: { prefix(): string; decode(text: string): { ok: true; value: Value } | { ok: false } },
+): Value[] {
+  return writes.flatMap(({ key, value }) => {
+    const decoded = value && key.startsWith(kind.prefix()) ? kind.decode(value) : undefined
+    return decoded?.ok ? [decoded.value] : []
+  })
+}
+
+/**
+ * The order of a replay. The history that led to the newest era comes first, by revision. What an earlier restore left
+ * behind follows it, so that it cannot push aside what was done since.
+ */
+export function inReplayOrder(changes: readonly Change[]): Change[] {
+  const sorted = changes.toSorted((a, b) => (idOf(a) < idOf(b) ? -1 : 1))
+  const newest = sorted.at(-1)
+  if (!newest) return []
+  return [
+    ...sorted.filter(change => isPartOf(newest, change)),
+    ...inReplayOrder(sorted.filter(change => !isPartOf(newest, change))),
+  ]
+}

@@ -1,0 +1,99 @@
+import type { Order } from '#shared/orders/order'
+import { readKeys } from '../../../cluster/read-keys'
+import { type Era, keyspace, kindAndParts } from '../../../keyspace'
+import type { Uses } from '../../../terminal/uses'
+import { type Erased, erasedAmong, isNamed, withoutErasedNames } from '../../customers'
+import { type Change, holdsOrder, idOf, isPartOf, valuesOf, type Write } from './change'
+
+const { user, email, order, audit, outbox } = keyspace
+
+/** Who was erased, according to the cluster and to a journal. */
+export interface Forgotten extends Erased {
+  /**
+   * What is left under each erased username. A chosen username keeps no record, and somebody else may take it, so it is
+   * forgotten only up to the change `until`.
+   */
+  left: Map<string, { record?: string | undefined; until?: string }>
+}
+
+export async function forgottenIn(
+  parts: Uses<'connection' | 'clock'>,
+  era: Era,
+  changes: AsyncIterable<Change> | Iterable<Change>,
+): Promise<Forgotten> {
+  const among = { usernames: new Set<string>(), orderIds: new Set<string>() }
+  const left: Forgotten['left'] = new Map()
+  const nameless = new Set<string>()
+  /** Customers that the cluster has had, each with their last change. One whom it lacks now was erased. */
+  const had = new Map<string, string>()
+  for await (const change of changes) {
+    for (const one of valuesOf(change, order)) {
+      if (one.status === 'abandoned') continue
+      if (one.erasedAt) nameless.add(one.orderId)
+      if (isNamed(one)) among.orderIds.add(one.orderId)
+      if (one.buyer) among.usernames.add(one.buyer)
+    }
+    for (const { username, role } of valuesOf(change, user))
+      if (role === 'customer' && isPartOf(era, change)) had.set(username, idOf(change))
+    const isErasure = valuesOf(change, audit).some(({ action }) => action === 'customer-erased')
+    for (const { key, value } of change.writes) {
+      const owner = ownerOf(key)
+      if (owner === undefined) continue
+      among.usernames.add(owner)
+      if (!user.parts(key)) among.orderIds.add(owner)
+      else if (value?.includes('"erasedAt":')) left.set(owner, { record: value })
+      else if (isErasure && value === undefined) left.set(owner, { until: idOf(change) })
+    }
+  }
+  const { moment, usernames, orderIds } = await erasedAmong(parts, among)
+  const records = await readKeys(
+    parts.connection,
+    [...usernames, ...had.keys()].map(one => user.key(one)),
+  )
+  for (const username of usernames) left.set(username, { record: records.get(user.key(username))?.value })
+  for (const [username, until] of had)
+    if (!records.has(user.key(username)) && until > (left.get(username)?.until ?? ''))
+      left.set(username, { until })
+  const forGood = [...left].flatMap(([username, { record }]) => (record ? username : []))
+  return { moment, left, usernames: new Set(forGood), orderIds: new Set([...orderIds, ...nameless]) }
+}
+
+/** The username, or for an order's e-mail its id, that a personal key belongs to. */
+function ownerOf(key: string): string | undefined {
+  const { kind, parts = [] } = kindAndParts(key) ?? {}
+  if (kind === outbox) return parts[2]
+  return kind === user || kind?.traits.person === 'in-key' ? parts[0] : undefined
+}
+
+/** The key of a write that frees an erased person's address without naming it. `was` tells whose address it is. */
+export const someAddress = email.prefix()
+
+/** A change without the data of erased people. It can still be replayed, onto a backup from any time. */
+export function withoutForgotten<Line extends Change>(change: Line, forgotten: Forgotten): Line {
+  const leftOf = (username = '') => {
+    const left = forgotten.left.get(username)
+    return left && (left.until === undefined || idOf(change) <= left.until) ? left : undefined
+  }
+  const isOfErased = change.writes.some(({ key }) => leftOf(user.parts(key)?.[0]))
+  const writes = change.writes.flatMap((write): Write[] => {
+    const { key, value, was } = write
+    if (value && holdsOrder(key)) return [{ ...write, value: orderWithout(value, forgotten) }]
+    if (key.startsWith(someAddress)) {
+      if (value === undefined) return [isOfErased ? { key: someAddress, was, erases: true } : write]
+      return leftOf(valuesOf({ writes: [write] }, email)[0]?.username) ? [] : [write]
+    }
+    const owner = ownerOf(key) ?? ''
+    const left = leftOf(owner)
+    if (left && user.parts(key)) return [{ key, value: left.record, erases: true }]
+    return [left || forgotten.orderIds.has(owner) ? { key, erases: true } : write]
+  })
+  return { ...change, writes }
+}
+
+/** @param text a stored order, or a lost sale with a copy of one */
+function orderWithout(text: string, erased: Erased): string {
+  const stored: Order & { lostId?: string; order?: Order } = JSON.parse(text)
+  const without = withoutErasedNames(stored, erased)
+  if (without === stored) return text
+  return JSON.stringify({ ...without, order: stored.order && withoutErasedNames(stored.order, erased) })
+}

@@ -1,0 +1,102 @@
+import { existsSync } from 'node:fs'
+import { mkdir, readdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { bulkhead } from 'cockatiel'
+import { newId } from '#shared/base/ids'
+import { keepNewest } from '#shared/base/keep-newest'
+import { type JournalFile, linesOf, openJournalFile } from '../../../files/journal-file'
+import { rewriteLines } from '../../../files/rewrite-lines'
+import type { Log } from '../../../logging/log'
+import { type Change, idOf } from './change'
+
+/** `watched`: the till's watch had brought all revisions up to this one. */
+export type Line = Change & { watched?: number | undefined }
+
+/** The house's changes on this computer's disk. Each process and day has its own file. */
+export interface ChangeJournal {
+  /** Nobody waits for the disk. What a full disk refuses stays in memory, and is written with the next line. */
+  note(line: Line): void
+  /** Everything that was noted here, also by commands. A change may come twice. */
+  lines(): AsyncGenerator<Line>
+  /** The lines of the till's newest file. */
+  lastLines(): AsyncGenerator<Line>
+  rewrite(edit: (line: Line) => Line): Promise<void>
+  /** Deletes the files of the days before this time. */
+  dropBefore(at: string): Promise<void>
+  close(): Promise<void>
+}
+
+/** A till hears of its own transactions twice, by the answer and by its watch, within so many changes. */
+const rememberedIds = 5_000
+
+const dayOf = (at: string) => at.slice(0, 10)
+
+export function openChangeJournal(ownDir: string, writer: 'till' | 'command', log: Log): ChangeJournal {
+  const folder = join(ownDir, 'changes')
+  const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
+  const noted = new Set<string>()
+  const unwritten: Line[] = []
+  let open: { day: string; file: JournalFile<Line> } | undefined
+  let isFailing = false
+  let isClosed = false
+
+  const names = async () =>
+    existsSync(folder) ? (await readdir(folder)).filter(name => name.endsWith('.ndjson')).sort() : []
+
+  async function closeFile(): Promise<void> {
+    const file = open?.file
+    open = undefined
+    await file?.close()
+  }
+
+  async function write(): Promise<void> {
+    try {
+      for (let [line] = unwritten; line; [line] = unwritten) {
+        const day = dayOf(line.at)
+        if (open?.day !== day) {
+          await closeFile()
+          await mkdir(folder, { recursive: true, mode: 0o700 })
+          open = { day, file: await openJournalFile(join(folder, `${day}.${newId()}.${writer}.ndjson`)) }
+        }
+        open.file.append(line)
+        unwritten.shift()
+      }
+      isFailing = false
+    } catch (err) {
+      if (!isFailing)
+        log.error({ 'event.action': 'changes-unwritten', err }, 'could not write the journal of changes')
+      isFailing = true
+    }
+  }
+
+  return {
+    note(line) {
+      if (isClosed || noted.has(idOf(line))) return
+      keepNewest(noted.add(idOf(line)), rememberedIds)
+      unwritten.push(line)
+      void queue.execute(write)
+    },
+    async *lines() {
+      yield* [...unwritten]
+      for (const name of await names()) yield* linesOf<Line>(join(folder, name))
+    },
+    async *lastLines() {
+      const name = (await names()).findLast(one => one.endsWith('.till.ndjson'))
+      if (name) yield* linesOf<Line>(join(folder, name))
+    },
+    rewrite: edit =>
+      queue.execute(async () => {
+        await closeFile()
+        for (const [at, line] of unwritten.entries()) unwritten[at] = edit(line)
+        for (const name of await names()) await rewriteLines(join(folder, name), edit)
+      }),
+    dropBefore: at =>
+      queue.execute(async () => {
+        for (const name of await names()) if (dayOf(name) < dayOf(at)) await rm(join(folder, name))
+      }),
+    close() {
+      isClosed = true
+      return queue.execute(() => write().then(closeFile))
+    },
+  }
+}

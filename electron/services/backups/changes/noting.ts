@@ -1,0 +1,45 @@
+import type { Connection, Txn, Written } from '../../../cluster/model'
+import { fits, put, writesIn } from '../../../cluster/txn'
+import { type Era, keyspace } from '../../../keyspace'
+import { comesBack } from './change'
+
+const { audit, importRun, stamp } = keyspace
+const marks = [audit, importRun, stamp].map(kind => kind.prefix())
+const stamping = put(stamp.key('house'), stamp.encode({}))
+
+/** Whether a transaction that puts this key is the application's. */
+export const isOurMark = (key: string): boolean => marks.some(prefix => key.startsWith(prefix))
+
+/** The same transaction with a stamp, if it changes something lasting and has no other mark. */
+function stamped(txn: Txn): Txn {
+  const writes = writesIn(txn.success)
+  const isMarked = writes.some(({ op, key }) => op === 'put' && isOurMark(key))
+  // Without an audit record, a transaction on a basket only holds or frees places.
+  const isOfBasket = writes.some(({ key }) => key.startsWith(keyspace.basket.prefix()))
+  if (isMarked || isOfBasket || writes.every(({ key }) => comesBack(key) === 'never')) return txn
+  const longer = { ...txn, success: [...txn.success, stamping] }
+  return fits(longer) ? longer : txn
+}
+
+/**
+ * The same connection, but it tells `note` of each confirmed transaction. etcd's answer has the former values, so that
+ * takes no further request.
+ * @param eraNow undefined while the house keeps no journal of changes
+ */
+export function noting(
+  connection: Connection,
+  eraNow: () => Era | undefined,
+  note: (era: Era, revision: number, written: readonly Written[]) => void,
+): Connection {
+  const txn: Connection['txn'] = async (wanted, options) => {
+    const era = eraNow()
+    if (!era) return connection.txn(wanted, options)
+    const { written = [], ...result } = await connection.txn(stamped(wanted), {
+      ...options,
+      withFormer: true,
+    })
+    note(era, result.revision, written)
+    return result.succeeded ? { ...result, results: result.results.slice(0, wanted.success.length) } : result
+  }
+  return Object.create(connection, { txn: { value: txn } })
+}

@@ -1,0 +1,44 @@
+import { ClusterFailure } from '../../../cluster/model'
+import { keptIn } from '../../../data-folder'
+import { eraIn, settingOf } from '../../../replica'
+import { type Duty, duty } from '../../../terminal/duty'
+import type { Uses } from '../../../terminal/uses'
+import { afterErasures } from '../../customers'
+import { keptForMs } from '../rotation'
+import { forgottenIn, withoutForgotten } from './forgetting'
+import type { ChangeJournal } from './journal'
+import type { Witness } from './witness'
+
+interface UpkeepOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
+  ownDir: string
+  journal: ChangeJournal
+  witness: Witness
+}
+
+/** Keeps erased people out of the journal of changes, and drops what every kept backup has. */
+export function journalUpkeep(options: UpkeepOptions): Duty[] {
+  const { replica, clock, ownDir, journal, witness } = options
+  return [
+    afterErasures(options, keptIn(ownDir).erasedFrom('changes'), async revision => {
+      const era = eraIn(replica.state)
+      if (!era) return
+      if (witness.watched < revision)
+        throw new ClusterFailure('unavailable', 'The journal is still catching up')
+      const forgotten = await forgottenIn(options, era, journal.lines())
+      await journal.rewrite(line => withoutForgotten(line, forgotten))
+    }),
+    duty(options, {
+      name: 'journal-age',
+      does: 'drop the old days of the journal of changes',
+      everyMs: 3_600_000,
+      atOnce: true,
+      async work() {
+        const oldestAt = settingOf(replica.state, 'backup')?.oldestAt
+        if (oldestAt === undefined) return
+        // Another till, or a command, may have taken an older backup.
+        const neededFrom = Math.min(Date.parse(oldestAt), clock.now() - keptForMs)
+        await journal.dropBefore(new Date(neededFrom).toISOString())
+      },
+    }),
+  ]
+}

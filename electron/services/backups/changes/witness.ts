@@ -1,0 +1,130 @@
+import type { Change as KeyChange, Written } from '../../../cluster/model'
+import { byRevision, oldestKept, watchOnce } from '../../../cluster/watch'
+import { type Era, eraKey, keyspace } from '../../../keyspace'
+import { instantOf } from '../../../terminal/clock'
+import type { Uses } from '../../../terminal/uses'
+import { changeOf, type Write } from './change'
+import type { ChangeJournal, Line } from './journal'
+import { isOurMark } from './noting'
+
+/** How far a till has seen an era go. A cluster that lacks any of it has gone back. */
+export interface Seen {
+  eraId: string
+  revision: number
+  /** The last audit record of a till. Nothing changes or deletes one. */
+  record?: Write | undefined
+}
+
+/**
+ * Writes every till's changes into this till's journal. So a sale outlives the computer that made it, and a lost answer
+ * or a crash leaves no gap: the watch goes on where the journal ends.
+ */
+export interface Witness {
+  readonly seen: Seen | undefined
+  /** The watch has brought all revisions up to this one. */
+  readonly watched: number
+  /** While the watch stands, the cluster cannot have been replaced. */
+  readonly isLive: boolean
+  note(era: Era, revision: number, written: readonly Written[]): void
+  /** Watches this era, unless it does already. @param newest the cluster's revision */
+  follow(era: Era, newest: number): Promise<void>
+  stop(): void
+}
+
+interface WitnessOptions extends Uses<'connection' | 'clock'> {
+  journal: ChangeJournal
+  /** The watch has ended, or the era's key has changed. */
+  onDoubt(): void
+}
+
+export async function openWitness({ connection, clock, journal, onDoubt }: WitnessOptions): Promise<Witness> {
+  let seen: Seen | undefined
+  let watched = { eraId: '', revision: 0 }
+  let watch: { ending: AbortController; isLive: boolean } | undefined
+  let avoid: string | undefined
+
+  function see({ eraId, revision, writes }: Line): void {
+    const before = seen?.eraId === eraId ? seen : undefined
+    if (before && before.revision > revision) return
+    const record = writes.findLast(({ key, value }) => value && /^audit:T\d/.test(key))
+    seen = { eraId, revision, record: record ?? before?.record }
+  }
+  for await (const line of journal.lastLines()) {
+    see(line)
+    watched = { eraId: line.eraId, revision: line.watched ?? 0 }
+  }
+
+  function note(era: Era, revision: number, written: readonly Written[]): void {
+    const change = changeOf(era, revision, instantOf(clock), written)
+    if (!change) return
+    see(change)
+    journal.note({ ...change, watched: watched.eraId === era.eraId ? watched.revision : undefined })
+  }
+
+  function stop(): void {
+    watch?.ending.abort()
+    watch = undefined
+  }
+
+  function take(era: Era, all: readonly KeyChange[]): void {
+    for (const [revision, changes] of byRevision(all)) {
+      if (revision <= watched.revision) continue
+      const written = changes.map(one => ({
+        key: one.key,
+        former: one.former,
+        now: 'kv' in one ? one.kv : undefined,
+      }))
+      const ofEra = written.find(({ key }) => key === eraKey)
+      const next = ofEra?.now && keyspace.era.decode(ofEra.now.value)
+      if (ofEra && !(next?.ok && next.value.eraId === era.eraId)) stop()
+      if (ofEra) onDoubt()
+      if (!watch) return
+      watched.revision = revision
+      if (written.some(({ key, now }) => now && isOurMark(key))) note(era, revision, written)
+    }
+  }
+
+  return {
+    get seen() {
+      return seen
+    },
+    get watched() {
+      return watched.revision
+    },
+    get isLive() {
+      return watch?.isLive ?? false
+    },
+    note,
+    stop,
+    async follow(era, newest) {
+      const { eraId, clusterId } = era
+      if (watch && watched.eraId === eraId) return
+      stop()
+      const wanted = Math.max(era.from, watched.eraId === eraId ? watched.revision : 0)
+      watched = { eraId, revision: await oldestKept(connection, wanted, newest) }
+      const own = { ending: new AbortController(), isLive: false }
+      watch = own
+      void watchOnce({
+        connection,
+        clusterId,
+        avoid,
+        prefix: '',
+        withFormer: true,
+        signal: own.ending.signal,
+        cursor: () => watched.revision + 1,
+        onOpen() {},
+        onResponse({ changes }) {
+          own.isLive = true
+          take(era, changes)
+        },
+      })
+        .catch(() => undefined)
+        .then(ended => {
+          if (watch !== own) return
+          watch = undefined
+          avoid = ended?.endpoint
+          onDoubt()
+        })
+    },
+  }
+}

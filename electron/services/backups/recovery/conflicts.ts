@@ -1,0 +1,109 @@
+import type { Conflict } from '#shared/backups/recovery'
+import { markOfPaper } from '#shared/drawers/settlement'
+import { isSameShift } from '#shared/drawers/shift'
+import type { KeyValue, Op } from '../../../cluster/model'
+import { put } from '../../../cluster/txn'
+import { drawerKey, keyspace, kindAndParts, kindOf } from '../../../keyspace'
+import type { ReplicaState } from '../../../replica'
+import type { Uses } from '../../../terminal/uses'
+import { orderIn, orderKey } from '../../orders'
+import { listLost, lostOrder, lostStep } from '../../selling'
+import { type Change, idOf, valuesOf } from '../changes/change'
+
+const { audit, conflict, recovered, importRun, closing, drawer, gift, voucher, settlement } = keyspace
+
+/**
+ * Lists a change that cannot come back. What it did to orders joins the lost sales, which keep their places.
+ * @param keys the change's keys as the cluster has them, after `revision`
+ * @returns the writes that end the change's replay
+ */
+export async function listing(
+  parts: Uses<'connection' | 'replica' | 'log'>,
+  change: Change,
+  keys: ReadonlyMap<string, KeyValue>,
+  revision: number,
+): Promise<Op[]> {
+  const id = idOf(change)
+  const dealtWith = put(recovered.key(id), recovered.encode({}))
+  const listed = (one: Conflict) => put(conflict.key(one.changeId), conflict.encode(one))
+  const [run] = valuesOf(change, importRun)
+  if (run) {
+    const { importId: name, startedAt: at } = run
+    return [dealtWith, listed({ changeId: `${change.eraId}.${name}`, at, topic: 'import', name, locks: [] })]
+  }
+  if (keys.has(conflict.key(id))) return []
+  const [record] = valuesOf(change, audit)
+  const orders = valuesOf(change, keyspace.order).filter(order => order.status !== 'abandoned')
+  await parts.replica.reached(revision)
+  if (record && orders.length > 0) {
+    for (const order of orders) {
+      const known = orderIn(keys.get(orderKey(order.orderId)))
+      const operationId = order.operations.at(-1) ?? id
+      if (known?.operations.includes(operationId)) continue
+      await listLost(parts, known ? lostStep(order, operationId, record.terminalId) : lostOrder(order))
+    }
+    return [dealtWith]
+  }
+  const { state } = parts.replica
+  const subject = subjectOf(change, state)
+  if (!record && subject.topic === 'other') {
+    const kinds = change.writes.map(({ key }) => kindOf(key)?.name)
+    parts.log.info({ 'event.action': 'change-outdated', kinds }, 'a till’s own upkeep was done again since')
+    return [dealtWith]
+  }
+  const { at = change.at, terminalId, actor, action } = record ?? {}
+  return [listed({ changeId: id, at, ...subject, terminalId, actor, action, locks: locksOf(change, state) })]
+}
+
+/** What a manager would call the change. Its papers come first, since she has those in her hand. */
+function subjectOf(change: Change, state: ReplicaState): Pick<Conflict, 'topic' | 'name' | 'money'> {
+  const idIn = (...kinds: unknown[]) =>
+    change.writes.map(({ key }) => kindAndParts(key)).find(one => kinds.includes(one?.kind))?.parts[0]
+  const [closed] = valuesOf(change, closing)
+  if (closed) {
+    const { currency = closed.shift.currency, expectedMinor = 0 } = closed.report.sections[0] ?? {}
+    return { topic: 'z-report', name: String(closed.z), money: { amountMinor: expectedMinor, currency } }
+  }
+  const [settled] = valuesOf(change, settlement)
+  if (settled) {
+    const { dueMinor: amountMinor, currency, lines } = settled
+    const name = [markOfPaper(settled), ...new Set(lines.map(({ event }) => event))].join(', ')
+    return { topic: 'settlement', name, money: { amountMinor, currency } }
+  }
+  const [moved] = valuesOf(change, keyspace.movement)
+  const money = moved && { amountMinor: moved.amountMinor, currency: moved.currency }
+  if (moved && moved.kind !== 'float') return { topic: 'movement', name: String(moved.number), money }
+  const tray = valuesOf(change, drawer).sort((a, b) => b.number - a.number)[0]
+  if (tray) return { topic: 'shift', name: tray.shift?.number.toString(), money }
+  const [card] = valuesOf(change, gift)
+  if (card)
+    return {
+      topic: 'gift-card',
+      name: idIn(gift),
+      money: { amountMinor: card.balanceMinor, currency: card.currency },
+    }
+  if (idIn(voucher)) return { topic: 'voucher', name: idIn(voucher) }
+  if (idIn(keyspace.user)) return { topic: 'person', name: idIn(keyspace.user) }
+  if (idIn(keyspace.config.apiKeys)) return { topic: 'api-key' }
+  const eventName = (eventId: string) =>
+    (valuesOf(change, keyspace.event)[0] ?? state.houses.get(eventId)?.event?.value)?.name
+  const edited = idIn(keyspace.event, keyspace.area, keyspace.ticketType)
+  if (edited) return { topic: 'event', name: eventName(edited) }
+  const hallId = idIn(keyspace.hall, keyspace.plan)
+  if (hallId) return { topic: 'hall', name: state.halls.get(hallId)?.value.name }
+  const blocked = idIn(keyspace.claim)
+  if (blocked && !idIn(keyspace.lost)) return { topic: 'places', name: eventName(blocked) }
+  return { topic: idIn(keyspace.venue, ...Object.values(keyspace.config)) ? 'setting' : 'other' }
+}
+
+/** Where the same money could move a second time. The safe stays open, or no shift could start. */
+function locksOf(change: Change, { drawers }: ReplicaState): string[] {
+  const shifts = [...valuesOf(change, closing), ...valuesOf(change, drawer)].flatMap(
+    ({ shift }) => shift ?? [],
+  )
+  const trays = shifts
+    .filter(shift => shift.drawer > 0 && isSameShift(shift, drawers.get(drawerKey(shift.drawer))?.shift))
+    .map(shift => drawerKey(shift.drawer))
+  const codes = change.writes.map(({ key }) => key).filter(key => gift.parts(key) ?? voucher.parts(key))
+  return [...new Set([...trays, ...codes, ...valuesOf(change, settlement).map(() => settlement.prefix())])]
+}

@@ -1,0 +1,91 @@
+import { v7 } from 'uuid'
+import { limits } from '../../../cluster/connection/limits'
+import type { Connection, Txn } from '../../../cluster/model'
+import { put, remove, unchanged } from '../../../cluster/txn'
+import { type Era, eraKey, keyspace } from '../../../keyspace'
+import { comesBack } from '../changes/change'
+import type { Seen } from '../changes/witness'
+
+/** The era's key as the cluster has it now. */
+export interface Reading {
+  era: Era | undefined
+  modRevision: number
+  clusterId: string
+  revision: number
+  /** The cluster was restored, or has lost data, and nobody has begun a new era yet. */
+  wentBack: boolean
+}
+
+export async function readEra(connection: Connection, seen?: Seen): Promise<Reading> {
+  const deadlineMs = limits.deadlineMs.read
+  const {
+    kvs: [kv],
+    clusterId,
+    revision,
+  } = await connection.range(eraKey, `${eraKey}\0`, { deadlineMs })
+  const decoded = kv && keyspace.era.decode(kv.value)
+  const era = decoded?.ok ? decoded.value : undefined
+  async function lacks({ eraId, record, ...last }: Seen): Promise<boolean> {
+    if (eraId !== era?.eraId) return false
+    if (revision < last.revision) return true
+    return record !== undefined && (await connection.get(record.key))?.value !== record.value
+  }
+  const wentBack = era !== undefined && (era.clusterId !== clusterId || (!!seen && (await lacks(seen))))
+  return { era, modRevision: kv?.modRevision ?? 0, clusterId, revision, wentBack }
+}
+
+/** Writes the era's key, or deletes it, unless somebody else was faster. The caller reads it again in either case. */
+export async function writeEra(
+  connection: Connection,
+  { modRevision }: Reading,
+  era: Era | undefined,
+  more: Txn = { compare: [], success: [] },
+): Promise<void> {
+  await connection.txn({
+    compare: [unchanged(eraKey, modRevision), ...more.compare],
+    success: [era ? put(eraKey, keyspace.era.encode(era)) : remove(eraKey), ...more.success],
+  })
+}
+
+export function firstEra({ clusterId, revision }: Reading): Era {
+  const eraId = v7()
+  return { eraId, houseId: eraId, clusterId, from: revision, past: {}, handedIn: [] }
+}
+
+/** A restore skips more revisions than this, and a house writes fewer while a running till does not watch. */
+const unwatchedAtMost = 100_000
+
+/**
+ * The era that follows `before` in a cluster that went back. It begins with a round.
+ * @param watched where the watch of a till ended that ran through the restore. It tells the backup's keys from those
+ * of a late message, which has reached the restored cluster.
+ */
+export async function nextEra(
+  connection: Connection,
+  before: Era,
+  { clusterId, revision }: Reading,
+  watched = Number.POSITIVE_INFINITY,
+): Promise<Era> {
+  let last = before.from
+  for await (const { kvs } of connection.pages('', { keysOnly: true }))
+    for (const { key, modRevision, leaseId } of kvs) {
+      if (modRevision <= last || modRevision > watched + unwatchedAtMost || leaseId !== undefined) continue
+      // A till enrols before it looks at the era.
+      if (comesBack(key) !== 'newest') last = modRevision
+    }
+  // A clock that is behind must not put the new era before the old one.
+  const beganMs = Number.parseInt(before.eraId.replace('-', '').slice(0, 12), 16)
+  return {
+    eraId: v7({ msecs: Math.max(Date.now(), beganMs + 1) }),
+    houseId: before.houseId,
+    clusterId,
+    from: revision,
+    past: { ...before.past, [before.eraId]: last },
+    handedIn: [],
+    round: { expected: [] },
+  }
+}
+
+/** Whether a till must still compare its journal with this era. */
+export const owesJournal = ({ past, handedIn }: Era, terminalId: string): boolean =>
+  Object.keys(past).length > 0 && !handedIn.includes(terminalId)

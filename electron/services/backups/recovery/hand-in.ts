@@ -1,0 +1,76 @@
+import { deflateSync, inflateSync } from 'node:zlib'
+import { allUnder } from '../../../cluster/all-under'
+import { batchesOf } from '../../../cluster/bulk/batches'
+import { limits } from '../../../cluster/connection/limits'
+import type { Connection } from '../../../cluster/model'
+import { maxOps, put, unchanged } from '../../../cluster/txn'
+import { type Era, eraKey, keyspace } from '../../../keyspace'
+import { type Change, idOf, isPartOf } from '../changes/change'
+import type { ChangeJournal } from '../changes/journal'
+import type { Reading } from './era'
+
+const { handed, recovered, conflict } = keyspace
+
+/**
+ * The changes of a journal that the cluster lacks. Those that are listed as open conflicts are among them, because
+ * another till's journal may bring what they needed. `isNews`: some are not listed yet.
+ */
+export async function lackedBy(connection: Connection, era: Era, journal: ChangeJournal) {
+  const dealtWith = new Set<string | undefined>()
+  const listed = new Set<string>()
+  for (const { key } of await allUnder(connection, recovered.prefix(), { keysOnly: true }))
+    dealtWith.add(recovered.parts(key)?.[0])
+  for (const { value } of await allUnder(connection, conflict.prefix())) {
+    const decoded = conflict.decode(value)
+    if (decoded.ok) (decoded.value.settled ? dealtWith : listed).add(decoded.value.changeId)
+  }
+  const changes = new Map<string, Change>()
+  for await (const line of journal.lines())
+    if (line.houseId === era.houseId && !isPartOf(era, line) && !dealtWith.has(idOf(line)))
+      changes.set(idOf(line), line)
+  return { changes: [...changes.values()], isNews: [...changes.keys()].some(id => !listed.has(id)) }
+}
+
+/** etcd takes 1.5 MiB a request. */
+const packedAtMost = 1_400_000
+
+/** A change that is too large goes without its values, and as if it had found other ones. So it is listed. */
+function pack(change: Change): string {
+  const text = deflateSync(JSON.stringify(change)).toString('base64')
+  if (text.length <= packedAtMost) return text
+  return pack({
+    ...change,
+    writes: change.writes.slice(0, maxOps).map(({ key }) => ({ key, value: '{}', was: '' })),
+  })
+}
+
+/** Puts changes into the cluster, where any till can replay them. Most are there already, from another till. It stops when the era's key changes, since the round may be over. */
+export async function handIn(
+  connection: Connection,
+  { modRevision }: Reading,
+  changes: readonly Change[],
+): Promise<void> {
+  const there = new Set(
+    (await allUnder(connection, handed.prefix(), { keysOnly: true })).map(({ key }) => key),
+  )
+  function* entries() {
+    for (const change of changes) {
+      const key = handed.key(idOf(change))
+      if (!there.has(key)) yield { key, value: handed.encode({ packedChange: pack(change) }) }
+    }
+  }
+  for (const batch of batchesOf(entries(), maxOps)) {
+    const success = batch.map(({ key, value }) => put(key, value))
+    const txn = { compare: [unchanged(eraKey, modRevision)], success }
+    if (!(await connection.txn(txn, { deadlineMs: limits.deadlineMs.bulk })).succeeded) return
+  }
+}
+
+export async function handedChanges(connection: Connection): Promise<Change[]> {
+  return (await allUnder(connection, handed.prefix())).flatMap(({ value }) => {
+    const decoded = handed.decode(value)
+    return decoded.ok
+      ? JSON.parse(String(inflateSync(Buffer.from(decoded.value.packedChange, 'base64'))))
+      : []
+  })
+}

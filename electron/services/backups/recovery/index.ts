@@ -1,0 +1,152 @@
+import { ClusterFailure, type Connection, needsMending } from '../../../cluster/model'
+import { type Era, keyspace, levels } from '../../../keyspace'
+import { eraIn, type Told, toldState } from '../../../replica'
+import { systemClock } from '../../../terminal/clock'
+import { type Duty, duty } from '../../../terminal/duty'
+import { reaches } from '../../../terminal/house-level'
+import { type ChangeJournal, openChangeJournal } from '../changes/journal'
+import { noting } from '../changes/noting'
+import { journalUpkeep } from '../changes/upkeep'
+import { openWitness } from '../changes/witness'
+import { owesJournal, type Reading, readEra } from './era'
+import { type Gate, gated } from './gate'
+import { withLocks } from './locks'
+import type { ReplayOptions } from './replay'
+import { createRounds } from './rounds'
+
+/** Brings back what the cluster has forgotten: docs/internals/recovery.md. It starts before every capability. */
+export interface Recovery {
+  /** For all services. It journals what they write, waits during a recovery, and refuses what is locked. */
+  readonly connection: Connection
+  readonly journal: Pick<ChangeJournal, 'lines'>
+  /** True while changes come back, and nobody sells. */
+  readonly isUnderWay: Told<boolean>
+  /** Resolves when the till has looked at the era, and no recovery is under way or can go on. */
+  untilOver(onUnderWay?: () => void): Promise<void>
+  readonly duties: readonly Duty[]
+  close(): Promise<void>
+}
+
+/** Most recoveries are over before a call has waited this long. */
+const callsWaitMs = 5_000
+const lookAgainMs = 200
+
+export async function openRecovery(
+  options: ReplayOptions & { terminalId: string; ownDir: string },
+): Promise<Recovery> {
+  const { connection, replica, terminalId, ownDir, log } = options
+  const journal = openChangeJournal(ownDir, 'till', log)
+  const witness = await openWitness({ ...options, journal, onDoubt: () => looking.soon(lookAgainMs) })
+  const underWay = toldState(false)
+  /** `shut` also before the first look. A failure: the cluster takes no writes, and an admin must get in to mend it. */
+  const door = toldState<'open' | 'shut' | ClusterFailure>('shut')
+  let era: Era | undefined
+  let alarms = 0
+  let before: { watched: number; running: string[] } | undefined
+  const noted = noting(connection, () => era, witness.note)
+  const step = createRounds({ ...options, connection: noted, journal, before: () => before })
+
+  const isDue = ({ era, wentBack }: Pick<Reading, 'era' | 'wentBack'>) =>
+    era !== undefined && (wentBack || era.round !== undefined || owesJournal(era, terminalId))
+
+  function shut(): void {
+    if (door.state() === 'open') door.set('shut')
+    if (!underWay.state()) underWay.set(true)
+  }
+
+  function alarm(): void {
+    alarms++
+    shut()
+    looking.soon()
+  }
+
+  /** @returns whether all is done */
+  async function look(signal: AbortSignal): Promise<boolean> {
+    for (;;) {
+      const heard = alarms
+      const reading = await readEra(connection, witness.seen)
+      signal.throwIfAborted()
+      if (isDue(reading)) shut()
+      era = reading.era
+      if (era && !reading.wentBack) await witness.follow(era, reading.revision)
+      else witness.stop()
+      if (replica.epoch !== reading.clusterId) return false
+      await replica.reached(reading.modRevision)
+      const again = await step(reading)
+      if (again === 'soon') return false
+      if (again === 'never' && heard === alarms) return true
+    }
+  }
+
+  const looking = duty(
+    { clock: systemClock, log },
+    {
+      name: 'recovery',
+      does: 'bring back what the cluster has forgotten',
+      everyMs: 60_000,
+      againMs: 500,
+      atOnce: true,
+      async work(signal) {
+        const isDone = await look(signal).catch((error: unknown) => {
+          if (needsAdmin(error)) door.set(underWay.state() ? error : 'open')
+          throw error
+        })
+        if (!isDone) return lookAgainMs
+        door.set('open')
+        if (underWay.state()) underWay.set(false)
+        return undefined
+      },
+    },
+  )
+
+  const stops = [
+    connection.onClusterChanged(() => era && alarm()),
+    replica.onChange(({ anew, kinds, presences, welcome }) => {
+      const { state, epoch } = replica
+      if (anew || kinds.has(keyspace.era.name)) {
+        const shown = eraIn(state)
+        if (isDue({ era: shown, wentBack: shown?.clusterId !== epoch })) alarm()
+        else looking.soon()
+      } else if (!era && welcome && reaches(state, levels.changes)) looking.soon()
+      if (witness.isLive && (presences.size > 0 || !before))
+        before = { watched: state.revision, running: [...state.presences.keys()] }
+    }),
+  ]
+
+  const gate: Gate = {
+    isClosed: () => door.state() === 'shut',
+    async pass(call) {
+      const isUnsure = call === 'write' && era && !witness.isLive && door.state() === 'open'
+      if (isUnsure && isDue(await readEra(connection, witness.seen))) alarm()
+      if (door.state() === 'shut') await door.changed('shut', AbortSignal.timeout(callsWaitMs))
+      const now = door.state()
+      if (now === 'shut') throw new ClusterFailure('unavailable', 'Changes are coming back', 'recovering')
+      if (now !== 'open' && call === 'write') throw new ClusterFailure('refused', now.message, now.reason)
+    },
+  }
+  const guarded = gated(withLocks(noted, replica), gate)
+  looking.begin()
+
+  return {
+    connection: guarded,
+    journal,
+    isUnderWay: underWay,
+    duties: journalUpkeep({ ...options, connection: guarded, journal, witness }),
+    async untilOver(onUnderWay) {
+      const over = new AbortController()
+      void underWay.changed(false, over.signal).then(() => underWay.state() && onUnderWay?.())
+      await door.changed('shut', undefined)
+      over.abort()
+    },
+    async close() {
+      for (const stop of stops) stop()
+      await looking.close()
+      witness.stop()
+      if (door.state() === 'shut') door.set(new ClusterFailure('unavailable', 'The till ends', 'closed'))
+      await journal.close()
+    },
+  }
+}
+
+const needsAdmin = (error: unknown): error is ClusterFailure =>
+  (error instanceof ClusterFailure && error.reason === 'permission-denied') || needsMending(error)

@@ -1,0 +1,57 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import type { Connection } from '../../../cluster/model'
+import type { Era } from '../../../keyspace'
+import type { Log } from '../../../logging/log'
+import { changeOf } from '../changes/change'
+import { openChangeJournal } from '../changes/journal'
+import { noting } from '../changes/noting'
+import { nextEra, readEra, writeEra } from './era'
+import { gated } from './gate'
+
+/** How long a command's first write waits for tills that are bringing changes back. */
+const waitsAtMostMs = 30_000
+
+/**
+ * A command's connection, which journals what it writes: no till may be running. In a restored cluster that no till has
+ * seen yet, it first begins the new era, so that its writes count as made since the restore.
+ * @param ownDir undefined on a computer without a till
+ */
+export function journaledCommand(connection: Connection, ownDir: string | undefined, log: Log) {
+  const journal = ownDir === undefined ? undefined : openChangeJournal(ownDir, 'command', log)
+  let era: Era | undefined
+  let looked: Promise<void> | undefined
+
+  async function look(): Promise<void> {
+    for (const giveUpAt = performance.now() + waitsAtMostMs; ; ) {
+      const reading = await readEra(connection)
+      era = reading.era
+      if (era && reading.wentBack)
+        await writeEra(connection, reading, await nextEra(connection, era, reading))
+      else if (era?.round && era.handedIn.length > 0 && performance.now() < giveUpAt) await pause(200)
+      else return
+    }
+  }
+
+  const noted = noting(
+    connection,
+    () => era,
+    (within, revision, written) => {
+      const change = changeOf(within, revision, new Date().toISOString(), written)
+      if (change) journal?.note(change)
+    },
+  )
+  return {
+    connection: gated(noted, {
+      isClosed: () => false,
+      async pass(call) {
+        if (call === 'read') return
+        looked ??= look().catch((error: unknown) => {
+          looked = undefined
+          throw error
+        })
+        await looked
+      },
+    }),
+    close: async () => journal?.close(),
+  }
+}

@@ -1,0 +1,42 @@
+import { readKeys } from '../../../cluster/read-keys'
+import { claimKey, type Era, keyspace } from '../../../keyspace'
+import { placeAt, rivalsOf } from '../../../replica'
+import type { Uses } from '../../../terminal/uses'
+import type { Change } from '../changes/change'
+
+const { claim, area, audit } = keyspace
+
+/**
+ * Whether the places that a change claims can still be claimed. A journal has only what a transaction wrote, but a sale
+ * also relies on its event, which may be missing, cancelled or moved by now.
+ * @param revision of the last replayed change
+ */
+export async function hasPlaces(
+  { connection, replica }: Uses<'connection' | 'replica'>,
+  { writes }: Change,
+  era: Era,
+  revision: number,
+): Promise<boolean> {
+  const written = new Set(writes.map(({ key }) => key))
+  const places = writes.flatMap(({ key, value, was }) => {
+    const [eventId = '', areaId = '', slot] = (value && !was && claim.parts(key)) || []
+    return slot && !written.has(area.key(eventId, areaId)) ? [{ eventId, areaId, slot: Number(slot) }] : []
+  })
+  // The batches of an import have no audit record or many, and may come before their events.
+  if (places.length === 0 || writes.filter(({ key }) => audit.parts(key)).length !== 1) return true
+  const houseOf = (eventId: string) => replica.state.houses.get(eventId)
+  const haveAreas = () => places.every(({ eventId, areaId }) => houseOf(eventId)?.areas.get(areaId)?.area)
+  if (era.outcome || !haveAreas()) await replica.reached(revision)
+  // Before the first round has ended, nobody can have changed an event.
+  if (!era.outcome) return haveAreas()
+  const onSale = places.flatMap(place => {
+    const house = houseOf(place.eventId)
+    const found = house && house.event?.value.status !== 'cancelled' && placeAt(replica.state, house, place)
+    return found ? { ...found, ...place } : []
+  })
+  const rivals = onSale
+    .flatMap(place => rivalsOf(replica.state, place))
+    .map(claimKey)
+    .filter(key => !written.has(key))
+  return onSale.length === places.length && (await readKeys(connection, rivals)).size === 0
+}

@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { makeKey, newEvent, programAt, serveApi } from '../../../testing/api-house'
+import { closeWith, openShift, sellFor, settlementAt } from '../../../testing/drawer-house'
+import { booksOf, filesUnder, reserveSeat, sellSeat, shopOrder, step } from '../../../testing/restored-trade'
+import { missingAt, startRestoringHouse, untilRecovered } from '../../../testing/restoring-house'
+import { cash } from '../../../testing/terminal'
+
+it('brings back every kind of change by itself, so that nothing can happen twice', async () => {
+  await using house = await startRestoringHouse()
+  const [north, south] = [await house.start('north'), await house.start('south')]
+  const api = await serveApi(north.page)
+  const shop = programAt(api, await makeKey(north.page, 'sell'))
+  const planner = programAt(api, await makeKey(north.page, 'make-events'))
+  const revoked = await makeKey(north.page, 'customers')
+  const shift = await openShift(north.page, 1, 100_00)
+  const reserved = await reserveSeat(house, south, 0)
+  const refunded = await sellSeat(north, 1)
+  await north.page.codes.issueGift({ ...step(), code: 'GIFT', amountMinor: 40_00, currency: 'EUR' })
+  const erin = { username: newId(), name: 'Erin Quill', email: 'erin.quill@example.org' }
+  await south.page.customers.create(erin)
+  const backup = await house.backUp()
+
+  await north.page.orders.collect({ ...step(), orderId: reserved.orderId, payments: cash(40_00) })
+  await north.page.orders.void({ ...step(), orderId: refunded.orderId, reason: 'The wrong day' })
+  const byGift = [{ method: 'gift' as const, amountMinor: 40_00, code: 'GIFT' }]
+  await sellSeat(south, 2, { payments: byGift })
+  const ordered = await shop('POST /orders', shopOrder, 'first')
+  expect(ordered).toMatchObject({ status: 200 })
+  expect(await planner('POST /events', newEvent('A Talk'))).toMatchObject({ status: 200 })
+  await north.page.drawers.move({
+    ...step(),
+    shift,
+    kind: 'drop',
+    amountMinor: 50_00,
+    currency: 'EUR',
+    reason: '',
+  })
+  await closeWith(north.page, shift, 90_00)
+  await openShift(north.page, 1, 20_00)
+  await sellFor(north.page, 'cash')
+  await north.page.reports.settle({ ...(await settlementAt(north.page, 4)), paidBy: 'transfer' })
+  const hers = await reserveSeat(house, south, 3, { buyer: erin.username, customerName: erin.name })
+  await north.page.orders.collect({ ...step(), orderId: hers.orderId, payments: cash(40_00) })
+  const journals = () => filesUnder([north, south], /\.ndjson$/)
+  await expect.poll(journals).toContain('Quill')
+  await north.page.customerRecords.erase({ ...step(), username: erin.username })
+  await expect.poll(journals, untilRecovered).not.toMatch(/quill/i)
+  await north.page.apiKeys.revoke({ keyId: revoked.keyId })
+  const before = await booksOf(house)
+  const trail = await house.stored('audit:')
+
+  await house.replaceBy(backup)
+  // The backup knows the key and the person. Neither shows for a moment.
+  const answers = new Set<number>()
+  const spy = async () => answers.add((await programAt(api, revoked)('GET /customers?text=Erin')).status)
+  let isOver = false
+  const over = house.recovered().finally(() => {
+    isOver = true
+  })
+  while (!isOver) await spy()
+  await over
+  expect([...answers].filter(status => status !== 401 && status !== 503)).toEqual([])
+
+  const nothing = { sales: [], conflicts: [], locks: [], tills: [] }
+  for (const till of [north, south]) await expect.poll(() => missingAt(till), untilRecovered).toEqual(nothing)
+  expect(await booksOf(house)).toEqual(before)
+  expect(await house.stored('audit:')).toMatchObject(trail)
+  expect(JSON.stringify(await house.stored())).not.toMatch(/quill/i)
+  await expect(sellSeat(south, 0)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
+  await expect(sellSeat(south, 5, { payments: byGift })).rejects.toMatchObject({ code: 'GIFT_TOO_LOW' })
+  const again = await shop('POST /orders', shopOrder, 'first')
+  expect([again.body, again.headers.get('idempotent-replayed')]).toEqual([ordered.body, 'true'])
+  expect((await sellSeat(north, 6)).number).toBe('T01-000003')
+}, 180_000)

@@ -1,0 +1,141 @@
+import { allUnder } from '../../../cluster/all-under'
+import { limits } from '../../../cluster/connection/limits'
+import { ClusterFailure, type Compare, type KeyValue, type Op } from '../../../cluster/model'
+import { readKeys } from '../../../cluster/read-keys'
+import { packed, put, remove, unchanged } from '../../../cluster/txn'
+import { type Era, eraKey, keyspace, kindOf } from '../../../keyspace'
+import type { Uses } from '../../../terminal/uses'
+import { finishErasures } from '../../customers'
+import { type Change, fingerprint, idOf, inReplayOrder, valuesOf, type Write } from '../changes/change'
+import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgetting'
+import { listing } from './conflicts'
+import type { Reading } from './era'
+import { handedChanges } from './hand-in'
+import { hasPlaces } from './places'
+import { type Verdict, verdictOn } from './verdict'
+
+const { handed, recovered, conflict, audit, claim } = keyspace
+
+export interface ReplayOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
+  /** The campaign's mutants bring a wrong rule. */
+  verdictOn?: typeof verdictOn
+}
+
+/** Keys on a lease, which are the API's answers, come back for a day. */
+const leasedForSeconds = 86_400
+
+/**
+ * Deals with all changes that were handed in. Each takes one transaction, which also deletes its `handed` key and
+ * compares the era. So after a power cut any till goes on, and nothing is replayed twice.
+ * @param onBack is called for each change with an audit record that has come back
+ * @returns false if the era's key has changed meanwhile
+ */
+export async function replay(
+  options: ReplayOptions,
+  reading: Reading & { era: Era },
+  onBack: () => void,
+): Promise<boolean> {
+  const { connection, clock, log } = options
+  const { era } = reading
+  const changes = inReplayOrder(await handedChanges(connection))
+  const forgotten = await forgottenIn(options, era, changes)
+  let { revision } = reading
+  let leaseId: string | undefined
+
+  async function opsOf({ at }: Change, writes: readonly Write[]): Promise<Op[]> {
+    const ops: Op[] = []
+    for (const { key, value } of writes) {
+      if (value === undefined) ops.push(remove(key))
+      else if (!kindOf(key)?.traits.onLease) ops.push(put(key, value))
+      else if (clock.now() - Date.parse(at) < leasedForSeconds * 1_000) {
+        leaseId ??= await connection.leases.grant(leasedForSeconds)
+        ops.push(put(key, value, { leaseId }))
+      }
+    }
+    return ops
+  }
+
+  /** @param isUnfit the cluster cannot take the change as it is */
+  async function tryOnce(change: Change, isUnfit = false): Promise<boolean> {
+    const id = idOf(change)
+    const keys = await readKeys(connection, [
+      recovered.key(id),
+      conflict.key(id),
+      ...change.writes.map(({ key }) => key),
+    ])
+    const found = { era, keys, hasPlaces: await hasPlaces(options, change, era, revision) }
+    const verdict: Verdict = isUnfit
+      ? { is: 'conflict', writes: [] }
+      : (options.verdictOn ?? verdictOn)(change, found)
+    if (await endHoldsOn(options, verdict.writes, keys)) return false
+    const marks =
+      verdict.is === 'conflict' ? await listing(options, change, keys, revision) : marksOf(change, verdict)
+    const txn = packed({
+      compare: [unchanged(eraKey, reading.modRevision), ...asRead(verdict.writes, keys, revision)],
+      success: [...(await opsOf(change, verdict.writes)), ...marks, remove(handed.key(id))],
+    })
+    const result = await connection.txn(txn, { deadlineMs: limits.deadlineMs.bulk })
+    revision = result.revision
+    const isBack = verdict.is === 'back' || verdict.is === 'back-without-record'
+    if (result.succeeded && isBack && change.writes.some(({ key }) => audit.parts(key))) onBack()
+    return result.succeeded
+  }
+
+  /** One change that is too large or damaged must not keep the house from selling. */
+  const tryOrList = (change: Change) =>
+    tryOnce(change).catch((err: unknown) => {
+      if (err instanceof ClusterFailure && err.reason !== 'malformed') throw err
+      log.error({ 'event.action': 'change-unfit', err }, 'could not replay a change, and lists it instead')
+      return tryOnce(change, true)
+    })
+
+  for (const whole of changes) {
+    const change = await withAddresses(options, withoutForgotten(whole, forgotten))
+    while (!(await tryOrList(change)))
+      if ((await connection.get(eraKey))?.modRevision !== reading.modRevision) return false
+  }
+  await finishErasures(connection, forgotten)
+  return true
+}
+
+function marksOf(change: Change, { is }: Verdict): Op[] {
+  const id = idOf(change)
+  const [record] = is === 'back-without-record' ? valuesOf(change, audit) : []
+  const mark = put(recovered.key(id), recovered.encode({ actor: record?.actor, action: record?.action }))
+  return is === 'there' ? [mark] : [mark, remove(conflict.key(id))]
+}
+
+/** Finds the addresses that a change frees without naming them. */
+async function withAddresses({ connection }: ReplayOptions, change: Change): Promise<Change> {
+  const owners = change.writes.flatMap(({ key, was }) => (key === someAddress ? [was] : []))
+  if (owners.length === 0) return change
+  const freed = (await allUnder(connection, someAddress))
+    .filter(({ key, value }) => owners.includes(fingerprint(key, value)))
+    .map(({ key }): Write => ({ key, erases: true }))
+  return { ...change, writes: [...change.writes.filter(({ key }) => key !== someAddress), ...freed] }
+}
+
+/** A ticket that was paid goes before a basket. Most such baskets are the backup's, and were sold long ago. */
+async function endHoldsOn(
+  { connection }: ReplayOptions,
+  writes: readonly Write[],
+  keys: ReadonlyMap<string, KeyValue>,
+) {
+  const leases = new Set(writes.flatMap(({ key }) => (claim.parts(key) && keys.get(key)?.leaseId) ?? []))
+  for (const leaseId of leases) await connection.leases.revoke(leaseId)
+  return leases.size > 0
+}
+
+const comparedSinglyUpTo = 50
+
+/** The compares that the keys are as they were read, after `revision`. Many keys are compared as one range a kind. */
+function asRead(writes: readonly Write[], found: ReadonlyMap<string, KeyValue>, revision: number): Compare[] {
+  if (writes.length <= comparedSinglyUpTo)
+    return writes.map(({ key }) => unchanged(key, found.get(key)?.modRevision ?? 0))
+  const ranges = new Map<string | undefined, { key: string; rangeEnd: string }>()
+  for (const key of writes.map(write => write.key).sort()) {
+    const [kind] = key.split(':')
+    ranges.set(kind, { key: ranges.get(kind)?.key ?? key, rangeEnd: `${key}\0` })
+  }
+  return [...ranges.values()].map(range => ({ ...range, target: 'mod', is: '<', revision: revision + 1 }))
+}

@@ -1,0 +1,88 @@
+import { type Era, levels } from '../../../keyspace'
+import { instantOf } from '../../../terminal/clock'
+import { askToCompare } from '../../../terminal/compared-journals'
+import { reaches } from '../../../terminal/house-level'
+import type { ChangeJournal } from '../changes/journal'
+import { firstEra, nextEra, owesJournal, type Reading, writeEra } from './era'
+import { handIn, lackedBy } from './hand-in'
+import { type ReplayOptions, replay } from './replay'
+
+/** A till that runs shows itself in the restored cluster within this time. */
+const showsItselfMs = 5_000
+/** With the replay after it, selling then pauses for half a minute at most. */
+const waitsAtMostMs = 20_000
+
+interface RoundsOptions extends ReplayOptions {
+  terminalId: string
+  journal: ChangeJournal
+  /** What this process last knew of the cluster before it went back; undefined if it has started since. */
+  before(): { watched: number; running: readonly string[] } | undefined
+}
+
+/**
+ * A till's part in a recovery. In a *round* the tills hand in what the cluster lacks, and one of them replays it. The
+ * first round follows the restore. A till that comes later, and knows more, begins another.
+ * @returns a function that takes the next step, and says when the era must be read again
+ */
+export function createRounds(options: RoundsOptions) {
+  const { connection, replica, terminalId, journal, before, clock, log } = options
+  let waiting: { eraId: string; since: number } | undefined
+  let cameBack = 0
+
+  async function afterHandingIn(reading: Reading, era: Era): Promise<Era> {
+    const { changes, isNews } = await lackedBy(connection, era, journal)
+    const handedIn = [...era.handedIn, terminalId]
+    if (!era.round) return isNews ? { ...era, handedIn: [], round: { expected: [] } } : { ...era, handedIn }
+    await handIn(connection, reading, changes)
+    const expected = era.outcome ? [] : [...new Set([...era.round.expected, ...(before()?.running ?? [])])]
+    return { ...era, handedIn, round: { ...era.round, expected } }
+  }
+
+  function isWaiting({ eraId, handedIn, round, outcome }: Era): boolean {
+    if (waiting?.eraId !== eraId) waiting = { eraId, since: performance.now() }
+    const waitedMs = performance.now() - waiting.since
+    const { presences, terminals } = replica.state
+    const mayRun = outcome || waitedMs > showsItselfMs ? [] : [...terminals.values()]
+    const awaited = [
+      ...presences.keys(),
+      ...(round?.expected ?? []),
+      ...mayRun.flatMap(till => (till.hostedBy ? [] : till.terminalId)),
+    ]
+    return waitedMs < waitsAtMostMs && awaited.some(till => !handedIn.includes(till))
+  }
+
+  async function finish(reading: Reading & { era: Era }): Promise<void> {
+    if (!(await replay(options, reading, () => cameBack++))) return
+    const { round: _over, ...era } = reading.era
+    const outcome = { at: instantOf(clock), changes: (era.outcome?.changes ?? 0) + cameBack }
+    // The journals of sales reach further back, and asking for them names the tills that are off.
+    const asking = era.outcome ? undefined : await askToCompare(connection, terminalId)
+    await writeEra(connection, reading, { ...era, outcome }, asking)
+    log.warn(
+      { 'event.action': 'changes-replayed', count: cameBack },
+      'changes have come back from the journals',
+    )
+  }
+
+  return async function step(reading: Reading): Promise<'now' | 'soon' | 'never'> {
+    const { era } = reading
+    const write = (next: Era | undefined) => writeEra(connection, reading, next).then(() => 'now' as const)
+    // A till of 0.10.0 would sell during a round.
+    const keepsJournals = reaches(replica.state, levels.changes)
+    if (!era) return keepsJournals ? write(firstEra(reading)) : 'never'
+    if (reading.wentBack)
+      return write(keepsJournals ? await nextEra(connection, era, reading, before()?.watched) : undefined)
+    if (owesJournal(era, terminalId)) return write(await afterHandingIn(reading, era))
+    const { round } = era
+    if (!round) {
+      waiting = undefined
+      cameBack = 0
+      return 'never'
+    }
+    if (round.replayer === terminalId) return finish({ ...reading, era }).then(() => 'now')
+    if (round.replayer ? replica.state.presences.has(round.replayer) : isWaiting(era)) return 'soon'
+    // Without its own presence, this till would be taken for a dead replayer.
+    if (!replica.state.presences.has(terminalId)) return 'soon'
+    return write({ ...era, round: { ...round, replayer: terminalId } })
+  }
+}

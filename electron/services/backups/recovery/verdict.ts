@@ -1,0 +1,61 @@
+import type { KeyValue } from '../../../cluster/model'
+import { type Era, keyspace } from '../../../keyspace'
+import {
+  type Change,
+  comesBack,
+  fingerprint,
+  idOf,
+  isPartOf,
+  lasting,
+  positionOf,
+  type Write,
+} from '../changes/change'
+
+const { recovered, audit } = keyspace
+
+/** What becomes of a change, and which of its writes are carried out. */
+export interface Verdict {
+  is: 'there' | 'back' | 'back-without-record' | 'conflict'
+  writes: Write[]
+}
+
+export interface Found {
+  era: Era
+  /** The change's keys and its `recovered` mark, as far as they exist. */
+  keys: ReadonlyMap<string, KeyValue>
+  /** False if it claims a place that cannot be sold any more. */
+  hasPlaces: boolean
+}
+
+export function verdictOn(change: Change, found: Found): Verdict {
+  if (isThere(change, found)) return { is: 'there', writes: [] }
+  const { era, keys, hasPlaces } = found
+  const isAsFound = ({ key, was, erases }: Write) =>
+    erases || fingerprint(key, lasting(key, keys.get(key))) === was
+  const those = (...ways: ReturnType<typeof comesBack>[]) =>
+    change.writes.filter(({ key }) => ways.includes(comesBack(key)))
+  const trail = those('trail')
+  const own = those('alone', 'with-trail')
+  // In the first round nobody has worked yet, so the journal's value is the newest.
+  const newest = those('newest').filter(write => !era.outcome || isAsFound(write))
+  const fitsTrail = trail.every(isAsFound)
+  const fits = hasPlaces && own.every(isAsFound)
+  const standsAlone = those('with-trail').length === 0
+  if (fits && fitsTrail) return { is: 'back', writes: [...own, ...newest, ...trail] }
+  if (fits && standsAlone) return { is: 'back-without-record', writes: [...own, ...newest] }
+  // The record of a change without money is true even if the change lost. With it, the till's later sales still fit.
+  const record = standsAlone && fitsTrail ? trail : []
+  return { is: 'conflict', writes: [...own.filter(({ erases }) => erases), ...record] }
+}
+
+/** A change that an earlier recovery made is there if its original is. It names that by the mark that it wrote. */
+function isThere(change: Change, { era, keys }: Found): boolean {
+  const originals = change.writes.flatMap(({ key }) => recovered.parts(key) ?? [])
+  const isDone = (id: string) => keys.has(recovered.key(id)) || isPartOf(era, positionOf(id))
+  const isWritten = ({ key, value }: Write) => lasting(key, keys.get(key)) === value
+  return (
+    [idOf(change), ...originals].some(isDone) ||
+    change.writes.every(isWritten) ||
+    change.writes.some(write => write.value && audit.parts(write.key) && isWritten(write))
+  )
+}

@@ -1,0 +1,102 @@
+import type { Order } from '#shared/orders/order'
+import { allUnder } from '../../cluster/all-under'
+import type { Connection } from '../../cluster/model'
+import { readKeys } from '../../cluster/read-keys'
+import { keyspace } from '../../keyspace'
+import { type Duty, duty } from '../../terminal/duty'
+import type { Kept } from '../../terminal/kept'
+import type { Uses } from '../../terminal/uses'
+import { orderKey, readOrders } from '../orders'
+import { momentOf } from './erasure'
+import { type Moment, makeNameless, nameless } from './nameless'
+import { personalKeys, removal } from './personal-keys'
+
+/** The people and orders whose names a till's own files must forget. */
+export interface Erased {
+  moment: Moment
+  usernames: Set<string>
+  orderIds: Set<string>
+}
+
+export const isNamed = ({ customerName, customerPhone, note, invoice }: Order): boolean =>
+  (customerName ?? customerPhone ?? note ?? invoice) !== undefined
+
+/** Which of these people and orders the cluster has as erased. */
+export async function erasedAmong(
+  parts: Uses<'connection' | 'clock'>,
+  among: Omit<Erased, 'moment'>,
+): Promise<Erased> {
+  async function erased(ids: Set<string>, keyOf: (id: string) => string) {
+    const found = await readKeys(parts.connection, [...ids].map(keyOf))
+    return new Set([...ids].filter(id => found.get(keyOf(id))?.value.includes('"erasedAt":')))
+  }
+  return {
+    moment: await momentOf(parts),
+    usernames: await erased(among.usernames, username => keyspace.user.key(username)),
+    orderIds: await erased(among.orderIds, orderKey),
+  }
+}
+
+/** An earlier state of an order, without what was erased since. A note that came after the erasure stays. */
+export function withoutErasedNames(order: Order, { moment, usernames, orderIds }: Erased): Order {
+  if (!orderIds.has(order.orderId) && !usernames.has(order.buyer ?? '')) return order
+  const without = nameless(order, moment)
+  return order.erasedAt === undefined ? without : { ...order, invoice: without.invoice }
+}
+
+/** An erasure that comes back late did not know what the person has got since the restore. This erases that too. */
+export async function finishErasures(connection: Connection, { moment, usernames, orderIds }: Erased) {
+  const { purchase, email } = keyspace
+  const all = new Set(orderIds)
+  for (const username of usernames)
+    for (const { key } of await allUnder(connection, purchase.prefix(username), { keysOnly: true }))
+      all.add(purchase.parts(key)?.[2] ?? '')
+  for (const record of await readOrders(connection, [...all]))
+    if (record.order.erasedAt === undefined) await makeNameless(connection, record, moment)
+  if (usernames.size === 0) return
+  const addresses = (await allUnder(connection, email.prefix())).filter(({ value }) => {
+    const owner = email.decode(value)
+    return owner.ok && usernames.has(owner.value.username)
+  })
+  for (const kv of [...addresses, ...(await personalKeys(connection, [...usernames]))])
+    await connection.txn({ compare: [], success: removal(kv) })
+}
+
+/**
+ * Calls `forget` after each erasure, also after one that was made while the till was off.
+ * @param done the revision of the last erasure that it was called for
+ */
+export function afterErasures(
+  parts: Uses<'connection' | 'replica' | 'clock' | 'log'>,
+  done: Kept<number>,
+  forget: (revision: number) => Promise<void>,
+): Duty {
+  const { connection, replica } = parts
+  const key = keyspace.config.erased.key()
+  let known = replica.state.settings.get(key)
+  let working = Promise.resolve()
+  const stopListening = replica.onChange(() => {
+    if (known === replica.state.settings.get(key)) return
+    known = replica.state.settings.get(key)
+    // A day's sweep erases many people in a row.
+    forgetting.soon(500)
+  })
+  const forgetting = duty(parts, {
+    name: 'journal-erasure',
+    does: 'take erased people out of a journal',
+    everyMs: Number.POSITIVE_INFINITY,
+    againMs: 2_000,
+    atOnce: true,
+    async work(signal) {
+      const mark = known ? await connection.get(key) : undefined
+      if (!mark || mark.modRevision === (await done.read()) || signal.aborted) return
+      working = forget(mark.modRevision).then(() => done.write(mark.modRevision))
+      await working
+    },
+    async onClose() {
+      stopListening()
+      await working.catch(() => {})
+    },
+  })
+  return forgetting
+}

@@ -173,10 +173,15 @@ function bookGivenBack(order: Order, { add, book: bookAmounts, when }: Books): v
     const gross = isExchange ? amountMinor : 0
     if (status) book(order, bookedAs(order, dueSince ?? at, operationId), { gross, due: -amountMinor })
     if (status === 'due' || (isExchange && !status)) continue
-    book(order, paidOutAs(order, refund), {
-      gross: -gross,
-      refunds: gross - amountMinor,
-      due: status ? amountMinor : 0,
-    })
+    const { seller, till } = bookedAs(order, at, operationId)
+    book(
+      order,
+      { ...paidOutAs(order, refund), seller, till },
+      {
+        gross: -gross,
+        refunds: gross - amountMinor,
+        due: status ? amountMinor : 0,
+      },
+    )
   }
 }

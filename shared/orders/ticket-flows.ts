@@ -16,6 +16,8 @@ export interface TicketFlow {
   at: string
   /** The step that did it; undefined for the sale itself. */
   operationId?: string
+  /** For the payment of a debt: the step that made the debt. */
+  owedIn?: string
 }
 
 /** A ticket that was in the order at some time, with what it cost. */
@@ -144,7 +146,15 @@ function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): Ticke
         const paying = payingStep(steps, at) ?? operationId
         return [
           owed,
-          { ...returned, operationId: paying, at, worth: nothing, quantity: 0, dueMinor: -worth.paidMinor },
+          {
+            ...returned,
+            operationId: paying,
+            owedIn: operationId,
+            at,
+            worth: nothing,
+            quantity: 0,
+            dueMinor: -worth.paidMinor,
+          },
         ]
       })
       .filter(own => own.quantity !== 0 || own.worth.paidMinor !== 0 || own.dueMinor)
@@ -158,7 +168,12 @@ export function debtsOf(
 ) {
   if (!status || amountMinor === 0) return []
   const owed = { at: dueSince ?? at, operationId, dueMinor: -amountMinor }
-  const paid = { at, operationId: payingStep(steps, at) ?? operationId, dueMinor: amountMinor }
+  const paid = {
+    at,
+    operationId: payingStep(steps, at) ?? operationId,
+    owedIn: operationId,
+    dueMinor: amountMinor,
+  }
   return status === 'due' ? [owed] : [owed, paid]
 }
 

@@ -94,9 +94,10 @@ function ticketRows(order: Order, momentOf: MomentOf): TicketRow[] {
 }
 
 function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, momentOf: MomentOf): TicketRow {
-  const { kind, line, quantity, worth, dueMinor = 0, at, operationId } = movement
-  const step = stepOf(order, operationId)
-  const when = momentIn(shiftOf(order, step), at, momentOf)
+  const { kind, line, quantity, worth, dueMinor = 0, at, operationId, owedIn = operationId } = movement
+  // A debt ends under the seller and the till that it began under, whoever pays it.
+  const step = stepOf(order, owedIn)
+  const when = momentIn(shiftOf(order, stepOf(order, operationId)), at, momentOf)
   const listedMinor = line.repriced?.listedMinor ?? line.priceMinor
   return {
     order_id: order.orderId,

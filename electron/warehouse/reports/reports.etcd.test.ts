@@ -209,3 +209,16 @@ it('lets a cancelled event earn nothing, and lists who gets money back even when
   expect(await own.read('statement')).toMatchObject([{ tickets: 0, net: 0 }])
   expect(await own.read('due-back')).toMatchObject([{ number: order.number, due: 40_00 }])
 })
+
+it('leaves nothing due back under a seller when a colleague has paid it out', async () => {
+  await using own = await openReportingHouse()
+  const { selling, seller } = own.till
+  const sale = newSale()
+  const { orderId } = sale
+  await selling.hold(seller, { ...sale, wanted: seats(0) })
+  await selling.commit(seller, { ...sale, payments: cash(hall.adultMinor) })
+  await selling.refundEvent(seller, { orderId, operationId: newId(), eventId })
+  await selling.paidBack({ ...seller, username: 'colleague' }, { orderId, operationId: newId() })
+  await own.caughtUp()
+  expect(await own.read('by-seller')).toMatchObject([{ gross: 40_00, refunds: -40_00, due: 0, net: 0 }])
+})

@@ -15,7 +15,9 @@ import { atHandSpeed } from '../drivers/hand-speed'
 import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-const deb = (existsSync('dist') ? await readdir('dist') : []).findLast(name => name.endsWith('.deb'))
+const deb = (existsSync('dist') ? await readdir('dist', { recursive: true }) : []).findLast(name =>
+  name.endsWith('.deb'),
+)
 if (!deb) throw new Error('Run npm run package first.')
 if (existsSync(`/opt/${programName}`))
   throw new Error('The package is in use here. Measure on another computer.')

@@ -4,6 +4,7 @@ import { measureDrag } from './drag'
 import { inWords } from './figure'
 import { measureMap } from './map'
 import { measurePriceKey } from './price-key'
+import { measureRecovery } from './recovery'
 import { measureRest } from './rest'
 import { measureSales } from './sales'
 import { measureStart } from './start'
@@ -13,6 +14,7 @@ import { measureSubscribers } from './subscribers'
  * `npm run figures`: what the page costs, measured in a real browser on the built page. `map` (or nothing) is the seat
  * map on a recorded feed; `sales` sells at a real till; `drag` drags sections in the editor of a hall;
  * `subscribers` follows an event through the API. `start`, `price-key` and `rest` measure the demonstration in Electron.
+ * `recovery` restores a backup that lacks a thousand changes.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -32,6 +34,7 @@ const measures: Record<string, typeof measureMap> = {
   start: () => measureStart(Number(values.runs), say),
   'price-key': measurePriceKey,
   rest: measureRest,
+  recovery: measureRecovery,
 }
 const measure = measures[what]
 if (!measure) {

@@ -15,7 +15,7 @@ import { cash, newSale, seats } from '../testing/terminal'
 const namespace = 'house/'
 const who = { username: 'ines', name: 'Ines', password: 'a long password' }
 
-it('lists what is missing, and keeps its places, when the nodes of a till that runs come back with older data', async () => {
+it('brings back what is missing when the nodes of a till that runs come back with older data', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-back-'))
   const [dataDir, older] = [join(folder, 'nodes'), join(folder, 'older')]
   const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
@@ -36,23 +36,18 @@ it('lists what is missing, and keeps its places, when the nodes of a till that r
     await nodes.stop()
     await cp(dataDir, older, { recursive: true })
     nodes = await startNodes()
-    const numbers = [await sell(1), await sell(2)].map(({ number }) => number)
+    await sell(1)
+    await sell(2)
 
     await nodes.stop()
     await rm(dataDir, { recursive: true })
     await cp(older, dataDir, { recursive: true })
     nodes = await startNodes()
     // This was no restore: the cluster keeps its identity, but has lost its latest changes.
-    for await (const { sales } of await page.backups.missing())
-      if (sales.length === 2) {
-        expect(sales.map(({ number }) => number).sort()).toEqual(numbers)
-        break
-      }
+    // The very next sale must not get a seat that was sold.
+    await expect(sell(1)).rejects.toMatchObject({ code: expect.stringMatching(/SEAT_TAKEN|NO_QUORUM/) })
+    for await (const { recovered } of await page.backups.state()) if (recovered?.changes === 2) break
     await expect(sell(1)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
-    for (const lost of (await firstOf(page.backups.missing())).sales) {
-      const { terminalId, lostId } = lost
-      await page.backups.bringBack({ operationId: newId(), terminalId, lostId })
-    }
     expect((await sell(3)).number).toBe('T01-000004')
     expect(await auditKeyspace(keys)).toMatchObject({ orders: 4, violations: [] })
   } finally {
@@ -62,8 +57,3 @@ it('lists what is missing, and keeps its places, when the nodes of a till that r
     await rm(folder, { recursive: true, force: true })
   }
 }, 120_000)
-
-async function firstOf<T>(states: Promise<AsyncIterable<T>>): Promise<T> {
-  for await (const state of await states) return state
-  throw new Error('nothing was told')
-}

@@ -3,9 +3,9 @@ import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 
 /** Enrols a till as a release before 0.9.0 did. @returns its key */
-export async function enrolOlderTill(keys: Connection): Promise<string> {
-  const key = keyspace.terminal.key('T09')
-  const older = { terminalId: 'T09', name: 'Foyer', enrolledAt: new Date().toISOString(), folder: '' }
+export async function enrolOlderTill(keys: Connection, terminalId = 'T09'): Promise<string> {
+  const key = keyspace.terminal.key(terminalId)
+  const older = { terminalId, name: 'Foyer', enrolledAt: new Date().toISOString(), folder: '' }
   await keys.txn({ compare: [], success: [put(key, keyspace.terminal.encode(older))] })
   return key
 }

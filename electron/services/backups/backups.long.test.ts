@@ -6,17 +6,15 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import type { BackupsState } from '#shared/backups/contract'
 import type { MissingSales } from '#shared/backups/lost-sale'
 import { newId } from '#shared/base/ids'
-import { detailOf } from '#shared/contract/actions'
 import type { TerminalClient } from '#shared/contract/index'
 import { type App, createApp } from '../../app'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { connect } from '../../cluster/connection'
 import type { Connection } from '../../cluster/model'
-import { keyspace } from '../../keyspace'
 import { startApp, type TestApp } from '../../testing/app'
-import { closeWith, openShift, settlementAt } from '../../testing/drawer-house'
 import { openSmallHouse } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
+import { enrolOlderTill } from '../../testing/older-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 
 const password = 'correct horse'
@@ -38,6 +36,9 @@ beforeEach(async () => {
   keys = connect({ endpoints, namespace, seed: 'test', log })
   await openSmallHouse(keys)
   chief = createRouterClient(north.router, { context: north.openPage() })
+  // The house stays below level 5, where only the journals of sales bring anything back.
+  await enrolOlderTill(keys, 'T00')
+  await expect.poll(async () => (await chief.system.welcome()).isSwitchedOn).toBe(false)
   await chief.session.setUp({ operationId: newId(), username: 'chief', name: 'Chief', password })
   south = await startApp({ endpoints }, { namespace })
   clerk = await signedIn(south)
@@ -207,32 +208,6 @@ it('backs up, restores while another till is connected, and lists what each till
   await chief.backups.restore({ name: before?.name ?? '' })
   await stateWith(chief, state => state.restored?.takenAt === before?.takenAt)
   expect(await auditKeyspace(keys)).toMatchObject({ orders: 6, violations: [] })
-}, 120_000)
-
-it('gives no number of a shift, movement, Z report or settlement again that a till has seen before a restore', async () => {
-  const work = async (page: TerminalClient, drawer: number) => {
-    const { z, shift } = await closeWith(page, await openShift(page, drawer, 10_00), 10_00)
-    await page.reports.settle({ ...(await settlementAt(page, 1)), paidBy: 'transfer' })
-    const { movements } = await page.drawers.days({ from: '2020-01-01', until: '2099-12-31' })
-    const { settlements } = await page.reports.settlements({})
-    return { z, shift: shift.number, movement: movements.at(-1)?.number, settlement: settlements[0]?.number }
-  }
-  await sell(chief, 1)
-  await chief.backups.backUp()
-  const { name } = await stateWith(chief, ({ backups: [first], task }) => !task && first)
-  // The till that gives these numbers never comes back. Shift 2 is the safe's.
-  const late = await startApp({ endpoints: [...(await north.endpoints)] }, { namespace })
-  expect(await work(await signedIn(late), 1)).toEqual({ z: 1, shift: 1, movement: 1, settlement: 1 })
-  await late[Symbol.asyncDispose]()
-
-  await chief.backups.restore({ name })
-  await stateWith(chief, ({ restored, task }) => !task && restored)
-  expect(await work(chief, 2)).toEqual({ z: 2, shift: 3, movement: 2, settlement: 2 })
-  const { kvs } = await keys.range('audit:', 'audit;')
-  expect(kvs.flatMap(kv => detailOf(keyspace.audit.read(kv), 'drawer-numbers-skipped') ?? [])).toMatchObject([
-    { from: { lastZ: 0 }, to: { lastZ: 1, lastShift: 2, lastMovement: 1, lastSettlement: 1 } },
-  ])
-  expect((await auditKeyspace(keys)).violations).toEqual([])
 }, 120_000)
 
 it('restores when no other till changes the cluster, and none begins to meanwhile', async () => {

@@ -125,7 +125,7 @@ export const customersText: Catalogue['customersText'] = {
     backups:
       'Berichte und neue Sicherungen enthalten die Daten nicht mehr. Frühere Sicherungen werden durch neue ersetzt; die letzten acht Wochen bleiben erhalten.',
     journals:
-      'Name, Nummer und Anschrift, die auf einer Reservierung oder Rechnung eingegeben wurden, bleiben außerdem im Verkaufsjournal dieser Kasse.',
+      'Eine Kasse, die ausgeschaltet oder noch nicht aktualisiert ist, löscht ihre Kopie beim nächsten Start mit dieser Version.',
   },
   retention: {
     title: 'Aufbewahrung',

@@ -122,7 +122,7 @@ export const customersText = {
     backups:
       'Reports and new backups no longer have the data. Earlier backups are replaced as new ones are made; the last eight weeks are kept.',
     journals:
-      'A name, number or address that was typed on a reservation or an invoice also stays in the sales journal of that till.',
+      'A till that is switched off, or not updated yet, deletes its copy when it next starts with this version.',
   },
   retention: {
     title: 'How long names stay',

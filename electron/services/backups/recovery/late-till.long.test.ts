@@ -1,0 +1,109 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { makeKey, programAt, serveApi } from '../../../testing/api-house'
+import { closeWith, openShift, settlementAt } from '../../../testing/drawer-house'
+import { booksOf, filesUnder, reserveSeat, sellSeat, shopOrder, step } from '../../../testing/restored-trade'
+import {
+  missingAt,
+  type RestoringHouse,
+  startRestoringHouse,
+  untilRecovered,
+} from '../../../testing/restoring-house'
+import { cash } from '../../../testing/terminal'
+
+/** Restores a backup while only a till runs that has seen nothing of what followed it. */
+async function restoreWithout(house: RestoringHouse, backup: string) {
+  await house.replaceBy(backup)
+  return house.start('south')
+}
+
+const locked = (kind: string) => ({ code: 'LOCKED_AFTER_RESTORE', data: { kind } })
+const erin = () => ({ username: newId(), name: 'Erin Quill', email: 'erin.quill@example.org' })
+
+it('lets what was done since win, brings back the rest, and locks where money could move twice', async () => {
+  await using house = await startRestoringHouse()
+  const away = await house.start('away')
+  const shift = await openShift(away.page, 1, 10_00)
+  const { orderId } = await sellSeat(away, 0)
+  await away.page.codes.issueGift({ ...step(), code: 'GIFT', amountMinor: 40_00, currency: 'EUR' })
+  const revoked = await makeKey(away.page, 'customers')
+  const person = erin()
+  await away.page.customers.create(person)
+  const backup = await house.backUp()
+  const untouched = await sellSeat(away, 1)
+  const payments = [{ method: 'gift' as const, amountMinor: 40_00, code: 'GIFT' }]
+  const clashing = await sellSeat(away, 2, { payments })
+  await away.page.orders.void({ ...step(), orderId, reason: 'The wrong day' })
+  await closeWith(away.page, shift, 50_00)
+  await away.page.reports.settle({ ...(await settlementAt(away.page, 2)), paidBy: 'transfer' })
+  await away.page.customerRecords.erase({ ...step(), username: person.username })
+  await away.page.apiKeys.revoke({ keyId: revoked.keyId })
+  await away.stop()
+
+  const south = await restoreWithout(house, backup)
+  const since = await reserveSeat(house, south, 2, { buyer: person.username, customerName: person.name })
+  await south.page.orders.collect({ ...step(), orderId: since.orderId, payments: cash(40_00) })
+  await south.page.orders.setNote({ ...step(), seen: '', orderId, note: 'Comes late' })
+  const back = await house.start('away')
+
+  const open = {
+    sales: [{ orderId, action: 'void' }, { orderId: clashing.orderId }],
+    conflicts: [
+      { topic: 'settlement' },
+      { topic: 'z-report', name: '1', money: { amountMinor: 50_00 } },
+      { topic: 'shift' },
+    ],
+    tills: [],
+  }
+  await expect.poll(() => missingAt(south), untilRecovered).toMatchObject(open)
+  const owners = Object.values(await house.stored('claim:')).map(text => JSON.parse(text).orderId)
+  expect(owners).toEqual([orderId, untouched.orderId, since.orderId])
+  expect(JSON.stringify(await house.stored())).not.toMatch(/quill/i)
+  expect(JSON.stringify(await house.stored('config:api-keys'))).not.toContain(revoked.keyId)
+  await expect(sellSeat(south, 3, { payments })).rejects.toMatchObject(locked('gift'))
+  await expect(south.page.orders.void({ ...step(), orderId, reason: 'Again' })).rejects.toMatchObject(
+    locked('order'),
+  )
+  await expect(closeWith(back.page, shift, 50_00)).rejects.toMatchObject(locked('drawer'))
+  const settle = async () =>
+    south.page.reports.settle({ ...(await settlementAt(south.page, 3)), paidBy: 'transfer' })
+  await expect(settle()).rejects.toMatchObject(locked('settlement'))
+  const reader = programAt(await serveApi(south.page), await makeKey(south.page, 'read-sales'))
+  expect(await reader(`GET /orders/${clashing.orderId}`)).toMatchObject({ status: 503 })
+
+  // The same backup once more, now with both tills on: the same side wins.
+  const before = await booksOf(house)
+  await house.restore(backup)
+  await expect.poll(() => missingAt(south), untilRecovered).toMatchObject(open)
+  expect(await booksOf(house)).toEqual(before)
+
+  for (const { changeId } of (await missingAt(south)).conflicts)
+    await south.page.backups.settleConflict({ ...step(), changeId })
+  await expect.poll(() => missingAt(back)).toMatchObject({ conflicts: [] })
+  expect(await closeWith(back.page, shift, 90_00)).toMatchObject({ z: 2 })
+})
+
+it('makes no second order for a repeated call, and brings back no name that was erased while the till was away', async () => {
+  await using house = await startRestoringHouse()
+  const away = await house.start('away')
+  const key = await makeKey(away.page, 'sell')
+  const shop = programAt(await serveApi(away.page), key)
+  await shop('POST /orders', shopOrder)
+  const person = erin()
+  await away.page.customers.create(person)
+  const backup = await house.backUp()
+  const first = await shop('POST /orders', shopOrder, 'once')
+  const hers = await reserveSeat(house, away, 0, { buyer: person.username, customerName: person.name })
+  await away.stop()
+
+  const south = await restoreWithout(house, backup)
+  const again = await programAt(await serveApi(south.page), key)('POST /orders', shopOrder, 'once')
+  expect([again.status, again.body.orderId]).toEqual([200, first.body.orderId])
+  await south.page.customerRecords.erase({ ...step(), username: person.username })
+  const back = await house.start('away')
+  await expect.poll(() => filesUnder([back, south], /\.ndjson$/), untilRecovered).not.toMatch(/quill/i)
+  const orders = Object.keys(await house.stored('order:'))
+  expect(orders).toHaveLength(3)
+  expect(orders).toContain(`order:${hers.orderId}`)
+  expect(JSON.stringify(await house.stored())).not.toMatch(/quill/i)
+})

@@ -11,8 +11,12 @@ interface MoneyEntry {
 /** All money of an order, each part in the shift in which it moved. */
 export function moneyEntries({ payments, refunds, steps = [] }: Order): MoneyEntry[] {
   // What a sale took before it was lost is in a Z report only if it was brought back into its shift.
-  const isKnown = ({ at }: Payment | Refund) =>
-    steps[0]?.action !== 'brought-back' || steps[0].shift !== undefined || steps.some(step => step.at === at)
+  const [first] = steps
+  // Earlier releases did not name the receipts.
+  const isAllUnbooked = first?.action === 'brought-back' && !first.shift && !first.unbooked
+  const isKnown = ({ at, receipt = '' }: Payment | Refund) =>
+    !steps.some(step => step.unbooked?.includes(receipt)) &&
+    (!isAllUnbooked || steps.some(step => step.at === at))
   const taken = payments.filter(({ status }) => status !== 'pending' && status !== 'declined')
   return [
     ...taken.filter(isKnown).map(own => entry(own.corrected?.[0] ?? own, own.amountMinor)),

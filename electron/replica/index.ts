@@ -21,7 +21,7 @@ export {
   houseLevel,
   settingOf,
 } from './house-settings'
-export { locksIn } from './locks'
+export { codeKeysOf, locksIn } from './locks'
 export { conflictsIn, eraIn, lostSalesIn, missingSalesIn } from './missing-sales'
 export { freeSlots, stateOf } from './packed-claims'
 export { type NeededFree, type PlaceFound, placeAt, rivalsOf } from './places'

@@ -1,3 +1,4 @@
+import { lockOn } from '#shared/backups/locks'
 import type { Lock } from '#shared/backups/recovery'
 import type { Order } from '#shared/orders/order'
 import { keyspace } from '../keyspace'
@@ -12,15 +13,10 @@ export function locksIn(state: ReplicaState): Map<string, Lock> {
     ...[...state.lostSales.values()].flatMap(lost =>
       lost.settled || !isShown(lost)
         ? []
-        : [order.key(lost.orderId), ...(lost.order ? codesOf(lost.order) : [])],
+        : [order.key(lost.orderId), ...(lost.order ? codeKeysOf(lost.order) : [])],
     ),
   ]
-  return new Map(
-    keys.map(key => {
-      const [kind, id = ''] = key.split(':')
-      return [key, { kind: kind as Lock['kind'], id }]
-    }),
-  )
+  return new Map(keys.map(key => [key, lockOn(key)]))
 }
 
 /** A lost order whose tickets and money have all gone back needs no decision. */
@@ -34,7 +30,8 @@ export const isShown = ({
   totalMinor: number
 }) => action !== undefined || tickets > 0 || totalMinor > 0
 
-function codesOf({ discounts, goods = [], payments, refunds }: Order): string[] {
+/** The keys of the gift cards and vouchers that an order names. */
+export function codeKeysOf({ discounts, goods = [], payments, refunds }: Order): string[] {
   const cards = [
     ...goods.map(({ code }) => code),
     ...[...payments, ...refunds].map(({ method, reference }) => (method === 'gift' ? reference : undefined)),

@@ -2,6 +2,8 @@
 export interface SeatWords {
   title: string
   state: string
+  /** It is kept for a lost sale, so not even a manager can free it. */
+  isLocked?: boolean
   /** The till's name within `state`, to be emphasized. */
   till?: string
   note?: string

@@ -7,6 +7,7 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { backupFolder, backupProblem, restoredCluster, verifiedBackup } from './backups'
+import { review } from './lost-order'
 import { lostSale, missingSales } from './lost-sale'
 import { conflict, recoveryOutcome } from './recovery'
 
@@ -62,6 +63,8 @@ const backupsState = z.looseObject({
   restored: restoredCluster.optional(),
   /** Sales and changes that tills made and the cluster has lost. */
   lostSales: z.array(lostSale),
+  /** Absent until the till has first compared the lost sales with the cluster. */
+  review: review.optional(),
   conflicts: z.array(conflict),
   recovered: recoveryOutcome.optional(),
 })
@@ -109,7 +112,7 @@ export const backupsContract = {
     .input(z.strictObject({ operationId: id, terminalId: id }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** Marks a lost sale as dealt with (the customer was called, the money returned…) and frees its places. */
+  /** Gives up all that is missing of this record's order, frees its places and lifts its locks. */
   settleLost: writes('admin')
     .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))
     .output(z.looseObject({}))
@@ -118,7 +121,7 @@ export const backupsContract = {
   settleConflict: writes('admin')
     .input(z.strictObject({ operationId: id, changeId: id }))
     .output(z.looseObject({})),
-  /** Recreates a lost sale as it was: its order, number, places and printed tickets are valid again. */
+  /** Recovers all that is missing of this record's order, with its numbers, places, gift cards and vouchers. */
   bringBack: writes('admin')
     .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))
     .output(z.looseObject({}))

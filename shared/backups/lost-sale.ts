@@ -7,8 +7,8 @@ import { conflict, lock } from './recovery'
 
 /**
  * A sale, or a step on an order, that a terminal's journal has as done but the cluster lacks, because the cluster was
- * restored from an older backup or its nodes lost data. The places are kept from sale until somebody decides: a sale
- * can be brought back, a step must be redone by hand.
+ * restored from an older backup or its nodes lost data. The places are kept from sale until it is brought back or
+ * given up.
  */
 export const lostSale = z.looseObject({
   /** The id of the lost order or step. */
@@ -22,15 +22,22 @@ export const lostSale = z.looseObject({
   status: orderState,
   at: instant,
   currency,
-  /** What the customer has paid, or owes where it is only reserved. */
+  /** What the customer has paid, or owes where it is only reserved. For a step: the money that it moved. */
   totalMinor: amountMinor,
   /** The customer's tickets, such as `A Recital, Row A, seat 4`; only the first ones if there are many. */
   places: z.array(z.string()),
   tickets: z.number().int().min(0),
   buyer: nameId.optional(),
   customerName: z.string().max(80).optional(),
-  /** Who dealt with the lost sale. `broughtBack`: the order was recreated as it was. */
-  settled: z.looseObject({ at: instant, by: nameId, broughtBack: z.boolean().optional() }).optional(),
+  /** Who dealt with the lost sale. `broughtBack`: the order was recreated as it was. `isUnbooked`: no Z report has its money. */
+  settled: z
+    .looseObject({
+      at: instant,
+      by: nameId,
+      broughtBack: z.boolean().optional(),
+      isUnbooked: z.boolean().optional(),
+    })
+    .optional(),
 })
 export type LostSale = z.infer<typeof lostSale>
 
@@ -45,15 +52,3 @@ export const missingSales = z.looseObject({
   tills: z.array(z.looseObject({ terminalId: id, name: z.string() })),
 })
 export type MissingSales = z.infer<typeof missingSales>
-
-/**
- * Why a sale cannot be brought back as it was:
- * - `taken`: somebody else has one of its places;
- * - `event`: its event is gone or cancelled;
- * - `code`: it used a voucher or a gift card, which may have been spent again;
- * - `card`: a card payment has no final outcome;
- * - `group`: it has more places than one step can compare;
- * - `till`: the till that made it has not compared its journal since.
- */
-export const notBroughtBack = z.enum(['taken', 'event', 'code', 'card', 'group', 'till'])
-export type NotBroughtBack = z.infer<typeof notBroughtBack>

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { notBroughtBack } from '../backups/lost-sale'
+import { obstacle } from '../backups/obstacle'
 import { message } from '../base/message'
 import { runBy } from './run-by'
 
@@ -10,10 +10,7 @@ export const clusterRefusals = {
   /** Only the operator of the cluster can restore it and maintain its nodes. */
   NOT_OWN_CLUSTER: { status: 409, data: z.looseObject({ runBy }) },
   /** `places`: the sale's places that somebody else has by now. */
-  NOT_BROUGHT_BACK: {
-    status: 409,
-    data: z.looseObject({ why: notBroughtBack, places: z.array(z.string()) }),
-  },
+  NOT_BROUGHT_BACK: { status: 409, data: obstacle },
   /** Another cluster task is running: at this till, unless `other` names the user and the terminal. */
   CLUSTER_BUSY: {
     status: 409,

@@ -13,6 +13,7 @@ export interface OrderChange {
   /** Absent if the order is new to the books. */
   before?: Order
   after: Order
+  /** Absent: all steps that `before` lacks. */
   operationId?: string
 }
 
@@ -54,8 +55,9 @@ function moneyMoved({ before, after }: OrderChange): Money[] {
 export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) => boolean): Figures {
   const { before, after, operationId } = change
   const isSold = countsAsRevenue(after) && !(before && countsAsRevenue(before))
+  const isMeant = (id: string) => (operationId ? id === operationId : !before?.operations.includes(id))
   const isNow = (flow: TicketFlow | GoodsFlow) =>
-    !before || (flow.operationId ? flow.operationId === operationId : isSold)
+    !before || (flow.operationId ? isMeant(flow.operationId) : isSold)
   const flows = flowsOf(after).filter(isNow)
   const money = moneyMoved(change)
   const ofFlows = (part: keyof TicketFlow['worth']) => sum(flows.map(({ worth }) => worth[part]))

@@ -55,6 +55,7 @@ export const orderActions = {
   'reservation-expired': letGo,
   'reservation-cancelled': ofCancelledEvent,
   'reservation-lessened': ofCancelledEvent.extend({ totalMinor: number, currency: text }),
-  'brought-back': onOrder,
+  /** With `steps`, the order was there and lacked that many. */
+  'brought-back': onOrder.extend({ steps: number.optional() }),
   'seats-moved': onOrder.extend({ eventId: text, tickets: number }),
 }

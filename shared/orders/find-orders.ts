@@ -89,6 +89,8 @@ export type FindOrders = z.infer<typeof findOrders>
 export const foundOrders = z.looseObject({
   rows: z.array(orderRow),
   notSold: z.array(seatNotSold),
+  /** Matching orders that a restore has lost, and that wait for a decision. */
+  missing: z.array(orderRow.pick({ orderId: true, number: true, matched: true })).optional(),
   next: z.string().optional(),
 })
 export type FoundOrders = z.infer<typeof foundOrders>

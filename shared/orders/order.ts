@@ -208,6 +208,10 @@ const orderStep = z.looseObject({
   by: nameId,
   terminalId: id,
   record: z.number().int().min(1),
+  /** The step was recovered after a restore, without that record. */
+  isRecordLost: z.boolean().optional(),
+  /** For a recovery: the receipts whose money could not be booked into its shift again. */
+  unbooked: z.array(z.string()).optional(),
   shift: shiftMark.optional(),
 })
 export type OrderStep = z.infer<typeof orderStep>

@@ -80,7 +80,7 @@ export const bookNotes: NamedNote[] = [
     noteSale(facts, value.subject, { key, terminalId, total: detailOf(value, 'sale')?.totalMinor })
   }),
 
-  // A recovered sale has lost its audit records. The terminal's `lost` record replaces them.
+  // A recovered sale or step has lost its audit records. The terminal's `lost` record replaces them.
   noteOf(keyspace.lost, ({ key, value: { settled, order } }, { facts }) => {
     if (!settled) facts.undecided.add(key)
     if (!settled?.broughtBack || !order) return
@@ -90,7 +90,8 @@ export const bookNotes: NamedNote[] = [
     for (const text of [number, invoice?.number, ...receipts])
       if (text !== undefined) facts.numberRecords.set(text, { key, subject })
     for (const { repriced } of lines) if (repriced) facts.pricedByHand.add(byHandText(repriced))
-    if (status !== 'sold') return
+    // Where only later steps were lost, the sale has its record.
+    if (status !== 'sold' || facts.sales.has(subject)) return
     const total = totalMinor - exchanges.reduce((sum, { differenceMinor }) => sum + differenceMinor, 0)
     noteSale(facts, subject, { key, terminalId: order.settledBy ?? order.terminalId, total })
   }),

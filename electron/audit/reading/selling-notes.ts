@@ -111,7 +111,7 @@ function orderOf({ key, value, createRevision }: Read<StoredOrder>, book: Notebo
     claimState: claimState ?? 'sale',
     keeps: claimState ? withoutReturned(lines, value.refunds) : [],
     byHand: byHandOf(value.lines),
-    steps: (value.steps ?? []).map(({ terminalId: at, record, action, operationId }) => ({
+    steps: recordedSteps(value).map(({ terminalId: at, record, action, operationId }) => ({
       recordKey: recordKeyOf(at, record),
       action: book.shared(action),
       operationId,
@@ -122,6 +122,12 @@ function orderOf({ key, value, createRevision }: Read<StoredOrder>, book: Notebo
     vouchers: vouchersOf(value),
     giftPayments: giftPaymentsOf(value),
   }
+}
+
+/** A step may lack its record only if a recovery follows it, whose own record is checked. */
+function recordedSteps({ steps = [] }: StoredOrder) {
+  const recovery = steps.findLastIndex(({ action }) => action === 'brought-back')
+  return steps.filter(({ isRecordLost }, n) => !isRecordLost || n >= recovery)
 }
 
 function keptMinorOf({ status, payments, refunds }: StoredOrder): number {

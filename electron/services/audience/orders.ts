@@ -5,6 +5,7 @@ import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { keptLines, madeAt } from '#shared/orders/order-rules'
 import { withEventsNow } from '../../replica'
+import { requireUnlocked } from '../../terminal/require-unlocked'
 import type { Uses } from '../../terminal/uses'
 import { readOrder } from '../orders'
 import { collectCode } from './collect-code'
@@ -31,31 +32,44 @@ export function shownOrder(parts: Uses<'replica'>, stored: Order): GuestOrder {
   }
 }
 
-async function withNumber({ connection, orders }: AudienceParts, typed: string): Promise<Order | undefined> {
+async function withNumber(
+  { connection, orders, replica }: AudienceParts,
+  typed: string,
+): Promise<Order | undefined> {
   const number = typed.toUpperCase()
   // Any other text would search the customers' names.
   if (!/^T\d{2,4}-\d{6,9}$/.test(number)) return undefined
-  const { rows } = await orders.find({ of: { by: 'text', text: number } })
+  const { rows, missing = [] } = await orders.find({ of: { by: 'text', text: number } })
   const row = rows.find(one => one.number === number)
-  return row && readOrder(connection, row.orderId)
+  if (row) return readOrder(connection, row.orderId)
+  return [...replica.state.lostSales.values()].find(
+    lost => !lost.settled && lost.lostId === missing[0]?.orderId,
+  )?.order
 }
 
 /** A wrong code and a code of no order get the same answer. */
 const unknown = () => new Refusal('NOT_FOUND', { what: 'order', id: '' })
 
-/** @throws Refusal `NOT_FOUND` */
+/** Only a guest who has proved that the order is hers learns of its lock. A lost order is always locked. */
+function unlessLocked({ replica }: AudienceParts, order: Order): Order {
+  requireUnlocked(replica.state, 'order', order.orderId)
+  return order
+}
+
+/** @throws Refusal `NOT_FOUND`, `LOCKED_AFTER_RESTORE` */
 export async function orderByCode(parts: AudienceParts, readings: readonly string[]): Promise<Order> {
   for (const read of readings.map(readCollectCode)) {
     const order = read && (await withNumber(parts, read.number))
-    if (order && collectCode(parts, order) === read.code) return order
+    if (order && collectCode(parts, order) === read.code) return unlessLocked(parts, order)
   }
   throw unknown()
 }
 
-/** @throws Refusal `NOT_FOUND` */
+/** @throws Refusal `NOT_FOUND`, `LOCKED_AFTER_RESTORE` */
 export async function orderByCard(parts: AudienceParts, number: string, lastFour: string): Promise<Order> {
   const order = await withNumber(parts, number)
-  if (order?.payments.some(own => own.status === 'captured' && own.cardLastFour === lastFour)) return order
+  if (order?.payments.some(own => own.status === 'captured' && own.cardLastFour === lastFour))
+    return unlessLocked(parts, order)
   throw unknown()
 }
 

@@ -13,6 +13,7 @@ import { untilReportsStart } from '../../testing/patience'
 import { settingsFor } from '../../testing/printing-till'
 import { held, seats, standing } from '../../testing/terminal'
 import { startUnluckyTerminal, type UnluckyTerminal } from '../../testing/unlucky-terminal'
+import { lostStep } from '../selling'
 import { openBaskets } from './baskets'
 import type { AudienceParts } from './parts'
 import { clearUp } from './pickup'
@@ -193,6 +194,24 @@ it('row 32: a guest reserves in the network, collects by code only once, and can
   await foyer.staff.audienceDesk.setCancelling({ eventId, isAllowed: true })
   expect([await cancel(), await cancel()]).toMatchObject([{ status: 'released' }, { status: 'released' }])
   await expect.poll(placesLeft).toBe(39)
+})
+
+it('takes no money for a reservation that a restore has locked', async () => {
+  const screen = foyer.guest()
+  const basket = await chosen(screen, seats(4))
+  const { code, number } = await screen.window.reserve(basket)
+  const lost = lostStep(await foyer.staff.orders.get({ orderId: basket.orderId }), newId(), 'T09')
+  await foyer.keys.txn({
+    compare: [],
+    success: [put(keyspace.lost.key('T09', lost.lostId), keyspace.lost.encode(lost))],
+  })
+  for await (const { locks } of await foyer.staff.backups.missing()) if (locks.length > 0) break
+  for (const call of [screen.window.find, screen.window.collect])
+    expect(await refusalOf(call({ codes: [code] }))).toMatchObject({ code: 'LOCKED_AFTER_RESTORE' })
+  expect(await refusalOf(screen.window.find({ codes: [`${number}-AAAAAAAA`] }))).toMatchObject({
+    code: 'NOT_FOUND',
+  })
+  expect(foyer.device.books.made()).toEqual([])
 })
 
 it('knows an order by its number and its card, and slows down a guesser of digits or of numbers', async () => {

@@ -29,7 +29,7 @@ export const backupsCapability = capability({
     })
     return { backups: terminal.running.add(backups) }
   },
-  duties: ({ backups, recovery }) => [backups.schedule, ...recovery.duties],
+  duties: ({ backups, recovery }) => [backups.schedule, backups.recovering, ...recovery.duties],
   routes: ({ backups, settings }): Routes<'backups'> => ({
     backups: {
       ...backups,

@@ -80,7 +80,7 @@ it.each([true, false])(
     const journalPath = join(till.dataDir, journalName)
     const seen = keptInMemory<string>()
     const { bringBack } = createLostSales({ ...till, terminalId: till.id, clock })
-    const stop = recoverLost({ replica: till.replica, terminalId: till.id, bringBack, log })
+    const recovering = begun(recoverLost({ ...till, terminalId: till.id, clock, bringBack, log }))
     const keeping = begun(keepLostSales({ ...till, terminalId: till.id, clock, journalPath, seen, log }))
     const counts = () => till.replica.state.houses.get(eventId)?.areas.get('floor')?.claims.counts
     await expect.poll(counts).toMatchObject(recovers ? { blocked: 0, sold: 1 } : { blocked: 1, sold: 0 })
@@ -88,7 +88,7 @@ it.each([true, false])(
     expect(kv && keyspace.order.read(kv)).toEqual(
       recovers ? expect.objectContaining({ number: order.number, status: 'sold' }) : undefined,
     )
-    stop()
+    await recovering.close()
     await keeping.close()
   },
 )

@@ -1,78 +1,46 @@
-import { Refusal, type RefusalData } from '#shared/contract/refusals'
+import type { LostSale } from '#shared/backups/lost-sale'
+import { isAction } from '#shared/contract/actions'
+import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
-import type { Order, TicketLine } from '#shared/orders/order'
-import { keptLines, openCard } from '#shared/orders/order-rules'
-import type { KeyValue } from '../../cluster/model'
-import { absent, get, put, unchanged } from '../../cluster/txn'
-import { claimKey, claimsOf, keyspace, purchasesOf, type StoredLostSale } from '../../keyspace'
-import { placeAt, rivalsOf } from '../../replica'
+import type { OrderStep } from '#shared/orders/order'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { keyspace, levels } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
+import { reaches } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, putOrder } from '../orders'
-import { freeingTxn, keptFor } from '../selling'
-import { bookedAgain } from './booked-again'
+import { bookedAgain } from './lost/booked-again'
+import { skipNumbers } from './lost/numbers'
+import { keptForAll, type Plan, planned } from './lost/plan'
+import { type Loss, type LostRecord, lostMoney, lostSteps, readLoss } from './lost/records'
 
 /** What people decide about sales that the cluster has forgotten. */
 export type LostSales = Service<'backups', 'settleLost' | 'settleConflict' | 'bringBack'>
 
-/** Each place that is not kept for the sale is compared, and a transaction carries 128 compares. */
-const placesAtMost = 100
+/** How often a recovery is planned anew because one of its keys has changed meanwhile. */
+const planTries = 4
 
 type LostSalesOptions = Uses<'connection' | 'replica' | 'book' | 'terminalId' | 'clock'>
 
 export function createLostSales(options: LostSalesOptions): LostSales {
-  const { connection, replica, book, terminalId, clock } = options
-
-  const refuse = (why: RefusalData<'NOT_BROUGHT_BACK'>['why'], places: string[] = []) => {
-    throw new Refusal('NOT_BROUGHT_BACK', { why, places })
-  }
-
-  /** The order's ticket types. A concurrent edit of the event or one of its areas rewrites them. */
-  function ticketTypesOf({ lines }: Order) {
-    const found = lines.map(({ eventId, areaId, slot, ticketType, priceType }) => {
-      const house = replica.state.houses.get(eventId)
-      const area = house?.areas.get(areaId)?.area?.value
-      const type = house?.ticketTypes.get(ticketType)
-      const isThere = area && (area.kind === 'seated' || slot < area.capacity)
-      const isSold = type?.value.prices.some(price => price.priceType === priceType)
-      if (!house?.event || house.event.value.status === 'cancelled' || !isThere || !type || !isSold)
-        return refuse('event')
-      return unchanged(keyspace.ticketType.key(eventId, ticketType), type.modRevision)
-    })
-    return [...new Map(found.map(compare => [compare.key, compare])).values()]
-  }
-
-  /** A performance that has moved to another plan may have lost the seat. */
-  function isInHouse(line: TicketLine): boolean {
-    const house = replica.state.houses.get(line.eventId)
-    return house !== undefined && placeAt(replica.state, house, line) !== undefined
-  }
-
-  /** The keys of the claims that would keep a ticket from its place. */
-  const claimsAgainst = (line: TicketLine) => [line, ...rivalsOf(replica.state, line)].map(claimKey)
-
-  async function requireWhole(order: Order): Promise<void> {
-    const isCoded =
-      [...order.discounts, ...(order.goods ?? [])].some(({ code }) => code !== undefined) ||
-      [...order.payments, ...order.refunds].some(({ method }) => method === 'gift' || method === 'voucher')
-    if (isCoded) refuse('code')
-    if (openCard(order)) refuse('card')
-    // The till's ledger must have reached the order's number, or the till would give that number again.
-    const kv = await connection.get(keyspace.ledger.key(order.terminalId))
-    const lastOrder = kv ? keyspace.ledger.read(kv).lastOrder : 0
-    if (lastOrder < Number(/\d+$/.exec(order.number)?.[0])) refuse('till')
-  }
-
+  const { connection, book, clock } = options
   return {
     async settleLost({ username: by }, step) {
-      const { kv, lost } = await found(options, step)
+      const { lost, loss } = await found(options, step)
+      const { number } = lost
+      // The admin must not give money back for a sale that has just come back.
+      if (lost.settled?.broughtBack) throw new Refusal('EDITED_MEANWHILE', { what: number })
+      if (!loss) return
+      const { records, last } = loss
+      const kept = await keptForAll(connection, records)
       const settled = { at: instantOf(clock), by }
       const { succeeded } = await book.administer({
         operationId: step.operationId,
-        ...(await freeingTxn(connection, kv, { ...lost, settled })),
-        entry: { actor: by, action: 'lost-sale-settled', subject: kv.key, detail: { number: lost.number } },
+        compare: records.map(({ kv }) => unchanged(kv.key, kv.modRevision)),
+        success: [...records.map(record => decided(record, settled)), ...kept.map(key => remove(key))],
+        entry: { actor: by, action: 'lost-sale-settled', subject: last.kv.key, detail: { number } },
       })
-      if (!succeeded) throw new Refusal('EDITED_MEANWHILE', { what: lost.number })
+      if (!succeeded) throw new Refusal('EDITED_MEANWHILE', { what: number })
     },
 
     async settleConflict({ username: by }, { operationId, changeId }) {
@@ -89,74 +57,76 @@ export function createLostSales(options: LostSalesOptions): LostSales {
       })
     },
 
-    /** Recreates the order as its terminal remembers it, with the same number, so that its tickets stay valid. */
-    async bringBack({ username: by }, { operationId, ...step }) {
-      if (await book.wasAdministered(operationId)) return
-      const { kv, lost } = await found(options, { operationId, ...step })
-      const { order, number, action: lostStep, keepsPlaces: _until, ...rest } = lost
-      if (!order || lostStep || lost.settled) throw new Refusal('EDITED_MEANWHILE', { what: number })
-      await requireWhole(order)
-      const claims = claimsOf(order)
-      const kept = new Set((await keptFor(connection, lost)).map(({ key }) => key))
-      const unkept = keptLines(order).filter(line => claims.has(claimKey(line)) && !kept.has(claimKey(line)))
-      if (!unkept.every(isInHouse)) refuse('event')
-      const others = unkept.flatMap(claimsAgainst)
-      if (others.length > placesAtMost) refuse('group')
-      const at = instantOf(clock)
-      const settled = { at, by, broughtBack: true }
-      const key = orderKey(order.orderId)
-      const action = 'brought-back'
-      const { succeeded, results } = await book.inTurn(async () => {
-        const booked = await bookedAgain(options, order)
-        return book.administerInTurn({
-          operationId,
-          ...(booked && { ledger: booked.ledger }),
-          compare: [
-            ...(booked?.compare ?? []),
-            ...[unchanged(kv.key, kv.modRevision), absent(key)],
-            ...others.map(absent),
-            ...ticketTypesOf(order),
-          ],
-          success: [
-            ...(booked?.success ?? []),
-            put(kv.key, keyspace.lost.encode({ ...rest, number, order, settled })),
-            ...[...claims, ...purchasesOf(order)].map(([key, text]) => put(key, text)),
-          ],
-          recorded(record) {
-            // The audit records of the earlier steps were lost with the old cluster.
-            const steps = [{ operationId, action, at, by, terminalId, record, shift: booked?.shift }]
-            const operations = [...order.operations, operationId]
-            return [putOrder({ ...order, operations, steps })]
-          },
-          failure: others.map(key => get(key)),
-          entry: {
-            actor: by,
-            action,
-            subject: key,
-            detail: { number, operationId },
-            posting: booked?.posting,
-          },
-        })
-      })
-      if (succeeded) return
-      const taken = new Set(
-        results.flatMap(result => (result.op === 'get' ? result.kvs : [])).map(({ key }) => key),
-      )
-      if (taken.size === 0) throw new Refusal('EDITED_MEANWHILE', { what: number })
-      const places = unkept.filter(line => claimsAgainst(line).some(key => taken.has(key)))
-      refuse(
-        'taken',
-        places.map(({ placeLabel }) => placeLabel),
-      )
+    /** Makes the order what the journals remember, with the same numbers, so that its tickets stay valid. */
+    async bringBack({ username: by }, step) {
+      for (let tries = 0; ; tries++) {
+        const { lost, loss } = await found(options, step)
+        if (lost.settled?.broughtBack) return
+        if (!loss || tries === planTries) throw new Refusal('EDITED_MEANWHILE', { what: lost.number })
+        const plan = await planned(options, loss)
+        const skipped = await Promise.all(plan.behind.map(till => skipNumbers(options, by, till)))
+        if (skipped.includes(false)) continue
+        if (await book.inTurn(() => carryOut(options, { by, operationId: step.operationId }, loss, plan)))
+          return
+      }
     },
   }
 }
 
-async function found(
-  { connection }: LostSalesOptions,
-  step: Input<'backups', 'settleLost'>,
-): Promise<{ kv: KeyValue; lost: StoredLostSale }> {
-  const kv = await connection.get(keyspace.lost.key(step.terminalId, step.lostId))
+async function carryOut(
+  options: LostSalesOptions,
+  { by, operationId }: Pick<OrderStep, 'by' | 'operationId'>,
+  loss: Loss,
+  plan: Plan,
+): Promise<boolean> {
+  const { book, replica, terminalId, clock } = options
+  const { before, after } = plan
+  const at = instantOf(clock)
+  const action = 'brought-back'
+  const booked = await bookedAgain(options, plan)
+  const { payments, refunds } = lostMoney(plan)
+  const unbooked = booked
+    ? []
+    : [...payments, ...refunds].flatMap(({ shift, receipt }) => (shift && receipt) ?? [])
+  const settled = { at, by, broughtBack: true, ...(unbooked.length > 0 && { isUnbooked: true }) }
+  // The audit of an older till would ask for the records of the lost steps.
+  const lost = (reaches(replica.state, levels.changes) ? lostSteps(plan) : []).map(step => ({
+    ...step,
+    isRecordLost: true,
+    ...(!booked && isAction(step.action, 'payment-corrected') && { shift: undefined }),
+  }))
+  const { succeeded } = await book.administerInTurn({
+    operationId,
+    ...(booked && { ledger: booked.ledger }),
+    compare: [...(booked?.compare ?? []), ...plan.compare],
+    success: [...(booked?.success ?? []), ...plan.success, ...plan.records.map(own => decided(own, settled))],
+    recorded(record) {
+      const step = { operationId, action, at, by, terminalId, record, shift: booked?.shift, unbooked }
+      const operations = [...new Set([...(before?.operations ?? []), ...after.operations, operationId])]
+      return [putOrder({ ...after, operations, steps: [...(before?.steps ?? []), ...lost, step] }, loss.kv)]
+    },
+    entry: {
+      actor: by,
+      action,
+      subject: orderKey(after.orderId),
+      detail: { number: after.number, operationId, ...(before && { steps: lost.length }) },
+      posting: booked?.posting,
+    },
+  })
+  return succeeded
+}
+
+const decided = ({ kv, lost: { keepsPlaces: _until, ...lost } }: LostRecord, settled: LostSale['settled']) =>
+  put(kv.key, keyspace.lost.encode({ ...lost, settled }))
+
+/** A record, and while it is undecided, all that is missing of its order. */
+async function found(options: LostSalesOptions, step: Input<'backups', 'settleLost'>) {
+  const kv = await options.connection.get(keyspace.lost.key(step.terminalId, step.lostId))
   if (!kv) throw new Refusal('NOT_FOUND', { what: 'lost sale', id: step.lostId })
-  return { kv, lost: keyspace.lost.edit(kv) }
+  const lost = keyspace.lost.edit(kv)
+  if (lost.settled) return { lost }
+  await options.replica.reached(kv.modRevision)
+  const loss = await readLoss(options, lost.orderId)
+  if (!loss) throw new Refusal('EDITED_MEANWHILE', { what: lost.number })
+  return { lost, loss }
 }

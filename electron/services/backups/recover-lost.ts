@@ -1,50 +1,100 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { LostOrder, Review } from '#shared/backups/lost-order'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
-import type { Log } from '../../logging/log'
-import { eraIn, type Replica, settingOf } from '../../replica'
+import { ClusterFailure } from '../../cluster/model'
+import { keyspace } from '../../keyspace'
+import { conflictsIn, eraIn, lostSalesIn, settingOf } from '../../replica'
+import { type Duty, duty } from '../../terminal/duty'
+import type { Uses } from '../../terminal/uses'
+import { buyerNamed } from '../customers'
+import { described } from './lost/described'
+import { planned } from './lost/plan'
+import { readLoss } from './lost/records'
 import type { LostSales } from './lost-sales'
 
-/**
- * Recovers this terminal's lost sales automatically, after a rescue or a replay of the journals. A sale whose places somebody else
- * has by now stays on the list.
- */
-export function recoverLost({
-  replica,
-  terminalId,
-  bringBack,
-  log,
-}: {
-  replica: Replica
-  terminalId: string
+interface RecoverOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
   bringBack: LostSales['bringBack']
-  log: Log
-}): () => void {
-  const tried = new Set<string>()
-  let turn = Promise.resolve()
-  const recover = async (lostId: string) => {
+  onReview?(review: Review): void
+}
+
+/** A look reads a few keys for each order, so a long list is looked at less often. */
+const pauseForEachMs = 200
+
+/**
+ * Finds out what keeps each lost sale and step from coming back, again whenever that may have changed. After a rescue or
+ * a replay of the journals it recovers those that can. Every till does so for all tills, and the first one wins.
+ */
+export function recoverLost(options: RecoverOptions): Duty {
+  const { connection, replica, bringBack, onReview, log } = options
+  let last: Review | undefined
+  let left = 0
+  const isWanted = () => settingOf(replica.state, 'restored')?.recovers || eraIn(replica.state)?.outcome
+
+  /** @returns undefined if nothing is left to decide about the order */
+  async function lookAt(orderId: string): Promise<LostOrder | undefined> {
+    const loss = await readLoss(options, orderId)
+    if (!loss) return undefined
+    const { terminalId, lostId } = loss.last.lost
     try {
-      await bringBack({ username: terminalId }, { operationId: newId(), terminalId, lostId })
-    } catch (error) {
-      // If there was no answer, retry at the next change.
-      if (!isRefusal(error)) tried.delete(lostId)
-      log.warn(
-        { 'event.action': 'lost-sale-kept', err: error },
-        'a lost sale could not be recovered by itself',
-      )
+      await planned(options, loss)
+      if (!isWanted()) return described(options, loss)
+      await bringBack({ username: options.terminalId }, { operationId: newId(), terminalId, lostId })
+      return undefined
+    } catch (err) {
+      if (isRefusal(err, 'NOT_BROUGHT_BACK'))
+        return { ...(await described(options, loss)), obstacle: err.data }
+      if (err instanceof ClusterFailure && err.kind !== 'refused') throw err
+      if (!isRefusal(err, 'EDITED_MEANWHILE'))
+        log.warn({ 'event.action': 'lost-sale-kept', err }, 'a lost sale could not be recovered by itself')
+      return described(options, loss)
     }
   }
-  const look = () => {
-    const restored = settingOf(replica.state, 'restored')
-    if (!restored?.recovers && !eraIn(replica.state)?.outcome) return
-    for (const { lostId, order, action, ...lost } of replica.state.lostSales.values()) {
-      const isOpen = order && !action && !lost.settled
-      if (lost.terminalId !== terminalId || !isOpen || tried.has(lostId)) continue
-      tried.add(lostId)
-      turn = turn.then(() => recover(lostId))
+
+  async function names(): Promise<Review['names']> {
+    const conflicts = conflictsIn(replica.state)
+    const usernames = new Set([
+      ...conflicts.flatMap(({ actor, topic, name }) => (topic === 'person' ? [actor, name] : actor)),
+      ...[...conflicts, ...replica.state.lostSales.values()].map(({ settled }) => settled?.by),
+    ])
+    const found: Review['names'] = {}
+    for (const username of usernames) {
+      const person =
+        username && (replica.state.staff.get(username) ?? (await buyerNamed(connection, username)))
+      if (person) found[username] = person.name
     }
+    return found
   }
-  look()
-  return replica.onChange(({ anew, welcome, lostSales }) => {
-    if (anew || welcome || lostSales) look()
+
+  const stopListening = replica.onChange(({ anew, welcome, lostSales, kinds }) => {
+    const mayFitNow = welcome || kinds.has(keyspace.ledger.name) || kinds.has(keyspace.claim.name)
+    if (anew || lostSales) looking.soon()
+    else if (left > 0 && mayFitNow) looking.soon(left * pauseForEachMs)
   })
+  const looking = duty(options, {
+    name: 'lost-orders',
+    does: 'look which lost sales can come back',
+    everyMs: 60_000,
+    againMs: 2_000,
+    atOnce: true,
+    async work(signal) {
+      // Oldest first: a sale may need the place or the gift card that an earlier change provides.
+      const open = [...replica.state.lostSales.values()]
+        .filter(({ settled }) => !settled)
+        .sort((a, b) => a.at.localeCompare(b.at))
+      const shown = new Set(lostSalesIn(replica.state).map(({ orderId }) => orderId))
+      left = open.length
+      const orders: LostOrder[] = []
+      for (const orderId of new Set(open.map(lost => lost.orderId))) {
+        signal.throwIfAborted()
+        const order = await lookAt(orderId)
+        if (order && shown.has(orderId)) orders.push(order)
+      }
+      const review = { orders, names: await names() }
+      if (!isDeepStrictEqual(review, last)) onReview?.(review)
+      last = review
+    },
+    onClose: stopListening,
+  })
+  return looking
 }

@@ -36,6 +36,8 @@ export interface Backups
   readonly missing: Told<MissingSales>
   /** Takes the backups that are due. */
   readonly schedule: Duty
+  /** Recovers lost sales and steps, and finds out why the others cannot come back. */
+  readonly recovering: Duty
   /** Takes and verifies a backup. Also resolves on failure; the state then has the reason. */
   backUp(by: string): Promise<void>
   /** Sets the backup folder; undefined selects the default. */
@@ -72,6 +74,7 @@ export function createBackups(
   let problem: BackupsState['problem']
   if (own?.cluster.undone !== undefined)
     problem = { reason: 'undone', detail: own.cluster.undone, at: instantOf(clock) }
+  let review: BackupsState['review']
   let listedAt = startedAt
 
   const folder = () => wanted ?? defaultFolder
@@ -104,6 +107,7 @@ export function createBackups(
       lastVerified: settingOf(replica.state, 'backup'),
       restored: settingOf(replica.state, 'restored'),
       lostSales: lostSalesIn(replica.state),
+      review,
       conflicts: conflictsIn(replica.state),
       recovered: eraIn(replica.state)?.outcome,
     }
@@ -140,7 +144,14 @@ export function createBackups(
     tell()
   }
   const lostSales = createLostSales(options)
-  const stopRecovering = recoverLost({ ...options, ...lostSales })
+  const recovering = recoverLost({
+    ...options,
+    ...lostSales,
+    onReview(now) {
+      review = now
+      tell()
+    },
+  })
   const stopListening = replica.onChange(touched => {
     if (touched.welcome || touched.lostSales || touched.anew) tell()
   })
@@ -207,6 +218,7 @@ export function createBackups(
     ...lostSales,
     missing,
     schedule,
+    recovering,
     backUp,
     async keepIn(next) {
       wanted = next
@@ -238,7 +250,6 @@ export function createBackups(
     async close() {
       stopListening()
       stopWatching()
-      stopRecovering()
       missing.close()
       if (task?.step === 'replacing') await queue.execute(async () => {})
       closing.abort()

@@ -1,4 +1,5 @@
 import { capability, type Terminal } from '../../terminal/capability'
+import { isLocked } from '../../terminal/require-unlocked'
 import type { Routes } from '../../terminal/routes'
 import { createCodes } from './service'
 import { isSignedIn } from './tickets/ticket-keys'
@@ -11,7 +12,12 @@ export { revokeTicketKey, ticketKeysOf } from './tickets/ticket-keys'
 export const codesCapability = capability({
   alsoIn: ['training'],
   start: ({ connection, book, replica }: Terminal) => ({
-    codes: createCodes({ connection, book, isSigned: text => isSignedIn(replica.state, text) }),
+    codes: createCodes({
+      connection,
+      book,
+      isSigned: text => isSignedIn(replica.state, text),
+      isLocked: (kind, code) => isLocked(replica.state, kind, code),
+    }),
   }),
   routes: ({ codes }): Routes<'codes'> => ({ codes }),
 })

@@ -8,11 +8,13 @@ export interface RecogniseOptions {
   connection: Connection
   /** Whether a text is a ticket's code, exactly as one of the house's terminals signed it. */
   isSigned(text: string): boolean
+  /** Whether a restore has locked a code. The cluster may lack its card. */
+  isLocked?(kind: 'gift' | 'voucher', code: string): boolean
 }
 
 /** The first reading of a scan that is a ticket, a gift card or a voucher of this house. */
 export async function recognise(
-  { connection, isSigned }: RecogniseOptions,
+  { connection, isSigned, isLocked }: RecogniseOptions,
   readings: readonly string[],
 ): Promise<KnownCode | undefined> {
   const ticket = readings.find(isSigned)
@@ -20,7 +22,8 @@ export async function recognise(
   for (const reading of readings.filter(text => nameId.safeParse(text).success))
     for (const kind of ['gift', 'voucher'] as const) {
       const code = await storedCode(connection, keyspace[kind], reading)
-      if (await connection.get(keyspace[kind].key(code))) return { kind, reading, code }
+      if (isLocked?.(kind, code) || (await connection.get(keyspace[kind].key(code))))
+        return { kind, reading, code }
     }
   return undefined
 }

@@ -52,6 +52,7 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
     },
 
     async gift({ code: typed }) {
+      if (options.isLocked?.('gift', typed)) throw new Refusal('LOCKED_AFTER_RESTORE', { kind: 'gift' })
       const code = await storedCode(connection, keyspace.gift, typed)
       const kv = await connection.get(keyspace.gift.key(code))
       if (!kv) throw new Refusal('NOT_FOUND', { what: 'gift card', id: code })

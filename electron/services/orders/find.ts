@@ -1,9 +1,10 @@
+import { joined } from '#shared/base/folded'
 import { scannedTicket } from '#shared/codes/ticket-code'
 import type { FindOrders, FoundOrders, OrderRow } from '#shared/orders/find-orders'
 import type { Order, Place } from '#shared/orders/order'
 import type { KeyValue } from '../../cluster/model'
 import { claimKey, keyspace, prefixEnd, type StoredOrder } from '../../keyspace'
-import { withEventsNow } from '../../replica'
+import { lostSalesIn, withEventsNow } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { createKeptNames } from './kept-names'
 import { type Reading, readingsOf, terminalForm } from './readings'
@@ -25,6 +26,7 @@ interface FindOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'cl
 }
 
 const pageSize = 20
+const missingAtMost = 3
 /** How many matching buyers are searched, and how many purchases of each. */
 const buyersAtMost = 10
 const purchasesAtMost = 500
@@ -82,6 +84,7 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
             ])
             return [
               ...kept,
+              ...lostWithName(options, reading.text, people),
               ...(await byBuyer(
                 options,
                 people.map(({ username }) => username),
@@ -105,7 +108,12 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
         return { ...(await pageOf(options, await byEvent(options, of.eventId), after)), notSold: [] }
       case 'text': {
         const { candidates, notSold } = await byText(of.text)
-        return { ...(await pageOf(options, candidates, after)), notSold }
+        const missing = missingAmong(options, candidates)
+        return {
+          ...(await pageOf(options, candidates, after)),
+          notSold,
+          ...(missing.length > 0 && { missing }),
+        }
       }
     }
   }
@@ -227,22 +235,43 @@ async function byNumber(
       return [{ orderKey: kv.key, matched: kind === 'order' ? 'number' : kind }]
     }),
   )
-  return [...found.flat(), ...broughtBack(options, kind, givers, n)]
+  return [...found.flat(), ...lostWithNumber(options, kind, asked, n)]
 }
 
-/** No trail knows the numbers of an order that was brought back after a restore. */
-function broughtBack(
-  { replica }: FindOptions,
+/** No trail knows the numbers that a restore has lost, also once their order is back. */
+function lostWithNumber(
+  { replica: { state } }: FindOptions,
   kind: NumberKind,
-  givers: [string, number][],
+  till: string,
   n: number,
 ): Candidate[] {
-  return [...replica.state.lostSales.values()].flatMap(({ order, settled }) =>
-    settled?.broughtBack && order && givers.some(([id]) => hasNumber(order, numberText(id, kind, n)))
+  return [...state.lostSales.values()].flatMap(({ order, terminalId }) =>
+    order &&
+    [terminalId, ...state.terminals.keys()].some(
+      id => terminalForm(id) === till && hasNumber(order, numberText(id, kind, n)),
+    )
       ? [{ orderKey: keyspace.order.key(order.orderId), matched: kind === 'order' ? 'number' : kind }]
       : [],
   )
 }
+
+const lostWithName = ({ replica }: FindOptions, text: string, people: BuyerNames): Candidate[] =>
+  lostSalesIn(replica.state)
+    .filter(
+      ({ buyer, customerName }) =>
+        people.some(({ username }) => username === buyer) ||
+        (customerName && joined(customerName).includes(joined(text))),
+    )
+    .map(({ orderId }) => ({ orderKey: keyspace.order.key(orderId), matched: 'buyer' }))
+
+const missingAmong = ({ replica }: FindOptions, candidates: readonly Candidate[]) =>
+  lostSalesIn(replica.state)
+    .flatMap(({ orderId, number, action, settled }) => {
+      const found =
+        !action && !settled && candidates.find(({ orderKey }) => orderKey === keyspace.order.key(orderId))
+      return found ? { orderId, number, matched: found.matched } : []
+    })
+    .slice(0, missingAtMost)
 
 /** Whether an order, its money or its invoice has this number. */
 function hasNumber(order: StoredOrder, text: string): boolean {

@@ -156,7 +156,8 @@ export async function ordersKeptBetween(
  */
 function isCreation({ action, detail, subject }: AuditRecord): boolean {
   const isMaking = creations.has(action) && detail.operationId === undefined
-  return (isMaking || isAction(action, 'brought-back')) && subject.startsWith(keyspace.order.prefix())
+  const isBack = isAction(action, 'brought-back') && detail.steps === undefined
+  return (isMaking || isBack) && subject.startsWith(keyspace.order.prefix())
 }
 
 const isCollectedFromOther = ({ action, detail, terminalId }: AuditRecord): boolean =>

@@ -1,3 +1,4 @@
+import { keptReason } from '#shared/backups/kept-place'
 import type { Connection, KeyValue, Op, Txn } from '../../cluster/model'
 import { absent, flattened, get, nested, packed, put, remove, unchanged } from '../../cluster/txn'
 import { claimKey, claimsOf, keyspace, type StoredLostSale } from '../../keyspace'
@@ -29,7 +30,7 @@ export function keepingTxn(
   const claim = keyspace.claim.encode({
     state: 'block',
     kind: 'house',
-    reason: [`kept for ${number}`, lost.customerName, 'a sale that is missing'].filter(Boolean).join(', '),
+    reason: keptReason([number, lost.customerName].filter(Boolean).join(', ')),
     by: terminalId,
     lostSale: { terminalId, lostId },
   })

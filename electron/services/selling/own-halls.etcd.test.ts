@@ -227,6 +227,9 @@ describe('a wheelchair place instead of two seats', () => {
     expect((await shown()).states).toBe('s.sx')
     const { bringBack } = createLostSales({ ...till, terminalId: till.id, clock: systemClock })
     const back = bringBack(till.seller, { ...names, operationId: newId() })
-    expect(await refusedWith('NOT_BROUGHT_BACK', back)).toEqual({ why: 'taken', places: ['Row 1, seat W'] })
+    expect(await refusedWith('NOT_BROUGHT_BACK', back)).toMatchObject({
+      why: 'taken',
+      places: ['Row 1, seat W'],
+    })
   })
 })

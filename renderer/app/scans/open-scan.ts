@@ -39,7 +39,8 @@ async function open({ is, code }: Recognised): Promise<Opened> {
   const text = appText.scans
   switch (is) {
     case 'order': {
-      const [row] = (await terminal.orders.find({ of: { by: 'text', text: code } })).rows
+      const { rows, missing = [] } = await terminal.orders.find({ of: { by: 'text', text: code } })
+      const [row] = [...rows, ...missing]
       return row ? { path: foundOrderPath(row, code) } : { says: text.opensNothing(told(code)) }
     }
     case 'gift': {

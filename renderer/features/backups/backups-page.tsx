@@ -3,43 +3,33 @@ import { useMissing } from '../../stores/missing'
 import { useBackups } from '../../stores/shown-states'
 import { Page } from '../../ui/page'
 import { backupsText as text } from '../../ui/text/later'
-import { useNow } from '../../ui/use-now'
 import { AwaitedTills } from './awaited-tills'
 import { BackupList } from './backup-list'
 import { ByHandCard } from './by-hand-card'
 import { FolderCard } from './folder-card'
 import { LastBackup } from './last-backup'
-import { LostSales } from './lost-sales'
 import { RestoreCard } from './restore-card'
-import { isStillTold } from './still-told'
+import { ToDecide } from './to-decide/to-decide'
 
 /** Shows whether the house could recover from a disaster, and offers the restore. */
 export function BackupsPage() {
   const now = useBackups()
   const [chosenName, setChosenName] = useState<string>()
   const chosen = now?.backups.find(({ name }) => name === chosenName)
-  const time = useNow(60_000)
-  const lost = (now?.lostSales ?? []).filter(({ settled }) => !settled || isStillTold(settled.at, time))
-  const { sales, tills } = useMissing()
-  /** Missing sales come first if there are any when the page opens, and stay in place once they are settled. */
-  const [isForMissing] = useState(sales.length + tills.length > 0)
-  const missing = (
-    <>
-      {tills.length > 0 && <AwaitedTills tills={tills} />}
-      {lost.length > 0 && <LostSales sales={lost} />}
-    </>
-  )
+  const { tills } = useMissing()
   /** A till that may not take backups needs no folder, but one that was named can be taken away. */
   const isFolderShown = !now?.isForbidden || now.nextAt !== undefined
   const close = () => setChosenName(undefined)
   return (
     <Page title={text.title} intro={text.intro}>
       {now && (
-        <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(84)] items-start gap-3">
-          <div className="flex max-h-full min-h-0 flex-col gap-3 overflow-y-auto">
-            {isForMissing && missing}
+        <div className="grid min-h-0 grow auto-rows-max grid-cols-[minmax(0,1fr)_--spacing(84)] items-start gap-3 overflow-y-auto">
+          <div className="col-span-2 grid gap-3 empty:hidden">
+            {tills.length > 0 && <AwaitedTills tills={tills} />}
+            <ToDecide {...now} />
+          </div>
+          <div className="flex flex-col gap-3">
             <LastBackup now={now} />
-            {!isForMissing && missing}
             {(isFolderShown || now.backups.length > 0) && (
               <BackupList
                 {...now}

@@ -2,8 +2,10 @@ import { coded } from '#shared/languages/coded'
 import { recordedAt } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { notUp, withStatus } from '../../gallery/troubles'
+import { toDecideStates } from './to-decide/states'
 
 export const states: Record<string, State> = {
+  ...toDecideStates,
   'rescue/failing': {
     ...notUp,
     ...withStatus({

@@ -2,6 +2,7 @@ import { Popover } from '@base-ui/react/popover'
 import { CircleAlert } from 'lucide-react'
 import { Link } from 'wouter'
 import type { LostSale } from '#shared/backups/lost-sale'
+import type { Conflict } from '#shared/backups/recovery'
 import { mayCall } from '#shared/users/roles'
 import { useMissing } from '../../stores/missing'
 import { useUser } from '../../stores/session'
@@ -11,10 +12,11 @@ import { classes } from '../../ui/classes'
 import { dayAndTime } from '../../ui/dates'
 import { floatingLook } from '../../ui/floating-look'
 import { backupsPath } from '../../ui/paths'
-import { missingText as text } from '../../ui/text/later'
+import { ordersText, missingText as text } from '../../ui/text/later'
 import { lostPlaces, tillName } from '../../ui/text/lost-sales'
 import { useLasting } from '../../ui/use-lasting'
 import { useNow } from '../../ui/use-now'
+import { conflictEntry } from './to-decide/entries'
 
 /**
  * After a restore, every running till compares its sales with the cluster. That needs no banner if it is this quick.
@@ -23,10 +25,12 @@ const comparedWithinMs = 5_000
 
 /** A banner while the cluster lacks sales, or may lack some: their customers may turn up with valid tickets. */
 export function MissingStrip() {
-  const { sales, tills } = useMissing()
+  const { sales, conflicts, tills } = useMissing()
+  const items = [...sales.map(saleItem), ...conflicts.map(conflictItem)]
+  const isOnlySales = conflicts.length === 0 && sales.every(({ action }) => !action)
   const mayDecide = mayCall('admin', useUser()?.role)
   const isAwaited = useLasting(tills.length > 0, comparedWithinMs)
-  if (sales.length === 0 && !isAwaited) return null
+  if (items.length === 0 && !isAwaited) return null
   return (
     <section
       aria-label={text.title}
@@ -34,10 +38,15 @@ export function MissingStrip() {
     >
       <CircleAlert size={18} aria-hidden className="shrink-0 text-warn" />
       <div role="status" className="min-w-0 grow">
-        {sales.length > 0 && <Line says={text.sales(sales.length)} more={sales.map(inWords).join('; ')} />}
+        {items.length > 0 && (
+          <Line
+            says={(isOnlySales ? text.sales : text.changes)(items.length)}
+            more={items.map(inWords).join('; ')}
+          />
+        )}
         {isAwaited && <Line says={text.tills(tills.map(tillName))} more={text.tillsWhy(tills.length)} />}
       </div>
-      {sales.length > 0 && <SalesButton sales={sales} />}
+      {items.length > 0 && <ListButton items={items} />}
       {mayDecide && (
         <Link href={backupsPath} className="shrink-0 px-1 text-accent text-label underline">
           {text.decide}
@@ -47,8 +56,32 @@ export function MissingStrip() {
   )
 }
 
-const inWords = (sale: LostSale) =>
-  [sale.number, sale.customerName ?? sale.buyer, lostPlaces(sale)].filter(Boolean).join(', ')
+interface Item {
+  id: string
+  name: string
+  at: string
+  details: string[]
+}
+
+function saleItem(sale: LostSale): Item {
+  const { terminalId, lostId, number, at, action, customerName } = sale
+  const details = [
+    action && (ordersText.what[action] ?? ordersText.otherStep),
+    customerName,
+    lostPlaces(sale),
+  ]
+  return { id: `${terminalId} ${lostId}`, name: number, at, details: details.flatMap(part => part || []) }
+}
+
+/** Without its sum: a cashier counts blind. */
+const conflictItem = (conflict: Conflict): Item => ({
+  id: conflict.changeId,
+  name: conflictEntry(conflict, {}).name,
+  at: conflict.at,
+  details: [],
+})
+
+const inWords = ({ name, details }: Item) => [name, ...details].join(', ')
 
 function Line({ says, more }: { says: string; more: string }) {
   return (
@@ -59,7 +92,7 @@ function Line({ says, more }: { says: string; more: string }) {
   )
 }
 
-function SalesButton({ sales }: { sales: readonly LostSale[] }) {
+function ListButton({ items }: { items: readonly Item[] }) {
   return (
     <Popover.Root>
       <Popover.Trigger render={<Button>{text.show}</Button>} />
@@ -75,8 +108,8 @@ function SalesButton({ sales }: { sales: readonly LostSale[] }) {
               <Popover.Description className="text-ink-soft">{text.kept}</Popover.Description>
             </div>
             <ul>
-              {sales.map(sale => (
-                <Sale key={`${sale.terminalId} ${sale.lostId}`} sale={sale} />
+              {items.map(item => (
+                <Row key={item.id} {...item} />
               ))}
             </ul>
           </Popover.Popup>
@@ -86,20 +119,16 @@ function SalesButton({ sales }: { sales: readonly LostSale[] }) {
   )
 }
 
-function Sale({ sale }: { sale: LostSale }) {
-  const { number, at, customerName, buyer, action } = sale
+function Row({ name, at, details }: Item) {
   const timeZone = useTimeZone()
   const now = useNow(60_000)
   return (
     <li className="border-line border-b px-4 py-2 last:border-b-0">
       <p className="flex justify-between gap-3">
-        <span className="figures text-label">
-          {number}
-          {action && ` · ${text.changed}`}
-        </span>
+        <span className="figures text-label">{name}</span>
         <span className="text-ink-soft">{dayAndTime(at, now, timeZone)}</span>
       </p>
-      <p>{[customerName ?? buyer, lostPlaces(sale)].filter(Boolean).join(' · ')}</p>
+      <p>{details.join(' · ')}</p>
     </li>
   )
 }

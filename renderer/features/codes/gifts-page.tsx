@@ -13,6 +13,7 @@ import { GiftForm } from './gift-form'
 import { GiftUndoing } from './gift-undoing'
 import { GoodsLevel } from './goods-level'
 import { ListCard } from './list-card'
+import { LockedTag } from './locked-tag'
 import { useCodeList } from './use-code-list'
 
 const text = codesText.gifts
@@ -57,6 +58,7 @@ export function GiftsPage() {
                     <div className="flex flex-wrap items-center justify-between gap-x-3 py-1">
                       <span className="whitespace-nowrap font-mono">{gift.code}</span>
                       <GiftUndoing gift={gift} onDone={reload} />
+                      <LockedTag kind="gift" code={gift.code} />
                     </div>
                   ),
                 },

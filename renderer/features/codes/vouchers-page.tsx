@@ -10,6 +10,7 @@ import { formatMoney } from '../../ui/text'
 import { codesText } from '../../ui/text/later'
 import { useHouseCurrency } from '../settings/parts/use-house-currency'
 import { ListCard } from './list-card'
+import { LockedTag } from './locked-tag'
 import { useCodeList } from './use-code-list'
 import { VoucherForm } from './voucher-form'
 
@@ -77,7 +78,12 @@ function VoucherTable(props: {
         {
           id: 'code',
           title: text.columns.code,
-          cell: ({ code }) => code,
+          cell: ({ code }) => (
+            <>
+              {code}
+              <LockedTag kind="voucher" code={code} />
+            </>
+          ),
           className: 'font-mono whitespace-nowrap',
         },
         {

@@ -4,6 +4,7 @@ import type { DrawersState, Interim } from '#shared/drawers/contract'
 import { type Drawer, markOf, safe, tillOf } from '#shared/drawers/shift'
 import type { SessionUser } from '#shared/users/session-contract'
 import { useDrawerWish } from '../../stores/drawers'
+import { useIsLocked } from '../../stores/missing'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
@@ -11,6 +12,7 @@ import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import type { Chord } from '../../ui/chord'
 import { FailureCallout } from '../../ui/failure-callout'
+import { LockedCallout } from '../../ui/locked-callout'
 import { countPath } from '../../ui/paths'
 import { drawerText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -78,12 +80,13 @@ export function DrawerPage({
   })
   const isNew = drawer.number !== safe && !house.drawers.some(({ number }) => number === drawer.number)
   const allowed = allowedWith(drawer, house, user)
-  const acts = (Object.keys(keys) as Act[]).filter(act => allowed[act])
+  const isLocked = useIsLocked('drawer', drawer.number)
+  const acts = (Object.keys(keys) as Act[]).filter(act => allowed[act] && !isLocked)
   useOwnKeys(Object.fromEntries(acts.map(act => [keys[act], () => void run(act)])))
   const wished = useDrawerWish(wish => wish.act)
   const beginWished = useEffectEvent((act: Act) => {
     useDrawerWish.setState({ act: undefined })
-    if (allowed[act]) void run(act)
+    if (acts.includes(act)) void run(act)
   })
   useEffect(() => wished && beginWished(wished), [wished])
   const start = useStart(now => now.start)
@@ -118,6 +121,7 @@ export function DrawerPage({
       ) : (
         <DrawerFacts house={house} drawer={drawer} />
       )}
+      {isLocked && <LockedCallout kind="drawer" />}
       <div className="flex flex-wrap gap-1.5">
         {acts.map((act, n) => (
           <Button
@@ -132,19 +136,19 @@ export function DrawerPage({
           </Button>
         ))}
       </div>
-      {drawer.number !== safe && tillOf(drawer.shift) && acts.length === 0 && (
+      {drawer.number !== safe && tillOf(drawer.shift) && acts.length === 0 && !isLocked && (
         <p className="text-ink-soft">{text.elsewhere}</p>
       )}
       <FailureCallout state={state} />
       {start?.is === 'started' && <Callout tone="ok" title={start.says} />}
-      {form && <Card className="max-w-120 p-4">{form}</Card>}
+      {form && !isLocked && <Card className="max-w-120 p-4">{form}</Card>}
       {shown?.is === 'moved' && <MovedNote moved={shown.moved} />}
       {shown?.is === 'x' && <InterimReport house={house} interim={shown.interim} />}
       {drawer.shift && drawer.number !== safe && shown?.is !== 'x' && (
         <ShiftActivity
           moved={shown?.is === 'moved' ? shown.moved.number : undefined}
           shift={drawer.shift}
-          mayReverse={allowed.cashOut}
+          mayReverse={allowed.cashOut && !isLocked}
           onReversed={() => shown?.is === 'moved' && show(undefined)}
         />
       )}

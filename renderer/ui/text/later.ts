@@ -57,6 +57,7 @@ export const {
   systemPrinterText,
   subscriptionsText,
   tillsText,
+  toDecideText,
   trainingText,
   updatesText,
   typingText,

@@ -289,6 +289,10 @@ export const guestText: Catalogue['guestText'] = {
       'staff-only': say('Das kann nur unser Personal.', atCounter),
     },
     plain: {
+      LOCKED_AFTER_RESTORE: say(
+        'Das muss unser Personal erst prüfen. Bitte zahlen Sie nicht erneut.',
+        atCounter,
+      ),
       SEAT_TAKEN: say('Diesen Platz hat soeben jemand genommen.', 'Bitte wählen Sie einen anderen.'),
       NOT_ON_SALE: say('Diese Tickets sind zurzeit nicht im Verkauf.', atCounter),
       NOT_FOUND: say('Das wird nicht mehr angeboten.', chooseAgain),

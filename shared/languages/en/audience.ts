@@ -286,6 +286,7 @@ export const guestText = {
       'staff-only': say('Only our staff can do this.', atCounter),
     },
     plain: {
+      LOCKED_AFTER_RESTORE: say('Our staff must check this first. Please do not pay again.', atCounter),
       SEAT_TAKEN: say('Somebody has just taken this seat.', 'Please choose another.'),
       NOT_ON_SALE: say('These tickets are not on sale now.', atCounter),
       NOT_FOUND: say('This is no longer on offer.', chooseAgain),

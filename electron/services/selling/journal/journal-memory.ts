@@ -129,7 +129,7 @@ export function createJournalMemory() {
   }
 }
 
-function numbersIn({ number, invoice, payments, refunds }: Order): string[] {
+export function numbersIn({ number, invoice, payments, refunds }: Order): string[] {
   const receipts = [...payments, ...refunds].flatMap(({ receipt }) => receipt ?? [])
   return [number, ...receipts, ...(invoice ? [invoice.number] : [])]
 }

@@ -5,7 +5,7 @@ import type { Kept } from '../../../terminal/kept'
 import type { TerminalParts, Uses } from '../../../terminal/uses'
 import { keepingTxn, keptFor } from '../lost-places'
 import { finishForOlder } from './finish-for-older'
-import { missingSales } from './missing-sales'
+import { lostStep, missingSales } from './missing-sales'
 
 interface KeepLostSalesOptions extends TerminalParts {
   journalPath: string
@@ -112,8 +112,14 @@ export async function listLost(
   for (;;) {
     const kv = await connection.get(key)
     const there = kv && keyspace.lost.edit(kv)
-    if (there?.settled) return
     const isNews = !there || (lost.order?.operations.length ?? 0) > (there.order?.operations.length ?? 0)
+    if (there?.settled) {
+      // The order has come back since it was missed here, but without the steps that only this journal has.
+      const step = isNews && there.settled.broughtBack && !lost.action && lost.order?.steps?.at(-1)
+      if (step && lost.order)
+        await listLost({ connection, replica }, lostStep(lost.order, step.operationId, step.terminalId))
+      return
+    }
     const given = there && isNews ? await keptFor(connection, there) : []
     const { succeeded, revision } = await connection.txn(
       keepingTxn(replica.state, isNews ? lost : there, kv, given),

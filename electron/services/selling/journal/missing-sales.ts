@@ -1,6 +1,7 @@
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { orderStates } from '#shared/orders/order-states'
+import { sum } from '#shared/orders/worth'
 import type { Connection } from '../../../cluster/model'
 import { keyspace, type StoredLostSale } from '../../../keyspace'
 import { type Done, doneIn } from './index'
@@ -72,6 +73,8 @@ export const lostOrder = (order: Order): StoredLostSale => ({
 /** The record of a step that is missing from an existing order. */
 export function lostStep(order: Order, operationId: string, terminalId: string): StoredLostSale {
   const step = order.steps?.find(one => one.operationId === operationId)
+  const movedIn = (all: Order['payments' | 'refunds']) =>
+    sum(all.map(({ at, receipt, amountMinor }) => (receipt && at === step?.at ? amountMinor : 0)))
   return {
     lostId: operationId,
     terminalId,
@@ -79,8 +82,14 @@ export function lostStep(order: Order, operationId: string, terminalId: string):
     action: step?.action ?? 'changed',
     at: step?.at ?? order.startedAt,
     ...summaryOf(order, order.lines),
+    totalMinor: Math.abs(movedIn(order.payments) - movedIn(order.refunds)),
   }
 }
+
+export const placesNamed = (lines: readonly TicketLine[]) => ({
+  places: lines.slice(0, namedPlaces).map(line => `${line.eventName}, ${line.placeLabel}`),
+  tickets: lines.length,
+})
 
 function summaryOf(order: Order, lines: readonly TicketLine[]) {
   const { orderId, number, status, currency, buyer, customerName } = order
@@ -90,8 +99,7 @@ function summaryOf(order: Order, lines: readonly TicketLine[]) {
     status,
     currency,
     totalMinor: atStakeMinor(order),
-    places: lines.slice(0, namedPlaces).map(line => `${line.eventName}, ${line.placeLabel}`),
-    tickets: lines.length,
+    ...placesNamed(lines),
     ...(buyer !== undefined && { buyer }),
     ...(customerName !== undefined && { customerName }),
   }
@@ -100,7 +108,7 @@ function summaryOf(order: Order, lines: readonly TicketLine[]) {
 /** The amount that the customer owes, or has paid and not yet received back. */
 function atStakeMinor({ status, totalMinor, payments, refunds }: Order): number {
   if (orderStates[status].owes) return totalMinor
-  const sum = (all: readonly { amountMinor: number }[]) => all.reduce((sum, one) => sum + one.amountMinor, 0)
+  const total = (all: readonly { amountMinor: number }[]) => sum(all.map(one => one.amountMinor))
   const taken = payments.filter(one => one.status === 'captured' || one.status === 'refund-due')
-  return sum(taken) - sum(refunds.filter(one => one.status !== 'due'))
+  return total(taken) - total(refunds.filter(one => one.status !== 'due'))
 }

@@ -5,6 +5,7 @@ import type { Order, Place } from '#shared/orders/order'
 import { goodsMinor, isSamePlace } from '#shared/orders/order-rules'
 import type { SaleReceipt } from '#shared/selling/contract'
 import { instantOf } from '../../../terminal/clock'
+import { requireUnlocked } from '../../../terminal/require-unlocked'
 import { requireAhead } from '../changes/reservations'
 import { requirePaid, type Tender } from '../changes/tenders'
 import { discounted } from '../changes/vouchers'
@@ -128,6 +129,7 @@ export function createSales(options: SalesOptions): Sales {
   return {
     quote: ({ basketId, vouchers }) =>
       baskets.withBasket(basketId, async ({ stored: { lines, currency } }) => {
+        for (const code of vouchers) requireUnlocked(options.replica.state, 'voucher', code)
         const { discounts } = await discounted(connection, vouchers, lines, houseNow(options))
         const { fees, taxes, totalMinor } = priced(options, { currency, lines, discounts })
         return { discounts, fees, taxes, totalMinor }

@@ -4,7 +4,7 @@ import type { Order, Place } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { OverduePlace, Released, Wanted } from '#shared/selling/contract'
 import { keyspace } from '../../../keyspace'
-import { placeAt, type Replica } from '../../../replica'
+import { locksIn, placeAt, type Replica } from '../../../replica'
 import { slowestClockMs } from '../../../terminal/house-clock'
 import type { Uses } from '../../../terminal/uses'
 import type { OrderChanges } from '../changes'
@@ -54,8 +54,12 @@ export function createOverdue(options: OverdueOptions): Overdue {
     const nowMs = slowestClockMs(presences, clock.now())
     for (const key of read.keys()) if (!reservations.has(key)) read.delete(key)
     const isOver = (until: string) => Date.parse(until) <= nowMs
+    // A locked reservation may have been paid.
+    const locks = locksIn(replica.state)
     // For some reservations the replica knows only the claims, and not the end.
-    const perhaps = [...reservations].filter(([, known]) => !known || isOver(known.until))
+    const perhaps = [...reservations].filter(
+      ([key, known]) => !locks.has(key) && (!known || isOver(known.until)),
+    )
     const unread = perhaps.filter(
       ([key, known]) => read.get(key)?.modRevision !== known?.modRevision || !read.has(key),
     )

@@ -6,6 +6,7 @@ import { type Counted, markOf, type Shift, safe } from '#shared/drawers/shift'
 import { useBaskets } from '../../../stores/baskets'
 import { useCardRefunds } from '../../../stores/card-refunds'
 import { drivesCards } from '../../../stores/card-terminal'
+import { useIsLocked } from '../../../stores/missing'
 import { useTerminal } from '../../../stores/terminal'
 import { useSelling } from '../../../stores/use-selling'
 import { terminal } from '../../../transport'
@@ -13,6 +14,7 @@ import { Callout } from '../../../ui/banner'
 import { CardTerminalDay } from '../../../ui/card-terminal-day'
 import { Doubt, unlessDoubtful } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { LockedCallout } from '../../../ui/locked-callout'
 import { formatMoney } from '../../../ui/text'
 import { cardTerminalText, drawerPaperText, drawerText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
@@ -31,6 +33,7 @@ const text = drawerText.counting
 export function CountPage({ house, shift }: { house: DrawersState; shift: Shift }) {
   const mark = markOf(shift)
   const { draft, change, isOld } = useCountDraft(shift)
+  const isLocked = useIsLocked('drawer', shift.drawer)
   const isLive = useSelling().is === 'possible'
   const here = useTerminal(state => state.welcome?.terminalId)
   const paying = useBaskets(state => state.paying.length)
@@ -99,7 +102,9 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
       title={text.title(drawerName(shift.drawer))}
       intro={`${drawerPaperText.shiftNumbered(shift.number)} · ${dayInWords(shift.day)}`}
     >
-      {provisional ? (
+      {isLocked ? (
+        <LockedCallout kind="drawer" />
+      ) : provisional ? (
         <ProvisionalNote count={provisional} />
       ) : result?.is === 'counted' ? (
         <Comparison house={house} result={result} onAgain={countAgain}>

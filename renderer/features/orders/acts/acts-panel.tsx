@@ -5,12 +5,14 @@ import type { OrderView } from '#shared/orders/find-orders'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { useDrawerQuestion } from '../../../stores/drawers'
+import { useIsLocked } from '../../../stores/missing'
 import { exchangeInForce } from '../../../till/exchange/exchange-store'
 import { exchanging, useAsking, useExchange } from '../../../till/page-till'
 import { chordOf } from '../../../ui/chord'
 import { classes } from '../../../ui/classes'
 import { focusPlace } from '../../../ui/focus-place'
 import { Kbd } from '../../../ui/kbd'
+import { LockedCallout } from '../../../ui/locked-callout'
 import { isPaletteOpen } from '../../../ui/overlay'
 import { counterPath } from '../../../ui/paths'
 import { ordersText } from '../../../ui/text/later'
@@ -54,7 +56,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   const [isChoosing, setChoosing] = useState(false)
   /** Why the last key did nothing. */
   const [idleKey, setIdleKey] = useState<string>()
-  const acts = actsOf({ ...view, nowMs })
+  const isLocked = useIsLocked('order', orderId)
+  const acts = isLocked ? [] : actsOf({ ...view, nowMs })
   const { tickets: chosen, goods: chosenGoods } = choice
   const meant = chosen.length > 0 ? chosen : keptLines(view.order)
   const step = steps.store()
@@ -87,7 +90,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
       const chord = chordOf(event)
       const act = acts.find(({ key }) => key === chord && !(key === 'Delete' && isTyping()))
       const isIdleEnter = chord === 'Enter' && focusPlace(document.activeElement) === 'page'
-      const isCounterKey = !act && !opened && (isIdleEnter || /^(F[1-9]|F10|Ctrl\+Z)$/.test(chord))
+      const isCounterKey =
+        !isLocked && !act && !opened && (isIdleEnter || /^(F[1-9]|F10|Ctrl\+Z)$/.test(chord))
       setIdleKey(isCounterKey ? ordersText.actFirst : act?.whyNot && whyNotText(act.whyNot))
       if (act) {
         event.preventDefault()
@@ -154,7 +158,9 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
                 {idleKey}
               </p>
             )}
-            {acts.length === 0 ? (
+            {isLocked ? (
+              <LockedCallout kind="order" />
+            ) : acts.length === 0 ? (
               <p className="text-ink-faint">
                 {view.order.status === 'other' ? ordersText.ofLaterRelease : ordersText.noActs}
               </p>

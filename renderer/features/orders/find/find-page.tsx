@@ -9,12 +9,13 @@ import { named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { ordersText } from '../../../ui/text/later'
 import { refresh, showRecent, useFinding } from './finding'
+import { MissingOrder } from './missing-order'
 import { type ListHandle, OrderList } from './order-list'
 import { SearchBar } from './search-bar'
 
 /** The order search and its results; without a search text, the latest orders. */
 export function FindPage() {
-  const { rows, next, shownFor, busy, failure, recent, text } = useFinding()
+  const { rows, missing = [], next, shownFor, busy, failure, recent, text } = useFinding()
   const list = useRef<ListHandle>(null)
 
   useEffect(() => {
@@ -43,12 +44,18 @@ export function FindPage() {
       </header>
       {failure !== undefined && <Failure failure={failure} />}
       <NotSold />
+      {missing.map(({ orderId }) => (
+        <MissingOrder key={orderId} orderId={orderId} />
+      ))}
       {rows.length > 0 ? (
         <div className="flex min-h-0 grow flex-col bg-surface">
           <OrderList ref={list} rows={rows} />
         </div>
       ) : (
-        shownFor !== undefined && !busy && failure === undefined && <Nothing text={shownFor.trim()} />
+        shownFor !== undefined &&
+        !busy &&
+        failure === undefined &&
+        missing.length === 0 && <Nothing text={shownFor.trim()} />
       )}
     </div>
   )

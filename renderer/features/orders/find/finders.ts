@@ -5,6 +5,7 @@ import { askedOnce, type Finder, mostOfAKind } from '../../../ui/finder'
 import { orderPath } from '../../../ui/paths'
 import { refundedOf, statusWords } from '../../../ui/status-tag'
 import { formatMoney, paletteText } from '../../../ui/text'
+import { missingText } from '../../../ui/text/later'
 
 const searchOrders = askedOnce((text, signal) =>
   terminal.orders.find({ of: { by: 'text', text } }, { signal }),
@@ -53,4 +54,18 @@ const orders =
   }
 
 export const reservations = orders(true)
-export const otherOrders = orders(false)
+export const otherOrders: Finder['find'] = async (text, signal) => {
+  const [{ missing = [] }, others] = await Promise.all([
+    searchOrders(text, signal),
+    orders(false)(text, signal),
+  ])
+  return [
+    ...missing.map(({ orderId, number }) => ({
+      id: orderId,
+      title: number,
+      detail: missingText.order(number),
+      path: orderPath(orderId),
+    })),
+    ...others,
+  ]
+}

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { FindOrders, OrderRow, SeatNotSold } from '#shared/orders/find-orders'
+import type { FindOrders, FoundOrders, OrderRow, SeatNotSold } from '#shared/orders/find-orders'
 import { terminal } from '../../../transport'
 import { pause } from '../../../transport/waiting'
 
@@ -14,6 +14,7 @@ export interface Finding {
   isChosen: boolean
   rows: readonly OrderRow[]
   notSold: readonly SeatNotSold[]
+  missing: FoundOrders['missing']
   next: string | undefined
   /** The search that `rows` belongs to; undefined before the first answer. */
   shownFor: string | undefined
@@ -27,6 +28,7 @@ export const useFinding = create<Finding>(() => ({
   isChosen: false,
   rows: [],
   notSold: [],
+  missing: [],
   next: undefined,
   shownFor: undefined,
   busy: false,
@@ -61,9 +63,9 @@ async function ask(waitMs: number): Promise<void> {
   if (signal.aborted) return
   const state = useFinding.getState()
   try {
-    const { rows, notSold, next, recent } = await found(state)
+    const { rows, notSold, missing, next, recent } = await found(state)
     if (!signal.aborted)
-      useFinding.setState({ rows, notSold, next, recent, shownFor: state.text, busy: false })
+      useFinding.setState({ rows, notSold, missing, next, recent, shownFor: state.text, busy: false })
   } catch (failure) {
     if (!signal.aborted) useFinding.setState({ failure, busy: false })
   }
@@ -83,7 +85,15 @@ export function showRecent(recent: Recent): void {
 /** Clears the search, so that the screen next opens with the latest orders. */
 export function forgetSearch(): void {
   asking.abort()
-  useFinding.setState({ text: '', rows: [], notSold: [], next: undefined, shownFor: undefined, busy: false })
+  useFinding.setState({
+    text: '',
+    rows: [],
+    notSold: [],
+    missing: [],
+    next: undefined,
+    shownFor: undefined,
+    busy: false,
+  })
 }
 
 /** Reloads the list: another till may have sold meanwhile. */

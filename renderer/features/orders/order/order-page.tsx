@@ -4,6 +4,7 @@ import { depositedMinor } from '#shared/orders/deposits'
 import type { OrderView } from '#shared/orders/find-orders'
 import { dueBackMinor, keptLines, madeAt, nameOn } from '#shared/orders/order-rules'
 import { useOrderMail } from '../../../stores/mail'
+import { useIsLocked } from '../../../stores/missing'
 import { useTimeZone } from '../../../stores/terminal'
 import { dayAndTime, shortDay } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
@@ -16,6 +17,7 @@ import { ActsPanel } from '../acts/acts-panel'
 import { DocumentsCard } from '../documents/documents-card'
 import { MailCallout, MailCard } from '../documents/mail-card'
 import { Empty } from '../find/find-page'
+import { MissingOrder, MissingSteps } from '../find/missing-order'
 import { SearchBar } from '../find/search-bar'
 import { ChangedElsewhere } from './changed-elsewhere'
 import { GoodsCard } from './goods-card'
@@ -30,7 +32,8 @@ const minuteMs = 60_000
 
 /** One order: what was bought, the money, what happened, and what can be done now. `code` is a scanned ticket's. */
 export function OrderPage({ orderId, code }: { orderId: string; code: string | undefined }) {
-  const state = useOrder(orderId)
+  const isLocked = useIsLocked('order', orderId)
+  const state = useOrder(orderId, isLocked)
   return (
     <div className="flex h-full min-h-0 flex-col">
       <header className="flex h-15 shrink-0 items-center gap-4 border-line border-b bg-surface px-[max(--spacing(4),50%_-_--spacing(136))]">
@@ -46,7 +49,8 @@ export function OrderPage({ orderId, code }: { orderId: string; code: string | u
       {state.is === 'loading' && <KeysWait />}
       {state.is === 'shown' && <Shown view={state.view} code={code} />}
       {state.is === 'not-found' && <h1 className="sr-only">{ordersText.title}</h1>}
-      {state.is === 'not-found' && (
+      {state.is === 'not-found' && <MissingOrder orderId={orderId} />}
+      {state.is === 'not-found' && !isLocked && (
         <Empty icon={<FileQuestion size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.notThere}>
           {ordersText.notThereHint}
         </Empty>
@@ -59,6 +63,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
   const { order } = view
   const kept = keptLines(order)
   const mail = useOrderMail(order.orderId)
+  const isLocked = useIsLocked('order', order.orderId)
   const choice = useChoice(order, code)
   return (
     // On a wide screen seat and price stay near each other.
@@ -66,7 +71,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto p-4">
         <OrderHead view={view} />
         <ChangedElsewhere view={view} />
-        <PaperCallout order={order} code={code} />
+        {isLocked ? <MissingSteps orderId={order.orderId} /> : <PaperCallout order={order} code={code} />}
         <MailCallout mail={mail} />
         {order.note && (
           <p
@@ -83,8 +88,10 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
           onChosen={choice.isSingle ? undefined : choice.setGoods}
         />
         <MoneyCard order={order} />
-        <DocumentsCard order={order} chosen={choice.tickets.length > 0 ? choice.tickets : kept} />
-        {mail && <MailCard order={order} mail={mail} />}
+        {!isLocked && (
+          <DocumentsCard order={order} chosen={choice.tickets.length > 0 ? choice.tickets : kept} />
+        )}
+        {mail && !isLocked && <MailCard order={order} mail={mail} />}
       </div>
       <aside
         aria-label={ordersText.actsTitle}

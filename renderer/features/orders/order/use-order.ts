@@ -7,8 +7,9 @@ import { terminal } from '../../../transport'
 /** The state of the open order, which follows changes from any till. */
 export type OrderState = { is: 'loading' } | { is: 'shown'; view: OrderView } | { is: 'not-found' }
 
-export function useOrder(orderId: string): OrderState {
+export function useOrder(orderId: string, isLocked: boolean): OrderState {
   const [state, setState] = useState<OrderState>({ is: 'loading' })
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a missing order may be there once its lock is lifted
   useEffect(() => {
     const show = (view: OrderView) => setState({ is: 'shown', view })
     return followFeed({
@@ -20,6 +21,6 @@ export function useOrder(orderId: string): OrderState {
         else feedRefused(refusal)
       },
     })
-  }, [orderId])
+  }, [orderId, isLocked])
   return state
 }

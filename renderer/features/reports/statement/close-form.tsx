@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import type { Draft } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
+import { useIsLocked } from '../../../stores/missing'
 import { useSession } from '../../../stores/session'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
@@ -8,6 +9,7 @@ import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { CheckBox } from '../../../ui/check-box'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { LockedCallout } from '../../../ui/locked-callout'
 import { reportsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
@@ -45,8 +47,10 @@ export function CloseForm({ draft, eventIds, onClosed }: CloseProps) {
     ids.done()
     onClosed(draft)
   })
-  const isChecked = checked === figures
+  const isLocked = useIsLocked('settlement')
+  const isChecked = checked === figures && !isLocked
   usePageKeys({ 'Ctrl+Enter': isChecked && !busy && run })
+  if (isLocked) return <LockedCallout kind="settlement" />
   return (
     <div className="grid gap-2 border-line border-t pt-3 print:hidden">
       {isWitnessed && <ApprovalFields approvers={others} value={witness} onValue={setTyped} />}

@@ -1,11 +1,12 @@
 import { Inbox } from 'lucide-react'
 import { useDrawers } from '../../../stores/drawers'
+import { useIsLocked } from '../../../stores/missing'
 import { usePaper } from '../../../stores/paper'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { timeOfDay } from '../../../ui/dates'
-import { drawerText } from '../../../ui/text/later'
+import { drawerText, missingText } from '../../../ui/text/later'
 import { sellingShift } from '../../drawers/rules/trays'
 import { useStart } from '../../drawers/started'
 import { drawerName } from '../../drawers/words'
@@ -22,6 +23,7 @@ export function DrawerLine() {
   const shutAt = usePaper(paper => (paper.known ? paper.drawerShutAt : undefined))
   const timeZone = useTimeZone()
   const start = useStart(now => now.start)
+  const isLocked = useIsLocked('drawer', house?.here)
   if (!house) return null
   const shift = sellingShift(house)
   const isSpent = !shift && house.here !== undefined
@@ -33,12 +35,17 @@ export function DrawerLine() {
       aria-label={text.label}
       className={classes(
         'flex min-h-9 flex-wrap items-center gap-x-2 pr-1.5 pl-3 text-meta',
-        lacksOne || shutAt ? 'bg-warn-soft text-warn' : 'text-ink-soft',
+        lacksOne || shutAt || isLocked ? 'bg-warn-soft text-warn' : 'text-ink-soft',
       )}
     >
       {shutAt && (
         <p role="alert" className="w-full pt-2">
           {text.shut(timeOfDay(shutAt, timeZone))}
+        </p>
+      )}
+      {isLocked && (
+        <p role="alert" className="w-full pt-2">
+          {missingText.shiftLocked}
         </p>
       )}
       {isLeft && (

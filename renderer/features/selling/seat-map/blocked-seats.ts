@@ -13,12 +13,12 @@ import { currentChoice } from '../choice'
 import { wantedNext } from '../exchange'
 
 /** Says why a chosen seat is blocked. A manager can then take it into the basket, or free it for everybody. */
-export function askAboutBlocked(place: PlaceId, zone: string, { title, state }: SeatWords): void {
+export function askAboutBlocked(place: PlaceId, zone: string, { title, state, isLocked }: SeatWords): void {
   const text = mapText.blocked
   const notice = { tone: 'warn', what: text.what(title, state) } as const
   const session = useSession.getState()
-  if (session.status !== 'signed-in' || !mayCall('manager', session.user.role)) {
-    notify({ ...notice, next: text.managersOnly })
+  if (isLocked || session.status !== 'signed-in' || !mayCall('manager', session.user.role)) {
+    notify({ ...notice, next: isLocked ? text.kept : text.managersOnly })
     return
   }
   // Enter must answer the question instead of choosing the seat again, and a double press must not answer it.

@@ -1,3 +1,4 @@
+import { saleKeptFor } from '#shared/backups/kept-place'
 import type { Zone } from '#shared/halls/venue'
 import { slotState } from '#shared/selling/occupancy'
 import type { Board } from '../../../seat-map/occupancy/board'
@@ -39,7 +40,7 @@ export function notesOf(plan: Plan, index: number): string[] {
   ].flatMap(words => words || [])
 }
 
-function stateWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 'till'> {
+function stateWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 'till' | 'isLocked'> {
   const text = counterText.seatLook
   switch (facts.board.looks[index]) {
     case look.free:
@@ -51,7 +52,7 @@ function stateWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 
     case look.other:
       return holderWords(facts, index)
     case look.blocked:
-      return { state: blockWords(facts, index) }
+      return blockWords(facts, index)
     case look.overdue:
       return { state: text.overdue }
     case look.returning:
@@ -102,10 +103,12 @@ function stateOf(facts: SeatFacts, index: number): string {
   return viewOf(facts, index)?.states[slotOf(facts, index)] ?? ''
 }
 
-function blockWords(facts: SeatFacts, index: number): string {
+function blockWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 'isLocked'> {
   const why = viewOf(facts, index)?.blocks?.[slotOf(facts, index)]
-  if (!why) return counterText.seatLook.blocked
-  return counterText.withReason(counterText.blockKind[why.kind], why.reason)
+  if (!why) return { state: counterText.seatLook.blocked }
+  const sale = saleKeptFor(why.reason)
+  if (sale) return { state: counterText.seatLook.kept(sale), isLocked: true }
+  return { state: counterText.withReason(counterText.blockKind[why.kind], why.reason) }
 }
 
 function holderWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 'till'> {

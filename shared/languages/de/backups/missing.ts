@@ -4,11 +4,16 @@ import { counted, isOne, listOf } from '../format'
 export const missingText: Catalogue['missingText'] = {
   title: 'Fehlende Verkäufe',
   sales: n => counted(n, 'Verkauf fehlt', 'Verkäufe fehlen'),
-  kept: 'Diese Kunden haben gültige Tickets und behalten ihre Plätze, bis ein Admin entschieden hat.',
+  changes: n => counted(n, 'Änderung fehlt', 'Änderungen fehlen'),
+  kept: 'Dies geschah vor der Wiederherstellung und ist nicht zurückgekommen. Kassieren und erstatten Sie dafür nichts, bis ein Admin entschieden hat.',
+  order: number => `Auftrag ${number} fehlt seit der Wiederherstellung.`,
+  orderNext:
+    'Es gab ihn wirklich. Verkaufen Sie ihn nicht erneut, und zahlen Sie nichts aus. Ein Admin entscheidet unter Cluster → Sicherungen.',
+  locked: 'Seit der Wiederherstellung gesperrt',
+  shiftLocked: 'Diese Schicht ist seit der Wiederherstellung gesperrt. Rufen Sie einen Admin.',
   tills: names => `An ${listOf(names)} verkaufte Plätze können frei erscheinen`,
   tillsWhy: n =>
     `Der Cluster hat Verkäufe verloren, und diese ${isOne(n) ? 'Kasse hat' : 'Kassen haben'} ihre noch nicht gemeldet. Starten Sie sie.`,
   show: 'Anzeigen',
   decide: 'Entscheiden',
-  changed: 'geändert',
 }

@@ -1,6 +1,5 @@
 import type { Catalogue } from '../..'
 import { count, counted, decimal, formatMoney, isOne, listOf, tickets } from '../format'
-import { ordersText } from '../orders/screens'
 
 const size = (value: number) => `${decimal(value / 1e6, value < 1e7 ? 1 : 0)} MB`
 
@@ -144,25 +143,5 @@ export const backupsText: Catalogue['backupsText'] = {
     about:
       'Der Cluster hat Verkäufe verloren, und diese Kassen haben ihre noch nicht abgeglichen: Plätze können frei erscheinen. Starten Sie die Kassen; jede listet hier auf, was fehlt.',
     giveUp: 'Sie kommt nicht wieder',
-  },
-  lost: {
-    title: 'Fehlende Verkäufe',
-    caption: 'Fehlende Verkäufe',
-    about:
-      'Kunden haben diese Tickets. Holen Sie die Verkäufe zurück, damit sie wieder gelten. Bis dahin oder bis Sie „Erledigt“ drücken, bleiben die Plätze belegt. Hat jemand anderes einen Platz, rufen Sie den Kunden an.',
-    sale: 'Verkauf',
-    places: 'Plätze',
-    who: 'Wer',
-    total: 'Betrag',
-    step: action => `verloren: ${ordersText.what[action] ?? ordersText.otherStep}`,
-    stepNext:
-      'Drücken Sie „Erledigt“, und wiederholen Sie den Schritt im Auftrag, ohne erneut Geld zu bewegen.',
-    notPaid: 'noch nicht bezahlt',
-    noTickets: 'Kein Ticket: Dieses Geld muss erstattet werden.',
-    bringBack: n => (isOne(n) ? 'Verkauf zurückholen' : `${count(n)} Verkäufe zurückholen`),
-    settle: 'Erledigt',
-    settleOf: number => `${number} als erledigt markieren`,
-    settled: by => `von ${by}`,
-    broughtBack: 'zurückgeholt',
   },
 }

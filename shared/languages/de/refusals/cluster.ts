@@ -28,33 +28,6 @@ const unusableInvitation = {
   ),
 }
 
-const notBroughtBack = (places: readonly string[]) => ({
-  taken: says(
-    `Inzwischen anderweitig vergeben: ${places.join('; ')}.`,
-    'Verkaufen Sie dem Kunden andere Plätze, ohne erneut zu kassieren.',
-  ),
-  event: says(
-    'Die Veranstaltung ist abgesagt, oder Plätze oder Preise gibt es nicht mehr.',
-    'Geben Sie das Geld zurück, oder verkaufen Sie dem Kunden etwas anderes.',
-  ),
-  code: says(
-    'Dieser Verkauf nutzte einen Gutschein oder eine Geschenkkarte.',
-    'Verkaufen Sie dieselben Plätze mit diesem Code, ohne erneut zu kassieren.',
-  ),
-  card: says(
-    'Die Kartenzahlung wurde nie bestätigt.',
-    'Prüfen Sie am Terminal, ob die Karte belastet wurde. Wenn ja, verkaufen Sie dieselben Plätze erneut.',
-  ),
-  group: says(
-    'Dieser Verkauf hat über hundert Plätze.',
-    'Verkaufen Sie dieselben Plätze, ohne erneut zu kassieren.',
-  ),
-  till: says(
-    'Die Kasse dieses Verkaufs wurde seit dem Verlust nicht gestartet.',
-    'Starten Sie sie, und versuchen Sie es erneut.',
-  ),
-})
-
 const tasks: Partial<Record<string, { name: string }>> = {
   ...maintenanceText.tasks,
   restore: { name: 'Sicherung einspielen' },
@@ -67,7 +40,11 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
       'Diese Kasse betreibt den Cluster nicht.',
       `${unchanged} Tun Sie das an der Kasse, die ${runBy === 'inviting-till' ? 'diese eingeladen hat' : 'ihn betreibt, oder an den Computern seiner Knoten'}.`,
     ),
-  NOT_BROUGHT_BACK: ({ why, places }) => notBroughtBack(places)[why],
+  NOT_BROUGHT_BACK: () =>
+    says(
+      'Das lässt sich zurzeit nicht zurückholen.',
+      `${unchanged} Der Eintrag unter Cluster → Sicherungen nennt den Grund und den nächsten Schritt.`,
+    ),
   CLUSTER_BUSY: ({ other }) =>
     other
       ? says(

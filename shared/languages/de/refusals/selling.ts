@@ -1,3 +1,4 @@
+import { saleKeptFor } from '../../../backups/kept-place'
 import type { PlacesLeft, TakenPlace } from '../../../contract/refusals'
 import type { sellingRefusals } from '../../../selling/refusals'
 import type { Sentences } from '../../sentence'
@@ -124,6 +125,7 @@ function leftText(left: readonly PlacesLeft[]): string {
 }
 
 function stateText({ state, terminalId, sellerName, reason }: TakenPlace): string {
+  if (saleKeptFor(reason)) return `für den fehlenden Verkauf ${saleKeptFor(reason)} freigehalten`
   if (state === 'block') return `vom Haus gesperrt${reason ? `: ${reason}` : ''}`
   const what = { hold: 'gehalten', reservation: 'reserviert', sale: 'verkauft' }[state]
   return terminalId ? `von ${terminalId}${sellerName ? ` (${sellerName})` : ''} ${what}` : what

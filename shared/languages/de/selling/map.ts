@@ -11,6 +11,7 @@ export const mapText: Catalogue['mapText'] = {
   notFree: places => `Nicht frei: ${places}.`,
   blocked: {
     what: (seat, why) => `${seat}. ${why}.`,
+    kept: 'Wählen Sie einen anderen Platz. Über diesen entscheidet ein Admin unter Cluster → Sicherungen.',
     managersOnly: 'Nur die Leitung kann ihn verkaufen oder freigeben.',
     next: 'Beides hebt die Sperre dauerhaft auf.',
     sell: 'In den Warenkorb',

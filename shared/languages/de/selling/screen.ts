@@ -51,6 +51,7 @@ export const counterText: Catalogue['counterText'] = {
   goToRow: 'Zur Reihe',
   offer: (ticketName, priceName, price) => `${ticketName}, ${priceName} ${price}`,
   seatLook: {
+    kept: sale => `Gesperrt: für den fehlenden Verkauf ${sale} freigehalten`,
     free: 'Frei',
     ours: 'In diesem Warenkorb',
     asked: 'An dieser Kasse geparkt oder angefragt',

@@ -4,11 +4,16 @@ import { counted, isOne, listOf } from '../format'
 export const missingText = {
   title: 'Missing sales',
   sales: (n: number) => counted(n, 'sale is missing', 'sales are missing'),
-  kept: 'These customers have good tickets, and keep their places until an admin has decided.',
+  changes: (n: number) => counted(n, 'change is missing', 'changes are missing'),
+  kept: 'This was done before the restore, and has not come back. Take and pay out no money for it until an admin has decided.',
+  order: (number: string) => `Order ${number} is missing since the restore.`,
+  orderNext:
+    'It was really made. Do not sell it again, and pay nothing out. An admin decides under Cluster → Backups.',
+  locked: 'Locked since the restore',
+  shiftLocked: 'This shift is locked since the restore. Call an admin.',
   tills: (names: readonly string[]) => `Places sold at ${listOf(names)} may look free`,
   tillsWhy: (n: number) =>
     `The cluster lost sales, and ${isOne(n) ? 'that till has' : 'those tills have'} not said yet what ${isOne(n) ? 'it' : 'they'} had sold. Start ${isOne(n) ? 'it' : 'them'}.`,
   show: 'Show them',
   decide: 'Decide',
-  changed: 'changed',
 }

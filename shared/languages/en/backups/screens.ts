@@ -1,6 +1,6 @@
 import type { BackupProblem } from '../../../backups/backups'
 import type { BackupTask } from '../../../backups/contract'
-import { count, counted, formatMoney, isOne } from '../format'
+import { count, counted, formatMoney } from '../format'
 
 const size = (bytes: number) => `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`
 
@@ -154,25 +154,5 @@ export const backupsText = {
     about:
       'The cluster lost sales, and these tills have not compared what they sold: their places may look free. Start them, and each lists here what is missing.',
     giveUp: 'It will not come back',
-  },
-
-  lost: {
-    title: 'Missing sales',
-    caption: 'Missing sales',
-    about:
-      'Customers hold these tickets. Recover the sales to make the tickets valid again. Their places are not sold until then, or until you press Done. Where somebody else has a place, call the customer.',
-    sale: 'Sale',
-    places: 'Places',
-    who: 'Who',
-    total: 'Money',
-    step: (action: string) => `lost: ${action.replaceAll('-', ' ')}`,
-    stepNext: 'Press Done, then repeat it in the order, but do not move the money again.',
-    notPaid: 'not paid yet',
-    noTickets: 'No ticket: this money must be refunded.',
-    bringBack: (n: number) => (isOne(n) ? 'Recover the sale' : `Recover ${count(n)} sales`),
-    settle: 'Done',
-    settleOf: (number: string) => `Mark ${number} as done`,
-    settled: (by: string) => `by ${by}`,
-    broughtBack: 'recovered',
   },
 }

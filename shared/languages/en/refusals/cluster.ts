@@ -28,36 +28,6 @@ const unusableInvitation: Record<RefusalData<'INVITATION_UNUSABLE'>['reason'], S
   },
 }
 
-const notBroughtBack: Record<
-  RefusalData<'NOT_BROUGHT_BACK'>['why'],
-  (places: readonly string[]) => Sentence
-> = {
-  taken: places => ({
-    what: `Somebody else now has ${places.join(', ')}.`,
-    next: 'Sell the customer other places, but do not charge again.',
-  }),
-  event: () => ({
-    what: 'Its event was cancelled, or its places or prices are no longer on offer.',
-    next: 'Give the money back, or sell the customer something else instead.',
-  }),
-  code: () => ({
-    what: 'This sale used a voucher or a gift card.',
-    next: 'Sell the same places again with that code, but do not charge again.',
-  }),
-  card: () => ({
-    what: 'The card payment was never confirmed.',
-    next: 'Check on the card terminal whether the card was charged. If it was, sell the same places again.',
-  }),
-  group: () => ({
-    what: 'This sale has more than a hundred places.',
-    next: 'Sell the same places again, but do not charge again.',
-  }),
-  till: () => ({
-    what: 'The till that made this sale has not been started since the cluster lost it.',
-    next: 'Start that till, then try again.',
-  }),
-}
-
 const taskWords: Partial<Record<string, string>> = {
   'make-room': 'making room',
   compact: 'compacting it',
@@ -89,7 +59,10 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
         ? 'Nothing was changed. Do this on the till that invited this one.'
         : 'Nothing was changed. Do this at the till that runs it, or on the computers of its nodes.',
   }),
-  NOT_BROUGHT_BACK: ({ why, places }) => notBroughtBack[why](places),
+  NOT_BROUGHT_BACK: () => ({
+    what: 'This cannot be recovered as things are now.',
+    next: 'Nothing was changed. Its entry under Cluster → Backups says why, and what to do.',
+  }),
   CLUSTER_BUSY: ({ other }) =>
     other
       ? {

@@ -1,3 +1,4 @@
+import { saleKeptFor } from '../../../backups/kept-place'
 import type { BasketEnd, PlacesLeft, TakenPlace } from '../../../contract/refusals'
 import type { sellingRefusals } from '../../../selling/refusals'
 import type { Sentences } from '../../sentence'
@@ -126,6 +127,7 @@ function leftText(left: readonly PlacesLeft[]): string {
 }
 
 function stateText({ state, terminalId, sellerName, reason }: TakenPlace): string {
+  if (saleKeptFor(reason)) return `kept for ${saleKeptFor(reason)}, a sale that is missing since the restore`
   if (state === 'block') return reason ? `blocked by the house: ${reason}` : 'blocked by the house'
   const what = { hold: 'held', reservation: 'reserved', sale: 'sold' }[state]
   if (!terminalId) return what

@@ -17,6 +17,7 @@ export const mapText = {
   /** When a blocked seat is chosen. */
   blocked: {
     what: (seat: string, why: string) => `${seat}. ${why}.`,
+    kept: 'Choose another seat. An admin decides about this one under Cluster → Backups.',
     managersOnly: 'Only a manager can sell or release it.',
     next: 'Both choices lift the block for good.',
     sell: 'Into the basket',

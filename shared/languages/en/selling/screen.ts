@@ -59,6 +59,7 @@ export const counterText = {
   goToRow: 'Go to row',
   offer: (ticketName: string, priceName: string, price: string) => `${ticketName}, ${priceName} ${price}`,
   seatLook: {
+    kept: (sale: string) => `Locked: kept for ${sale}, a sale that is missing`,
     free: 'Free',
     ours: 'In this basket',
     asked: 'Put aside at this till, or one moment',

@@ -1,0 +1,42 @@
+import { isAction } from '#shared/contract/actions'
+import { isSameShift } from '#shared/drawers/shift'
+import { unchanged } from '../../../cluster/txn'
+import type { Uses } from '../../../terminal/uses'
+import { joinShift, posted } from '../../selling'
+import { lostMoney, lostSteps, type OrderStates } from './records'
+
+/**
+ * Books a lost sale or step into its own shift again, since its cash moved in that tray. Call it in the book's turn.
+ * Nothing is booked if the shift is closed or was lost too, or if the money moved in several shifts.
+ * @returns the parts that the transaction needs for it
+ */
+export async function bookedAgain(
+  options: Uses<'connection' | 'replica' | 'book' | 'terminalId' | 'clock'>,
+  states: OrderStates,
+) {
+  const { before, after } = states
+  const { ledger, modRevision } = await options.book.latest()
+  const { payments, refunds } = lostMoney(states)
+  const shifts = [
+    ...payments.flatMap(own => [own, ...(own.corrected ?? [])]),
+    ...refunds,
+    ...lostSteps(states).filter(({ action }) =>
+      isAction(action, 'payment-corrected', 'paid-back', 'exchange'),
+    ),
+  ].map(({ shift }) => shift)
+  const [first] = shifts
+  const isPlain = first && shifts.every(own => isSameShift(first, own))
+  const { shift, other } = await joinShift(options, ledger, isPlain ? first : undefined)
+  if (!shift) return undefined
+  const booked = posted(options, ledger, { ...(before && { before }), after, shift, hasReceipt: false })
+  return {
+    shift,
+    posting: booked.posting,
+    ledger: { running: booked.ledger.running },
+    compare: [
+      unchanged(options.book.key, modRevision),
+      ...(other ? [unchanged(other.key, other.modRevision)] : []),
+    ],
+    success: other?.ops ?? [],
+  }
+}

@@ -1,0 +1,86 @@
+import { keptGoods } from '#shared/codes/goods'
+import type { Order } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import { hasValidTickets } from '#shared/orders/order-states'
+import { sum } from '#shared/orders/worth'
+import type { Compare, Connection, KeyValue, Op } from '../../../cluster/model'
+import { readKeys } from '../../../cluster/read-keys'
+import { put, unchanged } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import { codeKeysOf } from '../../../replica'
+import { isBlank, type StoredGift } from '../../codes'
+import { obstacle } from './obstacle'
+import type { OrderStates } from './records'
+
+const { gift, voucher } = keyspace
+
+/**
+ * Does to today's gift cards and vouchers what the lost sale or steps did to them.
+ * @throws Refusal `NOT_BROUGHT_BACK` if a balance or a number of uses does not allow that any more
+ */
+export async function codesAgain(connection: Connection, states: OrderStates) {
+  const keys = [...new Set([states.before ?? [], states.after].flat().flatMap(codeKeysOf))]
+  const found = await readKeys(connection, keys)
+  const compare: Compare[] = []
+  const success: Op[] = []
+  for (const key of keys) {
+    const kv = found.get(key)
+    const [code = ''] = gift.parts(key) ?? voucher.parts(key) ?? []
+    const text = (gift.parts(key) ? giftAfter : voucherAfter)(code, kv, states)
+    if (text === undefined) continue
+    compare.push(unchanged(key, kv?.modRevision ?? 0))
+    success.push(put(key, text))
+  }
+  return { compare, success }
+}
+
+function voucherAfter(code: string, kv: KeyValue | undefined, { before, after }: OrderStates) {
+  const usesOf = (order?: Order) =>
+    order && keptLines(order).length > 0 && order.discounts.some(own => own.code === code) ? 1 : 0
+  const more = usesOf(after) - usesOf(before)
+  const now = kv && voucher.edit(kv)
+  if (more > 0 && (!now || now.uses >= (now.maxUses ?? Infinity))) throw obstacle('voucher', { code })
+  return now && more !== 0 ? voucher.encode({ ...now, uses: Math.max(0, now.uses + more) }) : undefined
+}
+
+function giftAfter(code: string, kv: KeyValue | undefined, states: OrderStates) {
+  const now = kv && gift.edit(kv)
+  const card = soldAgain(code, now, states)
+  const spentMinor = spentFrom(code, states.after) - spentFrom(code, states.before)
+  if (card === now && spentMinor === 0) return undefined
+  if (card?.currency !== states.after.currency || card.balanceMinor < spentMinor)
+    throw obstacle('gift', { code })
+  return gift.encode({ ...card, balanceMinor: card.balanceMinor - spentMinor })
+}
+
+/** The card after the order has sold it, or taken it back. */
+function soldAgain(
+  code: string,
+  now: StoredGift | undefined,
+  { before, after }: OrderStates,
+): StoredGift | undefined {
+  const [was, is] = [asSoldIn(before, code), asSoldIn(after, code)]
+  if (was.state === is.state) return now
+  const { orderId, currency } = after
+  if (now && now.orderId !== orderId && !isBlank(now, currency)) throw obstacle('code', { code })
+  const balanceMinor = (now?.balanceMinor ?? 0) + is.issuedMinor - was.issuedMinor
+  return { ...now, ...is, balanceMinor, currency, orderId }
+}
+
+function asSoldIn(order: Order | undefined, code: string): Pick<StoredGift, 'issuedMinor' | 'state'> {
+  const line = order && keptGoods(order).find(own => own.code === code)
+  if (!line) return { issuedMinor: 0, state: 'cancelled' }
+  return hasValidTickets(order)
+    ? { issuedMinor: line.priceMinor, state: undefined }
+    : { issuedMinor: 0, state: 'unpaid' }
+}
+
+/** A gift card beside a bank card is debited when the payment begins. */
+function spentFrom(code: string, order: Order | undefined): number {
+  const { payments = [], refunds = [] } = order ?? {}
+  const ofCard = (all: Order['payments' | 'refunds']) =>
+    sum(all.map(own => (own.method === 'gift' && own.reference === code ? own.amountMinor : 0)))
+  return (
+    ofCard(payments.filter(({ status }) => status === 'captured' || status === 'pending')) - ofCard(refunds)
+  )
+}

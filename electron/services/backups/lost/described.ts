@@ -1,0 +1,84 @@
+import { lockOn } from '#shared/backups/locks'
+import type { LostOrder } from '#shared/backups/lost-order'
+import { keptGoods } from '#shared/codes/goods'
+import type { Order, Payment, Refund } from '#shared/orders/order'
+import { keptLines, nameOn, openCard } from '#shared/orders/order-rules'
+import { movedMinor } from '#shared/selling/cash'
+import { claimKey } from '../../../keyspace'
+import { codeKeysOf } from '../../../replica'
+import type { Uses } from '../../../terminal/uses'
+import { buyerNamed } from '../../customers'
+import { placesNamed } from '../../selling'
+import { keptForAll } from './plan'
+import { type Loss, lostMoney, lostSteps, type OrderStates } from './records'
+
+/** A loss as an admin reads it. */
+export async function described(
+  { connection, replica }: Uses<'connection' | 'replica'>,
+  loss: Loss,
+): Promise<LostOrder> {
+  const { before, after, records } = loss
+  const { terminalId, lostId, orderId, number, status, currency, places, tickets } = loss.last.lost
+  const order = after ?? before
+  const buyer = order?.buyer === undefined ? undefined : await buyerNamed(connection, order.buyer)
+  const steps = (after ? lostSteps({ before, after }) : []).map(({ action, at, terminalId, by }) => ({
+    action,
+    at,
+    terminalId,
+    byName: replica.state.staff.get(by)?.name,
+  }))
+  const happened = [...(after && !before ? [beginningOf(after)] : []), ...steps]
+  const listed = records.map(({ lost: { action = 'sold', at, terminalId } }) => ({ action, at, terminalId }))
+  const contact = [
+    buyer?.name ?? (order && nameOn(order)),
+    order?.customerPhone ?? buyer?.phone,
+    buyer?.email,
+  ]
+  return {
+    terminalId,
+    lostId,
+    orderId,
+    number,
+    status,
+    currency,
+    places,
+    tickets,
+    exists: before !== undefined,
+    happened: happened.length > 0 ? happened : listed,
+    customer: contact.flatMap(part => part || []),
+    ...(after ? dealOf({ before, after }) : { money: [], goods: [] }),
+    keptPlaces: (await keptForAll(connection, records)).length,
+    codes: [...new Set(after && codeKeysOf(after))].map(lockOn),
+  }
+}
+
+function beginningOf({ orderId, invoice, payments, status, startedAt, terminalId, sellerName }: Order) {
+  const paid = payments.find(({ paymentId }) => paymentId.startsWith(`${orderId}.`))
+  const action = invoice ? 'invoiced' : !paid ? 'reserved' : status === 'paying' ? 'begun' : 'sold'
+  return { action, at: paid?.at ?? startedAt, terminalId, byName: sellerName }
+}
+
+function dealOf(
+  states: OrderStates,
+): Pick<LostOrder, 'money' | 'goods' | 'places' | 'tickets' | 'askedMinor'> {
+  const { before, after } = states
+  const { payments, refunds } = lostMoney(states)
+  const part = (sign: number) => (own: Payment | Refund) => ({
+    method: own.method,
+    amountMinor: sign * movedMinor(own),
+    code: own.method === 'gift' ? own.reference : undefined,
+    shift: own.shift?.number,
+  })
+  const paidBack = payments.filter(({ status }) => status === 'refunded')
+  const returned = new Set(refunds.flatMap(({ lines }) => lines.map(claimKey)))
+  const lines =
+    before && returned.size > 0 ? after.lines.filter(line => returned.has(claimKey(line))) : keptLines(after)
+  return {
+    money: [...payments.map(part(1)), ...[...paidBack, ...refunds].map(part(-1))].filter(
+      own => own.amountMinor !== 0,
+    ),
+    askedMinor: openCard(after)?.amountMinor,
+    goods: before ? [] : keptGoods(after),
+    ...placesNamed(lines),
+  }
+}

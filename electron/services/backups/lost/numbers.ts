@@ -1,0 +1,65 @@
+import type { Order } from '#shared/orders/order'
+import { readKeys } from '../../../cluster/read-keys'
+import { unchanged } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import { createBook, type LastNumbers } from '../../../terminal/book'
+import type { Uses } from '../../../terminal/uses'
+import { numbersIn } from '../../selling'
+import { obstacle } from './obstacle'
+
+const { ledger } = keyspace
+const series: Record<string, keyof LastNumbers> = { '': 'lastOrder', R: 'lastReceipt', I: 'lastInvoice' }
+
+/** A ledger that must skip to these numbers, or its till would give them again. */
+export interface Behind {
+  terminalId: string
+  modRevision: number
+  numbers: LastNumbers
+}
+
+/**
+ * The ledgers that have not reached the order's numbers.
+ * @throws Refusal `NOT_BROUGHT_BACK` if such a till is still awaited: its own journal fits only a ledger that is untouched
+ */
+export async function ledgersBehind(
+  { connection, replica }: Uses<'connection' | 'replica'>,
+  order: Order,
+): Promise<Behind[]> {
+  const given = numbersIn(order).flatMap(text => {
+    const [, terminalId, letter = '', n] = /^(.+)-([RI]?)(\d+)$/.exec(text) ?? []
+    const name = series[letter]
+    return terminalId && name ? { terminalId, name, n: Number(n) } : []
+  })
+  const tills = [...new Set(given.map(({ terminalId }) => terminalId))]
+  const found = await readKeys(
+    connection,
+    tills.map(terminalId => ledger.key(terminalId)),
+  )
+  return tills.flatMap(terminalId => {
+    const kv = found.get(ledger.key(terminalId))
+    const { lastOrder = 0, lastReceipt = 0, lastInvoice = 0 } = kv ? ledger.read(kv) : {}
+    const numbers = { lastOrder, lastReceipt, lastInvoice }
+    const beyond = given.filter(own => own.terminalId === terminalId && own.n > numbers[own.name])
+    if (beyond.length === 0) return []
+    const { comparedWith = replica.epoch } = replica.state.terminals.get(terminalId) ?? {}
+    if (comparedWith !== replica.epoch) throw obstacle('till', { terminalId })
+    for (const { name, n } of beyond) numbers[name] = Math.max(numbers[name], n)
+    return { terminalId, modRevision: kv?.modRevision ?? 0, numbers }
+  })
+}
+
+/** Skips the numbers in the name of a till that will not do it itself. @returns false if its ledger has moved */
+export async function skipNumbers(
+  { connection, clock, book: { version } }: Uses<'connection' | 'clock' | 'book'>,
+  actor: string,
+  { terminalId, modRevision, numbers }: Behind,
+): Promise<boolean> {
+  const book = createBook({ connection, clock, terminalId, version })
+  const { succeeded } = await book.administer({
+    compare: [unchanged(book.key, modRevision)],
+    success: [],
+    ledger: numbers,
+    entry: { actor, action: 'numbers-skipped', subject: book.key, detail: numbers },
+  })
+  return succeeded
+}

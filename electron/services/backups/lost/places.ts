@@ -1,0 +1,85 @@
+import type { TicketLine } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import type { Connection, KeyValue } from '../../../cluster/model'
+import { readKeys } from '../../../cluster/read-keys'
+import { absent, put, remove, unchanged } from '../../../cluster/txn'
+import { claimKey, claimsOf, keyspace, purchasesOf } from '../../../keyspace'
+import { placeAt, type ReplicaState, rivalsOf } from '../../../replica'
+import type { Uses } from '../../../terminal/uses'
+import { readOrders } from '../../orders'
+import { merged, opsOf } from '../../selling'
+import { obstacle } from './obstacle'
+import type { OrderStates } from './records'
+
+/** Each place that is not kept for the order is compared, and a transaction carries 128 compares. */
+const placesAtMost = 100
+
+/**
+ * Gives a recovered order its places, and frees those that it gave back.
+ * @param kept the keys of the claims that are kept for it
+ * @throws Refusal `NOT_BROUGHT_BACK`
+ */
+export async function placesAgain(
+  { connection, replica: { state } }: Uses<'connection' | 'replica'>,
+  { before, after }: OrderStates,
+  kept: readonly string[],
+) {
+  const [had, claims] = [new Map(before && claimsOf(before)), claimsOf(after)]
+  const gained = keptLines(after).filter(line => claims.get(claimKey(line)) !== had.get(claimKey(line)))
+  const types = ticketTypesOf(state, before ? gained : after.lines)
+  const own = new Set([...had.keys(), ...kept])
+  const unkept = gained.filter(line => !own.has(claimKey(line)))
+  if (!unkept.every(line => isInHouse(state, line))) throw obstacle('event')
+  const against = (line: TicketLine) =>
+    [line, ...rivalsOf(state, line)].map(claimKey).filter(key => !own.has(key))
+  const others = unkept.flatMap(against)
+  if (others.length > placesAtMost) throw obstacle('group')
+  const taken = await readKeys(connection, others)
+  if (taken.size > 0) {
+    const places = unkept
+      .filter(line => against(line).some(key => taken.has(key)))
+      .map(line => line.placeLabel)
+    throw obstacle('taken', { places, orders: await ownersOf(connection, [...taken.values()]) })
+  }
+  const writes = before
+    ? opsOf(before, after)
+    : [...claims, ...purchasesOf(after)].map(([key, text]) => put(key, text))
+  return {
+    compare: [...others.map(absent), ...types],
+    success: merged([...writes, ...kept.map(key => remove(key))]),
+  }
+}
+
+/** A concurrent edit of the event or one of its areas rewrites its ticket types. */
+function ticketTypesOf({ houses }: ReplicaState, lines: readonly TicketLine[]) {
+  const found = lines.map(({ eventId, areaId, slot, ticketType, priceType }) => {
+    const house = houses.get(eventId)
+    const area = house?.areas.get(areaId)?.area?.value
+    const type = house?.ticketTypes.get(ticketType)
+    const isThere = area && (area.kind === 'seated' || slot < area.capacity)
+    const isSold = type?.value.prices.some(price => price.priceType === priceType)
+    if (!house?.event || house.event.value.status === 'cancelled' || !isThere || !type || !isSold)
+      throw obstacle('event')
+    return unchanged(keyspace.ticketType.key(eventId, ticketType), type.modRevision)
+  })
+  return [...new Map(found.map(compare => [compare.key, compare])).values()]
+}
+
+/** A performance that has moved to another plan may have lost the seat. */
+function isInHouse(state: ReplicaState, line: TicketLine): boolean {
+  const house = state.houses.get(line.eventId)
+  return house !== undefined && placeAt(state, house, line) !== undefined
+}
+
+async function ownersOf(connection: Connection, claims: readonly KeyValue[]) {
+  const orderIds = claims.flatMap(({ value }) => {
+    const claim = keyspace.claim.decode(value)
+    return claim.ok && (claim.value.state === 'sale' || claim.value.state === 'reservation')
+      ? claim.value.orderId
+      : []
+  })
+  return (await readOrders(connection, orderIds)).map(({ order: { orderId, number } }) => ({
+    orderId,
+    number,
+  }))
+}

@@ -1,0 +1,72 @@
+import { isAction } from '#shared/contract/actions'
+import type { Order } from '#shared/orders/order'
+import { openCard } from '#shared/orders/order-rules'
+import type { Compare, Connection, Op } from '../../../cluster/model'
+import { remove, unchanged } from '../../../cluster/txn'
+import { levels } from '../../../keyspace'
+import { reaches } from '../../../terminal/house-level'
+import type { Uses } from '../../../terminal/uses'
+import { orderKey } from '../../orders'
+import { keptFor } from '../../selling'
+import { codesAgain } from './codes'
+import { type Behind, ledgersBehind } from './numbers'
+import { obstacle } from './obstacle'
+import { placesAgain } from './places'
+import type { Loss, LostRecord, OrderStates } from './records'
+
+/** A recovery, without the writes of the order and of its records. */
+export interface Plan extends OrderStates {
+  records: LostRecord[]
+  behind: Behind[]
+  compare: Compare[]
+  success: Op[]
+}
+
+/**
+ * Works out how a loss comes back. It only reads, so the list can say beforehand what a recovery would answer.
+ * @throws Refusal `NOT_BROUGHT_BACK`
+ */
+export async function planned(parts: Uses<'connection' | 'replica'>, loss: Loss): Promise<Plan> {
+  const { connection, replica } = parts
+  const { before, after } = loss
+  if (!after) throw obstacle('unknown')
+  const records = loss.records.filter(
+    ({ lost }) => !lost.action || after.operations.includes(lost.lostId) || lost === loss.last.lost,
+  )
+  const kept = await keptForAll(connection, records)
+  const compare = [
+    unchanged(orderKey(after.orderId), loss.kv?.modRevision ?? 0),
+    ...records.map(({ kv }) => unchanged(kv.key, kv.modRevision)),
+  ]
+  const isThere = before && after.operations.every(id => before.operations.includes(id))
+  if (before && !isThere && hasChanged(before, after)) throw obstacle('changed')
+  if (!isThere && openCard(after)) throw obstacle('card')
+  // The audit of an older till would count the order's sale twice.
+  if (before && !reaches(replica.state, levels.changes)) throw obstacle('level')
+  if (isThere)
+    return { before, after: before, records, behind: [], compare, success: kept.map(key => remove(key)) }
+  const states = { before, after }
+  const places = await placesAgain(parts, states, kept)
+  const codes = await codesAgain(connection, states)
+  return {
+    ...states,
+    records,
+    behind: await ledgersBehind(parts, after),
+    compare: [...compare, ...places.compare, ...codes.compare],
+    success: [...places.success, ...codes.success],
+  }
+}
+
+export async function keptForAll(connection: Connection, records: readonly LostRecord[]): Promise<string[]> {
+  const claims = await Promise.all(records.map(({ lost }) => keptFor(connection, lost)))
+  return [...new Set(claims.flat().map(({ key }) => key))]
+}
+
+/** An expiry does not count: the reservation ran out only because its payment or extension was missing. */
+function hasChanged(now: Order, remembered: Order): boolean {
+  const harmless = (now.steps ?? []).filter(({ action }) =>
+    isAction(action, 'brought-back', 'reservation-expired'),
+  )
+  const known = new Set([...remembered.operations, ...harmless.map(({ operationId }) => operationId)])
+  return !now.operations.every(id => known.has(id))
+}

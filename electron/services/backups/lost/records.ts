@@ -1,0 +1,63 @@
+import type { Order } from '#shared/orders/order'
+import type { KeyValue } from '../../../cluster/model'
+import { readKeys } from '../../../cluster/read-keys'
+import { keyspace, type StoredLostSale } from '../../../keyspace'
+import type { Uses } from '../../../terminal/uses'
+import { erasedAmong, withoutErasedNames } from '../../customers'
+import { orderIn, orderKey } from '../../orders'
+
+export interface LostRecord {
+  kv: KeyValue
+  lost: StoredLostSale
+}
+
+/** All that is missing of one order. It is recovered or given up as a whole, because each step builds on the one before. */
+export interface Loss {
+  /** The undecided records, oldest first. */
+  records: LostRecord[]
+  /** The one that knows most steps. */
+  last: LostRecord
+  /** The order's key, which may be a tombstone. */
+  kv: KeyValue | undefined
+  /** The order as the cluster has it. */
+  before: Order | undefined
+  /** The order as the journals have it. The first release noted none for a step. */
+  after: Order | undefined
+}
+
+/** @returns undefined if everything about the order is decided */
+export async function readLoss(
+  parts: Uses<'connection' | 'replica' | 'clock'>,
+  orderId: string,
+): Promise<Loss | undefined> {
+  const keys = [...parts.replica.state.lostSales].flatMap(([key, lost]) =>
+    lost.orderId === orderId ? key : [],
+  )
+  const found = await readKeys(parts.connection, [orderKey(orderId), ...keys])
+  const records = keys
+    .flatMap(key => found.get(key) ?? [])
+    .map(kv => ({ kv, lost: keyspace.lost.edit(kv) }))
+    .filter(({ lost }) => !lost.settled)
+    .sort((a, b) => a.lost.at.localeCompare(b.lost.at))
+  const stepsIn = ({ lost }: LostRecord) => lost.order?.operations.length ?? -1
+  const last = records.toSorted((a, b) => stepsIn(a) - stepsIn(b)).at(-1)
+  if (!last) return undefined
+  const { order } = last.lost
+  const among = { usernames: new Set(order?.buyer ? [order.buyer] : []), orderIds: new Set([orderId]) }
+  const after = order && withoutErasedNames(order, await erasedAmong(parts, among))
+  const kv = found.get(orderKey(orderId))
+  return { records, last, kv, before: orderIn(kv), after }
+}
+
+export type OrderStates = { before: Order | undefined; after: Order }
+
+export const lostSteps = ({ before, after }: OrderStates) =>
+  (after.steps ?? []).filter(({ operationId }) => !before?.operations.includes(operationId))
+
+/** The payments and refunds whose receipts the cluster's order lacks. */
+export function lostMoney({ before, after }: OrderStates): Pick<Order, 'payments' | 'refunds'> {
+  const known = new Set(before && [...before.payments, ...before.refunds].map(({ receipt }) => receipt))
+  const isLost = ({ receipt }: { receipt?: string | undefined }) =>
+    receipt !== undefined && !known.has(receipt)
+  return { payments: after.payments.filter(isLost), refunds: after.refunds.filter(isLost) }
+}

@@ -1,0 +1,53 @@
+import type { ReactNode } from 'react'
+import type { Review } from '#shared/backups/lost-order'
+import type { LostSale } from '#shared/backups/lost-sale'
+import type { Conflict } from '#shared/backups/recovery'
+import { formatMoney } from '../../../ui/text'
+import { ordersText, toDecideText as text } from '../../../ui/text/later'
+import { conflictEntry } from './entries'
+import { OrderLink } from './entry-item'
+
+/** What was recovered or given up lately, one line each. */
+export function Decided({
+  sales,
+  conflicts,
+  names,
+}: {
+  sales: LostSale[]
+  conflicts: Conflict[]
+  names: Review['names']
+}) {
+  const count = sales.length + conflicts.length
+  if (count === 0) return null
+  const how = ({ by = '', broughtBack, isUnbooked }: Partial<LostSale['settled']> = {}) =>
+    isUnbooked ? text.unbooked : broughtBack ? text.recovered : text.doneBy(names[by] ?? by)
+  return (
+    <details className="border-line border-t px-4 py-2">
+      <summary className="cursor-pointer rounded-key text-ink-soft">{text.decided(count)}</summary>
+      <ul>
+        {sales.map(({ terminalId, lostId, action, settled, ...sale }) => (
+          <Line
+            key={`${terminalId} ${lostId}`}
+            name={action || settled?.broughtBack ? <OrderLink {...sale} /> : text.order(sale.number)}
+            notes={[action && ordersText.what[action], sale.customerName, how(settled)]}
+            sum={sale.totalMinor > 0 && formatMoney(sale.totalMinor, sale.currency)}
+          />
+        ))}
+        {conflicts.map(conflict => (
+          <Line key={conflict.changeId} {...conflictEntry(conflict, names)} notes={[how(conflict.settled)]} />
+        ))}
+      </ul>
+    </details>
+  )
+}
+
+function Line({ name, notes, sum }: { name: ReactNode; notes: unknown[]; sum?: ReactNode }) {
+  return (
+    <li className="flex justify-between gap-4 py-1">
+      <span>
+        {name} · {notes.filter(Boolean).join(' · ')}
+      </span>
+      <span className="figures shrink-0">{sum}</span>
+    </li>
+  )
+}

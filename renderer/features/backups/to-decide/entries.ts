@@ -1,0 +1,122 @@
+import { lockOn } from '#shared/backups/locks'
+import type { LostOrder, Review } from '#shared/backups/lost-order'
+import type { Conflict, Lock } from '#shared/backups/recovery'
+import { sum } from '#shared/orders/worth'
+import { formatMoney, listOf, named } from '../../../ui/text'
+import { ordersText, toDecideText as text } from '../../../ui/text/later'
+import { lostPlaces } from '../../../ui/text/lost-sales'
+
+/** A lost order or a conflict, in words. */
+export interface Entry {
+  name: string
+  sum?: string | undefined
+  happened: { what: string; at: string; who: string }[]
+  customer?: string
+  bought?: string
+  money?: string[]
+  /** Absent if it can be recovered. */
+  why?: string | undefined
+  locked: string[]
+  /** How it can still come back. */
+  remedy?: string | undefined
+  /** What to do once it is given up. Not before: until then it may come back by itself, with its money. */
+  afterDone: string
+}
+
+const joined = (parts: unknown[], by: string) => parts.filter(Boolean).join(by)
+const lockWords = ({ kind, id }: Lock) => text.locks[kind](id)
+const whoAt = (name: string | undefined, till = '') => (name ? ordersText.by(name, till) : till)
+const totalOf = (money: LostOrder['money']) => sum(money.map(({ amountMinor }) => amountMinor))
+const way = (minor: number) => (minor < 0 ? text.paidBack : text.taken)
+
+export function orderEntry(order: LostOrder): Entry {
+  const { obstacle, money, currency, askedMinor, keptPlaces } = order
+  const inMoney = (minor: number) => formatMoney(Math.abs(minor), currency)
+  const totalMinor = totalOf(money)
+  const goods = order.goods.map(
+    ({ code, name = '', priceMinor }) =>
+      `${code ? text.giftCard(code) : named(name)}, ${inMoney(priceMinor)}`,
+  )
+  const remedies: Partial<Record<string, string>> = text.remedy
+  const afterDone = joined(stepsAfterDone(order), ' ')
+  return {
+    name: text.order(order.number),
+    sum: askedMinor
+      ? text.asked(inMoney(askedMinor))
+      : money.length > 0
+        ? way(totalMinor)(inMoney(totalMinor))
+        : obstacle?.why === 'unknown'
+          ? undefined
+          : text.noMoney,
+    happened: order.happened.map(({ action, at, byName, terminalId }) => ({
+      what: ordersText.what[action] ?? ordersText.otherStep,
+      at,
+      who: whoAt(byName, terminalId),
+    })),
+    customer: order.customer.join(' · '),
+    bought: joined([lostPlaces(order), ...goods], '; '),
+    money: money.map(({ amountMinor, method, code, shift }) =>
+      joined(
+        [ordersText.detail.money(amountMinor, currency, method), code, shift && text.inShift(shift)],
+        ' · ',
+      ),
+    ),
+    why:
+      obstacle &&
+      text.why[obstacle.why](
+        obstacle.code ?? obstacle.terminalId ?? listOf([...new Set(obstacle.places)].map(named)),
+      ),
+    locked: [
+      ...(order.exists ? [text.locks.order('')] : []),
+      ...(keptPlaces > 0 ? [text.places(keptPlaces)] : []),
+      ...order.codes.map(lockWords),
+    ],
+    remedy: obstacle ? remedies[obstacle.why] : text.pressRecover,
+    afterDone,
+  }
+}
+
+/** The money has moved once, and is not in the books. So it is either booked without moving, or moved back without booking. */
+function stepsAfterDone({ exists, happened, money, currency, askedMinor, obstacle }: LostOrder) {
+  const say = text.afterDone
+  // A gift card's balance went back with the books.
+  const real = money.filter(({ method }) => method !== 'gift')
+  const minor = totalOf(real)
+  const amount = formatMoney(Math.abs(minor), currency)
+  const notes = [real.length < money.length && say.giftUntouched, askedMinor && say.checkCard]
+  if (!exists) return [say.tell, minor > 0 && say.giveBack(amount), ...notes]
+  const byCard = real.some(({ method }) => method === 'card') && say.noTerminal
+  const isMixed = new Set(real.map(({ amountMinor }) => amountMinor > 0)).size > 1
+  const isCheaper = minor < 0 && happened.some(({ action }) => action === 'exchange')
+  if (isMixed || isCheaper || obstacle?.why === 'unknown') return [say.byReceipt, byCard, ...notes]
+  if (minor === 0) return [...notes, say.repeat]
+  return [(minor > 0 ? say.paidTwice : say.refundedTwice)(amount), byCard, ...notes]
+}
+
+export function conflictEntry(conflict: Conflict, names: Review['names']): Entry {
+  const { topic, name = '', money, action = '', actor = '', at, terminalId } = conflict
+  const locks = conflict.locks.map(lockOn)
+  // A person is stored by username, and an import by its id.
+  const which = topic === 'person' ? names[name] : topic !== 'import' && named(name)
+  const amount = money && formatMoney(money.amountMinor, money.currency)
+  const advice = joined(
+    [text.topics[topic].next, topic === 'z-report' && locks.length > 0 && text.closeAgain],
+    ' ',
+  )
+  return {
+    name: joined([text.topics[topic].name, which], ' '),
+    sum:
+      amount &&
+      (topic === 'z-report' ? text.expected(amount) : topic === 'gift-card' ? text.balance(amount) : amount),
+    happened: [
+      {
+        what: text.did[action.split('-').at(-1) ?? ''] ?? ordersText.otherStep,
+        at,
+        who: whoAt(names[actor], terminalId),
+      },
+    ],
+    why: text.conflictWhy,
+    locked: locks.map(lockWords),
+    afterDone: advice,
+  }
+}

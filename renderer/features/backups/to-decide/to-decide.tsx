@@ -1,0 +1,98 @@
+import { useState } from 'react'
+import type { BackupsState } from '#shared/backups/contract'
+import type { LostOrder } from '#shared/backups/lost-order'
+import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
+import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { toDecideText as text } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { useNow } from '../../../ui/use-now'
+import { isStillTold } from '../still-told'
+import { Decided } from './decided'
+import { conflictEntry, type Entry, orderEntry } from './entries'
+import { EntryItem, OrderLink } from './entry-item'
+
+/** A record is decided only once, so a second try needs no id of the first. */
+const stepOn = ({ terminalId, lostId }: LostOrder) => ({ operationId: newId(), terminalId, lostId })
+const recover = async (order: LostOrder) => void (await terminal.backups.bringBack(stepOn(order)))
+const showWhole = (node: HTMLElement | null) => void node?.scrollIntoView({ block: 'nearest' })
+
+/** The sales, steps and other changes that have not come back after a restore. */
+export function ToDecide({
+  lostSales,
+  conflicts,
+  review,
+}: Pick<BackupsState, 'lostSales' | 'conflicts' | 'review'>) {
+  const now = useNow(60_000)
+  const names = review?.names ?? {}
+  const undecided = new Set(lostSales.flatMap(({ settled, orderId }) => (settled ? [] : orderId)))
+  const orders = review?.orders.filter(({ orderId }) => undecided.has(orderId)) ?? []
+  const open = conflicts.filter(({ settled }) => !settled).reverse()
+  const recoverable = orders.filter(({ obstacle }) => !obstacle)
+  const all = useAction(async () => {
+    for (const order of recoverable)
+      await recover(order).catch((failure: unknown) => {
+        // Two of them needed the same balance. The entry that stays says so.
+        if (!isRefusal(failure, 'NOT_BROUGHT_BACK')) throw failure
+      })
+  })
+  /** Their advice stays in view, since most of it is carried out after Done. */
+  const [givenUp, setGivenUp] = useState<(Entry & { id: string; order?: LostOrder | undefined })[]>([])
+  const item = (id: string, entry: Entry, giveUp: () => Promise<unknown>, order?: LostOrder) => (
+    <EntryItem
+      key={id}
+      {...{ entry, order }}
+      onRecover={order && !order.obstacle ? () => recover(order) : undefined}
+      onDone={() => giveUp().then(() => setGivenUp(before => [...before, { ...entry, id, order }]))}
+    />
+  )
+  const isRecent = ({ settled }: { settled?: { at: string } | undefined }) =>
+    settled && isStillTold(settled.at, now)
+  const decided = { sales: lostSales.filter(isRecent), conflicts: conflicts.filter(isRecent) }
+  const left = undecided.size + open.length
+  if (left + decided.sales.length + decided.conflicts.length === 0) return null
+  return (
+    <Card
+      title={text.title}
+      className="shrink-0"
+      aside={
+        recoverable.length > 1 && (
+          <Button kind="primary" busy={all.busy} onClick={() => void all.run()}>
+            {text.recoverAll(recoverable.length)}
+          </Button>
+        )
+      }
+    >
+      <div className="grid gap-2 px-4 py-2">
+        <p role="status" className="text-ink-soft">
+          {left === 0 ? text.nothing : orders.length < undecided.size ? text.looking : text.about}
+        </p>
+        <FailureCallout state={all.state} />
+        {givenUp.map(({ id, name, customer, afterDone, order }) => (
+          <div key={id} ref={showWhole} className="select-text">
+            <Callout tone="warn" title={text.givenUp(name)}>
+              <p>{customer}</p>
+              {afterDone} {order?.exists && <OrderLink {...order} />}
+            </Callout>
+          </div>
+        ))}
+      </div>
+      <ul>
+        {orders.map(order =>
+          item(order.lostId, orderEntry(order), () => terminal.backups.settleLost(stepOn(order)), order),
+        )}
+        {open.map(conflict => {
+          const { changeId } = conflict
+          return item(changeId, conflictEntry(conflict, names), () =>
+            terminal.backups.settleConflict({ operationId: newId(), changeId }),
+          )
+        })}
+      </ul>
+      <Decided {...decided} names={names} />
+    </Card>
+  )
+}

@@ -1,0 +1,10 @@
+import { useIsLocked } from '../../stores/missing'
+import { missingText } from '../../ui/text/later'
+
+/** Says under a code that a restore has locked it. */
+export function LockedTag({ kind, code }: { kind: 'gift' | 'voucher'; code: string }) {
+  if (!useIsLocked(kind, code)) return null
+  return (
+    <span className="block w-full whitespace-normal font-sans text-meta text-warn">{missingText.locked}</span>
+  )
+}

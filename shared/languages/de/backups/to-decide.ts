@@ -1,0 +1,136 @@
+import type { Catalogue } from '../..'
+import { count, counted, listOf } from '../format'
+
+const comesBack = 'Dann kann dies zurückkommen.'
+const repeat = 'wiederholen Sie die Änderung, falls sie noch gewünscht ist.'
+const again = (where: string) => `Sehen Sie unter ${where} nach, und ${repeat}`
+
+export const toDecideText: Catalogue['toDecideText'] = {
+  title: 'Noch zu entscheiden',
+  about: 'Dies geschah nach der Sicherung und ist nicht zurückgekommen.',
+  nothing: 'Es ist nichts mehr zu entscheiden.',
+  looking: 'Es wird geprüft, was zurückkommen kann…',
+  facts: {
+    happened: 'Es fehlt',
+    customer: 'Kunde',
+    bought: 'Für',
+    money: 'Geld',
+    why: 'Hindernis',
+    locked: 'Gesperrt',
+    toDo: 'Zu tun',
+    otherwise: 'Sonst',
+  },
+  order: number => `Auftrag ${number}`,
+  taken: sum => `${sum} eingenommen`,
+  paidBack: sum => `${sum} zurückgezahlt`,
+  asked: sum => `${sum} von der Karte angefordert`,
+  noMoney: 'Kein Geld bewegt',
+  inShift: number => `Schicht ${number}`,
+  giftCard: code => `Geschenkkarte ${code}`,
+  places: n => counted(n, 'Platz', 'Plätze'),
+  locks: {
+    order: () => 'der Auftrag',
+    gift: code => `Geschenkkarte ${code}`,
+    voucher: code => `Gutschein ${code}`,
+    drawer: number => `die Schicht von Kassenlade ${Number(number)}`,
+    settlement: () => 'alle Abrechnungen',
+  },
+  why: {
+    taken: it => `Inzwischen anderweitig vergeben: ${it}.`,
+    event: () => 'Die Veranstaltung ist abgesagt, fehlt oder hat diesen Platz oder Preis nicht mehr.',
+    gift: it => `Geschenkkarte ${it} fehlt oder hat zu wenig Guthaben.`,
+    voucher: it => `Gutschein ${it} fehlt oder ist aufgebraucht.`,
+    code: it => `Der Code ${it} gehört inzwischen zu einer anderen Geschenkkarte.`,
+    card: () => 'Die Kartenzahlung wurde nie bestätigt.',
+    group: () => 'Über hundert der Plätze wurden anderweitig vergeben.',
+    till: it =>
+      `${it} wurde seit der Wiederherstellung nicht gestartet und könnte dieselben Nummern erneut vergeben.`,
+    changed: () => 'Der Auftrag wurde seit der Wiederherstellung anders geändert.',
+    level: () => 'Änderungen an Aufträgen zurückzuholen ist neu und noch nicht eingeschaltet.',
+    unknown: () => 'Die Kasse hat nicht notiert, wie der Auftrag nach dieser Änderung aussah.',
+  },
+  remedy: {
+    taken: `Machen Sie den Platz frei, etwa durch einen Umtausch für den anderen Kunden. ${comesBack}`,
+    till: `Starten Sie diese Kasse. Gibt es sie nicht mehr, drücken Sie „Sie kommt nicht wieder“. ${comesBack}`,
+    level: `Aktualisieren Sie alle Kassen, und schalten Sie es unter Cluster → Kassen ein. ${comesBack}`,
+  },
+  pressRecover: 'Drücken Sie „Zurückholen“. Alles kommt mit seinen Nummern zurück, und es fließt kein Geld.',
+  pressDone: 'Drücken Sie „Erledigt“.',
+  afterDone: {
+    tell: 'Sagen Sie dem Kunden, dass dieser Auftrag nicht mehr gilt.',
+    giveBack: sum =>
+      `Geben Sie ${sum} zurück, ohne eine Erstattung zu buchen: Dieses Geld steht nicht in den Büchern.`,
+    giftUntouched: 'Das Guthaben der Geschenkkarte ist so, als wäre dies nie geschehen.',
+    checkCard: 'Hat das Terminal die Karte belastet, erstatten Sie den Betrag dort.',
+    repeat: `Öffnen Sie den Auftrag, und ${repeat}`,
+    paidTwice: sum =>
+      `Öffnen Sie den Auftrag. Hat der Kunde dort erneut bezahlt, geben Sie ${sum} zurück, ohne eine Erstattung zu buchen. Ist der Betrag noch offen, buchen Sie die Zahlung, ohne zu kassieren. Lässt er sich nicht mehr bezahlen, geben Sie das Geld ebenfalls zurück.`,
+    refundedTwice: sum =>
+      `Öffnen Sie den Auftrag. Steht dort dieselbe Erstattung, hat der Kunde ${sum} doppelt erhalten: Fordern Sie das Geld zurück, ohne etwas zu buchen. Sonst buchen Sie die Erstattung, ohne auszuzahlen.`,
+    byReceipt:
+      'Vergleichen Sie den Auftrag mit dem Beleg des Kunden. Buchen Sie Fehlendes nach, ohne Geld zu bewegen.',
+    noTerminal: 'Buchen Sie Kartenbeträge an einer Kasse, die kein Kartenterminal steuert.',
+  },
+  topics: {
+    'z-report': {
+      name: 'Z-Bericht',
+      next: 'Heben Sie den gedruckten Z-Bericht für die Buchhaltung auf: Er fehlt in den Büchern. Geben Sie kein Bargeld erneut ab.',
+    },
+    settlement: {
+      name: 'Abrechnung',
+      next: 'Bezahlen Sie den Veranstalter nicht erneut. Öffnen Sie die Abrechnung unter Berichte. Ist sie noch offen, schließen Sie sie wie auf dem Papier ab, ohne zu zahlen. Wurde erneut abgerechnet und bezahlt, fordern Sie das Geld zurück.',
+    },
+    movement: {
+      name: 'Bargeldbewegung',
+      next: 'Bewegen Sie kein Bargeld erneut. Ist die Schicht noch offen und fehlt ihr die Bewegung, buchen Sie sie wie auf dem Beleg. Sonst heben Sie den Beleg auf: Er erklärt die Differenz der Schicht.',
+    },
+    shift: {
+      name: 'Schicht',
+      next: 'Prüfen Sie dann, ob jede Kassenlade dort angezeigt wird, wo sie wirklich ist. Bewegen Sie kein Bargeld erneut.',
+    },
+    import: { name: 'Import', next: 'Wiederholen Sie den Import.' },
+    'gift-card': { name: 'Geschenkkarte', next: again('Verwaltung → Geschenkkarten') },
+    voucher: { name: 'Gutschein', next: again('Verwaltung → Gutscheine') },
+    person: { name: 'Person', next: `Prüfen Sie Angaben und Zugang dieser Person, und ${repeat}` },
+    'api-key': {
+      name: 'Schlüssel eines Programms',
+      next: 'Prüfen Sie sofort die Schlüssel der Programme: Ein widerrufener kann wieder gelten.',
+    },
+    event: { name: 'Veranstaltung', next: again('Verwaltung → Veranstaltungen') },
+    hall: { name: 'Saal', next: again('Verwaltung → Säle') },
+    places: { name: 'Gesperrte Plätze', next: again('Verwaltung → Veranstaltungen') },
+    setting: { name: 'Einstellung', next: again('Verwaltung → Einstellungen') },
+    other: { name: 'Andere Änderung', next: `Fragen Sie, wer damals an dieser Kasse war, und ${repeat}` },
+  },
+  closeAgain:
+    'Die Schicht ist wieder offen: Zählen Sie sie mit den Beträgen dieses Papiers samt späteren Einnahmen, und schließen Sie sie ab. Die Buchhaltung darf nur einen der beiden Z-Berichte verwenden.',
+  did: {
+    created: 'Angelegt',
+    issued: 'Ausgestellt',
+    opened: 'Eröffnet',
+    counted: 'Gezählt',
+    closed: 'Abgeschlossen',
+    moved: 'Bewegt',
+    cancelled: 'Storniert',
+    removed: 'Entfernt',
+    revoked: 'Widerrufen',
+    erased: 'Gelöscht',
+    merged: 'Zusammengeführt',
+  },
+  expected: sum => `${sum} erwartet`,
+  balance: sum => `${sum} Guthaben`,
+  conflictWhy:
+    'Es wurde seit der Wiederherstellung erneut geändert oder baut auf etwas auf, das ebenfalls fehlt.',
+  recover: 'Zurückholen',
+  recoverAll: n => `${count(n)} Aufträge zurückholen`,
+  done: 'Erledigt',
+  question: name => `${name}: Dies endgültig aufgeben?`,
+  frees: locked => `Damit wieder frei: ${listOf(locked)}.`,
+  yes: 'Ja, aufgeben',
+  no: 'Behalten',
+  givenUp: name => `${name}: noch zu tun`,
+  decided: n => `${counted(n, 'Änderung ist', 'Änderungen sind')} entschieden`,
+  recovered: 'zurückgeholt',
+  unbooked: 'zurückgeholt; das Geld steht in keinem Z-Bericht',
+  doneBy: name => `aufgegeben von ${name}`,
+}

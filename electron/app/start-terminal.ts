@@ -2,9 +2,12 @@ import { isDeepStrictEqual } from 'node:util'
 import { floors, type Services } from '../capabilities'
 import { watchHealth } from '../cluster/health'
 import type { OpenSites } from '../services/api'
+import type { Recovery } from '../services/backups'
 import type { Computer } from '../terminal/computer'
+import { watchDisk } from '../terminal/own-disk'
 import type { Running } from '../terminal/running'
 import { startCapabilities } from '../terminal/start'
+import { statesOf } from '../terminal/states'
 import { joinCluster, type TerminalOptions } from './join-cluster'
 import { openSites } from './open-sites'
 
@@ -27,6 +30,8 @@ export async function startTerminal(
   const services = await starting
 
   status.attach({ health, replica, terminalId })
+  running.add(watchDisk(terminal.ownDir, terminal.log, status.disk)).begin()
+  void showRecoveries(terminal.recovery, options)
   // Publish the new endpoints when a node is replaced: commands find the cluster through the data folder.
   let told = connection.endpoints
   running.atEnd(
@@ -43,4 +48,8 @@ export async function startTerminal(
   })
   access.stay(() => status.keptOut())
   return services
+}
+
+async function showRecoveries({ isUnderWay }: Recovery, { status, signal }: TerminalOptions): Promise<void> {
+  for await (const is of statesOf(isUnderWay, signal)) status.recovering(is)
 }

@@ -1,8 +1,10 @@
+import type { LeftOpen } from '#shared/backups/left-open'
 import type { Connection } from '../cluster/model'
 import type { StoredShown } from '../keyspace'
 import { findLeasesOver } from './leases-over'
 import { readingInto } from './reading'
 import { type Facts, noFacts } from './reading/facts'
+import { leftOpenOf } from './reading/restore-notes'
 import { type Violation, violationsOf } from './rule'
 import { keyspaceRules } from './rules'
 
@@ -25,6 +27,8 @@ export interface AuditResult {
   /** Payments less refunds of all sold orders, by currency, in minor units. The reports show the same sums. */
   kept: Record<string, number>
   violations: Violation[]
+  /** Absent for a backup: the cluster that it is tried in is new to every till. */
+  leftOpen?: LeftOpen | undefined
 }
 
 /**
@@ -43,7 +47,8 @@ export async function auditKeyspace(
   } = {},
 ): Promise<AuditResult> {
   const startedAt = performance.now()
-  const revision = options.revision ?? (await newestRevision(connection))
+  const newest = await connection.range('', '\0', { limit: 1 })
+  const revision = options.revision ?? newest.revision
   const facts: Facts = { ...noFacts(), shown: options.shown ?? [] }
   const violations: Violation[] = []
   const read = readingInto(facts)
@@ -65,6 +70,7 @@ export async function auditKeyspace(
     seconds,
     kept,
     violations,
+    leftOpen: leftOpenOf(facts, newest.clusterId),
     orders: facts.orders.size,
     claims: facts.claims.size,
     baskets: facts.baskets.size,
@@ -72,11 +78,6 @@ export async function auditKeyspace(
     records: recordsIn(facts),
     purchases: facts.purchases.size,
   }
-}
-
-async function newestRevision(connection: Connection): Promise<number> {
-  const { revision } = await connection.range('', '\0', { limit: 1 })
-  return revision
 }
 
 const sum = (numbers: Iterable<number>) => [...numbers].reduce((total, n) => total + n, 0)

@@ -2,6 +2,7 @@ import type { Credentials } from '../cluster/access/model'
 import { withRestored } from '../cluster/backup/try-out'
 import { saveWithoutPast } from '../cluster/backup/without-past'
 import type { EtcdBinary } from '../cluster/local'
+import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { type AuditResult, auditKeyspace } from './audit-keyspace'
@@ -24,10 +25,10 @@ export interface BackupToCheck {
 export async function checkBackup({ path, isNew, ...how }: BackupToCheck, log: Log): Promise<AuditResult> {
   const options = { ...how, log }
   const first = await withRestored<AuditResult | number>(path, options, async copy =>
-    isNew && (await copy.get(keyspace.config.erased.key()))
-      ? saveWithoutPast(copy, path)
-      : auditKeyspace(copy),
+    isNew && (await copy.get(keyspace.config.erased.key())) ? saveWithoutPast(copy, path) : auditCopy(copy),
   )
   if (typeof first !== 'number') return first
-  return { ...(await withRestored(path, options, copy => auditKeyspace(copy))), revision: first }
+  return { ...(await withRestored(path, options, auditCopy)), revision: first }
 }
+
+const auditCopy = async (copy: Connection) => ({ ...(await auditKeyspace(copy)), leftOpen: undefined })

@@ -27,7 +27,7 @@ export async function prove(
     ...everywhere,
     onProgress: done => onProgress(done, total),
   })
-  const { revision, seconds, kept, violations, ...counts } = audited
+  const { revision, seconds, kept, violations, leftOpen, ...counts } = audited
   const found: Partial<Record<ProofTopic, number>> = {}
   const told: ProofViolation[] = []
   for (const { rule, keys, message } of violations) {
@@ -37,5 +37,5 @@ export async function prove(
       told.push({ topic, sentence: coded.rule[rule](), keys: keys.slice(0, 5), detail: message })
   }
   const terminals = compared(everywhere, violations)
-  return { revision, at, seconds, counts, kept, terminals, found, violations: told }
+  return { revision, at, seconds, counts, kept, terminals, found, violations: told, leftOpen }
 }

@@ -62,6 +62,10 @@ export const terminal = aggregate(
      * waits for this till: it has never compared, or an admin said that it will not come back.
      */
     comparedWith: z.string().optional(),
+    /** The era, or without one the cluster, in which the last numbers were read from paper in place of its journal. */
+    paperReadIn: z.string().optional(),
+    /** It was given up before that. */
+    isPaperDue: z.boolean().optional(),
   }),
   {
     kept: true,

@@ -1,3 +1,4 @@
+import { awaitedTills } from '#shared/backups/awaited'
 import type { LostSale, MissingSales } from '#shared/backups/lost-sale'
 import type { Conflict } from '#shared/backups/recovery'
 import { type Era, eraKey, keyspace } from '../keyspace'
@@ -24,11 +25,10 @@ export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): Los
  * another cluster, or before this cluster lost data.
  */
 export function missingSalesIn({ state, epoch }: { state: ReplicaState; epoch: string }): MissingSales {
-  const tills = [...state.terminals.values()].filter(({ comparedWith = epoch }) => comparedWith !== epoch)
   return {
     sales: lostSalesIn(state).filter(({ settled }) => !settled),
     conflicts: conflictsIn(state).filter(({ settled }) => !settled),
     locks: [...locksIn(state).values()],
-    tills: tills.map(({ terminalId, name }) => ({ terminalId, name })),
+    tills: awaitedTills([...state.terminals.values()], epoch),
   }
 }

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Message } from '#shared/base/message'
+import type { DiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { coded } from '#shared/languages/coded'
 import type { HealthWatch, Node } from '../cluster/health'
@@ -26,6 +27,9 @@ export interface StatusBoard {
   /** No node admits this terminal; `nodes` has each node's reason. Without `nodes`, it was shut out and stays so. */
   keptOut(nodes?: TerminalStatus['nodes']): void
   beat(beat: Beat): void
+  /** What the last trial of this terminal's own disk found. */
+  disk(fault: DiskPhase | undefined): void
+  recovering(isUnderWay: boolean): void
   /**
    * What the host does now that the last window is closed. A till that runs the nodes opens another window, which asks.
    * If that window is closed without an answer, the till stays running in the background. The audience's window has no such
@@ -63,6 +67,8 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   let differing: readonly Ahead[] = []
   let wasLost = false
   let isShutOut = false
+  let diskFault: DiskPhase | undefined
+  let isRecovering = false
   let ownBeatSeenAt = clock.monotonic()
   let look = () => {}
   /** The other running tills; undefined unless this one runs their nodes. */
@@ -110,6 +116,14 @@ export function createStatusBoard(clock: Clock): StatusBoard {
       confirmations.add(beat)
       look()
     },
+    disk(fault) {
+      diskFault = fault
+      look()
+    },
+    recovering(isUnderWay) {
+      isRecovering = isUnderWay
+      look()
+    },
     afterLastWindow(isForAudience) {
       const others = sellingByUs()
       if (!others) return 'end'
@@ -150,8 +164,11 @@ export function createStatusBoard(clock: Clock): StatusBoard {
         const stale = clock.monotonic() - ownBeatSeenAt > staleAfterMs
         const syncedAt = new Date(clock.now() - (clock.monotonic() - ownBeatSeenAt)).toISOString()
         const silent = health.nodes.filter(({ status }) => status?.answers === false).length
-        const phase = isShutOut ? 'kept-out' : phaseOf(health.quorum, failing, silent, stale)
-        const isFresh = phase === 'selling' || phase === 'electing'
+        const ofCluster = isShutOut ? 'kept-out' : phaseOf(health.quorum, failing, silent, stale)
+        const isFresh = ofCluster === 'selling' || ofCluster === 'electing'
+        // A full disk also stops the nodes on it, so it comes first. A recovery needs a cluster that takes writes.
+        const waits = isRecovering && (isFresh || ofCluster === 'stale')
+        const phase = diskFault ?? (waits ? 'recovering' : ofCluster)
         const confirmMs = confirmations.nowMs
         set({
           phase,

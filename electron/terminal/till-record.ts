@@ -7,7 +7,7 @@ export function editTill(
   options: EditOptions,
   by: Actor,
   { operationId, terminalId }: { operationId?: string; terminalId: string },
-  change: (till: StoredTerminal) => Change<StoredTerminal>,
+  change: (till: StoredTerminal) => Change<StoredTerminal> | Promise<Change<StoredTerminal>>,
 ): Promise<StoredTerminal> {
   const kind = keyspace.terminal
   const edit = { kind, key: kind.key(terminalId), by, what: terminalId, operationId }

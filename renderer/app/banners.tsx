@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import type { DiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { majorityOf } from '#shared/cluster/quorum'
 import { useTerminal, useTimeZone } from '../stores/terminal'
@@ -24,6 +25,9 @@ export function Banners() {
     case 'full':
     case 'corrupt':
     case 'refused':
+    case 'disk-full':
+    case 'disk-failed':
+    case 'recovering':
       return <Stopped why={state.is} since={state.status.since} />
     case 'stale':
       return <Stale status={state.status} />
@@ -131,12 +135,18 @@ function ShutOut({ since }: { since: string }) {
   )
 }
 
-/** A quorum answers, but accepts no writes. */
-function Stopped({ why, since }: { why: 'full' | 'corrupt' | 'refused'; since: string }) {
+/** A stop whose reason needs no details of the nodes. */
+function Stopped({
+  why,
+  since,
+}: {
+  why: 'full' | 'corrupt' | 'refused' | 'recovering' | DiskPhase
+  since: string
+}) {
   const timeZone = useTimeZone()
   const { title, body } = appText[why]
   return (
-    <Banner tone="danger" title={title}>
+    <Banner tone={why === 'recovering' ? 'warn' : 'danger'} title={title}>
       {body(clockTime(since, timeZone))}
     </Banner>
   )

@@ -1,7 +1,9 @@
 import { Popover } from '@base-ui/react/popover'
 import { CircleAlert, TriangleAlert } from 'lucide-react'
+import { isDiskPhase } from '#shared/base/stopped-phases'
 import { mayCall } from '#shared/users/roles'
 import { warningsOf } from '../features/cluster/alerts/warnings'
+import { useMissing } from '../stores/missing'
 import { useUser } from '../stores/session'
 import { Dot, type Tone } from '../ui/chip'
 import { classes } from '../ui/classes'
@@ -20,11 +22,14 @@ const looks: Record<ClusterState['is'], { tone: Tone; box: string }> = {
   starting: { tone: 'accent', box: 'border-accent-line bg-accent-soft text-accent' },
   electing: { tone: 'warn', box: 'border-warn-line bg-warn-soft text-warn' },
   stale: { tone: 'warn', box: 'border-warn-line bg-warn-soft text-warn' },
+  recovering: { tone: 'warn', box: 'border-warn-line bg-warn-soft text-warn' },
   'kept-out': stopped,
   'no-quorum': stopped,
   full: stopped,
   corrupt: stopped,
   refused: stopped,
+  'disk-full': stopped,
+  'disk-failed': stopped,
   disconnected: stopped,
 }
 
@@ -32,12 +37,17 @@ const looks: Record<ClusterState['is'], { tone: Tone; box: string }> = {
 export function StatusChip() {
   const state = useClusterState()
   const { tone, box } = looks[state.is]
+  // Only admins see nodes and milliseconds, since only they can act on them.
+  const isAdmin = mayCall('admin', useUser()?.role)
+  const isIncomplete = useMissing(
+    ({ sales, conflicts, tills }) => sales.length + conflicts.length + tills.length > 0,
+  )
   // Selling works, but is at risk.
   const isWarned =
     state.is === 'selling' &&
-    (state.status.nodes.some(node => !node.answers) || warningsOf(state.status).length > 0)
-  // Only admins see nodes and milliseconds, since only they can act on them.
-  const isAdmin = mayCall('admin', useUser()?.role)
+    ((isIncomplete && !isAdmin) ||
+      state.status.nodes.some(node => !node.answers) ||
+      warningsOf(state.status).length > 0)
   const says =
     isAdmin || state.is !== 'selling' ? chipText(state) : isWarned ? appText.chip.tell : appText.chip.well
   const label = `${appText.chip.label}: ${says}`
@@ -74,6 +84,8 @@ export function StatusChip() {
 function chipText(state: ClusterState): string {
   if (state.is === 'disconnected') return appText.chip.disconnected
   if (state.is === 'unknown') return '…'
+  // These are no matter of the nodes.
+  if (isDiskPhase(state.is) || state.is === 'recovering') return appText.phase[state.is]
   const { status } = state
   const { answering: up, all } = answering(status)
   const parts = all === 0 ? [] : [appText.chip.nodes(up, all)]

@@ -1,3 +1,4 @@
+import { isDiskPhase, stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { type ConnectionState, useConnection } from '../transport'
 import { useTerminal } from './terminal'
@@ -22,18 +23,8 @@ export function sellingNow(): Selling {
 /** A stale replica does not stop selling: the transaction checks every sale. During an election, a sale waits. */
 function sellingOf(connection: ConnectionState, status: TerminalStatus | undefined): Selling {
   if (connection.status === 'connecting') return { is: 'not-connected', since: connection.since }
-  switch (status?.phase) {
-    case 'kept-out':
-    case 'no-quorum':
-    case 'full':
-    case 'corrupt':
-    case 'refused':
-      return { is: 'stopped', since: status.since }
-    case 'starting':
-      return { is: 'starting', since: status.since }
-    default:
-      return { is: 'possible' }
-  }
+  if (status && stoppedPhases.includes(status.phase)) return { is: 'stopped', since: status.since }
+  return status?.phase === 'starting' ? { is: 'starting', since: status.since } : { is: 'possible' }
 }
 
 /** When this page was last in sync with the cluster; undefined while it is live. */
@@ -41,6 +32,7 @@ export function useStaleSince(): string | number | undefined {
   const connection = useConnection()
   const status = useTerminal(state => state.status)
   if (connection.status === 'connecting') return connection.since
+  if (isDiskPhase(status?.phase)) return status?.syncedAt
   const isLive = !status || status.phase === 'selling' || status.phase === 'electing'
   return isLive ? undefined : (status.syncedAt ?? status.since)
 }

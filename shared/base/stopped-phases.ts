@@ -7,4 +7,13 @@ export const stoppedPhases: readonly TerminalStatus['phase'][] = [
   'full',
   'corrupt',
   'refused',
+  'disk-full',
+  'disk-failed',
+  'recovering',
 ]
+
+export type DiskPhase = 'disk-full' | 'disk-failed'
+
+/** Whether the till's own disk stops it, and not the cluster. */
+export const isDiskPhase = (phase: TerminalStatus['phase'] | undefined): phase is DiskPhase =>
+  phase === 'disk-full' || phase === 'disk-failed'

@@ -56,6 +56,8 @@ export const terminalStatus = z.looseObject({
    * - `full`: the cluster has no space for another sale.
    * - `corrupt`: a node's data differs from the others', and etcd takes no writes until the node is replaced.
    * - `refused`: the cluster answers, but does not let this terminal write.
+   * - `disk-full`, `disk-failed`: this terminal's own disk takes no sale into its journal.
+   * - `recovering`: what was done after a restored backup is coming back.
    * - `kept-out`: no node lets this terminal in. At startup, `nodes` says why; later, an admin has shut it out.
    */
   phase: z.enum([
@@ -67,6 +69,9 @@ export const terminalStatus = z.looseObject({
     'full',
     'corrupt',
     'refused',
+    'disk-full',
+    'disk-failed',
+    'recovering',
     'stale',
   ]),
   /** What is being done while starting, as a sentence. */

@@ -186,6 +186,8 @@ const clusterHealth = z.looseObject({
      */
     fileBytes: z.number().optional(),
     quotaBytes: z.number().optional(),
+    /** The disk is the limit, so making room in the cluster does not help. */
+    endsWithDisk: z.boolean().optional(),
     growthPerDayBytes: z.number().optional(),
     /** How long the growth has been observed. */
     seenMs: z.number(),

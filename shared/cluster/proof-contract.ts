@@ -1,5 +1,6 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
+import { leftOpen } from '../backups/left-open'
 import { message } from '../base/message'
 import { reads } from '../contract/procedure'
 
@@ -55,6 +56,7 @@ export const proofResult = z.looseObject({
   found: z.partialRecord(topic, z.number()),
   /** The first violations of each topic. */
   violations: z.array(violation),
+  leftOpen: leftOpen.optional(),
 })
 export type ProofResult = z.infer<typeof proofResult>
 

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { fromTo, number, text } from '../base/action-fields'
 import { cardDay } from '../cards/card-terminal'
 import { lastNumbers } from './last-numbers'
+import { paperNumbers } from './paper-numbers'
 import { drawerRules } from './shift'
 
 const ofShift = z.object({ number, drawer: number, day: text })
@@ -36,5 +37,6 @@ export const drawerActions = {
   'card-day-closed': z.object(cardDay.omit({ terminalId: true, at: true, by: true }).shape),
   /** The cluster has lost what had the numbers after `from`, up to `to`. */
   'drawer-numbers-skipped': fromTo(lastNumbers),
+  'paper-numbers-entered': z.object({ numbers: paperNumbers }),
   'drawer-rules-set': drawerRules,
 }

@@ -9,7 +9,9 @@ import { instant } from '../events/event'
 import { paymentMethod } from '../orders/order'
 import { doneAlone } from './alone'
 import { cause } from './causes'
+import { skippedZ } from './last-numbers'
 import { madeKind, movement, needsReason, witness } from './movement'
+import { paperNumbers, somePaperNumbers } from './paper-numbers'
 import { closing, shiftReport } from './report'
 import { counted, drawer, drawerRules, shift, spotCount } from './shift'
 import { businessDay, drawerNumber, shiftMark } from './shift-mark'
@@ -39,6 +41,9 @@ const drawersState = z.looseObject({
   here: drawerNumber.optional(),
   provisional: z.array(provisionalCount),
   people,
+  /** The names of the tills whose last numbers must be read from paper. Until then, no step takes a number. */
+  asksPaperOf: z.array(z.string()).optional(),
+  skippedZ: z.array(skippedZ).optional(),
 })
 export type DrawersState = z.infer<typeof drawersState>
 
@@ -92,7 +97,7 @@ const ofShift = z.strictObject({ shift: shiftMark })
 const step = ofShift.extend({ operationId: id })
 const days = z.strictObject({ from: businessDay, until: businessDay })
 const done = z.looseObject({})
-const mayFail = refusing('SHIFT_IS', 'NOT_FOUND', 'EDITED_MEANWHILE')
+const mayFail = refusing('SHIFT_IS', 'NOT_FOUND', 'EDITED_MEANWHILE', 'PAPER_NUMBERS_NEEDED')
 
 /** Drawers, their shifts and movements. The page generates `operationId`, and keeps it through all tries. */
 export const drawersContract = {
@@ -204,6 +209,14 @@ export const drawersContract = {
         alone: z.array(doneAlone).optional(),
       }),
     ),
+
+  /** The last numbers that the house and this till are known to have given. */
+  lastNumbers: reads('cashier').input(z.strictObject({})).output(paperNumbers),
+  /** Answers `asksPaperOf` for the whole house. A series that is left out has no higher number on paper. */
+  goOnAfter: writes('cashier')
+    .input(z.strictObject({ operationId: id, numbers: somePaperNumbers }))
+    .output(done)
+    .errors(refusing('PAPER_NUMBER_WRONG', 'EDITED_MEANWHILE')),
 
   setRules: writes('manager')
     .input(z.strictObject({ seen: drawerRules, wanted: drawerRules }))

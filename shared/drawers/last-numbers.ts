@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { businessDay } from './shift-mark'
 
 const last = z.number().int().min(0)
 
@@ -12,6 +13,9 @@ export const lastNumbers = z.object({
   lastSupplements: z.record(z.string(), last).optional(),
 })
 export type LastNumbers = z.infer<typeof lastNumbers>
+
+/** Z reports that a restore has lost, and the first and last business day that they may belong to. */
+export const skippedZ = z.looseObject({ from: last, to: last, days: z.tuple([businessDay, businessDay]) })
 
 export const noNumbers: LastNumbers = { lastShift: 0, lastMovement: 0, lastZ: 0 }
 

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { none } from '../base/refusal-data'
+import { wrongNumber } from './paper-numbers'
 
 /** Drawers and their shifts. */
 export const drawerRefusals = {
@@ -17,4 +18,7 @@ export const drawerRefusals = {
   /** The books have less cash there. The sum stays unsaid, because the cashier counts blind. */
   HOLDS_LESS: { status: 409, data: z.looseObject({ isSafe: z.boolean() }) },
   WITNESS_NEEDED: { status: 403, data: none },
+  /** After a restore, a till that is off may have given numbers that nobody else knows. */
+  PAPER_NUMBERS_NEEDED: { status: 409, data: none },
+  PAPER_NUMBER_WRONG: { status: 422, data: wrongNumber },
 } as const

@@ -111,7 +111,7 @@ export const reportsContract = {
     )
     .output(z.looseObject({}))
     .errors({
-      ...refusing('EDITED_MEANWHILE', 'REPORTS_NOT_READY'),
+      ...refusing('EDITED_MEANWHILE', 'REPORTS_NOT_READY', 'PAPER_NUMBERS_NEEDED'),
       ...refusing('WITNESS_NEEDED', 'PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET'),
     }),
   /** Answers one SELECT over the copy, within ten seconds. */

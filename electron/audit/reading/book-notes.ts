@@ -81,8 +81,10 @@ export const bookNotes: NamedNote[] = [
   }),
 
   // A recovered sale or step has lost its audit records. The terminal's `lost` record replaces them.
-  noteOf(keyspace.lost, ({ key, value: { settled, order } }, { facts }) => {
+  noteOf(keyspace.lost, ({ key, value: { settled, order, ...lost } }, { facts }) => {
     if (!settled) facts.undecided.add(key)
+    const isAtStake = lost.action !== undefined || lost.tickets > 0 || lost.totalMinor > 0
+    if (!settled && isAtStake) facts.restore.sales.push(lost.number)
     if (!settled?.broughtBack || !order) return
     const { status, number, invoice, payments, refunds, lines, totalMinor, exchanges = [] } = order
     const subject = keyspace.order.key(order.orderId)

@@ -1,4 +1,5 @@
-import { keyspace, type StoredShown, slotPart } from '../../keyspace'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { keyspace, type StoredShown, type StoredTerminal, slotPart } from '../../keyspace'
 import { Evidence } from '../evidence'
 import { type DrawerFacts, noDrawerFacts } from './drawer-facts'
 
@@ -138,6 +139,13 @@ export interface Facts {
   tombstones: Set<string>
   /** The keys of lost sales that nobody has decided about. */
   undecided: Set<string>
+  /** For what a restore has left open. `cash` is the orders' cash, by shift and currency. */
+  restore: {
+    tills: StoredTerminal[]
+    sales: string[]
+    conflicts: number
+    cash: Map<string, { shift: ShiftMark; currency: string; amountMinor: number }>
+  }
   /** By terminal. */
   ledgers: Map<
     string,
@@ -228,6 +236,7 @@ export function noFacts(): Facts {
     orders: new Map(),
     tombstones: new Set(),
     undecided: new Set(),
+    restore: { tills: [], sales: [], conflicts: 0, cash: new Map() },
     ledgers: new Map(),
     evidence: new Evidence(),
     chains: new Map(),

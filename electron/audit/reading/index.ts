@@ -8,6 +8,7 @@ import type { Facts } from './facts'
 import { houseNotes } from './house-notes'
 import { mailNotes } from './mail-notes'
 import { createNotebook } from './notes'
+import { restoreNotes } from './restore-notes'
 import { sellingNotes } from './selling-notes'
 import { signatureNotes } from './signature-notes'
 
@@ -18,6 +19,7 @@ const notes = new Map([
   ...drawerNotes,
   ...signatureNotes,
   ...mailNotes,
+  ...restoreNotes,
 ])
 
 /**

@@ -5,6 +5,7 @@ import { orderRules } from '../rules'
 import { claimKeyOf, type Line, type Order, type Owner } from './facts'
 import { type NamedNote, type Notebook, noteOf } from './notes'
 import type { Read } from './read'
+import { noteShiftCash } from './restore-notes'
 import { addTo, moneyOf } from './sums'
 
 /** Notes for the claims and their owners. */
@@ -54,6 +55,7 @@ export const sellingNotes: NamedNote[] = [
       const order: Read<StoredOrder> = { ...read, value }
       yield* violationsOf(orderRules, order)
       book.facts.orders.set(key, orderOf(order, book))
+      noteShiftCash(value, book.facts)
       for (const { code, priceMinor, returnedIn } of value.status === 'sold' ? (value.goods ?? []) : [])
         if (code !== undefined && !returnedIn) book.facts.giftsSold.push({ key, code, priceMinor })
       // The audit records come before the orders.

@@ -9,7 +9,8 @@ export const auditCommand: Command = {
   usage: '[--revision N | --terminals]',
   help: `Reads the whole keyspace at one revision and checks it, independently of the code that wrote it: who has each place,
 leases, money, order and receipt numbers, the chain of audit records, purchases, and the shape of every value. Each
-problem is listed with its keys. The exit status is 0 only if there are none.
+problem is listed with its keys. The exit status is 0 only if there are none. What a restore has left open is named too,
+and does not change the exit status.
 
   --revision N   as it was at that revision (default: the newest)
   --terminals    also compares what every running terminal shows

@@ -1,4 +1,6 @@
+import { leftOpenIn, standingOf } from '#shared/backups/left-open'
 import { formatMoney } from '#shared/base/money'
+import { leftOpenText } from '#shared/languages/en/backups/left-open'
 import type { ComparedTerminals } from '../../audit/ask-terminals'
 import type { AuditResult } from '../../audit/audit-keyspace'
 import type { Violation } from '../../audit/rule'
@@ -15,7 +17,9 @@ export function reportLines(result: AuditResult): string[] {
     `${counted(claims, 'claim')}, ${counted(sentences.size, 'rule')}, in ${seconds.toFixed(1)} s.`
   const money = Object.entries(kept).map(([currency, minor]) => formatMoney(minor, currency))
   const read = money.length > 0 ? [checked, `All orders together come to ${money.join(' and ')}.`] : [checked]
-  if (violations.length === 0) return [...read, 'Every rule holds.']
+  const open = leftOpenLines(result)
+  if (violations.length === 0)
+    return [...read, open.length > 0 ? 'No rule is broken.' : 'Every rule holds.', ...open]
   const byRule = new Map<string, Violation[]>()
   for (const violation of violations) {
     const found = byRule.get(violation.rule) ?? []
@@ -26,7 +30,15 @@ export function reportLines(result: AuditResult): string[] {
     ...read,
     `${counted(violations.length, 'violation')} of ${counted(byRule.size, 'rule')}:`,
     ...[...byRule].flatMap(([rule, found]) => ['', ...rulesLines(rule, found)]),
+    ...open,
   ]
+}
+
+function leftOpenLines({ leftOpen }: AuditResult): string[] {
+  const standing = standingOf(leftOpen)
+  if (!leftOpen || !standing) return []
+  const { title, next } = leftOpenText[standing]
+  return ['', `${title}:`, ...leftOpenIn(leftOpen, leftOpenText, formatMoney).map(line => `  ${line}`), next]
 }
 
 /** Reports which terminals show the same as the cluster, if they were compared. */

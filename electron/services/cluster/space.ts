@@ -58,8 +58,15 @@ export function watchSpace({ dataDir, fillings, clock, log }: SpaceOptions) {
     const limits = nodes.flatMap(node => node.quotaBytes ?? [])
     const fileBytes = Math.max(usedBytes, ...nodes.map(node => node.dbSizeBytes ?? 0))
     // All nodes share the same disk.
-    if (diskFreeBytes !== undefined) limits.push(fileBytes + diskFreeBytes / nodes.length)
-    const space = { usedBytes, fileBytes, ...(limits.length > 0 && { quotaBytes: Math.min(...limits) }) }
+    const onDisk = fileBytes + (diskFreeBytes ?? Number.POSITIVE_INFINITY) / nodes.length
+    const endsWithDisk = onDisk < Math.min(...limits)
+    if (endsWithDisk) limits.push(onDisk)
+    const space = {
+      usedBytes,
+      fileBytes,
+      ...(endsWithDisk && { endsWithDisk }),
+      ...(limits.length > 0 && { quotaBytes: Math.min(...limits) }),
+    }
     if (!kept) return { diskFreeBytes, space: { ...space, seenMs: 0 } }
     const now = { at: clock.now(), usedBytes }
     keep(withFilling(kept, now))

@@ -15,6 +15,7 @@ import {
   seriesKey,
 } from '../../keyspace'
 import { houseCurrency } from '../../replica'
+import { papersDue } from '../../terminal/absent-tills'
 import { type Actor, emptyLedger } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import { houseDay } from '../../terminal/house-day'
@@ -34,7 +35,7 @@ const planTries = 30
  * Carries out a step on the drawers in one transaction, exactly once. `plan` changes a copy that was read at one
  * revision, and is called again if somebody else was faster.
  * @returns the plan's result; undefined if the step had been carried out before
- * @throws Refusal what `plan` throws; `EDITED_MEANWHILE`
+ * @throws Refusal what `plan` throws; `EDITED_MEANWHILE`; `PAPER_NUMBERS_NEEDED` if the step takes a number
  */
 export async function carryOut<Result>(
   options: StepOptions,
@@ -51,7 +52,10 @@ export async function carryOut<Result>(
       await given.skipLost()
       continue
     }
+    const numbers = { ...read.cash.series }
     const { drawer, also = [], result, ...action } = await plan(read.cash, read.revision)
+    if (!isDeepStrictEqual(numbers, read.cash.series) && (await papersDue(options)).length > 0)
+      throw new Refusal('PAPER_NUMBERS_NEEDED', {})
     const { compare, success, ledger } = read.changes()
     const { succeeded, repeated } = await book.administer({
       operationId,

@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
 import { highest, type LastNumbers, noNumbers } from '#shared/drawers/last-numbers'
-import { put, unchanged } from '../../cluster/txn'
+import { unchanged } from '../../cluster/txn'
 import { keyspace, noSeries, seriesKey } from '../../keyspace'
 import { keptOf } from '../../replica'
 import { type Duty, duty } from '../../terminal/duty'
 import type { Kept } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
+import { skipping } from './skipping'
 
 /**
  * The highest numbers that this till has seen any till give. They are kept in its data folder, so that a cluster that
@@ -48,11 +49,11 @@ export async function openGivenNumbers(options: TerminalParts, kept: Kept<LastNu
         const kv = await connection.get(seriesKey)
         const series = kv ? keyspace.series.edit(kv) : noSeries
         if (!isAhead(known, series)) return
-        const detail = { from: highest(series), to: highest(series, known) }
+        const { write, entry } = await skipping(options, terminalId, series, known)
         await book.administer({
           compare: [unchanged(seriesKey, kv?.modRevision ?? 0)],
-          success: [put(seriesKey, keyspace.series.encode({ ...series, ...detail.to }))],
-          entry: { actor: terminalId, action: 'drawer-numbers-skipped', subject: seriesKey, detail },
+          success: [write],
+          entry,
         })
       }
     },

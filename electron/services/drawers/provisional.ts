@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { ProvisionalCount } from '#shared/drawers/contract'
 import { markOf } from '#shared/drawers/shift'
@@ -7,6 +8,9 @@ import type { Kept } from '../../terminal/kept'
 import type { Closings } from './closing'
 import type { Counting } from './counting'
 import type { DrawerOptions } from './options'
+import { asksPaperOf } from './paper-numbers'
+
+const lookAgainMs = 500
 
 /** Counts that were typed while the cluster did not answer. They outlive a restart. */
 export interface ProvisionalCounts {
@@ -40,12 +44,25 @@ export async function openProvisionalCounts(options: ProvisionalOptions): Promis
     return writing
   }
 
+  /** The Z report gets its number only when somebody has entered the last one on paper. */
+  async function onceNumbered(close: () => Promise<unknown>): Promise<unknown> {
+    for (;;) {
+      try {
+        return await close()
+      } catch (error) {
+        if (!isRefusal(error, 'PAPER_NUMBERS_NEEDED')) throw error
+        do await pause(lookAgainMs, undefined, { signal: closing.signal })
+        while (asksPaperOf(options))
+      }
+    }
+  }
+
   async function closeWith({ operationId, shift, counted, at, by: username }: ProvisionalCount) {
     // The counter's right to this tray was checked when the count was typed.
     const by = { username, role: 'manager' as const }
     try {
       await counting.record(by, { operationId, shift, counted }, { at, wasProvisional: true })
-      await closings.close(by, { operationId: `${operationId}.z`, shift })
+      await onceNumbered(() => closings.close(by, { operationId: `${operationId}.z`, shift }))
     } catch (error) {
       if (!isRefusal(error, 'SHIFT_IS')) throw error
       const detail = { ...markOf(shift), cash: counted.cash }

@@ -5,8 +5,8 @@ import type { LastNumbers } from '#shared/drawers/last-numbers'
 import { markOf, safe, tillOf, usualRules } from '#shared/drawers/shift'
 import { coded } from '#shared/languages/coded'
 import { ClusterFailure } from '../../cluster/model'
-import { drawerKey, keyspace } from '../../keyspace'
-import { drawerRulesOf, houseCurrency, type Told, toldState } from '../../replica'
+import { drawerKey, keyspace, seriesKey } from '../../keyspace'
+import { drawerRulesOf, houseCurrency, keptOf, type Told, toldState } from '../../replica'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { instantOf } from '../../terminal/clock'
 import { editRecord } from '../../terminal/edit-record'
@@ -19,6 +19,7 @@ import type { DrawerDone } from './drawer-done'
 import { openGivenNumbers } from './given-numbers'
 import { createMovements, type Witnesses } from './movements'
 import type { DrawerOptions, Staff } from './options'
+import { asksPaperOf, createPaperNumbers } from './paper-numbers'
 import { openProvisionalCounts } from './provisional'
 import { createShifts, requireReach } from './shifts'
 
@@ -59,14 +60,16 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
   const provisional = await openProvisionalCounts({ ...options, kept, counting, closings, onChange })
   const state = toldState(stateOf(parts, provisional.list()))
   // Heartbeats bring the change of the business day.
-  const stopListening = replica.onChange(({ anew, drawers, welcome, presences }) => {
-    if (anew || drawers || welcome || presences.has(terminalId)) onChange()
+  const stopListening = replica.onChange(({ anew, drawers, welcome, presences, kinds }) => {
+    const isOfNumbers = [keyspace.series, keyspace.terminal, keyspace.era].some(({ name }) => kinds.has(name))
+    if (anew || drawers || welcome || isOfNumbers || presences.has(terminalId)) onChange()
   })
 
   return {
     ...createShifts(options),
     ...createMovements({ ...options, witnesses }),
     ...closings,
+    ...createPaperNumbers(options),
     interim: counting.interim,
     toCount: counting.toCount,
     activity: counting.activity,
@@ -111,9 +114,10 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
 }
 
 function stateOf(
-  { replica: { state }, terminalId, clock }: TerminalParts,
+  { replica, terminalId, clock }: TerminalParts,
   provisional: ProvisionalCount[],
 ): DrawersState {
+  const { state } = replica
   const drawers = [...state.drawers.values()].sort((one, other) => one.number - other.number)
   return {
     rules: drawerRulesOf(state),
@@ -122,6 +126,8 @@ function stateOf(
     drawers,
     here: drawers.find(({ shift }) => tillOf(shift) === terminalId)?.number,
     provisional,
+    asksPaperOf: asksPaperOf({ replica, terminalId }),
+    skippedZ: keptOf(state, keyspace.series).get(seriesKey)?.skippedZ,
     people: Object.fromEntries([...state.staff.values()].map(({ username, name }) => [username, name])),
   }
 }

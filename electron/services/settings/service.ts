@@ -9,6 +9,7 @@ import { put, unchanged } from '../../cluster/txn'
 import { requireWritable } from '../../files/writable-folder'
 import { keyspace, levels } from '../../keyspace'
 import { houseCurrency, type ReplicaState, venueOf } from '../../replica'
+import { giveUpTill } from '../../terminal/absent-tills'
 import type { Actor } from '../../terminal/book'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { editRecord } from '../../terminal/edit-record'
@@ -83,13 +84,7 @@ export function createSettings(options: SettingsOptions): Settings {
         detail: { name },
       }))
     },
-    async giveUpTill(by, step) {
-      await editTill(options, by, step, till => ({
-        value: { ...till, comparedWith: undefined },
-        action: 'till-given-up',
-        detail: {},
-      }))
-    },
+    giveUpTill: (by, step) => giveUpTill(options, by, step),
     async read() {
       const { venueId, choice } = await chosenHouse(options)
       const venue = await connection.get(venueKind.key(venueId))

@@ -3,8 +3,9 @@ import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
-import { backupsText } from '../../ui/text/later'
+import { backupsText, leftOpenText } from '../../ui/text/later'
 import { tillName } from '../../ui/text/lost-sales'
 import { useAction } from '../../ui/use-action'
 
@@ -29,12 +30,19 @@ export function AwaitedTills({ tills }: Pick<MissingSales, 'tills'>) {
             className="flex items-center justify-between gap-3 border-line border-b px-4 py-1.5 last:border-b-0"
           >
             <span className="text-label">{tillName(till)}</span>
-            <Button size="small" kind="quiet" onClick={() => void giveUp.run(till.terminalId)}>
+            <Button
+              size="small"
+              kind="quiet"
+              onClick={() =>
+                unlessDoubtful(leftOpenText.giveUp(tillName(till)), () => giveUp.run(till.terminalId))
+              }
+            >
               {text.giveUp}
             </Button>
           </li>
         ))}
       </ul>
+      <Doubt />
     </Card>
   )
 }

@@ -1,4 +1,5 @@
 import { coded } from '#shared/languages/coded'
+import { withoutFoyer } from '../../gallery/absent-till'
 import type { State } from '../../gallery/state'
 import { loseQuorum, notUp, withStatus } from '../../gallery/troubles'
 
@@ -14,6 +15,28 @@ export const states: Record<string, State> = {
     change: loseQuorum,
     shows: ({ healthText }) => healthText.canSell.noQuorum(1, 3, 2),
   },
+  'health/left-open': {
+    path: '/cluster/health',
+    change: withoutFoyer,
+    shows: ({ paperNumbersText }) => paperNumbersText.due.says,
+  },
+  'health/disk-full': {
+    path: '/cluster/health',
+    ...withStatus({ phase: 'disk-full' }),
+    shows: ({ healthText }) => healthText.space.none,
+  },
+  'counter/disk-failed': {
+    path: '/counter/:seated',
+    role: 'cashier',
+    ...withStatus({ phase: 'disk-failed' }),
+    shows: ({ appText }) => appText['disk-failed'].title,
+  },
+  'counter/recovering': {
+    path: '/counter/:seated',
+    hasBasket: true,
+    ...withStatus({ phase: 'recovering' }),
+    shows: ({ appText }) => appText.recovering.title,
+  },
   'health/users': {
     path: '/cluster/health',
     change: ({ answers }) => {
@@ -22,6 +45,16 @@ export const states: Record<string, State> = {
     shows: ({ findingText }) => findingText['users-read-too-much'].next,
   },
   'proof/full': { path: '/cluster/proof', shows: ({ proofText }) => proofText.well },
+  'proof/left-open': {
+    path: '/cluster/proof',
+    change(recording) {
+      withoutFoyer(recording)
+      const strayCash = [{ shift: 22, amountMinor: 60_00, currency: 'EUR' }]
+      const leftOpen = { tills: [], sales: [], conflicts: 0, skippedZ: [{ from: 20, to: 21 }], strayCash }
+      Object.assign(recording.answers['proof.state'].result ?? {}, { leftOpen })
+    },
+    shows: ({ leftOpenText }) => leftOpenText.waiting.title,
+  },
   'proof/empty': {
     path: '/cluster/proof',
     answers: { 'proof.state': {} },

@@ -22,6 +22,7 @@ import { type Moved, MovedNote } from './moved-note'
 import { MovementForm } from './movement-form'
 import { NoSaleForm } from './no-sale-form'
 import { OpeningForm } from './opening-form'
+import { PaperNumbersFirst } from './paper-numbers-form'
 import { InterimReport } from './report/interim-report'
 import { type Act, allowedWith, bringsCash, movementKinds } from './rules/allowed'
 import { ScrollingPage } from './scrolling-page'
@@ -97,17 +98,19 @@ export function DrawerPage({
     ) : shown?.is === 'spot' && drawer.shift ? (
       <SpotCountForm shift={drawer.shift} onLeave={leave} />
     ) : (shown?.is === 'cashIn' || shown?.is === 'cashOut') && allowed[shown.is] ? (
-      <MovementForm
-        key={shown.is}
-        title={text.acts[shown.is]}
-        house={house}
-        drawer={drawer}
-        kinds={movementKinds(drawer, house, user).filter(
-          kind => bringsCash(kind, drawer) === (shown.is === 'cashIn'),
-        )}
-        onLeave={leave}
-        onDone={moved => show({ is: 'moved', moved })}
-      />
+      <PaperNumbersFirst takesFocus onLeave={leave}>
+        <MovementForm
+          key={shown.is}
+          title={text.acts[shown.is]}
+          house={house}
+          drawer={drawer}
+          kinds={movementKinds(drawer, house, user).filter(
+            kind => bringsCash(kind, drawer) === (shown.is === 'cashIn'),
+          )}
+          onLeave={leave}
+          onDone={moved => show({ is: 'moved', moved })}
+        />
+      </PaperNumbersFirst>
     ) : (
       shown?.is === 'noSale' && <NoSaleForm onLeave={leave} />
     )
@@ -142,6 +145,11 @@ export function DrawerPage({
       <FailureCallout state={state} />
       {start?.is === 'started' && <Callout tone="ok" title={start.says} />}
       {form && !isLocked && <Card className="max-w-120 p-4">{form}</Card>}
+      {!form && house.asksPaperOf && (
+        <Card className="max-w-120 p-4">
+          <PaperNumbersFirst />
+        </Card>
+      )}
       {shown?.is === 'moved' && <MovedNote moved={shown.moved} />}
       {shown?.is === 'x' && <InterimReport house={house} interim={shown.interim} />}
       {drawer.shift && drawer.number !== safe && shown?.is !== 'x' && (

@@ -1,8 +1,25 @@
+import { withoutFoyer } from '../../gallery/absent-till'
 import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { refused } from '../../gallery/troubles'
 
 const inUse = ({ answers, drawers }: Recording) => Object.assign(answers, drawers)
+
+const askingPaper = {
+  change: withoutFoyer,
+  answers: {
+    'drawers.lastNumbers': {
+      lastZ: 19,
+      lastShift: 21,
+      lastMovement: 64,
+      lastSettlement: 3,
+      lastOrder: 12_480,
+      lastReceipt: 11_902,
+      lastInvoice: 37,
+    },
+  },
+  shows: ({ paperNumbersText }) => paperNumbersText.title,
+} satisfies Partial<State>
 
 export const states: Record<string, State> = {
   'counter/opening': {
@@ -11,6 +28,8 @@ export const states: Record<string, State> = {
     keys: ['Alt+s'],
     shows: ({ drawerText }) => drawerText.opening.title,
   },
+  'counter/paper-numbers': { ...askingPaper, path: '/counter/:seated', hasBasket: true, keys: ['Alt+s'] },
+  'drawer/paper-numbers': { ...askingPaper, path: '/drawer', role: 'cashier' },
   'drawer/empty': { path: '/drawer', role: 'cashier', shows: ({ drawerText }) => drawerText.acts.open },
   'drawer/full': {
     path: '/drawer/1',

@@ -17,6 +17,7 @@ import { drawerPaperText, drawerText } from '../../ui/text/later'
 import { useChecked } from '../../ui/use-form'
 import { useFormAction } from '../../ui/use-form-action'
 import { useOwnKeys } from '../../ui/use-own-keys'
+import { PaperNumbersFirst } from './paper-numbers-form'
 import { trayHere, usualFloatMinor } from './rules/trays'
 import { tellStart } from './started'
 import { drawerName, personName } from './words'
@@ -34,7 +35,18 @@ interface OpeningProps {
 }
 
 /** Puts a tray into this till: a paused one as it is, any other with its float. The arrows choose another tray. */
-export function OpeningForm({ house, trays, waiting, onLeave, onDone }: OpeningProps) {
+export function OpeningForm(props: OpeningProps) {
+  const form = <TrayForm {...props} />
+  // A paused shift has its number.
+  if (props.trays[0].shift) return form
+  return (
+    <PaperNumbersFirst takesFocus onLeave={props.onLeave}>
+      {form}
+    </PaperNumbersFirst>
+  )
+}
+
+function TrayForm({ house, trays, waiting, onLeave, onDone }: OpeningProps) {
   const { currency } = house
   const [number, setNumber] = useState(trays[0].number)
   // If another till takes the chosen tray meanwhile, the suggested one takes its place.

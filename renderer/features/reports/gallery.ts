@@ -1,3 +1,4 @@
+import { withoutFoyer } from '../../gallery/absent-till'
 import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { longTitle, refused } from '../../gallery/troubles'
@@ -52,6 +53,15 @@ export const states: Record<string, State> = {
         }))
     },
     shows: () => 'Milch',
+  },
+  'day/left-open': {
+    ...day,
+    change(recording) {
+      const house = afterClosing(recording)['drawers.state']
+      withoutFoyer(recording)
+      house.skippedZ = [{ from: 20, to: 20, days: [house.today, house.today] }]
+    },
+    shows: ({ leftOpenText }) => leftOpenText.skippedZ(20, 20),
   },
   'day/empty': { ...day, change: withoutSales, shows: ({ dayPageText }) => dayPageText.shifts.none },
   'day/failing': {

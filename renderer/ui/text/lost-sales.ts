@@ -9,6 +9,4 @@ export function lostPlaces({ places, tickets }: Pick<LostSale, 'places' | 'ticke
   return tickets > places.length ? placeText.andMore(list, tickets - places.length) : list
 }
 
-/** The name of a till that may have lost sales: `Foyer (T02)`, or `T02` if it has no name. */
-export const tillName = ({ terminalId, name }: { terminalId: string; name: string }) =>
-  name === terminalId ? terminalId : `${name} (${terminalId})`
+export { tillName } from '#shared/backups/awaited'

@@ -104,6 +104,8 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   SHIFT_IS: { drawer: 2, state: 'open', terminalId: 'T02' },
   HOLDS_LESS: { isSafe: false },
   WITNESS_NEEDED: {},
+  PAPER_NUMBERS_NEEDED: {},
+  PAPER_NUMBER_WRONG: { series: 'lastZ', why: 'lower', known: 19 },
   OLDER_TILLS: { terminalIds: ['T02'] },
   UPDATE_NEEDED: { key: 'config:fees' },
   UNREADABLE: { key: 'event:e1' },

@@ -52,6 +52,9 @@ export const appText: Catalogue['appText'] = {
     full: 'voll',
     corrupt: 'gestoppt',
     refused: 'nicht erlaubt',
+    'disk-full': 'Laufwerk voll',
+    'disk-failed': 'Laufwerk gestört',
+    recovering: 'stellt wieder her',
     stale: 'holt auf',
   },
   chip: {
@@ -140,6 +143,21 @@ export const appText: Catalogue['appText'] = {
     title: 'Verkauf gestoppt: Der Cluster lässt diese Kasse nicht speichern',
     body: since =>
       `Seit ${since}. Ihr Konto oder Zertifikat gilt nicht mehr. Ein Admin behebt das unter Cluster → Zugang; dann geht es von selbst weiter.`,
+  },
+  'disk-full': {
+    title: 'Verkauf gestoppt: Das Laufwerk dieses Computers ist voll',
+    body: since =>
+      `Seit ${since}. Löschen oder verschieben Sie Dateien auf diesem Computer; dann geht es von selbst weiter.`,
+  },
+  'disk-failed': {
+    title: 'Verkauf gestoppt: Das Laufwerk dieses Computers speichert nicht',
+    body: since =>
+      `Seit ${since}. Es ist schreibgeschützt oder defekt. Starten Sie den Computer neu, und lassen Sie es prüfen.`,
+  },
+  recovering: {
+    title: 'Einen Moment: Eine Sicherung wurde wiederhergestellt',
+    body: since =>
+      `Seit ${since}. Was nach der Sicherung geschah, wird zurückgeholt. Es geht von selbst weiter.`,
   },
   stale: {
     title: 'Die Anzeige kann veraltet sein',

@@ -1,6 +1,7 @@
 export * from './api'
 export * from './app'
 export * from './audience'
+export * from './backups/left-open'
 export * from './backups/missing'
 export * from './backups/rescue'
 export * from './backups/screens'

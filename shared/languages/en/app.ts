@@ -51,6 +51,9 @@ export const appText = {
     full: 'full',
     corrupt: 'stopped',
     refused: 'not allowed',
+    'disk-full': 'disk full',
+    'disk-failed': 'disk fails',
+    recovering: 'restoring',
     stale: 'catching up',
   } satisfies Record<TerminalStatus['phase'], string>,
   chip: {
@@ -150,6 +153,21 @@ export const appText = {
     title: 'Selling is stopped: the cluster does not let this till save',
     body: (since: string) =>
       `Since ${since}. Its account or certificate is no longer accepted. An admin fixes that under Cluster → Access; selling then resumes by itself.`,
+  },
+  'disk-full': {
+    title: 'Selling is stopped: this computer’s disk is full',
+    body: (since: string) =>
+      `Since ${since}. Delete or move files on this computer; selling then resumes by itself.`,
+  },
+  'disk-failed': {
+    title: 'Selling is stopped: this computer’s disk saves nothing',
+    body: (since: string) =>
+      `Since ${since}. It is read-only or damaged. Restart the computer, and have its disk checked.`,
+  },
+  recovering: {
+    title: 'One moment: a backup was restored',
+    body: (since: string) =>
+      `Since ${since}. What was done after the backup is coming back. Selling resumes by itself.`,
   },
   stale: {
     title: 'What you see may be out of date',

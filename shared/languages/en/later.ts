@@ -2,6 +2,7 @@
 
 export * from './api'
 export * from './audience'
+export * from './backups/left-open'
 export * from './backups/missing'
 export * from './backups/rescue'
 export * from './backups/screens'

@@ -1,5 +1,6 @@
 import { missingSalesIn } from '../../../replica'
 import type { Terminal } from '../../../terminal/capability'
+import { tryDisk } from '../../../terminal/own-disk'
 import type { StatusBoard } from '../../../terminal/status'
 import type { Warehouse } from '../../../warehouse'
 import type { Drawers } from '../../drawers'
@@ -25,11 +26,19 @@ export function checkReadiness(
   status: StatusBoard,
 ) {
   const { connection, replica, terminalId, paper, warehouse, cluster, ownDir, clock } = terminal
+  const diskFault = tryDisk(ownDir)
   return lookAtAll(
     {
-      ...clusterChecks({ connection, status: () => status.current, health: cluster.state, clock }),
+      ...clusterChecks({
+        connection,
+        status: () => status.current,
+        health: cluster.state,
+        lookAtDisk: () => diskFault.then(status.disk),
+        clock,
+      }),
       ...tillChecks({
         dataDir: ownDir,
+        diskFault,
         printer: paper.look,
         cardDevice: () => replica.state.terminals.get(terminalId)?.cardDevice,
         reports: () => (warehouse.pid() === undefined ? undefined : warehouse.state()),

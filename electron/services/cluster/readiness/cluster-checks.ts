@@ -1,5 +1,5 @@
 import { oldBackupMs } from '#shared/backups/backups'
-import { stoppedPhases } from '#shared/base/stopped-phases'
+import { isDiskPhase, stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import { troubleAt } from '../../../cluster/health/findings'
@@ -17,12 +17,15 @@ export function clusterChecks(options: {
   connection: Pick<Connection, 'range'>
   status(): TerminalStatus
   health(): ClusterHealth
+  /** Brings the status up to date with this till's own disk. */
+  lookAtDisk?(): Promise<void>
   clock: Clock
 }): Pick<Checks, 'selling' | 'nodes' | 'disks' | 'space' | 'picture' | 'clocks' | 'backups' | 'values'> {
   const { connection, status, health, clock } = options
   const isStopped = () => stoppedPhases.includes(status().phase)
   return {
     async selling() {
+      await options.lookAtDisk?.()
       // The last heartbeat may be seconds old, so make a read that needs a majority.
       if (!isStopped()) await connection.range('', '\0', { limit: 1 })
       const { phase, confirmMs: figure = 0 } = status()
@@ -47,16 +50,21 @@ export function clusterChecks(options: {
       return { ...about(slow), figure }
     },
     space() {
-      const { fileBytes, quotaBytes } = health().space
+      const { fileBytes, quotaBytes, endsWithDisk } = health().space
       if (fileBytes === undefined || quotaBytes === undefined) return { is: 'ready', state: 'unknown' }
       const figure = fileBytes / quotaBytes
       const is = figure > usedShare.most ? 'not-ready' : figure > usedShare.much ? 'mind' : 'ready'
-      return { is, figure }
+      return { is, figure, ...(endsWithDisk && { state: 'disk' }) }
     },
     picture() {
       // Without a quorum, there is no way to tell whether the replica is current.
       if (status().phase === 'no-quorum') return { is: 'unanswered' }
-      return { is: status().phase === 'stale' ? 'not-ready' : 'ready' }
+      return {
+        is:
+          status().phase === 'stale' || (isDiskPhase(status().phase) && status().syncedAt)
+            ? 'not-ready'
+            : 'ready',
+      }
     },
     clocks: () => about(status().clockDeviations.map(({ terminalId: name }) => ({ name }))),
     backups() {

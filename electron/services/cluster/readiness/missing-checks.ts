@@ -1,3 +1,4 @@
+import { tillName } from '#shared/backups/awaited'
 import type { MissingSales } from '#shared/backups/lost-sale'
 import type { Checks } from '.'
 
@@ -5,11 +6,16 @@ import type { Checks } from '.'
 export function missingChecks(missing: () => MissingSales): Pick<Checks, 'missing' | 'tills'> {
   return {
     missing() {
-      const names = missing().sales.map(({ number }) => number)
-      return { is: names.length > 0 ? 'mind' : 'ready', names }
+      const { sales, conflicts } = missing()
+      const names = sales.map(({ number }) => number)
+      return {
+        is: names.length + conflicts.length > 0 ? 'mind' : 'ready',
+        names,
+        ...(conflicts.length > 0 && { figure: conflicts.length }),
+      }
     },
     tills() {
-      const names = missing().tills.map(({ terminalId }) => terminalId)
+      const names = missing().tills.map(tillName)
       return { is: names.length > 0 ? 'mind' : 'ready', names }
     },
   }

@@ -4,10 +4,11 @@ import type { Checks } from '.'
 
 /** Checks that this till can take cash, and that no tray of an earlier day waits to be counted. */
 export const shiftChecks = (
-  drawers: () => Pick<DrawersState, 'drawers' | 'here' | 'today' | 'rules'>,
+  drawers: () => Pick<DrawersState, 'drawers' | 'here' | 'today' | 'rules' | 'asksPaperOf'>,
 ): Pick<Checks, 'shift' | 'unclosed'> => ({
   shift() {
-    const { drawers: all, here, today, rules } = drawers()
+    const { drawers: all, here, today, rules, asksPaperOf } = drawers()
+    if (asksPaperOf) return { is: 'not-ready', state: 'numbers' }
     const shift = all.find(({ number }) => number === here)?.shift
     if (!shift) return { is: rules.isRequired ? 'not-ready' : 'ready', state: 'none' }
     return { is: shift.day < today ? 'not-ready' : 'ready', figure: shift.drawer }

@@ -1,3 +1,4 @@
+import type { DiskPhase } from '#shared/base/stopped-phases'
 import type { CardDeviceKind } from '#shared/cards/card-device'
 import type { PrinterView } from '#shared/paper/contract'
 import type { WarehouseState } from '#shared/reports/contract'
@@ -11,6 +12,7 @@ export const diskWanted = { enough: 5 * gigabyte, least: gigabyte }
 /** Checks this computer and its devices. */
 export function tillChecks(till: {
   dataDir: string
+  diskFault: Promise<DiskPhase | undefined>
   printer(): Promise<PrinterView>
   cardDevice(): CardDeviceKind | undefined
   /** Undefined until somebody asks for a report: opening the reporting copy is too slow for this check. */
@@ -18,6 +20,8 @@ export function tillChecks(till: {
 }): Pick<Checks, 'disk' | 'printer' | 'cards' | 'reports'> {
   return {
     async disk() {
+      const state = await till.diskFault
+      if (state) return { is: 'not-ready', state }
       const figure = await freeBytes(till.dataDir)
       const is = figure < diskWanted.least ? 'not-ready' : figure < diskWanted.enough ? 'mind' : 'ready'
       return { is, figure }

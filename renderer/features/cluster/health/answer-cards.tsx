@@ -42,7 +42,7 @@ export function AnswerCards({ health }: { health: ClusterHealth }) {
       <AnswerCard answer={sells} Icon={sells.tone === 'danger' ? CircleX : CircleCheck} isFirst />
       <AnswerCard answer={whatMayFail(health, nodesAt)} Icon={Server} />
       <AnswerCard answer={howLongConfirmed(health)} Icon={Clock3} />
-      <AnswerCard answer={howLongSpace(health)} Icon={HardDrive} />
+      <AnswerCard answer={howLongSpace(health, phase)} Icon={HardDrive} />
       <AnswerCard answer={lastBackup(health, now, timeZone)} Icon={ArchiveRestore} />
     </section>
   )

@@ -37,6 +37,13 @@ describe('can we sell?', () => {
     })
   })
 
+  it('blames a full disk, and not the cluster that still confirms', () => {
+    const evidence = 'This computer’s disk is full.'
+    expect(canSell(health(), 'disk-full', now)).toMatchObject({ value: 'No', evidence })
+    const space = { usedBytes: 1e6, fileBytes: 1e6, quotaBytes: 1e6, endsWithDisk: true, seenMs: 0 }
+    expect(howLongSpace(health({ space, diskFreeBytes: 0 }))).toMatchObject({ evidence })
+  })
+
   it('says how many nodes are missing', () => {
     const nodes = [node('a'), silent('b'), silent('c')]
     expect(canSell(health({ nodes }), 'no-quorum', now).evidence).toBe(

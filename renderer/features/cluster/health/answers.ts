@@ -1,3 +1,4 @@
+import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
@@ -44,7 +45,9 @@ export function canSell(
   }
   if (phase === 'kept-out' || phase === 'full' || phase === 'corrupt' || phase === 'refused')
     return no(text[phase])
-  if (phase === 'electing') return { question, value: text.soon, evidence: text.electing, tone: 'warn' }
+  if (isDiskPhase(phase)) return no(`${healthText.ownDisk[phase].says}.`)
+  if (phase === 'electing' || phase === 'recovering')
+    return { question, value: text.soon, evidence: text[phase], tone: 'warn' }
   if (!lastWrite) return { question, value: text.soon, evidence: text.unknown, tone: 'neutral' }
   const ago = agoText(lastWrite.at, now)
   if (now - Date.parse(lastWrite.at) > oldWriteMs)
@@ -102,10 +105,15 @@ export function howLongConfirmed({ confirmation }: ClusterHealth): Answer {
   }
 }
 
-export function howLongSpace({ space, nodes }: ClusterHealth): Answer {
+export function howLongSpace(
+  { space, nodes, diskFreeBytes = 0 }: ClusterHealth,
+  phase?: TerminalStatus['phase'],
+): Answer {
   const { question, ...text } = healthText.space
   const { usedBytes, fileBytes = 0, quotaBytes, growthPerDayBytes } = space
   const unknown = (evidence: string): Answer => ({ question, value: text.unknown, evidence, tone: 'neutral' })
+  if (phase === 'disk-full')
+    return { question, value: text.none, evidence: `${healthText.ownDisk[phase].says}.`, tone: 'danger' }
   if (usedBytes === undefined)
     return unknown(nodes.some(({ answers }) => answers) ? healthText.notTold : text.silent)
   if (quotaBytes === undefined) return unknown(text.used(usedBytes))
@@ -117,7 +125,9 @@ export function howLongSpace({ space, nodes }: ClusterHealth): Answer {
     return {
       question,
       value: text.free(1 - fileBytes / quotaBytes),
-      evidence: text.file(fileBytes, quotaBytes, usedBytes),
+      evidence: space.endsWithDisk
+        ? `${healthText.disk.says(diskFreeBytes)}.`
+        : text.file(fileBytes, quotaBytes, usedBytes),
       tone: 'warn',
     }
   const left = quotaBytes - usedBytes

@@ -1,13 +1,14 @@
 import { Link } from 'wouter'
 import type { ClusterHealth, TaskState } from '#shared/cluster/contract'
 import { beginClusterTask } from '../../../stores/cluster'
+import { useDrawers } from '../../../stores/drawers'
 import { useMissing } from '../../../stores/missing'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Dot } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { clusterText, maintenanceText, healthText as text } from '../../../ui/text/later'
+import { clusterText, maintenanceText, paperNumbersText, healthText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { taskSentence } from '../maintenance/task-sentence'
 import { clocksToDo, type ToDo, toDo } from './to-do'
@@ -17,7 +18,9 @@ export function ToDoCard({ health }: { health: ClusterHealth }) {
   const status = useTerminal(state => state.status)
   const { state, busy, run } = useAction(beginClusterTask)
   const missing = useMissing()
+  const asksPaper = useDrawers(house => house?.asksPaperOf !== undefined)
   const items = [...toDo(health, status?.phase, missing), ...clocksToDo(status?.clockDeviations ?? [])]
+  if (asksPaper) items.push({ is: 'numbers', ...paperNumbersText.due, isUrgent: false })
   if (items.length === 0) return null
   const isRunning = busy || health.task?.phase === 'running'
   return (

@@ -1,4 +1,5 @@
 import type { MissingSales } from '#shared/backups/lost-sale'
+import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth, ClusterTask, Finding } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
@@ -9,7 +10,16 @@ import { foundAt, remedies } from './findings'
 
 /** Something an admin should see to. */
 export interface ToDo {
-  is: Finding['is'] | 'disk' | 'not-saving' | 'missing' | 'not-compared' | 'no-backup' | `clock of ${string}`
+  is:
+    | Finding['is']
+    | 'disk'
+    | 'not-saving'
+    | 'missing'
+    | 'conflicts'
+    | 'numbers'
+    | 'not-compared'
+    | 'no-backup'
+    | `clock of ${string}`
   says: string
   next: string
   /** Selling has stopped, or would stop with the next failure. */
@@ -31,7 +41,7 @@ export function toDo(
   missing: MissingSales,
 ): ToDo[] {
   return [
-    ...atDisk(health),
+    ...atDisk(health, phase),
     ...atNodes(health, phase),
     ...atSaving(health, phase),
     ...atSales(missing),
@@ -39,7 +49,8 @@ export function toDo(
   ]
 }
 
-function atDisk({ diskFreeBytes }: ClusterHealth): ToDo[] {
+function atDisk({ diskFreeBytes }: ClusterHealth, phase: TerminalStatus['phase'] | undefined): ToDo[] {
+  if (isDiskPhase(phase)) return [{ is: 'disk', ...healthText.ownDisk[phase], isUrgent: true }]
   if (diskFreeBytes === undefined || diskFreeBytes > leastFreeBytes) return []
   const { says, next } = healthText.disk
   return [{ is: 'disk', says: says(diskFreeBytes), next, isUrgent: true }]
@@ -66,7 +77,7 @@ function atSaving(health: ClusterHealth, phase: TerminalStatus['phase'] | undefi
 }
 
 /** A place that was sold and looks free is sold twice sooner or later. */
-function atSales({ sales, tills }: MissingSales): ToDo[] {
+function atSales({ sales, conflicts, tills }: MissingSales): ToDo[] {
   const { missing, notCompared } = healthText
   const items: ToDo[] = []
   if (tills.length > 0)
@@ -82,6 +93,14 @@ function atSales({ sales, tills }: MissingSales): ToDo[] {
       is: 'missing',
       says: missing.says(sales.length),
       next: missing.next,
+      isUrgent: false,
+      page: 'backups',
+    })
+  if (conflicts.length > 0)
+    items.push({
+      is: 'conflicts',
+      says: healthText.conflicts.says(conflicts.length),
+      next: healthText.conflicts.next,
       isUrgent: false,
       page: 'backups',
     })

@@ -1,8 +1,10 @@
 import { type ProofResult, type ProofState, proofTopics } from '#shared/cluster/proof-contract'
 import { useTimeZone } from '../../../stores/terminal'
+import { useUndecided } from '../../../stores/use-undecided'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
 import { clockTime, shortDay } from '../../../ui/dates'
+import { LeftOpenList } from '../../../ui/left-open-list'
 import { proofText as text } from '../../../ui/text/later'
 import { Progress } from './progress'
 import { Tills } from './tills'
@@ -12,7 +14,9 @@ import { verdictOf } from './verdict'
 /** A proof's result in plain statements: the verdict, each topic with its figures, and each till's result. */
 export function Result({ result, running }: { result: ProofResult; running: ProofState['running'] }) {
   const timeZone = useTimeZone()
-  const { says, box, ink, Icon } = verdictOf(result)
+  // The last proof may be older than the restore.
+  const leftOpen = { skippedZ: [], strayCash: [], ...result.leftOpen, ...useUndecided() }
+  const { says, box, ink, Icon } = verdictOf({ ...result, leftOpen })
   // Topics with violations come first.
   const topics = [...proofTopics].sort((a, b) => Number(b in result.found) - Number(a in result.found))
   const at = `${shortDay(result.at, timeZone)} ${clockTime(result.at, timeZone)}`
@@ -26,6 +30,7 @@ export function Result({ result, running }: { result: ProofResult; running: Proo
         <div>
           <p className={classes('text-title', ink)}>{says}</p>
           <p className="figures text-ink-soft">{text.when(at, result)}</p>
+          <LeftOpenList open={leftOpen} />
         </div>
         {running && <Progress {...running} className="ml-auto w-72" />}
       </section>

@@ -1,6 +1,7 @@
 import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
+import { standingOf } from '#shared/backups/left-open'
 import type { ProofResult } from '#shared/cluster/proof-contract'
-import { proofText as text } from '../../../ui/text/later'
+import { leftOpenText, proofText as text } from '../../../ui/text/later'
 
 const looks = {
   ok: { box: 'border-ok-line bg-ok-soft', ink: 'text-ok', Icon: CircleCheck },
@@ -9,9 +10,15 @@ const looks = {
 }
 
 /** A proof's verdict and its style. A till that did not answer gives a warning, since it may be showing anything. */
-export function verdictOf({ found, terminals }: Pick<ProofResult, 'found' | 'terminals'>) {
+export function verdictOf({
+  found,
+  terminals,
+  leftOpen,
+}: Pick<ProofResult, 'leftOpen' | 'found' | 'terminals'>) {
   const wrong = Object.values(found).reduce((sum, own) => sum + own, 0)
   if (wrong > 0) return { says: text.wrong(wrong), ...looks.danger }
+  const standing = standingOf(leftOpen)
+  if (standing) return { says: leftOpenText[standing].title, ...looks.warn }
   const unheard = terminals.silent.length
   return unheard > 0 ? { says: text.unheard(unheard), ...looks.warn } : { says: text.well, ...looks.ok }
 }

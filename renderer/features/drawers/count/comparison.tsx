@@ -4,7 +4,9 @@ import { cashSections, otherCountSections } from '#shared/drawers/paper/cash'
 import { writerOf } from '#shared/drawers/paper/writer'
 import { differenceMinor } from '#shared/drawers/report'
 import { sum } from '#shared/orders/worth'
+import { Card } from '../../../ui/card'
 import { CardsVerdict, CashVerdict } from '../cash-verdict'
+import { PaperNumbersFirst } from '../paper-numbers-form'
 import { Figures } from '../report/figures'
 import { paperWords } from '../words'
 import { CloseForm } from './close-form'
@@ -49,7 +51,13 @@ export function Comparison({ house, result: { shift, report, causes }, onAgain, 
         ))}
       </div>
       <div className="grid gap-3">
-        <CloseForm shift={shift} isRight={isRight} onAgain={onAgain} />
+        {house.asksPaperOf ? (
+          <Card className="p-4">
+            <PaperNumbersFirst takesFocus />
+          </Card>
+        ) : (
+          <CloseForm shift={shift} isRight={isRight} onAgain={onAgain} />
+        )}
         {children}
       </div>
     </div>

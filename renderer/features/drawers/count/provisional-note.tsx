@@ -2,6 +2,7 @@ import type { ProvisionalCount } from '#shared/drawers/contract'
 import { Callout } from '../../../ui/banner'
 import { formatMoney, listOf } from '../../../ui/text'
 import { drawerPaperText, drawerText } from '../../../ui/text/later'
+import { PaperNumbersFirst } from '../paper-numbers-form'
 import { PaperButtons } from '../report/paper-buttons'
 
 /** A count that waits in this till until the cluster answers. */
@@ -12,6 +13,7 @@ export function ProvisionalNote({ count: { counted, shift } }: { count: Provisio
       <Callout tone="warn" title={`${drawerPaperText.titles.provisional}: ${listOf(sums)}`}>
         {drawerText.counting.provisional}
       </Callout>
+      <PaperNumbersFirst />
       <PaperButtons paper={{ is: 'provisional', shift }} />
     </>
   )

@@ -1,3 +1,4 @@
+import type { LeftOpen } from '#shared/backups/left-open'
 import type { CardDay } from '#shared/cards/card-terminal'
 import type { DoneAlone } from '#shared/drawers/alone'
 import { amountOf } from '#shared/drawers/figures'
@@ -26,12 +27,24 @@ export interface Day {
   dueMinor?: number
   /** The numbers of this till's orders whose card payment has no answer yet. */
   openCards?: readonly string[]
+  /** What a restore has left open that may concern this day. */
+  leftOpen?: LeftOpen
   /** What the books say is in the safe, and the difference that a count of it found on this day. */
   safe: { atEndMinor: number; nowMinor: number; differenceMinor: number }
 }
 
 /** A row of 0 counts too: as much was paid out as was taken. */
 export const withoutShift = ({ taken }: Day): Taken[] => taken.filter(({ shift }) => shift === undefined)
+
+/** Cash whose shift is neither open nor closed: a restore has lost it. */
+export function strayCashOf({ taken, closings, unclosed, currency }: Day): LeftOpen['strayCash'] {
+  const known = new Set([...unclosed, ...closings.map(({ shift }) => shift)].map(({ number }) => number))
+  const cash = taken.filter(({ method }) => method === 'cash')
+  return [...new Set(cash.flatMap(({ shift }) => shift ?? []))]
+    .filter(shift => !known.has(shift))
+    .map(shift => ({ shift, currency, amountMinor: amountOf(cash.filter(own => own.shift === shift)) }))
+    .filter(({ amountMinor }) => amountMinor !== 0)
+}
 
 /** The difference that a count of the safe found on this day, less the day's corrections of it. */
 export function safeDifferenceOf({ safe: { differenceMinor }, movements }: Day) {

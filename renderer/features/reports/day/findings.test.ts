@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Closing } from '#shared/drawers/report'
 import type { Shift } from '#shared/drawers/shift'
-import { type Day, floatsLeft, totalsOf } from './figures'
+import { type Day, floatsLeft, strayCashOf, totalsOf } from './figures'
 import { findingsOf } from './findings'
 
 const approved = { at: '2026-11-21T09:00:00Z', by: 'ana' }
@@ -175,4 +175,23 @@ it('warns when a correction after the approval has raised the difference', () =>
   const rebooked = { closings: [closing({ cash: 100_00, approved })], taken: [taken('card', 65_00)] }
   const movements = [{ ...out, at: '2026-11-21T10:00:00Z' }] as never
   expect(found({ ...rebooked, movements })[0]).toMatchObject({ is: 'raised', minor: -3_00 })
+})
+
+it.each([
+  { tills: ['T02'] },
+  { sales: ['T02-000004'] },
+  { conflicts: 1 },
+  { skippedZ: [{ from: 6, to: 6 }] },
+  { strayCash: [{ shift: 3, amountMinor: 60_00, currency: 'EUR' }] },
+])('does not say that everything adds up after a restore has left %j', open => {
+  const leftOpen = { tills: [], sales: [], conflicts: 0, skippedZ: [], strayCash: [], ...open }
+  expect(found({ leftOpen })).toEqual([])
+  expect(found({ leftOpen, closings: [closing()] })).toEqual([{ is: 'waiting', of: 1 }])
+})
+
+it('finds cash whose shift is neither open nor closed', () => {
+  const all = [inCash, ...[3, 3, 4, undefined].map(shift => taken('cash', 30_00, { shift }))]
+  expect(strayCashOf(day({ taken: all, unclosed: [shift({ number: 4 })] }))).toEqual([
+    { shift: 3, amountMinor: 60_00, currency: 'EUR' },
+  ])
 })

@@ -1,3 +1,4 @@
+import { standingOf } from '#shared/backups/left-open'
 import { amountOf } from '#shared/drawers/figures'
 import { safe } from '#shared/drawers/shift'
 import { sinceClosing } from '#shared/drawers/since-closing'
@@ -39,7 +40,7 @@ export interface Finding {
 
 const urgency = Object.keys(tones)
 
-/** Whether a day was right. The first finding is the answer, and there is always one. */
+/** Whether a day was right. The first finding is the answer, unless a restore has left something open. */
 export function findingsOf(day: Day): Finding[] {
   const found = [...ofOpenShifts(day), ...ofClosings(day), ...ofMachines(day), ...ofLooseCash(day)]
   const { correctedMinor, leftMinor } = safeDifferenceOf(day)
@@ -50,7 +51,7 @@ export function findingsOf(day: Day): Finding[] {
   if (day.dueMinor) found.push({ is: 'due', minor: day.dueMinor })
   for (const of of day.openCards ?? []) found.push({ is: 'card', of })
   const isSettled = found.every(({ is }) => is === 'rebooked' || is === 'corrected' || is === 'safeCorrected')
-  if (isSettled)
+  if (isSettled && !standingOf(day.leftOpen))
     found.push({
       is: day.taken.length + day.closings.length + day.movements.length === 0 ? 'empty' : 'right',
     })
@@ -86,7 +87,8 @@ function ofClosings(day: Day): Finding[] {
     return own
   })
   const waiting = day.closings.filter(({ approved }) => !approved).length
-  const is = found.some(own => own.is === 'accepted' || own.is === 'raised') ? 'waiting' : 'unapproved'
+  const addsUp = !standingOf(day.leftOpen) && !found.some(own => own.is === 'accepted' || own.is === 'raised')
+  const is = addsUp ? 'unapproved' : 'waiting'
   return waiting > 0 ? [...found, { is, of: waiting }] : found
 }
 

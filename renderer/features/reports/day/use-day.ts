@@ -3,11 +3,12 @@ import type { DrawersState } from '#shared/drawers/contract'
 import { safe } from '#shared/drawers/shift'
 import { takenIn } from '#shared/drawers/since-closing'
 import { useBaskets } from '../../../stores/baskets'
+import { useUndecided } from '../../../stores/use-undecided'
 import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
 import { plusDays } from '../rules/days'
 import { rowsOf, useReports } from '../use-reports'
-import type { Day } from './figures'
+import { type Day, strayCashOf } from './figures'
 
 /**
  * Reads a day from the drawers and from the reports, and again whenever either changes.
@@ -51,8 +52,14 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       safe: { atEndMinor, nowMinor, differenceMinor },
     })
   }, [page, closed.answer, day, currency, drawers.today])
+  const undecided = useUndecided()
+  const skippedZ = (drawers.skippedZ ?? []).filter(({ days: [first, last] }) => first <= day && day <= last)
   return {
-    day: shown && { ...shown, openCards: shown.isOver ? [] : paying.map(({ number }) => number) },
+    day: shown && {
+      ...shown,
+      leftOpen: { ...undecided, skippedZ, strayCash: strayCashOf(shown) },
+      openCards: shown.isOver ? [] : paying.map(({ number }) => number),
+    },
     page,
     state: state.status === 'failed' ? state : closed.state,
     again() {

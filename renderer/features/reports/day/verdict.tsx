@@ -1,13 +1,30 @@
 import { Link } from 'wouter'
+import { standingOf } from '#shared/backups/left-open'
 import { Callout } from '../../../ui/banner'
+import { LeftOpenList } from '../../../ui/left-open-list'
 import { drawerPath } from '../../../ui/paths'
-import { dayPageText as text } from '../../../ui/text/later'
+import { leftOpenText, dayPageText as text } from '../../../ui/text/later'
 import { dayText, moneyText } from '../rules/value-text'
 import type { Day } from './figures'
 import { type Finding, findingsOf, tones } from './findings'
 
-/** One sentence says whether the day was right, and the next what to do. Further findings stand below. */
+/** What a restore has left open comes first, since every figure of the day depends on it. */
 export function Verdict({ day }: { day: Day }) {
+  const standing = standingOf(day.leftOpen)
+  return (
+    <>
+      {standing && (
+        <Callout tone="warn" title={leftOpenText[standing].title}>
+          <LeftOpenList open={day.leftOpen} />
+        </Callout>
+      )}
+      <Findings day={day} isComplete={!standing} />
+    </>
+  )
+}
+
+/** One sentence says whether the day was right, and the next what to do. Further findings stand below. */
+function Findings({ day, isComplete }: { day: Day; isComplete: boolean }) {
   const [first, ...others] = findingsOf(day)
   if (!first) return null
   const said = ({ is, of = '', minor = 0, currency = day.currency, day: ofShift = day.day }: Finding) =>
@@ -17,12 +34,13 @@ export function Verdict({ day }: { day: Day }) {
       isLess: minor < 0,
       day: dayText(ofShift),
     })
+  const isReassuring = !isComplete && tones[first.is] === 'ok'
   // Beside a fault, "all adds up" would be wrong, and the table shows what waits for approval.
   const more = others.filter(({ is }) => is !== 'unapproved').map(said)
   return (
-    <Callout tone={tones[first.is]} title={said(first)}>
+    <Callout tone={isReassuring ? 'warn' : tones[first.is]} title={said(first)}>
       <p className="print:hidden">
-        {text.findings[first.is].next}{' '}
+        {!isReassuring && text.findings[first.is].next}{' '}
         {first.is === 'unclosed' && (
           <Link href={drawerPath(Number(first.of))} className="text-accent underline">
             {text.toDrawers}

@@ -5,6 +5,7 @@ import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
 import { reportsText } from '../../../ui/text/later'
+import { PaperNumbersFirst } from '../../drawers/paper-numbers-form'
 import type { Telling } from '../rules/value-text'
 import { CloseForm } from './close-form'
 import { Lines, Sums } from './figures'
@@ -74,7 +75,11 @@ export function Payout({ closed, choice, told, onClosed }: PayoutProps) {
             <p className="hidden print:block">{percent === undefined ? text.noShare : text.noAmount}</p>
           )}
         </div>
-        {isReadable && hasNews(draft) && <CloseForm {...{ draft, onClosed }} eventIds={choice.eventIds} />}
+        {isReadable && hasNews(draft) && (
+          <PaperNumbersFirst>
+            <CloseForm {...{ draft, onClosed }} eventIds={choice.eventIds} />
+          </PaperNumbersFirst>
+        )}
       </Card>
     </>
   )

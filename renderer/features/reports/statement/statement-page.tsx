@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { type Draft, lineOf } from '#shared/drawers/settlement'
+import { useDrawers } from '../../../stores/drawers'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -40,7 +41,9 @@ export function StatementPage() {
     isOld,
     isWaiting,
   } = useReports([filter, unfiltered].map(own => ({ names: ['statement'], filter: own })))
-  const stored = useRead(() => terminal.reports.settlements({}), answer?.revision)
+  // The numbers on paper may move the next settlement's.
+  const asksPaper = useDrawers(house => house?.asksPaperOf !== undefined)
+  const stored = useRead(() => terminal.reports.settlements({}), `${answer?.revision} ${asksPaper}`)
   const closed = stored.answer?.settlements
   const told = useTelling(answer?.currency)
   const house = useTerminal(({ welcome }) => welcome?.venueName)

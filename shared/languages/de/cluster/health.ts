@@ -48,6 +48,7 @@ export const healthText: Catalogue['healthText'] = {
     full: `Der Cluster ist voll. ${safe}`,
     corrupt: `Die Daten eines Knotens sind beschädigt. ${safe}`,
     refused: `Der Cluster lässt diese Kasse nicht speichern. ${safe}`,
+    recovering: 'Was nach der Sicherung geschah, wird zurückgeholt. Es geht von selbst weiter.',
     electing: 'Die Knoten wählen einen Leitknoten; Verkäufe warten darauf.',
     unknown: 'Der erste Schreibtest läuft.',
   },
@@ -121,6 +122,16 @@ export const healthText: Catalogue['healthText'] = {
     differNext:
       'Vergleichen Sie beide mit einem Handy: Eine Kasse bucht mit falscher Zeit. Schalten Sie dort die automatische Uhrzeit ein.',
   },
+  ownDisk: {
+    'disk-full': {
+      says: 'Das Laufwerk dieses Computers ist voll',
+      next: 'Löschen oder verschieben Sie Dateien auf diesem Computer; dann geht es von selbst weiter.',
+    },
+    'disk-failed': {
+      says: 'Das Laufwerk dieses Computers speichert nicht',
+      next: 'Es ist schreibgeschützt oder defekt. Starten Sie den Computer neu, und lassen Sie es prüfen.',
+    },
+  },
   notSaving: {
     says: 'Die Knoten antworten, speichern aber keine Verkäufe',
     next: 'Prüfen Sie ihre Laufwerke: Eines ist vielleicht defekt oder ausgelastet. Sobald sie wieder speichern, geht es von selbst weiter.',
@@ -128,6 +139,10 @@ export const healthText: Catalogue['healthText'] = {
   missing: {
     says: n => `${counted(n, 'Verkauf fehlt', 'Verkäufe fehlen')} im Cluster`,
     next: 'Kunden haben diese Tickets. Ihre Plätze bleiben belegt, bis Sie entschieden haben.',
+  },
+  conflicts: {
+    says: n => `${counted(n, 'Änderung kam', 'Änderungen kamen')} nach der Wiederherstellung nicht zurück`,
+    next: 'Was davon betroffen ist, kann bis zu Ihrer Entscheidung gesperrt sein.',
   },
   notCompared: {
     says: tills => `An ${listOf(tills)} verkaufte Plätze können frei erscheinen`,

@@ -1,6 +1,8 @@
 import type { ReadinessFinding } from '../../../cluster/readiness-contract'
 import type { Catalogue } from '../..'
+import { paperNumbersText } from '../backups/left-open'
 import { bytes, count, counted, duration, isOne, listOf } from '../format'
+import { healthText } from './health'
 
 const listed = ({ names = [] }: ReadinessFinding) =>
   listOf(names.length > 3 ? [...names.slice(0, 3), `${count(names.length - 3)} weitere`] : names)
@@ -19,6 +21,8 @@ const printerStates: Record<string, string> = {
   'paper-low': 'Das Papier des Druckers geht zur Neige',
 }
 
+const diskStates: Record<string, { says: string; next: string }> = healthText.ownDisk
+
 const stoppedStates: Record<string, { says: string; next: string }> = {
   'kept-out': {
     says: 'Hier ist kein Verkauf möglich: Diese Kasse wurde ausgesperrt',
@@ -35,6 +39,18 @@ const stoppedStates: Record<string, { says: string; next: string }> = {
   corrupt: {
     says: 'Kein Verkauf möglich: Die Daten eines Knotens sind beschädigt',
     next: 'Ein Admin ersetzt ihn unter Cluster → Wartung.',
+  },
+  'disk-full': {
+    says: 'Hier ist kein Verkauf möglich: Das Laufwerk ist voll',
+    next: healthText.ownDisk['disk-full'].next,
+  },
+  'disk-failed': {
+    says: 'Hier ist kein Verkauf möglich: Das Laufwerk speichert nicht',
+    next: healthText.ownDisk['disk-failed'].next,
+  },
+  recovering: {
+    says: 'Kurz kein Verkauf möglich: Eine Sicherung wurde wiederhergestellt',
+    next: healthText.canSell.recovering,
   },
   refused: {
     says: 'Kein Verkauf möglich: Der Cluster lässt diese Kasse nicht speichern',
@@ -89,8 +105,14 @@ export const readinessText: Catalogue['readinessText'] = {
         state === 'unknown'
           ? 'Diese Kasse weiß nicht, wie viel Speicher der Cluster noch hat'
           : `${Math.floor((1 - figure) * 100)} % des Speichers im Cluster sind frei`,
-      wrong: ({ figure = 0 }) => `Nur ${Math.floor((1 - figure) * 100)} % des Speichers im Cluster sind frei`,
-      next: 'Ein Admin schafft Platz unter Cluster → Wartung. Ist der Speicher voll, stoppt der Verkauf.',
+      wrong: ({ figure = 0, state }) =>
+        state === 'disk'
+          ? 'Das Laufwerk dieses Computers lässt dem Cluster zu wenig Platz'
+          : `Nur ${Math.floor((1 - figure) * 100)} % des Speichers im Cluster sind frei`,
+      next: ({ state }) =>
+        state === 'disk'
+          ? healthText.disk.next
+          : 'Ein Admin schafft Platz unter Cluster → Wartung. Ist der Speicher voll, stoppt der Verkauf.',
       unanswered: 'Der Speicher des Clusters ließ sich nicht prüfen',
     },
     picture: {
@@ -121,8 +143,17 @@ export const readinessText: Catalogue['readinessText'] = {
     },
     missing: {
       ready: () => 'Der Cluster hat jeden Verkauf, den die Kassen kennen',
-      wrong: finding => `${listed(finding)} ${namesOne(finding) ? 'fehlt' : 'fehlen'} im Cluster`,
-      next: 'Die Kunden behalten ihre Plätze. Ein Admin holt die Verkäufe unter Cluster → Sicherungen zurück.',
+      wrong: finding =>
+        [
+          finding.names?.length && `${listed(finding)} ${namesOne(finding) ? 'fehlt' : 'fehlen'} im Cluster`,
+          finding.figure && healthText.conflicts.says(finding.figure),
+        ]
+          .filter(Boolean)
+          .join('. '),
+      next: ({ figure }) =>
+        figure
+          ? 'Ein Admin entscheidet unter Cluster → Sicherungen.'
+          : 'Die Kunden behalten ihre Plätze. Ein Admin holt die Verkäufe unter Cluster → Sicherungen zurück.',
       unanswered: 'Ob Verkäufe fehlen, ließ sich nicht prüfen',
     },
     tills: {
@@ -150,10 +181,13 @@ export const readinessText: Catalogue['readinessText'] = {
           ? 'Diese Kasse nimmt Bargeld ohne Schicht an'
           : `Kassenlade ${figure} ist in dieser Kasse`,
       wrong: ({ state, figure }) =>
-        state === 'none'
-          ? 'Diese Kasse hat keine offene Schicht und nimmt kein Bargeld an'
-          : `Die Schicht der Kassenlade ${figure} ist vorbei`,
-      next: 'Öffnen Sie eine Schicht unter Kassenlade.',
+        state === 'numbers'
+          ? paperNumbersText.due.says
+          : state === 'none'
+            ? 'Diese Kasse hat keine offene Schicht und nimmt kein Bargeld an'
+            : `Die Schicht der Kassenlade ${figure} ist vorbei`,
+      next: ({ state }) =>
+        state === 'numbers' ? paperNumbersText.due.next : 'Öffnen Sie eine Schicht unter Kassenlade.',
       unanswered: 'Die Schicht dieser Kasse ließ sich nicht prüfen',
     },
     unclosed: {
@@ -180,8 +214,11 @@ export const readinessText: Catalogue['readinessText'] = {
     },
     disk: {
       ready: ({ figure = 0 }) => `Auf diesem Computer sind ${bytes(figure)} frei`,
-      wrong: ({ figure = 0 }) => `Auf diesem Computer sind nur ${bytes(figure)} frei`,
-      next: 'Löschen oder verschieben Sie Dateien: Ein volles Laufwerk stoppt die Kasse.',
+      wrong: ({ figure = 0, state = '' }) =>
+        diskStates[state]?.says ?? `Auf diesem Computer sind nur ${bytes(figure)} frei`,
+      next: ({ state = '' }) =>
+        diskStates[state]?.next ??
+        'Löschen oder verschieben Sie Dateien: Ein volles Laufwerk stoppt die Kasse.',
       unanswered: 'Das Laufwerk dieses Computers antwortet nicht',
     },
     values: {

@@ -28,6 +28,22 @@ export const drawerSentences: Sentences<typeof drawerRefusals> = {
       `Laut den Büchern liegt nicht so viel ${isSafe ? 'im Tresor' : 'in der Kassenlade'}.`,
       'Prüfen Sie den Betrag.',
     ),
+  PAPER_NUMBERS_NEEDED: () =>
+    says(
+      'Seit der Wiederherstellung kann die nächste Nummer schon gedruckt sein.',
+      'Geben Sie die letzten Nummern unter Kassenlade ein, und versuchen Sie es erneut.',
+    ),
+  PAPER_NUMBER_WRONG: ({ why, known }) =>
+    says(
+      {
+        lower: `Nummer ${known} ist schon vergeben.`,
+        absurd: `Das liegt zu weit über ${known}, der letzten bekannten Nummer.`,
+        'above-shifts': 'Es kann nicht mehr Z-Berichte als Schichten geben.',
+      }[why],
+      why === 'lower'
+        ? 'Behalten Sie sie, wenn kein Papier eine höhere trägt.'
+        : 'Sehen Sie noch einmal auf das Papier.',
+    ),
   WITNESS_NEEDED: () =>
     says('Dafür braucht es einen Zeugen.', 'Bitten Sie eine andere Aufsicht um ihre PIN.'),
 }

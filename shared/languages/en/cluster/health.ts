@@ -43,6 +43,7 @@ export const healthText = {
     full: 'The cluster is full. Everything sold so far is safe.',
     corrupt: 'A node’s data is damaged. Everything sold so far is safe on the others.',
     refused: 'The cluster does not let this till save. Everything sold so far is safe.',
+    recovering: 'What was done after the backup is coming back. Selling resumes by itself.',
     electing: 'The nodes are choosing a leader; sales wait for it.',
     unknown: 'The first test write is in progress.',
   },
@@ -114,6 +115,16 @@ export const healthText = {
     differNext:
       'Compare both with a phone: the wrong one records its sales at the wrong time. Turn on automatic time in its computer’s settings.',
   },
+  ownDisk: {
+    'disk-full': {
+      says: 'This computer’s disk is full',
+      next: 'Delete or move files on this computer; selling then resumes by itself.',
+    },
+    'disk-failed': {
+      says: 'This computer’s disk saves nothing',
+      next: 'It is read-only or damaged. Restart the computer, and have its disk checked.',
+    },
+  },
   notSaving: {
     says: 'The nodes answer, but do not save what is sold',
     next: 'Look at their disks: one may be failing, or something else keeps it busy. Once they save again, selling resumes by itself.',
@@ -121,6 +132,10 @@ export const healthText = {
   missing: {
     says: (n: number) => `${counted(n, 'sale is', 'sales are')} missing from the cluster`,
     next: 'Customers hold these tickets. Their places are kept until you have decided.',
+  },
+  conflicts: {
+    says: (n: number) => `${counted(n, 'change')} did not come back after the restore`,
+    next: 'What they concern may be locked until you have decided.',
   },
   notCompared: {
     says: (tills: readonly string[]) => `Places sold at ${listOf(tills)} may look free`,

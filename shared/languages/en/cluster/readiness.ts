@@ -1,5 +1,7 @@
 import type { ReadinessCheck, ReadinessFinding } from '../../../cluster/readiness-contract'
+import { paperNumbersText } from '../backups/left-open'
 import { count, counted, duration, isOne } from '../format'
+import { healthText } from './health'
 
 /** The sentences for one check: its results, and what to do. */
 export interface CheckText {
@@ -28,6 +30,8 @@ const printerStates: Record<string, string> = {
   'paper-low': 'The printer is almost out of paper',
 }
 
+const diskStates: Record<string, { says: string; next: string }> = healthText.ownDisk
+
 const stoppedStates: Record<string, { says: string; next: string }> = {
   'kept-out': {
     says: 'Nothing can be sold here: this till was shut out',
@@ -44,6 +48,18 @@ const stoppedStates: Record<string, { says: string; next: string }> = {
   corrupt: {
     says: 'Nothing can be sold: the data of a node is damaged',
     next: 'An admin replaces it under Cluster → Maintenance.',
+  },
+  'disk-full': {
+    says: 'Nothing can be sold here: this computer’s disk is full',
+    next: healthText.ownDisk['disk-full'].next,
+  },
+  'disk-failed': {
+    says: 'Nothing can be sold here: this computer’s disk saves nothing',
+    next: healthText.ownDisk['disk-failed'].next,
+  },
+  recovering: {
+    says: 'Nothing can be sold for a moment: a backup was restored',
+    next: healthText.canSell.recovering,
   },
   refused: {
     says: 'Nothing can be sold: the cluster does not let this till save',
@@ -90,8 +106,14 @@ const checks: Record<ReadinessCheck, CheckText> = {
       state === 'unknown'
         ? 'How much space the cluster has left is not known to this till'
         : `${Math.floor((1 - figure) * 100)} % of the cluster’s space is free`,
-    wrong: ({ figure = 0 }) => `Only ${Math.floor((1 - figure) * 100)} % of the cluster’s space is free`,
-    next: 'An admin makes room under Cluster → Maintenance. Selling stops when it is full.',
+    wrong: ({ figure = 0, state }) =>
+      state === 'disk'
+        ? 'This computer’s disk leaves the cluster too little space'
+        : `Only ${Math.floor((1 - figure) * 100)} % of the cluster’s space is free`,
+    next: ({ state }) =>
+      state === 'disk'
+        ? healthText.disk.next
+        : 'An admin makes room under Cluster → Maintenance. Selling stops when it is full.',
     unanswered: 'The cluster’s space could not be checked',
   },
   picture: {
@@ -123,8 +145,18 @@ const checks: Record<ReadinessCheck, CheckText> = {
   },
   missing: {
     ready: () => 'The cluster has every sale that the tills know of',
-    wrong: finding => `${listed(finding)} ${namesOne(finding) ? 'is' : 'are'} missing from the cluster`,
-    next: 'The customers keep their places. An admin recovers the sales under Cluster → Backups.',
+    wrong: finding =>
+      [
+        finding.names?.length &&
+          `${listed(finding)} ${namesOne(finding) ? 'is' : 'are'} missing from the cluster`,
+        finding.figure && healthText.conflicts.says(finding.figure),
+      ]
+        .filter(Boolean)
+        .join('. '),
+    next: ({ figure }) =>
+      figure
+        ? 'An admin decides under Cluster → Backups.'
+        : 'The customers keep their places. An admin recovers the sales under Cluster → Backups.',
     unanswered: 'Whether sales are missing could not be checked',
   },
   tills: {
@@ -147,10 +179,12 @@ const checks: Record<ReadinessCheck, CheckText> = {
     ready: ({ state, figure }) =>
       state === 'none' ? 'This till takes cash without a shift' : `Drawer ${figure} is in this till`,
     wrong: ({ state, figure }) =>
-      state === 'none'
-        ? 'This till has no open shift, and takes no cash'
-        : `The shift of drawer ${figure} is over`,
-    next: 'Open a shift under Drawer.',
+      state === 'numbers'
+        ? paperNumbersText.due.says
+        : state === 'none'
+          ? 'This till has no open shift, and takes no cash'
+          : `The shift of drawer ${figure} is over`,
+    next: ({ state }) => (state === 'numbers' ? paperNumbersText.due.next : 'Open a shift under Drawer.'),
     unanswered: 'This till’s shift could not be checked',
   },
   unclosed: {
@@ -174,8 +208,9 @@ const checks: Record<ReadinessCheck, CheckText> = {
   },
   disk: {
     ready: finding => `${gigabytes(finding)} are free on this computer`,
-    wrong: finding => `Only ${gigabytes(finding)} are free on this computer`,
-    next: 'Delete or move files: a full disk stops the till.',
+    wrong: finding =>
+      diskStates[finding.state ?? '']?.says ?? `Only ${gigabytes(finding)} are free on this computer`,
+    next: ({ state = '' }) => diskStates[state]?.next ?? 'Delete or move files: a full disk stops the till.',
     unanswered: 'This computer’s disk does not answer',
   },
   values: {

@@ -22,5 +22,17 @@ export const drawerSentences: Sentences<typeof drawerRefusals> = {
     what: `By the books, the ${isSafe ? 'safe' : 'drawer'} does not hold that much.`,
     next: 'Check the amount.',
   }),
+  PAPER_NUMBERS_NEEDED: () => ({
+    what: 'Since the restore, the next number may already be on paper.',
+    next: 'Enter the last numbers under Drawer, then try again.',
+  }),
+  PAPER_NUMBER_WRONG: ({ why, known }) => ({
+    what: {
+      lower: `Number ${known} was already given.`,
+      absurd: `That is too far above ${known}, the last known number.`,
+      'above-shifts': 'There cannot be more Z reports than shifts.',
+    }[why],
+    next: why === 'lower' ? 'Keep it, unless a paper has a higher one.' : 'Look at the paper again.',
+  }),
   WITNESS_NEEDED: () => ({ what: 'This needs a witness.', next: 'Ask another supervisor for their PIN.' }),
 }

@@ -1,0 +1,123 @@
+import { expect, it } from 'vitest'
+import type { TerminalClient } from '#shared/contract/index'
+import { auditKeyspace } from '../../audit/audit-keyspace'
+import { reportLines } from '../../cli/audit/report'
+import { makeKey, programAt, serveApi } from '../../testing/api-house'
+import { closeWith, drawersWhen, openShift, sellFor, settlementAt } from '../../testing/drawer-house'
+import { shopOrder, step } from '../../testing/restored-trade'
+import {
+  missingAt,
+  type RestoringHouse,
+  startRestoringHouse,
+  untilRecovered,
+} from '../../testing/restoring-house'
+
+const needed = { code: 'PAPER_NUMBERS_NEEDED' }
+const auditOf = async ({ keys }: RestoringHouse) => reportLines(await auditKeyspace(keys)).join('\n')
+const oneShift = async (page: TerminalClient, drawer: number) =>
+  closeWith(page, await openShift(page, drawer, 10_00), 10_00)
+const settle = async (page: TerminalClient, tickets: number) =>
+  page.reports.settle({ ...(await settlementAt(page, tickets)), paidBy: 'transfer' })
+
+/** A till that has never compared its journal is not awaited, and each does so just after its start. */
+async function backUp(house: RestoringHouse) {
+  const haveCompared = async () =>
+    Object.values(await house.stored('terminal:')).every(text => text.includes('comparedWith'))
+  await expect.poll(haveCompared, untilRecovered).toBe(true)
+  return house.backUp()
+}
+
+it('gives no number again on a new computer, whose id a dead till had, and names what is missing', async () => {
+  await using house = await startRestoringHouse()
+  const first = await house.start('first')
+  await programAt(await serveApi(first.page), await makeKey(first.page, 'sell'))(
+    'POST /orders',
+    shopOrder,
+    'one',
+  )
+  const backup = await backUp(house)
+  const late = await house.start('late')
+  expect((await sellFor(late.page, 'card')).number).toBe('T03-000001')
+  await oneShift(late.page, 1)
+  const numbers = { ...(await late.page.drawers.lastNumbers({})), lastSettlement: 1, lastInvoice: 4 }
+  await Promise.all([first.stop(), late.stop()])
+
+  await house.replaceBy(backup)
+  expect(await auditOf(house)).toMatch(/No rule is broken[\s\S]* T01 has not reported/)
+  const fresh = await house.start('new')
+  const { page } = fresh
+  // T02 is the web shop's terminal, in the process of T01.
+  await expect.poll(() => missingAt(fresh), untilRecovered).toMatchObject({ tills: [{ terminalId: 'T01' }] })
+  await expect(openShift(page, 1, 0)).rejects.toMatchObject(needed)
+  expect((await page.readiness.look({})).findings).toEqual(
+    expect.arrayContaining([
+      { about: 'tills', is: 'mind', names: ['T01'] },
+      { about: 'shift', is: 'not-ready', state: 'numbers' },
+    ]),
+  )
+
+  await page.backups.giveUpTill({ ...step(), terminalId: 'T01' })
+  await expect.poll(() => missingAt(fresh), untilRecovered).toMatchObject({ tills: [] })
+  await expect(settle(page, 1)).rejects.toMatchObject(needed)
+  for (const [lastZ, why] of [
+    [20_260_101, 'absurd'],
+    [3, 'above-shifts'],
+  ] as const)
+    await expect(page.drawers.goOnAfter({ ...step(), numbers: { ...numbers, lastZ } })).rejects.toMatchObject(
+      { data: { series: 'lastZ', why } },
+    )
+  const answer = { ...step(), numbers }
+  await page.drawers.goOnAfter(answer)
+  await page.drawers.goOnAfter(answer)
+  await expect(page.drawers.goOnAfter({ ...step(), numbers: { lastShift: 9 } })).rejects.toMatchObject({
+    code: 'EDITED_MEANWHILE',
+  })
+
+  expect(await sellFor(page, 'card')).toMatchObject({
+    number: 'T03-000002',
+    payments: [{ receipt: 'T03-R000002' }],
+  })
+  expect(await oneShift(page, 1)).toMatchObject({ z: 2, shift: { number: 3 } })
+  await settle(page, 2)
+  expect(await page.drawers.lastNumbers({})).toMatchObject({
+    lastMovement: 2,
+    lastSettlement: 2,
+    lastInvoice: 4,
+  })
+  const { skippedZ, today } = await drawersWhen(page, state => !state.asksPaperOf)
+  expect(skippedZ).toEqual([{ from: 1, to: 1, days: [today, today] }])
+  expect(await auditOf(house)).toMatch(/gaps in the books:\n {2}Z report 1 is missing/)
+}, 240_000)
+
+it('asks nothing with all tills on, and once after each restore without one', async () => {
+  await using house = await startRestoringHouse()
+  const [{ page }, south] = [await house.start('north'), await house.start('south')]
+  const backup = await backUp(house)
+  await oneShift(south.page, 1)
+  await house.restore(backup)
+  expect(await oneShift(page, 2)).toMatchObject({ z: 2, shift: { number: 3 } })
+  await expect.poll(() => auditOf(house), untilRecovered).toContain('Every rule holds')
+
+  const shift = await openShift(page, 2, 10_00)
+  await south.stop()
+  const phases = await page.system.status({})
+  const saidSo = (async () => {
+    for await (const { value } of phases) if (value.phase === 'recovering') return
+  })()
+  await house.restore(backup)
+  await saidSo
+  await drawersWhen(page, state => state.asksPaperOf?.[0] === 'T02')
+  await sellFor(page, 'cash')
+  await expect(closeWith(page, shift, 25_00)).rejects.toMatchObject(needed)
+  await expect(page.drawers.goOnAfter({ ...step(), numbers: { lastZ: 1 } })).rejects.toMatchObject({
+    data: { why: 'lower', known: 2 },
+  })
+  await page.drawers.goOnAfter({ ...step(), numbers: {} })
+  expect(await page.drawers.close({ ...step(), shift })).toMatchObject({ z: 3 })
+
+  await house.restore(backup)
+  await expect(openShift(page, 2, 0)).rejects.toMatchObject(needed)
+  await house.start('south')
+  await drawersWhen(page, state => !state.asksPaperOf)
+  expect(await oneShift(page, 2)).toMatchObject({ z: 4 })
+}, 240_000)

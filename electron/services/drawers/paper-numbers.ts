@@ -1,0 +1,89 @@
+import { tillName } from '#shared/backups/awaited'
+import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import { houseSeries, type PaperSeries, tillSeries, wrongNumbers } from '#shared/drawers/paper-numbers'
+import { coded } from '#shared/languages/coded'
+import { unchanged } from '../../cluster/txn'
+import { keyspace, noSeries, seriesKey } from '../../keyspace'
+import { eraIn } from '../../replica'
+import { needsPaper, papersDue } from '../../terminal/absent-tills'
+import type { Entry } from '../../terminal/book'
+import { editTries } from '../../terminal/edit-record'
+import type { Uses } from '../../terminal/uses'
+import type { DrawerOptions, Staff } from './options'
+import { skipping } from './skipping'
+
+/** The names of the tills whose last numbers the screens ask for. None while running tills still hand in theirs. */
+export function asksPaperOf({ replica: { state, epoch }, terminalId }: Uses<'replica' | 'terminalId'>) {
+  const era = eraIn(state)
+  if (era && (era.round || era.clusterId !== epoch)) return undefined
+  const tills = [...state.terminals.values()].filter(
+    till => till.terminalId !== terminalId && needsPaper(till, { era, clusterId: epoch }),
+  )
+  return tills.length > 0 ? tills.map(tillName) : undefined
+}
+
+/**
+ * After a restore, a person reads from paper what an absent till cannot tell. That includes this till's own numbers:
+ * a new computer may have got the id of a till that was enrolled after the backup.
+ */
+export function createPaperNumbers(
+  options: DrawerOptions,
+): Service<'drawers', 'lastNumbers' | 'goOnAfter', Staff> {
+  const { connection, book, given } = options
+
+  async function readInTurn() {
+    const kv = await connection.get(seriesKey)
+    const series = kv ? keyspace.series.edit(kv) : noSeries
+    const { lastZ, lastShift, lastMovement, lastSettlement = 0 } = series
+    const { ledger, modRevision } = await book.latest()
+    const { lastOrder, lastReceipt, lastInvoice = 0 } = ledger
+    return {
+      series,
+      known: { lastZ, lastShift, lastMovement, lastSettlement, lastOrder, lastReceipt, lastInvoice },
+      asRead: [unchanged(seriesKey, kv?.modRevision ?? 0), unchanged(book.key, modRevision)],
+    }
+  }
+
+  return {
+    lastNumbers: async () => (await book.inTurn(readInTurn)).known,
+
+    goOnAfter: ({ username: actor }, { operationId, numbers }) =>
+      book.inTurn(async () => {
+        for (let tries = 0; tries < editTries; tries++) {
+          const due = await papersDue(options)
+          const { series, known, asRead } = await readInTurn()
+          if (await book.wasAdministered(operationId)) return
+          const paper = { ...known, ...numbers }
+          const isHigher = (name: PaperSeries) => paper[name] > known[name]
+          const [skipsOwn, skipsHouse] = [tillSeries.some(isHigher), houseSeries.some(isHigher)]
+          // Somebody else has answered. That is only worth a refusal if this answer knows more.
+          if (due.length === 0 && !skipsOwn && !skipsHouse) return
+          if (due.length === 0) break
+          const [wrong] = wrongNumbers(known, paper)
+          if (wrong) throw new Refusal('PAPER_NUMBER_WRONG', wrong)
+
+          const { lastOrder, lastReceipt, lastInvoice } = paper
+          const own = { lastOrder, lastReceipt, lastInvoice }
+          const skipped = skipsHouse ? [await skipping(options, actor, series, paper)] : []
+          const entries: [Entry, ...Entry[]] = [
+            { actor, action: 'paper-numbers-entered', subject: seriesKey, detail: { numbers: paper } },
+            ...skipped.map(({ entry }) => entry),
+          ]
+          // The ledger moves with the step's first record, so that one must explain it.
+          if (skipsOwn) entries.unshift({ actor, action: 'numbers-skipped', subject: book.key, detail: own })
+          const [entry, ...moreEntries] = entries
+          const { succeeded } = await book.administerInTurn({
+            operationId,
+            compare: [...asRead, ...due.map(({ compare }) => compare)],
+            success: [...due, ...skipped].map(({ write }) => write),
+            ...(skipsOwn && { ledger: own }),
+            entry,
+            moreEntries,
+          })
+          if (succeeded) return given.note(paper)
+        }
+        throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.drawers() })
+      }),
+  }
+}

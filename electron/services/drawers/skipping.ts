@@ -1,0 +1,33 @@
+import { highest, type LastNumbers } from '#shared/drawers/last-numbers'
+import { safe } from '#shared/drawers/shift'
+import { allUnder } from '../../cluster/all-under'
+import { put } from '../../cluster/txn'
+import { keyspace, type Series, seriesKey } from '../../keyspace'
+import type { Entry } from '../../terminal/book'
+import { houseDay } from '../../terminal/house-day'
+import type { Uses } from '../../terminal/uses'
+
+type Options = Uses<'connection' | 'replica' | 'clock'>
+
+/** The write that moves the house's series past `given`, and the audit record that explains the gap. */
+export async function skipping(options: Options, actor: string, series: Series, given: LastNumbers) {
+  const detail = { from: highest(series), to: highest(series, given) }
+  const next: Series = { ...series, ...detail.to }
+  if (next.lastZ > series.lastZ) {
+    const lost = { from: series.lastZ + 1, to: next.lastZ, days: await daysInDoubt(options) }
+    next.skippedZ = [...(series.skippedZ ?? []), lost]
+  }
+  const entry: Entry = { actor, action: 'drawer-numbers-skipped', subject: seriesKey, detail }
+  return { write: put(seriesKey, keyspace.series.encode(next)), entry }
+}
+
+/** A lost Z report closed a shift that is open again, or one that began after the last that is known. */
+async function daysInDoubt({ connection, replica: { state }, clock }: Options): Promise<[string, string]> {
+  const today = houseDay(state, clock.now())
+  const [open] = [...state.drawers.values()]
+    .flatMap(({ number, shift }) => (shift && number !== safe ? shift.day : []))
+    .sort()
+  if (open) return [open, today]
+  const closed = (await allUnder(connection, keyspace.closing.prefix(), { keysOnly: true })).at(-1)
+  return [(closed && keyspace.closing.parts(closed.key)?.[0]) ?? today, today]
+}

@@ -1,0 +1,67 @@
+import { isAwaited } from '#shared/backups/awaited'
+import type { Input } from '#shared/contract/service'
+import { put, unchanged } from '../cluster/txn'
+import { type Era, keyspace, prefixEnd, type StoredTerminal } from '../keyspace'
+import { eraIn } from '../replica'
+import type { Actor } from './book'
+import { editTill } from './till-record'
+import type { Uses } from './uses'
+
+/** The cluster since it last went back. */
+interface Since {
+  clusterId: string
+  era: Era | undefined
+}
+
+const idOf = ({ clusterId, era }: Since) => era?.eraId ?? clusterId
+
+/** Whether a till may have given numbers that only its papers tell. A host knows those of its hosted terminals. */
+export function needsPaper(till: StoredTerminal, since: Since): boolean {
+  if (till.hostedBy || since.era?.handedIn.includes(till.terminalId)) return false
+  if (till.comparedWith === undefined) return till.isPaperDue === true
+  return isAwaited(till, since.clusterId) && till.paperReadIn !== idOf(since)
+}
+
+async function readTills({ connection, replica }: Uses<'connection' | 'replica'>) {
+  const prefix = keyspace.terminal.prefix()
+  const { kvs, clusterId } = await connection.range(prefix, prefixEnd(prefix))
+  const tills = kvs.flatMap(({ key, value, modRevision }) => {
+    const decoded = keyspace.terminal.decode(value)
+    if (!decoded.ok || decoded.readOnly) return []
+    const changed = (fields: Partial<StoredTerminal>) => ({
+      compare: unchanged(key, modRevision),
+      write: put(key, keyspace.terminal.encode({ ...decoded.value, ...fields })),
+    })
+    return { till: decoded.value, changed }
+  })
+  return { tills, since: { clusterId, era: eraIn(replica.state) } }
+}
+
+/** For each other till whose numbers must be read from paper: what a transaction needs to note that they were. */
+export async function papersDue(options: Uses<'connection' | 'replica' | 'terminalId'>) {
+  const { tills, since } = await readTills(options)
+  return tills
+    .filter(({ till }) => till.terminalId !== options.terminalId && needsPaper(till, since))
+    .map(({ changed }) => changed({ paperReadIn: idOf(since), isPaperDue: undefined }))
+}
+
+/** Ends the wait for a till, and for the terminals that it hosts. @throws Refusal as `editTill` does */
+export async function giveUpTill(
+  options: Uses<'connection' | 'replica' | 'book'>,
+  by: Actor,
+  step: Input<'backups', 'giveUpTill'>,
+): Promise<void> {
+  await editTill(options, by, step, async host => {
+    const { tills, since } = await readTills(options)
+    const hosted = tills
+      .filter(({ till }) => till.hostedBy === host.terminalId)
+      .map(({ changed }) => changed({ comparedWith: undefined }))
+    return {
+      value: { ...host, comparedWith: undefined, isPaperDue: needsPaper(host, since) || undefined },
+      compare: hosted.map(({ compare }) => compare),
+      also: hosted.map(({ write }) => write),
+      action: 'till-given-up',
+      detail: {},
+    }
+  })
+}

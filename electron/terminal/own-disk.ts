@@ -1,0 +1,56 @@
+import { randomBytes } from 'node:crypto'
+import { open, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { DiskPhase } from '#shared/base/stopped-phases'
+import type { Log } from '../logging/log'
+import { systemClock } from './clock'
+import { type Duty, duty } from './duty'
+
+/** As much as a large sale writes. Random, because a file system may store zeros in no space at all. */
+const trial = randomBytes(16_384)
+
+/** Other errors, such as a virus scanner's hold on the new file, do not reach the journal, which is open already. */
+const faults: Record<string, DiskPhase> = {
+  ENOSPC: 'disk-full',
+  EDQUOT: 'disk-full',
+  EFBIG: 'disk-full',
+  EROFS: 'disk-failed',
+  EIO: 'disk-failed',
+}
+
+/** Writes to a till's folder as a sale does. @returns what would stop a sale, if anything */
+export async function tryDisk(folder: string): Promise<DiskPhase | undefined> {
+  const path = join(folder, '.disk-trial')
+  try {
+    const file = await open(path, 'w', 0o600)
+    try {
+      await rm(path, { force: true })
+      await file.writeFile(trial)
+      await file.datasync()
+    } finally {
+      await file.close()
+    }
+    return undefined
+  } catch (error) {
+    return faults[(error as NodeJS.ErrnoException).code ?? '']
+  }
+}
+
+/** Every sale goes to the till's journal first, so a cluster that confirms writes is not enough to sell. */
+export function watchDisk(folder: string, log: Log, tell: (fault: DiskPhase | undefined) => void): Duty {
+  let trying = Promise.resolve()
+  return duty(
+    { clock: systemClock, log },
+    {
+      name: 'own-disk',
+      does: 'try the disk',
+      everyMs: 5_000,
+      atOnce: true,
+      work() {
+        trying = tryDisk(folder).then(tell)
+        return trying
+      },
+      onClose: () => trying,
+    },
+  )
+}

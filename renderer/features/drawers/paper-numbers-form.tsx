@@ -1,0 +1,132 @@
+import { type ReactNode, useLayoutEffect, useState } from 'react'
+import {
+  houseSeries,
+  type PaperNumbers,
+  type PaperSeries,
+  paperSeries,
+  tillSeries,
+  wrongNumbers,
+} from '#shared/drawers/paper-numbers'
+import { useDrawers } from '../../stores/drawers'
+import { useTerminal } from '../../stores/terminal'
+import { createTryIds } from '../../stores/try-ids'
+import { useSelling } from '../../stores/use-selling'
+import { terminal } from '../../transport'
+import { Button } from '../../ui/button'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { FailureCallout } from '../../ui/failure-callout'
+import { TextField } from '../../ui/field'
+import { basketText, counterText, refusalText } from '../../ui/text'
+import { paperNumbersText as text } from '../../ui/text/later'
+import { type Problems, useChecked } from '../../ui/use-form'
+import { useFormAction } from '../../ui/use-form-action'
+import { useOwnKeys } from '../../ui/use-own-keys'
+import { useAnswer } from './use-answer'
+
+interface FormProps {
+  takesFocus?: boolean
+  onLeave?(): void
+}
+
+/** After a restore without one of the tills, asks for the last numbers on paper in place of a form that takes a number. */
+export function PaperNumbersFirst({ children, ...props }: FormProps & { children?: ReactNode }) {
+  const tills = useDrawers(house => house?.asksPaperOf)
+  return tills ? <PaperNumbersForm tills={tills} {...props} /> : children
+}
+
+type Typed = Partial<Record<PaperSeries, string>>
+
+function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { tills: readonly string[] }) {
+  const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')
+  const { answer: known, state: reading } = useAnswer(() => terminal.drawers.lastNumbers({}), useSelling().is)
+  const [typed, setTyped] = useState<Typed>({})
+  // Only these are sent, because another window of this till may sell meanwhile.
+  const changed = paperSeries.options.filter(name => name in typed && Number(typed[name]) !== known?.[name])
+  const numbers = Object.fromEntries(changed.map(name => [name, Number(typed[name])]))
+  const named = changed.map(name => `${text.series[name]} ${numbers[name]}`)
+
+  const [tries] = useState(createTryIds)
+  const { state, busy, run } = useFormAction(async () => {
+    await tries.send(terminal.drawers.goOnAfter, { numbers })
+  })
+  const { problems, submit } = useChecked(
+    (): Problems => (known ? problemsOf(typed, known, { ...known, ...numbers }) : {}),
+    () => known && unlessDoubtful(named.length > 0 ? text.higher(named) : text.noneHigher, run),
+  )
+  const root = useOwnKeys<HTMLFormElement>(
+    { Escape: onLeave, Enter: () => root.current?.requestSubmit() },
+    true,
+  )
+  const isRead = known !== undefined
+  useLayoutEffect(() => {
+    if (takesFocus && isRead) root.current?.querySelector('input')?.focus()
+  }, [takesFocus, isRead, root])
+
+  const wrong = paperSeries.options.find(name => problems[name])
+  const fields = (legend: string, names: readonly PaperSeries[]) => (
+    <fieldset className="grid min-w-0 auto-cols-fr grid-flow-col gap-x-1.5 [&_label]:text-meta">
+      <legend className="text-ink-soft text-meta">{legend}</legend>
+      {names.map(name => (
+        <TextField
+          key={name}
+          name={name}
+          label={text.series[name]}
+          inputMode="numeric"
+          autoComplete="off"
+          className="figures text-right"
+          maxLength={15}
+          disabled={!known}
+          aria-invalid={name in problems}
+          value={typed[name] ?? String(known?.[name] ?? '')}
+          onFocus={({ target }) => target.select()}
+          onValue={value => setTyped(before => ({ ...before, [name]: value }))}
+        />
+      ))}
+    </fieldset>
+  )
+  return (
+    <form
+      ref={root}
+      onSubmit={submit}
+      noValidate
+      aria-label={text.title}
+      className="group grid max-w-120 gap-1.5 print:hidden"
+    >
+      <h2 className="text-panel">{text.title}</h2>
+      <p className="text-meta text-warn group-has-[[data-doubt]>*]:hidden">{text.why(tills)}</p>
+      {fields(text.ofHouse, houseSeries)}
+      {fields(text.ofTill(terminalId), tillSeries)}
+      {wrong && (
+        <p role="alert" className="text-danger text-meta">
+          {text.series[wrong]}: {problems[wrong]}
+        </p>
+      )}
+      <FailureCallout state={known ? state : reading} />
+      <div data-doubt className="contents">
+        <Doubt />
+      </div>
+      {/* The basket has no room for the last question beside these. */}
+      <div className="flex justify-end gap-1.5 group-has-[[data-doubt]>*]:hidden">
+        {onLeave && (
+          <Button kind="quiet" size="touch" keys={counterText.keys.escape} onClick={onLeave}>
+            {basketText.cancel}
+          </Button>
+        )}
+        <Button type="submit" kind="primary" size="touch" keys={counterText.keys.enter} busy={busy}>
+          {text.confirm}
+        </Button>
+      </div>
+    </form>
+  )
+}
+
+function problemsOf(typed: Typed, known: PaperNumbers, paper: PaperNumbers): Problems {
+  const problems: Problems = {}
+  for (const wrong of wrongNumbers(known, paper)) {
+    const { what, next } = refusalText.PAPER_NUMBER_WRONG(wrong)
+    problems[wrong.series] = `${what} ${next}`
+  }
+  for (const [name, value] of Object.entries(typed))
+    if (!/^\d+$/.test(value.trim())) problems[name] = text.noNumber
+  return problems
+}

@@ -1,0 +1,19 @@
+import { type LeftOpen, leftOpenIn, standingOf } from '#shared/backups/left-open'
+import { formatMoney } from './text'
+import { leftOpenText as text } from './text/later'
+
+/** What a restore has left open, and what to do about it. */
+export function LeftOpenList({ open }: { open: LeftOpen | undefined }) {
+  const standing = standingOf(open)
+  if (!open || !standing) return null
+  return (
+    <>
+      <ul className="my-1 list-inside list-disc">
+        {leftOpenIn(open, text, formatMoney).map(sentence => (
+          <li key={sentence}>{sentence}</li>
+        ))}
+      </ul>
+      <p className="print:hidden">{text[standing].next}</p>
+    </>
+  )
+}

@@ -1,0 +1,21 @@
+interface Till {
+  terminalId: string
+  name: string
+  hostedBy?: string | undefined
+  comparedWith?: string | undefined
+}
+
+/** Whether a terminal last compared its journal with another cluster, or before this one lost data. */
+export const isAwaited = ({ comparedWith }: Till, clusterId: string): boolean =>
+  comparedWith !== undefined && comparedWith !== clusterId
+
+/** The tills that somebody must start. A hosted terminal goes by its host, since nobody can start it alone. */
+export function awaitedTills(all: readonly Till[], clusterId: string) {
+  const hostOf = (till: Till) => all.find(({ terminalId }) => terminalId === till.hostedBy) ?? till
+  const hosts = new Set(all.filter(till => isAwaited(till, clusterId)).map(hostOf))
+  return all.filter(till => hosts.has(till)).map(({ terminalId, name }) => ({ terminalId, name }))
+}
+
+/** `Foyer (T02)`, or `T02` if the till has no name. */
+export const tillName = ({ terminalId, name }: Pick<Till, 'terminalId' | 'name'>) =>
+  name === terminalId ? terminalId : `${name} (${terminalId})`

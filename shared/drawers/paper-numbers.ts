@@ -1,0 +1,42 @@
+import { z } from 'zod'
+
+/** The series that stand on paper: the house's, and those of one till. */
+export const houseSeries = ['lastZ', 'lastShift', 'lastMovement', 'lastSettlement'] as const
+export const tillSeries = ['lastOrder', 'lastReceipt', 'lastInvoice'] as const
+export const paperSeries = z.enum([...houseSeries, ...tillSeries])
+export type PaperSeries = z.infer<typeof paperSeries>
+
+const last = z.number().int().min(0)
+export const paperNumbers = z.record(paperSeries, last)
+export type PaperNumbers = z.infer<typeof paperNumbers>
+export const somePaperNumbers = z.partialRecord(paperSeries, last)
+
+/** `above-shifts`: each Z report closes a shift, so there are never more of them. */
+export const wrongNumber = z.looseObject({
+  series: paperSeries,
+  why: z.enum(['lower', 'absurd', 'above-shifts']),
+  known: z.number(),
+})
+export type WrongNumber = z.infer<typeof wrongNumber>
+
+/** More than a busy house gives in the months that a backup may be old. */
+const skipsAtMost: PaperNumbers = {
+  lastZ: 1_000,
+  lastShift: 1_000,
+  lastMovement: 10_000,
+  lastSettlement: 500,
+  lastOrder: 100_000,
+  lastReceipt: 100_000,
+  lastInvoice: 10_000,
+}
+
+/** The numbers that cannot be the last ones on paper. */
+export function wrongNumbers(known: PaperNumbers, paper: PaperNumbers): WrongNumber[] {
+  return paperSeries.options.flatMap((series): WrongNumber[] => {
+    const wrong = (why: WrongNumber['why']) => [{ series, why, known: known[series] }]
+    const skipped = paper[series] - known[series]
+    if (skipped < 0) return wrong('lower')
+    if (skipped > skipsAtMost[series]) return wrong('absurd')
+    return series === 'lastZ' && skipped > 0 && paper.lastZ > paper.lastShift ? wrong('above-shifts') : []
+  })
+}

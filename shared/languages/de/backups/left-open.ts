@@ -1,0 +1,55 @@
+import type { Catalogue } from '../..'
+import { count, counted, isOne, listOf } from '../format'
+
+const firstOf = (all: readonly string[]) =>
+  listOf(all.length > 4 ? [...all.slice(0, 3), `${count(all.length - 3)} weitere`] : all)
+
+export const leftOpenText: Catalogue['leftOpenText'] = {
+  waiting: {
+    title: 'Die Bücher sind seit der Wiederherstellung unvollständig',
+    next: 'Starten Sie alle Kassen. Über den Rest entscheidet ein Admin unter Cluster → Sicherungen.',
+  },
+  gaps: {
+    title: 'Eine Wiederherstellung hat Lücken in den Büchern hinterlassen',
+    next: 'Legen Sie die gedruckten Z-Berichte zur Buchhaltung: Sie sind der einzige Nachweis.',
+  },
+  tills: names =>
+    `${listOf(names)} ${isOne(names.length) ? 'hat' : 'haben'} noch nicht gemeldet, was dort nach der Sicherung geschah.`,
+  sales: numbers =>
+    `${firstOf(numbers)} ${isOne(numbers.length) ? 'wartet' : 'warten'} auf eine Entscheidung.`,
+  conflicts: howMany =>
+    `${counted(howMany, 'verlorene Änderung wartet', 'verlorene Änderungen warten')} auf eine Entscheidung.`,
+  skippedZ: (from, to) =>
+    from === to
+      ? `Z-Bericht ${from} fehlt; seine Nummer wurde übersprungen.`
+      : `Die Z-Berichte ${from} bis ${to} fehlen; ihre Nummern wurden übersprungen.`,
+  strayCash: (shift, sum) =>
+    `${sum} Bargeld gehören zur fehlenden Schicht ${shift} und stehen hier auf keinem Z-Bericht.`,
+  giveUp: till =>
+    `Nicht mehr auf ${till} warten? Was nur diese Kasse weiß, fehlt weiter, und dort verkaufte Plätze können erneut verkauft werden.`,
+}
+
+export const paperNumbersText: Catalogue['paperNumbersText'] = {
+  title: 'Letzte Nummern auf Papier',
+  why: tills =>
+    `Eine Sicherung wurde ohne ${listOf(tills)} wiederhergestellt. Starten Sie die ${isOne(tills.length) ? 'fehlende Kasse' : 'fehlenden Kassen'}, oder ändern Sie jede Nummer, die auf Papier höher ist.`,
+  ofHouse: 'Im ganzen Haus',
+  ofTill: terminalId => `Nur Nummern, die mit ${terminalId} beginnen`,
+  series: {
+    lastZ: 'Z-Bericht',
+    lastShift: 'Schicht',
+    lastMovement: 'Bewegung',
+    lastSettlement: 'Abrechnung',
+    lastOrder: 'Auftrag',
+    lastReceipt: 'Beleg',
+    lastInvoice: 'Rechnung',
+  },
+  noNumber: 'Geben Sie nur die Ziffern der Nummer ein.',
+  confirm: 'Weiter',
+  noneHigher: 'Ist keine Nummer auf Papier höher? Die Frage kommt nur einmal.',
+  higher: numbers => `Nach ${listOf(numbers)} weiterzählen? Das lässt sich nicht zurücknehmen.`,
+  due: {
+    says: 'Seit der Wiederherstellung fehlen die letzten Nummern auf Papier',
+    next: 'Geben Sie sie unter Kassenlade ein. Bis dahin wird keine Schicht geöffnet oder abgeschlossen.',
+  },
+}

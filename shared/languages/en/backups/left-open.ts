@@ -1,0 +1,57 @@
+import type { PaperSeries } from '../../../drawers/paper-numbers'
+import { count, counted, isOne, listOf } from '../format'
+
+const firstOf = (all: readonly string[]) =>
+  listOf(all.length > 4 ? [...all.slice(0, 3), `${count(all.length - 3)} more`] : all)
+
+/** What a restore has left open, for the day, the audit and the health page. */
+export const leftOpenText = {
+  waiting: {
+    title: 'The books are not complete since the restore',
+    next: 'Start every till. An admin decides about the rest under Cluster → Backups.',
+  },
+  gaps: {
+    title: 'A restore has left gaps in the books',
+    next: 'Keep the printed Z reports with the accounts: they are the only record.',
+  },
+  tills: (names: readonly string[]) =>
+    `${listOf(names)} ${isOne(names.length) ? 'has not reported what it' : 'have not reported what they'} did after the backup.`,
+  sales: (numbers: readonly string[]) =>
+    `${isOne(numbers.length) ? 'Order' : 'Orders'} ${firstOf(numbers)} ${isOne(numbers.length) ? 'waits' : 'wait'} for a decision.`,
+  conflicts: (howMany: number) =>
+    `${counted(howMany, 'lost change waits', 'lost changes wait')} for a decision.`,
+  skippedZ: (from: number, to: number) =>
+    from === to
+      ? `Z report ${from} is missing, and its number was skipped.`
+      : `Z reports ${from} to ${to} are missing, and their numbers were skipped.`,
+  strayCash: (shift: number, sum: string) =>
+    `${sum} in cash belongs to shift ${shift}, which is missing. No Z report here has it.`,
+  giveUp: (till: string) =>
+    `Stop waiting for ${till}? What only that till knows stays missing, and places that it sold can be sold again.`,
+}
+
+/** The question for the last numbers on paper. */
+export const paperNumbersText = {
+  title: 'Last numbers on paper',
+  why: (tills: readonly string[]) =>
+    `A backup was restored without ${listOf(tills)}. Start ${isOne(tills.length) ? 'that till' : 'those tills'}, or correct each number that is higher on paper.`,
+  ofHouse: 'Of the whole house',
+  ofTill: (terminalId: string) => `Only numbers that begin with ${terminalId}`,
+  series: {
+    lastZ: 'Z report',
+    lastShift: 'Shift',
+    lastMovement: 'Movement',
+    lastSettlement: 'Settlement',
+    lastOrder: 'Order',
+    lastReceipt: 'Receipt',
+    lastInvoice: 'Invoice',
+  } satisfies Record<PaperSeries, string>,
+  noNumber: 'Type only the digits of the number.',
+  confirm: 'Go on',
+  noneHigher: 'Is no number higher on paper? You are asked only once.',
+  higher: (numbers: readonly string[]) => `Go on after ${listOf(numbers)}? This cannot be undone.`,
+  due: {
+    says: 'The last numbers on paper have not been entered since the restore',
+    next: 'Enter them under Drawer. Until then no shift opens or closes.',
+  },
+}

@@ -5,6 +5,7 @@ import type { Press } from './press'
 
 /** A till at one moment: its screen, the desk derived from it, and the cluster's data. */
 export interface Moment {
+  address: string
   glance: Glance
   desk: Desk
   books: Books

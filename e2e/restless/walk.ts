@@ -5,7 +5,7 @@ import { deskOf } from './desk'
 import { glanceAt } from './glance'
 import type { Moment } from './moment'
 import { lastSale, type Press } from './press'
-import { promised } from './promised'
+import { palette, promised } from './promised'
 import { rules } from './rules'
 
 /** A till's window with a cashier signed in, and its books. */
@@ -70,8 +70,16 @@ async function momentOf({ page, terminalId, readBooks }: Counter): Promise<Momen
   const glance = await glanceAt(page)
   const eventId = /#\/counter\/([^/?]+)/.exec(page.url())?.[1]
   const books = await readBooks(eventId && decodeURIComponent(eventId))
-  return { glance, books, desk: deskOf(glance, books, terminalId) }
+  return { address: page.url(), glance, books, desk: deskOf(glance, books, terminalId) }
 }
+
+/** On a busy machine a screen can open after the look that waited for it. Its own search then rightly gets the next word. */
+const hasArrived = (before: Moment, now: Moment) =>
+  before.address === now.address &&
+  !now.address.includes('#/counter') &&
+  !before.desk.field &&
+  now.desk.field !== undefined &&
+  now.desk.field.label !== palette
 
 /** Polls until the page has settled and keeps every rule. Reports a rule that is still broken at the end. */
 async function settled(
@@ -92,7 +100,13 @@ async function settled(
     const lookedAt = performance.now()
     const now = await momentOf(counter)
     const isShaken = performance.now() - walking.shakenAt() < shakenMs
-    const judged = { before, now, presses, promised: expected, isShaken }
+    const judged = {
+      before,
+      now,
+      presses,
+      promised: hasArrived(before, now) ? undefined : expected,
+      isShaken,
+    }
     const broken = Object.entries(rules).flatMap(([rule, judge]) => {
       const how = judge(judged)
       return how ? [{ rule: rule as keyof typeof rules, how }] : []

@@ -41,6 +41,12 @@ function inBytes({ type, kv, prevKv }: { type: number; kv: Kv; prevKv: Kv | unde
   return { type, kv: kvInBytes(kv), ...(prevKv && { prevKv: kvInBytes(prevKv) }) }
 }
 
+const asRead = ({ key, lease, ...rest }: Kv) => ({
+  ...rest,
+  key: key.slice(namespace.length),
+  leaseId: lease === '0' ? undefined : lease,
+})
+
 it('reads what etcd writes, whatever it says, and skips what a till does not need', () => {
   const read = watchMessageReader(namespace)
   fc.assert(
@@ -55,12 +61,9 @@ it('reads what etcd writes, whatever it says, and skips what a till does not nee
         compactRevision,
         cancelReason,
         fragment,
-        changes: said.events.map(({ type, kv: { key: full, lease, ...rest } }) => {
-          const key = full.slice(namespace.length)
-          const leaseId = lease === '0' ? undefined : lease
-          return type === 1
-            ? { type: 'delete', key, revision: rest.modRevision }
-            : { type: 'put', key, kv: { key, ...rest, leaseId }, revision: rest.modRevision }
+        changes: said.events.map(({ type, kv, prevKv }) => {
+          const change = { key: asRead(kv).key, revision: kv.modRevision, former: prevKv && asRead(prevKv) }
+          return type === 1 ? { type: 'delete', ...change } : { type: 'put', kv: asRead(kv), ...change }
         }),
       })
     }),

@@ -85,7 +85,7 @@ export function afterErasures(
     name: 'journal-erasure',
     does: 'take erased people out of a journal',
     everyMs: Number.POSITIVE_INFINITY,
-    againMs: 2_000,
+    againMs: 5_000,
     atOnce: true,
     async work(signal) {
       const mark = known ? await connection.get(key) : undefined

@@ -10,6 +10,7 @@ import { closingHash } from '../../keyspace'
 import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
 import { startFaultProxy } from '../../testing/fault-proxy'
 import { forgetfulFromNow } from '../../testing/forgetting'
+import { enrolOlderTill } from '../../testing/older-till'
 import { readRecords } from './records'
 
 const step = () => ({ operationId: newId() })
@@ -211,6 +212,8 @@ it('books a sale that the cluster had lost into its shift again, at whichever ti
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-lost-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
   await using house = await startDrawerHouse()
+  // Beside an older till the house keeps no journal of changes, which would bring the sale back by itself.
+  await enrolOlderTill(house.keys, 'T00')
   const before = await house.start({ dataDir })
   const shift = await openShift(before.cashier, 1, 100_00)
   await sellFor(before.cashier, 'cash')

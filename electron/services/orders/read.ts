@@ -54,7 +54,7 @@ export async function wasGivenUp(connection: Connection, orderId: string): Promi
 }
 
 /** The order in a key that was read in another way. Undefined also where it is unreadable: the audit reports that. */
-export function orderIn(kv: KeyValue | undefined): Order | undefined {
+export function orderIn(kv: Pick<KeyValue, 'value'> | undefined): Order | undefined {
   const decoded = kv && keyspace.order.decode(kv.value)
   return decoded?.ok && decoded.value.status !== 'abandoned' ? decoded.value : undefined
 }

@@ -1,7 +1,9 @@
 import { hash } from 'node:crypto'
+import type { Order } from '#shared/orders/order'
 import type { Written } from '../../../cluster/model'
 import { type Era, keyspace, kindOf, type Traits } from '../../../keyspace'
 import { chainHash } from '../../../keyspace/audit-chain'
+import { orderIdIn, orderIn } from '../../orders'
 
 /** A confirmed transaction, as far as it comes back after a restore. */
 export interface Change extends Pick<Era, 'houseId' | 'eraId' | 'past'> {
@@ -48,7 +50,7 @@ export function lasting(key: string, state: Written['now']): string | undefined 
 const erasable = new Set(['buyer', 'customerName', 'customerPhone', 'note', 'erasedAt'])
 
 export const holdsOrder = (key: string): boolean =>
-  key.startsWith(keyspace.order.prefix()) || key.startsWith(keyspace.lost.prefix())
+  orderIdIn(key) !== '' || key.startsWith(keyspace.lost.prefix())
 
 export function fingerprint(key: string, value: string | undefined): string | undefined {
   if (value === undefined) return undefined
@@ -89,6 +91,9 @@ export function valuesOf<Value>(
     return decoded?.ok ? [decoded.value] : []
   })
 }
+
+export const ordersOf = ({ writes }: Change): Order[] =>
+  writes.flatMap(({ key, value }) => (value && orderIdIn(key) && orderIn({ value })) || [])
 
 /**
  * The order of a replay. The history that led to the newest era comes first, by revision. What an earlier restore left

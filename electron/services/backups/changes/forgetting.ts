@@ -3,9 +3,9 @@ import { readKeys } from '../../../cluster/read-keys'
 import { type Era, keyspace, kindAndParts } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { type Erased, erasedAmong, isNamed, withoutErasedNames } from '../../customers'
-import { type Change, holdsOrder, idOf, isPartOf, valuesOf, type Write } from './change'
+import { type Change, holdsOrder, idOf, isPartOf, ordersOf, valuesOf, type Write } from './change'
 
-const { user, email, order, audit, outbox } = keyspace
+const { user, email, audit, outbox } = keyspace
 
 /** Who was erased, according to the cluster and to a journal. */
 export interface Forgotten extends Erased {
@@ -27,8 +27,7 @@ export async function forgottenIn(
   /** Customers that the cluster has had, each with their last change. One whom it lacks now was erased. */
   const had = new Map<string, string>()
   for await (const change of changes) {
-    for (const one of valuesOf(change, order)) {
-      if (one.status === 'abandoned') continue
+    for (const one of ordersOf(change)) {
       if (one.erasedAt) nameless.add(one.orderId)
       if (isNamed(one)) among.orderIds.add(one.orderId)
       if (one.buyer) among.usernames.add(one.buyer)

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -53,6 +53,15 @@ it('writes a change once, and later if the disk refuses it', async () => {
   for (const revision of [1, 2, 2]) journal.note(change(revision))
   await journal.close()
   expect(await revisionsIn(openChangeJournal(folder, 'till', quietLog).lines())).toEqual([1, 2])
+})
+
+it('reads on past a file that it cannot read', async () => {
+  const folder = newFolder()
+  mkdirSync(join(folder, 'changes', '2026-02-01.x.command.ndjson'), { recursive: true })
+  const journal = openChangeJournal(folder, 'till', quietLog)
+  journal.note(change(1))
+  await journal.close()
+  expect(await revisionsIn(journal.lines())).toEqual([1])
 })
 
 it('loses no line that is appended while a journal is rewritten', async () => {

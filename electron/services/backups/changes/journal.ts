@@ -41,12 +41,29 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
   let isClosed = false
 
   const names = async () =>
-    existsSync(folder) ? (await readdir(folder)).filter(name => name.endsWith('.ndjson')).sort() : []
+    existsSync(folder)
+      ? ((await readdir(folder).catch(skipped(folder))) ?? []).filter(name => name.endsWith('.ndjson')).sort()
+      : []
+
+  /** One file that cannot be read, such as that of a command which root ran, must not stop a start or a recovery. */
+  const skipped = (name: string) => (err: unknown) =>
+    log.error(
+      { 'event.action': 'changes-skipped', 'file.path': name, err },
+      'could not use a file of the journal of changes',
+    )
+
+  async function* linesIn(name: string): AsyncGenerator<Line> {
+    try {
+      yield* linesOf<Line>(join(folder, name))
+    } catch (error) {
+      skipped(name)(error)
+    }
+  }
 
   async function closeFile(): Promise<void> {
     const file = open?.file
     open = undefined
-    await file?.close()
+    await file?.close().catch(skipped(folder))
   }
 
   async function write(): Promise<void> {
@@ -78,11 +95,11 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
     },
     async *lines() {
       yield* [...unwritten]
-      for (const name of await names()) yield* linesOf<Line>(join(folder, name))
+      for (const name of await names()) yield* linesIn(name)
     },
     async *lastLines() {
       const name = (await names()).findLast(one => one.endsWith('.till.ndjson'))
-      if (name) yield* linesOf<Line>(join(folder, name))
+      if (name) yield* linesIn(name)
     },
     rewrite: edit =>
       queue.execute(async () => {

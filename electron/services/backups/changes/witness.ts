@@ -8,9 +8,7 @@ import type { ChangeJournal, Line } from './journal'
 import { isOurMark } from './noting'
 
 /** How far a till has seen an era go. A cluster that lacks any of it has gone back. */
-export interface Seen {
-  eraId: string
-  revision: number
+export interface Seen extends Pick<Line, 'eraId' | 'past' | 'revision'> {
   /** The last audit record of a till. Nothing changes or deletes one. */
   record?: Write | undefined
 }
@@ -43,11 +41,11 @@ export async function openWitness({ connection, clock, journal, onDoubt }: Witne
   let watch: { ending: AbortController; isLive: boolean } | undefined
   let avoid: string | undefined
 
-  function see({ eraId, revision, writes }: Line): void {
+  function see({ eraId, past, revision, writes }: Line): void {
     const before = seen?.eraId === eraId ? seen : undefined
     if (before && before.revision > revision) return
     const record = writes.findLast(({ key, value }) => value && /^audit:T\d/.test(key))
-    seen = { eraId, revision, record: record ?? before?.record }
+    seen = { eraId, past, revision, record: record ?? before?.record }
   }
   for await (const line of journal.lastLines()) {
     see(line)

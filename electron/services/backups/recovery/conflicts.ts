@@ -8,7 +8,7 @@ import type { ReplicaState } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 import { orderIn, orderKey } from '../../orders'
 import { listLost, lostOrder, lostStep } from '../../selling'
-import { type Change, idOf, valuesOf } from '../changes/change'
+import { type Change, idOf, ordersOf, valuesOf } from '../changes/change'
 
 const { audit, conflict, recovered, importRun, closing, drawer, gift, voucher, settlement } = keyspace
 
@@ -33,7 +33,7 @@ export async function listing(
   }
   if (keys.has(conflict.key(id))) return []
   const [record] = valuesOf(change, audit)
-  const orders = valuesOf(change, keyspace.order).filter(order => order.status !== 'abandoned')
+  const orders = ordersOf(change)
   await parts.replica.reached(revision)
   if (record && orders.length > 0) {
     for (const order of orders) {

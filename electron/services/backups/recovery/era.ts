@@ -26,7 +26,7 @@ export async function readEra(connection: Connection, seen?: Seen): Promise<Read
   const decoded = kv && keyspace.era.decode(kv.value)
   const era = decoded?.ok ? decoded.value : undefined
   async function lacks({ eraId, record, ...last }: Seen): Promise<boolean> {
-    if (eraId !== era?.eraId) return false
+    if (eraId !== era?.eraId) return (era?.eraId ?? '') in last.past
     if (revision < last.revision) return true
     return record !== undefined && (await connection.get(record.key))?.value !== record.value
   }

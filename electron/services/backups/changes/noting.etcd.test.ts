@@ -1,0 +1,51 @@
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { keyspace } from '../../../keyspace'
+import { smallHouse } from '../../../testing/house'
+import { houseForEachTest } from '../../../testing/house-for-each-test'
+import { cash, newSale, standing } from '../../../testing/terminal'
+import { openRecovery } from '../recovery'
+import { readEra } from '../recovery/era'
+import { ordersOf } from './change'
+
+const house = houseForEachTest()
+
+it('journals a sale with the one request that it always took', async () => {
+  const plain = await house.start('T02')
+  const raw = house.cluster.connection(house.namespace)
+  const recovery = await openRecovery({ ...plain, connection: raw })
+  onTestFinished(() => recovery.close())
+  await recovery.untilOver()
+  const { selling, seller } = await house.start('T01', { connection: () => recovery.connection })
+  const spies = (['get', 'range', 'txn'] as const).map(call => vi.spyOn(raw, call))
+  const sold: string[] = []
+  async function requestsOfSale() {
+    for (const spy of spies) spy.mockClear()
+    const expectedMinor = smallHouse.floor.adultMinor
+    const { orderId } = newSale()
+    await selling.sellAtOnce(seller, {
+      orderId,
+      wanted: standing(1),
+      expectedMinor,
+      payments: cash(expectedMinor),
+    })
+    sold.push(orderId)
+    return spies.map(spy => spy.mock.calls.length)
+  }
+  // The first sales run beside the reads of a till that has just started.
+  await expect.poll(requestsOfSale, { interval: 1_000 }).toEqual([0, 0, 1])
+  await recovery.close()
+  const noted: string[] = []
+  for await (const line of recovery.journal.lines())
+    noted.push(...ordersOf(line).map(({ orderId }) => orderId))
+  expect(noted).toEqual(sold)
+})
+
+it('notices nodes that have come back with the data of an earlier era', async () => {
+  const recovery = await openRecovery(await house.start())
+  await recovery.untilOver()
+  await recovery.close()
+  const [{ eraId = '' } = {}] = (await house.all('era:')).map(keyspace.era.read)
+  const wentBack = async (past: Record<string, number>) =>
+    (await readEra(house.keys, { eraId: 'another', past, revision: 1 })).wentBack
+  expect([await wentBack({ [eraId]: 1 }), await wentBack({})]).toEqual([true, false])
+})

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { coded } from '#shared/languages/coded'
 import { saveSnapshot } from '../cluster/backup/snapshot-file'
 import type { Connection } from '../cluster/model'
-import { keptIn } from '../data-folder'
+import { keptIn, lastTillFolder } from '../data-folder'
 import type { StatusBoard } from '../terminal/status'
 import type { AppOptions } from './options'
 
@@ -18,10 +18,10 @@ export async function backUpBeforeUpdate(
   connection: Connection,
   { dataDir, version, status, log }: AppOptions & { status: StatusBoard },
 ): Promise<void> {
-  const { lastVersion, terminalId } = keptIn(dataDir)
+  const { lastVersion } = keptIn(dataDir)
   if ((await lastVersion.read()) === version) return
   try {
-    if (await terminalId.read()) {
+    if (await keptIn(join(dataDir, await lastTillFolder(dataDir))).terminalId.read()) {
       status.starting(coded.start.backingUp(version))
       const folder = join(dataDir, 'updates')
       await mkdir(folder, { recursive: true, mode: 0o700 })

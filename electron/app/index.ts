@@ -37,20 +37,41 @@ export function createApp(options: AppOptions): App {
     wantEnd = how => setTimeout(resolve, answerMs, how)
   })
   const restart = () => wantEnd('restart')
-  let life = beginLife({ ...options, restart })
+  const begin = (given: AppOptions): Life =>
+    beginLife({
+      ...given,
+      restart,
+      startAgain: () => startAgain(async () => ({ ...given, ...life.access.inUse() })),
+    })
+  let life = begin(options)
   let turn = Promise.resolve()
   let closed = false
 
-  /** Restarts the terminal. The saved cluster settings override the options of the first start. */
-  const startAgain = async () => {
-    const access = await accessInUse(dataDir, { endpoints: [] }, secrets)
+  /** The saved cluster settings override the options of the first start. */
+  const asSaved = async () => ({
+    ...options,
+    ...unsaid,
+    ...(await accessInUse(dataDir, { endpoints: [] }, secrets)),
+  })
+  function startAgain(how: () => Promise<AppOptions>): void {
+    turn = turn
+      .then(how)
+      .then(replaceLife)
+      .catch((error: unknown) => {
+        log.error(
+          { 'event.action': 'start-again-failed', err: error },
+          'the till could not start again and goes on as it was',
+        )
+      })
+  }
+  async function replaceLife(next: AppOptions): Promise<void> {
     await life.close()
     if (closed) return
     log.info(
-      { 'event.action': 'terminal-starts-again', 'server.address': access.endpoints },
+      { 'event.action': 'terminal-starts-again', 'server.address': next.endpoints },
       'the till starts again with its new settings',
     )
-    life = beginLife({ ...options, ...unsaid, ...access, restart })
+    life = begin(next)
     // The pages' state is now out of date: make them reconnect and load it again.
     for (const drop of [...pages]) drop()
   }
@@ -83,14 +104,7 @@ export function createApp(options: AppOptions): App {
       services: () => life.services(),
       rescue: () => life.rescue(),
       end: () => wantEnd('end'),
-      startAgain() {
-        turn = turn.then(startAgain).catch((error: unknown) => {
-          log.error(
-            { 'event.action': 'start-again-failed', err: error },
-            'the till could not start again and goes on as it was',
-          )
-        })
-      },
+      startAgain: () => startAgain(asSaved),
       log,
     }),
     openPage(drop = () => {}) {

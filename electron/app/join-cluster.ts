@@ -3,9 +3,9 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { newId } from '#shared/base/ids'
 import { coded } from '#shared/languages/coded'
-import { keptIn } from '../data-folder'
+import { keptIn, lastTillFolder } from '../data-folder'
 import { createReplica } from '../replica'
-import { openRecovery, type Recovery } from '../services/backups'
+import { chooseOwnDir, onAnotherHouse, openRecovery, type Recovery } from '../services/backups'
 import { answerProofs } from '../services/cluster/proof/answering'
 import type { Access } from '../services/tills/access'
 import { createBook } from '../terminal/book'
@@ -28,6 +28,8 @@ export interface TerminalOptions extends AppOptions {
   access: Access
   /** Aborts when the terminal is closed. */
   signal: AbortSignal
+  /** Absent in a training, whose house nobody replaces. */
+  startAgain?(): void
 }
 
 /** Connects to the cluster, waiting for it if necessary, enrols this terminal and loads the replica. */
@@ -37,21 +39,23 @@ export async function joinCluster(
 ): Promise<Terminal & { recovery: Recovery }> {
   const { cluster, access, clock, status, log, signal } = options
   const patience = patient(options)
-  const ownDir = join(options.dataDir, options.folder ?? '')
-  await mkdir(ownDir, { recursive: true, mode: 0o700 })
   if (!cluster.nodes) {
     const { untilAdmitted } = await import('../terminal/admission')
     const { inUse, lookForInviter } = access
     await unlessAborted(untilAdmitted({ access: inUse, lookForInviter, status, log, signal }), signal)
   }
   status.starting(coded.start.reading())
-  const { terminalId: id, lastLife } = keptIn(ownDir)
+  const lastDir = join(options.dataDir, await lastTillFolder(options.dataDir, options.folder))
+  const seed = (await keptIn(lastDir).terminalId.read()) ?? lastDir
   const { connect } = await loadClient()
   const way = cluster.nodes ? { ...access.inUse(), endpoints: cluster.endpoints } : access.inUse()
-  const connection = running.add(connect({ ...way, seed: (await id.read()) ?? ownDir, log }))
+  const connection = running.add(connect({ ...way, seed, log }))
   if (cluster.nodes) await unlessAborted(backUpBeforeUpdate(connection, options), signal)
   const replica = running.add(createReplica({ connection, log, now: () => clock.now() }))
 
+  const ownDir = await patience.untilReached(() => chooseOwnDir(connection, options))
+  await mkdir(ownDir, { recursive: true, mode: 0o700 })
+  const { terminalId: id, lastLife } = keptIn(ownDir)
   const folder = `${hostname()}:${ownDir}`
   // The folder id is created only when a till joins another cluster, so computers cloned earlier each get their own.
   const dataFolder = cluster.nodes
@@ -71,6 +75,13 @@ export async function joinCluster(
   running.add(await patience.untilReached(() => keepPresence(presence)))
   running.atEnd(answerProofs(own))
   await unlessAborted(replica.ready, signal)
+  running.atEnd(
+    onAnotherHouse(replica, () => {
+      // At once, and before any other listener: nothing of this house may be written into that one.
+      connection.close()
+      options.startAgain?.()
+    }),
+  )
   running.atEnd(stayEnrolled({ ...own, folder: dataFolder }))
   const recovery = running.add(await openRecovery({ ...own, ownDir }))
   const onRecovering = () => status.starting(coded.start.recovering())

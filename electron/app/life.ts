@@ -43,7 +43,7 @@ function loadAhead(): void {
   void Promise.allSettled([loadClient(), loadTerminal()])
 }
 
-export function beginLife(options: AppOptions & Pick<Computer, 'restart'>): Life {
+export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'startAgain'>): Life {
   const { clock = systemClock, onCluster = () => {}, log } = options
   const running = new Running()
   const status = running.add(createStatusBoard(clock))

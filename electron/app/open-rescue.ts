@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { obtainEtcd } from '../cluster/local'
-import { defaultCacheDir, keptIn, putHouseAside } from '../data-folder'
+import { defaultCacheDir, lastTillFolder, putHouseAside } from '../data-folder'
 import { defaultNamespace } from '../keyspace'
 import { createRescue, type Rescue } from '../services/backups/rescue'
 import { journalName, lastSalesIn } from '../services/selling/journal'
@@ -9,14 +9,12 @@ import type { AppOptions } from './options'
 
 /** Opens the recovery actions for a till whose nodes do not start. */
 export function openRescue(options: AppOptions, clock: Clock): Rescue {
-  const { dataDir, folder = '', namespace = defaultNamespace, log } = options
-  const ownDir = join(dataDir, folder)
+  const { dataDir, namespace = defaultNamespace, log } = options
   return createRescue({
     dataDir,
-    defaultFolder: join(ownDir, 'backups'),
+    defaultFolder: join(dataDir, 'backups'),
     namespace,
-    terminalId: keptIn(ownDir).terminalId.read,
-    lastSales: () => lastSalesIn(join(ownDir, journalName)),
+    lastSales: async () => lastSalesIn(join(dataDir, await lastTillFolder(dataDir), journalName)),
     putHouseAside: () => putHouseAside(dataDir, new Date(clock.now())),
     binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log }),
     clock,

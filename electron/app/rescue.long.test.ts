@@ -5,6 +5,7 @@ import { createRouterClient } from '@orpc/server'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
+import { closeWith, openShift } from '../testing/drawer-house'
 import { quietLog as log } from '../testing/log'
 import { createApp } from '.'
 
@@ -27,6 +28,7 @@ it('makes the nodes anew from a backup, where none of them has good data', async
   await first.page.session.setUp({ operationId: newId(), ...admin })
   await first.page.backups.backUp()
   for await (const { backups } of await first.page.backups.state()) if (backups[0]?.found) break
+  await closeWith(first.page, await openShift(first.page, 1, 10_00), 10_00)
   await first.app.close()
 
   writeFileSync(join(dataDir, 'etcd', 'node-1', 'data', 'member', 'snap', 'db'), 'not a database')
@@ -49,9 +51,22 @@ it('makes the nodes anew from a backup, where none of them has good data', async
   await expect(page.rescue.restore({ folder: elsewhere, name: 'none' })).rejects.toMatchObject({
     code: 'NOT_FOUND',
   })
-  await page.rescue.restore({ folder: elsewhere, name: found[0]?.name ?? '' })
-  await app.ready
-  expect(await page.system.welcome()).toMatchObject({ empty: false })
+  const chosen = { folder: elsewhere, name: found[0]?.name ?? '' }
+  const { lacks, ...preview } = await page.rescue.preview(chosen)
+  expect(preview).toMatchObject({
+    knownFrom: 'journal',
+    comesBack: 'changes',
+    replaces: undefined,
+    tills: [],
+  })
+  expect(lacks[0]).toMatchObject({ kind: 'z-reports', count: 1, back: 1 })
+  const restoreId = newId()
+  await page.rescue.restore({ ...chosen, restoreId })
+  const cameBack = lacks.reduce((sum, { back }) => sum + back, 0)
+  await expect
+    .poll(() => page.rescue.progress({ restoreId }), soon)
+    .toEqual({ is: 'done', cameBack, toDecide: 0, awaited: [] })
+  expect(await page.system.welcome()).toMatchObject({ empty: false, terminalId: 'T01' })
   await app.close()
 
   rmSync(join(dataDir, 'etcd', 'node-1', 'data'), { recursive: true })

@@ -13,17 +13,27 @@ import { openSites } from './open-sites'
 
 /** Starts the counter with all capabilities, and adds the parts that it starts to `running`. */
 export async function startTerminal(
-  options: TerminalOptions & Pick<Computer, 'restart'>,
+  options: TerminalOptions & Pick<Computer, 'restart' | 'startAgain'>,
   running: Running,
 ): Promise<Services> {
-  const { dataDir, version, status, access, printers, restart } = options
+  const { dataDir, version, status, access, printers, restart, startAgain } = options
   const { nodes, nameOf } = options.cluster
   const terminal = await joinCluster(options, running)
   const { connection, replica, terminalId } = terminal
   const health = running.add(watchHealth({ connection, nameOf }))
   const runBy = nodes ? 'this-till' : access.inUse().hosts ? 'inviting-till' : 'others'
   const fillsDemo = options.demo ?? false
-  const computer: Computer = { dataDir, version, nodes, runBy, health, status, fillsDemo, restart }
+  const computer: Computer = {
+    dataDir,
+    version,
+    nodes,
+    runBy,
+    health,
+    status,
+    fillsDemo,
+    restart,
+    startAgain,
+  }
   const sites: OpenSites = async settings => openSites(settings, await starting, options)
   const counter = { ...terminal, computer, printers, openSites: sites }
   const starting: Promise<Services> = startCapabilities(floors, 'counter', counter)

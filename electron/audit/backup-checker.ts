@@ -16,8 +16,8 @@ const tell = workFor<BackupToCheck, CheckAnswer>(
 
 async function answer(backup: BackupToCheck): Promise<CheckAnswer> {
   try {
-    const { revision, keys, orders, violations } = await checkBackup(backup, log)
-    return { found: { revision, keys, orders, violations: violations.length } }
+    const { revision, keys, orders, violations, house } = await checkBackup(backup, log)
+    return { found: { revision, keys, orders, violations: violations.length, house } }
   } catch (error) {
     if (error instanceof BackupFailure)
       return { problem: { reason: error.reason, message: messageIn(error) } }

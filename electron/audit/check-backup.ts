@@ -6,6 +6,7 @@ import type { Connection } from '../cluster/model'
 import { keyspace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { type AuditResult, auditKeyspace } from './audit-keyspace'
+import { type HouseInBackup, readHouseInBackup } from './house-marks'
 
 /** What is needed to try a backup out. */
 export interface BackupToCheck {
@@ -18,17 +19,23 @@ export interface BackupToCheck {
   isNew?: boolean
 }
 
+type Checked = AuditResult & { house: HouseInBackup }
+
+const check = async (copy: Connection): Promise<Checked> => ({
+  ...(await auditKeyspace(copy)),
+  leftOpen: undefined,
+  house: await readHouseInBackup(copy),
+})
+
 /**
  * Restores a backup into a temporary cluster and audits it. The result's `revision` is the backup's revision.
  * @throws BackupFailure, LocalClusterFailure
  */
-export async function checkBackup({ path, isNew, ...how }: BackupToCheck, log: Log): Promise<AuditResult> {
+export async function checkBackup({ path, isNew, ...how }: BackupToCheck, log: Log): Promise<Checked> {
   const options = { ...how, log }
-  const first = await withRestored<AuditResult | number>(path, options, async copy =>
-    isNew && (await copy.get(keyspace.config.erased.key())) ? saveWithoutPast(copy, path) : auditCopy(copy),
+  const first = await withRestored<Checked | number>(path, options, async copy =>
+    isNew && (await copy.get(keyspace.config.erased.key())) ? saveWithoutPast(copy, path) : check(copy),
   )
   if (typeof first !== 'number') return first
-  return { ...(await withRestored(path, options, auditCopy)), revision: first }
+  return { ...(await withRestored(path, options, check)), revision: first }
 }
-
-const auditCopy = async (copy: Connection) => ({ ...(await auditKeyspace(copy)), leftOpen: undefined })

@@ -4,6 +4,7 @@ import { BackupFailure } from '../cluster/backup/failure'
 import type { Log } from '../logging/log'
 import { askProcess } from '../own-process/ask-process'
 import type { BackupToCheck } from './check-backup'
+import type { HouseInBackup } from './house-marks'
 
 /** What was in a backup that could be restored; `violations` counts the rules' findings in it. */
 export interface CheckedBackup {
@@ -11,6 +12,7 @@ export interface CheckedBackup {
   keys: number
   orders: number
   violations: number
+  house: HouseInBackup
 }
 
 /** What the process answers. */

@@ -46,6 +46,7 @@ it('brings back what was sold until the backup, and what was there before when i
   expect(Object.keys(first.said)).toEqual(documentedKeys('backup'))
   expect(Object.keys(restored.said)).toEqual(documentedKeys('restore'))
   expect(restored.err.join()).not.toContain('kept in')
+  expect(restored.err).toContain('In the restored house this computer is a new till.')
 
   await keptIn(dataDir).terminalId.write('T07')
   for (const slot of [4, 5]) await sell(till, slot)
@@ -64,6 +65,7 @@ it('brings back what was sold until the backup, and what was there before when i
   const again = await restore()
   expect(again).toMatchObject({ status: 0, said: second.said })
   expect(again.err).toContain(`The previous data is kept in ${join(dataDir, dataOfBefore() ?? '')}`)
+  expect(again.err).toContain('In the restored house this computer is T07.')
   const trail = await answer('query', '{"prefix":"audit:T07:"}', '--data-dir', dataDir)
   expect(trail.said.rows).toMatchObject([
     { value: { action: 'cluster-restored', detail: { name: 'house.db' } } },

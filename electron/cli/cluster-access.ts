@@ -14,6 +14,7 @@ import {
   claimDataFolder,
   defaultCacheDir,
   hadHouse,
+  lastTillFolder,
   type RunRecord,
   readAccess,
   readRunning,
@@ -29,6 +30,8 @@ const startingMs = 60_000
 export interface Access extends Pick<Invocation, 'flags' | 'io'> {
   /** The command adds data, so it may begin a new data folder. Any other would answer for an empty house. */
   makesFolder?: boolean
+  /** The data folder's own cluster, even if it has a saved access to another. */
+  isOwn?: boolean
 }
 
 /**
@@ -36,7 +39,7 @@ export interface Access extends Pick<Invocation, 'flags' | 'io'> {
  * the data folder's own. The last is started for `work` and stopped afterwards.
  */
 export async function withCluster<T>(
-  { flags, io, makesFolder = false }: Access,
+  { flags, io, makesFolder = false, isOwn = false }: Access,
   work: (connection: Connection, log: Log) => Promise<T>,
 ): Promise<T> {
   const { endpoints, dataDir } = flags
@@ -62,7 +65,7 @@ export async function withCluster<T>(
     )
 
   const running = await readRunning(dataDir)
-  const saved = (await readAccess(dataDir))?.endpoints
+  const saved = isOwn ? undefined : (await readAccess(dataDir))?.endpoints
   // Use the saved access, unless the application was started with other endpoints. Then its credentials came from its
   // flags, and this command needs those flags too.
   if (saved && (!running?.endpoints || isDeepStrictEqual(running.endpoints, saved)))
@@ -95,7 +98,7 @@ export async function withCluster<T>(
 /** Where the till of this data folder keeps its journals; undefined if there is no such folder. */
 async function tillFolderIn(dataDir: string): Promise<string | undefined> {
   const saved = await readAccess(dataDir).catch(() => undefined)
-  return existsSync(dataDir) ? join(dataDir, saved?.folder ?? '') : undefined
+  return existsSync(dataDir) ? join(dataDir, await lastTillFolder(dataDir, saved?.folder)) : undefined
 }
 
 async function foundSoon(dataDir: string): Promise<RunRecord> {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
-import { basename } from 'node:path'
+import { basename, join } from 'node:path'
 import pino from 'pino'
 import { englishOf } from '#shared/languages/coded'
 import { auditKeyspace } from '../audit/audit-keyspace'
@@ -8,9 +8,17 @@ import { checkBackup } from '../audit/check-backup'
 import { prepareReplacement } from '../cluster/backup/replace-cluster'
 import { checkSnapshot } from '../cluster/backup/snapshot-file'
 import { obtainEtcd } from '../cluster/local'
-import { claimDataFolder, defaultCacheDir, keptIn } from '../data-folder'
+import {
+  claimDataFolder,
+  defaultCacheDir,
+  keptIn,
+  lastTillFolder,
+  putAccessAside,
+  readAccess,
+} from '../data-folder'
 import { defaultNamespace, eraKey } from '../keyspace'
 import { restoredStep, tellRestored } from '../services/backups/restored-step'
+import { belongsTo, chooseOwnDir } from '../services/backups/restoring/identity'
 import { createBook } from '../terminal/book'
 import { systemClock } from '../terminal/clock'
 import { reportLines } from './audit/report'
@@ -27,6 +35,8 @@ never deleted: the output says where. If the restored cluster does not start, th
 application that uses the folder first. Afterwards, start the existing tills before any new one, so that each keeps its
 number. The exit status is 0 only if the restored data passes every rule.
 
+A till that used another computer's cluster runs the restored one itself from then on, and keeps its number and journals.
+
 With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
   options: {},
 
@@ -40,14 +50,22 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
         2,
       )
     const bytes = await checkSnapshot(path)
-    const terminalId = await keptIn(flags.dataDir).terminalId.read()
-    const { revision, keys, aside } = await prepare(path, terminalId, invocation)
-    const audited = await withCluster(invocation, async connection => {
+    const { dataDir } = flags
+    const saved = await readAccess(dataDir)
+    const { revision, keys, aside } = await prepare(path, invocation)
+    const audited = await withCluster({ ...invocation, isOwn: true }, async (connection, log) => {
       if (aside !== undefined && !existsSync(aside))
         throw new CommandFailure('The restored cluster does not start. Nothing was changed.')
+      if (saved)
+        io.err(
+          `This till now runs the house itself. Keep the former cluster (${saved.endpoints.join(', ')}) switched off, or both ` +
+            `will sell the same places. The access to it is kept in ${await putAccessAside(dataDir)}`,
+        )
+      const terminalId = await keptIn(await chooseOwnDir(connection, { dataDir, log })).terminalId.read()
+      io.err(`In the restored house this computer is ${terminalId ?? 'a new till'}.`)
       // Where journals bring changes back, the till's trail must first go on as it did. Its start records the restore.
       if (terminalId && !(await connection.get(eraKey)))
-        await tellRestored(flags.dataDir, createBook({ connection, terminalId, clock: systemClock }))
+        await tellRestored(dataDir, createBook({ connection, terminalId, clock: systemClock }), terminalId)
       return auditKeyspace(connection)
     })
     const ok = audited.violations.length === 0
@@ -58,11 +76,7 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
 }
 
 /** Verifies the backup, and prepares it to replace the cluster's data at the next start. */
-async function prepare(
-  path: string,
-  terminalId: string | undefined,
-  { flags, io }: Pick<Invocation, 'flags' | 'io'>,
-) {
+async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | 'io'>) {
   const { dataDir, namespace = defaultNamespace, credentials } = flags
   const log = pino({ level: 'error' }, pino.destination(2))
   const claim = await claimDataFolder(dataDir, 'browser')
@@ -79,6 +93,11 @@ async function prepare(
     })
     io.err('Restoring it to a temporary cluster first, to verify it')
     const checked = await checkBackup({ path, binary, namespace, credentials }, log)
+    const lastDir = join(dataDir, await lastTillFolder(dataDir, (await readAccess(dataDir))?.folder))
+    if ((await belongsTo(checked.house, lastDir, log)) === false)
+      io.err(
+        `This backup is of another house than the data folder's: ${checked.house.name ?? 'it has no name'}.`,
+      )
     io.err('Restoring it to this data folder')
     const at = new Date()
     const takenAt = (await stat(path)).mtime.toISOString()
@@ -88,12 +107,11 @@ async function prepare(
       revision: checked.revision,
       at,
       log,
-      owed(aside) {
-        // A folder that no terminal has used yet has no audit trail to write to.
-        if (!terminalId) return undefined
-        const restored = { at: at.toISOString(), by: terminalId, terminalId, takenAt, aside }
-        return restoredStep(restored, { name: basename(path), revision: checked.revision })
-      },
+      owed: aside =>
+        restoredStep(
+          { at: at.toISOString(), takenAt, aside },
+          { name: basename(path), revision: checked.revision },
+        ),
     })
     if (aside) io.err(`The previous data is kept in ${aside}`)
     return { ...checked, aside }

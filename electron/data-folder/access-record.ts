@@ -1,4 +1,4 @@
-import { rm } from 'node:fs/promises'
+import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
 import { AccessFailure, type ClusterAccess, type Credentials } from '../cluster/access/model'
@@ -66,6 +66,13 @@ export async function writeAccess(
 
 export function removeAccess(dataDir: string): Promise<void> {
   return rm(pathIn(dataDir), { force: true })
+}
+
+/** Like `removeAccess`, but keeps the file under another name. @returns its path */
+export async function putAccessAside(dataDir: string): Promise<string> {
+  const aside = join(dataDir, 'access-before-restore.json')
+  await rename(pathIn(dataDir), aside)
+  return aside
 }
 
 /** How a terminal reaches its cluster, and which subfolder of the data folder has its files for that cluster. */

@@ -8,5 +8,6 @@ import { join } from 'node:path'
 export function hadHouse(dataDir: string): boolean {
   const has = (name: string) => existsSync(join(dataDir, name))
   const hasBackup = has('backups') && readdirSync(join(dataDir, 'backups')).some(name => name.endsWith('.db'))
-  return hasBackup || (has('terminal.json') && (has('cluster.json') || has('etcd')))
+  const hasTill = has('terminal.json') || has('till-folders.json')
+  return hasBackup || (hasTill && (has('cluster.json') || has('etcd')))
 }

@@ -8,6 +8,7 @@ import { type RunRecord, readRunning, removeRunRecord, writeRunRecord } from './
 export {
   type AccessInUse,
   accessInUse,
+  putAccessAside,
   readAccess,
   removeAccess,
   writeAccess,
@@ -19,6 +20,7 @@ export { defaultCacheDir, defaultDataDir, versionsDir } from './locations'
 export { putHouseAside } from './put-aside'
 export { type RunRecord, readRunning } from './run-record'
 export { fileSecrets, type SecretKeeper } from './secrets'
+export { clusterFolder, lastTillFolder } from './till-folder'
 
 /** The folder is ours until `release`, or until this process ends. */
 export interface OwnedFolder {

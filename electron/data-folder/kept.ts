@@ -42,6 +42,10 @@ export function keptIn(dataDir: string) {
       await folderId.write(drawn)
       return drawn
     },
+    /** For each usual subfolder whose till is of another house, the one that is used instead. Each start checks it. */
+    tillFolders: orNothing(
+      keptValue(join(dataDir, 'till-folders.json'), 'folders', z.record(z.string(), z.string())),
+    ),
     /** The id of this terminal's last start. A copy of the folder has an earlier id. */
     lastLife: orNothing(keptValue(join(dataDir, 'life.json'), 'life', id)),
     /** The version of the application that last ran this folder's own cluster. */

@@ -1,8 +1,15 @@
+import type { RestoreProgress } from '#shared/backups/restoring'
 import { Refusal } from '#shared/contract/refusals'
-import type { Base, Implemented } from './base'
-import type { RouterOptions } from './services'
+import type { SessionUser } from '#shared/users/session-contract'
+import type { Restorer } from '../services/backups/rescue'
+import type { StatusBoard } from '../terminal/status'
+import { type Base, type Implemented, signedInAs } from './base'
+import { type RouterOptions, running } from './services'
 
 export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'rescue'> => {
+  /** The last restore. It outlasts the terminal, whose `ended` status it keeps if that had to start again. */
+  let begun: { restoreId: string | undefined; ended: StatusBoard | undefined } | undefined
+
   /** Rescue is unavailable while the nodes are starting or running. */
   const rescue = () => {
     const ways = options.rescue()
@@ -14,9 +21,23 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
     options.startAgain()
     return {}
   }
+  /** Where nobody can sign in, anybody at the till may restore. */
+  const restorer = (context: { user: SessionUser | undefined }): Restorer => {
+    if (options.rescue()) return rescue()
+    const { backups, welcome } = running(options)
+    return backups.restorerFor(welcome().empty ? undefined : signedInAs(context, 'admin').username)
+  }
+  function progressOf(restoreId: string): RestoreProgress {
+    if (begun?.restoreId !== restoreId) throw new Refusal('NOT_FOUND', { what: 'backup', id: restoreId })
+    const { notStarted } = options.status.current
+    if (notStarted !== undefined && options.status !== begun.ended)
+      return { is: 'failed', reason: 'stopped', detail: notStarted }
+    return options.services()?.backups.progressOf(restoreId) ?? { is: 'running', step: 'replacing' }
+  }
+
   return base.rescue.router({
     nodes: base.rescue.nodes.handler(async () => ({ nodes: await rescue().nodes() })),
-    backups: base.rescue.backups.handler(({ input }) => rescue().backups(input.folder)),
+    backups: base.rescue.backups.handler(({ input, context }) => restorer(context).backups(input.folder)),
     startAgain: base.rescue.startAgain.handler(startAgain),
     beginAnew: base.rescue.beginAnew.handler(async () => {
       await rescue().beginAnew()
@@ -26,9 +47,13 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
       await rescue().rebuild()
       return startAgain()
     }),
-    restore: base.rescue.restore.handler(async ({ input }) => {
-      await rescue().restore(input.folder, input.name)
-      return startAgain()
+    preview: base.rescue.preview.handler(({ input, context }) => restorer(context).preview(input)),
+    restore: base.rescue.restore.handler(async ({ input: { restoreId, ...chosen }, context }) => {
+      const ended = options.rescue() && options.status
+      await restorer(context).restore(chosen, restoreId)
+      begun = { restoreId, ended }
+      return ended ? startAgain() : {}
     }),
+    progress: base.rescue.progress.handler(({ input }) => progressOf(input.restoreId)),
   })
 }

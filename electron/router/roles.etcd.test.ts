@@ -74,7 +74,7 @@ it('needs no sign-in only for the programme, the till’s state, signing in, and
     session: 'signIn resume standing setUp setUpDemo',
     training: 'join leave',
     access: 'state test save join forget findInviter startAgain',
-    rescue: 'nodes backups startAgain beginAnew rebuild restore',
+    rescue: 'nodes backups startAgain beginAnew rebuild preview restore progress',
   })
 })
 
@@ -83,7 +83,12 @@ it.each([
   ['customer', 'FORBIDDEN'],
 ])('tells %s nothing of the access to a cluster that runs, or of its backups', async (who, code) => {
   await expect(call(pages.get(who), 'access', 'state')).rejects.toMatchObject({ code })
-  await expect(pages.get(who)?.rescue.backups({})).rejects.toMatchObject({ code: 'STARTING' })
+  const rescue = pages.get(who)?.rescue
+  const chosen = { folder: '/mnt/backups', name: 'house.db' }
+  await expect(rescue?.backups({})).rejects.toMatchObject({ code })
+  await expect(rescue?.preview(chosen)).rejects.toMatchObject({ code })
+  await expect(rescue?.restore(chosen)).rejects.toMatchObject({ code })
+  await expect(rescue?.progress({ restoreId: 'none' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
 })
 
 it('takes a supervisor’s word on a payment from a manager only', async () => {

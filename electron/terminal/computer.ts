@@ -16,4 +16,6 @@ export interface Computer {
   fillsDemo: boolean
   /** Ends the application, so that the installed command starts the newest version. */
   restart(): void
+  /** Ends the terminal and its nodes, and starts them again in this process. Returns at once. */
+  startAgain(): void
 }

@@ -2,6 +2,7 @@ import { CSPProvider } from '@base-ui/react/csp-provider'
 import { Router } from 'wouter'
 import { Features } from '../declared/features'
 import { SignInScreen } from '../features/users/sign-in/sign-in-screen'
+import { useRestoreGuide } from '../stores/restore-guide'
 import { useSession } from '../stores/session'
 import { useTerminal } from '../stores/terminal'
 import { hasAccess, useConnection } from '../transport'
@@ -37,6 +38,12 @@ const RescueScreen = loadedLater(
   Nothing,
 )
 
+const RestoreGuide = loadedLater(
+  'RestoreGuide',
+  () => import('../features/backups/guide/restore-guide'),
+  Nothing,
+)
+
 const ClosingQuestion = loadedLater('ClosingQuestion', () => import('./closing/closing-question'), Nothing)
 
 /** A page in a training shows nothing before its mark has loaded. */
@@ -66,9 +73,11 @@ function Gate() {
   const session = useSession()
   const status = useTerminal(state => state.status)
   const welcome = useTerminal(state => state.welcome)
+  const { guide } = useRestoreGuide()
 
   if (isForeign) return <WrongAddress why="foreignKey" />
   const question = status?.closing && <ClosingQuestion tills={status.closing} />
+  if (guide && session.status !== 'unknown') return question || <RestoreGuide {...guide} />
   if (session.status === 'signed-in' && welcome)
     return (
       <>

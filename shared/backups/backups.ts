@@ -59,6 +59,8 @@ export const restoredCluster = z.looseObject({
   terminalId: id,
   takenAt: instant,
   aside: z.string().optional(),
+  /** Drawn by the page that waits for its result. */
+  restoreId: id.optional(),
   /** Each till automatically recovers those of its sales that the restored cluster lacks. */
   recovers: z.boolean().optional(),
 })

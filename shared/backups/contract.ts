@@ -70,16 +70,6 @@ const backupsState = z.looseObject({
 })
 export type BackupsState = z.infer<typeof backupsState>
 
-/** The orders that the cluster has and a backup lacks. `money` is their takings, in minor units by currency. */
-const backupLoss = z.looseObject({
-  orders: z.number(),
-  tickets: z.number(),
-  money: z.record(z.string(), z.number()),
-  /** Older orders that were changed after the backup: refunds, exchanges. */
-  changed: z.number(),
-})
-export type BackupLoss = z.infer<typeof backupLoss>
-
 const named = z.strictObject({ name: z.string().max(200) })
 
 /** Backing up and restoring the whole cluster. */
@@ -93,8 +83,6 @@ export const backupsContract = {
     .input(z.strictObject({ operationId: id, folder: backupFolder.nullable() }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE', 'FOLDER_UNWRITABLE')),
-  /** What a restore of this backup would lose. */
-  lossOf: reads('admin').input(named).output(backupLoss).errors(refusing('NOT_FOUND')),
   /** The restore command for each node's machine, for a cluster that no till runs. */
   commands: reads('admin')
     .input(named)

@@ -1,8 +1,10 @@
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Backup, BackupTask } from '#shared/backups/contract'
+import type { BackupFile } from '#shared/backups/restoring'
 import { coded, messageIn } from '#shared/languages/coded'
-import { checkBackupAside } from '../../audit/checker-process'
+import { type CheckedBackup, checkBackupAside } from '../../audit/checker-process'
+import { isAnotherHouse } from '../../audit/house-marks'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import type { EtcdBinary, RestartableCluster } from '../../cluster/local'
@@ -13,9 +15,9 @@ import { keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import type { TerminalParts } from '../../terminal/uses'
 import { isBy, listBackups, nameOf, removeBackup, type Taker, writeNote } from './folder'
-import { requireReadable } from './folder-answers'
 import { ownerIdOf, ownerStays } from './owner-id'
 import { asTheyAre, restoredStep, tellRestored } from './restored-step'
+import { marksIn } from './restoring/identity'
 import { outdated } from './rotation'
 import { saveBackupAside } from './saver-process'
 import { whileAnswering } from './while-answering'
@@ -24,6 +26,16 @@ import { whileAnswering } from './while-answering'
 export interface OwnCluster {
   dataDir: string
   cluster: Pick<RestartableCluster, 'restart' | 'undone'>
+}
+
+/** A backup that has just been tried out. */
+export interface ToRestore {
+  folder: string
+  backup: BackupFile
+  checked: CheckedBackup
+  /** Absent where nobody was signed in. */
+  by: string | undefined
+  restoreId?: string | undefined
 }
 
 export interface ActsOptions extends TerminalParts {
@@ -65,28 +77,31 @@ export function createActs(options: ActsOptions) {
     return { name, ...taker, takenAt: new Date(at).toISOString(), bytes }
   }
 
-  async function check({ folder, onStep, signal }: Way, { name }: Backup, isNew = false): Promise<Found> {
-    onStep('checking')
-    const path = join(folder, name)
+  async function tryOut(path: string, signal: AbortSignal, isNew = false): Promise<CheckedBackup> {
     const { namespace, credentials } = connection.access
     const toCheck = { path, binary: await binary(path), namespace, credentials, isNew }
     // A hanging disk blocks the reader, and later backups would queue behind this one.
     const late = AbortSignal.timeout(checkWithinMs)
-    const found = await checkBackupAside(toCheck, log, AbortSignal.any([signal, late])).catch(
-      (error: unknown) => {
-        throw late.aborted ? new BackupFailure('silent', coded.backup.tooSlow(path)) : error
-      },
-    )
+    return checkBackupAside(toCheck, log, AbortSignal.any([signal, late])).catch((error: unknown) => {
+      throw late.aborted ? new BackupFailure('silent', coded.backup.tooSlow(path)) : error
+    })
+  }
+
+  async function note(
+    folder: string,
+    name: string,
+    { house: _house, ...found }: CheckedBackup,
+  ): Promise<Found> {
     const noted = { at: instantOf(clock), ...found }
-    await whileAnswering(folder, patienceMs, () => writeNote(path, noted))
+    await whileAnswering(folder, patienceMs, () => writeNote(join(folder, name), noted))
     return noted
   }
 
   /** The write that announces a verified backup to every till. */
   function telling(
     folder: string,
-    { takenAt, bytes }: Backup,
-    { revision, keys, violations }: Found,
+    { takenAt, bytes }: BackupFile,
+    { revision, keys, violations }: Pick<Found, 'revision' | 'keys' | 'violations'>,
     oldestAt?: string,
   ): Op[] {
     const { backup } = keyspace.config
@@ -95,13 +110,16 @@ export function createActs(options: ActsOptions) {
   }
 
   return {
+    tryOut,
+
     /** Takes a backup, verifies it, and deletes outdated backups. */
     async backUp(way: Way, dayOf: (at: number) => number): Promise<void> {
       const { by, folder } = way
       const backup = await save(way)
       const { name } = backup
       try {
-        const found = await check(way, backup, true)
+        way.onStep('checking')
+        const found = await note(folder, name, await tryOut(join(folder, name), way.signal, true))
         const { size: bytes } = await whileAnswering(folder, patienceMs, () => stat(join(folder, name)))
         const kept = await whileAnswering(folder, patienceMs, () => listBackups(folder))
         const oldestAt = kept.findLast(({ ownerId }) => ownerId === backup.ownerId)?.takenAt
@@ -121,32 +139,53 @@ export function createActs(options: ActsOptions) {
       }
     },
 
-    /** Replaces the cluster with a backup. The cluster's old data is kept. */
-    async restore(way: Way, { dataDir, cluster }: OwnCluster, backup: Backup): Promise<void> {
-      const { by, folder, signal, onStep } = way
-      // Back up first, so that a wrong restore can be undone. If the cluster is down, only its old data is kept.
-      await save(way).catch((error: unknown) =>
-        log.warn(
-          { 'event.action': 'backup-failed', err: error },
-          'could not back up the present data; restoring without it',
-        ),
-      )
-      const found = backup.found ?? (await check(way, backup))
+    /**
+     * Replaces the cluster with a backup. The cluster's old data is kept.
+     * @returns `prepared` for another house's backup. This terminal must never see that house, so the caller starts it
+     * again, which replaces the cluster.
+     */
+    async restore(
+      way: Way,
+      { dataDir, cluster }: OwnCluster,
+      wanted: ToRestore,
+    ): Promise<'replaced' | 'prepared'> {
+      const { signal, onStep } = way
+      const { folder, backup, checked, by, restoreId } = wanted
       const { takenAt, name } = backup
+      const isForeign = isAnotherHouse(checked.house, marksIn(replica))
+      // Back up first, so that a wrong restore can be undone. If the cluster is down, only its old data is kept.
+      // The other house does not know this one's folder, and a house without staff has nothing to go back to.
+      if (by !== undefined)
+        await save(isForeign ? { ...way, folder: join(dataDir, 'backups') } : way).catch((error: unknown) =>
+          log.warn(
+            { 'event.action': 'backup-failed', err: error },
+            'could not back up the present data; restoring without it',
+          ),
+        )
+      const isListed = folder === way.folder && backup.ownerId !== undefined
+      if (isListed && !backup.found) await note(folder, name, checked)
       const owed = (aside: string | undefined) => {
-        const restored = { at: instantOf(clock), by, terminalId, takenAt, aside }
-        const tills = [...replica.state.terminals.values()]
-        return restoredStep(restored, { name, revision: found.revision }, [
-          ...telling(folder, backup, found),
-          ...tills.map(asTheyAre),
+        // The guided page promises that sales come back by themselves.
+        const restored = {
+          at: instantOf(clock),
+          takenAt,
+          aside,
+          restoreId,
+          recovers: restoreId !== undefined,
+        }
+        const from = { name, revision: checked.revision }
+        if (isForeign) return restoredStep(restored, from)
+        return restoredStep({ ...restored, by }, from, [
+          ...(isListed ? telling(folder, backup, checked) : []),
+          ...[...replica.state.terminals.values()].map(asTheyAre),
           ...ownerStays(replica, backup),
         ])
       }
-      await requireReadable(join(folder, name))
+      onStep('preparing')
       await prepareReplacement(join(folder, name), {
         dataDir,
         binary: await binary(join(folder, name)),
-        revision: found.revision,
+        revision: checked.revision,
         seen: replica.state.revision,
         at: new Date(clock.now()),
         log,
@@ -155,15 +194,17 @@ export function createActs(options: ActsOptions) {
       })
       signal.throwIfAborted()
       onStep('replacing')
+      if (isForeign) return 'prepared'
       await cluster.restart().catch((error: Error) => {
         throw new BackupFailure('stopped', messageIn(error), { cause: error })
       })
       if (cluster.undone !== undefined) throw new BackupFailure('undone', cluster.undone)
+      return 'replaced'
     },
 
     /** Records the restore in the restored cluster, even if the restoring process was killed before it could. */
     finishRestore: (dataDir: string, signal: AbortSignal): Promise<void> =>
-      untilAnswered(() => tellRestored(dataDir, book), { signal }),
+      untilAnswered(() => tellRestored(dataDir, book, terminalId), { signal }),
   }
 }
 

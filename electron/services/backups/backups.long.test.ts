@@ -131,12 +131,6 @@ it('backs up, restores while another till is connected, and lists what each till
   expect(lateSale.number).toBe('T03-000001')
   await late[Symbol.asyncDispose]()
   expect(await takenMinor()).toBe(240_00)
-  expect(await chief.backups.lossOf({ name })).toEqual({
-    orders: 4,
-    tickets: 3,
-    money: { EUR: 120_00 },
-    changed: 1,
-  })
   await expect(clerk.backups.restore({ name })).rejects.toMatchObject({ code: 'NOT_OWN_CLUSTER' })
   await expect(chief.backups.restore({ name: 'another' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
 

@@ -2,6 +2,7 @@ import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
 import type { Backup } from '#shared/backups/contract'
+import type { BackupFile } from '#shared/backups/restoring'
 import { instant } from '#shared/events/event'
 import { fileFailure } from '../../cluster/backup/failure'
 import { draftSuffix } from '../../cluster/backup/snapshot-file'
@@ -54,12 +55,26 @@ export async function listBackups(folder: string): Promise<Backup[]> {
   // One at a time: in parallel, a hanging disk would block every file thread, and with them the journal.
   for (const name of names) {
     const named = readName(name)
-    const file = named && (await stat(join(folder, name)).catch(() => undefined))
-    if (!named || !file) continue
-    const found = await readNote(join(folder, name))
-    backups.push({ name, ...named, bytes: file.size, ...(found && { found }) })
+    const file = named && (await backupFileIn(folder, name))
+    if (file) backups.push({ ...file, ...named })
   }
-  return backups.sort((a, b) => (a.takenAt < b.takenAt ? 1 : -1))
+  return backups.sort(newestFirst)
+}
+
+export const newestFirst = (a: BackupFile, b: BackupFile) => (a.takenAt < b.takenAt ? 1 : -1)
+
+/** A file of any name; undefined if there is none. */
+export async function backupFileIn(folder: string, name: string): Promise<BackupFile | undefined> {
+  const file = await stat(join(folder, name)).catch(() => undefined)
+  if (!file?.isFile()) return undefined
+  const found = await readNote(join(folder, name))
+  return {
+    name,
+    takenAt: file.mtime.toISOString(),
+    ...readName(name),
+    bytes: file.size,
+    ...(found && { found }),
+  }
 }
 
 /** An unreadable note counts as absent: the backup can be verified again. */

@@ -11,20 +11,23 @@ import type { Recovery } from './recovery'
 import { createBackups } from './service'
 
 export { openRecovery, type Recovery } from './recovery'
+export { chooseOwnDir, onAnotherHouse } from './restoring/identity'
 export type { Backups } from './service'
 
 export const backupsCapability = capability({
   start(
     terminal: Terminal & { computer: Computer; settings: Settings; recovery: Recovery; welcome(): Welcome },
   ) {
-    const { dataDir, nodes, runBy, health } = terminal.computer
+    const { dataDir, nodes, runBy, health, startAgain } = terminal.computer
     const backups = createBackups({
       ...terminal,
       runBy,
       health,
+      startAgain,
       own: nodes && { dataDir, cluster: nodes },
       house: terminal.welcome,
-      defaultFolder: join(terminal.ownDir, 'backups'),
+      // The backups of a computer's own nodes lie together, so that the way back from another house is in the list.
+      defaultFolder: join(nodes ? dataDir : terminal.ownDir, 'backups'),
       binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log: terminal.log }),
     })
     return { backups: terminal.running.add(backups) }

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { isOfAnotherHouse } from '#shared/backups/backups'
-import type { Backup } from '#shared/backups/contract'
+import type { BackupFile } from '#shared/backups/restoring'
 import type { Connection, Op } from '../../cluster/model'
 import { absent, put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
@@ -31,7 +30,7 @@ const writing = (ownerId: string): Op => put(setting.key(), setting.encode({ own
  * The write that keeps the house's id after a restore, since the backup may predate the id. Another house's backup
  * keeps its own id.
  */
-export function ownerStays(replica: Replica, backup: Backup): Op[] {
+export function ownerStays(replica: Replica, backup: BackupFile): Op[] {
   const ownerId = knownOwnerId(replica)
-  return ownerId === undefined || isOfAnotherHouse(backup, ownerId) ? [] : [writing(ownerId)]
+  return ownerId === undefined || (backup.ownerId ?? ownerId) !== ownerId ? [] : [writing(ownerId)]
 }

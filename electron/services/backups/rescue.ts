@@ -1,31 +1,37 @@
-import { rm, stat } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Backup } from '#shared/backups/contract'
 import type { NodeCopy } from '#shared/backups/rescue-contract'
+import type { RestorePreview } from '#shared/backups/restoring'
 import { Refusal } from '#shared/contract/refusals'
-import { coded, messageIn } from '#shared/languages/coded'
+import { coded } from '#shared/languages/coded'
 import { checkBackupAside } from '../../audit/checker-process'
-import { BackupFailure, fileFailure } from '../../cluster/backup/failure'
+import { BackupFailure } from '../../cluster/backup/failure'
 import { snapshotNode } from '../../cluster/backup/node-copy'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import { temporaryFolder } from '../../cluster/backup/throw-away'
 import { type EtcdBinary, nodeCopies } from '../../cluster/local'
 import type { Log } from '../../logging/log'
 import { type Clock, instantOf } from '../../terminal/clock'
-import { listBackups } from './folder'
-import { requireAnswer, requireReadable } from './folder-answers'
 import { restoredStep } from './restored-step'
+import { backupsAt, type Chosen, checkingOnce, findBackup, type Offered, orRefused } from './restoring/files'
+import { previewOf } from './restoring/preview'
+
+/** The steps of a guided restore. All throw the refusal `RESCUE_FAILED`. */
+export interface Restorer {
+  /** The backups at a path, the newest first; by default, in the till's backup folder. */
+  backups(path: string | undefined): Promise<Offered>
+  preview(chosen: Chosen): Promise<RestorePreview>
+  /** Makes all nodes anew from a backup. @throws Refusal `CLUSTER_BUSY`, `NOT_FOUND` */
+  restore(chosen: Chosen, restoreId: string | undefined): Promise<void>
+}
 
 /** Recovery for a till whose own nodes do not start. Nobody can sign in then, and no other page works. */
-export interface Rescue {
+export interface Rescue extends Restorer {
   /** The state of each node's data, the most complete first. @throws Refusal `RESCUE_FAILED` */
   nodes(): Promise<NodeCopy[]>
-  /** The folder's backups, the newest first, and what this till has sold since. @throws Refusal `RESCUE_FAILED` */
-  backups(folder: string | undefined): Promise<{ folder: string; backups: (Backup & { later: number })[] }>
   /** Rebuilds all nodes from the whole node with the most data. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
   rebuild(): Promise<void>
-  /** Makes all nodes anew from a backup. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY`, `NOT_FOUND` */
-  restore(folder: string, name: string): Promise<void>
   /** Begins an empty house; the old one is put aside. @throws Refusal `RESCUE_FAILED`, `CLUSTER_BUSY` */
   beginAnew(): Promise<void>
   /** Checks that no rescue is running. @throws Refusal `CLUSTER_BUSY` */
@@ -45,8 +51,6 @@ export function createRescue(options: {
   dataDir: string
   defaultFolder: string
   namespace: string
-  /** This till's id in that cluster, if it was ever enrolled. */
-  terminalId(): Promise<string | undefined>
   /** The last sales of this till, the newest at the end. */
   lastSales(): Promise<SaleMade[]>
   putHouseAside(): Promise<unknown>
@@ -55,19 +59,11 @@ export function createRescue(options: {
   clock: Clock
   log: Log
 }): Rescue {
-  const { dataDir, defaultFolder, namespace, terminalId, lastSales, binary, clock, log } = options
+  const { dataDir, defaultFolder, namespace, lastSales, binary, clock, log } = options
   const closing = new AbortController()
   let isBusy = false
 
-  const told = async <T>(work: () => Promise<T>): Promise<T> => {
-    try {
-      return await work()
-    } catch (error) {
-      if (error instanceof Refusal) throw error
-      log.warn({ 'event.action': 'rescue-failed', err: error }, 'a rescue of the cluster came to nothing')
-      throw new Refusal('RESCUE_FAILED', { detail: messageIn(error) }, { cause: error })
-    }
-  }
+  const told = <T>(work: () => Promise<T>) => orRefused(log, work)
   const expectIdle = () => {
     if (isBusy) throw new Refusal('CLUSTER_BUSY', {})
   }
@@ -84,6 +80,7 @@ export function createRescue(options: {
       log,
       closing.signal,
     )
+  const checkChosen = checkingOnce(check)
 
   /** @returns whether the node's data is good enough to start with. */
   const copyNode = async (name: string, path: string): Promise<boolean> => {
@@ -100,21 +97,15 @@ export function createRescue(options: {
   }
 
   /** Prepares the data that replaces the nodes at the terminal's next start. */
-  const prepare = async ({ path, name, takenAt, revision }: Source): Promise<void> => {
-    const till = await terminalId()
+  const prepare = async ({ path, name, takenAt, revision }: Source, restoreId?: string): Promise<void> => {
     await prepareReplacement(path, {
       dataDir,
       binary: await binary(path),
       revision,
       at: new Date(clock.now()),
       log,
-      // A folder that no till has used yet has no audit trail to write to.
       owed: aside =>
-        till &&
-        restoredStep(
-          { at: instantOf(clock), by: till, terminalId: till, takenAt, aside, recovers: true },
-          { name, revision },
-        ),
+        restoredStep({ at: instantOf(clock), takenAt, aside, restoreId, recovers: true }, { name, revision }),
     })
   }
 
@@ -131,19 +122,9 @@ export function createRescue(options: {
         }))
       }),
 
-    backups: (folder = defaultFolder) =>
-      told(async () => {
-        await requireAnswer(folder)
-        // The default folder does not exist before the first backup. A folder that the user typed must exist.
-        if (folder !== defaultFolder)
-          await stat(folder).catch((error: unknown) => Promise.reject(fileFailure(folder, error)))
-        const sales = await lastSales()
-        const backups = (await listBackups(folder)).map(backup => ({
-          ...backup,
-          later: sales.filter(({ at }) => at > backup.takenAt).length,
-        }))
-        return { folder, backups }
-      }),
+    backups: path => told(() => backupsAt(path, defaultFolder)),
+
+    preview: chosen => told(async () => previewOf(await checkChosen(chosen), options)),
 
     beginAnew: () => alone(async () => void (await options.putHouseAside())),
 
@@ -163,15 +144,11 @@ export function createRescue(options: {
         throw new BackupFailure('damaged', coded.backup.allNodesDamaged())
       }),
 
-    restore: (folder, name) =>
+    restore: (chosen, restoreId) =>
       alone(async () => {
-        await requireAnswer(folder)
-        const backup = (await listBackups(folder)).find(one => one.name === name)
-        if (!backup) throw new Refusal('NOT_FOUND', { what: 'backup', id: name })
-        const path = join(folder, name)
-        await requireReadable(path)
-        const { revision } = backup.found ?? (await check(path))
-        await prepare({ path, name, takenAt: backup.takenAt, revision })
+        const { name, takenAt } = await findBackup(chosen)
+        const { revision } = await checkChosen(chosen)
+        await prepare({ path: join(chosen.folder, name), name, takenAt, revision }, restoreId)
       }),
 
     leave: expectIdle,

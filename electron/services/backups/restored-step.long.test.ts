@@ -72,13 +72,14 @@ it('tells the cluster that it was restored at the next start, where the applicat
   const sale = { orderId, wanted: seats(1), expectedMinor: 40_00, payments: cash(40_00) }
   await till.selling.sellAtOnce(till.seller, sale)
 
+  const checked = await acts.tryOut(join(folder, backup.name), way.signal)
   await new Promise<void>((killed, reject) => {
     const restart = async () => {
       await cluster.restart()
       killed()
       await new Promise(() => {})
     }
-    acts.restore(way, { dataDir, cluster: { restart } }, backup).catch(reject)
+    acts.restore(way, { dataDir, cluster: { restart } }, { ...way, backup, checked }).catch(reject)
   })
   expect(await valuesUnder('config:restored')).toEqual([])
   till.crash()

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { restoredCluster } from '#shared/backups/backups'
+import { restoredCluster } from '#shared/backups/backups'
 import { id, newId } from '#shared/base/ids'
 import { actions } from '#shared/contract/actions'
 import { settleOwed } from '../../cluster/backup/replace-cluster'
@@ -8,12 +8,19 @@ import { put } from '../../cluster/txn'
 import { keyspace, type StoredTerminal } from '../../keyspace'
 import type { Book } from '../../terminal/book'
 
+const setting = keyspace.config.restored
+
+/** Which till this computer is shows only in the restored house. Without `by`, that till stands for the person. */
+const owedRecord = restoredCluster.partial({ terminalId: true, by: true })
+
 /** The step that records a restore. It waits in the data folder until it is written to the cluster. */
 const owedStep = z.object({
   operationId: id,
+  /** Up to 0.10.0 it was among the writes. */
+  restored: owedRecord.optional(),
   success: z.array(z.object({ op: z.literal('put'), key: z.string(), value: z.string() })),
   entry: z.object({
-    actor: z.string(),
+    actor: z.string().optional(),
     action: z.literal('cluster-restored'),
     subject: z.string(),
     detail: actions['cluster-restored'],
@@ -25,15 +32,15 @@ const owedStep = z.object({
  * @param more further writes for the same transaction
  */
 export function restoredStep(
-  restored: z.infer<typeof restoredCluster>,
+  restored: z.infer<typeof owedRecord>,
   from: { name: string; revision: number },
   more: readonly Op[] = [],
 ) {
-  const setting = keyspace.config.restored
   const { by, takenAt, aside = null } = restored
   return {
     operationId: newId(),
-    success: [put(setting.key(), setting.encode(restored)), ...more],
+    restored,
+    success: more,
     entry: {
       actor: by,
       action: 'cluster-restored' as const,
@@ -54,5 +61,17 @@ export const asTheyAre = (till: StoredTerminal): Op =>
  * Writes the data folder's pending restore step, if any, to the cluster exactly once.
  * @throws ClusterFailure, LocalClusterFailure
  */
-export const tellRestored = (dataDir: string, book: Book): Promise<void> =>
-  settleOwed(dataDir, owed => book.administer({ compare: [], ...owedStep.parse(owed) }))
+export const tellRestored = (dataDir: string, book: Book, terminalId: string): Promise<void> =>
+  settleOwed(dataDir, owed => {
+    const { operationId, restored, success, entry } = owedStep.parse(owed)
+    const { actor = terminalId } = entry
+    const record = restored
+      ? [put(setting.key(), setting.encode({ ...restored, by: actor, terminalId }))]
+      : []
+    return book.administer({
+      operationId,
+      compare: [],
+      success: [...record, ...success],
+      entry: { ...entry, actor },
+    })
+  })

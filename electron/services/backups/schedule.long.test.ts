@@ -54,6 +54,7 @@ async function start(own?: OwnCluster, at?: TestTerminal, checkWithinMs = 60_000
     terminalId: till.id,
     log,
     own,
+    startAgain() {},
     runBy: own ? 'this-till' : 'others',
     health: { mayMaintain: true, onChange: () => () => {} },
     defaultFolder: join(home, 'own'),

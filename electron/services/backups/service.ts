@@ -3,6 +3,7 @@ import { bulkhead } from 'cockatiel'
 import { isOfAnotherHouse } from '#shared/backups/backups'
 import type { Backup, BackupsState, BackupTask } from '#shared/backups/contract'
 import type { MissingSales } from '#shared/backups/lost-sale'
+import type { RestoreProgress } from '#shared/backups/restoring'
 import { businessDays } from '#shared/base/business-day'
 import type { RunBy } from '#shared/cluster/run-by'
 import { Refusal } from '#shared/contract/refusals'
@@ -14,24 +15,24 @@ import { conflictsIn, eraIn, lostSalesIn, settingOf, type Told, toldState } from
 import { instantOf } from '../../terminal/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
 import { type Duty, duty } from '../../terminal/duty'
-import { type ActsOptions, createActs, type OwnCluster, type Way } from './acts'
+import { type ActsOptions, createActs, type OwnCluster, type ToRestore, type Way } from './acts'
 import { restoreCommands } from './commands'
 import { listBackups } from './folder'
 import { requireAnswer } from './folder-answers'
 import { tellLastVerified } from './last-verified'
-import { lossSince } from './loss'
 import { createLostSales, type LostSales } from './lost-sales'
 import { tellMissing } from './missing'
 import { knownOwnerId } from './owner-id'
 import { problemOf } from './problem'
 import { recoverLost } from './recover-lost'
+import type { Restorer } from './rescue'
+import { backupsAt, checkingOnce, findBackup, orRefused } from './restoring/files'
+import { outcomeOf } from './restoring/outcome'
+import { previewOf } from './restoring/preview'
 import { dueAt } from './rotation'
 
 /** Backs up and restores the whole cluster. Backups are automatic if this till is responsible for them. */
-export interface Backups
-  extends Told<BackupsState>,
-    LostSales,
-    Service<'backups', 'lossOf' | 'commands' | 'restore'> {
+export interface Backups extends Told<BackupsState>, LostSales, Service<'backups', 'commands' | 'restore'> {
   /** The lost sales, shown to every cashier. */
   readonly missing: Told<MissingSales>
   /** Takes the backups that are due. */
@@ -40,6 +41,9 @@ export interface Backups
   readonly recovering: Duty
   /** Takes and verifies a backup. Also resolves on failure; the state then has the reason. */
   backUp(by: string): Promise<void>
+  /** @param by undefined in a house without staff. @throws Refusal `NOT_OWN_CLUSTER` */
+  restorerFor(by: string | undefined): Restorer
+  progressOf(restoreId: string): RestoreProgress
   /** Sets the backup folder; undefined selects the default. */
   keepIn(folder: string | undefined): Promise<void>
   /** Waits for a restore that is already replacing the cluster. */
@@ -57,6 +61,8 @@ export function createBackups(
     defaultFolder: string
     /** Absent where the cluster runs elsewhere. */
     own: OwnCluster | undefined
+    /** Ends this terminal, and starts it again with its nodes. */
+    startAgain(): void
     runBy: RunBy
     health: Pick<HealthWatch, 'mayMaintain' | 'onChange'>
     house(): { timeZone: string; businessDayStartsAt?: string | undefined }
@@ -75,6 +81,8 @@ export function createBackups(
   if (own?.cluster.undone !== undefined)
     problem = { reason: 'undone', detail: own.cluster.undone, at: instantOf(clock) }
   let review: BackupsState['review']
+  /** How the last restore stands until its backup is in place. */
+  let restoring: RestoreProgress | undefined = problem && { is: 'failed', ...problem }
   let listedAt = startedAt
 
   const folder = () => wanted ?? defaultFolder
@@ -166,16 +174,19 @@ export function createBackups(
         const percent = share === undefined ? undefined : Math.floor(share * 100) / 100
         if (task?.step === step && task.share === percent) return
         task = { kind, step, share: percent }
+        if (kind === 'restore') restoring = { is: 'running', step }
         tell()
       }
       // Later backups must not clear the notice that a restore was undone: the admin has to see it.
       if (kind === 'restore' || problem?.reason !== 'undone') problem = undefined
       try {
-        await answering()
+        // A restore may come from another disk, because the folder's has failed.
+        if (kind === 'backup') await answering()
         await work({ by, folder: folder(), signal: closing.signal, onStep })
       } catch (error) {
         if (!closing.signal.aborted)
           log.warn({ 'event.action': 'backup-failed', err: error }, `a ${kind} came to nothing`)
+        if (kind === 'restore') restoring = { is: 'failed', ...problemOf(error) }
         fail(error)
       }
       task = undefined
@@ -213,6 +224,30 @@ export function createBackups(
     return backup
   }
 
+  const ownCluster = (): OwnCluster => {
+    if (!own) throw new Refusal('NOT_OWN_CLUSTER', { runBy })
+    return own
+  }
+  const check = checkingOnce(path => acts.tryOut(path, closing.signal))
+
+  async function beginRestore(nodes: OwnCluster, wanted: Omit<ToRestore, 'checked'>): Promise<void> {
+    const { by: username = terminalId, folder, backup } = wanted
+    const endTurn = await takeTurn(options, {
+      terminalId,
+      username,
+      task: 'restore',
+      since: instantOf(clock),
+    })
+    restoring = { is: 'running', step: 'checking' }
+    void inTurn('restore', username, async way => {
+      way.onStep('checking')
+      const checked = await check({ folder, name: backup.name })
+      if ((await acts.restore(way, nodes, { ...wanted, checked })) === 'prepared') return options.startAgain()
+      restoring = undefined
+      finishRestore(nodes)
+    }).finally(endTurn)
+  }
+
   return {
     ...told,
     ...lostSales,
@@ -226,10 +261,6 @@ export function createBackups(
       backups = []
       await look().catch(fail)
     },
-    async lossOf({ name }) {
-      const backup = find(name)
-      return lossSince(connection, isForeign(backup) ? undefined : backup)
-    },
     async commands({ name }) {
       if (runBy === 'inviting-till') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
       const { found } = find(name)
@@ -237,16 +268,24 @@ export function createBackups(
       const skip = revisionsToSkip(new Date(clock.now()), revisions)
       return restoreCommands(name, await connection.care.members(), skip)
     },
-    async restore({ username: by }, { name }) {
-      if (!own) throw new Refusal('NOT_OWN_CLUSTER', { runBy })
-      const backup = find(name)
-      const task = { terminalId, username: by, task: 'restore', since: instantOf(clock) }
-      const endTurn = await takeTurn(options, task)
-      void inTurn('restore', by, async way => {
-        await acts.restore(way, own, backup)
-        finishRestore(own)
-      }).finally(endTurn)
+    restore: async ({ username: by }, { name }) =>
+      beginRestore(ownCluster(), { by, folder: folder(), backup: find(name) }),
+    restorerFor(by) {
+      const nodes = ownCluster()
+      return {
+        backups: typed => orRefused(log, () => backupsAt(typed, folder())),
+        preview: chosen =>
+          orRefused(log, async () => {
+            const preview = await previewOf(await check(chosen), { ...nodes, log }, options)
+            return by === undefined ? { ...preview, replaces: undefined } : preview
+          }),
+        async restore(chosen, restoreId) {
+          const backup = await orRefused(log, () => findBackup(chosen))
+          await beginRestore(nodes, { by, folder: chosen.folder, backup, restoreId })
+        },
+      }
     },
+    progressOf: restoreId => restoring ?? outcomeOf(options, restoreId),
     async close() {
       stopListening()
       stopWatching()

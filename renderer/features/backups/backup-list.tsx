@@ -68,7 +68,7 @@ export function BackupList({ backups, ownerId, task, onRestore }: BackupListProp
   )
 }
 
-function Found({ found }: Pick<Backup, 'found'>) {
+export function Found({ found }: Pick<Backup, 'found'>) {
   if (!found) return <Tag>{text.untried}</Tag>
   const { violations } = found
   return violations > 0 ? (

@@ -1,14 +1,15 @@
 import { useState } from 'react'
 import { useMissing } from '../../stores/missing'
+import { setRestoreGuide } from '../../stores/restore-guide'
 import { useBackups } from '../../stores/shown-states'
+import { Button } from '../../ui/button'
 import { Page } from '../../ui/page'
-import { backupsText as text } from '../../ui/text/later'
+import { restoreText, backupsText as text } from '../../ui/text/later'
 import { AwaitedTills } from './awaited-tills'
 import { BackupList } from './backup-list'
 import { ByHandCard } from './by-hand-card'
 import { FolderCard } from './folder-card'
 import { LastBackup } from './last-backup'
-import { RestoreCard } from './restore-card'
 import { ToDecide } from './to-decide/to-decide'
 
 /** Shows whether the house could recover from a disaster, and offers the restore. */
@@ -20,8 +21,15 @@ export function BackupsPage() {
   /** A till that may not take backups needs no folder, but one that was named can be taken away. */
   const isFolderShown = !now?.isForbidden || now.nextAt !== undefined
   const close = () => setChosenName(undefined)
+  const isGuided = now?.runBy === 'this-till'
+  const choose = (name: string) =>
+    isGuided ? setRestoreGuide({ folder: now.folder, name }) : setChosenName(name)
   return (
-    <Page title={text.title} intro={text.intro}>
+    <Page
+      title={text.title}
+      intro={text.intro}
+      actions={isGuided && <Button onClick={() => setRestoreGuide({})}>{restoreText.open}</Button>}
+    >
       {now && (
         <div className="grid min-h-0 grow auto-rows-max grid-cols-[minmax(0,1fr)_--spacing(84)] items-start gap-3 overflow-y-auto">
           <div className="col-span-2 grid gap-3 empty:hidden">
@@ -33,16 +41,12 @@ export function BackupsPage() {
             {(isFolderShown || now.backups.length > 0) && (
               <BackupList
                 {...now}
-                onRestore={now.runBy === 'inviting-till' ? undefined : ({ name }) => setChosenName(name)}
+                onRestore={now.runBy === 'inviting-till' ? undefined : ({ name }) => choose(name)}
               />
             )}
           </div>
           {chosen && !now.task ? (
-            now.runBy === 'this-till' ? (
-              <RestoreCard key={chosen.name} backup={chosen} onClose={close} />
-            ) : (
-              <ByHandCard key={chosen.name} backup={chosen} onClose={close} />
-            )
+            <ByHandCard key={chosen.name} backup={chosen} onClose={close} />
           ) : (
             isFolderShown && <FolderCard now={now} />
           )}

@@ -2,6 +2,7 @@ import { coded } from '#shared/languages/coded'
 import { recordedAt } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { notUp, withStatus } from '../../gallery/troubles'
+import { guideStates } from './guide/gallery'
 import { toDecideStates } from './to-decide/states'
 
 export const states: Record<string, State> = {
@@ -20,10 +21,10 @@ export const states: Record<string, State> = {
           { name: 'node-2', data: 'none' },
         ],
       },
-      'rescue.backups': { folder: '/srv/foyer', backups: [] },
     },
     shows: ({ rescueText }) => rescueText.nodes.sales(2),
   },
+  ...guideStates,
   'backups/full': { path: '/cluster/backups', shows: ({ backupsText }) => backupsText.list.restore },
   'backups/failing': {
     path: '/cluster/backups',

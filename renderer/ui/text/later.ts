@@ -53,6 +53,7 @@ export const {
   readinessText,
   reportsText,
   rescueText,
+  restoreText,
   settingsText,
   setupText,
   signingText,

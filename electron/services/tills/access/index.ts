@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { bulkhead } from 'cockatiel'
 import { Refusal } from '#shared/contract/refusals'
@@ -7,6 +6,7 @@ import type { NodeTest } from '#shared/tills/connection-test'
 import { readCode } from '#shared/tills/invitation-code'
 import type { ClusterAccess } from '../../../cluster/access/model'
 import { isAdmitted, testConnection } from '../../../cluster/connection-test'
+import { clusterFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'
 import { acceptInvitation } from './accept-invitation'
 import { completed } from './kept-credentials'
@@ -83,7 +83,7 @@ export function createAccess(options: {
       const known = isOwn ? undefined : await till()
       if (known && (await isKnownTo(given, known, log))) return folder
     }
-    return `clusters/${createHash('sha256').update(`${id} ${namespace}`).digest('hex').slice(0, 12)}`
+    return clusterFolder(id, namespace)
   }
 
   /** Saves the access if a node admits this terminal and no node rules it out. */

@@ -15,7 +15,7 @@ import { cash, newSale, seats } from '../../../testing/terminal'
 
 const who = { username: 'ines', password: 'a long password' }
 
-it('is who it was in a house that was restored at other addresses, and lists what that has lost', {
+it('is who it was in a house that was restored at other addresses, and brings back what that has lost', {
   timeout: 120_000,
 }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-known-'))
@@ -52,8 +52,8 @@ it('is who it was in a house that was restored at other addresses, and lists wha
     await using till = await launchApp(dataDir)
     await till.page.session.signIn(who)
     expect(await till.page.system.welcome()).toMatchObject({ terminalId: 'T02' })
-    for await (const { lostSales } of await till.page.backups.state())
-      if (lostSales.some(({ orderId }) => orderId === sale.orderId)) break
+    const { rows } = await till.page.orders.find({ of: { by: 'text', text: 'T02-000001' } })
+    expect(rows).toMatchObject([{ orderId: sale.orderId, status: 'sold' }])
   } finally {
     await after.stop()
     await rm(folder, { recursive: true, force: true })

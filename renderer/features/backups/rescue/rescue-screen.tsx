@@ -1,5 +1,6 @@
 import type { NodeCopy } from '#shared/backups/rescue-contract'
 import type { Message } from '#shared/base/message'
+import { setRestoreGuide } from '../../../stores/restore-guide'
 import { terminal } from '../../../transport'
 import { Brand } from '../../../ui/brand'
 import { Card } from '../../../ui/card'
@@ -9,7 +10,6 @@ import { rescueText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { BeginAnew } from './begin-anew'
 import { NodesCard } from './nodes-card'
-import { RestoreForm } from './restore-form'
 import { WayOut } from './way-out'
 
 const look = () => terminal.rescue.nodes()
@@ -44,7 +44,10 @@ export function RescueScreen({ why }: { why: Message }) {
               onGo={rebuild}
             />
           )}
-          <RestoreForm number={best ? 3 : 2} />
+          <WayOut
+            text={{ ...text.restore, title: text.restore.title(best ? 3 : 2) }}
+            onGo={async () => setRestoreGuide({})}
+          />
           <BeginAnew />
         </div>
         <div className="grid content-start gap-4">

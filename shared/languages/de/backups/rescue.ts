@@ -1,5 +1,5 @@
 import type { Catalogue } from '../..'
-import { count, counted, isOne } from '../format'
+import { count, isOne } from '../format'
 
 const missing = (sales: number) =>
   isOne(sales)
@@ -44,19 +44,8 @@ export const rescueText: Catalogue['rescueText'] = {
   restore: {
     title: number => `${number}. Sicherung einspielen`,
     about:
-      'Wenn kein Knoten brauchbare Daten hat. Spätere Verkäufe werden aus den Journalen der Kassen zurückgeholt.',
-    looking: 'Sicherungen werden gesucht…',
-    none: 'In diesem Ordner liegt keine Sicherung.',
-    folder: 'Ordner',
-    wrong: 'Geben Sie den vollständigen Pfad ein, etwa /mnt/sicherungen oder D:\\Sicherungen.',
-    look: 'Anzeigen',
-    backup: 'Sicherung',
-    option: (taken, { terminalId, found }) =>
-      `${taken}, ${terminalId}, ${found ? (found.violations > 0 ? 'mit Fehlern' : 'geprüft') : 'noch nicht geprüft'}`,
-    later: sales =>
-      `Diese Kasse hat seitdem ${counted(sales, 'Verkauf', 'Verkäufe')} gebucht. ${isOne(sales) ? 'Er wird' : 'Sie werden'} aus ihrem Journal zurückgeholt.`,
-    busy: 'Sie wird eingespielt. Das kann einige Minuten dauern.',
-    go: 'Diese Sicherung einspielen',
+      'Wenn kein Knoten brauchbare Daten hat. Sie sehen vorher, was der Sicherung fehlt und wie viel davon zurückkommt.',
+    go: 'Sicherung wählen…',
   },
   anew: {
     open: 'Stattdessen ein leeres Haus beginnen…',

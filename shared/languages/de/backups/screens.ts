@@ -1,5 +1,5 @@
 import type { Catalogue } from '../..'
-import { count, counted, decimal, formatMoney, isOne, listOf, tickets } from '../format'
+import { count, decimal } from '../format'
 
 const size = (value: number) => `${decimal(value / 1e6, value < 1e7 ? 1 : 0)} MB`
 
@@ -103,25 +103,6 @@ export const backupsText: Catalogue['backupsText'] = {
     elsewhere:
       'Nutzen Sie möglichst ein anderes Laufwerk: Eine Sicherung auf diesem Computer geht mit ihm verloren.',
     save: 'Speichern',
-  },
-  restore: {
-    title: taken => `Sicherung von ${taken} einspielen?`,
-    looking: 'Die Verkäufe seitdem werden ermittelt',
-    nothing: 'Seitdem wurde nichts verkauft.',
-    orders: (orders, sold) =>
-      `${counted(orders, 'Auftrag', 'Aufträge')} mit ${tickets(sold)} ${isOne(orders) ? 'geht' : 'gehen'} verloren`,
-    money: money => listOf(Object.entries(money).map(([currency, minor]) => formatMoney(minor, currency))),
-    changed: n =>
-      `${counted(n, 'Erstattung oder andere Änderung wird', 'Erstattungen, Umtausche und andere Änderungen werden')} zurückgenommen`,
-    listed:
-      'Danach listet jede Kasse hier ihre Verkäufe auf. Die Plätze bleiben belegt, bis Sie die Verkäufe zurückholen.',
-    rest: 'Auch Veranstaltungen, Preise, Personen und Einstellungen gehen auf diesen Stand zurück. Löschen Sie seitdem gelöschte Kunden erneut.',
-    stands: 'Etwa eine halbe Minute lang kann keine Kasse verkaufen.',
-    wayBack: 'Der jetzige Stand wird vorher gesichert. Scheitert das Einspielen, kommt er von selbst zurück.',
-    word: 'einspielen',
-    confirm: word => `Zur Bestätigung „${word}“ eingeben`,
-    keep: 'Alles so lassen',
-    go: 'Einspielen',
   },
   byHand: {
     title: taken => `${taken} von Hand einspielen`,

@@ -1,11 +1,4 @@
-import type { Backup } from '../../../backups/contract'
 import { count, isOne } from '../format'
-
-/** A backup's state, shown after its time. */
-function state({ found }: Backup): string {
-  if (!found) return 'not verified yet'
-  return found.violations > 0 ? 'with errors' : 'verified'
-}
 
 const salesOf = (sales: number) => (isOne(sales) ? 'the last sale' : `the last ${count(sales)} sales`)
 
@@ -50,20 +43,8 @@ export const rescueText = {
 
   restore: {
     title: (number: number) => `${number}. Restore a backup`,
-    about: 'If no node has good data. What the tills have sold since is recovered from their journals.',
-    looking: 'Looking for backups…',
-    none: 'There is no backup in this folder.',
-    folder: 'Folder',
-    wrong: 'Enter the full path, such as /mnt/backups or D:\\Backups.',
-    look: 'Show',
-    backup: 'Backup',
-    option: (taken: string, backup: Backup) => `${taken}, ${backup.terminalId}, ${state(backup)}`,
-    later: (sales: number) =>
-      isOne(sales)
-        ? 'This till has made 1 sale since then. Its journal has it, and it is recovered, too.'
-        : `This till has made ${count(sales)} sales since then. Its journal has them, and they are recovered, too.`,
-    busy: 'Restoring it. This can take some minutes.',
-    go: 'Restore this backup',
+    about: 'If no node has good data. You first see what the backup lacks, and how much of that comes back.',
+    go: 'Choose a backup…',
   },
 
   anew: {

@@ -1,6 +1,6 @@
 import type { BackupProblem } from '../../../backups/backups'
 import type { BackupTask } from '../../../backups/contract'
-import { count, counted, formatMoney } from '../format'
+import { count, counted } from '../format'
 
 const size = (bytes: number) => `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`
 
@@ -106,30 +106,6 @@ export const backupsText = {
     kept: 'Kept: the last 24, then one per day for 14 days, and one per week for 8 weeks.',
     elsewhere: 'Use another disk if you can: a backup on this computer is lost with it.',
     save: 'Save',
-  },
-
-  restore: {
-    title: (taken: string) => `Restore the backup of ${taken}?`,
-    looking: 'Checking what was sold since',
-    nothing: 'Nothing was sold since then.',
-    orders: (orders: number, tickets: number) =>
-      `${counted(orders, 'order')} with ${counted(tickets, 'ticket')} will be lost`,
-    money: (money: Record<string, number>) =>
-      Object.entries(money)
-        .map(([currency, minor]) => formatMoney(minor, currency))
-        .join(' and '),
-    changed: (n: number) =>
-      `${counted(n, 'refund, exchange or other change', 'refunds, exchanges and other changes')} will be undone`,
-    listed:
-      'Afterwards, each till lists here what it had sold. Its places are kept until you recover those sales.',
-    rest: 'Events, prices, people and settings also go back to that time. Erase again whoever was erased since.',
-    stands: 'No till can sell for about half a minute.',
-    wayBack:
-      'The current data is backed up first, so you can go back. If the restore fails, it comes back by itself.',
-    word: 'restore',
-    confirm: (word: string) => `Type “${word}” to confirm`,
-    keep: 'Keep everything as it is',
-    go: 'Restore',
   },
 
   byHand: {

@@ -3,6 +3,7 @@ import { counted, listOf } from '../format'
 export const firstStartText = {
   title: 'Welcome to your new box office',
   intro: 'Set up your own house, join tills that are already selling, or try a demonstration house first.',
+  replacing: 'Does this computer replace a lost one?',
 
   barred: (countries: readonly string[]) => `This till may not be used in ${listOf(countries)}.`,
   barredWhy: 'Their laws ask for a certified device or program. Elsewhere, ask your tax adviser.',

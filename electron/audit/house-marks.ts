@@ -1,0 +1,72 @@
+import { allUnder } from '../cluster/all-under'
+import type { Connection } from '../cluster/model'
+import { type Decoded, eraKey, keyspace, type StoredTerminal } from '../keyspace'
+import { auditPart } from '../keyspace/audit-chain'
+
+const { era, terminal, event, ledger, audit, venue, config } = keyspace
+
+/** What tells one house from another, in a cluster or in a backup. */
+export interface HouseMarks {
+  /** Absent below level 5. */
+  houseId?: string | undefined
+  tills: StoredTerminal[]
+  eventIds: string[]
+}
+
+/** Whose backup it is, and how far it goes. */
+export interface HouseInBackup extends HouseMarks {
+  name?: string | undefined
+  /** The time of its last audit record. */
+  lastAt?: string | undefined
+  ledgers: Record<string, { lastAudit: number; lastOrder: number }>
+}
+
+/** A house whose tills were enrolled at other moments is another one. Without any till, it could be either. */
+export function isAnotherHouse(one: Omit<HouseMarks, 'eventIds'>, other: typeof one): boolean {
+  if (one.houseId !== undefined && one.houseId === other.houseId) return false
+  const isShared = ({ terminalId, enrolledAt }: StoredTerminal) =>
+    other.tills.some(till => till.terminalId === terminalId && till.enrolledAt === enrolledAt)
+  return one.tills.length > 0 && other.tills.length > 0 && !one.tills.some(isShared)
+}
+
+/** A damaged value is the audit's matter, and is left out here. */
+function readable<Value>(kind: { decode(text: string): Decoded<Value> }, kv?: { value: string }) {
+  const decoded = kv && kind.decode(kv.value)
+  return decoded?.ok ? decoded.value : undefined
+}
+
+export async function readHouseMarks(connection: Connection): Promise<HouseMarks> {
+  const [ofEra, tills, events] = await Promise.all([
+    connection.get(eraKey),
+    allUnder(connection, terminal.prefix()),
+    allUnder(connection, event.prefix(), { keysOnly: true }),
+  ])
+  return {
+    houseId: readable(era, ofEra)?.houseId,
+    tills: tills.flatMap(kv => readable(terminal, kv) ?? []),
+    eventIds: events.flatMap(({ key }) => event.parts(key) ?? []),
+  }
+}
+
+export async function readLedgers(connection: Connection): Promise<HouseInBackup['ledgers']> {
+  const ledgers: HouseInBackup['ledgers'] = {}
+  for (const kv of await allUnder(connection, ledger.prefix())) {
+    const [terminalId] = ledger.parts(kv.key) ?? []
+    const { lastAudit = 0, lastOrder = 0 } = readable(ledger, kv) ?? {}
+    if (terminalId) ledgers[terminalId] = { lastAudit, lastOrder }
+  }
+  return ledgers
+}
+
+export async function readHouseInBackup(copy: Connection): Promise<HouseInBackup> {
+  const ledgers = await readLedgers(copy)
+  const lastRecords = await Promise.all(
+    Object.entries(ledgers).map(([till, { lastAudit }]) => copy.get(audit.key(till, auditPart(lastAudit)))),
+  )
+  const times = lastRecords.flatMap(kv => readable(audit, kv)?.at ?? [])
+  const chosen = readable(config.venue, await copy.get(config.venue.key()))
+  const venues = await allUnder(copy, venue.prefix())
+  const own = venues.find(({ key }) => chosen && key === venue.key(chosen.venueId)) ?? venues[0]
+  const name = readable(venue, own)?.name
+  return { ...(await readHouseMarks(copy)), name, lastAt: times.sort().at(-1), ledgers }
+}

@@ -1,0 +1,14 @@
+import { createHash } from 'node:crypto'
+import { keptIn } from './kept'
+
+/** The subfolder of a data folder for a till's files in one cluster. */
+export const clusterFolder = (...marks: string[]): string =>
+  `clusters/${createHash('sha256').update(marks.join(' ')).digest('hex').slice(0, 12)}`
+
+/**
+ * The subfolder that had the till's identity and journals at its last start.
+ * @param usual the one that its access names; the data folder itself for its own nodes
+ */
+export async function lastTillFolder(dataDir: string, usual = ''): Promise<string> {
+  return (await keptIn(dataDir).tillFolders.read())?.[usual] ?? usual
+}

@@ -1,0 +1,73 @@
+import { readdir, stat } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
+import type { BackupFile } from '#shared/backups/restoring'
+import { Refusal } from '#shared/contract/refusals'
+import { messageIn } from '#shared/languages/coded'
+import { fileFailure } from '../../../cluster/backup/failure'
+import type { Log } from '../../../logging/log'
+import { backupFileIn, newestFirst } from '../folder'
+import { requireAnswer, requireReadable } from '../folder-answers'
+
+export interface Chosen {
+  folder: string
+  name: string
+}
+
+export type Offered = {
+  folder: string
+  backups: BackupFile[]
+}
+
+/**
+ * What can be restored from a path that somebody typed: that file, or the folder's files that end in `.db`.
+ * @param usual the till's backup folder, which does not exist before its first backup
+ * @throws BackupFailure
+ */
+export async function backupsAt(typed: string | undefined, usual: string): Promise<Offered> {
+  const path = typed ?? usual
+  await requireAnswer(path)
+  const one = await backupFileIn(dirname(path), basename(path))
+  if (one) return { folder: dirname(path), backups: [one] }
+  const names = await readdir(path).catch((error: NodeJS.ErrnoException) => {
+    if (path === usual && error.code === 'ENOENT') return []
+    throw fileFailure(path, error)
+  })
+  const backups: BackupFile[] = []
+  for (const name of names) {
+    const file = name.endsWith('.db') && (await backupFileIn(path, name))
+    if (file) backups.push(file)
+  }
+  return { folder: path, backups: backups.sort(newestFirst) }
+}
+
+/** @throws Refusal `NOT_FOUND`, BackupFailure */
+export async function findBackup({ folder, name }: Chosen): Promise<BackupFile> {
+  await requireAnswer(folder)
+  const file = await backupFileIn(folder, name)
+  if (!file) throw new Refusal('NOT_FOUND', { what: 'backup', id: name })
+  return file
+}
+
+/** Remembers the check of the last file while that stays as it is, so that a restore does not repeat its preview's. */
+export function checkingOnce<Found>(check: (path: string) => Promise<Found>) {
+  let last: { mark: string; found: Found } | undefined
+  return async ({ folder, name }: Chosen): Promise<Found> => {
+    const path = join(folder, name)
+    await requireReadable(path)
+    const { size, ctimeMs } = await stat(path).catch(error => Promise.reject(fileFailure(path, error)))
+    const mark = `${size} ${ctimeMs} ${path}`
+    if (last?.mark !== mark) last = { mark, found: await check(path) }
+    return last.found
+  }
+}
+
+/** Turns the failures of `work` into the refusal `RESCUE_FAILED`, which a page can show. */
+export async function orRefused<T>(log: Log, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work()
+  } catch (error) {
+    if (error instanceof Refusal) throw error
+    log.warn({ 'event.action': 'rescue-failed', err: error }, 'a rescue of the cluster came to nothing')
+    throw new Refusal('RESCUE_FAILED', { detail: messageIn(error) }, { cause: error })
+  }
+}

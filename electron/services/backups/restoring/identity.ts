@@ -1,0 +1,107 @@
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type HouseMarks, isAnotherHouse, readHouseMarks } from '../../../audit/house-marks'
+import type { Connection } from '../../../cluster/model'
+import { clusterFolder, keptIn, lastTillFolder } from '../../../data-folder'
+import type { Log } from '../../../logging/log'
+import { eraIn, type Replica } from '../../../replica'
+import { createSigner } from '../../codes'
+import { doneIn, journalName } from '../../selling'
+import { openChangeJournal } from '../changes/journal'
+import { readEra } from '../recovery/era'
+
+/** A data folder has one till for each house that it has been in, each in its own subfolder. */
+interface Folders {
+  dataDir: string
+  /** The subfolder that the till's access names. Default: the data folder itself. */
+  folder?: string | undefined
+  log: Log
+}
+
+/** `clusterId` is absent for a backup. */
+type House = HouseMarks & { clusterId?: string }
+
+/**
+ * Whether the till in `ownDir` belongs to a house; undefined if nothing tells. Paths and computer names prove nothing:
+ * they change, and a new computer often gets those of the one that it replaces.
+ */
+export async function belongsTo(house: House, ownDir: string, log: Log): Promise<boolean | undefined> {
+  const kept = keptIn(ownDir)
+  const terminalId = await kept.terminalId.read()
+  if (terminalId === undefined) return undefined
+  const record = house.tills.find(till => till.terminalId === terminalId)
+  const ownKey = await kept.ticketKey
+    .read()
+    .then(key => key && createSigner(terminalId, key).publicKey)
+    .catch(() => undefined)
+  if (record?.ticketKeys?.some(({ publicKey }) => publicKey === ownKey)) return true
+
+  // The till, or its key, may be younger than the backup.
+  const houseId = house.houseId && (await houseOfJournal(ownDir, log))
+  if (houseId && houseId === house.houseId) return true
+  // A house that went back to a backup below level 5 has a new id.
+  if (houseId) return !record && (await hasSoldFor(house, ownDir)) ? undefined : false
+  const seen = await kept.clusterSeen.read()
+  if (seen && seen === house.clusterId) return undefined
+  if (seen && house.tills.some(({ comparedWith }) => comparedWith === seen)) return true
+  return ownKey && record?.ticketKeys ? false : undefined
+}
+
+async function houseOfJournal(ownDir: string, log: Log): Promise<string | undefined> {
+  for await (const { houseId } of openChangeJournal(ownDir, 'till', log).lastLines()) return houseId
+  return undefined
+}
+
+async function hasSoldFor({ eventIds }: House, ownDir: string): Promise<boolean> {
+  const known = new Set(eventIds)
+  for await (const { order } of doneIn(join(ownDir, journalName)))
+    if (order.lines.some(({ eventId }) => known.has(eventId))) return true
+  return false
+}
+
+/**
+ * The subfolder with this computer's till in a house; undefined if it needs a new one. A computer that joins another
+ * does not look at the till of its own nodes, since it may be a clone of that computer.
+ * @throws DataFolderFailure if the identity that was last in use is unreadable
+ */
+export async function tillFolderFor(house: House, { dataDir, folder = '', log }: Folders) {
+  const last = await lastTillFolder(dataDir, folder)
+  const belongs = await belongsTo(house, join(dataDir, last), log)
+  if (belongs) return last
+  const names = await readdir(join(dataDir, 'clusters')).catch(() => [])
+  for (const other of [folder, ...names.map(name => `clusters/${name}`)])
+    if (other !== last && (await belongsTo(house, join(dataDir, other), log).catch(() => false))) return other
+  return belongs === false ? undefined : last
+}
+
+/** Chooses where the till keeps its files in this cluster's house, and notes that for commands. @returns the path */
+export async function chooseOwnDir(connection: Connection, folders: Folders): Promise<string> {
+  const { dataDir, folder = '', log } = folders
+  const [marks, { clusterId }] = await Promise.all([readHouseMarks(connection), readEra(connection)])
+  const last = await lastTillFolder(dataDir, folder)
+  const chosen =
+    (await tillFolderFor({ ...marks, clusterId }, folders)) ??
+    clusterFolder(clusterId, connection.namespace, last)
+  if (chosen !== last) {
+    const { tillFolders } = keptIn(dataDir)
+    await tillFolders.write({ ...(await tillFolders.read()), [folder]: chosen })
+    log.warn(
+      { 'event.action': 'till-folder-changed', 'file.path': join(dataDir, chosen) },
+      'the cluster has another house than at the last start; the till uses its files for that one',
+    )
+  }
+  return join(dataDir, chosen)
+}
+
+export const marksIn = ({ state }: Replica) => ({
+  houseId: eraIn(state)?.houseId,
+  tills: [...state.terminals.values()],
+})
+
+/** Calls `leave` when another house has taken the place of the replica's. @returns a function that stops this */
+export function onAnotherHouse(replica: Replica, leave: () => void): () => void {
+  const own = marksIn(replica)
+  return replica.onChange(({ anew }) => {
+    if (anew && isAnotherHouse(own, marksIn(replica))) leave()
+  })
+}

@@ -1,0 +1,129 @@
+import { join } from 'node:path'
+import { type Lacked, type LackedKind, lackedKind } from '#shared/backups/restoring'
+import type { ActionName } from '#shared/contract/actions'
+import { eventActions } from '#shared/events/actions'
+import { hallActions } from '#shared/halls/actions'
+import { orderActions } from '#shared/orders/actions'
+import { capturedMinor, returnedMinor } from '#shared/orders/order-rules'
+import { type HouseInBackup, readLedgers } from '../../../audit/house-marks'
+import type { Connection } from '../../../cluster/model'
+import { type AuditRecord, keyspace } from '../../../keyspace'
+import { auditPart } from '../../../keyspace/audit-chain'
+import type { Log } from '../../../logging/log'
+import { doneIn, journalName } from '../../selling'
+import { valuesOf } from '../changes/change'
+import { openChangeJournal } from '../changes/journal'
+
+const { audit } = keyspace
+
+/** Something that was done after a backup. Those with the same `thing` count as one, such as a card sale's steps. */
+interface Later {
+  kind: LackedKind
+  thing: string
+  paid?: { currency: string; amountMinor: number } | undefined
+}
+
+/** By the hash of the audit record, or the id of the order or step. */
+export type Laters = Map<string, Later>
+
+const kindOfAction: Record<string, LackedKind | undefined> = {
+  'shift-closed': 'z-reports',
+  'shift-opened': 'shifts',
+  'cash-moved': 'movements',
+  'settlement-closed': 'settlements',
+  'customer-created': 'customers',
+  'customer-changed': 'customers',
+  'customer-merged': 'customers',
+  'customer-split': 'customers',
+  'customer-erased': 'erasures',
+  'api-key-made': 'keys',
+  'api-key-revoked': 'keys',
+  'ticket-key-revoked': 'keys',
+} satisfies Partial<Record<ActionName, LackedKind>>
+
+const makingAnOrder: readonly string[] = [
+  'sale',
+  'payment-begun',
+  'reservation',
+  'invoice-issued',
+  'card-charged',
+  'card-replaced',
+  'brought-back',
+] satisfies ActionName[]
+
+function lacksOrder({ ledgers }: HouseInBackup, number: unknown): boolean {
+  const [, till = '', n] = /^(.+)-(\d+)$/.exec(String(number)) ?? []
+  return Number(n) > (ledgers[till]?.lastOrder ?? 0)
+}
+
+function laterOf(backup: HouseInBackup, { action, subject, detail, hash, posting }: AuditRecord): Later {
+  if (action in eventActions || action in hallActions) return { kind: 'events', thing: hash }
+  if (!(action in orderActions)) return { kind: kindOfAction[action] ?? 'other', thing: hash }
+  const paid = posting && {
+    currency: posting.currency,
+    amountMinor: posting.money.reduce((sum, { amountMinor }) => sum + amountMinor, 0),
+  }
+  return makingAnOrder.includes(action) && lacksOrder(backup, detail.number)
+    ? { kind: 'orders', thing: subject, paid }
+    : { kind: 'steps', thing: String(detail.operationId ?? hash), paid }
+}
+
+const recordsAtOnce = 500
+
+/** What the running house has beyond a backup. Numbers of audit records outlast a restore, and revisions do not. */
+export async function laterInHouse(backup: HouseInBackup, connection: Connection): Promise<Laters> {
+  const laters: Laters = new Map()
+  for (const [till, { lastAudit }] of Object.entries(await readLedgers(connection)))
+    for (let n = (backup.ledgers[till]?.lastAudit ?? 0) + 1; n <= lastAudit; n += recordsAtOnce) {
+      const keyOf = (at: number) => audit.key(till, auditPart(at))
+      const { kvs } = await connection.range(keyOf(n), keyOf(n + recordsAtOnce))
+      for (const record of valuesOf({ writes: kvs }, audit)) laters.set(record.hash, laterOf(backup, record))
+    }
+  return laters
+}
+
+/** What a till's journal of changes has beyond a backup; undefined if it has nothing at all of that house. */
+export async function laterInChanges(backup: HouseInBackup, ownDir: string, log: Log) {
+  let laters: Laters | undefined
+  const isLater = ({ key }: { key: string }) => {
+    const [till = '', n] = audit.parts(key) ?? []
+    return Number(n) > (backup.ledgers[till]?.lastAudit ?? 0)
+  }
+  for await (const { houseId, writes } of openChangeJournal(ownDir, 'till', log).lines()) {
+    if (houseId !== backup.houseId) continue
+    laters ??= new Map()
+    for (const record of valuesOf({ writes: writes.filter(isLater) }, audit))
+      laters.set(record.hash, laterOf(backup, record))
+  }
+  return laters
+}
+
+/** The orders and steps that a till's journal of sales has beyond a backup; undefined if the till has never sold. */
+export async function laterInSales(backup: HouseInBackup, ownDir: string) {
+  let laters: Laters | undefined
+  for await (const { order, operationId } of doneIn(join(ownDir, journalName))) {
+    laters ??= new Map()
+    const isLacked = lacksOrder(backup, order.number)
+    const step = order.steps?.find(one => one.operationId === operationId)
+    if (step && step.at > (backup.lastAt ?? '') && !(isLacked && makingAnOrder.includes(step.action)))
+      laters.set(step.operationId, { kind: 'steps', thing: step.operationId })
+    if (!isLacked) continue
+    const paid = { currency: order.currency, amountMinor: capturedMinor(order) - returnedMinor(order) }
+    laters.set(order.orderId, { kind: 'orders', thing: keyspace.order.key(order.orderId), paid })
+  }
+  return laters
+}
+
+/** Adds up by kind. @param journaled those that this till brings back */
+export function tally(laters: Laters, journaled: Laters): Lacked[] {
+  const known = new Set([...journaled.values()].map(({ thing }) => thing))
+  return lackedKind.options.flatMap(kind => {
+    const own = [...laters.values()].filter(later => later.kind === kind)
+    const things = [...new Set(own.map(({ thing }) => thing))]
+    const money: Lacked['money'] = {}
+    for (const { paid } of own)
+      if (paid?.amountMinor) money[paid.currency] = (money[paid.currency] ?? 0) + paid.amountMinor
+    const back = things.filter(thing => known.has(thing)).length
+    return things.length > 0 ? { kind, count: things.length, back, money } : []
+  })
+}

@@ -1,0 +1,29 @@
+import type { RestoreProgress } from '#shared/backups/restoring'
+import { eraIn, lostSalesIn, missingSalesIn, settingOf } from '../../../replica'
+import type { Uses } from '../../../terminal/uses'
+
+/** How a restore stands once its backup is in place. It is done when this till has looked through both journals. */
+export function outcomeOf(
+  { replica, terminalId }: Uses<'replica' | 'terminalId'>,
+  restoreId: string,
+): RestoreProgress {
+  const { state, epoch } = replica
+  const restored = settingOf(state, 'restored')
+  const era = eraIn(state)
+  if (
+    restored?.restoreId !== restoreId ||
+    era?.round ||
+    state.terminals.get(terminalId)?.comparedWith !== epoch
+  )
+    return { is: 'running', step: 'returning' }
+  const { sales, conflicts, tills } = missingSalesIn(replica)
+  const recovered = lostSalesIn(state).filter(
+    ({ settled }) => settled?.broughtBack && settled.at >= restored.at,
+  )
+  return {
+    is: 'done',
+    cameBack: (era?.outcome?.changes ?? 0) + recovered.length,
+    toDecide: new Set(sales.map(({ orderId }) => orderId)).size + conflicts.length,
+    awaited: tills.map(({ name }) => name),
+  }
+}

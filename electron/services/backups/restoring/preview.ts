@@ -1,0 +1,58 @@
+import { join } from 'node:path'
+import type { RestorePreview } from '#shared/backups/restoring'
+import type { CheckedBackup } from '../../../audit/checker-process'
+import { isAnotherHouse } from '../../../audit/house-marks'
+import { ClusterFailure } from '../../../cluster/model'
+import { keptIn, lastTillFolder } from '../../../data-folder'
+import type { Log } from '../../../logging/log'
+import { venueOf } from '../../../replica'
+import type { Uses } from '../../../terminal/uses'
+import { belongsTo, marksIn, tillFolderFor } from './identity'
+import { type Laters, laterInChanges, laterInHouse, laterInSales, tally } from './lacks'
+
+/**
+ * What restoring a backup onto a data folder's own nodes would do.
+ * @param running absent where no house runs on them
+ */
+export async function previewOf(
+  { house, orders, violations }: CheckedBackup,
+  { dataDir, log }: { dataDir: string; log: Log },
+  running?: Uses<'connection' | 'replica'>,
+): Promise<RestorePreview> {
+  const isForeign = running
+    ? isAnotherHouse(house, marksIn(running.replica))
+    : (await belongsTo(house, join(dataDir, await lastTillFolder(dataDir)), log)) === false
+  const live = isForeign ? undefined : running
+  const inHouse = live && (await laterInHouse(house, live.connection).catch(unlessSilent))
+
+  const folder = await tillFolderFor(house, { dataDir, log })
+  const ownDir = folder === undefined ? undefined : join(dataDir, folder)
+  const ownId = ownDir && (await keptIn(ownDir).terminalId.read())
+  const inJournal =
+    ownDir && ((await laterInChanges(house, ownDir, log)) ?? (await laterInSales(house, ownDir)))
+  const journaled: Laters = inJournal || new Map()
+
+  const tills = (live ? marksIn(live.replica) : house).tills
+    .filter(({ terminalId, hostedBy }) => terminalId !== ownId && !hostedBy)
+    .map(({ terminalId, name }) => ({
+      terminalId,
+      name,
+      isOn: inHouse && live.replica.state.presences.has(terminalId),
+    }))
+  return {
+    houseName: house.name,
+    lastAt: house.lastAt,
+    orders,
+    violations,
+    replaces: isForeign ? { houseName: running && venueOf(running.replica.state)?.name } : undefined,
+    comesBack: house.houseId === undefined ? 'sales' : 'changes',
+    knownFrom: inHouse ? 'house' : inJournal ? 'journal' : 'nothing',
+    lacks: tally(inHouse ?? journaled, journaled),
+    tills,
+  }
+}
+
+/** A cluster that does not answer any more can be restored too. */
+function unlessSilent(error: unknown): undefined {
+  if (!(error instanceof ClusterFailure)) throw error
+}

@@ -1,0 +1,82 @@
+import { lackedKind, type RestorePreview, type RestoreProgress } from '#shared/backups/restoring'
+import { coded } from '#shared/languages/coded'
+import { recordedAt } from '../../../gallery/recording'
+import type { State } from '../../../gallery/state'
+import type { Guide } from '../../../stores/restore-guide'
+
+const chosen = { folder: '/srv/foyer', name: 'foyer.db' }
+const at = (guide: Guide) => ({ path: '/', remembers: { 'ticketcd.restore': JSON.stringify(guide) } })
+
+const lacks = lackedKind.options.map((kind, row) => {
+  const count = [214, 6][row] ?? 2
+  const minor = [9_412_50, -180_00][row]
+  return { kind, count, back: count, money: { ...(minor && { EUR: minor }) } }
+})
+const usual: RestorePreview = {
+  houseName: 'Odeon',
+  lastAt: recordedAt,
+  orders: 18_240,
+  violations: 0,
+  comesBack: 'changes',
+  knownFrom: 'house',
+  lacks,
+  tills: [
+    { terminalId: 'T02', name: 'Foyer', isOn: true },
+    { terminalId: 'T03', name: 'T03', isOn: false },
+  ],
+}
+const previewing = (more: Partial<RestorePreview>) => ({
+  ...at(chosen),
+  answers: { 'rescue.preview': { ...usual, ...more } },
+})
+const standing = (progress: RestoreProgress) => ({
+  ...at({ ...chosen, restoreId: 'one' }),
+  answers: { 'rescue.progress': progress },
+})
+const file = { name: chosen.name, takenAt: recordedAt, bytes: 48e6 }
+const found = { at: recordedAt, revision: 1, keys: 1, orders: 18_240, violations: 0 }
+
+export const guideStates: Record<string, State> = {
+  'restore/choose': {
+    ...at({}),
+    answers: {
+      'rescue.backups': { ...chosen, backups: [{ ...file, name: 'T01.db', terminalId: 'T01', found }, file] },
+    },
+    shows: () => chosen.name,
+  },
+  'restore/full': { ...previewing({}), shows: ({ restoreText }) => restoreText.lacks.outlooks.all.what },
+  'restore/only-sales': {
+    ...previewing({
+      comesBack: 'sales',
+      violations: 1,
+      lacks: lacks.slice(0, 3).map(one => ({ ...one, back: one.kind === 'orders' ? 120 : 0 })),
+    }),
+    shows: ({ restoreText }) => restoreText.lacks.outlooks.sales.what,
+  },
+  'restore/another-house': {
+    ...previewing({
+      replaces: { houseName: 'Apollo' },
+      knownFrom: 'nothing',
+      lacks: [],
+      tills: [{ terminalId: 'T01', name: 'T01' }],
+    }),
+    shows: ({ restoreText }) => restoreText.preview.foreign('Odeon'),
+  },
+  'restore/running': {
+    ...standing({ is: 'running', step: 'replacing' }),
+    shows: ({ restoreText }) => restoreText.progress.about,
+  },
+  'restore/done': {
+    ...standing({ is: 'done', cameBack: 238, toDecide: 0, awaited: [] }),
+    shows: ({ restoreText }) => restoreText.result.sell,
+  },
+  'restore/left-open': {
+    ...standing({ is: 'done', cameBack: 236, toDecide: 2, awaited: ['T03'] }),
+    role: 'nobody',
+    shows: ({ restoreText }) => restoreText.result.toList,
+  },
+  'restore/failing': {
+    ...standing({ is: 'failed', reason: 'full', detail: coded.backup.noRoom(300, chosen.folder, 120) }),
+    shows: ({ restoreText }) => restoreText.result.failed,
+  },
+}

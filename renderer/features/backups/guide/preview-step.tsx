@@ -1,0 +1,94 @@
+import { type FormEvent, useState } from 'react'
+import type { RestorePreview } from '#shared/backups/restoring'
+import { newId } from '#shared/base/ids'
+import { setRestoreGuide } from '../../../stores/restore-guide'
+import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { TextField } from '../../../ui/field'
+import { Spinner } from '../../../ui/spinner'
+import { restoreText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { useRead } from '../../../ui/use-latest'
+import { Frame } from './frame'
+import { LacksCard } from './lacks-card'
+import { useWhen } from './use-when'
+
+const text = restoreText.preview
+
+interface Chosen {
+  folder: string
+  name: string
+}
+
+export function PreviewStep(chosen: Chosen) {
+  const { state, answer } = useRead(() => terminal.rescue.preview(chosen))
+  const when = useWhen()
+  return (
+    <Frame stage="preview">
+      <div className="flex items-center justify-between gap-4">
+        <p role="status" className="flex items-center gap-2 text-panel">
+          {answer && text.backup(answer.houseName, answer.orders, answer.lastAt && when(answer.lastAt))}
+          {state.status === 'busy' && (
+            <>
+              <Spinner /> {text.looking}
+            </>
+          )}
+        </p>
+        <Button kind="quiet" className="shrink-0" onClick={() => setRestoreGuide({ folder: chosen.folder })}>
+          {restoreText.another}
+        </Button>
+      </div>
+      <FailureCallout state={state} />
+      {answer?.replaces && (
+        <Callout tone="danger" title={text.foreign(answer.houseName)}>
+          {text.foreignMore(answer.replaces.houseName)}
+        </Callout>
+      )}
+      {answer && answer.violations > 0 && (
+        <Callout tone="warn" title={text.faulty(answer.violations)}>
+          {text.faultyMore}
+        </Callout>
+      )}
+      {answer && (
+        <div className="grid grid-cols-[minmax(0,1fr)_--spacing(80)] items-start gap-4">
+          <LacksCard {...answer} />
+          <Confirm chosen={chosen} preview={answer} />
+        </div>
+      )}
+    </Frame>
+  )
+}
+
+function Confirm({ chosen, preview }: { chosen: Chosen; preview: RestorePreview }) {
+  const [typed, setTyped] = useState('')
+  const restore = useAction(async () => {
+    const wanted = { ...chosen, restoreId: newId() }
+    await terminal.rescue.restore(wanted)
+    setRestoreGuide(wanted)
+  })
+  const isConfirmed = typed.trim().toLowerCase() === text.word
+  function submit(event: FormEvent) {
+    event.preventDefault()
+    if (isConfirmed) void restore.run()
+  }
+  return (
+    <Card title={text.before}>
+      <form onSubmit={submit} noValidate autoComplete="off" className="grid gap-3 p-4">
+        <ul className="grid list-disc gap-1.5 pl-4 text-ink-soft">
+          <li>{text.noUndo[preview.comesBack]}</li>
+          <li>{preview.knownFrom === 'house' ? text.stands : text.oneComputer}</li>
+          <li>{text.wayBack}</li>
+        </ul>
+        <TextField label={text.confirm(text.word)} value={typed} onValue={setTyped} spellCheck={false} />
+        <FailureCallout state={restore.state} />
+        <Button type="submit" kind="danger" disabled={!isConfirmed} busy={restore.busy}>
+          {preview.replaces ? text.goForeign : text.go}
+        </Button>
+        {restore.busy && <p role="status">{restoreText.progress.about}</p>}
+      </form>
+    </Card>
+  )
+}

@@ -1,0 +1,132 @@
+import type { Catalogue } from '../..'
+import { count, counted, formatMoney, listOf } from '../format'
+
+export const restoreText: Catalogue['restoreText'] = {
+  title: 'Sicherung einspielen',
+  open: 'Sicherung einspielen…',
+  stages: { choose: 'Auswählen', preview: 'Was geschehen wird', progress: 'Einspielen', result: 'Ergebnis' },
+  keep: 'Alles so lassen',
+  hide: 'Im Hintergrund weiterlaufen lassen',
+  another: 'Andere Sicherung wählen',
+  choose: {
+    title: 'Welche Sicherung?',
+    about: 'Meist ist die neueste ohne Fehler die richtige. Die Auswahl ändert noch nichts.',
+    path: 'Ordner oder Datei',
+    hint: 'Liegt die Sicherung auf einem anderen Laufwerk oder einem USB-Stick, geben Sie den vollständigen Pfad ein.',
+    look: 'Anzeigen',
+    none: 'In diesem Ordner liegt keine Sicherung.',
+    from: 'Kasse oder Datei',
+    go: 'Wählen',
+    goOf: taken => `Sicherung von ${taken} wählen`,
+  },
+  preview: {
+    looking: 'Die Sicherung wird geprüft. Noch ändert sich nichts.',
+    backup: (house, orders, last) =>
+      `${house ? `Sicherung von „${house}“` : 'Sicherung'}: ${counted(orders, 'Auftrag', 'Aufträge')}${last ? `, letzte Änderung ${last}` : ''}`,
+    foreign: house => `Diese Sicherung gehört zu einem anderen Haus${house ? `: „${house}“` : ''}`,
+    foreignMore: own =>
+      `Sie ersetzt ${own ? `„${own}“` : 'dieses Haus'} an allen Kassen und übernimmt weder Verkäufe noch Personen oder Kassen. ` +
+      'Sie brauchen ein Admin-Passwort des anderen Hauses, auch für den Weg zurück. Spielen Sie dafür die neueste Sicherung dieses Hauses ein.',
+    faulty: errors => `Die Prüfung hat in dieser Sicherung ${count(errors)} Fehler gefunden`,
+    faultyMore: 'Wählen Sie möglichst eine frühere.',
+    before: 'Bevor Sie beginnen',
+    noUndo: {
+      changes:
+        'Das Einspielen macht nichts rückgängig, was das Personal getan hat: Auch ein falscher Verkauf, Preis oder Import kommt aus den Journalen zurück. Berichtigen Sie ihn auf seiner Seite.',
+      sales:
+        'Das Einspielen macht keinen Verkauf rückgängig: Auch ein falscher kommt aus den Journalen zurück. Erstatten Sie ihn stattdessen.',
+    },
+    stands: 'Etwa eine Minute lang kann keine Kasse verkaufen.',
+    oneComputer:
+      'Hat bisher ein anderer Computer das Haus betrieben, lassen Sie ihn aus. Sonst verkaufen beide dieselben Plätze.',
+    wayBack: 'Nichts wird gelöscht. Scheitert das Einspielen, kommt der jetzige Stand von selbst zurück.',
+    word: 'einspielen',
+    confirm: word => `Zur Bestätigung „${word}“ eingeben`,
+    go: 'Einspielen',
+    goForeign: 'Dieses Haus ersetzen',
+  },
+  lacks: {
+    title: 'Was der Sicherung fehlt',
+    outlooks: {
+      complete: {
+        what: 'Der Sicherung fehlt nichts',
+        more: 'Seitdem hat keine Kasse etwas verkauft oder geändert.',
+      },
+      all: {
+        what: 'Alles kommt von selbst zurück',
+        more: 'Das Journal dieser Kasse hat alles, was seitdem geschah.',
+      },
+      known: {
+        what: 'Was diese Kasse kennt, kommt von selbst zurück',
+        more: 'Ihr Journal hat, was alle Kassen taten, bis sie zuletzt verbunden war.',
+      },
+      part: {
+        what: 'Vielleicht kommt nicht alles zurück',
+        more: 'Das Journal dieser Kasse hat Lücken. Was auch keine andere Kasse hat, geht verloren.',
+      },
+      sales: {
+        what: 'Nur Verkäufe kommen zurück',
+        more: 'Zur Zeit der Sicherung notierten die Kassen nur ihre Verkäufe, samt Erstattungen und anderen Schritten an Aufträgen. Alles andere geht auf diesen Stand zurück.',
+      },
+      nothing: {
+        what: 'Von diesem Computer kommt nichts zurück',
+        more: 'Er hat kein Journal des gesicherten Hauses und weiß nicht, was seitdem geschah. Was keine andere Kasse mitbringt, geht verloren.',
+      },
+    },
+    again:
+      'Prüfen Sie danach, wer seitdem gelöscht und welche Schlüssel widerrufen wurden, und wiederholen Sie beides.',
+    on: tills => `Eingeschaltet: ${listOf(tills)}.`,
+    off: tills => `Ausgeschaltet: ${listOf(tills)}. Schalten Sie vorher möglichst alle ein.`,
+    elsewhere: tills => `Weitere Kassen in der Sicherung: ${listOf(tills)}.`,
+    brings: {
+      changes: 'Jede Kasse bringt mit, was ihr Journal hat, sobald sie sich verbindet.',
+      sales: 'Jede Kasse bringt nur ihre eigenen Verkäufe mit, sobald sie sich verbindet.',
+    },
+    since: 'Seit der Sicherung',
+    count: 'Anzahl',
+    money: 'Geld',
+    back: 'Kommt zurück',
+    sums: money => listOf(Object.entries(money).map(([currency, minor]) => formatMoney(minor, currency))),
+    all: 'alles',
+    some: (back, mayGrow) => `${back > 0 ? count(back) : 'nichts'}${mayGrow ? ' von dieser Kasse' : ''}`,
+    kinds: {
+      orders: 'Aufträge',
+      steps: 'Erstattungen und andere Schritte',
+      'z-reports': 'Z-Berichte',
+      shifts: 'Begonnene Schichten',
+      movements: 'Geldbewegungen',
+      settlements: 'Abrechnungen',
+      customers: 'Neue oder geänderte Kunden',
+      erasures: 'Gelöschte Kunden',
+      keys: 'Neue oder widerrufene Schlüssel',
+      events: 'Änderungen an Veranstaltungen, Preisen und Sälen',
+      other: 'Andere Änderungen',
+    },
+  },
+  progress: {
+    about: 'Lassen Sie diesen Computer eingeschaltet. Das kann einige Minuten dauern.',
+    steps: {
+      checking: 'Die Sicherung wird geprüft',
+      saving: 'Der jetzige Stand wird aufbewahrt',
+      preparing: 'Die Sicherung wird entpackt',
+      replacing: 'Sie wird eingesetzt. Der Verkauf pausiert',
+      returning: 'Was seitdem geschah, wird zurückgeholt',
+    },
+  },
+  result: {
+    title: 'Die Sicherung ist eingespielt',
+    counts: (back, open, isWaiting) =>
+      `${counted(back, 'Änderung kam', 'Änderungen kamen')} ${open > 0 ? `zurück, ${count(open)} noch zu entscheiden` : isWaiting ? 'bisher zurück' : 'zurück, nichts zu entscheiden'}`,
+    sell: 'Alle Kassen können wieder verkaufen.',
+    locked:
+      'Sie können verkaufen. Nur was die offenen Änderungen betreffen, ist gesperrt, bis ein Admin entschieden hat.',
+    awaited: tills =>
+      `Noch nicht gemeldet: ${listOf(tills)}. Dort verkaufte Plätze können frei aussehen. Schalten Sie jede Kasse ein, und laden Sie sie erneut ein, wenn dieser Computer neu ist. Gibt es eine nicht mehr, vermerken Sie das in der Liste.`,
+    signIn: 'Melden Sie sich als Nächstes als Admin des eingespielten Hauses an.',
+    toList: 'Zeigen, was noch zu tun ist',
+    close: 'Schließen',
+    failed: 'Das Einspielen hat nicht geklappt. Alles ist wie vorher',
+    stopped:
+      'Das Einspielen hat nicht geklappt, und diese Kasse kann nicht verkaufen. Es wurden keine Daten gelöscht',
+  },
+}

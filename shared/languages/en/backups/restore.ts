@@ -1,0 +1,135 @@
+import type { LackedKind } from '../../../backups/restoring'
+import { count, counted, formatMoney, listOf } from '../format'
+
+/** What the guided restore says. */
+export const restoreText = {
+  title: 'Restore a backup',
+  open: 'Restore a backup…',
+  stages: { choose: 'Choose', preview: 'What will happen', progress: 'Restore', result: 'Result' },
+  keep: 'Keep everything as it is',
+  hide: 'Let it run in the background',
+  another: 'Choose another backup',
+
+  choose: {
+    title: 'Which backup?',
+    about: 'The newest one without errors is usually right. Choosing changes nothing yet.',
+    path: 'Folder or file',
+    hint: 'If the backup is on another disk or a USB stick, enter its full path.',
+    look: 'Show',
+    none: 'There is no backup in this folder.',
+    from: 'Till or file',
+    go: 'Choose',
+    goOf: (taken: string) => `Choose the backup of ${taken}`,
+  },
+
+  preview: {
+    looking: 'Checking the backup. Nothing is changed yet.',
+    backup: (house: string | undefined, orders: number, last: string | undefined) =>
+      `${house ? `Backup of “${house}”` : 'Backup'}: ${counted(orders, 'order')}${last ? `, last change ${last}` : ''}`,
+    foreign: (house: string | undefined) => `This backup is of another house${house ? `: “${house}”` : ''}`,
+    foreignMore: (own: string | undefined) =>
+      `It replaces ${own ? `“${own}”` : 'this house'} at every till, and takes over none of its sales, people or tills. ` +
+      'You need an admin’s password of the other house, also to go back. To go back, restore this house’s newest backup.',
+    faulty: (errors: number) => `The check found ${counted(errors, 'error')} in this backup`,
+    faultyMore: 'Choose an earlier one if you can.',
+    before: 'Before you start',
+    noUndo: {
+      changes:
+        'A restore does not undo what staff did: a wrong sale, price or import comes back from the journals, too. Correct it on its own page.',
+      sales:
+        'A restore does not undo what staff sold: a wrong sale comes back from the journals, too. Refund it instead.',
+    },
+    stands: 'No till can sell for about a minute.',
+    oneComputer:
+      'If another computer ran the house before, keep it switched off, or both will sell the same places.',
+    wayBack: 'Nothing is deleted. If the restore fails, the present data comes back by itself.',
+    word: 'restore',
+    confirm: (word: string) => `Type “${word}” to confirm`,
+    go: 'Restore',
+    goForeign: 'Replace this house',
+  },
+
+  lacks: {
+    title: 'What the backup lacks',
+    outlooks: {
+      complete: { what: 'The backup lacks nothing', more: 'No till has sold or changed anything since.' },
+      all: {
+        what: 'All of it comes back by itself',
+        more: 'This till’s journal has everything that was done since.',
+      },
+      known: {
+        what: 'What this till knows comes back by itself',
+        more: 'Its journal has what all tills did until it was last connected.',
+      },
+      part: {
+        what: 'Not all of it may come back',
+        more: 'This till’s journal has gaps. What no other till has either is lost.',
+      },
+      sales: {
+        what: 'Only sales come back',
+        more: 'When the backup was taken, the tills noted only their sales, with refunds and other steps on orders. Everything else goes back to that time.',
+      },
+      nothing: {
+        what: 'Nothing comes back from this computer',
+        more: 'It has no journal of the backup’s house, so it cannot tell what was done since. What no other till brings is lost.',
+      },
+    },
+    again:
+      'Afterwards, check who was erased and which keys were revoked since, and erase and revoke them again.',
+    on: (tills: string[]) => `Switched on: ${listOf(tills)}.`,
+    off: (tills: string[]) => `Switched off: ${listOf(tills)}. Switch on what you can first.`,
+    elsewhere: (tills: string[]) => `Other tills in the backup: ${listOf(tills)}.`,
+    brings: {
+      changes: 'Each till brings what its journal has as soon as it connects.',
+      sales: 'Each till brings only its own sales, as soon as it connects.',
+    },
+    since: 'Since the backup',
+    count: 'Number',
+    money: 'Money',
+    back: 'Comes back',
+    sums: (money: Record<string, number>) =>
+      listOf(Object.entries(money).map(([currency, minor]) => formatMoney(minor, currency))),
+    all: 'all',
+    some: (back: number, mayGrow: boolean) =>
+      `${back > 0 ? count(back) : 'none'}${mayGrow ? ' from this till' : ''}`,
+    kinds: {
+      orders: 'Orders',
+      steps: 'Refunds and other steps on orders',
+      'z-reports': 'Z reports',
+      shifts: 'Shifts opened',
+      movements: 'Cash movements',
+      settlements: 'Settlements',
+      customers: 'Customers added or changed',
+      erasures: 'Customers erased',
+      keys: 'Keys made or revoked',
+      events: 'Changes to events, prices and halls',
+      other: 'Other changes',
+    } satisfies Record<LackedKind, string>,
+  },
+
+  progress: {
+    about: 'Leave this computer on. This can take some minutes.',
+    steps: {
+      checking: 'Checking the backup',
+      saving: 'Keeping the present data',
+      preparing: 'Unpacking the backup',
+      replacing: 'Putting it in place. Selling pauses',
+      returning: 'Bringing back what was done since',
+    },
+  },
+
+  result: {
+    title: 'The backup is restored',
+    counts: (back: number, open: number, isWaiting: boolean) =>
+      `${counted(back, 'change')} came back${open > 0 ? `, ${count(open)} left to decide` : isWaiting ? ' so far' : ', nothing to decide'}`,
+    sell: 'All tills can sell again.',
+    locked: 'You can sell. Only what those changes touch is locked until an admin has decided.',
+    awaited: (tills: string[]) =>
+      `Not heard from yet: ${listOf(tills)}. Places that were sold there may look free. Switch each till on, and invite it again if this computer is new. If one is gone for good, say so in the list.`,
+    signIn: 'Next, sign in as an admin of the restored house.',
+    toList: 'Show what is left to do',
+    close: 'Close',
+    failed: 'The restore did not work. Everything is as it was before',
+    stopped: 'The restore did not work, and this till cannot sell. No data was deleted',
+  },
+}

@@ -65,4 +65,25 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: /^Back/ }).click()
   await expect(page.getByText('Corrected since the closing: now €2.00 short')).toBeVisible()
+
+  await page.getByRole('link', { name: 'Reports' }).click()
+  await page.getByRole('link', { name: 'The day' }).click()
+  const reverse = (name: RegExp) =>
+    page
+      .getByRole('row', { name })
+      .getByRole('button', { name: /^Reverse/ })
+      .click()
+  await reverse(/found under the tray/)
+  await page.getByRole('button', { name: /^Keep it/ }).click()
+  await reverse(/found under the tray/)
+  await expect(page.getByText('changes its difference by €3.00')).toBeInViewport()
+  await page.keyboard.press('Alt+y')
+  await expect(page.getByText('Its cash is €5.00 short.')).toBeVisible({ timeout: 15_000 })
+
+  await page.getByLabel('Amount').fill('20')
+  await page.getByLabel('Number of the bag').fill('B-18')
+  await page.keyboard.press('Enter')
+  await expect(safe).toContainText('€20.00 are in the bag.')
+  await reverse(/B-18/)
+  await expect(safe).not.toContainText('are in the bag', { timeout: 15_000 })
 })

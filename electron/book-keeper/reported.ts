@@ -46,6 +46,7 @@ export const checks: Record<ReportName, Checked | null> = {
   'due-back': { by: ['orderId'] },
   'by-goods': { by: ['what'] },
   'by-shift': null,
+  'card-payments': null,
   bookings: { by: ['day', 'account', 'basisPoints'] },
   owed: { by: ['account'] },
   safe: null,

@@ -25,7 +25,7 @@ export function unlessDoubtful(
 }
 
 /** The place of the question in a form. Enter does not answer it, and any other input withdraws it. */
-export function Doubt() {
+export function Doubt({ answers = commonText.doubt }: { answers?: { yes: string; no: string } }) {
   const doubt = useDoubt(state => state.doubt)
   const root = useRef<HTMLDivElement>(null)
   const yes = () => {
@@ -66,10 +66,10 @@ export function Doubt() {
       <Callout tone="warn" title={doubt.question}>
         <span className="mt-1.5 flex flex-wrap gap-1.5">
           <Button keys={yesKey} onClick={yes}>
-            {commonText.doubt.yes}
+            {answers.yes}
           </Button>
           <Button keys="Escape" onClick={correct}>
-            {commonText.doubt.no}
+            {answers.no}
           </Button>
         </span>
       </Callout>

@@ -1,8 +1,11 @@
 import { useState } from 'react'
 import { newId } from '#shared/base/ids'
-import type { Movement } from '#shared/drawers/movement'
+import { type MadeKind, type Movement, roleToReverse } from '#shared/drawers/movement'
+import { mayCall } from '#shared/users/roles'
+import { useUser } from '../stores/session'
 import { terminal } from '../transport'
 import { Button } from './button'
+import { unlessDoubtful } from './doubt'
 import { failureSentence } from './text/failures'
 import { drawerText } from './text/later'
 import { useAction } from './use-action'
@@ -10,20 +13,30 @@ import { usePageKeys } from './use-page-keys'
 
 const text = drawerText.movement
 
-/** Takes a wrong movement back, in one step. */
-export function ReverseButton(
-  props: Pick<Movement, 'day' | 'number'> & { hasKey?: boolean; onDone?(): void },
-) {
-  const { day, number, hasKey = false, onDone } = props
+interface ReverseProps {
+  movement: Pick<Movement, 'day' | 'number' | 'witness'> & { kind: MadeKind }
+  hasKey?: boolean
+  /** The question to ask first, if there is one. The page shows it with `Doubt`. */
+  doubtOf?(): Promise<string | undefined>
+  onDone?(): void
+}
+
+/** Takes a wrong movement back, in one step. Whoever may not is told who can. */
+export function ReverseButton({ movement, hasKey = false, doubtOf, onDone }: ReverseProps) {
+  const { day, number } = movement
+  const isAllowed = mayCall(roleToReverse(movement), useUser()?.role)
   const [operationId] = useState(newId)
   const [isDone, setDone] = useState(false)
-  const { state, busy, run } = useAction(async () => {
+  const { state, busy, run } = useAction(async (isSure: boolean): Promise<void> => {
+    const question = !isSure && (await doubtOf?.())
+    if (question) return unlessDoubtful(question, () => run(true))
     await terminal.drawers.reverse({ operationId, day, number })
     setDone(true)
     onDone?.()
   })
-  usePageKeys({ 'Alt+Z': hasKey && !isDone && run })
+  usePageKeys({ 'Alt+Z': hasKey && isAllowed && !isDone && (() => run(false)) })
   const failure = state.status === 'failed' && failureSentence(state.failure)
+  if (!isAllowed) return <span className="self-center text-ink-soft text-meta">{text.managerReverses}</span>
   if (isDone)
     return (
       <span role="status" className="self-center text-ok">
@@ -38,7 +51,7 @@ export function ReverseButton(
         aria-label={text.reverseNamed(number)}
         busy={busy}
         className="print:hidden"
-        onClick={() => void run()}
+        onClick={() => void run(false)}
       >
         {text.reverse}
       </Button>

@@ -60,6 +60,8 @@ const toCount = z.looseObject({
   openPayments: z.array(
     z.looseObject({ orderId: id, number: z.string(), terminalId: id, amountMinor, currency }),
   ),
+  /** What the shift has made due to cards, and nobody has paid back yet. */
+  openRefunds: z.array(z.looseObject({ orderId: id, number: z.string(), amountMinor, currency })).optional(),
 })
 export type ToCount = z.infer<typeof toCount>
 
@@ -85,6 +87,8 @@ const activity = z.looseObject({
       action: z.string(),
       methods: z.array(paymentMethod),
       amountMinor: z.number(),
+      /** In an order's newest row: what is due back now. */
+      dueMinor: z.number().optional(),
       currency,
     }),
   ),

@@ -74,6 +74,10 @@ export const isReversible = (
   !of.reverses &&
   !sameDay.some(({ reverses }) => reverses === of.number)
 
+/** Who may take a movement back at its tray's till. What a supervisor has confirmed, a cashier cannot. */
+export const roleToReverse = ({ kind, witness }: Pick<Movement, 'witness'> & { kind: MadeKind }) =>
+  witness ? 'manager' : movementWays[kind].needs
+
 /** What a movement adds to the cash of a shift; negative if it takes cash out, 0 if it concerns others. */
 export const movedInto = (shift: number, { from, to, amountMinor }: Movement): number =>
   (to?.number === shift ? amountMinor : 0) - (from?.number === shift ? amountMinor : 0)

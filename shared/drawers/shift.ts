@@ -34,7 +34,7 @@ const count = counted.loose().extend({
   by: nameId,
   /** It was typed while the cluster did not answer. */
   wasProvisional: z.boolean().optional(),
-  /** What the cards of each counted machine's till came to on that day, by the till's id. */
+  /** What the cards of each counted machine's till came to on that day up to the count, by the till's id. */
   cardsExpected: z.record(id, z.number().int()).optional(),
 })
 export type Count = z.infer<typeof count>

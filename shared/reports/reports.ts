@@ -97,6 +97,11 @@ export const reports = {
     method: text('method'),
     net: sum('balance', 'money'),
   },
+  'card-payments': {
+    terminal: id('till'),
+    at: { heading: 'when', kind: 'instant' },
+    net: sum('amount', 'money'),
+  },
   'by-day': { day: { heading: 'day', kind: 'day' }, ...taken },
   /** Every order on each business day on which its money moved. It names nobody. */
   'by-order': {

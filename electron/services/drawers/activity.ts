@@ -1,14 +1,21 @@
 import type { Activity, Interim } from '#shared/drawers/contract'
 import { amountOf } from '#shared/drawers/figures'
-import type { ShiftRecords } from '#shared/drawers/report'
+import { dueBackMinor } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
+import type { Connection } from '../../cluster/model'
+import { readOrders } from '../orders'
+import type { readRecords } from './records'
 
 const salesShown = 8
 
 /** What the page of a drawer shows of its shift. */
-export function activityOf({ shift, report }: Interim, { posted, movements }: ShiftRecords): Activity {
-  const paid = posted
-    .filter(({ posting }) => posting.money.length > 0)
+export async function activityOf(
+  connection: Connection,
+  { shift, report }: Interim,
+  { posted, movements, mayOwe }: Awaited<ReturnType<typeof readRecords>>,
+): Promise<Activity> {
+  const rows: Activity['lastSales'] = posted
+    .filter(({ posting }) => posting.money.length > 0 || posting.heldMinor > 0)
     .map(
       ({
         orderId,
@@ -26,12 +33,18 @@ export function activityOf({ shift, report }: Interim, { posted, movements }: Sh
         amountMinor: amountOf(money),
       }),
     )
+  const lastSales = rows.sort((one, other) => other.at.localeCompare(one.at)).slice(0, salesShown)
+  const newestOf = (orderId: string) => lastSales.find(own => own.orderId === orderId)
+  for (const { order } of await readOrders(connection, mayOwe.filter(newestOf))) {
+    const row = newestOf(order.orderId)
+    if (row) row.dueMinor = dueBackMinor(order)
+  }
   const tickets = report.sections.flatMap(section => section.tickets)
   return {
     sales: posted.filter(({ action }) => action === 'sale').length,
     tickets: sum(tickets.map(({ way, count }) => (way === 'sold' ? count : -count))),
     cardsMinor: amountOf(report.sections[0]?.money.filter(({ method }) => method === 'card') ?? []),
-    lastSales: paid.sort((one, other) => other.at.localeCompare(one.at)).slice(0, salesShown),
+    lastSales,
     movements: [...movements],
   }
 }

@@ -7,6 +7,7 @@ import { put } from '../../cluster/txn'
 import { aloneKey, closingHash, closingKey, keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import { editRecord, found } from '../../terminal/edit-record'
+import { withCardsExpected } from './card-totals'
 import { carryOut } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
 import { labelsOf } from './labels'
@@ -29,7 +30,7 @@ export function createClosings(options: DrawerOptions): Closings {
   return {
     async close(by, { operationId, shift: mark, restMinor, note }) {
       const made = await carryOut(options, by, operationId, async (cash, revision) => {
-        const shift = cash.shift(mark)
+        const shift = await withCardsExpected(options, cash.shift(mark))
         requireReach(by, shift, terminalId)
         const count = shift.counts.at(-1)
         if (!count || shift.state !== 'counting') throw shiftIs(shift)

@@ -3,21 +3,21 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import { causesOf } from '#shared/drawers/causes'
 import type { CountResult, Interim, ToCount } from '#shared/drawers/contract'
-import { amountOf } from '#shared/drawers/figures'
 import { blinded, differenceMinor, reportOf } from '#shared/drawers/report'
 import { type Count, markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
-import { openCard } from '#shared/orders/order-rules'
+import { dueBackMinor, openCard } from '#shared/orders/order-rules'
 import { mayCall } from '#shared/users/roles'
 import { drawerKey, keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import { found } from '../../terminal/edit-record'
 import { readOrders } from '../orders'
 import { activityOf } from './activity'
+import { cardsByTill, withCardsExpected } from './card-totals'
 import { carryOut } from './carry-out'
 import { labelsOf } from './labels'
 import type { DrawerOptions, Staff } from './options'
-import { readRecords, readSince } from './records'
+import { mayOweMoney, readRecords, readSince } from './records'
 import { requireReach } from './shifts'
 
 export interface Counting
@@ -47,21 +47,11 @@ export function createCounting(options: DrawerOptions): Counting {
     return { records, interim }
   }
 
-  /** What each till took by card on the shift's day. A correction counts at the till that took the payment. */
-  async function cardsByTill({ day, currency }: Shift): Promise<Map<string, number>> {
-    const sums = new Map<string, number>()
-    for (const { terminalId, posting } of await readSince(
-      connection,
-      [...replica.state.terminals.keys()],
-      day,
-    )) {
-      const taken = posting.corrects ?? { terminalId, day: posting.day }
-      const cards = posting.money.filter(({ method }) => method === 'card')
-      if (taken.day === day && posting.currency === currency && cards.length > 0)
-        sums.set(taken.terminalId, (sums.get(taken.terminalId) ?? 0) + amountOf(cards))
-    }
-    return sums
-  }
+  /** What the shift's tills posted on its day while no tray was in them. */
+  const postedOutside = async (shift: Shift) =>
+    (await readSince(connection, tillsOf(shift), shift.day)).filter(
+      ({ posting }) => !posting.shift && posting.day === shift.day,
+    )
 
   /** The day's last shift at a till counts its card machine, unless the till drives the machine. */
   async function machinesOf(shift: Shift): Promise<string[]> {
@@ -72,7 +62,7 @@ export function createCounting(options: DrawerOptions): Counting {
     const apart = tillsOf(shift).filter(
       till => !sellingOn.includes(till) && cardDeviceOf(terminals.get(till)) === 'manual',
     )
-    const cards = apart.length > 0 ? await cardsByTill(shift) : undefined
+    const cards = apart.length > 0 ? await cardsByTill(options, shift) : undefined
     return apart.filter(till => cards?.has(till))
   }
 
@@ -84,6 +74,15 @@ export function createCounting(options: DrawerOptions): Counting {
       if (!card || card.askedAt !== till) return []
       const { orderId, number, currency } = order
       return [{ orderId, number, currency, terminalId: till, amountMinor: card.amountMinor }]
+    })
+  }
+
+  async function openRefundsOf(orderIds: string[]): Promise<NonNullable<ToCount['openRefunds']>> {
+    const isCard = ({ method }: { method: string }) => method === 'card'
+    return (await readOrders(connection, orderIds)).flatMap(({ order }) => {
+      const { orderId, number, currency, payments, refunds } = order
+      const amountMinor = dueBackMinor({ payments: payments.filter(isCard), refunds: refunds.filter(isCard) })
+      return amountMinor > 0 ? { orderId, number, currency, amountMinor } : []
     })
   }
 
@@ -100,13 +99,17 @@ export function createCounting(options: DrawerOptions): Counting {
         success: [],
         entry: { ...entry, action: 'x-report' },
       })
-      return isBlind ? { ...interim, report: blinded(report) } : interim
+      return {
+        ...interim,
+        shift: await withCardsExpected(options, shift),
+        report: isBlind ? blinded(report) : report,
+      }
     },
 
     async activity({ shift: mark }) {
       if (mark.drawer === safe) throw new Refusal('NOT_FOUND', { what: 'tray', id: String(safe) })
       const { records, interim } = await added(mark)
-      return activityOf(interim, records)
+      return activityOf(connection, interim, records)
     },
 
     async spotCount(by, { operationId, shift: mark, cashMinor }) {
@@ -128,7 +131,10 @@ export function createCounting(options: DrawerOptions): Counting {
     },
 
     async toCount({ shift: mark }) {
-      const { shift, report } = (await added(mark)).interim
+      const { records, interim } = await added(mark)
+      const { shift, report } = interim
+      const outside = (await postedOutside(shift)).filter(mayOweMoney).map(({ orderId }) => orderId)
+      const openRefunds = await openRefundsOf([...records.mayOwe, ...outside])
       const withCash = report.sections.filter(
         own => own.currency === shift.currency || own.expectedMinor !== 0,
       )
@@ -137,6 +143,7 @@ export function createCounting(options: DrawerOptions): Counting {
         hasVouchers: report.sections.some(({ vouchers }) => vouchers > 0),
         cardMachines: await machinesOf(shift),
         openPayments: (await Promise.all(tillsOf(shift).map(openPaymentsAt))).flat(),
+        ...(openRefunds.length > 0 && { openRefunds }),
       }
     },
 
@@ -147,32 +154,26 @@ export function createCounting(options: DrawerOptions): Counting {
         cash.takeOut(shift, 'counting')
         // The safe's shift began by itself, with anybody's movement. Whoever counts it answers for it.
         if (shift.drawer === safe) shift.cashier = by.username
-        const { cardMachines = [] } = counted
-        const cards = cardMachines.length > 0 ? await cardsByTill(shift) : undefined
-        const cardsExpected = Object.fromEntries(
-          cardMachines.map(own => [own.terminalId, cards?.get(own.terminalId) ?? 0]),
-        )
-        shift.counts.push({ ...counted, cardsExpected, at: cash.now.at, by: by.username, ...typed })
+        shift.counts.push({ ...counted, cardsExpected: {}, at: cash.now.at, by: by.username, ...typed })
+        shift.counts = (await withCardsExpected(options, shift)).counts
         const detail = { ...markOf(shift), cash: counted.cash }
         return { action: 'drawer-counted', drawer: shift.drawer, detail, result: undefined }
       }),
 
     async compare(mark) {
       const { records, interim } = await added(mark)
-      const { day } = interim.shift
-      const outside = (await readSince(connection, tillsOf(interim.shift), day)).filter(
-        ({ posting }) => !posting.shift && posting.day === day,
-      )
+      const shift = await withCardsExpected(options, interim.shift)
+      const outside = await postedOutside(shift)
       const causes = interim.report.sections.map(section => {
         const { currency } = section
         const difference = {
-          differenceMinor: differenceMinor(interim.shift, section),
+          differenceMinor: differenceMinor(shift, section),
           currency,
           shift: mark.number,
         }
         return [currency, causesOf(difference, records, outside)]
       })
-      return { ...interim, is: 'counted', causes: Object.fromEntries(causes) }
+      return { ...interim, shift, is: 'counted', causes: Object.fromEntries(causes) }
     },
   }
 }

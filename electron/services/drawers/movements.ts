@@ -6,6 +6,7 @@ import {
   type Movement,
   movement as movementShape,
   movementWays,
+  roleToReverse,
   type Witness,
 } from '#shared/drawers/movement'
 import { reportOf } from '#shared/drawers/report'
@@ -113,8 +114,7 @@ export function createMovements(
           end => end && (end.drawer === safe ? cash.safeShift() : cash.shift(end)),
         )
         const isHere = [from, to].some(shift => tillOf(shift) === terminalId)
-        // What a supervisor has confirmed, a cashier cannot take back by herself.
-        if (!mayCall(isHere && !wrong.witness ? movementWays[kind].needs : 'manager', by.role))
+        if (!mayCall(isHere ? roleToReverse(wrong) : 'manager', by.role))
           throw new Refusal('FORBIDDEN', { needs: 'manager' })
         const movement = cash.move(
           { kind, drawer, currency, amountMinor, reason, corrects, reverses: number },

@@ -11,12 +11,16 @@ import { orderIdIn } from '../orders'
 const pageSize = 2_000
 const backwardsPageSize = 500
 
-/** Everything that happened in a shift, at one revision. */
+/** Whether a step may have made money due back. A reservation gives up its deposit without a posting. */
+export const mayOweMoney = ({ posting, action }: Partial<Pick<AuditRecord, 'posting' | 'action'>>): boolean =>
+  (posting?.heldMinor ?? 0) > 0 || Boolean(action?.startsWith('reservation-'))
+
+/** Everything that happened in a shift, at one revision. `mayOwe` has the ids of the orders that it may have left due. */
 export async function readRecords(
   connection: Connection,
   shift: Shift,
   revision?: number,
-): Promise<ShiftRecords> {
+): Promise<ShiftRecords & { mayOwe: string[] }> {
   const [trails, moved] = await Promise.all([
     Promise.all(shift.stints.map(stint => readTrail(connection, stint, revision))),
     shift.movedOn ? readDays(connection, keyspace.movement, shift.movedOn, revision) : [],
@@ -27,6 +31,7 @@ export async function readRecords(
       record.posting?.shift?.number === shift.number ? postedIn(record) : [],
     ),
     movements: moved.map(keyspace.movement.read).filter(own => movedInto(shift.number, own) !== 0),
+    mayOwe: records.filter(mayOweMoney).flatMap(({ subject }) => orderIdIn(subject) || []),
     openings: records.filter(({ action }) => isAction(action, 'drawer-opened')).length,
     invoices: records.flatMap(record => {
       const issued = detailOf(record, 'invoice-issued')

@@ -12,7 +12,7 @@ const quoted = (texts: readonly string[]) => texts.map(text => `'${text}'`).join
 
 /** The till whose devices took each payment. Guests pay at the card terminal of the window's host; programs at none. */
 const takenAt = `
-  SELECT shift, method, currency, day, amount_minor, rounding_minor,
+  SELECT shift, method, currency, day, happened_at, amount_minor, rounding_minor,
     CASE WHEN seller LIKE '${actorOf({ name: '%' }).username}' THEN terminal_id
       ELSE coalesce(hosted_by, terminal_id) END AS terminal_id
   FROM (FROM payments UNION ALL FROM stray_charges) LEFT JOIN terminals USING (terminal_id)`
@@ -124,6 +124,9 @@ export const bookQueries = {
     FROM (${takenAt}) LEFT JOIN terminals USING (terminal_id)
     WHERE currency = $currency AND day BETWEEN $from::DATE AND $until::DATE AND amount_minor <> 0
     GROUP BY ALL ORDER BY ALL`,
+  'card-payments': `
+    SELECT terminal_id, happened_at, amount_minor FROM (${takenAt})
+    WHERE method = 'card' AND currency = $currency AND day = $until::DATE AND amount_minor <> 0 ORDER BY ALL`,
   bookings: `${lines}
     SELECT * FROM (
       SELECT day, account, CASE WHEN account IN (${quoted(taxed)}) THEN rate END AS rate, sum(amount) AS amount,

@@ -64,6 +64,15 @@ export const states: Record<string, State> = {
     change: inUse,
     shows: ({ drawerText }) => drawerText.counting.how,
   },
+  'drawer/refund-due': {
+    path: '/drawer/count/:shift',
+    change: recording =>
+      Object.assign(inUse(recording)['drawers.toCount'], {
+        cardMachines: ['T01'],
+        openRefunds: [{ orderId: 'voided', number: 'T01-000012', amountMinor: 9_00, currency: 'EUR' }],
+      }),
+    shows: ({ drawerText }) => drawerText.stillOpen.toOrder,
+  },
   'drawer/closed': {
     path: '/drawer/closed/:shift',
     change: inUse,

@@ -1,12 +1,14 @@
 import { type ReactNode, useState } from 'react'
-import type { Movement } from '#shared/drawers/movement'
+import type { MadeKind, Movement } from '#shared/drawers/movement'
 import { Callout } from '../../ui/banner'
 import { ReverseButton } from '../../ui/reverse-button'
 import { formatMoney } from '../../ui/text'
 import { drawerPaperText, drawerText } from '../../ui/text/later'
 import { PaperButtons } from './report/paper-buttons'
 
-export type Moved = Pick<Movement, 'day' | 'number' | 'kind' | 'amountMinor' | 'currency'>
+export type Moved = Pick<Movement, 'day' | 'number' | 'amountMinor' | 'currency' | 'witness'> & {
+  kind: MadeKind
+}
 
 /** Says that a movement is recorded, and offers its slip. */
 export function MovedNote(props: { moved: Moved; onReversed?(): void; children?: ReactNode }) {
@@ -28,7 +30,7 @@ export function MovedNote(props: { moved: Moved; onReversed?(): void; children?:
         <div className="flex">{children}</div>
       ) : (
         <PaperButtons paper={{ is: 'slip', day, number }}>
-          <ReverseButton key={number} day={day} number={number} hasKey onDone={onDone} />
+          <ReverseButton key={number} movement={moved} hasKey onDone={onDone} />
           {children}
         </PaperButtons>
       )}

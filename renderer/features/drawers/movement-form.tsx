@@ -103,17 +103,25 @@ export function MovementForm(props: MovementProps) {
     async send(typed) {
       const { kind, amount, reason } = typed
       const amountMinor = minorOf(amount)
+      const backing = backingOf(typed)
       const slip = await tries.send(terminal.drawers.move, {
         unlessShort: sureOf.current !== `${kind} ${amount}`,
         ...(corrects && { corrects }),
         ...(shift && number !== safe && { shift: markOf(shift) }),
-        ...backingOf(typed),
+        ...backing,
         kind,
         amountMinor,
         currency,
         reason,
       })
-      onDone({ day: slip.day, number: slip.number, kind, amountMinor, currency })
+      onDone({
+        day: slip.day,
+        number: slip.number,
+        kind,
+        amountMinor,
+        currency,
+        witness: backing.witness?.username,
+      })
     },
   })
   const failure = action.state.status === 'failed' ? action.state.failure : undefined

@@ -82,8 +82,7 @@ export function ShiftActivity({
                 mayReverse &&
                 isReversible(row, movements) && (
                   <ReverseButton
-                    day={row.day}
-                    number={row.number}
+                    movement={row}
                     onDone={() => {
                       readAgain()
                       onReversed()
@@ -114,14 +113,22 @@ export function ShiftActivity({
             {
               id: 'what',
               title: text.what,
-              cell: ({ action }) => ordersText.what[action] ?? ordersText.otherStep,
+              cell: ({ action, dueMinor = 0, currency }) => (
+                <>
+                  {ordersText.what[action] ?? ordersText.otherStep}
+                  {dueMinor > 0 && <p className="text-warn">{text.due(formatMoney(dueMinor, currency))}</p>}
+                </>
+              ),
             },
             {
               id: 'methods',
               title: text.method,
               cell: ({ methods }) => methods.map(method => methodWords[method]).join(', '),
             },
-            { ...amount, cell: row => signed(row.amountMinor, row.currency) },
+            {
+              ...amount,
+              cell: row => (row.methods.length > 0 ? signed(row.amountMinor, row.currency) : '–'),
+            },
           ]}
         />
       </Card>

@@ -39,6 +39,7 @@ type PartOfPage =
   | 'overview'
   | 'seats-packed'
   | 'by-shift'
+  | 'card-payments'
   | 'safe'
   | 'bookings'
   | 'owed'

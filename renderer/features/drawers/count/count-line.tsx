@@ -19,7 +19,7 @@ function labelOf(line: Line): string {
     case 'vouchers':
       return text.vouchers
     case 'machine':
-      return drawerPaperText.cardMachine(line.terminalId)
+      return text.wholeDay(drawerPaperText.cardMachine(line.terminalId))
   }
 }
 

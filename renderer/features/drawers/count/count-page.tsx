@@ -37,6 +37,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
   const isLive = useSelling().is === 'possible'
   const here = useTerminal(state => state.welcome?.terminalId)
   const paying = useBaskets(state => state.paying.length)
+  const reminders = useCardRefunds(({ refunds }) => refunds.length)
   // Without the cluster, only the cash is counted.
   const cashOnly: ToCount = {
     currencies: [shift.currency],
@@ -46,7 +47,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
   }
   const asked = useAnswer(
     () => terminal.drawers.toCount({ shift: mark }),
-    `${isLive} ${paying} ${shift.state}`,
+    `${isLive} ${paying} ${reminders} ${shift.state}`,
   )
   const toCount = asked.answer ?? cashOnly
 
@@ -62,16 +63,16 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
     void run(sent)
   }
 
-  const isRefundOpen =
-    useCardRefunds(({ refunds }) => refunds.length > 0) && shift.drawer !== safe && shift.state !== 'counting'
+  const canSell = shift.drawer !== safe && shift.state !== 'counting'
+  const isReminded = reminders > 0 && canSell
   // From the first figure on, the shift is paused, so it can still be resumed. If this fails, the count itself takes the tray out.
-  // It stays in for an open card refund, which is booked to the shift in this till.
+  // It stays in for the reminder of a card refund, which is booked to the shift in this till.
   const isTakenOut = useRef(shift.drawer === safe || shift.state !== 'open')
   function onType(part: Partial<CountDraft>) {
     change({ ...part, sent: undefined })
     if (
       isTakenOut.current ||
-      isRefundOpen ||
+      isReminded ||
       !isLive ||
       !Object.values(part.typed ?? {}).some(typed => /\d/.test(typed))
     )
@@ -86,6 +87,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
 
   const provisional = house.provisional.find(count => count.shift.number === shift.number)
   const isCardOpen = toCount.openPayments.length > 0 && shift.state !== 'counting'
+  const isRefundOpen = isReminded || (canSell && toCount.openRefunds !== undefined)
   function doubtOf({ cash }: Counted) {
     const minor = cash[shift.currency] ?? 0
     const isOdd = shift.drawer !== safe && isOddFloat(minor, undefined, shift.currency)
@@ -96,7 +98,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
       .filter(Boolean)
       .join(' ')
   }
-  const stillOpen = <StillOpen shift={shift} payments={toCount.openPayments} />
+  const stillOpen = <StillOpen shift={shift} toCount={toCount} />
   return (
     <ScrollingPage
       title={text.title(drawerName(shift.drawer))}
@@ -123,11 +125,13 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
         >
           <Doubt />
           {isOld && <Callout tone="warn" title={text.wentOn} />}
-          {shift.drawer !== safe && shift.state !== 'counting' && (
-            <p className="text-ink-soft">{text.endsSelling}</p>
-          )}
+          {canSell && !isReminded && <p className="text-ink-soft">{text.endsSelling}</p>}
           <FailureCallout state={state} />
-          {isRefundOpen && <Callout tone="warn" title={drawerText.stillOpen.refund} />}
+          {isReminded && (
+            <Callout tone="warn" title={drawerText.stillOpen.refund}>
+              {shift.state === 'open' && drawerText.stillOpen.notPaused}
+            </Callout>
+          )}
           {stillOpen}
         </CountForm>
       )}

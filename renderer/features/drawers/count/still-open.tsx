@@ -23,7 +23,8 @@ import { mayPrint } from '../../paper/shown-job'
 const text = drawerText.stillOpen
 
 /** What a shift's tills have left unfinished. Each kind has a key, which settles the first of its kind. */
-export function StillOpen({ shift, payments }: { shift: Shift; payments: ToCount['openPayments'] }) {
+export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }) {
+  const { openPayments, openRefunds = [] } = toCount
   const [, navigate] = useLocation()
   const ownTill = useTerminal(state => state.welcome?.terminalId)
   const paying = useBaskets(state => state.paying)
@@ -35,7 +36,7 @@ export function StillOpen({ shift, payments }: { shift: Shift; payments: ToCount
 
   const isTillEmpty = useDrawers()?.here === undefined
   const answering = useAction(async (orderId: string) => {
-    // The payment belongs on this shift's Z report, so its tray goes back in first.
+    // The payment or refund belongs on this shift's Z report, so its tray goes back in first.
     if (shift.state === 'paused' && soldAt(ownTill) && isTillEmpty)
       await terminal.drawers.putIn({ operationId: newId(), shift: markOf(shift) })
     const order = paying.find(own => own.orderId === orderId && own.status === 'paying')
@@ -47,10 +48,17 @@ export function StillOpen({ shift, payments }: { shift: Shift; payments: ToCount
     useBasketTool.setState({ tool: 'recall' })
   }
   const things = [
-    ...payments.map(({ orderId, number, amountMinor, currency }) => ({
+    ...openPayments.map(({ orderId, number, amountMinor, currency }) => ({
       id: orderId,
       says: text.payment(number, formatMoney(amountMinor, currency)),
       does: text.answer,
+      key: 'F6',
+      settle: () => void answering.run(orderId),
+    })),
+    ...openRefunds.map(({ orderId, number, amountMinor, currency }) => ({
+      id: `refund ${orderId}`,
+      says: text.dueToCard(number, formatMoney(amountMinor, currency)),
+      does: text.toOrder,
       key: 'F6',
       settle: () => void answering.run(orderId),
     })),
@@ -76,7 +84,7 @@ export function StillOpen({ shift, payments }: { shift: Shift; payments: ToCount
     <Card title={text.title}>
       <ul className="grid gap-1.5 px-4 py-3">
         {things.map(thing => (
-          <li key={thing.id} className="flex items-center justify-between gap-3">
+          <li key={thing.id} className="flex flex-wrap items-center justify-between gap-x-3 gap-y-1">
             <span className="min-w-0 wrap-anywhere">{thing.says}</span>
             <Button keys={firsts.includes(thing) ? thing.key : undefined} onClick={thing.settle}>
               {thing.does}

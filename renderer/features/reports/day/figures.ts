@@ -17,6 +17,8 @@ export interface Day {
   closings: readonly Closing[]
   /** The ends of day of the card terminals that the tills drive. */
   cardDays?: readonly CardDay[] | undefined
+  /** Each card payment and refund in `taken`, with its time. */
+  cardPayments?: readonly { terminalId: string; at: string; amountMinor: number }[]
   /** The trays' shifts of this day and of earlier ones that nobody has closed. */
   unclosed: readonly Shift[]
   movements: readonly Movement[]
@@ -71,23 +73,37 @@ export interface Cards {
   till: string
   amountMinor: number
   machineMinor?: number
+  /** The part of `amountMinor` that came after the count, and so is not in `machineMinor`. */
+  laterMinor?: number
 }
 
-export function cardsByTill({ taken, closings, cardDays = [], currency }: Day): Cards[] {
+/** How much more a machine had than the orders up to its count. */
+export const machineDifferenceOf = ({ amountMinor, machineMinor, laterMinor = 0 }: Cards) =>
+  machineMinor === undefined ? undefined : machineMinor - (amountMinor - laterMinor)
+
+export function cardsByTill({ taken, closings, cardDays = [], cardPayments = [], currency }: Day): Cards[] {
   const tills = new Map<string, Cards>()
   for (const { terminalId, till } of taken.filter(({ method }) => method === 'card')) {
     const own = taken.filter(row => row.method === 'card' && row.terminalId === terminalId)
     tills.set(terminalId, { terminalId, till, amountMinor: amountOf(own) })
   }
-  for (const closing of inOrderOfClosing(closings).filter(({ shift }) => shift.currency === currency))
-    for (const { terminalId, amountMinor: machineMinor } of closing.shift.counts.at(-1)?.cardMachines ?? []) {
+  const counts = closings
+    .flatMap(({ shift }) => (shift.currency === currency ? shift.counts.slice(-1) : []))
+    .sort((one, other) => Date.parse(one.at) - Date.parse(other.at))
+  for (const { at, cardMachines = [] } of counts)
+    for (const { terminalId, amountMinor: machineMinor } of cardMachines) {
       const known = tills.get(terminalId) ?? { terminalId, till: terminalId, amountMinor: 0 }
-      tills.set(terminalId, { ...known, machineMinor })
+      const later = cardPayments.filter(
+        own => own.terminalId === terminalId && Date.parse(own.at) > Date.parse(at),
+      )
+      // The machine may have had at the count what the till was told only afterwards.
+      const laterMinor = machineMinor === known.amountMinor ? 0 : amountOf(later)
+      tills.set(terminalId, { ...known, machineMinor, laterMinor })
     }
   for (const { terminalId, totalMinor } of cardDays) {
     const known = tills.get(terminalId) ?? { terminalId, till: terminalId, amountMinor: 0 }
     if (totalMinor !== undefined)
-      tills.set(terminalId, { ...known, machineMinor: (known.machineMinor ?? 0) + totalMinor })
+      tills.set(terminalId, { ...known, machineMinor: (known.machineMinor ?? 0) + totalMinor, laterMinor: 0 })
   }
   return [...tills.values()]
 }

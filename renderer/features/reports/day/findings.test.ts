@@ -10,7 +10,13 @@ const shift = (own: object = {}) =>
 
 /** A shift with a float of 100.00 that took 40.00 in cash and 25.00 by card. */
 function closing({ cash = 140_00, machine = 25_00, ...own }: Record<string, unknown> = {}) {
-  const counts = [{ cash: { EUR: cash }, cardMachines: [{ terminalId: 'T01', amountMinor: machine }] }]
+  const counts = [
+    {
+      at: '2026-11-20T21:00:00Z',
+      cash: { EUR: cash },
+      cardMachines: [{ terminalId: 'T01', amountMinor: machine }],
+    },
+  ]
   const money = [
     { method: 'cash', amountMinor: 40_00 },
     { method: 'card', amountMinor: 25_00 },
@@ -78,6 +84,21 @@ it('compares a card machine with all cards of its till, also those without a shi
   expect(found({ taken: [inCash, byCard, byTelephone] })).toEqual([
     { is: 'machine', of: 'Foyer', minor: -10_00 },
   ])
+})
+
+it('compares a card machine with the orders up to its count, and names what came later', () => {
+  const cardPayments = [
+    { terminalId: 'T01', at: '2026-11-20T20:00:00.000Z', amountMinor: 25_00 },
+    { terminalId: 'T01', at: '2026-11-20T21:00:00.500Z', amountMinor: -9_00 },
+    { terminalId: 'T02', at: '2026-11-20T22:00:00.000Z', amountMinor: 4_00 },
+  ]
+  const paidBack = { cardPayments, taken: [inCash, byCard, taken('card', -9_00, { shift: undefined })] }
+  const countedAs = (machine: number) => found({ ...paidBack, closings: [closing({ machine, approved })] })
+  const later = { is: 'afterCount', of: 'Foyer', minor: -9_00 }
+  expect(countedAs(25_00)).toEqual([{ is: 'right' }, later])
+  expect(countedAs(27_00)).toEqual([{ is: 'machine', of: 'Foyer', minor: 2_00 }, later])
+  // The machine made the refund before the count, and the till was told afterwards.
+  expect(countedAs(16_00)).toEqual([{ is: 'right' }])
 })
 
 it('compares the ends of day of a driven terminal with the cards of its till', () => {

@@ -2,7 +2,14 @@ import { standingOf } from '#shared/backups/left-open'
 import { amountOf } from '#shared/drawers/figures'
 import { safe } from '#shared/drawers/shift'
 import { sinceClosing } from '#shared/drawers/since-closing'
-import { cardsByTill, type Day, differencesOf, safeDifferenceOf, withoutShift } from './figures'
+import {
+  cardsByTill,
+  type Day,
+  differencesOf,
+  machineDifferenceOf,
+  safeDifferenceOf,
+  withoutShift,
+} from './figures'
 
 /** The things that can be said of a day, the most urgent first, each with how bad it is. */
 export const tones = {
@@ -25,6 +32,7 @@ export const tones = {
   corrected: 'ok',
   safeCorrected: 'ok',
   rebooked: 'ok',
+  afterCount: 'ok',
   empty: 'ok',
 } as const
 
@@ -55,6 +63,8 @@ export function findingsOf(day: Day): Finding[] {
     found.push({
       is: day.taken.length + day.closings.length + day.movements.length === 0 ? 'empty' : 'right',
     })
+  for (const { till, laterMinor } of cardsByTill(day))
+    if (laterMinor) found.push({ is: 'afterCount', of: till, minor: laterMinor })
   return found.sort((one, other) => urgency.indexOf(one.is) - urgency.indexOf(other.is))
 }
 
@@ -94,11 +104,12 @@ function ofClosings(day: Day): Finding[] {
 
 /** A machine's total is final only when the day's shifts are closed. */
 const ofMachines = (day: Day): Finding[] =>
-  cardsByTill(day).flatMap(({ till, amountMinor, machineMinor = amountMinor }) =>
-    machineMinor === amountMinor || day.unclosed.some(shift => shift.day === day.day)
+  cardsByTill(day).flatMap(cards => {
+    const minor = machineDifferenceOf(cards)
+    return !minor || day.unclosed.some(shift => shift.day === day.day)
       ? []
-      : [{ is: 'machine', of: till, minor: machineMinor - amountMinor }],
-  )
+      : [{ is: 'machine', of: cards.till, minor }]
+  })
 
 function ofLooseCash(day: Day): Finding[] {
   const cash = withoutShift(day).filter(({ method }) => method === 'cash')

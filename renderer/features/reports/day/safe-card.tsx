@@ -43,7 +43,7 @@ export function SafeCard(props: SafeProps) {
   )
 }
 
-function BankBag({ day: { currency, safe }, rules, onMoved }: SafeProps) {
+function BankBag({ day: { currency, safe, movements }, rules, onMoved }: SafeProps) {
   const [ids] = useState(createTryIds)
   const me = useSession(session => (session.status === 'signed-in' ? session.user.username : undefined))
   const others =
@@ -65,16 +65,17 @@ function BankBag({ day: { currency, safe }, rules, onMoved }: SafeProps) {
     async send({ amount, bag, witness }) {
       const moved = { kind: 'bank-bag', amountMinor: minorOf(amount), currency, reason: bag } as const
       const isWitnessed = needsWitness(amount) && others.length > 0
-      await terminal.drawers.move({
+      const { number } = await terminal.drawers.move({
         ...moved,
         operationId: ids.idFor(moved),
         ...(isWitnessed && { witness: witnessOf(witness) }),
       })
       ids.done()
       onMoved()
-      return moved.amountMinor
+      return { ...moved, number }
     },
   })
+  const isReversed = movements.some(({ reverses }) => reverses === form.made?.number)
   const fields = useRef<HTMLFormElement>(null)
   usePageKeys({ 'Alt+B': () => fields.current?.querySelector('input')?.focus() })
   return (
@@ -102,7 +103,7 @@ function BankBag({ day: { currency, safe }, rules, onMoved }: SafeProps) {
       <FailureCallout state={form.action.state} />
       <div className="flex items-center justify-between gap-3">
         <p role="status" className="text-ok">
-          {form.made !== undefined && text.made(moneyText(form.made, currency))}
+          {form.made && !isReversed && text.made(moneyText(form.made.amountMinor, currency))}
         </p>
         <Button type="submit" keys="Enter" busy={form.action.busy}>
           {text.make}

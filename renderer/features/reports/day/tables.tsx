@@ -1,7 +1,9 @@
 import { isReversible, type Movement } from '#shared/drawers/movement'
-import { safe } from '#shared/drawers/shift'
+import { markOf, safe } from '#shared/drawers/shift'
 import type { Taken } from '#shared/drawers/since-closing'
 import { valueInWords } from '#shared/reports/reports'
+import { terminal } from '../../../transport'
+import { Doubt } from '../../../ui/doubt'
 import { ReverseButton } from '../../../ui/reverse-button'
 import {
   accountsText,
@@ -10,10 +12,10 @@ import {
   drawerPaperText,
   dayPageText as text,
 } from '../../../ui/text/later'
-import { valueText } from '../rules/value-text'
+import { moneyText, valueText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { useTelling } from '../use-house'
-import { type Cards, cardsByTill, type Day, endsOf, withoutShift } from './figures'
+import { type Cards, cardsByTill, type Day, endsOf, machineDifferenceOf, withoutShift } from './figures'
 
 const { headings } = booksText
 const till = {
@@ -26,16 +28,14 @@ const till = {
 /** Each till's card payments beside the total of its machine. */
 export function CardsCard({ day }: { day: Day }) {
   const { currency } = day
-  const differenceMinor = ({ amountMinor, machineMinor }: Cards) =>
-    machineMinor === undefined ? undefined : machineMinor - amountMinor
   return (
     <TableCard<Cards>
       title={text.cards.title}
       columns={[
         { ...till, cell: row => <TillWithTerminal day={day} {...row} /> },
-        moneyColumn(headings.orders, currency, row => row.amountMinor),
+        moneyColumn(headings.orders, currency, row => row.amountMinor - (row.laterMinor ?? 0)),
         moneyColumn(text.cards.machine, currency, row => row.machineMinor),
-        moneyColumn(text.difference, currency, differenceMinor, 'text-danger'),
+        moneyColumn(text.difference, currency, machineDifferenceOf, 'text-danger'),
       ]}
       rows={cardsByTill(day)}
       rowKey={row => row.terminalId}
@@ -44,10 +44,18 @@ export function CardsCard({ day }: { day: Day }) {
   )
 }
 
-function TillWithTerminal({ day: { cardDays = [] }, till: name, terminalId }: Cards & { day: Day }) {
+function TillWithTerminal({
+  day: { cardDays = [], currency },
+  till: name,
+  terminalId,
+  laterMinor = 0,
+}: Cards & { day: Day }) {
   return (
     <>
       {name}
+      {laterMinor !== 0 && (
+        <p className="text-ink-soft text-meta">{text.cards.later(moneyText(laterMinor, currency))}</p>
+      )}
       {cardDays
         .filter(own => own.terminalId === terminalId)
         .map(({ at, deviceId, count }) => (
@@ -74,6 +82,12 @@ export function WithoutShiftCard({ day }: { day: Day }) {
       empty={text.withoutShift.none}
     />
   )
+}
+
+/** The corrected Z report may be of any day, so it is read. */
+async function doubtOfReversing({ corrects, amountMinor, currency }: Movement) {
+  const closing = corrects && (await terminal.drawers.closing({ shift: markOf(corrects) }))
+  return closing?.approved && text.movements.doubt(closing.z, moneyText(amountMinor, currency))
 }
 
 export function MovementsCard({
@@ -108,27 +122,32 @@ export function MovementsCard({
   const reverse = (row: Movement) =>
     isOpen(row) &&
     isReversible(row, day.movements) && (
-      <ReverseButton day={row.day} number={row.number} onDone={onReversed} />
+      <ReverseButton movement={row} doubtOf={() => doubtOfReversing(row)} onDone={onReversed} />
     )
   return (
-    <TableCard<Movement>
-      title={text.movements.title}
-      columns={[
-        {
-          id: 'at',
-          title: text.movements.when,
-          className: 'figures whitespace-nowrap',
-          cell: row => valueText(row.at, 'instant', told),
-        },
-        { id: 'what', title: headings.what, className: 'wrap-anywhere', cell: what },
-        { id: 'who', title: text.movements.who, cell: who },
-        moneyColumn(drawerPaperText.drawer, day.currency, row => endsOf(row).trayMinor),
-        moneyColumn(text.drawer(safe), day.currency, row => endsOf(row).safeMinor),
-        { id: 'reverse', title: '', align: 'end', cell: reverse },
-      ]}
-      rows={day.movements}
-      rowKey={row => String(row.number)}
-      empty={text.movements.none}
-    />
+    <div>
+      <TableCard<Movement>
+        title={text.movements.title}
+        columns={[
+          {
+            id: 'at',
+            title: text.movements.when,
+            className: 'figures whitespace-nowrap',
+            cell: row => valueText(row.at, 'instant', told),
+          },
+          { id: 'what', title: headings.what, className: 'wrap-anywhere', cell: what },
+          { id: 'who', title: text.movements.who, cell: who },
+          moneyColumn(drawerPaperText.drawer, day.currency, row => endsOf(row).trayMinor),
+          moneyColumn(text.drawer(safe), day.currency, row => endsOf(row).safeMinor),
+          { id: 'reverse', title: '', align: 'end', cell: reverse },
+        ]}
+        rows={day.movements}
+        rowKey={row => String(row.number)}
+        empty={text.movements.none}
+      />
+      <div className="sticky bottom-0 pt-2 empty:hidden print:hidden">
+        <Doubt answers={text.movements.answers} />
+      </div>
+    </div>
   )
 }

@@ -16,7 +16,11 @@ import { type Day, strayCashOf } from './figures'
  */
 export function useDay(day: string, currency: string, drawers: DrawersState) {
   const filter = { from: day, until: day, currency }
-  const { pages: [page] = [], state, again } = useReports([{ names: ['by-shift', 'safe', 'owed'], filter }])
+  const {
+    pages: [page] = [],
+    state,
+    again,
+  } = useReports([{ names: ['by-shift', 'card-payments', 'safe', 'owed'], filter }])
   const open = drawers.drawers.flatMap(({ shift }) => shift ?? [])
   // The day after has the bank bag that is made in the morning.
   const closed = useRead(
@@ -39,6 +43,11 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       currency,
       closings,
       cardDays: closed.answer.cardDays?.filter(own => own.day === day && own.currency === currency),
+      cardPayments: rowsOf(page, 'card-payments').map(([terminalId, at, amountMinor]) => ({
+        terminalId: String(terminalId),
+        at: String(at),
+        amountMinor: Number(amountMinor),
+      })),
       isOver: day < drawers.today,
       unclosed: closed.answer.open.filter(
         own => own.drawer !== safe && own.day <= day && !isClosed(own.number),

@@ -134,6 +134,11 @@ export const booksText: Catalogue['booksText'] = {
       question: 'Wie viel Geld nahm jede Schicht ein?',
       about: 'So wie es floss, nach Kasse und Zahlart.',
     },
+    'card-payments': {
+      sheet: 'Kartenzahlungen',
+      question: 'Was wurde an einem Tag mit Karte bezahlt und erstattet?',
+      about: 'Am letzten Tag des Zeitraums, nach Kasse und Uhrzeit.',
+    },
     bookings: {
       sheet: 'Buchungen',
       question: 'Was bucht die Buchhaltung?',
@@ -176,6 +181,7 @@ export const booksText: Catalogue['booksText'] = {
     payments: 'Zahlungen',
     balance: 'Saldo',
     day: 'Tag',
+    when: 'Wann',
     weekday: 'Wochentag',
     hour: 'Stunde',
     mostInA: 'Spitze je Minute',

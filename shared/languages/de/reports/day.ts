@@ -39,7 +39,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     machine: {
       says: ({ of, sum, isLess }) =>
         `Das Kartenterminal an ${of} hat ${sum} ${isLess ? 'weniger' : 'mehr'} als die Aufträge.`,
-      next: 'Eine Kartenzahlung oder Erstattung nach der Zählung erklärt das. Sonst vergleichen Sie seine Belege mit den Aufträgen, und buchen Sie eine falsch erfasste Zahlung um.',
+      next: 'Vergleichen Sie seine Belege mit den Aufträgen, und buchen Sie eine falsch erfasste Zahlung um.',
     },
     alone: {
       says: ({ of }) =>
@@ -100,6 +100,11 @@ export const dayPageText: Catalogue['dayPageText'] = {
         `Im Saldo wurden ${sum} aus Z-Bericht ${of} später von ${isLess ? 'Karte auf bar' : 'bar auf Karte'} umgebucht.`,
       next: '',
     },
+    afterCount: {
+      says: ({ of, sum, isLess }) =>
+        `Nach der Zählung des Kartenterminals an ${of} wurden dort per Saldo ${sum} ${isLess ? 'auf Karten erstattet' : 'mit Karte bezahlt'}.`,
+      next: '',
+    },
     empty: { says: () => 'An diesem Tag floss kein Geld.', next: '' },
   },
   totals: {
@@ -127,9 +132,17 @@ export const dayPageText: Catalogue['dayPageText'] = {
     approvedBy: name => `Freigabe: ${name}`,
     none: 'Es wurde keine Schicht geöffnet.',
   },
-  cards: { title: 'Kartenzahlungen nach Kasse', machine: 'Gerät', none: 'Niemand hat mit Karte bezahlt.' },
+  cards: {
+    title: 'Kartenzahlungen nach Kasse',
+    machine: 'Gerät',
+    later: sum => `${sum} nach der Zählung, nicht verglichen`,
+    none: 'Niemand hat mit Karte bezahlt.',
+  },
   withoutShift: { title: 'Ohne Schicht: Einnahmen minus Auszahlungen', none: 'Nichts.' },
   movements: {
+    doubt: (z, sum) =>
+      `Z-Bericht ${z} ist freigegeben. Ohne diese Korrektur ändert sich seine Differenz um ${sum}. Zurückbuchen?`,
+    answers: { yes: 'Ja, zurückbuchen', no: 'Behalten' },
     ofZ: z => `Z-Bericht ${z}`,
     title: 'Bewegungen',
     when: 'Wann',

@@ -136,6 +136,11 @@ export const booksText = {
       question: 'How much money did each shift take?',
       about: 'As it changed hands, by till and method.',
     },
+    'card-payments': {
+      sheet: 'Card payments',
+      question: 'Which card payments and refunds did a day have?',
+      about: 'Those of the period’s last day, by till and time.',
+    },
     bookings: {
       sheet: 'Bookings',
       question: 'What does the accountant book?',
@@ -178,6 +183,7 @@ export const booksText = {
     payments: 'Payments',
     balance: 'Balance',
     day: 'Day',
+    when: 'When',
     weekday: 'Weekday',
     hour: 'Hour',
     mostInA: 'Most in a minute',

@@ -50,7 +50,7 @@ export const dayPageText = {
     machine: finding(
       ({ of, sum, isLess }) =>
         `The card terminal at ${of} has ${sum} ${isLess ? 'less' : 'more'} than the orders.`,
-      'A card that was charged or refunded after the count explains it. Otherwise compare its slips with the orders, and correct a payment that was booked the wrong way.',
+      'Compare its slips with the orders, and correct a payment that was booked the wrong way.',
     ),
     alone: finding(
       ({ of }) => `${counted(Number(of), 'payout was', 'payouts were')} made without a supervisor.`,
@@ -104,6 +104,11 @@ export const dayPageText = {
         `On balance, ${sum} of Z report ${of} was later booked from ${isLess ? 'card to cash' : 'cash to card'}.`,
       '',
     ),
+    afterCount: finding(
+      ({ of, sum, isLess }) =>
+        `After the card terminal at ${of} was counted, ${sum} was ${isLess ? 'paid back to cards' : 'taken by card'} there, on balance.`,
+      '',
+    ),
     empty: finding(() => 'No money moved on this day.', ''),
   },
   totals: {
@@ -135,9 +140,17 @@ export const dayPageText = {
     approvedBy: (name: string) => `Approved by ${name}`,
     none: 'No shift was opened.',
   },
-  cards: { title: 'Cards by till', machine: 'Terminal', none: 'Nobody paid by card.' },
+  cards: {
+    title: 'Cards by till',
+    machine: 'Terminal',
+    later: (sum: string) => `${sum} after the count, not compared`,
+    none: 'Nobody paid by card.',
+  },
   withoutShift: { title: 'Without a shift: taken, less paid out', none: 'Nothing.' },
   movements: {
+    doubt: (z: number, sum: string) =>
+      `Z report ${z} is approved. Reversing this correction changes its difference by ${sum}. Reverse it?`,
+    answers: { yes: 'Yes, reverse it', no: 'Keep it' },
     ofZ: (z: number) => `Z report ${z}`,
     title: 'Movements',
     when: 'When',

@@ -82,9 +82,8 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
  */
 export async function* linesOf<Line>(path: string, log?: Log): AsyncGenerator<Line> {
   if (!existsSync(path)) return
-  const lines = createInterface({ input: createReadStream(path), crlfDelay: Number.POSITIVE_INFINITY })
   let number = 0
-  for await (const text of lines) {
+  for await (const text of textsOf(path)) {
     number++
     if (text === '') continue
     let line: Line
@@ -99,6 +98,16 @@ export async function* linesOf<Line>(path: string, log?: Log): AsyncGenerator<Li
     }
     if (Object(line).v > 1) throw new MessageError(coded.start.writtenByNewer(path))
     yield line
+  }
+}
+
+/** Closes the file also for a reader that stops early. */
+async function* textsOf(path: string): AsyncGenerator<string> {
+  const input = createReadStream(path)
+  try {
+    yield* createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })
+  } finally {
+    input.destroy()
   }
 }
 

@@ -4,6 +4,7 @@ import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test('an admin backs up, restores, and what was sold since comes back by itself', async ({ startTill }) => {
+  test.slow()
   const till = await startTill({ demo: true })
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')

@@ -22,8 +22,9 @@ export async function tellLastVerified(
   const { takenAt, terminalId, bytes } = last
   if (known && setting.read(known).takenAt >= takenAt) return
   const { revision, keys } = last.found
+  const oldestAt = own.at(-1)?.takenAt
   await connection.txn({
     compare: [known ? unchanged(key, known.modRevision) : absent(key)],
-    success: [put(key, setting.encode({ takenAt, terminalId, folder, revision, bytes, keys }))],
+    success: [put(key, setting.encode({ takenAt, terminalId, folder, revision, bytes, keys, oldestAt }))],
   })
 }

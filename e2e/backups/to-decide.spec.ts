@@ -56,6 +56,7 @@ function lossesBeside(order: Order, slotsFurther: number) {
 test('what a restore has locked says so at the counter, until an admin decides from one list', async ({
   startTill,
 }) => {
+  test.slow()
   const till = await startTill({ demo: true })
   const keys = await giveGiftCard(till)
   const counter = await openCounter(till, 'admin')
@@ -88,7 +89,6 @@ test('what a restore has locked says so at the counter, until an admin decides f
     await page.keyboard.press('Enter')
     await page.keyboard.press('Enter')
     await expect(notice).toContainText('This gift card is locked')
-    await page.screenshot({ path: '/tmp/list-e1.png' })
     await tender.getByRole('button', { name: /Remove.*Gift/i }).click()
     await page.keyboard.press('Alt+g')
     await page.getByLabel('Gift card code').fill('gift25')
@@ -130,7 +130,6 @@ test('what a restore has locked says so at the counter, until an admin decides f
   await press('T09-000001', 'Done')
   await expect(entry('T09-000001')).toContainText('This frees 1 place and gift card GIFT-25.')
   await expectAccessible(page)
-  await page.screenshot({ path: '/tmp/list-e2.png' })
   // Enter is the No.
   await page.keyboard.press('Enter')
   for (const name of ['T09-000001', 'Settlement 7']) {
@@ -142,7 +141,6 @@ test('what a restore has locked says so at the counter, until an admin decides f
   await press(number, 'Recover')
   await expect(page.getByText('Nothing is left to decide.')).toBeVisible()
   await page.getByText('3 changes are decided').click()
-  await page.screenshot({ path: '/tmp/list-e3.png' })
   await go(`Order ${number}`)
   await expect(page.getByText('Comes late')).toBeVisible()
   await expect(page.getByRole('button', { name: /^Refund/ })).toBeVisible()

@@ -105,8 +105,8 @@ export const toDecideStates: Record<string, State> = {
   },
   'locked/counter': {
     path: '/counter/:seated',
-    change: locking('drawer', '001'),
-    shows: ({ missingText }) => missingText.changes(6),
+    change: locking('drawer', '002'),
+    shows: ({ missingText }) => missingText.shiftLocked,
   },
   'locked/order': {
     path: '/orders/:order',

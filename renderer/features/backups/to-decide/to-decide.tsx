@@ -69,7 +69,7 @@ export function ToDecide({
     >
       <div className="grid gap-2 px-4 py-2">
         <p role="status" className="text-ink-soft">
-          {left === 0 ? text.nothing : orders.length < undecided.size ? text.looking : text.about}
+          {left === 0 ? text.nothing : orders.length < undecided.size ? text.looking : text.about(left)}
         </p>
         <FailureCallout state={all.state} />
         {givenUp.map(({ id, name, customer, afterDone, order }) => (

@@ -1,11 +1,13 @@
 import { useState } from 'react'
 import { type Draft, lineOf } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
+import { useIsLocked } from '../../../stores/missing'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { LockedCallout } from '../../../ui/locked-callout'
 import { booksText, reportsText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { Answer } from '../answer'
@@ -47,6 +49,7 @@ export function StatementPage() {
   const closed = stored.answer?.settlements
   const told = useTelling(answer?.currency)
   const house = useTerminal(({ welcome }) => welcome?.venueName)
+  const isLocked = useIsLocked('settlement')
   const [ticked, setTicked] = useState<readonly string[]>([])
   const [opened, setOpened] = useState<Draft>()
   const chosen = asked.eventId ? [asked.eventId] : ticked
@@ -86,6 +89,7 @@ export function StatementPage() {
           {text.print}
         </Button>
       </ReportHead>
+      {isLocked && <LockedCallout kind="settlement" />}
       <FilterBar {...{ asked, today, choices, currency: answer?.currency }} onAsk={ask} usual="none" />
       <FailureCallout state={state.status === 'failed' ? state : stored.state} />
       <Answer isOld={isOld}>

@@ -7,7 +7,8 @@ const again = (where: string) => `Sehen Sie unter ${where} nach, und ${repeat}`
 
 export const toDecideText: Catalogue['toDecideText'] = {
   title: 'Noch zu entscheiden',
-  about: 'Dies geschah nach der Sicherung und ist nicht zurückgekommen.',
+  about: n =>
+    `Dies geschah nach der Sicherung und ist nicht zurückgekommen: ${counted(n, 'Eintrag', 'Einträge')}.`,
   nothing: 'Es ist nichts mehr zu entscheiden.',
   looking: 'Es wird geprüft, was zurückkommen kann…',
   facts: {

@@ -71,7 +71,7 @@ export const callSentences: Sentences<typeof callRefusals> = {
           'Diese Schicht ist gesperrt: Seit der Wiederherstellung fehlt eine Bargeldbewegung oder ihr Z-Bericht.',
         settlement: 'Abrechnungen sind gesperrt: Seit der Wiederherstellung fehlt eine.',
       }[kind],
-      'Nehmen Sie dafür kein Geld an, und zahlen Sie keines aus. Ein Admin hebt die Sperre unter Cluster → Sicherungen auf.',
+      `${kind === 'gift' || kind === 'voucher' ? 'Fahren Sie ohne diesen Code fort.' : 'Nehmen Sie dafür kein Geld an, und zahlen Sie keines aus.'} Ein Admin hebt die Sperre unter Cluster → Sicherungen auf.`,
     ),
   NO_QUORUM: ({ isRecovering }) =>
     isRecovering

@@ -8,7 +8,8 @@ const again = (where: string) => `Check it under ${where}, and make the change a
 /** The list of what is left to decide after a restore. */
 export const toDecideText = {
   title: 'Left to decide',
-  about: 'This was done after the backup, and has not come back.',
+  about: (n: number) =>
+    `This was done after the backup, and has not come back: ${counted(n, 'entry', 'entries')}.`,
   nothing: 'Nothing is left to decide.',
   looking: 'Checking what can come back…',
   facts: {

@@ -26,7 +26,7 @@ export const callSentences: Sentences<typeof callRefusals> = {
       drawer: 'This shift is locked: cash that moved, or its Z report, is missing since the restore.',
       settlement: 'Settlements are locked: one that was made is missing since the restore.',
     }[kind],
-    next: 'Take and pay out no money for it. An admin unlocks it under Cluster → Backups.',
+    next: `${kind === 'gift' || kind === 'voucher' ? 'Go on without it.' : 'Take and pay out no money for it.'} An admin unlocks it under Cluster → Backups.`,
   }),
   NO_QUORUM: ({ isRecovering }) =>
     isRecovering

@@ -3,26 +3,20 @@ import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { dayAndTime } from '../../../ui/dates'
 import { ordersText } from '../../../ui/text/later'
+import { laterEnds } from '../rules/later-ends'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form } from './form'
 import { leaveWhenDone, steps } from './steps'
 
-const hourMs = 3_600_000
-
-/** Extends a reservation to one of the three times that people usually ask for. */
+/** Extends a reservation to one of the times that people usually ask for. */
 export function ExtendForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, reservedUntil, lines } = order
   const timeZone = useTimeZone()
   const [openedAt] = useState(() => Date.now())
   const endMs = Math.max(Date.parse(reservedUntil ?? ''), openedAt)
   const startMs = Math.min(...lines.map(({ eventStart }) => Date.parse(eventStart)))
-  const { untilQuick } = ordersText
-  const ends = [
-    { value: 'hour', atMs: endMs + hourMs, label: untilQuick.hour },
-    { value: 'day', atMs: endMs + 24 * hourMs, label: untilQuick.day },
-    { value: 'start', atMs: startMs - hourMs, label: untilQuick.tonight },
-  ].filter(({ value, atMs }) => atMs > openedAt && (value !== 'day' || atMs <= startMs))
-  const [chosen, setChosen] = useState(ends[0]?.value)
+  const ends = laterEnds(endMs, startMs)
+  const [chosen, setChosen] = useState<string | undefined>(ends[0]?.value)
   const end = ends.find(({ value }) => value === chosen)
 
   function confirm() {
@@ -47,9 +41,9 @@ export function ExtendForm({ view: { order }, busy, onLeave }: ActFormProps) {
         label={ordersText.until}
         columns={1}
         value={chosen}
-        options={ends.map(({ value, label, atMs }) => ({
+        options={ends.map(({ value, atMs }) => ({
           value,
-          label,
+          label: ordersText.untilQuick[value],
           hint: dayAndTime(atMs, openedAt, timeZone),
         }))}
         onValue={setChosen}

@@ -20,18 +20,24 @@ export function atHandSpeed(page: Page): Page {
   return page
 }
 
-/** A finger that bounces. Each press carries its own time, so a busy computer cannot make two separate presses of it. */
-export async function pressTwice(page: Page, key: string): Promise<void> {
+/** A finger that bounces. */
+export const pressTwice = (page: Page, key: string) => pressInOneGo(page, [key, key])
+
+/** Types a text without a pause. */
+export const typeInOneGo = (page: Page, text: string) => pressInOneGo(page, [...text])
+
+/** Each press carries its own time, so a busy computer cannot put a pause between them. */
+async function pressInOneGo(page: Page, keys: readonly string[]): Promise<void> {
   const session = await page.context().newCDPSession(page)
   const begun = Date.now()
-  for (const afterMs of [0, betweenKeysMs])
+  for (const [n, key] of keys.entries())
     for (const type of ['keyDown', 'keyUp'] as const)
       await session.send('Input.dispatchKeyEvent', {
         type,
         key,
         code: key,
-        text: key === 'Enter' ? '\r' : '',
-        timestamp: (begun + afterMs) / 1_000,
+        text: key === 'Enter' ? '\r' : key.length === 1 ? key : '',
+        timestamp: (begun + n * betweenKeysMs) / 1_000,
       })
   await session.detach()
 }

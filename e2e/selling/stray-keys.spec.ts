@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { giveGiftCard } from '../drivers/gift-card'
-import { pressTwice } from '../drivers/hand-speed'
+import { pressTwice, typeInOneGo } from '../drivers/hand-speed'
 import { watchBooks } from '../drivers/watched-books'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
@@ -69,6 +69,25 @@ test(
     })
   },
 )
+
+test('digits that letters follow at once belong to the search, and are no cash', async ({ counter }) => {
+  const { page, tender } = counter
+  const search = page.getByRole('dialog', { name: 'Find or do' })
+  await counter.openEvent('The Salt Road')
+  await press(page, 'F1')
+  await counter.expectTotal('€38.00')
+  await typeInOneGo(page, '30 dec')
+  await expect(search.getByRole('combobox')).toHaveValue('30 dec')
+  await press(page, 'Escape')
+  await expect(tender).toContainText('Cash, exact€38.00')
+  await press(page, 'F10')
+  await expect(tender.getByRole('textbox')).toBeFocused()
+  await typeInOneGo(page, '12F')
+  await expect(search).toContainText(/row F, (seat )?12/i)
+  await press(page, 'Escape')
+  await expect(tender.getByRole('textbox')).toHaveValue('')
+  await counter.empty()
+})
 
 test('the parts of a split outlast a voucher and a reload, and go back the way they came', async ({
   till,
@@ -243,7 +262,10 @@ test('nothing that was typed or chosen for one thing counts for the next', async
     await expect(notice).toBeHidden()
     await press(page, '5', '0', 'Enter')
     await expect(notice).toContainText('The basket is empty, so that sum was dropped.')
-    await page.keyboard.type(`50${seat.replace(/^Row (\w+), seat/, '$1')}`, { delay: 150 })
+    await press(page, '5', '0')
+    // Without a pause, the digits would belong to the search.
+    await page.waitForTimeout(1_100)
+    await page.keyboard.type(seat.replace(/^Row (\w+), seat/, '$1'), { delay: 150 })
     await press(page, 'Enter')
     await expect(tender).toContainText('Cash, exact€38.00')
   })

@@ -23,6 +23,12 @@ function onKeyDown(event: KeyboardEvent) {
   event.stopImmediatePropagation()
 }
 
+/** When a key was pressed, however long it has waited since. */
+export function pressedAt(event: KeyboardEvent): number {
+  const earlier = firstPress.get(event)
+  return earlier ? pressedAt(earlier) : event.timeStamp
+}
+
 const modifiers = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsLock', 'Dead'])
 
 /** Whether the key only changes what the next key means. */

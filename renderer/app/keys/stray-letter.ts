@@ -9,6 +9,9 @@ const overScreen = '[role$=dialog], [data-takes-letters]'
 const isLetter = ({ key, ctrlKey, altKey, metaKey }: Press): boolean =>
   /^\p{L}$/u.test(key) && ctrlKey === altKey && !metaKey
 
+/** Whether nothing would take a letter now. */
+export const isOutsideFields = (): boolean =>
+  !document.activeElement?.matches(fields) && !document.querySelector(overScreen)
+
 /** Whether a key types a letter that no field would get. */
-export const isStrayLetter = (press: Press): boolean =>
-  isLetter(press) && !document.activeElement?.matches(fields) && !document.querySelector(overScreen)
+export const isStrayLetter = (press: Press): boolean => isLetter(press) && isOutsideFields()

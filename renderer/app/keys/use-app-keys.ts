@@ -6,6 +6,7 @@ import { focusPlace } from '../../ui/focus-place'
 import { hearKeys } from '../../ui/heard-keys'
 import { beginSearch, closeOverlay, isPaletteOpen, useOverlay } from '../../ui/overlay'
 import { noteIgnoredKey } from '../../ui/stray-enter'
+import { noteDigits, takeDigits } from './leading-digits'
 import { isStrayLetter } from './stray-letter'
 
 const paletteFocus = '[data-own-keys]'
@@ -35,6 +36,7 @@ export function useAppKeys(): void {
       // Added again, to run after the listeners of screens that were opened since.
       window.removeEventListener('keydown', last)
       window.addEventListener('keydown', last)
+      noteDigits(event)
       const focused = document.activeElement
       // A held-down Enter was meant for the control that had the focus first, not for the next one.
       if (event.repeat && event.key === 'Enter' && focused?.matches(pressedByEnter)) return true
@@ -47,7 +49,7 @@ export function useAppKeys(): void {
         return true
       }
       if (isStrayLetter(event)) {
-        beginSearch(event.key)
+        beginSearch(takeDigits() + event.key)
         return true
       }
       const command = commandOf(event, focusPlace(focused))

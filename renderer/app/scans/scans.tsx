@@ -18,7 +18,9 @@ const shownForMs = 10_000
 function closeSearchBegunBy({ codes }: Scan): void {
   const { open, onlyFinds, text } = useOverlay.getState()
   const typed = codes[0]?.map(({ key }) => key).join('')
-  if (open === 'palette' && onlyFinds && typed?.startsWith(text)) closeOverlay()
+  // The search also takes a sum that was typed just before the scan.
+  const isBegun = [text, text.replace(/^[\d., ]+/, '')].some(start => typed?.startsWith(start))
+  if (open === 'palette' && onlyFinds && isBegun) closeOverlay()
 }
 
 /**

@@ -72,6 +72,30 @@ test(
   },
 )
 
+test('a pick-up keeps its article with its split', async ({ counter }) => {
+  const { page, lastSale } = counter
+  const orders = new OrdersPage(page)
+  const { press } = countKeys(page)
+  await counter.openEvent('Night Freight')
+  await press('F1', 'F1', 'Control+Enter', ...'Devlin', 'Enter')
+  await expect(lastSale).toContainText('not paid yet')
+  const number = await counter.orderNumber()
+  await lastSale.getByRole('link').click()
+  await orders.act(/^Take payment/).click()
+  await orders.act(/^Programme/).click()
+  await press('2', '0', 'F9')
+  await expect(orders.acts).toContainText('Card terminal')
+  const form = orders.acts.getByRole('region', { name: /^Take payment/ })
+  const entered = (await form.textContent()) ?? ''
+  await orders.open()
+  await orders.openOrder(number)
+  await expect(form).toContainText('1 × Programme')
+  await expect(form).toHaveText(entered)
+  // Without a split, the next visit begins with the tickets alone.
+  await press('Escape', 'Escape', 'Escape', 'Escape', 'Alt+t')
+  await expect(form).toContainText('Cash, exact€32.00')
+})
+
 test('money for a card is due back until the cashier confirms it, also after a reload', async ({ till }) => {
   const counter = await openCounter(till, 'manager')
   const { page, lastSale, tender } = counter

@@ -1,6 +1,8 @@
 import { keyspace } from '../../electron/keyspace/index'
 import { expectAccessible } from '../drivers/accessible'
 import { connectTo } from '../drivers/cluster'
+import { countKeys } from '../drivers/counted-keys'
+import { giveGiftCard } from '../drivers/gift-card'
 import { setPin } from '../drivers/supervisor'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
@@ -153,8 +155,7 @@ test('to another, cheaper event, and the difference goes back in cash with a sup
   await expect(counter.basket.getByRole('form', { name: 'A supervisor must approve this' })).toBeVisible()
   await counter.page.keyboard.type('4711')
   await counter.page.keyboard.press('Enter')
-  await expect(exchange.done(1)).toContainText('Hand out')
-  await expect(exchange.done(1)).toContainText('€2.00')
+  await expect(exchange.done(1)).toContainText('Give back €2.00 in cash')
   // The next customer gets the performance that was being sold.
   await expect(counter.page.getByRole('heading', { level: 1 })).not.toHaveText('Night Freight')
   const order = await storedOrder(till, number)
@@ -216,24 +217,91 @@ test('the difference on a card is exchanged once the device has charged it', asy
   ])
 })
 
+test('cash beside a card stays in hand when the card is declined, and goes back when the exchange is left', async ({
+  counter,
+  till,
+}) => {
+  const { page, tender, basket } = counter
+  const { press } = countKeys(page)
+  const { number } = await sell(counter, back, 1)
+  async function declineBesideCash() {
+    const { exchange } = await beginExchange(counter, number)
+    await take(counter, front)
+    await exchange.leaveTheMap()
+    await press('5', 'F9', 'Enter')
+    await expect(tender).toContainText('Key €3.00 into the card terminal')
+    await expect.soft(tender).toContainText('There is also €5.00 cash')
+    await press('Alt+n')
+    await expect(tender).toContainText('The card was declined: €3.00 is not paid')
+    await expect(tender).toContainText('You already have the €5.00 cash in your hand.')
+  }
+  await declineBesideCash()
+  // The cash also outlasts the basket's last seat.
+  await basket.getByRole('button', { name: /^Remove Row/ }).click()
+  await expect(basket).toContainText('No new seat chosen yet')
+  await page.getByRole('button', { name: /^Leave/ }).click()
+  await expect(basket).toContainText(/Nothing was exchanged.*Give back €5\.00 in cash/)
+
+  await declineBesideCash()
+  await expectAccessible(page)
+  await press('1', 'F9', 'Enter')
+  await expect(tender).toContainText('Key €2.00 into the card terminal')
+  await press('Alt+n')
+  await expect(tender).toContainText('the €6.00 cash in your hand')
+  await press('1', '0', 'Enter')
+  await expect(new ExchangePage(counter).done(1)).toContainText(/Change due.*€8\.00/)
+  const order = await storedOrder(till, number)
+  if (order.status === 'abandoned') throw new Error('not sold')
+  expect(order.payments.filter(own => own.status === 'captured')).toMatchObject(
+    [18_00, 5_00, 1_00, 2_00].map(amountMinor => ({ method: 'cash', amountMinor })),
+  )
+})
+
+test('a difference that goes back in two ways names each sum', async ({ till }) => {
+  ;(await giveGiftCard(till, 'GIFT-TWO')).close()
+  const counter = await openCounter(till, 'manager')
+  const { press } = countKeys(counter.page)
+  await counter.openEvent(event)
+  await press('F1', 'Alt+g')
+  await counter.page.getByLabel('Gift card code').fill('GIFT-TWO')
+  await press('Enter')
+  await expect(counter.tender).toContainText('Still to pay€13.00')
+  await press('Enter', 'Shift', 'Enter')
+  const { exchange } = await beginExchange(counter, await counter.orderNumber())
+  await counter.openEvent('Night Freight')
+  await press('F2', 'Enter')
+  await expect(exchange.done(1).getByRole('listitem')).toHaveText([
+    'Give back €5.00 in cash',
+    '€25.00 goes back on the gift card',
+  ])
+  await counter.page.close()
+})
+
 test('a card without an answer is asked about in a window that knows nothing of it, and what it took goes back', async ({
   counter,
   till,
 }) => {
   const { number } = await sell(counter, back, 1)
-  await beginExchange(counter, number)
+  // The counter returns to this event when the exchange ends.
+  await counter.openEvent('Night Freight')
+  const { exchange } = await beginExchange(counter, number)
   await take(counter, front)
-  await counter.page.keyboard.press('F9')
-  await expect(counter.tender).toContainText('Key €8.00 into the card terminal')
+  await exchange.leaveTheMap()
+  await countKeys(counter.page).press('5', 'F9', 'Enter')
+  await expect(counter.tender).toContainText('Key €3.00 into the card terminal')
   await counter.page.keyboard.press('Alt+u')
-  await expect(counter.page.getByText(`Order ${number} is waiting for its card`)).toBeVisible()
-  await counter.empty()
+  await expect(counter.basket).toContainText('Nothing chosen yet')
+  await counter.page.reload()
+  const stopped = counter.basket.getByRole('status', { name: 'Nothing was exchanged' })
+  await expect(stopped).toContainText('Give back €5.00 in cash')
+  await stopped.getByRole('button', { name: 'Dismiss' }).click()
+  await expect(counter.lastSale).not.toContainText('card')
 
   // As after a power cut: only the cluster remembers.
   const again = await openCounter(till, 'manager')
   await again.page.getByRole('button', { name: 'Answer' }).click()
   const orders = new OrdersPage(again.page)
-  await orders.act('Settle the card payment').click()
+  await expect(orders.acts).toContainText('It did not charge')
   await expectAccessible(again.page)
   await orders.acts.getByText('It charged the card').click()
   await orders.confirm.click()

@@ -11,8 +11,11 @@ export function useHashAddress(): [string, typeof navigate] {
 useHashAddress.hrefs = (href: string) => `#${href}`
 useHashAddress.searchHook = () => useHashLocation()[0].split('?')[1] ?? ''
 
-function navigate(to: string, { replace = false }: { replace?: boolean } = {}): void {
+function navigate(
+  to: string,
+  { replace = false, state = null }: { replace?: boolean; state?: unknown } = {},
+): void {
   const oldURL = window.location.href
-  window.history[replace ? 'replaceState' : 'pushState'](null, '', `#${to}`)
+  window.history[replace ? 'replaceState' : 'pushState'](state, '', `#${to}`)
   window.dispatchEvent(new HashChangeEvent('hashchange', { oldURL, newURL: window.location.href }))
 }

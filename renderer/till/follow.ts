@@ -10,7 +10,6 @@ import { useEvents } from '../stores/events'
 import { allOf, followFeed } from '../stores/follow-feed'
 import { useHouse } from '../stores/house'
 import { feedRefused, useSession } from '../stores/session'
-import { tillText } from '../ui/text'
 import type { Till } from '.'
 import { lastSaleNow } from './after-sale/last-sale'
 import type { Undo } from './after-sale/undone'
@@ -68,7 +67,7 @@ function followBasket({ useTill, places, quoting, devicePayments, currentBasket,
   ]
 }
 
-function followLastSale({ useTill, undoing }: Till, orders: Orders) {
+function followLastSale({ useTill, useExchange, undoing }: Till, orders: Orders) {
   const show = (order: Order) => {
     const { lastSale, undo } = useTill.getState()
     // Skip this till's own undo, which reports its result itself.
@@ -104,7 +103,9 @@ function followLastSale({ useTill, undoing }: Till, orders: Orders) {
         now.status === 'signed-in' &&
         before.status === 'signed-in' &&
         now.user.username === before.user.username
-      if (before.status === 'signed-in' && !isSame) undoing.dismiss()
+      if (before.status !== 'signed-in' || isSame) return
+      undoing.dismiss()
+      useExchange.setState({ done: undefined, stopped: undefined })
     }),
     // Money that was taken on an order's page is a newer sale too, and its change must show.
     useTill.subscribe((now, before) => {
@@ -118,7 +119,7 @@ function followLastSale({ useTill, undoing }: Till, orders: Orders) {
   ]
 }
 
-function followExchange({ useTill, useExchange, exchanging, places, notify }: Till, orders: Orders) {
+function followExchange({ useTill, useExchange, exchanging, places }: Till, orders: Orders) {
   /** An exchange begins as soon as no other customer is at the till. */
   const takeUp = () => {
     const { exchange } = useExchange.getState()
@@ -137,13 +138,13 @@ function followExchange({ useTill, useExchange, exchanging, places, notify }: Ti
       // The next sale clears the last exchange's result.
       if (now.lastSale && now.lastSale !== before.lastSale && useExchange.getState().done)
         useExchange.setState({ done: undefined })
+      if (now.lastSale && now.lastSale.orderId !== before.lastSale?.orderId)
+        useExchange.setState({ stopped: undefined })
     }),
-    useExchange.subscribe(({ exchange: now, overtaken }, { exchange: before }) => {
+    useExchange.subscribe(({ exchange: now }, { exchange: before }) => {
       // Release the places held for a cancelled exchange.
       if (before?.stands.is === 'choosing' && now?.operationId !== before.operationId)
-        void places
-          .releaseAll()
-          .then(() => overtaken && notify({ tone: 'warn', ...tillText.exchange.overtaken(overtaken.number) }))
+        void places.releaseAll()
       takeUp()
     }),
   ]

@@ -6,6 +6,12 @@ export const counterPath = (eventId: string) => `/counter/${encodeURIComponent(e
 /** The address of an order's page. Scans, the command palette and the counter lead there by it. */
 export const orderPath = (orderId: string) => `/orders/${encodeURIComponent(orderId)}`
 
+/** Navigating to an order with these options opens an act's form. */
+export const withForm = (form: 'settle') => ({ state: { form } })
+
+/** The form that the navigation to this page has asked for. */
+export const askedForm = (): Parameters<typeof withForm>[0] | undefined => history.state?.form
+
 /** The address of an order that was found for `text`. Given a ticket's code, the page says what that paper is worth. */
 export const foundOrderPath = (row: { orderId: string; matched: string }, text: string) =>
   orderPath(row.orderId) + (row.matched === 'code' ? `/${encodeURIComponent(text.trim())}` : '')

@@ -14,6 +14,12 @@ const taken = {
   terminalId: 'T02',
 } as const
 
+const ofOrder = { orderId: 'order', number: 'T01-000042' }
+const afterExchange = (end: object) => ({
+  ...standing,
+  remembers: { 'ticketcd.exchange': JSON.stringify(end) },
+})
+
 export const states: Record<string, State> = {
   'counter/full': { ...seated, shows: ({ counterText }) => counterText.seats(3) },
   'counter/empty': { ...standing, shows: ({ counterText }) => counterText.emptyBasket },
@@ -30,6 +36,29 @@ export const states: Record<string, State> = {
     shows: ({ counterText }) => counterText.changeDue,
   },
   'counter/split': { ...seated, keys: ['F10'], shows: ({ tenderText }) => tenderText.split.title },
+  'counter/exchanged': {
+    ...afterExchange({
+      done: {
+        ...ofOrder,
+        tickets: 2,
+        currency: 'EUR',
+        differenceMinor: -49_00,
+        changeMinor: 0,
+        checked: false,
+        back: [
+          { method: 'gift', amountMinor: 29_00 },
+          { method: 'cash', amountMinor: 20_00 },
+        ],
+      },
+    }),
+    shows: ({ exchangeText }) => exchangeText.done(2),
+  },
+  'counter/not-exchanged': {
+    ...afterExchange({
+      stopped: { ...ofOrder, why: 'unanswered', inHand: { amountMinor: 5_00, currency: 'EUR' } },
+    }),
+    shows: ({ exchangeText }) => exchangeText.stopped,
+  },
   'counter/reserve': { ...seated, keys: ['Ctrl+Enter'], shows: ({ tenderText }) => tenderText.reserve.who },
   'counter/invoice': { ...seated, keys: ['Alt+i'], shows: ({ tenderText }) => tenderText.invoice.postalCode },
   'counter/odd-cash': {

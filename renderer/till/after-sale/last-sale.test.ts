@@ -18,6 +18,20 @@ it('tells the change as it was corrected', () => {
   })
 })
 
+it.each(['pending', 'refund-due', 'refunded'] as const)(
+  'leaves out an exchange’s card that is %s',
+  status => {
+    const card = {
+      paymentId: 'card',
+      method: 'card',
+      amountMinor: 15_00,
+      status,
+      at: receipt.order.startedAt,
+    } as const
+    expect(lastSaleNow(last, order({ payments: [...receipt.order.payments, card] }))).toEqual(last)
+  },
+)
+
 it('tells a reservation as paid once it is', () => {
   const reserved = lastSaleOf({ changeMinor: 0, order: order({ status: 'reserved', payments: [] }) }, false)
   expect(reserved.as).toBe('reserved')

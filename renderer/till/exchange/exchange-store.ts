@@ -27,6 +27,8 @@ const stands = z.discriminatedUnion('is', [
 ])
 export type ExchangeStands = z.infer<typeof stands>
 
+const inHand = z.object({ amountMinor, currency })
+
 const kept = z.object({
   orderId: id,
   number: z.string(),
@@ -38,6 +40,8 @@ const kept = z.object({
   isReserved: z.boolean().optional(),
   /** The id of the order's card payment for this exchange. */
   cardPaymentId: id.optional(),
+  /** The cash of its split, which the cashier holds and nothing has booked yet. */
+  inHand: inHand.optional(),
   stands,
 })
 
@@ -63,29 +67,42 @@ const exchanged = z.object({
 })
 export type Exchanged = z.infer<typeof exchanged>
 
+/**
+ * An exchange that ended without being made. `settledThere`: its card was answered on the order's page. `overtaken`:
+ * somebody else changed the order so that nothing was left to exchange.
+ */
+const stopped = kept
+  .pick({ orderId: true, number: true, inHand: true })
+  .extend({ why: z.enum(['left', 'unanswered', 'settledThere', 'overtaken']) })
+export type Stopped = z.infer<typeof stopped>
+
 export interface ExchangeState {
   exchange: Exchange | undefined
   /** The last exchange, until the next sale. */
   done: Exchanged | undefined
-  /** Somebody else changed the order so that nothing was left to exchange. */
-  overtaken: { number: string } | undefined
+  /** Stays until it is dismissed, or until the next sale. */
+  stopped: Stopped | undefined
 }
 
-const remembered = z.object({ exchange: kept.optional(), done: exchanged.optional() })
+const remembered = z.object({
+  exchange: kept.optional(),
+  done: exchanged.optional(),
+  stopped: stopped.optional(),
+})
 const storageName = 'ticketcd.exchange'
 
 /** The exchange of a till: begun on an order's page, carried out at the counter, and kept through a reload. */
 export function createExchangeStore(memory: TillMemory) {
-  const { exchange, done } = recalled(memory, storageName, remembered) ?? {}
+  const { exchange, done, stopped } = recalled(memory, storageName, remembered) ?? {}
   const store = create<ExchangeState>(() => ({
     exchange: exchange && { ...exchange, order: undefined },
     done,
-    overtaken: undefined,
+    stopped,
   }))
   store.subscribe(now =>
     memory.setItem(
       storageName,
-      JSON.stringify({ exchange: now.exchange && { ...now.exchange, order: undefined }, done: now.done }),
+      JSON.stringify({ ...now, exchange: now.exchange && { ...now.exchange, order: undefined } }),
     ),
   )
   return store
@@ -101,6 +118,17 @@ export function mayLeave({ stands: { is } }: Exchange): boolean {
   return is === 'waiting' || is === 'choosing'
 }
 
+/** The state after an exchange that was not made. A cashier who left it herself is only told of cash to give back. */
+export function stop(
+  { orderId, number, inHand }: Exchange,
+  why: Stopped['why'],
+): Pick<ExchangeState, 'exchange' | 'stopped'> {
+  return {
+    exchange: undefined,
+    stopped: why !== 'left' || inHand ? { orderId, number, inHand, why } : undefined,
+  }
+}
+
 /** The tickets that come back, as the order has them. */
 export function givenLines({ order, places }: Pick<Exchange, 'order' | 'places'>): TicketLine[] {
   return order ? keptLines(order).filter(line => places.some(own => isSamePlace(own, line))) : []
@@ -114,8 +142,7 @@ export function withOrder(state: ExchangeState, order: Order): Partial<ExchangeS
   if (!mayLeave(exchange)) return { exchange: { ...exchange, order } }
   const left = givenLines({ ...exchange, order })
   const isAsBefore = exchange.isReserved ? order.status === 'reserved' : hasValidTickets(order)
-  if (!isAsBefore || (left.length === 0 && exchange.places.length > 0))
-    return { exchange: undefined, overtaken: { number: order.number } }
+  if (!isAsBefore || (left.length === 0 && exchange.places.length > 0)) return stop(exchange, 'overtaken')
   const places = exchange.places.filter(own => left.some(line => isSamePlace(line, own)))
   return { exchange: { ...exchange, order, places } }
 }

@@ -41,7 +41,7 @@ function counter(answers: Answer[], settled: Settled[] = [], stands: Exchange['s
   const till = createTillStore(memoryStorage())
   const basket = { basketId: 'basket-1', lines: [] as never[], deadlineAt: Number.MAX_SAFE_INTEGER }
   till.setState({ basketId: 'basket-1', orderId: 'next' })
-  let state: ExchangeState = { exchange: { ...begun, stands }, done: undefined, overtaken: undefined }
+  let state: ExchangeState = { exchange: { ...begun, stands }, done: undefined, stopped: undefined }
   const exchanges = {
     getState: () => state,
     setState: (change: Partial<ExchangeState>) => {
@@ -197,17 +197,17 @@ describe('the difference on a card', () => {
   })
 
   it('is asked about at the order when the device says nothing, and the till is free', async () => {
-    const { settle, unanswered, settlePayment, now, till, notices } = counter([])
+    const { settle, unanswered, settlePayment, now, till } = counter([])
     await settle(card)
     unanswered()
     expect(settlePayment).not.toHaveBeenCalled()
     expect(now().exchange).toBeUndefined()
     expect(till.getState().sale.step).toBe('open')
-    expect(notices.at(-1)?.what).toContain('T01-000001')
+    expect(now().stopped).toMatchObject({ number: 'T01-000001', why: 'unanswered' })
   })
 
   it('is not confirmed again once its charge is recorded on the order’s page', async () => {
-    const { settle, follow, charged, exchange, till, notices } = counter([])
+    const { settle, follow, charged, exchange, till, now } = counter([])
     const withCard = (status: string) => ({ payments: [{ paymentId: 'card-1', status }] }) as Order
     await settle(card)
     follow(withCard('pending'))
@@ -216,7 +216,7 @@ describe('the difference on a card', () => {
     await charged()
     expect(exchange).not.toHaveBeenCalled()
     expect(till.getState().sale.step).toBe('open')
-    expect(notices.at(-1)?.what).toContain('was settled on its page')
+    expect(now().stopped?.why).toBe('settledThere')
   })
 
   it('is asked of no device while it is not on record', async () => {

@@ -11,7 +11,7 @@ import { handedBack, openSale } from '../payment/sale'
 import type { AskedYes } from '../prompts'
 import { noticeOf } from '../rules/notices'
 import { placeOf } from '../rules/places'
-import { type Exchange, type Exchanged, mayLeave, type Settlement } from './exchange-store'
+import { type Exchange, type Exchanged, mayLeave, type Settlement, stop } from './exchange-store'
 import { type ExchangingOptions, exchangeMoves } from './moves'
 
 /** The settlement's card amount, in minor units; 0 without a card. */
@@ -57,7 +57,7 @@ export function createExchanging(options: ExchangingOptions) {
       const nothing = { basketId: undefined, orderId: undefined, picks: [], asked: [] }
       // Clear the last sale: the exchange is now the till's latest action.
       till.setState({ ...nothing, sale: openSale, lastSale: undefined })
-      exchanges.setState({ exchange: undefined, done: exchangedOf(exchange, end) })
+      exchanges.setState({ exchange: undefined, stopped: undefined, done: exchangedOf(exchange, end) })
       return
     }
     const { refused } = end
@@ -185,7 +185,11 @@ export function createExchanging(options: ExchangingOptions) {
         order,
         stands: { is: 'waiting' as const },
       }
-      exchanges.setState({ exchange: next, done: undefined, overtaken: undefined })
+      exchanges.setState({
+        exchange: next,
+        done: undefined,
+        stopped: exchange && stop(exchange, 'left').stopped,
+      })
       return true
     },
     settle: (settlement: Settlement) => settle(settlement),
@@ -205,8 +209,7 @@ export function createExchanging(options: ExchangingOptions) {
       const { exchange } = exchanges.getState()
       if (exchange?.stands.is !== 'card' || isAsking) return
       backToChoosing()
-      exchanges.setState({ exchange: undefined })
-      notify({ tone: 'warn', ...tillText.exchange.leftOpen(exchange.number) })
+      exchanges.setState(stop(exchange, 'unanswered'))
     },
     /** Ends the exchange if its card's charge was recorded on the order's page. Confirming it here too would book it twice. */
     follow({ payments }: Order) {
@@ -214,14 +217,13 @@ export function createExchanging(options: ExchangingOptions) {
       if (exchange?.stands.is !== 'card' || isAsking) return
       if (payments.find(own => own.paymentId === exchange.cardPaymentId)?.status !== 'refund-due') return
       backToChoosing()
-      exchanges.setState({ exchange: undefined })
-      notify({ tone: 'warn', ...tillText.exchange.settledThere(exchange.number) })
+      exchanges.setState(stop(exchange, 'settledThere'))
     },
     /** Cancels the exchange. The order is unchanged, and the new places are released. */
     leave() {
       const exchange = current()
       if (exchange && mayLeave(exchange) && till.getState().underWay === 0)
-        exchanges.setState({ exchange: undefined })
+        exchanges.setState(stop(exchange, 'left'))
     },
     /** Resumes an exchange that a page reload interrupted. */
     async resume() {

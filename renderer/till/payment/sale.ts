@@ -165,7 +165,8 @@ export const cashPaymentsOf = ({ payments }: Pick<Order, 'payments'>): Payment[]
 /** Summarizes a receipt for the screen. */
 export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean): LastSale {
   const { orderId, number, currency } = order
-  const payments = order.payments.filter(({ status }) => status !== 'declined')
+  // A card that was asked for an exchange has paid nothing of this sale.
+  const payments = order.payments.filter(({ status }) => status === 'captured')
   const depositMinor = depositedMinor(order)
   // Deposits changed hands earlier, so the sums are about the rest.
   const rest = payments.filter(({ isDeposit }) => !isDeposit)
@@ -187,7 +188,7 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
     ...(depositMinor > 0 && { depositMinor }),
     ...(order.lines.length === 0 && !hasPrintedGift(order) && { hasOnlyReceipt: true }),
     about: aboutOf(order),
-    back: handedBack(payments.filter(({ status }) => status === 'captured')),
+    back: handedBack(payments),
   }
   if (order.status === 'reserved')
     return order.invoice

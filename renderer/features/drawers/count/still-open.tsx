@@ -13,7 +13,7 @@ import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { orderPath } from '../../../ui/paths'
+import { orderPath, withForm } from '../../../ui/paths'
 import { formatMoney, printingText } from '../../../ui/text'
 import { drawerText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
@@ -40,7 +40,7 @@ export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }
     if (shift.state === 'paused' && soldAt(ownTill) && isTillEmpty)
       await terminal.drawers.putIn({ operationId: newId(), shift: markOf(shift) })
     const order = paying.find(own => own.orderId === orderId && own.status === 'paying')
-    navigate(order ? '/counter' : orderPath(orderId))
+    navigate(order ? '/counter' : orderPath(orderId), withForm('settle'))
     if (order) void devicePayments.takeUp(order)
   })
   function recall() {

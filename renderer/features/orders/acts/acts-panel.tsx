@@ -14,7 +14,7 @@ import { focusPlace } from '../../../ui/focus-place'
 import { Kbd } from '../../../ui/kbd'
 import { LockedCallout } from '../../../ui/locked-callout'
 import { isPaletteOpen } from '../../../ui/overlay'
-import { counterPath } from '../../../ui/paths'
+import { askedForm, counterPath } from '../../../ui/paths'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { DrawerQuestion } from '../../selling/drawer/drawer-question'
@@ -72,7 +72,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   useEffect(() => void steps.resume(), [])
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each order
   useEffect(() => {
-    const begun = (['collect', 'deposit'] as const).find(name => hasParts(`${name} ${orderId}`))
+    const begun =
+      askedForm() ?? (['collect', 'deposit'] as const).find(name => hasParts(`${name} ${orderId}`))
     if (begun) setOpen(begun)
     takeOverChange(view.order)
     return () => {

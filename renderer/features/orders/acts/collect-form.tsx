@@ -1,10 +1,11 @@
 import { Plus, X } from 'lucide-react'
-import { useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { goodsRows } from '#shared/codes/goods'
-import type { Article } from '#shared/codes/goods-contract'
+import { type Article, article } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
 import { goodsMinor, keptLines } from '#shared/orders/order-rules'
 import { useTerminal } from '../../../stores/terminal'
+import { recalled } from '../../../till/till-store'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button, IconButton } from '../../../ui/button'
@@ -12,6 +13,7 @@ import { Money } from '../../../ui/money'
 import { counterText, formatMoney, named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { partsKept } from '../../selling/tender/tender-store'
 import type { ActFormProps } from './act-form-props'
 import { Sum } from './form'
 import { TakeMoney } from './take-money'
@@ -19,7 +21,7 @@ import { TakeMoney } from './take-money'
 /** Takes the money for a reservation or an invoice, which sells the order. A reservation's guest may buy articles too. */
 export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormProps) {
   const { number, currency, invoice } = order
-  const [added, setAdded] = useState<readonly Article[]>([])
+  const [added, setAdded] = useAdded(order.orderId)
   const totalMinor = restMinor(order) + goodsMinor(added)
   const tickets = keptLines(order).length
   const isSomeChosen = chosen.length > 0 && chosen.length < tickets
@@ -43,6 +45,18 @@ export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormP
       </Sum>
     </TakeMoney>
   )
+}
+
+/** The articles of a pick-up. They are kept for as long as the parts of its payment, which were entered for them too. */
+function useAdded(orderId: string) {
+  const storageName = `ticketcd.articles.${orderId}`
+  const [added, setAdded] = useState<readonly Article[]>(() =>
+    partsKept(`collect ${orderId}`).length > 0
+      ? (recalled(sessionStorage, storageName, article.array()) ?? [])
+      : [],
+  )
+  useEffect(() => sessionStorage.setItem(storageName, JSON.stringify(added)), [storageName, added])
+  return [added, setAdded] as const
 }
 
 /** The house's articles. The key adds the only one, or leads to their buttons. */

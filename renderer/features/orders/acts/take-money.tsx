@@ -45,7 +45,7 @@ export function TakeMoney({
     const step = steps.store.getState()
     const isDone = step.is === 'done'
     if (isDone && step.order.status !== 'paying') {
-      useExchange.setState({ done: undefined })
+      useExchange.setState({ done: undefined, stopped: undefined })
       useTill.setState({ lastSale: lastSaleOf({ order: step.order, changeMinor }, false) })
     }
     askCard()

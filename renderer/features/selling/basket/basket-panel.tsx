@@ -13,7 +13,13 @@ import {
 import { loadedBeside, loadedLater, Nothing } from '../../../ui/loaded-later'
 import { counterText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
-import { ExchangeChecking, ExchangedStrip, NoneTakenYet, ReturningLines } from '../exchange/parts'
+import {
+  ExchangeChecking,
+  ExchangedStrip,
+  NoneTakenYet,
+  ReturningLines,
+  StoppedStrip,
+} from '../exchange/parts'
 import { GoodsButton } from '../goods/goods-button'
 import { papersOf } from '../paper/documents'
 import { LeftOrderStrips } from '../paper/left-orders'
@@ -50,6 +56,7 @@ export function BasketPanel() {
   const whole = useBill()
   const exchange = useExchangeNow()
   const asking = useAsking(exchange?.operationId)
+  const stopped = useExchange(state => state.stopped)
   // An exchange with its old and its new tickets needs the room.
   const toldSale = exchange && whole.itemCount > 0 ? undefined : lastSale
   const done = useExchange(state => state.done)
@@ -86,12 +93,14 @@ export function BasketPanel() {
         <UndoStrip undo={undo} />
       ) : toldSale && toldSale.orderId === corrected ? (
         <CashCorrection sale={toldSale} />
+      ) : stopped ? (
+        <StoppedStrip stopped={stopped} hasNext={hasNext} />
       ) : done ? (
         <ExchangedStrip done={done} hasNext={hasNext} />
       ) : (
         toldSale && <LastSaleStrip key={toldSale.orderId} sale={toldSale} hasNext={hasNext} />
       )}
-      <PaperLine sale={undo || hasNext ? undefined : printed} />
+      <PaperLine sale={undo || stopped || hasNext ? undefined : printed} />
       {mailed && mailed === printed?.orderId && !undo && !hasNext && (
         <MailLine key={mailed} orderId={mailed} />
       )}

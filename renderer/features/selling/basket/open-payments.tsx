@@ -6,7 +6,7 @@ import { devicePayments, useExchange, useTill } from '../../../till/page-till'
 import { devicePaymentOf } from '../../../till/payment/device-payment'
 import { Button } from '../../../ui/button'
 import { timeOfDay } from '../../../ui/dates'
-import { orderPath } from '../../../ui/paths'
+import { orderPath, withForm } from '../../../ui/paths'
 import { formatMoney, tenderText } from '../../../ui/text'
 
 /** This till's card payments that still lack a result and that this window is not handling. */
@@ -23,7 +23,9 @@ export function OpenPayments() {
   const { number, cardMinor, currency, begunAt } = devicePaymentOf(first)
   // A card payment for an already sold order is settled on that order's page.
   const answer = () =>
-    first.status === 'paying' ? devicePayments.takeUp(first) : navigate(orderPath(first.orderId))
+    first.status === 'paying'
+      ? devicePayments.takeUp(first)
+      : navigate(orderPath(first.orderId), withForm('settle'))
   return (
     <section
       aria-label={tenderText.card.openTitle(waiting.length)}

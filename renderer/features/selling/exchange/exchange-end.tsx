@@ -1,7 +1,8 @@
 import { ArrowLeftRight, Clock, X } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import { amountOf } from '#shared/drawers/figures'
-import type { Exchanged } from '../../../till/exchange/exchange-store'
+import type { Exchanged, Stopped } from '../../../till/exchange/exchange-store'
 import { useExchange } from '../../../till/page-till'
 import { IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
@@ -16,64 +17,106 @@ export function ExchangedStrip({ done, hasNext }: { done: Exchanged; hasNext: bo
   const { orderId, number, tickets, differenceMinor, changeMinor, back, reservedMinor, currency, checked } =
     done
   const isReserved = reservedMinor !== undefined
-  const cashMinor = isReserved ? 0 : changeMinor + amountOf(back.filter(({ method }) => method === 'cash'))
-  const parts = back.map(({ method, amountMinor }) =>
-    method === 'cash' && !isReserved
-      ? exchangeText.handOut
-      : exchangeText.goesBackOn(formatMoney(amountMinor, currency), method),
-  )
-  const settled = isReserved
-    ? [exchangeText.reservation.costs(formatMoney(reservedMinor, currency))]
-    : back.length > 0
-      ? []
-      : [
-          differenceMinor === 0
-            ? exchangeText.even
-            : changeMinor > 0
-              ? exchangeText.changeDue
-              : exchangeText.paidExact,
-        ]
-  const what = [...settled, ...parts].join(' · ')
+  const money = (minor: number) => formatMoney(minor, currency)
+  const cash = back.filter(({ method }) => method === 'cash' && !isReserved)
+  const cashMinor = changeMinor + amountOf(cash)
+  const what = isReserved
+    ? exchangeText.reservation.costs(money(reservedMinor))
+    : changeMinor > 0
+      ? exchangeText.changeDue
+      : back.length === 0 && (differenceMinor === 0 ? exchangeText.even : exchangeText.paidExact)
   const title = isReserved ? exchangeText.reservation.done : exchangeText.done(tickets)
   // Cash is large, like a sale's change: the cashier says it aloud and counts it out.
   const isLarge = useIsFresh(done)
-  const sum = cashMinor > 0 ? formatMoney(cashMinor, currency) : ''
-  if (hasNext) return <BriefStrip label={title} {...{ title, orderId, number, sum }} />
+  if (hasNext)
+    return (
+      <BriefStrip label={title} sum={cashMinor > 0 ? money(cashMinor) : ''} {...{ title, orderId, number }} />
+    )
   return (
-    <section
-      role="status"
-      aria-label={title}
-      className="flex min-h-12 shrink-0 flex-wrap items-center gap-2.5 border-ok-line border-b bg-ok-soft py-1.5 pr-1 pl-4"
+    <EndStrip
+      of="done"
+      label={title}
+      title={checked && !isReserved ? exchangeText.doneChecked(tickets) : title}
+      {...{ orderId, number, what }}
     >
-      <ArrowLeftRight size={16} aria-hidden className="shrink-0 text-ok" />
-      <div className="min-w-0 grow basis-0">
-        <p className="truncate font-semibold text-meta text-ok">
-          {checked && !isReserved ? exchangeText.doneChecked(tickets) : title}
-        </p>
-        <p className="text-ink-soft text-meta">
-          <Link href={orderPath(orderId)} className="select-text underline underline-offset-2 hover:text-ink">
-            {number}
-          </Link>
-          {` · ${what}`}
-        </p>
-      </div>
-      {sum && (
-        <p
-          className={classes(
-            'shrink-0 text-ok tabular-nums',
-            isLarge ? 'order-last basis-full text-change' : 'text-title',
-          )}
-        >
-          {sum}
+      {changeMinor > 0 && (
+        <p className={classes('text-ok tabular-nums', isLarge ? 'text-change' : 'text-title')}>
+          {money(changeMinor)}
         </p>
       )}
-      <IconButton
-        label={exchangeText.dismiss}
-        size="touch"
-        onClick={() => useExchange.setState({ done: undefined })}
-      >
-        <X size={16} aria-hidden />
-      </IconButton>
+      {back.length > 0 && (
+        <ul>
+          {cash.length > 0 && (
+            <li className="text-figure text-ok">{exchangeText.cashBack(money(amountOf(cash)))}</li>
+          )}
+          {back
+            .filter(part => !cash.includes(part))
+            .map(({ method, amountMinor }, at) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: the parts of one step have no names and keep their order.
+              <li key={at} className="text-label">
+                {exchangeText.goesBackOn(money(amountMinor), method)}
+              </li>
+            ))}
+        </ul>
+      )}
+    </EndStrip>
+  )
+}
+
+/** Says why an exchange was not made, and which cash the cashier still holds for it. */
+export function StoppedStrip({ stopped, hasNext }: { stopped: Stopped; hasNext: boolean }) {
+  const { orderId, number, why, inHand } = stopped
+  const cashBack = inHand && exchangeText.cashBack(formatMoney(inHand.amountMinor, inHand.currency))
+  const label = exchangeText.stopped
+  if (hasNext) return <BriefStrip title={cashBack ?? label} sum="" {...{ label, orderId, number }} />
+  return (
+    <EndStrip of="stopped" label={label} what={exchangeText.stoppedWhy[why]} {...{ orderId, number }}>
+      {cashBack && <p className="text-figure">{cashBack}</p>}
+    </EndStrip>
+  )
+}
+
+const looks = {
+  done: { box: 'border-ok-line bg-ok-soft', words: 'text-ok' },
+  stopped: { box: 'border-warn-line bg-warn-soft', words: 'text-warn' },
+}
+
+function EndStrip(props: {
+  of: keyof typeof looks
+  label: string
+  title?: string
+  orderId: string
+  number: string
+  what: string | false
+  children: ReactNode
+}) {
+  const { of, label, title = label, orderId, number, what, children } = props
+  const { box, words } = looks[of]
+  return (
+    <section role="status" aria-label={label} className={classes('shrink-0 border-b py-1.5 pr-1 pl-4', box)}>
+      <div className="flex items-center gap-2.5">
+        <ArrowLeftRight size={16} aria-hidden className={classes('shrink-0', words)} />
+        <div className="min-w-0 grow basis-0">
+          <p className={classes('truncate font-semibold text-meta', words)}>{title}</p>
+          <p className="text-ink-soft text-meta">
+            <Link
+              href={orderPath(orderId)}
+              className="select-text underline underline-offset-2 hover:text-ink"
+            >
+              {number}
+            </Link>
+            {what && ` · ${what}`}
+          </p>
+        </div>
+        <IconButton
+          label={exchangeText.dismiss}
+          size="touch"
+          onClick={() => useExchange.setState({ [of]: undefined })}
+        >
+          <X size={16} aria-hidden />
+        </IconButton>
+      </div>
+      {children}
     </section>
   )
 }

@@ -6,12 +6,16 @@ import { exchanging, useExchange, useNotice, useTill } from '../../../till/page-
 import type { DeviceWord } from '../../../till/payment/card-device'
 import type { Bill } from '../../../till/rules/bill'
 import { Button } from '../../../ui/button'
-import { commonText, exchangeText, formatMoney } from '../../../ui/text'
+import { commonText, exchangeText, formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { keyOf } from '../keys/keys'
+import { payParts } from '../tender/acts'
 import { CardFrame } from '../tender/card-frame'
+import { DeclinedFrame, Instead } from '../tender/declined'
 import { DeviceAnswers } from '../tender/device-answers'
-import { exchangeAndGiveBack, settleExchange } from '.'
+import { cashOf, dueMinor } from '../tender/split'
+import { showPanel, useTender } from '../tender/tender-store'
+import { exchangeAndGiveBack, leaveExchange, settleExchange } from '.'
 import { wayBackOf } from './words'
 
 type Way = NonNullable<Settlement['to']>['method']
@@ -22,7 +26,7 @@ const icons: Record<Way, typeof Banknote> = {
   transfer: Landmark,
 }
 
-/** The tender's extra states in an exchange: nothing is due, money goes back, or a card is at the device. */
+/** The tender's extra states in an exchange: nothing is due, money goes back, or a card is at the device or declined. */
 export function ExchangeTender({ bill }: { bill: Bill }) {
   const exchange = useExchange(state => state.exchange)
   if (!exchange?.order) return null
@@ -33,6 +37,7 @@ export function ExchangeTender({ bill }: { bill: Bill }) {
     ) : (
       <AtDevice exchange={exchange} settlement={stands.settlement} currency={exchange.order.currency} />
     )
+  if (bill.totalMinor > 0) return <Declined exchange={exchange} bill={bill} />
   return <GivesBack exchange={exchange} bill={bill} />
 }
 
@@ -156,7 +161,37 @@ function AtDevice({
       number={exchange.number}
       why={exchangeText.card.why}
       onWord={answer}
-    />
+    >
+      {exchange.inHand && (
+        <p className="text-ink-soft text-meta">
+          {tenderText.card.beside(formatMoney(exchange.inHand.amountMinor, currency))}
+        </p>
+      )}
+    </DeviceAnswers>
+  )
+}
+
+function Declined({ exchange, bill: { totalMinor, currency = '' } }: { exchange: Exchange; bill: Bill }) {
+  const parts = useTender(state => state.parts)
+  const cardMinor = dueMinor(parts, totalMinor)
+  const card = {
+    paymentId: exchange.cardPaymentId,
+    cardMinor,
+    cashMinor: cashOf(parts).tenderedMinor,
+    currency,
+  }
+  return (
+    <DeclinedFrame card={card}>
+      <Instead
+        card={card}
+        onCash={cash => payParts([...parts, cash])}
+        onCard={() => payParts([...parts, { method: 'card', amountMinor: cardMinor }])}
+        onLetGo={leaveExchange}
+        onBack={() => showPanel('notes')}
+      >
+        {tenderText.card.letGo}
+      </Instead>
+    </DeclinedFrame>
   )
 }
 

@@ -56,12 +56,12 @@ export function exchangeByCard(): void {
 /** Makes an exchange with nothing due. The difference goes back the way it came. */
 export const exchangeAndGiveBack = (): void => settleExchange({})
 
-/** Leaves the exchange for the order's page. */
+/** Leaves the exchange for the order's page, unless the counter shows cash to give back. */
 export function leaveExchange(): void {
   const { exchange } = useExchange.getState()
   if (!exchange) return
   exchanging.leave()
-  if (!useExchange.getState().exchange) navigate(orderPath(exchange.orderId))
+  if (!useExchange.getState().exchange && !exchange.inHand) navigate(orderPath(exchange.orderId))
 }
 
 /** The price types of the old tickets that have no new one yet. */

@@ -8,7 +8,7 @@ import { noticeOf } from '../../../till/rules/notices'
 import { terminal } from '../../../transport'
 import { isCallFailure } from '../../../transport/failures'
 import { Button } from '../../../ui/button'
-import { orderPath } from '../../../ui/paths'
+import { orderPath, withForm } from '../../../ui/paths'
 import { cutShortText } from '../../../ui/text'
 import { openDocument } from './documents'
 import { unprinted } from './print-again'
@@ -62,7 +62,9 @@ export function LeftOrderStrips() {
             </Link>
           </div>
           {order.why === 'card-unknown' ? (
-            <Button onClick={() => navigate(orderPath(order.orderId))}>{text.settle}</Button>
+            <Button onClick={() => navigate(orderPath(order.orderId), withForm('settle'))}>
+              {text.settle}
+            </Button>
           ) : (
             <Button
               keys={hasKey && order === leftToPrint() ? 'Ctrl+P' : undefined}

@@ -1,5 +1,5 @@
 import { sellingNow } from '../../../stores/use-selling'
-import { currentBill, devicePayments, payments, useTill } from '../../../till/page-till'
+import { currentBill, devicePayments, payments, useNotice, useTill } from '../../../till/page-till'
 import { closeTool } from '../basket/basket-tool'
 import { clearDigits } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
@@ -68,7 +68,10 @@ export function payParts(parts: readonly Part[]): void {
   if (!canTender()) return
   const tenders = counterTendersOf(parts)
   if (exchangeNow()) {
-    settleExchange({ payments: tenders })
+    // No order has these parts before the exchange is made, so they stay here as they were handed over.
+    useTender.setState({ panel: 'split', parts })
+    // The split has Enter, so it answers the question about too few tickets.
+    settleExchange({ payments: tenders }, useNotice.getState().notice?.remedy?.does === 'settle-exchange')
     return
   }
   const only = tenders.length === 1 ? tenders[0]?.method : undefined

@@ -1,28 +1,20 @@
-import { Check, CircleAlert, CircleHelp, CreditCard } from 'lucide-react'
+import { Check, CircleHelp, CreditCard } from 'lucide-react'
 import { useTimeZone } from '../../../stores/terminal'
-import { cardDevice, devicePayments, pageTill, useAsking } from '../../../till/page-till'
+import { cardDevice, devicePayments, useAsking } from '../../../till/page-till'
 import type { DevicePayment } from '../../../till/payment/device-payment'
 import type { DeviceStands, Sale } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
-import { unlessDoubtful } from '../../../ui/doubt'
-import { loadedLater, Nothing } from '../../../ui/loaded-later'
-import { changeDoubt } from '../../../ui/odd-change'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
-import { clearDigits, useDesk } from '../desk'
-import { keyOf } from '../keys/keys'
 import { CardFrame } from './card-frame'
-import { typedTender } from './cash'
-import { CashReceived } from './cash-received'
+import { DeclinedFrame, Instead } from './declined'
 import { DeviceAnswers } from './device-answers'
 import { SplitPanel } from './later-panels'
 import { counterTendersOf } from './split'
-import { showPanel, useTender } from './tender-store'
-import { useCashKeys } from './use-cash-keys'
+import { useTender } from './tender-store'
 
 const text = tenderText.card
-const NotCharged = loadedLater('NotCharged', () => import('./driven-card'), Nothing)
 
 /** A card payment: instructions for the device, its result, and the next steps. */
 export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling' } }) {
@@ -85,17 +77,12 @@ function CardsOfSale({ payment, is }: { payment: DevicePayment; is: DeviceStands
 }
 
 function Declined({ payment }: { payment: DevicePayment }) {
-  const { cardMinor, cashMinor, currency } = payment
+  const { cardMinor, cards, currency } = payment
   const inParts = useTender(({ panel }) => panel === 'split' || panel === 'gift')
-  const refused = pageTill.drivenDevice.useRefused(last =>
-    last.paymentId === payment.paymentId ? last.outcome : undefined,
-  )
-  const ways = (
-    <>
+  const chargedMinor = cards.reduce((sum, card) => (card.isCharged ? sum + card.amountMinor : sum), 0)
+  return (
+    <DeclinedFrame card={payment}>
       <CardsOfSale payment={payment} is="declined" />
-      {cashMinor > 0 && (
-        <p className="text-ink-soft text-meta">{text.inHand(formatMoney(cashMinor, currency))}</p>
-      )}
       {inParts ? (
         <SplitPanel
           useTender={useTender}
@@ -106,85 +93,21 @@ function Declined({ payment }: { payment: DevicePayment }) {
           onPay={parts => void devicePayments.payInstead(counterTendersOf(parts))}
         />
       ) : (
-        <Instead payment={payment} />
+        <Instead
+          card={payment}
+          onCash={cash => void devicePayments.payInstead([cash])}
+          onCard={devicePayments.askAgain}
+          onLetGo={() => void devicePayments.say('not-charged')}
+        >
+          <span>{payment.isCollected ? text.stayReserved : text.letGo}</span>
+          {chargedMinor > 0 && (
+            <span className="font-normal text-meta">
+              {text.goesBack(formatMoney(chargedMinor, currency))}
+            </span>
+          )}
+        </Instead>
       )}
-    </>
-  )
-  if (refused)
-    return (
-      <NotCharged amount={cardMoney(payment)} outcome={refused}>
-        {ways}
-      </NotCharged>
-    )
-  return (
-    <CardFrame
-      tone="warn"
-      icon={<CircleAlert size={18} aria-hidden className="text-warn" />}
-      title={text.saysNo(cardMoney(payment))}
-      why={text.saysNoWhy}
-    >
-      {ways}
-    </CardFrame>
-  )
-}
-
-/** Offers another way to pay this card's amount. The other parts of the payment are unchanged. */
-function Instead({ payment }: { payment: DevicePayment }) {
-  const { cardMinor, cards, currency } = payment
-  const typed = useDesk(state => state.typed)
-  const tender = typedTender(typed, cardMinor, currency)
-  const cash = useCashKeys(currency, [keyOf('reserve'), keyOf('invoice'), keyOf('putAside')])
-  const payCash = () => {
-    if (tender.says !== 'enough' || !cash.isMeant()) return
-    const { tenderedMinor, changeMinor } = tender
-    unlessDoubtful(
-      changeDoubt(changeMinor, currency),
-      () => {
-        clearDigits()
-        void devicePayments.payInstead([{ method: 'cash', amountMinor: cardMinor, tenderedMinor }])
-      },
-      clearDigits,
-    )
-  }
-  const letGo = () => void devicePayments.say('not-charged')
-  const open = (form: 'split' | 'gift') => () =>
-    useTender.splitTypedCash(cardMinor, currency, form) || showPanel(form)
-  const inParts = open('split')
-  const askAgain = () => useTender.splitTypedCash(cardMinor, currency, 'card') || devicePayments.askAgain()
-  const root = useOwnKeys<HTMLDivElement>({
-    Enter: payCash,
-    F9: askAgain,
-    F10: inParts,
-    'Alt+G': open('gift'),
-    'Alt+L': letGo,
-    ...cash.keys,
-  })
-  const chargedMinor = cards.reduce((sum, card) => (card.isCharged ? sum + card.amountMinor : sum), 0)
-  return (
-    <div ref={root} className="contents">
-      {cash.refusal}
-      <CashReceived currency={currency} disabled={false} tender={tender} />
-      <Button kind="primary" size="tender" keys="Enter" disabled={tender.says !== 'enough'} onClick={payCash}>
-        <span className="grow text-left">{text.cashAll}</span>
-        {tender.says === 'enough' && (
-          <span className="tabular-nums">{formatMoney(tender.tenderedMinor, currency)}</span>
-        )}
-      </Button>
-      <div className="grid grid-cols-2 gap-1.5">
-        <Button size="touch" keys="F9" onClick={askAgain}>
-          {text.again}
-        </Button>
-        <Button size="touch" keys="F10" onClick={inParts}>
-          {text.otherWays}
-        </Button>
-      </div>
-      <Button size="touch" keys="Alt+L" onClick={letGo}>
-        <span>{payment.isCollected ? text.stayReserved : text.letGo}</span>
-        {chargedMinor > 0 && (
-          <span className="font-normal text-meta">{text.goesBack(formatMoney(chargedMinor, currency))}</span>
-        )}
-      </Button>
-    </div>
+    </DeclinedFrame>
   )
 }
 

@@ -2,7 +2,7 @@ import { CircleAlert, CreditCard } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { NotDone } from '#shared/cards/card-terminal'
 import { abortCardTask, useCardDesk } from '../../../stores/card-terminal'
-import { notify, pageTill } from '../../../till/page-till'
+import { pageTill } from '../../../till/page-till'
 import type { AskedCard, DeviceWord } from '../../../till/payment/card-device'
 import { Button } from '../../../ui/button'
 import { Spinner } from '../../../ui/spinner'
@@ -53,12 +53,8 @@ function useCharge(isWanted: boolean, { orderId, paymentId }: AskedCard, onWord:
   useEffect(() => {
     if (!isWanted) return
     const left = new AbortController()
-    const { charge, useRefused } = pageTill.drivenDevice
-    void charge({ orderId, paymentId }, left.signal, true).then(word => {
-      if (left.signal.aborted) return
-      const { outcome } = useRefused.getState()
-      latest.current(word)
-      if (outcome) notify({ tone: 'warn', ...cardProblemSentence(outcome) })
+    void pageTill.drivenDevice.charge({ orderId, paymentId }, left.signal, true).then(word => {
+      if (!left.signal.aborted) latest.current(word)
     })
     return () => left.abort()
   }, [isWanted, orderId, paymentId])

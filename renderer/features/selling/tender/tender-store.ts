@@ -1,13 +1,14 @@
 import { z } from 'zod'
 import { create } from 'zustand'
 import { typedMinor } from '#shared/base/money'
-import { useTill } from '../../../till/page-till'
+import { exchangeInForce } from '../../../till/exchange/exchange-store'
+import { useExchange, useTill } from '../../../till/page-till'
 import { isTillInUse, recalled } from '../../../till/till-store'
 import { clearDigits, useDesk } from '../desk'
-import { type Part, part } from './split'
+import { cashOf, type Part, part } from './split'
 
-/** The tender's content: the banknotes, or the form of another way to pay. */
-export type Panel = 'notes' | 'split' | 'gift' | 'transfer' | 'reserve' | 'invoice'
+/** The tender's content: the banknotes, or the form of another way to pay. `declined`: after an exchange's card. */
+export type Panel = 'notes' | 'split' | 'gift' | 'transfer' | 'reserve' | 'invoice' | 'declined'
 
 export interface TenderState {
   panel: Panel
@@ -32,19 +33,21 @@ export function createTender(about: string, parts = partsKept(about)) {
       store.setState(now => ({ panel: panel === 'notes' && now.parts.length > 0 ? 'split' : panel })),
     end: () => store.setState(atRest),
     /**
-     * Cash that was typed and is too little becomes the first part of a split, and the rest goes the chosen way.
+     * Cash that was typed and is too little becomes a part of a split, and the rest goes the chosen way.
      * @returns whether it did
      */
-    splitTypedCash(totalMinor: number, currency: string | undefined, rest: Panel | 'card'): boolean {
+    splitTypedCash(leftMinor: number, currency: string | undefined, rest: Panel | 'card'): boolean {
       const minor = currency && typedMinor(useDesk.getState().typed, currency)
       const isPart = rest !== 'notes' && rest !== 'reserve' && rest !== 'invoice'
-      if (!isPart || !minor || minor >= totalMinor || store.getState().parts.length > 0) return false
+      const { panel, parts: before } = store.getState()
+      const isInSplit = before.length > 0 && panel !== 'declined'
+      if (!isPart || !minor || minor >= leftMinor || isInSplit) return false
       clearDigits()
       const cash: Part = { method: 'cash', amountMinor: minor, tenderedMinor: minor }
       store.setState(
         rest === 'card'
-          ? { panel: 'split', parts: [cash, { method: 'card', amountMinor: totalMinor - minor }] }
-          : { panel: rest, parts: [cash] },
+          ? { panel: 'split', parts: [...before, cash, { method: 'card', amountMinor: leftMinor - minor }] }
+          : { panel: rest, parts: [...before, cash] },
       )
       return true
     },
@@ -52,7 +55,9 @@ export function createTender(about: string, parts = partsKept(about)) {
 }
 export type TenderStore = ReturnType<typeof createTender>
 
-const isPaying = isTillInUse(useTill.getState()) || useTill.getState().sale.step === 'device'
+const isExchanging = () => exchangeInForce(useExchange.getState()) !== undefined
+const isPaying =
+  isExchanging() || isTillInUse(useTill.getState()) || useTill.getState().sale.step === 'device'
 
 /** The panel of the counter's basket. */
 export const useTender = createTender('basket', isPaying ? undefined : [])
@@ -62,7 +67,28 @@ export const showPanel = useTender.show
 useTill.subscribe((now, before) => {
   const isOver =
     (now.sale.step === 'device' && before.sale.step !== 'device') ||
-    (before.sale.step !== 'open' && now.lastSale !== before.lastSale) ||
-    (isTillInUse(before) && !isTillInUse(now))
+    (before.sale.step === 'settling' && now.sale.step === 'open') ||
+    (isTillInUse(before) && !isTillInUse(now) && !isExchanging())
   if (isOver) useTender.end()
+})
+
+// An exchange's parts end with it, not with its basket.
+useExchange.subscribe((now, before) => {
+  if (exchangeInForce(before) && !exchangeInForce(now)) useTender.end()
+})
+
+// However an exchange ends, it must know which cash goes back.
+useTender.subscribe(({ parts }) => {
+  const exchange = exchangeInForce(useExchange.getState())
+  if (!exchange?.order) return
+  const { tenderedMinor: amountMinor } = cashOf(parts)
+  const inHand = amountMinor > 0 ? { amountMinor, currency: exchange.order.currency } : undefined
+  useExchange.setState({ exchange: { ...exchange, inHand } })
+})
+
+// An exchange's card that has paid nothing leaves the split. The other parts stay.
+useExchange.subscribe(({ exchange: now }, { exchange: before }) => {
+  if (before?.stands.is !== 'card' || now?.stands.is !== 'choosing') return
+  useTender.setState(({ parts }) => ({ parts: parts.filter(({ method }) => method !== 'card') }))
+  showPanel(before.stands.charged ? 'notes' : 'declined')
 })

@@ -15,6 +15,7 @@ import { CashButton } from './cash-button'
 import { CashReceived } from './cash-received'
 import { InvoicePanel, ReservePanel, SplitPanel } from './later-panels'
 import { QuickNotes } from './quick-notes'
+import { dueMinor } from './split'
 import { Sums } from './sums'
 import { useTender } from './tender-store'
 import { Ways } from './ways'
@@ -28,6 +29,10 @@ export function Tender({ bill }: { bill: Bill }) {
   const houseCurrency = useHouse(state => (state.status === 'shown' ? state.house.event.currency : undefined))
   const sale = useTill(state => state.sale)
   const isExchangeAtCard = useExchange(({ exchange }) => exchange?.stands.is === 'card')
+  const isDeclined = useTender(
+    ({ panel, parts }) => panel === 'declined' && dueMinor(parts, bill.totalMinor) > 0,
+  )
+  const hasParts = useTender(({ parts }) => parts.length > 0)
   const isSelling = useSelling().is === 'possible'
   const isAtDevice = sale.step === 'device' || sale.step === 'settling'
   const currency = (isAtDevice ? sale.payment.currency : bill.currency) ?? houseCurrency ?? fallbackCurrency
@@ -67,7 +72,7 @@ export function Tender({ bill }: { bill: Bill }) {
       <Doubt />
       {isAtDevice ? (
         <CardPanel sale={sale} />
-      ) : bill.exchange && (isExchangeAtCard || totalMinor <= 0) ? (
+      ) : bill.exchange && (isExchangeAtCard || isDeclined || (totalMinor <= 0 && !hasParts)) ? (
         <ExchangeTender bill={bill} />
       ) : (
         <WaysToPay bill={bill} currency={currency} canPay={canPay} isSelling={isSelling} />

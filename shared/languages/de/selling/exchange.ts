@@ -59,7 +59,16 @@ export const exchangeText: Catalogue['exchangeText'] = {
   done: n => `${tickets(n)} umgetauscht`,
   doneChecked: n => `Die Antwort ging verloren, doch es hat geklappt: ${tickets(n)} umgetauscht`,
   changeDue: 'Rückgeld',
-  handOut: 'Auszahlen',
+  cashBack: sum => `${sum} bar zurückgeben`,
+  stopped: 'Nichts wurde umgetauscht',
+  stoppedWhy: {
+    left: 'Die Tickets bleiben, wie sie sind.',
+    unanswered:
+      'Das Kartenterminal hat nicht geantwortet. Die alten Tickets gelten weiter, die neuen Plätze sind wieder frei.',
+    settledThere:
+      'Die Kartenzahlung wurde im Auftrag geklärt. Zahlen Sie sie dort zurück, und beginnen Sie neu.',
+    overtaken: 'Der Auftrag wurde anderswo geändert. Sehen Sie ihn sich an.',
+  },
   goesBackOn: (sum, method) => `${sum} gehen ${inMethod[method]} zurück`,
   asPaid: 'wie bezahlt',
   reservation: {

@@ -89,17 +89,5 @@ export const tillText: Catalogue['tillText'] = {
       what: 'Der Umtausch kam sicher nicht zustande.',
       next: 'Die alten Tickets gelten weiter. Versuchen Sie es erneut, oder brechen Sie ab.',
     },
-    leftOpen: number => ({
-      what: `Auftrag ${number} wartet auf seine Kartenzahlung: Noch ist nichts umgetauscht.`,
-      next: 'Prüfen Sie das Kartenterminal, und antworten Sie im Auftrag.',
-    }),
-    settledThere: number => ({
-      what: `Die Kartenzahlung von Auftrag ${number} wurde im Auftrag geklärt: Es ist nichts umgetauscht.`,
-      next: 'Zahlen Sie sie dort zurück, und beginnen Sie den Umtausch neu.',
-    }),
-    overtaken: number => ({
-      what: `Auftrag ${number} wurde anderswo geändert: Es ist nichts mehr umzutauschen.`,
-      next: 'Sehen Sie sich den Auftrag an.',
-    }),
   },
 }

@@ -75,7 +75,15 @@ export const exchangeText = {
   done: (n: number) => counted(n, 'ticket exchanged', 'tickets exchanged'),
   doneChecked: (n: number) => `The answer was lost, but it went through: ${tickets(n)} exchanged`,
   changeDue: 'Change due',
-  handOut: 'Hand out',
+  cashBack: (sum: string) => `Give back ${sum} in cash`,
+  stopped: 'Nothing was exchanged',
+  stoppedWhy: {
+    left: 'The tickets stay as they are.',
+    unanswered:
+      'The card terminal gave no answer. The old tickets stay valid, and the new places are free again.',
+    settledThere: 'The card was settled on the order’s page. Pay it back there, and begin again.',
+    overtaken: 'The order was changed elsewhere. Look at it as it is now.',
+  },
   goesBackOn: (sum: string, method: PaymentMethod) => `${sum} goes back ${way[method]}`,
   asPaid: 'as paid',
   reservation: {

@@ -95,17 +95,5 @@ export const tillText = {
       what: 'The exchange did not go through: this is certain.',
       next: 'The old tickets are still valid. Try again, or leave it.',
     },
-    leftOpen: (number: string) => ({
-      what: `Order ${number} is waiting for its card payment: nothing is exchanged yet.`,
-      next: 'Check the card terminal, then answer on the order’s page.',
-    }),
-    settledThere: (number: string) => ({
-      what: `The card payment of order ${number} was settled on its page: nothing is exchanged.`,
-      next: 'Pay it back there, and begin the exchange again.',
-    }),
-    overtaken: (number: string) => ({
-      what: `Order ${number} was changed elsewhere: there is nothing left to exchange.`,
-      next: 'Look at the order as it is now.',
-    }),
   },
 }

@@ -1,0 +1,134 @@
+import { CircleAlert } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { pageTill } from '../../../till/page-till'
+import { Button } from '../../../ui/button'
+import { unlessDoubtful } from '../../../ui/doubt'
+import { loadedLater, Nothing } from '../../../ui/loaded-later'
+import { changeDoubt } from '../../../ui/odd-change'
+import { formatMoney, tenderText } from '../../../ui/text'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { clearDigits, useDesk } from '../desk'
+import { keyOf } from '../keys/keys'
+import { CardFrame } from './card-frame'
+import { typedTender } from './cash'
+import { CashReceived } from './cash-received'
+import type { Part } from './split'
+import { showPanel, useTender } from './tender-store'
+import { useCashKeys } from './use-cash-keys'
+
+const text = tenderText.card
+const NotCharged = loadedLater('NotCharged', () => import('./driven-card'), Nothing)
+
+interface DeclinedCard {
+  paymentId: string | undefined
+  cardMinor: number
+  /** The cash that was handed over beside the card. */
+  cashMinor: number
+  currency: string
+}
+
+/** Says that a card has not paid, and which cash the cashier holds, above the other ways to pay. */
+export function DeclinedFrame({ card, children }: { card: DeclinedCard; children: ReactNode }) {
+  const { paymentId, cardMinor, cashMinor, currency } = card
+  const refused = pageTill.drivenDevice.useRefused(last =>
+    last.paymentId === paymentId ? last.outcome : undefined,
+  )
+  const amount = formatMoney(cardMinor, currency)
+  const ways = (
+    <>
+      {cashMinor > 0 && (
+        <p className="text-ink-soft text-meta">{text.inHand(formatMoney(cashMinor, currency))}</p>
+      )}
+      {children}
+    </>
+  )
+  if (refused)
+    return (
+      <NotCharged amount={amount} outcome={refused}>
+        {ways}
+      </NotCharged>
+    )
+  return (
+    <CardFrame
+      tone="warn"
+      icon={<CircleAlert size={18} aria-hidden className="text-warn" />}
+      title={text.saysNo(amount)}
+      why={text.saysNoWhy}
+    >
+      {ways}
+    </CardFrame>
+  )
+}
+
+interface InsteadProps {
+  card: DeclinedCard
+  onCash(part: Part & { method: 'cash' }): void
+  onCard(): void
+  onLetGo(): void
+  /** Where the basket can still change, Esc returns to it. */
+  onBack?(): void
+  /** The words of the button that gives the payment up. */
+  children: ReactNode
+}
+
+/** Offers another way to pay this card's amount. The other parts of the payment are unchanged. */
+export function Instead({
+  card: { cardMinor, currency },
+  onCash,
+  onCard,
+  onLetGo,
+  onBack,
+  children,
+}: InsteadProps) {
+  const typed = useDesk(state => state.typed)
+  const tender = typedTender(typed, cardMinor, currency)
+  const cash = useCashKeys(currency, [keyOf('reserve'), keyOf('invoice'), keyOf('putAside')])
+  const payCash = () => {
+    if (tender.says !== 'enough' || !cash.isMeant()) return
+    const { tenderedMinor, changeMinor } = tender
+    unlessDoubtful(
+      changeDoubt(changeMinor, currency),
+      () => {
+        clearDigits()
+        onCash({ method: 'cash', amountMinor: cardMinor, tenderedMinor })
+      },
+      clearDigits,
+    )
+  }
+  const open = (form: 'split' | 'gift') => () =>
+    useTender.splitTypedCash(cardMinor, currency, form) || showPanel(form)
+  const inParts = open('split')
+  const askAgain = () => useTender.splitTypedCash(cardMinor, currency, 'card') || onCard()
+  const root = useOwnKeys<HTMLDivElement>({
+    Enter: payCash,
+    F9: askAgain,
+    F10: inParts,
+    'Alt+G': open('gift'),
+    'Alt+L': onLetGo,
+    Escape: typed === '' ? onBack : undefined,
+    ...cash.keys,
+  })
+  return (
+    <div ref={root} className="contents">
+      {cash.refusal}
+      <CashReceived currency={currency} disabled={false} tender={tender} />
+      <Button kind="primary" size="tender" keys="Enter" disabled={tender.says !== 'enough'} onClick={payCash}>
+        <span className="grow text-left">{text.cashAll}</span>
+        {tender.says === 'enough' && (
+          <span className="tabular-nums">{formatMoney(tender.tenderedMinor, currency)}</span>
+        )}
+      </Button>
+      <div className="grid grid-cols-2 gap-1.5">
+        <Button size="touch" keys="F9" onClick={askAgain}>
+          {text.again}
+        </Button>
+        <Button size="touch" keys="F10" onClick={inParts}>
+          {text.otherWays}
+        </Button>
+      </div>
+      <Button size="touch" keys="Alt+L" onClick={onLetGo}>
+        {children}
+      </Button>
+    </div>
+  )
+}

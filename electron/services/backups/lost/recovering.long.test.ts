@@ -122,6 +122,7 @@ it('says beforehand why something cannot come back, and recovers it once it can,
   const faster = await sellSeat(north, 2)
   await sellSeat(north, 5, byGift('GIFT'))
   await sellSeat(north, 6, byVoucher)
+  await north.page.drawers.goOnAfter({ ...step(), numbers: {} })
   await closeWith(north.page, shift, 210_00)
   south = await house.start('south')
   await reasonsAt(north).toEqual(['changed', 'taken', 'gift', 'voucher'])

@@ -17,7 +17,7 @@ const placesInPart = 50
  * Writes the record of a lost sale, and blocks those of its places that are free, and have no claimed rival. Places
  * that the house does not have any more are left out.
  * @param record the record as it was read; undefined: there is none
- * @param given claims that were kept for the sale, but turned out not to belong to it
+ * @param given claims that were kept for an earlier state of the sale; those that it has no more are freed
  */
 export function keepingTxn(
   state: ReplicaState,
@@ -35,7 +35,8 @@ export function keepingTxn(
     lostSale: { terminalId, lostId },
   })
   const areas = new Map<string, number>()
-  const free = placesOf(lost).flatMap((placeKey): Op[] => {
+  const places = placesOf(lost)
+  const free = places.flatMap((placeKey): Op[] => {
     const [eventId = '', areaId = '', slot] = keyspace.claim.parts(placeKey) ?? []
     const house = state.houses.get(eventId)
     const area = house?.areas.get(areaId)?.area
@@ -45,7 +46,9 @@ export function keepingTxn(
     const rivals = rivalsOf(state, { ...place, eventId, areaId }).map(claimKey)
     return [nested({ compare: [placeKey, ...rivals].map(absent), success: [put(placeKey, claim)] })]
   })
-  const steps = [...given.map(kv => remove(kv.key)), ...free]
+  // etcd refuses a transaction that deletes a key and puts it.
+  const freed = given.filter(kv => !places.includes(kv.key))
+  const steps = [...freed.map(kv => remove(kv.key)), ...free]
   const parts = Array.from({ length: Math.ceil(steps.length / placesInPart) }, (_, n) =>
     nested({ compare: [], success: steps.slice(n * placesInPart, (n + 1) * placesInPart) }),
   )

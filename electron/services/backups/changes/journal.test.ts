@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -84,6 +84,25 @@ it('loses no line that is appended while a journal is rewritten', async () => {
   const lines: Change[] = []
   for await (const line of linesOf<Change>(path)) lines.push(line)
   expect(lines).toEqual(Array.from({ length: count }, (_, n) => change(n)))
+})
+
+it('writes a change without waiting for a rewrite, and still finds the last one afterwards', async () => {
+  const folder = join(newFolder(), 'changes')
+  const journal = openChangeJournal(join(folder, '..'), 'till', quietLog)
+  const last = 5_000
+  for (let revision = 1; revision <= last; revision++) journal.note(change(revision))
+  let written = ''
+  await journal.rewrite(line => line)
+  await journal.rewrite(line => line)
+  expect(await revisionsIn(journal.lastLines())).toContain(last)
+  await journal.rewrite(line => {
+    if (line.revision === 1) journal.note(change(last + 1))
+    if (line.revision === last)
+      for (const name of readdirSync(folder)) written += readFileSync(join(folder, name), 'utf8')
+    return line
+  })
+  await journal.close()
+  expect(written.includes(`"revision":${last + 1}`)).toBe(true)
 })
 
 it('replays the history of the newest era before what an earlier restore left behind', () => {

@@ -18,7 +18,7 @@ export interface ChangeJournal {
   note(line: Line): void
   /** Everything that was noted here, also by commands. A change may come twice. */
   lines(): AsyncGenerator<Line>
-  /** The lines of the till's newest file. */
+  /** The lines of the till's newest file that has any. */
   lastLines(): AsyncGenerator<Line>
   rewrite(edit: (line: Line) => Line): Promise<void>
   /** Deletes the files of the days before this time. */
@@ -34,6 +34,7 @@ const dayOf = (at: string) => at.slice(0, 10)
 export function openChangeJournal(ownDir: string, writer: 'till' | 'command', log: Log): ChangeJournal {
   const folder = join(ownDir, 'changes')
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
+  const upkeep = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const noted = new Set<string>()
   const unwritten: Line[] = []
   let open: { day: string; file: JournalFile<Line> } | undefined
@@ -60,6 +61,12 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
     }
   }
 
+  async function openFile(day: string) {
+    const name = `${day}.${newId()}.${writer}.ndjson`
+    await mkdir(folder, { recursive: true, mode: 0o700 })
+    return { day, name, file: await openJournalFile<Line>(join(folder, name)) }
+  }
+
   async function closeFile(): Promise<void> {
     const file = open?.file
     open = undefined
@@ -72,8 +79,7 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
         const day = dayOf(line.at)
         if (open?.day !== day) {
           await closeFile()
-          await mkdir(folder, { recursive: true, mode: 0o700 })
-          open = { day, file: await openJournalFile(join(folder, `${day}.${newId()}.${writer}.ndjson`)) }
+          open = await openFile(day)
         }
         open.file.append(line)
         unwritten.shift()
@@ -98,22 +104,33 @@ export function openChangeJournal(ownDir: string, writer: 'till' | 'command', lo
       for (const name of await names()) yield* linesIn(name)
     },
     async *lastLines() {
-      const name = (await names()).findLast(one => one.endsWith('.till.ndjson'))
-      if (name) yield* linesIn(name)
+      for (const name of (await names()).filter(one => one.endsWith('.till.ndjson')).reverse()) {
+        let last: Line | undefined
+        for await (last of linesIn(name)) yield last
+        if (last) return
+      }
     },
     rewrite: edit =>
-      queue.execute(async () => {
-        await closeFile()
-        for (const [at, line] of unwritten.entries()) unwritten[at] = edit(line)
-        for (const name of await names()) await rewriteLines(join(folder, name), edit)
+      upkeep.execute(async () => {
+        // New lines go to a new file meanwhile. If they waited in memory, a crash would lose them.
+        const next = open && (await openFile(open.day).catch(() => undefined))
+        const { former, closed } = await queue.execute(async () => {
+          const former = open
+          open = next
+          for (const [at, line] of unwritten.entries()) unwritten[at] = edit(line)
+          return { former, closed: (await names()).filter(name => name !== next?.name) }
+        })
+        await former?.file.close().catch(skipped(folder))
+        for (const name of closed) await rewriteLines(join(folder, name), edit)
       }),
     dropBefore: at =>
-      queue.execute(async () => {
-        for (const name of await names()) if (dayOf(name) < dayOf(at)) await rm(join(folder, name))
+      upkeep.execute(async () => {
+        for (const name of await queue.execute(names))
+          if (dayOf(name) < dayOf(at)) await rm(join(folder, name))
       }),
     close() {
       isClosed = true
-      return queue.execute(() => write().then(closeFile))
+      return upkeep.execute(() => queue.execute(() => write().then(closeFile)))
     },
   }
 }

@@ -13,6 +13,7 @@ export {
   isNamed,
   withoutErasedNames,
 } from './erased'
+export { erasedMark } from './nameless'
 export { removal } from './personal-keys'
 export { buyerNamed } from './records'
 export type { Customers } from './service'

@@ -5,8 +5,16 @@ import { readKeys } from '../../../cluster/read-keys'
 import { packed, put, remove, unchanged } from '../../../cluster/txn'
 import { type Era, eraKey, keyspace, kindOf } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
-import { finishErasures } from '../../customers'
-import { type Change, fingerprint, idOf, inReplayOrder, valuesOf, type Write } from '../changes/change'
+import { erasedMark, finishErasures } from '../../customers'
+import {
+  type Change,
+  fingerprint,
+  holdsOrder,
+  idOf,
+  inReplayOrder,
+  valuesOf,
+  type Write,
+} from '../changes/change'
 import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgetting'
 import { listing } from './conflicts'
 import type { Reading } from './era'
@@ -16,10 +24,7 @@ import { type Verdict, verdictOn } from './verdict'
 
 const { handed, recovered, conflict, audit, claim } = keyspace
 
-export interface ReplayOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
-  /** The campaign's mutants bring a wrong rule. */
-  verdictOn?: typeof verdictOn
-}
+export type ReplayOptions = Uses<'connection' | 'replica' | 'clock' | 'log'>
 
 /** Keys on a lease, which are the API's answers, come back for a day. */
 const leasedForSeconds = 86_400
@@ -64,9 +69,7 @@ export async function replay(
       ...change.writes.map(({ key }) => key),
     ])
     const found = { era, keys, hasPlaces: await hasPlaces(options, change, era, revision) }
-    const verdict: Verdict = isUnfit
-      ? { is: 'conflict', writes: [] }
-      : (options.verdictOn ?? verdictOn)(change, found)
+    const verdict: Verdict = isUnfit ? { is: 'conflict', writes: [] } : verdictOn(change, found)
     if (await endHoldsOn(options, verdict.writes, keys)) return false
     const marks =
       verdict.is === 'conflict' ? await listing(options, change, keys, revision) : marksOf(change, verdict)
@@ -82,12 +85,16 @@ export async function replay(
   }
 
   /** One change that is too large or damaged must not keep the house from selling. */
-  const tryOrList = (change: Change) =>
-    tryOnce(change).catch((err: unknown) => {
+  function tryOrList(change: Change): Promise<boolean> {
+    const listed = (writes: Write[]) => (err: unknown) => {
       if (err instanceof ClusterFailure && err.reason !== 'malformed') throw err
       log.error({ 'event.action': 'change-unfit', err }, 'could not replay a change, and lists it instead')
-      return tryOnce(change, true)
-    })
+      return tryOnce({ ...change, writes }, true)
+    }
+    // An order that cannot even be listed as a lost sale leaves a plain conflict.
+    const withoutOrders = change.writes.filter(({ key }) => !holdsOrder(key))
+    return tryOnce(change).catch(listed(change.writes)).catch(listed(withoutOrders))
+  }
 
   for (const whole of changes) {
     const change = await withAddresses(options, withoutForgotten(whole, forgotten))
@@ -95,6 +102,9 @@ export async function replay(
       if ((await connection.get(eraKey))?.modRevision !== reading.modRevision) return false
   }
   await finishErasures(connection, forgotten)
+  // A late erasure's own mark loses against a newer one, and the other tills forget only when the mark is written.
+  if (era.outcome && changes.some(change => valuesOf(change, keyspace.config.erased).length > 0))
+    await connection.txn({ compare: [], success: [erasedMark(forgotten.moment.at)] })
   return true
 }
 

@@ -9,6 +9,7 @@ import { z } from 'zod'
  * - `card`: a card payment has no final outcome;
  * - `group`: others have had more of its places than one step can compare;
  * - `till`: `terminalId` gave one of its numbers, and has not compared its journal since;
+ * - `number`: another order has one of its numbers by now;
  * - `changed`: the order was changed in another way since;
  * - `level`: steps come back only in a house whose tills are all updated;
  * - `unknown`: no record says what the step made of the order.
@@ -23,6 +24,7 @@ export const obstacle = z.looseObject({
     'card',
     'group',
     'till',
+    'number',
     'changed',
     'level',
     'unknown',

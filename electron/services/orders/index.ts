@@ -15,6 +15,7 @@ export {
   wasGivenUp,
 } from './read'
 export type { Orders } from './service'
+export { recordThatGave, trailEnds } from './trail'
 
 /** The contract's `orders` is served by selling, which changes them. */
 export const ordersCapability = capability({

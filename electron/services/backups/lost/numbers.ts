@@ -1,14 +1,43 @@
 import type { Order } from '#shared/orders/order'
+import type { Connection } from '../../../cluster/model'
 import { readKeys } from '../../../cluster/read-keys'
 import { unchanged } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import { createBook, type LastNumbers } from '../../../terminal/book'
 import type { Uses } from '../../../terminal/uses'
+import { orderIdIn, recordThatGave, trailEnds } from '../../orders'
 import { numbersIn } from '../../selling'
 import { obstacle } from './obstacle'
+import type { OrderStates } from './records'
 
 const { ledger } = keyspace
 const series: Record<string, keyof LastNumbers> = { '': 'lastOrder', R: 'lastReceipt', I: 'lastInvoice' }
+
+const kinds = { lastOrder: 'order', lastReceipt: 'receipt', lastInvoice: 'invoice' } as const
+
+const parsed = (numbers: readonly string[]) =>
+  numbers.flatMap(text => {
+    const [, terminalId, letter = '', n] = /^(.+)-([RI]?)(\d+)$/.exec(text) ?? []
+    const name = series[letter]
+    return terminalId && name ? { terminalId, name, n: Number(n) } : []
+  })
+
+/**
+ * A till that died before it heard of its own sale gives that number again, while another till's journal has the sale.
+ * @throws Refusal `NOT_BROUGHT_BACK` if another order has one of the lost numbers by now
+ */
+export async function requireOwnNumbers(
+  connection: Connection,
+  { before, after }: OrderStates,
+): Promise<void> {
+  const known = before ? numbersIn(before) : []
+  const ends = await trailEnds(connection)
+  for (const { terminalId, name, n } of parsed(numbersIn(after).filter(text => !known.includes(text)))) {
+    const record = await recordThatGave(connection, terminalId, kinds[name], n, ends.get(terminalId) ?? 0)
+    const owner = record && orderIdIn(record.subject)
+    if (owner && owner !== after.orderId) throw obstacle('number')
+  }
+}
 
 /** A ledger that must skip to these numbers, or its till would give them again. */
 export interface Behind {
@@ -25,11 +54,7 @@ export async function ledgersBehind(
   { connection, replica }: Uses<'connection' | 'replica'>,
   order: Order,
 ): Promise<Behind[]> {
-  const given = numbersIn(order).flatMap(text => {
-    const [, terminalId, letter = '', n] = /^(.+)-([RI]?)(\d+)$/.exec(text) ?? []
-    const name = series[letter]
-    return terminalId && name ? { terminalId, name, n: Number(n) } : []
-  })
+  const given = parsed(numbersIn(order))
   const tills = [...new Set(given.map(({ terminalId }) => terminalId))]
   const found = await readKeys(
     connection,

@@ -9,7 +9,7 @@ import type { Uses } from '../../../terminal/uses'
 import { orderKey } from '../../orders'
 import { keptFor } from '../../selling'
 import { codesAgain } from './codes'
-import { type Behind, ledgersBehind } from './numbers'
+import { type Behind, ledgersBehind, requireOwnNumbers } from './numbers'
 import { obstacle } from './obstacle'
 import { placesAgain } from './places'
 import type { Loss, LostRecord, OrderStates } from './records'
@@ -48,6 +48,7 @@ export async function planned(parts: Uses<'connection' | 'replica'>, loss: Loss)
   const states = { before, after }
   const places = await placesAgain(parts, states, kept)
   const codes = await codesAgain(connection, states)
+  await requireOwnNumbers(connection, states)
   return {
     ...states,
     records,

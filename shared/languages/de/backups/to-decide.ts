@@ -46,6 +46,7 @@ export const toDecideText: Catalogue['toDecideText'] = {
     group: () => 'Über hundert der Plätze wurden anderweitig vergeben.',
     till: it =>
       `${it} wurde seit der Wiederherstellung nicht gestartet und könnte dieselben Nummern erneut vergeben.`,
+    number: () => 'Seine Auftrags-, Beleg- oder Rechnungsnummer gehört jetzt zu einem anderen Auftrag.',
     changed: () => 'Der Auftrag wurde seit der Wiederherstellung anders geändert.',
     level: () => 'Änderungen an Aufträgen zurückzuholen ist neu und noch nicht eingeschaltet.',
     unknown: () => 'Die Kasse hat nicht notiert, wie der Auftrag nach dieser Änderung aussah.',

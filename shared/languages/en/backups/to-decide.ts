@@ -47,6 +47,7 @@ export const toDecideText = {
     card: () => 'The card payment was never confirmed.',
     group: () => 'More than a hundred of its places were given to others.',
     till: it => `${it} has not been started since the restore, and could give the same numbers again.`,
+    number: () => 'Its order, receipt or invoice number now belongs to another order.',
     changed: () => 'The order was changed in another way since the restore.',
     level: () => 'Recovering a change to an order is new, and not switched on yet.',
     unknown: () => 'The till did not note what this change made of the order.',

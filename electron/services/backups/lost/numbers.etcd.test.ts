@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { openSmallHouse } from '../../../testing/house'
+import { cash, held, startTerminal } from '../../../testing/terminal'
+import { workerCluster } from '../../../testing/worker-cluster'
+import { requireOwnNumbers } from './numbers'
+
+it('keeps a lost sale out whose number its till has given to another order', async () => {
+  const cluster = await workerCluster()
+  const namespace = cluster.freshNamespace()
+  await openSmallHouse(cluster.connection(namespace))
+  await using till = await startTerminal(cluster, { namespace })
+  const { basketId, orderId } = await held(till, 0)
+  const { order } = await till.selling.commit(till.seller, { basketId, orderId, payments: cash(40_00) })
+  const asOrder = (id: string) =>
+    requireOwnNumbers(till.connection, { before: undefined, after: { ...order, orderId: id } })
+
+  await expect(asOrder(orderId)).resolves.toBeUndefined()
+  await expect(asOrder(newId())).rejects.toMatchObject({ data: { why: 'number' } })
+})

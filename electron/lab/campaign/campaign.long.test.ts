@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { answerOf } from '../../cli/testing'
 import { seed, soaking } from '../../testing/seed'
-import { type CampaignResult, runCampaign } from './campaign'
+import { runCampaign } from './campaign'
 import { hunt } from './hunt'
 import { mutants } from './mutants'
 import { hasCommit } from './other-release'
-import { wholeRun } from './profile'
+import { restoreRun, wholeRun } from './profile'
 import { reportLines } from './report'
+import type { CampaignResult } from './result'
 
 /** The short campaign of the long tests. Each soak gives it a new seed. */
 const short = {
@@ -45,6 +46,14 @@ describe('a campaign', () => {
     expect(result).toMatchObject({ violations: [], voidBecause: [], ok: true })
   })
 
+  it('has each confirmed change once, or names it, after two restores', {
+    timeout: 2 * shortMs,
+  }, async () => {
+    const result = await runCampaign({ ...restoreRun, seed, orders: 90, nodes: 3, terminals: 3 })
+    console.log(reportLines(result).join('\n'))
+    expect(result).toMatchObject({ violations: [], voidBecause: [], ok: true })
+  })
+
   it('catches an engine that sells a seat twice', { timeout: shortMs }, async () => {
     const brief = { leastMs: 4_000, orders: 20, terminals: 2, faults: ['connections cut'] }
     expect(await hunt('no-slot-compare', seed, brief)).toMatchObject({ caught: true })
@@ -66,6 +75,7 @@ describe('cli campaign', () => {
   })
 
   it('says what it does not understand', async () => {
+    expect(await answerOf(['campaign', '--restore', '--full'])).toMatchObject({ status: 2 })
     expect(await answerOf(['campaign', '--nodes', '4'])).toMatchObject({ status: 2 })
     expect(await answerOf(['campaign', '--mutant', 'unknown'])).toMatchObject({ status: 2 })
   })

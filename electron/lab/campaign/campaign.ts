@@ -2,46 +2,21 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import { keepReportingCopy } from '../../testing/reporting-copy'
 import { audit, quiet } from './aftermath'
+import { Belongings } from './belongings'
 import { check, type Violation } from './checker'
 import { trailOf } from './checker/trail'
 import { startCampaignCluster } from './cluster'
 import type { Arena } from './faults/fault'
-import type { Attempt } from './history'
 import { allowGoods, openHouse, requireShifts } from './house'
 import { observe } from './observer'
 import type { CampaignOptions } from './options'
 import { unpackRelease } from './other-release'
 import { copyViolations } from './reporting-copy'
+import { runRestores } from './restore'
+import { type CampaignResult, countMet, resultOf } from './result'
 import { strike, withTimeLimit } from './strike'
 import { type CampaignTerminal, createTerminal, type TerminalSettings } from './terminals'
 import type { LateMessage } from './till/network'
-
-/** A campaign's result. */
-export interface CampaignResult {
-  orders: number
-  faults: number
-  ambiguous: number
-  oversold: number
-  lost: number
-  duplicated: number
-  /** The run proves nothing, because too little happened. */
-  void: boolean
-  ok: boolean
-  /** How many faults met an operation under way. */
-  met: number
-  seconds: number
-  revisions: number
-  attempts: number
-  seed: number
-  nodes: number
-  terminals: number
-  mutant: string | undefined
-  /** Why it is void. */
-  voidBecause: string[]
-  struck: Record<string, number>
-  outcomes: Record<string, number>
-  violations: Violation[]
-}
 
 const windowsPerTerminal = 3
 const holdTtlMs = 8_000
@@ -58,6 +33,7 @@ const copyWithinMs = 30_000
 
 /** Sells under faults, and checks the history. @throws Error when the campaign itself could not run. */
 export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
+  if (options.restores) return runRestores(options, options.restores)
   const { orders, seed, signal, onProgress = () => {} } = options
   const namespace = `campaign-${randomUUID()}/`
   const began = performance.now()
@@ -129,7 +105,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
     trail: trailOf(violation.about, { steps: observer.steps, attempts }),
   }))
   const violations = [...verdict.violations, ...inReports, ...withTrails]
-  const met = struck.filter(({ at }) => attempts.some(isUnderWay(at))).length
+  const met = countMet(struck, attempts)
   const seconds = (performance.now() - began) / 1_000
   const soldLongEnough = elapsed() >= options.leastMs
   const voidBecause = [
@@ -144,59 +120,8 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
       ? [`only ${met} of ${struck.length} faults met an operation`]
       : []),
   ]
-  const counted = (kind: Violation['counts']) => violations.filter(({ counts }) => counts === kind).length
-  return {
-    orders: verdict.orders,
-    faults: struck.length,
-    ambiguous: verdict.ambiguous,
-    oversold: counted('oversold'),
-    lost: counted('lost'),
-    duplicated: counted('duplicated'),
-    void: voidBecause.length > 0,
-    ok: voidBecause.length === 0 && violations.length === 0,
-    met,
-    seconds,
-    revisions: observer.steps.length,
-    attempts: attempts.length,
-    seed,
-    nodes: options.nodes,
-    terminals: options.terminals,
-    mutant: options.mutant,
-    voidBecause,
-    struck: tally(struck.map(({ name }) => name)),
-    outcomes: tally(
-      attempts.map(
-        ({ operation, outcome, code }) => `${operation}: ${outcome === 'refused' ? code : outcome}`,
-      ),
-    ),
-    violations,
-  }
-}
-
-/** The resources that the campaign started; disposes of them in reverse order. */
-class Belongings implements AsyncDisposable {
-  readonly #all: AsyncDisposable[] = []
-  use<T extends AsyncDisposable>(one: T): T {
-    this.#all.push(one)
-    return one
-  }
-  async [Symbol.asyncDispose]() {
-    const problems: unknown[] = []
-    for (const one of this.#all.reverse())
-      await Promise.resolve(one[Symbol.asyncDispose]()).catch(error => problems.push(error))
-    if (problems.length > 0) throw new AggregateError(problems, 'A campaign leaves something behind')
-  }
-}
-
-const isUnderWay =
-  (at: number) =>
-  ({ startedAt, endedAt }: Attempt) =>
-    startedAt <= at && (endedAt === undefined ? startedAt + 1_000 : endedAt) >= at
-
-function tally(names: readonly (string | undefined)[]): Record<string, number> {
-  const counts: Record<string, number> = {}
-  for (const name of names) counts[name ?? ''] = (counts[name ?? ''] ?? 0) + 1
-  return counts
+  const run = { orders: verdict.orders, revisions: observer.steps.length, seconds }
+  return resultOf(options, { ...run, struck, attempts, voidBecause, violations })
 }
 
 /** Messages that the network has kept back: each arrives after its delay, or with `deliverAll`. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { CampaignResult } from './campaign'
 import { type Run, rowOf, tableHead, totalOf } from './full-table'
+import type { CampaignResult } from './result'
 
 const run = (more: Partial<CampaignResult> = {}): Run => ({
   held: true,

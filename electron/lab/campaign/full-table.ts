@@ -1,4 +1,4 @@
-import type { CampaignResult } from './campaign'
+import type { CampaignResult } from './result'
 
 /** A run of the full campaign: its result, or why it broke off. */
 export type Run =

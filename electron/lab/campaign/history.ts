@@ -22,7 +22,7 @@ export type Subject =
   | { does: 'drawer-step'; operationId: string }
   /** Several tills may close one shift, and all succeed. */
   | { does: 'close-shift'; shift: string }
-  | { does: 'make-customer'; username: string }
+  | { does: 'make-customer' | 'erase-customer'; username: string }
   | { does: 'open-basket' | 'change-basket' | 'close-basket'; basketId: string }
   /** Such as an edit: only its effects on others are checked. */
   | { does: 'nothing-checked' }

@@ -121,13 +121,13 @@ export async function requireShifts(connection: Connection): Promise<void> {
   })
 }
 
-/** Raises the house to the level of goods and deposits, and lists its programme. */
-export async function allowGoods(connection: Connection): Promise<void> {
+/** Raises the house at least to the level of goods and deposits, and lists its programme. */
+export async function allowGoods(connection: Connection, to: number = levels.goods): Promise<void> {
   const { level, articles } = keyspace.config
   await connection.txn({
     compare: [],
     success: [
-      put(level.key(), level.encode({ level: levels.goods })),
+      put(level.key(), level.encode({ level: to })),
       put(articles.key(), articles.encode({ articles: [house.programme] })),
     ],
   })

@@ -1,6 +1,7 @@
-import { type CampaignResult, runCampaign } from './campaign'
+import { runCampaign } from './campaign'
 import { mutants } from './mutants'
 import type { CampaignOptions } from './options'
+import type { CampaignResult } from './result'
 
 /** The default campaign for a mutant: just large enough to expose it. */
 const hunting = {

@@ -5,12 +5,13 @@ import { runFull } from './full'
 import { controlRow, huntEach, huntRow } from './hunt'
 import { mutants } from './mutants'
 import { hasCommit } from './other-release'
-import { wholeRun } from './profile'
+import { restoreRun, wholeRun } from './profile'
 import { reportLines } from './report'
 
 /** `cli campaign`: sells under faults, and checks the history. */
 export const campaignCommand: Command = {
-  usage: '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--beside COMMIT] [--mutant NAME] [--full]',
+  usage:
+    '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--beside COMMIT | --restore] [--mutant NAME] [--full]',
   help: `Terminals, each a process of its own, sell at random on real etcd nodes through a network that loses, cuts and
 delays, while nodes and terminals are killed and frozen, the store is compacted, filled and taken apart. An observer
 reads every revision; what was told is checked against it, and against the audit at the end. It uses clusters of its own.
@@ -20,6 +21,8 @@ reads every revision; what was told is checked against it, and against the audit
   --terminals N    how many terminals (4)
   --seed N         repeats what was drawn; the processes' timing is never the same (drawn)
   --beside COMMIT  every second terminal runs the release of that commit
+  --restore        restores an older backup twice instead, while the tills also serve the API, send e-mail and
+                   erase customers
   --mutant NAME    lets a wrong engine loose until it is caught, after the right one under the same faults;
                    \`list\` names them, \`all\` takes each in turn
   --full           20 seeds from --seed on (1), each on 3 and on 5 nodes: 40 runs of 250 orders by 8 terminals, 10,000
@@ -34,6 +37,7 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
     seed: { type: 'string' },
     beside: { type: 'string' },
     mutant: { type: 'string' },
+    restore: { type: 'boolean' },
     full: { type: 'boolean' },
   },
 
@@ -41,6 +45,8 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
     const { flags, values, positionals, io, signal } = invocation
     if (positionals.length > 0)
       throw new CommandFailure(`campaign takes flags only, not "${positionals[0]}".`, 2)
+    if (values.restore && (values.beside || values.mutant || values.full))
+      throw new CommandFailure('--restore does not go with --beside, --mutant or --full.', 2)
     const mutant = mutantOf(values.mutant)
     if (mutant === 'list') {
       for (const [name, { breaks }] of Object.entries(mutants)) io.out(`${name.padEnd(26)}${breaks}`)
@@ -54,12 +60,12 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
       throw new CommandFailure(`This repository has no commit ${beside}.`, 2)
     const result = await runCampaign({
       beside,
-      ...wholeRun,
+      ...(values.restore ? restoreRun : wholeRun),
       seed,
       signal,
       nodes: nodesOf(values),
       orders: countOf(values, 'orders', 300),
-      terminals: countOf(values, 'terminals', 4),
+      terminals: countOf(values, 'terminals', 4, values.restore ? 2 : 1),
       onProgress: sentence => io.err(sentence),
     })
     if (flags.json) io.out(JSON.stringify(result))

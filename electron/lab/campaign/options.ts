@@ -1,13 +1,19 @@
+/** With `one till away`, the only till that knows the last changes is off, and returns after the others have sold on. */
+export type Restore = 'all tills on' | 'one till away'
+
 /** What a campaign is made of: how large, how long, under which faults, with which operations. */
 export interface CampaignOptions {
   /** How many orders are made at least. */
   orders: number
-  nodes: 3 | 5
+  /** One is enough only where no node fails. */
+  nodes: 1 | 3 | 5
   terminals: number
   seed: number
   mutant?: string | undefined
   /** The commit of another release, which every second terminal runs. */
   beside?: string | undefined
+  /** Makes it a run whose faults are these restores, one after another, of the same backup. */
+  restores?: readonly Restore[] | undefined
   /** The run's minimum duration and minimum number of faults. */
   leastMs: number
   leastFaults: number

@@ -7,6 +7,9 @@ export const wholeRun = {
   leastMet: 0.3,
 } as const
 
+/** A run with restores goes on as soon as enough has happened, however little time that took. */
+export const restoreRun = { ...wholeRun, restores: ['all tills on', 'one till away'] } as const
+
 /** The settings of a run of the full campaign. Each seed runs once on three nodes and once on five. */
 export const fullRun = {
   ...wholeRun,

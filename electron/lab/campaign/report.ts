@@ -1,4 +1,4 @@
-import type { CampaignResult } from './campaign'
+import type { CampaignResult } from './result'
 
 /** How many violations are printed individually. */
 const toldAtMost = 20

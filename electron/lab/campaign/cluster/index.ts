@@ -46,7 +46,7 @@ export interface CampaignCluster extends AsyncDisposable {
 }
 
 export async function startCampaignCluster(options: {
-  nodes: 3 | 5
+  nodes: 1 | 3 | 5
   quotaBytes: number
   namespace: string
   mutant?: string | undefined

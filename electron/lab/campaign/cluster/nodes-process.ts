@@ -32,7 +32,7 @@ export interface NodeAddress {
 
 export interface FoundInput {
   dataDir: string
-  nodes: 3 | 5
+  nodes: 1 | 3 | 5
   binary: EtcdBinary
   quotaBytes: number
   mutant?: string | undefined

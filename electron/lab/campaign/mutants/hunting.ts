@@ -2,7 +2,18 @@ import type { CampaignOptions } from '../options'
 
 /** The campaign options that a mutant overrides. */
 export type Hunting = Partial<
-  Pick<CampaignOptions, 'faults' | 'operations' | 'terminals' | 'windows' | 'orders' | 'thinkMs' | 'leastMs'>
+  Pick<
+    CampaignOptions,
+    | 'faults'
+    | 'operations'
+    | 'terminals'
+    | 'windows'
+    | 'orders'
+    | 'thinkMs'
+    | 'leastMs'
+    | 'nodes'
+    | 'restores'
+  >
 >
 
 /**
@@ -116,3 +127,8 @@ export const lostDisk: Hunting = { ...busyTills, faults: ['power cut and a disk 
 export const olderCopy: Hunting = { ...busyTills, faults: ['power cut and an older copy'] }
 /** The last sales are only on one node. */
 export const oneLeft: Hunting = { ...busyTills, faults: ['all disks lost but one'] }
+
+/** The recovery is the tills' work, whatever the number of nodes. */
+const smallHouse: Hunting = { nodes: 1, terminals: 2, faults: [] }
+export const allTillsOn: Hunting = { ...smallHouse, restores: ['all tills on'], orders: 30 }
+export const oneTillAway: Hunting = { ...smallHouse, restores: ['one till away'], orders: 60 }

@@ -3,6 +3,7 @@ import { codeAndClockMutants } from './codes-and-clocks'
 import { drawerMutants } from './drawers'
 import { messageMutants } from './messages'
 import type { Mutant } from './mutant'
+import { recoveryMutants } from './recovery'
 import { silenceMutants } from './silence'
 import { startMutants } from './start'
 import { watchMutants } from './watch'
@@ -16,4 +17,5 @@ export const mutants: Readonly<Record<string, Mutant>> = {
   ...cardMutants,
   ...drawerMutants,
   ...startMutants,
+  ...recoveryMutants,
 }

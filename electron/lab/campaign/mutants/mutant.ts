@@ -8,7 +8,7 @@ export interface Life {
   recovering: boolean
 }
 
-/** A deliberately wrong engine: the real engine with a connection or start rule that breaks one design rule. */
+/** A deliberately wrong engine: the real engine with a connection, a start rule or an expression that breaks one design rule. */
 export interface Mutant {
   /** The rule that it breaks, as a sentence for `--mutant list`. */
   breaks: string
@@ -16,4 +16,6 @@ export interface Mutant {
   hunting?: Hunting
   wrap?(connection: Connection, life: Life): Connection
   start?: Partial<StartRule>
+  /** For a run with restores: an expression that stands once in a file under `electron/`, and what takes its place. */
+  edit?: { file: string; right: string; wrong: string }
 }

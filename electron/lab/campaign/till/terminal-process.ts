@@ -18,10 +18,8 @@ import { mutants } from '../mutants'
 import type { Life } from '../mutants/mutant'
 import { throughWeather, type Weather } from './network'
 import { operations } from './operations'
-import { letGo } from './operations/baskets'
-import type { Operation } from './operations/operation'
 import { openRecorder, type Recorder } from './recorder'
-import type { Window } from './window'
+import { runWindow } from './run-window'
 
 /* A terminal of a campaign: some windows that sell at random, until they are told to stop or the process is killed. */
 
@@ -123,18 +121,6 @@ async function recordRecovery(before: ReadonlyMap<string, Entry>, dataDir: strin
   }
 }
 
-async function runWindow(window: Window, known: readonly Operation[], thinkMs: number): Promise<void> {
-  while (working) {
-    await pause(window.random.next() * 2 * thinkMs)
-    const possible = known.filter(operation => operation.can?.(window) ?? true)
-    if (possible.length > 0) await window.random.weighted(possible, ({ weight }) => weight).run(window)
-  }
-  for (let tries = 0; window.unsettled.length > 0 && tries < 20; tries++) {
-    await window.unsettled.shift()?.settle()
-  }
-  for (const basket of [...window.held]) await letGo(window, basket)
-}
-
 const tasks = {
   async start(input: StartInput): Promise<void> {
     const { seed, id, life, windows, thinkMs } = input
@@ -148,7 +134,7 @@ const tasks = {
       const random = seededRandom(seed, id, life, n)
       const own = { random, held: [], unsettled: [], sold: [] }
       const window = { terminal: started, clock: clockOf(input), recorder, ...own }
-      return runWindow(window, known, thinkMs)
+      return runWindow(window, known, thinkMs, () => working)
     })
   },
 

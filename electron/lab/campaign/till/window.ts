@@ -18,7 +18,10 @@ export interface Held {
 
 /** One cashier with one customer after another: what the operations work on. */
 export interface Window {
-  terminal: TestTerminal
+  terminal: Pick<
+    TestTerminal,
+    'id' | 'seller' | 'connection' | 'replica' | 'selling' | 'drawers' | 'customers' | 'events' | 'moves'
+  >
   /** The terminal's clock, which may be wrong. */
   clock: Pick<Clock, 'now'>
   random: Random
@@ -56,7 +59,7 @@ export function remember(window: Window, order: Order, lines: readonly TicketLin
 }
 
 /** The till's current state, as this terminal's pages see it. */
-export async function tillNow({ selling }: TestTerminal) {
+export async function tillNow({ selling }: Window['terminal']) {
   for await (const { value } of selling.till.follow(undefined, undefined)) return value
   throw new Error('A feed begins with a snapshot')
 }
@@ -65,7 +68,7 @@ export async function tillNow({ selling }: TestTerminal) {
 export const newIds = () => ({ basketId: newId(), orderId: newId() })
 
 /** Whether this terminal shows the gala on the layout with the pit. */
-export const hasPit = ({ replica }: TestTerminal) =>
+export const hasPit = ({ replica }: Window['terminal']) =>
   replica.state.houses.get(house.eventId)?.event?.value.plan?.layoutId === 'pit'
 
 /** How many of the best free seats everybody wants. */

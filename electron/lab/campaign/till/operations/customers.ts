@@ -40,7 +40,7 @@ async function make(window: Window, customer: { username: string; email: string 
   const { terminal, recorder, unsettled } = window
   const { username } = customer
   const told = await recorder.attempt('make a customer', { does: 'make-customer', username }, () =>
-    terminal.customers.create(manager, { ...customer, name: `Customer ${username.slice(-4)}` }),
+    terminal.customers.create(manager, { ...customer, name: `Customer ${username}` }),
   )
   const again = () => make(window, customer)
   if (told.outcome === 'unknown') unsettled.push({ again, settle: again })

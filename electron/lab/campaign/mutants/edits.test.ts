@@ -1,0 +1,7 @@
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { edits } from './edits'
+
+it.each(edits)('finds the expression of the mutant $name once in $file', ({ path, right }) => {
+  expect(readFileSync(path, 'utf8').split(right).length - 1).toBe(1)
+})

@@ -1,0 +1,29 @@
+import { isKind, type Violation, type World } from '../../checker/world'
+import type { RestoreHistory } from '../history'
+
+/** A campaign's customer has a name that nobody else has. */
+const names = (text: string, username: string) => text.includes(`Customer ${username}`)
+
+export const erasedIn = (world: World): string[] =>
+  [...world].flatMap(([key, { value }]) =>
+    isKind('user', key) && value.erasedAt ? String(value.username) : [],
+  )
+
+/** No key has the name or the address of an erased person. */
+export const storeViolations = (world: World, erased: readonly string[]): Violation[] =>
+  [...world].flatMap(([key, { value }]) => {
+    const text = JSON.stringify(value)
+    return erased
+      .filter(username => names(text, username) || (isKind('email', key) && value.username === username))
+      .map(username => ({ rule: 'erased-and-back', counts: 'other', about: `${key} names ${username}` }))
+  })
+
+export const journalViolations = (
+  journals: RestoreHistory['journals'],
+  erased: readonly string[],
+): Violation[] =>
+  [...journals].flatMap(([till, text]) =>
+    erased
+      .filter(username => names(text, username))
+      .map(username => ({ rule: 'erased-in-journal', counts: 'other', about: `${till} names ${username}` })),
+  )

@@ -1,0 +1,95 @@
+import { isKind, type Stored } from '../checker/world'
+import type { CampaignOptions, Restore } from '../options'
+import type { RestoredCluster } from './cluster'
+import type { Shop } from './shop'
+import type { Till } from './tills'
+
+/** What a restore works on. */
+export interface Stage extends Pick<CampaignOptions, 'faults'> {
+  cluster: RestoredCluster
+  tills: readonly [Till, ...Till[]]
+  shop: Shop
+  /** How many orders are made in each stretch of selling. */
+  orders: number
+  /** Records that a fault strikes now. */
+  strike(name: string): void
+  /** Waits until all of these hold. One that does not come true in time makes the run void. */
+  until(wanted: Wanted): Promise<void>
+}
+type Wanted = Record<string, () => boolean>
+
+/** The keys of a kind, as the observer has them now. */
+export const stored = ({ cluster }: Stage, kind: string): Stored[] =>
+  [...cluster.world].flatMap(([key, one]) => (isKind(kind, key) ? one : []))
+
+/** Whether a count has grown since now. */
+export function grows(count: () => number, by = 1): () => boolean {
+  const from = count()
+  return () => count() >= from + by
+}
+
+/** Whether a key of this kind was written since now. */
+const written = (stage: Stage, kind: string) =>
+  grows(() => Math.max(0, ...stored(stage, kind).map(({ revision }) => revision)))
+
+/** Whether a gift card or a voucher was used since now. */
+function codeUsed(stage: Stage): () => boolean {
+  const kinds = [written(stage, 'gift'), written(stage, 'voucher')]
+  return () => kinds.some(isWritten => isWritten())
+}
+
+/** Lets the tills sell for a stretch. It ends by what has happened, so a busy machine only makes it longer. */
+export const sell = (stage: Stage, more: Wanted = {}) =>
+  stage.until({
+    'enough orders': grows(
+      () => stored(stage, 'order').filter(({ value }) => !value.callId).length,
+      stage.orders,
+    ),
+    'an order through the API': grows(
+      () => stage.shop.calls.filter(({ orderIds }) => orderIds.size > 0).length,
+    ),
+    ...more,
+  })
+
+async function switchOn(till: Till): Promise<void> {
+  await till.start()
+  await till.ask('sell', undefined)
+}
+
+/** Each restore, from the moment at which the backup is old enough, until the tills have sold on. */
+export const courses: Record<Restore, (stage: Stage) => Promise<void>> = {
+  async 'all tills on'(stage) {
+    const { cluster, tills, shop, strike, until } = stage
+    const era = () => stored(stage, 'era')[0]?.value as { round?: { replayer?: string }; outcome?: unknown }
+    await cluster.restore('all tills on', () => strike('restore with all tills on'))
+    await until({ 'a replay': () => stored(stage, 'recovered').length >= stage.orders })
+    const replayer = tills.find(({ id }) => id === era().round?.replayer)
+    const fault = 'till killed in its replay'
+    if (replayer && (stage.faults?.includes(fault) ?? true)) {
+      strike(fault)
+      await replayer.kill()
+      await switchOn(replayer)
+    }
+    await until({ 'the end of the recovery': () => era().outcome !== undefined })
+    await shop.repeatAnswered()
+    await sell(stage)
+  },
+
+  async 'one till away'(stage) {
+    const { cluster, shop, strike } = stage
+    const [away, ...others] = stage.tills
+    strike('all tills but one killed')
+    await Promise.all(others.map(till => till.kill()))
+    await sell(stage, { 'a code used': codeUsed(stage), 'a drawer used': written(stage, 'drawer') })
+    strike('restore with one till away')
+    await away.kill()
+    await cluster.restore('one till away', () => {})
+    await Promise.all(others.map(switchOn))
+    await shop.repeatAnswered()
+    await sell(stage, { 'a code used': codeUsed(stage) })
+    strike('a till returns')
+    await switchOn(away)
+    await shop.repeatAnswered()
+    await sell(stage)
+  },
+}

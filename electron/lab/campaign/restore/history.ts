@@ -1,0 +1,32 @@
+import type { Attempt, Step } from '../history'
+import type { Restore } from '../options'
+
+/** The cluster from one start to the next restore. */
+export interface Age {
+  /** Undefined for the first age. */
+  after: Restore | undefined
+  /** The first one has all keys that the cluster began with. */
+  steps: Step[]
+  /** When its nodes had stopped (`bench/clock`). */
+  endedAt: number
+}
+
+/** A call that orders a ticket. Its payment's reference is its `Idempotency-Key`, so each order names its call. */
+export interface Call {
+  idempotencyKey: string
+  /** The orders that its repetitions were answered with. */
+  orderIds: Set<string>
+}
+
+/** Everything that the checker of restores looks at. */
+export interface RestoreHistory {
+  ages: readonly Age[]
+  attempts: readonly Attempt[]
+  calls: readonly Call[]
+  /** How often the API served a key after it was revoked. */
+  servedRevoked: number
+  /** The recipient of each e-mail that arrived. No two messages have the same one. */
+  recipients: readonly string[]
+  /** The text of each till's journals at the end. */
+  journals: ReadonlyMap<string, string>
+}

@@ -1,0 +1,52 @@
+import { newId } from '#shared/base/ids'
+import type { Services } from '../../../capabilities'
+import { allUnder } from '../../../cluster/all-under'
+import { keyspace } from '../../../keyspace'
+import { operations } from '../till/operations'
+import type { Operation } from '../till/operations/operation'
+import { aSale, hasSold } from '../till/operations/steps'
+import { manager } from '../till/window'
+
+/** So many customers always stay. One of as many oldest is erased, because the backup has those. */
+export const fewCustomers = 3
+
+/** The operations of every campaign, and those that need a whole application. */
+export const operationsOf = ({ connection, customers, drawers, mail }: Services): Operation[] => [
+  // Erasures need a supply.
+  ...operations.map(one => (one.name === 'make a customer' ? { ...one, weight: 4 } : one)),
+  {
+    name: 'erase a customer',
+    weight: 3,
+    async run({ recorder, random }) {
+      const users = await allUnder(connection, keyspace.user.prefix()).catch(() => [])
+      const living = users.map(kv => keyspace.user.read(kv)).filter(({ erasedAt }) => !erasedAt)
+      if (living.length <= fewCustomers) return
+      const { username } = random.pick(living.slice(0, fewCustomers))
+      await recorder.attempt('erase a customer', { does: 'erase-customer', username }, () =>
+        customers.erase(manager, { username, operationId: newId() }),
+      )
+    },
+  },
+  {
+    name: 'answer for the numbers on paper',
+    weight: 100,
+    can: () => Boolean(drawers.state.state().asksPaperOf),
+    async run({ recorder }) {
+      await recorder.attempt('answer for the numbers on paper', { does: 'nothing-checked' }, () =>
+        drawers.goOnAfter(manager, { operationId: newId(), numbers: {} }),
+      )
+    },
+  },
+  {
+    name: 'send an order by e-mail',
+    weight: 2,
+    can: hasSold,
+    async run(window) {
+      const operationId = newId()
+      const { orderId } = aSale(window).order
+      await window.recorder.attempt('send an order by e-mail', { does: 'nothing-checked' }, () =>
+        mail.send(manager, { operationId, orderId, address: `${operationId}@example.test` }),
+      )
+    },
+  },
+]

@@ -1,0 +1,82 @@
+import { apiPrefix } from '#shared/api/house-server'
+import { newId } from '#shared/base/ids'
+import { beginLife, type Life } from '../../../app/life'
+import type { Services } from '../../../capabilities'
+import { seededRandom } from '../../../services/demonstration/house/random'
+import { quietLog } from '../../../testing/log'
+import { serveTasks } from '../../bench/processes'
+import { patiently } from '../patiently'
+import { openRecorder } from '../till/recorder'
+import { runWindow } from '../till/run-window'
+import type { StartInput } from '../till/terminal-process'
+import { manager } from '../till/window'
+import { operationsOf } from './operations'
+
+/* A till of a run with restores: the whole application, with the campaign's cashiers instead of pages. */
+
+export type TillInput = Omit<StartInput, 'holdTtlMs' | 'clockAheadMs' | 'operations'>
+
+let life: Life | undefined
+let given: TillInput
+let working = true
+let work: Promise<void>[] = []
+
+function services(): Services {
+  const started = life?.services()
+  if (!started) throw new Error('The till does not run')
+  return started
+}
+
+const tasks = {
+  /** @returns the address of its API */
+  async start(input: TillInput): Promise<string> {
+    given = input
+    const { id, dataDir, endpoints, namespace, mutant = '' } = input
+    process.env.CAMPAIGN_MUTANT = mutant
+    const log = quietLog.child({ 'labels.till': id })
+    life = beginLife({
+      dataDir,
+      endpoints,
+      namespace,
+      log,
+      version: 'campaign',
+      restart() {},
+      startAgain() {},
+    })
+    await life.ready
+    const settings = { reach: 'computer', port: 0, servesApi: true } as const
+    const { addresses } = await patiently(() =>
+      services().houseServer.set(manager, { operationId: newId(), settings }),
+    )
+    return addresses[0] + apiPrefix
+  },
+
+  async useMailServer(port: number): Promise<void> {
+    const server = { host: '127.0.0.1', port, encryption: 'none', sender: 'house@example.test' } as const
+    await services().mail.setServer(manager, { operationId: newId(), server })
+  },
+  makeKey: (name: string) =>
+    services().apiKeys.create(manager, { keyId: newId(), name, task: 'sell', perMinute: 60_000 }),
+  revokeKey: (keyId: string) => patiently(async () => services().apiKeys.revoke(manager, { keyId })),
+
+  async sell(): Promise<void> {
+    const { id, seed, windows, thinkMs } = given
+    const seller = { username: `seller-${id}`, name: `Seller ${id}`, approvedBy: `seller-${id}` }
+    const terminal = { ...services(), id, seller }
+    const recorder = openRecorder(given.recordPath)
+    work = Array.from({ length: windows }, (_, n) => {
+      const own = { random: seededRandom(seed, id, given.life, n), held: [], unsettled: [], sold: [] }
+      const window = { terminal, clock: terminal.clock, recorder, ...own }
+      return runWindow(window, operationsOf(terminal), thinkMs, () => working)
+    })
+  },
+
+  /** Stops the windows, which settle and release what is open. */
+  async stop(): Promise<void> {
+    working = false
+    await Promise.all(work)
+  },
+}
+export type TillTasks = typeof tasks
+
+serveTasks(tasks)

@@ -1,0 +1,86 @@
+import type { Violation } from './checker'
+import type { Attempt } from './history'
+import type { CampaignOptions } from './options'
+import type { Struck } from './strike'
+
+/** A campaign's result. */
+export interface CampaignResult {
+  orders: number
+  faults: number
+  ambiguous: number
+  oversold: number
+  lost: number
+  duplicated: number
+  /** The run proves nothing, because too little happened. */
+  void: boolean
+  ok: boolean
+  /** How many faults met an operation under way. */
+  met: number
+  seconds: number
+  revisions: number
+  attempts: number
+  seed: number
+  nodes: number
+  terminals: number
+  mutant: string | undefined
+  /** Why it is void. */
+  voidBecause: string[]
+  struck: Record<string, number>
+  outcomes: Record<string, number>
+  violations: Violation[]
+}
+
+interface Run
+  extends Pick<CampaignResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations'> {
+  struck: readonly Struck[]
+  attempts: readonly Attempt[]
+}
+
+export function resultOf(
+  { seed, nodes, terminals, mutant }: CampaignOptions,
+  { struck, attempts, ...run }: Run,
+): CampaignResult {
+  const { orders, seconds, revisions, violations, voidBecause } = run
+  const counted = (kind: Violation['counts']) => violations.filter(({ counts }) => counts === kind).length
+  return {
+    orders,
+    faults: struck.length,
+    ambiguous: attempts.filter(({ outcome }) => outcome === 'unknown').length,
+    oversold: counted('oversold'),
+    lost: counted('lost'),
+    duplicated: counted('duplicated'),
+    void: voidBecause.length > 0,
+    ok: voidBecause.length === 0 && violations.length === 0,
+    met: countMet(struck, attempts),
+    seconds,
+    revisions,
+    attempts: attempts.length,
+    seed,
+    nodes,
+    terminals,
+    mutant,
+    voidBecause,
+    struck: tally(struck.map(({ name }) => name)),
+    outcomes: tally(
+      attempts.map(
+        ({ operation, outcome, code }) => `${operation}: ${outcome === 'refused' ? code : outcome}`,
+      ),
+    ),
+    violations,
+  }
+}
+
+/** How many faults met an operation under way. */
+export const countMet = (struck: readonly Struck[], attempts: readonly Attempt[]): number =>
+  struck.filter(({ at }) => attempts.some(isUnderWay(at))).length
+
+const isUnderWay =
+  (at: number) =>
+  ({ startedAt, endedAt }: Attempt) =>
+    startedAt <= at && (endedAt === undefined ? startedAt + 1_000 : endedAt) >= at
+
+function tally(names: readonly (string | undefined)[]): Record<string, number> {
+  const counts: Record<string, number> = {}
+  for (const name of names) counts[name ?? ''] = (counts[name ?? ''] ?? 0) + 1
+  return counts
+}

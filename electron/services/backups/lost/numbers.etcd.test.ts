@@ -4,8 +4,10 @@ import { openSmallHouse } from '../../../testing/house'
 import { cash, held, startTerminal } from '../../../testing/terminal'
 import { workerCluster } from '../../../testing/worker-cluster'
 import { requireOwnNumbers } from './numbers'
+import { planned } from './plan'
+import type { LostRecord } from './records'
 
-it('keeps a lost sale out whose number its till has given to another order', async () => {
+it('keeps a lost sale out whose number its till has given to another order, or that was made again under another number', async () => {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   await openSmallHouse(cluster.connection(namespace))
@@ -17,4 +19,8 @@ it('keeps a lost sale out whose number its till has given to another order', asy
 
   await expect(asOrder(orderId)).resolves.toBeUndefined()
   await expect(asOrder(newId())).rejects.toMatchObject({ data: { why: 'number' } })
+
+  const after = { ...order, number: 'T02-000001', operations: [...order.operations, newId()] }
+  const madeAgain = { records: [], last: {} as LostRecord, kv: undefined, before: order, after }
+  await expect(planned(till, madeAgain)).rejects.toMatchObject({ data: { why: 'changed' } })
 })

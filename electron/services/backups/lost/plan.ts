@@ -65,6 +65,8 @@ export async function keptForAll(connection: Connection, records: readonly LostR
 
 /** An expiry does not count: the reservation ran out only because its payment or extension was missing. */
 function hasChanged(now: Order, remembered: Order): boolean {
+  // A repeated call of the API makes its order again, with the same id and another number.
+  if (now.number !== remembered.number) return true
   const harmless = (now.steps ?? []).filter(({ action }) =>
     isAction(action, 'brought-back', 'reservation-expired'),
   )

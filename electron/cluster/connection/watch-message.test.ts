@@ -41,7 +41,7 @@ function inBytes({ type, kv, prevKv }: { type: number; kv: Kv; prevKv: Kv | unde
   return { type, kv: kvInBytes(kv), ...(prevKv && { prevKv: kvInBytes(prevKv) }) }
 }
 
-const asRead = ({ key, lease, ...rest }: Kv) => ({
+const asRead = ({ key, lease, ...rest }: Kv & { lease: string }) => ({
   ...rest,
   key: key.slice(namespace.length),
   leaseId: lease === '0' ? undefined : lease,

@@ -10,6 +10,7 @@ import type { Connection } from '../../../cluster/model'
 import { type AuditRecord, keyspace } from '../../../keyspace'
 import { auditPart } from '../../../keyspace/audit-chain'
 import type { Log } from '../../../logging/log'
+import { orderKey } from '../../orders'
 import { doneIn, journalName } from '../../selling'
 import { valuesOf } from '../changes/change'
 import { openChangeJournal } from '../changes/journal'
@@ -109,7 +110,7 @@ export async function laterInSales(backup: HouseInBackup, ownDir: string) {
       laters.set(step.operationId, { kind: 'steps', thing: step.operationId })
     if (!isLacked) continue
     const paid = { currency: order.currency, amountMinor: capturedMinor(order) - returnedMinor(order) }
-    laters.set(order.orderId, { kind: 'orders', thing: keyspace.order.key(order.orderId), paid })
+    laters.set(order.orderId, { kind: 'orders', thing: orderKey(order.orderId), paid })
   }
   return laters
 }

@@ -3,7 +3,7 @@ import { recordedAt } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { notUp, withStatus } from '../../gallery/troubles'
 import { guideStates } from './guide/gallery'
-import { toDecideStates } from './to-decide/states'
+import { toDecideStates } from './to-decide/gallery'
 
 export const states: Record<string, State> = {
   ...toDecideStates,

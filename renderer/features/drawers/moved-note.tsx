@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react'
 import type { MadeKind, Movement } from '#shared/drawers/movement'
 import { Callout } from '../../ui/banner'
-import { ReverseButton } from '../../ui/reverse-button'
 import { formatMoney } from '../../ui/text'
 import { drawerPaperText, drawerText } from '../../ui/text/later'
 import { PaperButtons } from './report/paper-buttons'
+import { ReverseButton } from './reverse-button'
 
 export type Moved = Pick<Movement, 'day' | 'number' | 'amountMinor' | 'currency' | 'witness'> & {
   kind: MadeKind

@@ -9,12 +9,12 @@ import { Card } from '../../ui/card'
 import { timeOfDay } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { orderPath } from '../../ui/paths'
-import { ReverseButton } from '../../ui/reverse-button'
 import { Table } from '../../ui/table'
 import { format, formatMoney, methodWords } from '../../ui/text'
 import { drawerPaperText, drawerText, ordersText } from '../../ui/text/later'
 import { Tiles } from '../../ui/tiles'
 import { useNow } from '../../ui/use-now'
+import { ReverseButton } from './reverse-button'
 import { useAnswer } from './use-answer'
 
 const text = drawerText.activity

@@ -4,7 +4,6 @@ import type { Taken } from '#shared/drawers/since-closing'
 import { valueInWords } from '#shared/reports/reports'
 import { terminal } from '../../../transport'
 import { Doubt } from '../../../ui/doubt'
-import { ReverseButton } from '../../../ui/reverse-button'
 import {
   accountsText,
   booksText,
@@ -12,6 +11,7 @@ import {
   drawerPaperText,
   dayPageText as text,
 } from '../../../ui/text/later'
+import { ReverseButton } from '../../drawers/reverse-button'
 import { moneyText, valueText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { useTelling } from '../use-house'

@@ -8,7 +8,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import { checkBackup } from '../audit/check-backup'
 import { connect } from '../cluster/connection'
-import { obtainEtcd } from '../cluster/local'
+import { drawPorts, obtainEtcd } from '../cluster/local'
 import { runTool } from '../cluster/local/obtain/run-tool'
 import { defaultCacheDir } from '../data-folder'
 import { defaultNamespace as namespace } from '../keyspace'
@@ -26,7 +26,15 @@ async function unpacked(name: string): Promise<string> {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-released-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
   await runTool('tar', ['-xzf', join(released, name), '-C', dataDir])
+  await moveToFreePorts(join(dataDir, 'cluster.json'))
   return dataDir
+}
+
+/** A test that runs beside this one may have drawn the ports that the folder was made with. */
+async function moveToFreePorts(clusterFile: string): Promise<void> {
+  const cluster = JSON.parse(await readFile(clusterFile, 'utf8'))
+  for (const node of cluster.nodes) [node.clientPort, node.peerPort] = await drawPorts(2)
+  await writeFile(clusterFile, JSON.stringify(cluster))
 }
 
 it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(

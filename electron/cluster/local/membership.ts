@@ -1,6 +1,6 @@
 import { admitMember, dismissMember, removeLearners } from '../members'
 import type { ClusterCare, Member } from '../model'
-import type { LocalCluster } from './start-cluster'
+import type { LocalCluster, LocalNode } from './start-cluster'
 
 /** The current step, for progress reports. */
 export type MembershipStep = { is: 'joining' | 'catching-up' | 'leaving'; node: string }
@@ -65,7 +65,7 @@ export async function dismissNode(
   onStep({ is: 'leaving', node: name })
   const node = local.nodes.find(each => each.name === name)
   const members = await care.members({ agreed: true })
-  const member = node && members.find(({ peerUrls }) => peerUrls.includes(node.peerUrl))
+  const member = node && memberOf(node, members)
   if (member) await dismissMember(care, member)
   await local.dropNode(name)
 }
@@ -102,7 +102,9 @@ export async function removeStrays(local: LocalCluster, care: ClusterCare): Prom
   for (const { name } of uncounted(local, await care.members({ agreed: true }))) await local.dropNode(name)
 }
 
-function uncounted(local: LocalCluster, members: readonly Member[]) {
-  const counted = new Set(members.flatMap(({ peerUrls }) => peerUrls))
-  return local.nodes.filter(({ peerUrl }) => !counted.has(peerUrl))
-}
+const uncounted = (local: LocalCluster, members: readonly Member[]) =>
+  local.nodes.filter(node => !memberOf(node, members))
+
+/** A member has no name before its first start, and a node has another address if somebody edits `cluster.json`. */
+const memberOf = (node: LocalNode, members: readonly Member[]) =>
+  members.find(({ name, peerUrls }) => name === node.name || peerUrls.includes(node.peerUrl))

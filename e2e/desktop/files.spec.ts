@@ -133,6 +133,8 @@ test(
       await inMain(app, (_, folder) => Reflect.set(process.env, 'PATH', folder), folder)
       await download('application/pdf', 'shown', 'tickets.pdf')
       await dialogs.answer(/^tickets\.pdf was not opened\. .* no program that opens PDF/, 'Save it…')
+      await dialogs.answer(/tickets\.pdf$/)
+      await dialogs.answer(/only one original/, 'Save it…')
       await dialogs.answer(/tickets\.pdf$/, join(folder, 'tickets.pdf'))
       await expect.poll(content('tickets.pdf')).toBe('%PDF-')
       await chooseInMenu(app, 'Open data folder')

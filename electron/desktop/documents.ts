@@ -73,6 +73,7 @@ async function show(page: WebContents, path: string, log: Log): Promise<void> {
     message: desktopText().notOpened(basename(path)),
     detail: desktopText().noPdfProgram,
   }
-  if (await offer(page, saying, desktopText().saveIt))
-    await saveAs(page, basename(path), await readFile(path), log)
+  // The document may be an original, so only the dialog that says so can give it up.
+  while (await offer(page, saying, desktopText().saveIt))
+    if (await saveAs(page, basename(path), await readFile(path), log)) return
 }

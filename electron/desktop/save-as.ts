@@ -9,21 +9,28 @@ import { desktopText } from './users-choice'
 /** Where the last file was saved. The next dialog opens there. */
 let lastFolder: string | undefined
 
-/** Asks where to keep a file, until it is written or the user cancels. The page says which: in GTK's dialog, Enter can cancel. */
-export async function saveAs(page: WebContents, name: string, content: Buffer, log: Log): Promise<void> {
+/**
+ * Asks where to keep a file, until it is written or the user cancels. The page says which: in GTK's dialog, Enter can cancel.
+ * @returns whether it was written
+ */
+export async function saveAs(page: WebContents, name: string, content: Buffer, log: Log): Promise<boolean> {
   for (;;) {
     const target = await askWhere(page, name)
-    if (target === undefined) return note(page, desktopText().notSaved(name))
+    if (target === undefined) {
+      note(page, desktopText().notSaved(name))
+      return false
+    }
     const { path, wasAsked } = target
     if (!wasAsked && existsSync(path) && !(await agreesToReplace(page, path))) continue
     try {
       await writeFile(path, content)
       lastFolder = dirname(path)
-      return note(page, desktopText().saved(basename(path), lastFolder))
+      note(page, desktopText().saved(basename(path), lastFolder))
+      return true
     } catch (error) {
       log.warn({ 'event.action': 'file-not-saved', err: error }, 'a file was not saved')
       const saying = { message: desktopText().notSaved(basename(path)), detail: whyNot(error, dirname(path)) }
-      if (!(await offer(page, saying, desktopText().chooseAnotherPlace))) return
+      if (!(await offer(page, saying, desktopText().chooseAnotherPlace))) return false
     }
   }
 }

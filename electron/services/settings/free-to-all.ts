@@ -1,5 +1,9 @@
+import { put, unchanged } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
 import { type ReplicaState, settingOf } from '../../replica'
+import type { Uses } from '../../terminal/uses'
 import { firstNames } from './first-names'
+import { holdLimits } from './hold-limits'
 
 /** The default price types whose free tickets go to everybody who qualifies. */
 const usually = ['Carer', 'Child', 'Infant']
@@ -8,4 +12,18 @@ const usually = ['Carer', 'Child', 'Infant']
 export function freeToAll({ settings }: Pick<ReplicaState, 'settings'>): string[] {
   const { carer, child, infant } = firstNames({ settings })
   return settingOf({ settings }, 'selling')?.freeToAll ?? [...new Set([carer, child, infant, ...usually])]
+}
+
+/** The defaults follow the language of the books, and the prices of existing events do not. So a change of language stores them. */
+export async function keepingFreeToAll({ connection, replica }: Uses<'connection' | 'replica'>) {
+  const { state } = replica
+  const { selling } = keyspace.config
+  const kv = await connection.get(selling.key())
+  const rules = kv && selling.edit(kv)
+  const { holdTtlMs } = holdLimits(replica)
+  if (rules?.freeToAll || state.houses.size === 0) return undefined
+  return {
+    compare: [unchanged(selling.key(), kv?.modRevision ?? 0)],
+    also: [put(selling.key(), selling.encode({ holdTtlMs, ...rules, freeToAll: freeToAll(state) }))],
+  }
 }

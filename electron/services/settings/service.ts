@@ -17,7 +17,7 @@ import { raiseFor, raiseLevel } from '../../terminal/raise-level'
 import { editTill } from '../../terminal/till-record'
 import type { Uses } from '../../terminal/uses'
 import { changeLimits } from './change-limits'
-import { freeToAll } from './free-to-all'
+import { freeToAll, keepingFreeToAll } from './free-to-all'
 import { holdLimits } from './hold-limits'
 
 /** The settings of the house. Every till follows them, so a change holds at all of them at once. */
@@ -133,12 +133,13 @@ export function createSettings(options: SettingsOptions): Settings {
     async setLanguages(by, { seen, wanted }) {
       const { venueId } = await chosenHouse(options)
       const edit = { kind: config.venue, key: config.venue.key(), by, what: coded.thing.languages() }
-      await editRecord(options, edit, stored => {
+      await editRecord(options, edit, async stored => {
         const languages = withChangedFields(edit.what, { now: stored?.languages ?? allEnglish, seen, wanted })
         if (!languages) return { value: stored }
         const { books, tickets } = languages
         return {
           value: { venueId, ...stored, languages },
+          ...(await keepingFreeToAll(options)),
           action: 'languages-set',
           detail: { books, tickets },
         }

@@ -2,11 +2,14 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { allEnglish } from '#shared/base/house-languages'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
+import { connect } from '../../cluster/connection'
 import { startApp, type TestApp } from '../../testing/app'
 import type { TestCluster } from '../../testing/cluster'
 import { openSmallHouse, smallHouse } from '../../testing/house'
+import { quietLog as log } from '../../testing/log'
 import { workerCluster } from '../../testing/worker-cluster'
 
 const admin = { username: 'ines', name: 'Ines Calder', password: 'lighthouse-7' }
@@ -62,6 +65,18 @@ describe('the settings of the house', () => {
     expect(await page.settings.setHouse(other).catch(code)).toBe('EDITED_MEANWHILE')
     const nowhere = { seen: house, wanted: { ...house, timeZone: 'Europe/Atlantis' } }
     expect(await page.settings.setHouse(nowhere).catch(code)).toBe('BAD_REQUEST')
+  })
+
+  it('keep the free tickets of a house with events when the language of its books changes', async () => {
+    const keys = connect({ endpoints: cluster.endpoints, namespace, seed: 'test', log })
+    onTestFinished(() => keys.close())
+    await openSmallHouse(keys)
+    await using app = await start()
+    const page = app.page()
+    await page.session.setUp({ ...admin, operationId: newId() })
+    await page.settings.setLanguages({ seen: allEnglish, wanted: { ...allEnglish, books: 'de' } })
+    await expect.poll(() => page.system.welcome()).toMatchObject({ languages: { books: 'de' } })
+    expect((await page.settings.read()).selling.freeToAll).toEqual(['Carer', 'Child', 'Infant'])
   })
 
   it('move the end of the business day, only to a time of day, and keep it for a caller that names none', async () => {

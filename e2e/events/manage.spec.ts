@@ -107,6 +107,9 @@ test('a voucher that a manager makes takes its share off at the till', async ({ 
   await expect(manage.page.getByText('From 0.01 to 100.')).toBeVisible()
   await manage.page.getByRole('textbox', { name: 'Percentage off' }).fill('25')
   await manage.page.getByLabel('Number of uses').fill('1')
+  await manage.open('Gift cards')
+  await manage.open('Vouchers')
+  await expect(manage.page.getByLabel('Name', { exact: true })).toHaveValue('Friends of the house')
   await manage.page.getByRole('button', { name: 'Create voucher' }).click()
   await expect(manage.page.getByText(`${code} is saved, and every till knows it.`)).toBeVisible()
 

@@ -1,6 +1,7 @@
 import { type FormEvent, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { useAction } from './use-action'
+import { useKeptDraft } from './use-kept-draft'
 
 /** What is wrong with a form, by the name of the field. */
 export type Problems = Partial<Record<string, string>>
@@ -33,6 +34,8 @@ interface FormOptions<Draft, Made> {
   problemsOf(draft: Draft): Problems
   send(draft: Draft): Promise<Made>
   onFailed?(): void
+  /** Under this name the draft outlasts a visit to another screen. */
+  keptAs?: string | undefined
 }
 
 /** A form with its draft. After a successful send it is blank again, and `made` is the answer until the next Enter. */
@@ -41,13 +44,14 @@ export function useForm<Draft extends object, Made>({
   problemsOf,
   send,
   onFailed,
+  keptAs,
 }: FormOptions<Draft, Made>) {
-  const [draft, setDraft] = useState(blank)
+  const { draft, setDraft, clear } = useKeptDraft(keptAs, blank)
   const [made, setMade] = useState<Made>()
   const { run, ...action } = useAction(async () => {
     setMade(undefined)
     setMade(await send(draft))
-    setDraft(blank())
+    clear()
   })
   const checking = useChecked(
     () => problemsOf(draft),

@@ -45,8 +45,8 @@ export function* datesOf({ week, also, not }: DatePattern, first: string): Gener
   }
 }
 
-/** Compares only what both ends name. Without a year, a span may run over New Year. */
-function covers({ from, to }: Dated, local: string): boolean {
+/** Whether a day is among the dated ones. Compares only what both ends name. Without a year, a span may run over New Year. */
+export function covers({ from, to }: Dated, local: string): boolean {
   const [year = 0, month = 0, day = 0] = local.split('-').map(Number)
   const rank = (of: CalendarDay) =>
     of.day +

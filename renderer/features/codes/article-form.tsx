@@ -39,6 +39,7 @@ export function ArticleForm(props: { edited: Article | undefined; currency: stri
   const [tries] = useState(createTryIds)
   const { field, draft, set, action, submit } = useForm({
     blank: () => draftOf(edited),
+    keptAs: edited ? undefined : 'new-article',
     problemsOf: typed => problemsOf(typed, currency),
     async send(typed) {
       await tries.send(terminal.codes.setArticle, { article: articleOf(typed, currency) })

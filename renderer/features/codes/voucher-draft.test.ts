@@ -33,6 +33,13 @@ describe('the form of a voucher', () => {
     expect(Object.keys(voucherProblems({ ...right, ...change }, zone, 'EUR'))).toEqual([field])
   })
 
+  it('refuses a new voucher that has ended already', () => {
+    const draft = { ...right, until: '2026-07-01T10:00' }
+    const madeAt = (instant: string) => voucherProblems(draft, zone, 'EUR', Date.parse(instant))
+    expect(madeAt('2026-07-01T08:59:00Z')).toEqual({})
+    expect(madeAt('2026-07-01T09:00:00Z')).toEqual({ until: 'This time has passed.' })
+  })
+
   it('takes a set price of nothing: a free ticket', () => {
     const free = { ...right, kind: 'set-price' as const, figure: '0' }
     expect(voucherProblems(free, zone, 'EUR')).toEqual({})

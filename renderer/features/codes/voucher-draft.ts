@@ -59,11 +59,15 @@ export function voucherDraftOf(voucher: VoucherView, timeZone: string, currency:
   }
 }
 
-/** The draft's problems, by field name. */
+/**
+ * The draft's problems, by field name.
+ * @param madeAtMs given for a new voucher, which must end later
+ */
 export function voucherProblems(
   draft: VoucherDraft,
   timeZone: string,
   currency: string,
+  madeAtMs = Number.NEGATIVE_INFINITY,
 ): Partial<Record<string, string>> {
   const { code, name, kind, figure, maxUses, from, until, eventIds, isForAll } = draft
   const uses = typedCount(maxUses)
@@ -85,7 +89,8 @@ export function voucherProblems(
     from: momentProblem(from, timeZone),
     until:
       momentProblem(until, timeZone) ??
-      (begins !== undefined && ends !== undefined && ends <= begins && problem.window),
+      (ends !== undefined &&
+        (begins !== undefined && ends <= begins ? problem.window : ends <= madeAtMs && problem.past)),
     events: !isForAll && eventIds.length === 0 && problem.events,
   }
   return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as Record<

@@ -42,7 +42,8 @@ export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: Vouc
   const [tries] = useState(createTryIds)
   const { draft, problems, field, set, action, made, submit } = useForm({
     blank: () => seen ?? newVoucher(),
-    problemsOf: typed => voucherProblems(typed, timeZone, currency),
+    problemsOf: typed => voucherProblems(typed, timeZone, currency, seen ? undefined : Date.now()),
+    keptAs: seen ? undefined : 'new-voucher',
     async send(sent) {
       const voucher = {
         code: sent.code.trim(),

@@ -13,6 +13,7 @@ import { buyerText } from '../../ui/text'
 import { customersText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useChecked } from '../../ui/use-form'
+import { useKeptDraft } from '../../ui/use-kept-draft'
 import { ContactFields, contactProblems } from './contact-fields'
 import { useSearched } from './searched'
 import { SubPage } from './sub-page'
@@ -23,9 +24,13 @@ export function NewPersonPage() {
   // Generated once, so that a retry after a lost answer creates no second customer.
   const [username] = useState(newId)
   const searched = useSearched()
-  const [draft, setDraft] = useState({ name: searched, email: '', phone: '', language: '' })
+  const blank = () => ({ name: searched, email: '', phone: '', language: '' })
+  const { draft, setDraft, clear } = useKeptDraft(`new-customer ${searched}`, blank)
   const { doubles, areAllShown } = useLikelyDoubles(draft)
-  const open = (customer: { username: string }) => navigate(personPath(customer.username), { replace: true })
+  const open = (customer: { username: string }) => {
+    clear()
+    navigate(personPath(customer.username), { replace: true })
+  }
   const { state, busy, run } = useAction(async () => {
     if (!(await areAllShown())) return
     const [email, phone] = [draft.email, draft.phone].map(typed => typed.trim() || undefined)

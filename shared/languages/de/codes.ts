@@ -114,6 +114,7 @@ export const codesText: Catalogue['codesText'] = {
     amount: 'Geben Sie einen Betrag über null ein, etwa 15 oder 15,50.',
     price: 'Geben Sie einen Betrag ein.',
     uses: 'Eine ganze Zahl ab 1 oder leer.',
+    past: 'Dieser Zeitpunkt ist vorbei.',
     window: 'Das Ende liegt vor dem Beginn.',
     events: 'Wählen Sie mindestens eine Veranstaltung.',
   },

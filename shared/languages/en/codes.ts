@@ -120,6 +120,7 @@ export const codesText = {
     amount: 'Type an amount above zero, such as 15 or 15.50.',
     price: 'Type an amount.',
     uses: 'A whole number, 1 or higher, or empty.',
+    past: 'This time has passed.',
     window: 'It ends before it begins.',
     events: 'Choose at least one event.',
   },

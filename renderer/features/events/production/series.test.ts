@@ -46,6 +46,7 @@ describe('a series of dates', () => {
     [{ pattern: ' ' }, 'pattern'],
     [{ pattern: 'Sat' }, 'pattern'],
     [{ pattern: 'Mon 19:30', until: '2026-12-09' }, 'pattern'],
+    [{ pattern: 'Tue 19:30, 31 Dec 17:00', until: '2026-12-30' }, 'pattern'],
     [{ first: 'soon' }, 'first'],
     [{ until: '' }, 'until'],
     [{ until: '0' }, 'until'],

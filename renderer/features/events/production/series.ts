@@ -1,5 +1,5 @@
 import { isSkipped, localAt } from '#shared/base/local-time'
-import { datesOf } from '#shared/events/date-pattern'
+import { covers, datesOf } from '#shared/events/date-pattern'
 import { readPattern } from '#shared/events/read-pattern'
 import { performancesAtMost } from '#shared/events/schedule'
 import { typedCount } from '../../../ui/number-field'
@@ -47,7 +47,9 @@ export function datesIn(
       return { dates: [], problems: { until: text.tooMany(performancesAtMost) } }
     if (date > now && !isSkipped(date, timeZone)) dates.push(date)
   }
-  return { dates, problems: dates.length === 0 ? { pattern: text.noDates } : {} }
+  if (dates.length === 0) return { dates, problems: { pattern: text.noDates } }
+  const isLeftOut = pattern.also.some(dated => !dates.some(date => covers(dated, date.slice(0, 10))))
+  return isLeftOut ? { dates: [], problems: { pattern: text.dateOutside } } : { dates, problems: {} }
 }
 
 /**

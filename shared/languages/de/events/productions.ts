@@ -44,6 +44,7 @@ export const productionText: Catalogue['productionText'] = {
     until: 'Ein Tag, der nicht vor dem ersten liegt, oder eine Zahl.',
     tooMany: most => `Höchstens ${count(most)} Termine auf einmal. Weitere können Sie später hinzufügen.`,
     noDates: 'Das ergibt zwischen erstem und letztem Tag keinen kommenden Termin.',
+    dateOutside: 'Ein genanntes Datum ist vorbei oder liegt nicht zwischen erstem und letztem Tag.',
     noneNew: 'Es ist kein neuer Termin gewählt.',
   },
   bar: {

@@ -51,6 +51,7 @@ export const productionText = {
     until: 'A day that is not before the first day, or a number.',
     tooMany: (most: number) => `At most ${count(most)} dates at once. You can add more later.`,
     noDates: 'The pattern has no future date between the first and the last day.',
+    dateOutside: 'A date in the pattern has passed, or is not between the first and the last day.',
     noneNew: 'No new date is chosen.',
   },
   bar: {

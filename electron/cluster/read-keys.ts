@@ -1,5 +1,18 @@
 import type { Connection, KeyValue } from './model'
-import { get, maxOps } from './txn'
+import { get, maxOps, valueAt } from './txn'
+
+/** Yields each key with what it holds. A request reads many keys, and the counter gets its turn between two. */
+export async function* readEach(
+  connection: Connection,
+  keys: Iterable<string>,
+): AsyncGenerator<[key: string, kv: KeyValue | undefined]> {
+  const left = [...keys]
+  while (left.length > 0) {
+    const some = left.splice(0, maxOps)
+    const { results } = await connection.txn({ compare: [], success: some.map(get) })
+    for (const [index, key] of some.entries()) yield [key, valueAt(results, index)]
+  }
+}
 
 /** Those of the keys that exist. Many keys are read in several requests, and so not at one revision. */
 export async function readKeys(
@@ -7,10 +20,6 @@ export async function readKeys(
   keys: Iterable<string>,
 ): Promise<Map<string, KeyValue>> {
   const found = new Map<string, KeyValue>()
-  const left = [...new Set(keys)]
-  while (left.length > 0) {
-    const { results } = await connection.txn({ compare: [], success: left.splice(0, maxOps).map(get) })
-    for (const kv of results.flatMap(result => (result.op === 'get' ? result.kvs : []))) found.set(kv.key, kv)
-  }
+  for await (const [key, kv] of readEach(connection, new Set(keys))) if (kv) found.set(key, kv)
   return found
 }

@@ -53,3 +53,6 @@ export const apiSession = aggregate(
     since,
   },
 )
+
+/** How long the API's calls and sessions are remembered, at least. */
+export const rememberedForMs = 86_400_000

@@ -1,5 +1,6 @@
 export { type Aggregate, type Decoded, type Problem, versionOf } from './aggregate'
 export type { StoredCall } from './api'
+export { rememberedForMs } from './api'
 export type { Pickup } from './audience'
 export { claimTextsOf } from './claim-texts'
 export {

@@ -1,7 +1,6 @@
+import { rememberedForMs } from '../../keyspace'
 import type { Uses } from '../../terminal/uses'
 
-/** How long calls and sessions are remembered, at least. */
-export const rememberedForMs = 86_400_000
 /** Keys that are written within this time share a lease, so that a day's keys do not all go at once. */
 const sharedForMs = 5 * 60_000
 

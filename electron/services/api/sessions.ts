@@ -2,9 +2,9 @@ import { randomBytes } from 'node:crypto'
 import type { ApiKey } from '#shared/api/api-keys'
 import { Refusal } from '#shared/contract/refusals'
 import { put, remove } from '../../cluster/txn'
-import { keyspace, passwordMark } from '../../keyspace'
+import { keyspace, passwordMark, rememberedForMs } from '../../keyspace'
 import type { Uses } from '../../terminal/uses'
-import { type DayLease, rememberedForMs } from './day-lease'
+import type { DayLease } from './day-lease'
 
 /** Customers who are signed in through a program. A session works at every till, and only with its key. */
 export interface Sessions {

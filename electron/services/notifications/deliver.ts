@@ -1,4 +1,5 @@
 import type { Compare, Op } from '../../cluster/model'
+import { readEach } from '../../cluster/read-keys'
 import { absent, put, unchanged } from '../../cluster/txn'
 import { keyspace, noEvent, textAtMost } from '../../keyspace'
 import { houseClockMs } from '../../terminal/house-clock'
@@ -6,7 +7,6 @@ import type { Uses } from '../../terminal/uses'
 import type { Cause } from './cause'
 import { newsMail } from './letter'
 import { linkedRecords } from './linked'
-import { readEach } from './reading'
 import { languageOf, wordingIn } from './wording'
 
 /** What one person is to be told, in one transaction and one e-mail. */

@@ -2,9 +2,9 @@ import type { Event } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { Connection } from '../../cluster/model'
+import { readEach } from '../../cluster/read-keys'
 import { keyspace } from '../../keyspace'
 import { orderIn, orderKey } from '../orders'
-import { readEach } from './reading'
 
 /** The orders with a buyer that have a place of the event, or had one when it was cancelled. */
 export async function* ordersFor(

@@ -1,4 +1,5 @@
 import type { Compare } from '../../cluster/model'
+import { readEach } from '../../cluster/read-keys'
 import { unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import type { Touched } from '../../replica'
@@ -7,7 +8,6 @@ import { orderIn, orderKey } from '../orders'
 import { hourMs, isDue, type TimedCause } from './cause'
 import { causesAtOnce, type Deliver, forAll } from './deliver'
 import { orderCauses } from './order-causes'
-import { readEach } from './reading'
 
 /** A buyer's other reminders of the same kind go into the same e-mail if they are due this soon. */
 const gatheredMs = 12 * hourMs

@@ -1,12 +1,12 @@
 import { salesEndMs } from '#shared/events/event'
 import type { KeyValue } from '../../cluster/model'
+import { readEach } from '../../cluster/read-keys'
 import { put, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredSubscription } from '../../keyspace'
 import type { Touched } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { freshForMs } from './cause'
 import { type Deliver, forAll } from './deliver'
-import { readEach } from './reading'
 import { placesLeft } from './subscriptions'
 
 interface Subscriber {

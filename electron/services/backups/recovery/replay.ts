@@ -3,7 +3,7 @@ import { limits } from '../../../cluster/connection/limits'
 import { ClusterFailure, type Compare, type KeyValue, type Op } from '../../../cluster/model'
 import { readKeys } from '../../../cluster/read-keys'
 import { packed, put, remove, unchanged } from '../../../cluster/txn'
-import { type Era, eraKey, keyspace, kindOf } from '../../../keyspace'
+import { type Era, eraKey, keyspace, kindOf, rememberedForMs } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { erasedMark, finishErasures } from '../../customers'
 import {
@@ -25,9 +25,6 @@ import { type Verdict, verdictOn } from './verdict'
 const { handed, recovered, conflict, audit, claim } = keyspace
 
 export type ReplayOptions = Uses<'connection' | 'replica' | 'clock' | 'log'>
-
-/** Keys on a lease, which are the API's answers, come back for a day. */
-const leasedForSeconds = 86_400
 
 /**
  * Deals with all changes that were handed in. Each takes one transaction, which also deletes its `handed` key and
@@ -52,8 +49,8 @@ export async function replay(
     for (const { key, value } of writes) {
       if (value === undefined) ops.push(remove(key))
       else if (!kindOf(key)?.traits.onLease) ops.push(put(key, value))
-      else if (clock.now() - Date.parse(at) < leasedForSeconds * 1_000) {
-        leaseId ??= await connection.leases.grant(leasedForSeconds)
+      else if (clock.now() - Date.parse(at) < rememberedForMs) {
+        leaseId ??= await connection.leases.grant(rememberedForMs / 1_000)
         ops.push(put(key, value, { leaseId }))
       }
     }

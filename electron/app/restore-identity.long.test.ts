@@ -178,7 +178,7 @@ it('becomes a new till on a new computer, even with the name and path of the dea
     replaces: undefined,
   })
   await restore(till, backup, { cameBack: 0, awaited: ['T01'] })
-  expect(await sellSeat(till, 2)).toMatchObject({ number: 'T02-000001' })
+  expect(await sellSeat(till, 2)).toMatchObject({ number: 'T11-000001' })
   await till.page.session.signOut()
   await expect(rescue.restore(backup)).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
 })

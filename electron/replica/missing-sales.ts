@@ -27,7 +27,9 @@ export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): Los
 export function missingSalesIn({ state, epoch }: { state: ReplicaState; epoch: string }): MissingSales {
   return {
     sales: lostSalesIn(state).filter(({ settled }) => !settled),
-    conflicts: conflictsIn(state).filter(({ settled }) => !settled),
+    conflicts: conflictsIn(state)
+      .filter(({ settled }) => !settled)
+      .map(({ money: _forAdmins, ...told }) => told),
     locks: [...locksIn(state).values()],
     tills: awaitedTills([...state.terminals.values()], epoch),
   }

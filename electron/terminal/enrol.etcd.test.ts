@@ -22,6 +22,15 @@ it('gives two tills that enrol at once two numbers, also on computers of one nam
   expect(new Set(await Promise.all([enrolled('foyer'), enrolled('bar')])).size).toBe(2)
 })
 
+it('gives a new till no number that a till which is younger than a restored backup may have', async () => {
+  const enrolledAt = '2026-11-20T12:00:00Z'
+  const awaited = { terminalId: 'T02', name: 'T02', folder: '', enrolledAt, comparedWith: 'the-lost-cluster' }
+  const { terminal } = keyspace
+  await house.keys.txn({ compare: [], success: [put(terminal.key('T02'), terminal.encode(awaited))] })
+  const enrolled = (folder: string) => enrol(house.keys, { folder, id: keptInMemory() }, clock)
+  expect([await enrolled('office'), await enrolled('foyer')]).toEqual(['T12', 'T13'])
+})
+
 it('starts again after a kill, and not from a copy of its folder while it runs', {
   timeout: 40_000,
 }, async () => {

@@ -1,8 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { isAwaited } from '#shared/backups/awaited'
 import { coded, MessageError } from '#shared/languages/coded'
 import { type Connection, type KeyValue, needsMending } from '../cluster/model'
 import { absent, put, unchanged } from '../cluster/txn'
-import { keyspace, releaseLevel, type StoredPresence, type StoredTerminal } from '../keyspace'
+import { untilAnswered } from '../cluster/until-answered'
+import { keyspace, prefixEnd, releaseLevel, type StoredPresence, type StoredTerminal } from '../keyspace'
 import { type Clock, instantOf } from './clock'
 import { readLevel } from './house-level'
 import type { Kept } from './kept'
@@ -59,24 +61,38 @@ interface StayEnrolledOptions extends Uses<'connection' | 'replica' | 'terminalI
 export function stayEnrolled(options: StayEnrolledOptions): () => void {
   const { connection, replica, terminalId, folder, clock, log } = options
   let last = replica.state.terminals.get(terminalId)
-  return replica.onChange(({ anew }) => {
+  const stopping = new AbortController()
+  const stopListening = replica.onChange(({ anew }) => {
     const now = replica.state.terminals.get(terminalId)
     last = now ?? last
     if (!anew || now) return
-    ensureEnrolled(connection, last ?? newTerminal(terminalId, folder, clock)).catch((error: unknown) => {
+    const record = last ?? newTerminal(terminalId, folder, clock)
+    untilAnswered(() => ensureEnrolled(connection, record), stopping).catch((error: unknown) => {
+      if (stopping.signal.aborted) return
       log.error(
         { 'event.action': 'not-enrolled-again', err: error },
         'could not enrol this till again; the next start will',
       )
     })
   })
+  return () => {
+    stopListening()
+    stopping.abort()
+  }
 }
 
+/** So many numbers after an awaited till's are left to the tills that a restored backup does not know. */
+const leftToUnknown = 9
+
 async function lastNumber(connection: Connection): Promise<number> {
-  let last = 0
-  for await (const { kvs } of connection.pages(keyspace.terminal.prefix(), { keysOnly: true }))
-    for (const { key } of kvs) last = Math.max(last, Number(/^terminal:T(\d+)$/.exec(key)?.[1] ?? 0))
-  return last
+  const prefix = keyspace.terminal.prefix()
+  const { kvs, clusterId } = await connection.range(prefix, prefixEnd(prefix))
+  const numbers = kvs.map(({ key, value }) => {
+    const till = keyspace.terminal.decode(value)
+    const gap = till.ok && isAwaited(till.value, clusterId) ? leftToUnknown : 0
+    return Number(/^terminal:T(\d+)$/.exec(key)?.[1] ?? 0) + gap
+  })
+  return Math.max(0, ...numbers)
 }
 
 const newTerminal = (terminalId: string, folder: DataFolder, clock: Clock): StoredTerminal => ({

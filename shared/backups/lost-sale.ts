@@ -45,7 +45,7 @@ export type LostSale = z.infer<typeof lostSale>
 export const missingSales = z.looseObject({
   /** The lost sales that still need a decision, the newest first. */
   sales: z.array(lostSale),
-  /** The other changes that could not come back, and still need a decision. */
+  /** The other changes that could not come back, and still need a decision. They lack their sums: cashiers count blind. */
   conflicts: z.array(conflict),
   locks: z.array(lock),
   /** Tills that may have more lost sales: they have not yet compared their journal with the cluster. */

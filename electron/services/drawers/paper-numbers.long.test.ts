@@ -74,8 +74,8 @@ it('gives no number again on a new computer, whose id a dead till had, and names
   })
 
   expect(await sellFor(page, 'card')).toMatchObject({
-    number: 'T03-000002',
-    payments: [{ receipt: 'T03-R000002' }],
+    number: 'T12-000002',
+    payments: [{ receipt: 'T12-R000002' }],
   })
   expect(await oneShift(page, 1)).toMatchObject({ z: 2, shift: { number: 3 } })
   await settle(page, 2)

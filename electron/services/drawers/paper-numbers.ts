@@ -25,7 +25,7 @@ export function asksPaperOf({ replica: { state, epoch }, terminalId }: Uses<'rep
 
 /**
  * After a restore, a person reads from paper what an absent till cannot tell. That includes this till's own numbers:
- * a new computer may have got the id of a till that was enrolled after the backup.
+ * two new computers that restore the same backup, one after the other, get the same id.
  */
 export function createPaperNumbers(
   options: DrawerOptions,

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { makeKey, programAt, serveApi } from '../../../testing/api-house'
 import { closeWith, openShift, settlementAt } from '../../../testing/drawer-house'
+import { firstOf } from '../../../testing/foyer'
 import { booksOf, filesUnder, reserveSeat, sellSeat, shopOrder, step } from '../../../testing/restored-trade'
 import {
   missingAt,
@@ -48,14 +49,13 @@ it('lets what was done since win, brings back the rest, and locks where money co
 
   const open = {
     sales: [{ orderId, action: 'void' }, { orderId: clashing.orderId }],
-    conflicts: [
-      { topic: 'settlement' },
-      { topic: 'z-report', name: '1', money: { amountMinor: 50_00 } },
-      { topic: 'shift' },
-    ],
+    conflicts: [{ topic: 'settlement' }, { topic: 'z-report', name: '1' }, { topic: 'shift' }],
     tills: [],
   }
   await expect.poll(() => missingAt(south), untilRecovered).toMatchObject(open)
+  // Cashiers count blind, so only admins are told the cash that the Z report expected.
+  expect((await missingAt(south)).conflicts[1]).not.toHaveProperty('money')
+  expect((await firstOf(south.page.backups.state())).conflicts[1]?.money?.amountMinor).toBe(50_00)
   const owners = Object.values(await house.stored('claim:')).map(text => JSON.parse(text).orderId)
   expect(owners).toEqual([orderId, untouched.orderId, since.orderId])
   expect(JSON.stringify(await house.stored())).not.toMatch(/quill/i)

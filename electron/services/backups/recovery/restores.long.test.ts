@@ -2,8 +2,10 @@ import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { detailsOf } from '#shared/events/event-details'
 import { answerOf } from '../../../cli/testing'
 import { removePrefix } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
 import { closeWith, openShift, sellFor } from '../../../testing/drawer-house'
 import { smallHouse } from '../../../testing/house'
 import { booksOf, sellSeat, step } from '../../../testing/restored-trade'
@@ -115,4 +117,34 @@ it('recovers the sales of a journal that knows nothing else, as those of 0.10.0 
   const again = await house.start('north')
   await expect.poll(() => house.stored('order:'), untilRecovered).toHaveProperty([`order:${orderId}`])
   expect((await sellSeat(again, 1)).number).toBe('T01-000002')
+})
+
+it('brings back a merge of customers, a postponement and a cancellation', async () => {
+  await using house = await startRestoringHouse()
+  const till = await house.start('north')
+  const { page } = till
+  const { eventId } = smallHouse
+  const [username, into] = [newId(), newId()]
+  await page.customers.create({ username, name: 'Erin Quil' })
+  await page.customers.create({ username: into, name: 'Erin Quill' })
+  await sellSeat(till, 0, { buyer: username })
+  const backup = await house.backUp()
+  const expectAllBack = async () => {
+    const before = await booksOf(house)
+    await house.restore(backup)
+    await expect.poll(() => missingAt(till), untilRecovered).toMatchObject({ ...nothing, tills: [] })
+    expect(await booksOf(house)).toMatchObject(before)
+  }
+
+  await page.customerRecords.merge({ username, into, isConfirmed: true })
+  const [event = ''] = Object.values(await house.stored(keyspace.event.key(eventId)))
+  const seen = detailsOf(JSON.parse(event))
+  const start = new Date(Date.parse(seen.start) + 7 * 86_400_000).toISOString()
+  await page.events.edit({ eventId, seen, wanted: { ...seen, start } })
+  await sellSeat(till, 1, { buyer: into })
+  await expectAllBack()
+
+  await page.events.cancel({ eventId })
+  await expectAllBack()
+  await expect(sellSeat(till, 2)).rejects.toMatchObject({ code: 'NOT_ON_SALE' })
 })

@@ -145,6 +145,8 @@ it('brings back a merge of customers, a postponement and a cancellation', async 
   await expectAllBack()
 
   await page.events.cancel({ eventId })
+  const stored = async () => Object.values(await house.stored('event:')).map(text => JSON.parse(text))
+  await expect.poll(stored, untilRecovered).toMatchObject([{ cancellation: { done: true } }])
   await expectAllBack()
   await expect(sellSeat(till, 2)).rejects.toMatchObject({ code: 'NOT_ON_SALE' })
 })

@@ -52,10 +52,11 @@ async function houseOfJournal(ownDir: string, log: Log): Promise<string | undefi
   return undefined
 }
 
-async function hasSoldFor({ eventIds }: House, ownDir: string): Promise<boolean> {
+/** Whether the till sold for one of the house's events before the house got its id. Both ids begin with their time. */
+async function hasSoldFor({ eventIds, houseId = '' }: House, ownDir: string): Promise<boolean> {
   const known = new Set(eventIds)
   for await (const { order } of doneIn(join(ownDir, journalName)))
-    if (order.lines.some(({ eventId }) => known.has(eventId))) return true
+    if (order.orderId < houseId && order.lines.some(({ eventId }) => known.has(eventId))) return true
   return false
 }
 

@@ -1,6 +1,6 @@
 import { detailOf } from '#shared/contract/actions'
 import type { Connection } from '../cluster/model'
-import { type AuditRecord, type Decoded, keyspace } from '../keyspace'
+import { type Decoded, type Deed, keyspace } from '../keyspace'
 
 interface Kind<Value> {
   prefix(): string
@@ -25,11 +25,14 @@ export async function storedAt(connection: Connection, revision: number) {
     drawers: await read(keyspace.drawer),
     settlements: await read(keyspace.settlement),
     starts: new Map((await read(keyspace.event)).map(({ eventId, start }) => [eventId, start])),
-    issuedGifts: (await read(keyspace.audit, '"gift-')).flatMap(issuedGift),
+    issuedGifts: [
+      ...(await read(keyspace.audit, '"gift-')),
+      ...(await read(keyspace.recovered, '"gift-')).flatMap(({ deed }) => deed ?? []),
+    ].flatMap(issuedGift),
   }
 }
 
-function issuedGift(record: AuditRecord) {
+function issuedGift(record: Deed) {
   const { amountMinor, currency } = detailOf(record, 'gift-issued', 'gift-cancelled') ?? {}
   const sign = record.action === 'gift-issued' ? 1 : -1
   return amountMinor && currency ? [{ at: record.at, currency, amountMinor: sign * amountMinor }] : []

@@ -45,6 +45,7 @@ export { type Era, eraKey } from './recovery'
 export type { StoredSigner } from './signing'
 export type {
   AuditRecord,
+  Deed,
   RunningTask,
   StoredLostSale,
   StoredPresence,

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import * as recovery from '#shared/backups/recovery'
 import { id } from '#shared/base/ids'
 import { aggregate } from './aggregate'
+import { deed } from './terminals'
 
 const common = { secrets: [], repeats: [], training: 'none', since: '0.11.0' } as const
 
@@ -51,9 +52,8 @@ export const recovered = aggregate(
   'recovered',
   ['changeId'],
   z.looseObject({
-    /** Who did what, for a change that came back without its audit record. */
-    actor: z.string().optional(),
-    action: z.string().optional(),
+    /** What its audit record said, for a change that came back without it. Reports and the audit read this instead. */
+    deed: deed.optional(),
   }),
   { ...common, kept: false, person: 'nobody', comesBack: 'alone' },
 )

@@ -192,18 +192,24 @@ export const lost = aggregate(
 )
 export type StoredLostSale = ReturnType<typeof lost.read>
 
-/** Who did what to whom. `hash` covers the record and the hash before it, so that a missing one is seen. */
+/** Who did what to whom. */
+export const deed = z.looseObject({
+  terminalId: id,
+  at: instant,
+  actor: z.string(),
+  action: z.string(),
+  subject: z.string(),
+  detail: z.record(z.string(), z.unknown()),
+})
+export type Deed = z.infer<typeof deed>
+
+/** A deed in its terminal's trail. `hash` covers the record and the hash before it, so that a missing one is seen. */
 export const audit = aggregate(
   'audit',
   ['terminalId', 'n'],
   z.looseObject({
     n: z.number().int().min(1),
-    terminalId: id,
-    at: instant,
-    actor: z.string(),
-    action: z.string(),
-    subject: z.string(),
-    detail: z.record(z.string(), z.unknown()),
+    ...deed.shape,
     /** The last numbers that the terminal had issued, including those of this step. */
     numbers: z
       .looseObject({ order: z.number(), receipt: z.number(), invoice: z.number().optional() })

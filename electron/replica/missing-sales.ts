@@ -1,4 +1,5 @@
 import { awaitedTills } from '#shared/backups/awaited'
+import { givenUpAmong } from '#shared/backups/given-up'
 import type { LostSale, MissingSales } from '#shared/backups/lost-sale'
 import type { Conflict } from '#shared/backups/recovery'
 import { type Era, eraKey, keyspace } from '../keyspace'
@@ -25,8 +26,11 @@ export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): Los
  * another cluster, or before this cluster lost data.
  */
 export function missingSalesIn({ state, epoch }: { state: ReplicaState; epoch: string }): MissingSales {
+  const lost = lostSalesIn(state)
+  const givenUp = givenUpAmong(lost)
   return {
-    sales: lostSalesIn(state).filter(({ settled }) => !settled),
+    sales: lost.filter(({ settled }) => !settled),
+    ...(givenUp.length > 0 && { givenUp }),
     conflicts: conflictsIn(state)
       .filter(({ settled }) => !settled)
       .map(({ money: _forAdmins, ...told }) => told),

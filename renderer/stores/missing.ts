@@ -18,10 +18,10 @@ export const useIsLocked = (kind: Lock['kind'], id: string | number = ''): boole
 export function followMissing(): () => void {
   const stop = followStates(
     signal => terminal.backups.missing(undefined, { signal }),
-    now => useMissing.setState(now),
+    now => useMissing.setState(now, true),
   )
   return () => {
     stop()
-    useMissing.setState(nothing)
+    useMissing.setState(nothing, true)
   }
 }

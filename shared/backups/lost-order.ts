@@ -1,9 +1,8 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
-import { amountMinor } from '../base/money'
 import { instant } from '../events/event'
-import { goodsLine, paymentMethod } from '../orders/order'
-import { lostSale } from './lost-sale'
+import { goodsLine } from '../orders/order'
+import { leftOver, lostSale } from './lost-sale'
 import { obstacle } from './obstacle'
 import { lock } from './recovery'
 
@@ -28,17 +27,9 @@ const lostOrder = lostSale
     ),
     /** Name, telephone and e-mail, as far as they are known. */
     customer: z.array(z.string()),
-    /** What changed hands and is not in the books. Negative if it was paid back. `code` is a gift card's. */
-    money: z.array(
-      z.looseObject({
-        method: paymentMethod,
-        amountMinor: z.number().int(),
-        code: z.string().optional(),
-        shift: z.number().optional(),
-      }),
-    ),
-    /** What a card terminal was asked for, without an answer. */
-    askedMinor: amountMinor.optional(),
+    /** `code` is a gift card's. */
+    money: z.array(leftOver.shape.money.element.extend({ code: z.string().optional() })),
+    askedMinor: leftOver.shape.askedMinor,
     goods: z.array(goodsLine),
     keptPlaces: z.number().int(),
     /** The gift cards and vouchers that it locks. */

@@ -1,9 +1,24 @@
 import { z } from 'zod'
 import { id, nameId } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
+import { businessDay } from '../drawers/shift-mark'
 import { instant } from '../events/event'
+import { paymentMethod } from '../orders/order'
 import { orderState } from '../orders/order-states'
 import { conflict, lock } from './recovery'
+
+/** What is left to settle with the customer when all that is missing of an order is given up. */
+export const leftOver = z.looseObject({
+  /** What changed hands and is not in the books. Negative if it was paid back. */
+  money: z.array(
+    z.looseObject({ method: paymentMethod, amountMinor: z.number().int(), shift: z.number().optional() }),
+  ),
+  /** What a card terminal was asked for, without an answer. */
+  askedMinor: amountMinor.optional(),
+  /** Those of the missing steps. */
+  actions: z.array(z.string()),
+})
+export type LeftOver = z.infer<typeof leftOver>
 
 /**
  * A sale, or a step on an order, that a terminal's journal has as done but the cluster lacks, because the cluster was
@@ -36,6 +51,14 @@ export const lostSale = z.looseObject({
       by: nameId,
       broughtBack: z.boolean().optional(),
       isUnbooked: z.boolean().optional(),
+      /** The recovered card payments and refunds, where and when they were made. One record of a recovery has them all. */
+      cards: z
+        .array(
+          z.looseObject({ terminalId: id, day: businessDay, at: instant, amountMinor: z.number().int() }),
+        )
+        .optional(),
+      /** The same in all records that were given up together. Absent if no journal had the order. */
+      left: leftOver.optional(),
     })
     .optional(),
 })
@@ -45,6 +68,8 @@ export type LostSale = z.infer<typeof lostSale>
 export const missingSales = z.looseObject({
   /** The lost sales that still need a decision, the newest first. */
   sales: z.array(lostSale),
+  /** One for each decision to give a sale or steps up: their customers may still come. Absent if there are none. */
+  givenUp: z.array(lostSale).optional(),
   /** The other changes that could not come back, and still need a decision. They lack their sums: cashiers count blind. */
   conflicts: z.array(conflict),
   locks: z.array(lock),

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { id, nameId } from '../base/ids'
 import { currency } from '../base/money'
 import { lockedKind } from '../base/refusals'
+import { movementKind } from '../drawers/movement'
 import { instant } from '../events/event'
 
 /** What a change was about, in the words of a box office. */
@@ -34,6 +35,8 @@ export const conflict = z.looseObject({
   /** Which one: the number on its paper, a code, a username, or an event's or hall's name. */
   name: z.string().optional(),
   money: z.looseObject({ amountMinor: z.number().int(), currency }).optional(),
+  /** For a movement: whether the cash went into its drawer, or out of it. */
+  moved: z.looseObject({ kind: movementKind, way: z.enum(['in', 'out']) }).optional(),
   /** From its audit record, if it had one. */
   terminalId: id.optional(),
   actor: z.string().optional(),

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import type { LostSale } from '../backups/lost-sale'
 import { sum } from '../orders/worth'
 import { amountOf, turnoverMinor } from './figures'
 import { movedInto } from './movement'
@@ -9,6 +10,8 @@ const ofOrder = { orderId: z.string(), orderNumber: z.string() }
 
 /** Something that may explain a difference. */
 export const cause = z.discriminatedUnion('is', [
+  /** This cash moved in the shift, for a sale or step that was given up after a restore. The books lack it. */
+  z.looseObject({ is: z.literal('given-up'), ...ofOrder, amountMinor: z.number() }),
   /** The till took this much cash on that day, or paid it out, while no drawer was in it. */
   z.looseObject({ is: z.literal('outside-shift'), amountMinor: z.number() }),
   /** Cash is missing: perhaps this cash sale was paid by card, or not at all. */
@@ -39,8 +42,18 @@ export function causesOf(
   { differenceMinor, currency, shift }: { differenceMinor: number; currency: string; shift: number },
   { posted, movements }: ShiftRecords,
   outside: readonly Posted[],
+  givenUp: readonly LostSale[] = [],
 ): Cause[] {
   if (differenceMinor === 0) return []
+  const unbooked = givenUp.flatMap(({ orderId, number: orderNumber, settled, ...sale }) => {
+    const amountMinor = amountOf(
+      settled?.left?.money.filter(own => own.method === 'cash' && own.shift === shift) ?? [],
+    )
+    return sale.currency === currency && amountMinor !== 0
+      ? { is: 'given-up' as const, orderId, orderNumber, amountMinor }
+      : []
+  })
+  if (amountOf(unbooked) === differenceMinor) return unbooked
   const valueMinor = Math.abs(differenceMinor)
   const orders = posted.toReversed().flatMap(({ posting, orderId, orderNumber }) =>
     posting.money.flatMap(({ method, way, amountMinor }): Cause[] => {
@@ -65,6 +78,7 @@ export function causesOf(
     ),
   )
   return [
+    ...unbooked,
     ...(outsideMinor * differenceMinor > 0
       ? [{ is: 'outside-shift' as const, amountMinor: outsideMinor }]
       : []),

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
 import { currency } from '../base/money'
+import { instant } from '../events/event'
 import { paymentMethod } from '../orders/order'
 import { businessDay, shiftMark } from './shift-mark'
 
@@ -60,6 +61,15 @@ export const posting = figures.extend({
   receipt: signed.optional(),
   /** For a payment that is booked to another method: where and when it was taken. */
   corrects: z.looseObject({ terminalId: id, day: businessDay }).optional(),
+  /** For a recovery after a restore: the sale or step that it books again, and the numbers of its receipts. */
+  origin: z
+    .looseObject({
+      actor: z.string(),
+      action: z.string(),
+      at: instant,
+      receipts: z.array(z.looseObject({ terminalId: id, receipt: signed })),
+    })
+    .optional(),
   /** The till's turnover in this currency since its first posting, this one included. */
   runningMinor: signed,
 })

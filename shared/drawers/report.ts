@@ -35,7 +35,7 @@ const tillPart = z.looseObject({
   receipts: z.tuple([signed, signed]).optional(),
   /** The till's turnover since its first posting, by currency. */
   running: z.record(currency, signed),
-  /** The hash of its last posting's audit record, which seals all earlier ones. */
+  /** The hash of its last posting's audit record, which seals all earlier ones. Empty if other tills recovered all of them. */
   hash: z.string(),
 })
 
@@ -147,13 +147,21 @@ function sectionOf(
 
 function tillsOf(posted: readonly Posted[]): ShiftReport['tills'] {
   const tills = new Map<string, ShiftReport['tills'][number]>()
-  for (const { terminalId, posting, hash } of posted) {
-    const { receipt } = posting
-    const till = tills.get(terminalId) ?? { terminalId, running: {}, hash }
+  const partOf = (terminalId: string) => {
+    const till = tills.get(terminalId) ?? { terminalId, running: {}, hash: '' }
     tills.set(terminalId, till)
+    return till
+  }
+  for (const { terminalId, posting, hash } of posted) {
+    const till = partOf(terminalId)
     till.hash = hash
     till.running[posting.currency] = posting.runningMinor
-    if (receipt !== undefined) till.receipts = [till.receipts?.[0] ?? receipt, receipt]
+    for (const given of posting.origin?.receipts ?? [{ terminalId, receipt: posting.receipt }]) {
+      if (given.receipt === undefined) continue
+      const giver = partOf(given.terminalId)
+      const numbers = [given.receipt, ...(giver.receipts ?? [])]
+      giver.receipts = [Math.min(...numbers), Math.max(...numbers)]
+    }
   }
   return [...tills.values()].sort((one, other) => (one.terminalId < other.terminalId ? -1 : 1))
 }

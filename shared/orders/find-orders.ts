@@ -89,7 +89,7 @@ export type FindOrders = z.infer<typeof findOrders>
 export const foundOrders = z.looseObject({
   rows: z.array(orderRow),
   notSold: z.array(seatNotSold),
-  /** Matching orders that a restore has lost, and that wait for a decision. */
+  /** Matching orders that a restore has lost, and that wait for a decision or were given up. */
   missing: z.array(orderRow.pick({ orderId: true, number: true, matched: true })).optional(),
   next: z.string().optional(),
 })

@@ -1,5 +1,5 @@
 import { detailOf, isAction } from '#shared/contract/actions'
-import { type AuditRecord, keyspace } from '../../keyspace'
+import { type Deed, keyspace } from '../../keyspace'
 import { violationsOf } from '../rule'
 import { linkRules } from '../rules'
 import { givenBy, numberOf, skipping } from '../rules/trail'
@@ -27,7 +27,7 @@ function noteSale({ sales }: Facts, orderKey: string, record: SaleRecord): void 
 }
 
 /** Notes the parts of an audit record that other keys must agree with. */
-function noteDeed(key: string, record: AuditRecord, facts: Facts): void {
+function noteDeed(key: string, record: Deed, facts: Facts): void {
   const { action, subject } = record
   // Ignores the list of known actions: a step written by a later release belongs to its order, too.
   const { operationId } = record.detail
@@ -78,6 +78,10 @@ export const bookNotes: NamedNote[] = [
       facts.movedAt.set(subject, Math.max(createRevision, facts.movedAt.get(subject) ?? 0))
     if (!isAction(value.action, 'sale')) return
     noteSale(facts, value.subject, { key, terminalId, total: detailOf(value, 'sale')?.totalMinor })
+  }),
+
+  noteOf(keyspace.recovered, ({ key, value: { deed } }, { facts }) => {
+    if (deed) noteDeed(key, deed, facts)
   }),
 
   // A recovered sale or step has lost its audit records. The terminal's `lost` record replaces them.

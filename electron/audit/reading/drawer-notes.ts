@@ -50,7 +50,10 @@ function noteInShift(shift: number, posting: Posting, record: AuditRecord, facts
   facts.postedIn.set(shift, tills.set(record.terminalId, records))
   addTo(facts.shiftSums, shift, 1, [
     ...amountsIn(posting),
-    ...tallyOf(`${currency} sold by ${record.actor}`, { count: 1, amountMinor: turnoverOf(posting) }),
+    ...tallyOf(`${currency} sold by ${(posting.origin ?? record).actor}`, {
+      count: 1,
+      amountMinor: turnoverOf(posting),
+    }),
     [`${currency} expected`, sumOf(money.filter(({ method }) => method === 'cash'))],
   ])
 }

@@ -10,7 +10,9 @@ import { reaches } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, putOrder } from '../orders'
 import { bookedAgain } from './lost/booked-again'
+import { leftBy } from './lost/described'
 import { skipNumbers } from './lost/numbers'
+import { lostCards, originOf } from './lost/origin'
 import { keptForAll, type Plan, planned } from './lost/plan'
 import { type Loss, type LostRecord, lostMoney, lostSteps, readLoss } from './lost/records'
 
@@ -33,7 +35,7 @@ export function createLostSales(options: LostSalesOptions): LostSales {
       if (!loss) return
       const { records, last } = loss
       const kept = await keptForAll(connection, records)
-      const settled = { at: instantOf(clock), by }
+      const settled = { at: instantOf(clock), by, left: leftBy(loss) }
       const { succeeded } = await book.administer({
         operationId: step.operationId,
         compare: records.map(({ kv }) => unchanged(kv.key, kv.modRevision)),
@@ -89,8 +91,13 @@ async function carryOut(
     ? []
     : [...payments, ...refunds].flatMap(({ shift, receipt }) => (shift && receipt) ?? [])
   const settled = { at, by, broughtBack: true, ...(unbooked.length > 0 && { isUnbooked: true }) }
-  // The audit of an older till would ask for the records of the lost steps.
-  const lost = (reaches(replica.state, levels.changes) ? lostSteps(plan) : []).map(step => ({
+  // The audit of an older till would ask for the records of the lost steps, and would name another seller.
+  const isRaised = reaches(replica.state, levels.changes)
+  const cards = isRaised ? lostCards(replica.state, plan) : []
+  const decisions = plan.records.map((own, n) =>
+    decided(own, { ...settled, ...(n === 0 && cards.length > 0 && { cards }) }),
+  )
+  const lost = (isRaised ? lostSteps(plan) : []).map(step => ({
     ...step,
     isRecordLost: true,
     ...(!booked && isAction(step.action, 'payment-corrected') && { shift: undefined }),
@@ -99,7 +106,7 @@ async function carryOut(
     operationId,
     ...(booked && { ledger: booked.ledger }),
     compare: [...(booked?.compare ?? []), ...plan.compare],
-    success: [...(booked?.success ?? []), ...plan.success, ...plan.records.map(own => decided(own, settled))],
+    success: [...(booked?.success ?? []), ...plan.success, ...decisions],
     recorded(record) {
       const step = { operationId, action, at, by, terminalId, record, shift: booked?.shift, unbooked }
       const operations = [...new Set([...(before?.operations ?? []), ...after.operations, operationId])]
@@ -110,7 +117,7 @@ async function carryOut(
       action,
       subject: orderKey(after.orderId),
       detail: { number: after.number, operationId, ...(before && { steps: lost.length }) },
-      posting: booked?.posting,
+      posting: booked?.posting && { ...booked.posting, ...(isRaised && { origin: originOf(plan) }) },
     },
   })
   return succeeded

@@ -13,15 +13,24 @@ export async function cardsByTill(
   until?: string,
 ): Promise<Map<string, number>> {
   const posted = await readSince(connection, [...replica.state.terminals.keys()], day)
-  const isEarly = ({ at }: Posted) => !until || !at || Date.parse(at) <= Date.parse(until)
-  const paidEarly = new Set(posted.filter(isEarly).map(({ orderId }) => orderId))
+  const isEarly = ({ at }: Pick<Posted, 'at'>) => !until || !at || Date.parse(at) <= Date.parse(until)
+  // A recovery has no posting if its shift was closed, and else has it at whichever till made it.
+  const recovered = [...replica.state.lostSales.values()].flatMap(lost =>
+    lost.currency === currency
+      ? (lost.settled?.cards ?? []).map(own => ({ ...own, orderId: lost.orderId }))
+      : [],
+  )
+  const paidEarly = new Set([...posted, ...recovered].filter(isEarly).map(({ orderId }) => orderId))
   const counted = posted.filter(own => (own.posting.corrects ? paidEarly.has(own.orderId) : isEarly(own)))
   const sums = new Map<string, number>()
+  const add = (till: string, minor: number) => sums.set(till, (sums.get(till) ?? 0) + minor)
+  for (const own of recovered) if (own.day === day && isEarly(own)) add(own.terminalId, own.amountMinor)
   for (const { terminalId, posting } of counted) {
+    if (posting.origin) continue
     const taken = posting.corrects ?? { terminalId, day: posting.day }
     const cards = posting.money.filter(({ method }) => method === 'card')
     if (taken.day === day && posting.currency === currency && cards.length > 0)
-      sums.set(taken.terminalId, (sums.get(taken.terminalId) ?? 0) + amountOf(cards))
+      add(taken.terminalId, amountOf(cards))
   }
   return sums
 }

@@ -1,3 +1,4 @@
+import { givenUpAmong } from '#shared/backups/given-up'
 import { cardDeviceOf } from '#shared/cards/card-device'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
@@ -9,6 +10,7 @@ import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { dueBackMinor, openCard } from '#shared/orders/order-rules'
 import { mayCall } from '#shared/users/roles'
 import { drawerKey, keyspace } from '../../keyspace'
+import { lostSalesIn } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { found } from '../../terminal/edit-record'
 import { readOrders } from '../orders'
@@ -171,7 +173,7 @@ export function createCounting(options: DrawerOptions): Counting {
           currency,
           shift: mark.number,
         }
-        return [currency, causesOf(difference, records, outside)]
+        return [currency, causesOf(difference, records, outside, givenUpAmong(lostSalesIn(replica.state)))]
       })
       return { ...interim, shift, is: 'counted', causes: Object.fromEntries(causes) }
     },

@@ -82,7 +82,9 @@ export async function readRange(connection: Connection, from: string, to: string
   return kvs
 }
 
-function postedIn({ posting, terminalId, actor, subject, detail, hash, action, at }: AuditRecord): Posted[] {
+function postedIn(record: AuditRecord): Posted[] {
+  const { posting, terminalId, subject, detail, hash } = record
+  const { actor, action, at } = posting?.origin ?? record
   const orderId = orderIdIn(subject)
   return posting
     ? [{ posting, terminalId, actor, orderId, orderNumber: String(detail.number), hash, action, at }]

@@ -268,7 +268,9 @@ const missingAmong = ({ replica }: FindOptions, candidates: readonly Candidate[]
   lostSalesIn(replica.state)
     .flatMap(({ orderId, number, action, settled }) => {
       const found =
-        !action && !settled && candidates.find(({ orderKey }) => orderKey === keyspace.order.key(orderId))
+        !action &&
+        !settled?.broughtBack &&
+        candidates.find(({ orderKey }) => orderKey === keyspace.order.key(orderId))
       return found ? { orderId, number, matched: found.matched } : []
     })
     .slice(0, missingAtMost)

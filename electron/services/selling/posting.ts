@@ -108,7 +108,10 @@ export function posted(
 }
 
 /** A receipt's number begins with the id of its till. */
-const takenAt = (state: ReplicaState, { receipt = '', shift, at }: Payment) => ({
+export const takenAt = (
+  state: ReplicaState,
+  { receipt = '', shift, at }: Pick<Payment, 'receipt' | 'shift' | 'at'>,
+) => ({
   terminalId: receipt.slice(0, receipt.lastIndexOf('-')),
   day: shift?.day ?? dayAt(state, Date.parse(at)),
 })

@@ -8,8 +8,8 @@ import { orderStates } from '#shared/orders/order-states'
 import { rivalsIn } from '#shared/selling/rivals'
 import {
   type Aggregate,
-  type AuditRecord,
   type Claim,
+  type Deed,
   keyspace,
   type StoredBasket,
   type StoredOrder,
@@ -179,7 +179,16 @@ const all: readonly Telling[] = [
     kind: keyspace.audit,
     tables: [issuedGifts],
     isSilent: text => !text.includes('"action":"gift-'),
-    rows: (value, momentOf, key) => [[issuedGifts, issuedGiftRows(value as AuditRecord, momentOf, key)]],
+    rows: (value, momentOf, key) => [[issuedGifts, issuedGiftRows(value as Deed, momentOf, key)]],
+  },
+  {
+    kind: keyspace.recovered,
+    tables: [issuedGifts],
+    isSilent: text => !text.includes('"action":"gift-'),
+    rows(value, momentOf, key) {
+      const { deed } = value as { deed?: Deed }
+      return [[issuedGifts, deed ? issuedGiftRows(deed, momentOf, key) : []]]
+    },
   },
 ]
 

@@ -14,14 +14,8 @@ import { floatingLook } from '../../ui/floating-look'
 import { backupsPath } from '../../ui/paths'
 import { ordersText, missingText as text } from '../../ui/text/later'
 import { lostPlaces, tillName } from '../../ui/text/lost-sales'
-import { useLasting } from '../../ui/use-lasting'
 import { useNow } from '../../ui/use-now'
 import { conflictEntry } from './to-decide/entries'
-
-/**
- * After a restore, every running till compares its sales with the cluster. That needs no banner if it is this quick.
- */
-const comparedWithinMs = 5_000
 
 /** A banner while the cluster lacks sales, or may lack some: their customers may turn up with valid tickets. */
 export function MissingStrip() {
@@ -29,7 +23,7 @@ export function MissingStrip() {
   const items = [...sales.map(saleItem), ...conflicts.map(conflictItem)]
   const isOnlySales = conflicts.length === 0 && sales.every(({ action }) => !action)
   const mayDecide = mayCall('admin', useUser()?.role)
-  const isAwaited = useLasting(tills.length > 0, comparedWithinMs)
+  const isAwaited = tills.length > 0
   if (items.length === 0 && !isAwaited) return null
   return (
     <section
@@ -44,7 +38,7 @@ export function MissingStrip() {
             more={items.map(inWords).join('; ')}
           />
         )}
-        {isAwaited && <Line says={text.tills(tills.map(tillName))} more={text.tillsWhy(tills.length)} />}
+        {isAwaited && <Line says={text.tills(tills.map(tillName))} more={text.tillsWhy} />}
       </div>
       {items.length > 0 && <ListButton items={items} />}
       {mayDecide && (

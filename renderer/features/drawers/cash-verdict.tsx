@@ -56,7 +56,12 @@ function Likely({ cause, currency }: { cause: Cause; currency: string }) {
       <Link href={orderPath(cause.orderId)} className="text-accent underline">
         {cause.orderNumber}
       </Link>
-      : {text.orders[cause.is]}
+      :{' '}
+      {cause.is === 'given-up'
+        ? text[cause.amountMinor > 0 ? 'takenGivenUp' : 'paidGivenUp'](
+            formatMoney(Math.abs(cause.amountMinor), currency),
+          )
+        : text.orders[cause.is]}
     </>
   )
 }

@@ -118,8 +118,7 @@ function recordLines({ openings, tills }: ShiftReport, writer: Writer): PaperLin
       { label: text.tillNamed(terminalId), look: 'head' },
       ...fact(text.receipts, receipts && [...new Set(receipts)].join('–')),
       ...Object.entries(running).map(([own, minor]) => writerOf(writer, own).amount(text.running, minor)),
-      { label: text.lastHash },
-      { label: hash, look: 'code' },
+      ...(hash ? [{ label: text.lastHash }, { label: hash, look: 'code' as const }] : []),
     ]),
   ]
 }

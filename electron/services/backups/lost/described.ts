@@ -1,5 +1,6 @@
 import { lockOn } from '#shared/backups/locks'
 import type { LostOrder } from '#shared/backups/lost-order'
+import type { LeftOver } from '#shared/backups/lost-sale'
 import { keptGoods } from '#shared/codes/goods'
 import type { Order, Payment, Refund } from '#shared/orders/order'
 import { keptLines, nameOn, openCard } from '#shared/orders/order-rules'
@@ -50,6 +51,14 @@ export async function described(
     keptPlaces: (await keptForAll(connection, records)).length,
     codes: [...new Set(after && codeKeysOf(after))].map(lockOn),
   }
+}
+
+/** It is worked out at the decision, because the order may change afterwards. Cashiers read it, so it has no codes. */
+export function leftBy({ before, after }: Loss): LeftOver | undefined {
+  if (!after) return undefined
+  const { money, askedMinor } = dealOf({ before, after })
+  const actions = lostSteps({ before, after }).map(({ action }) => action)
+  return { money: money.map(({ code: _code, ...part }) => part), askedMinor, actions }
 }
 
 function beginningOf({ orderId, invoice, payments, status, startedAt, terminalId, sellerName }: Order) {

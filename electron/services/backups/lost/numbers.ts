@@ -15,7 +15,7 @@ const series: Record<string, keyof LastNumbers> = { '': 'lastOrder', R: 'lastRec
 
 const kinds = { lastOrder: 'order', lastReceipt: 'receipt', lastInvoice: 'invoice' } as const
 
-const parsed = (numbers: readonly string[]) =>
+export const parsed = (numbers: readonly string[]) =>
   numbers.flatMap(text => {
     const [, terminalId, letter = '', n] = /^(.+)-([RI]?)(\d+)$/.exec(text) ?? []
     const name = series[letter]

@@ -1,5 +1,5 @@
 import { isAction } from '#shared/contract/actions'
-import type { Order } from '#shared/orders/order'
+import type { Order, OrderStep } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import type { Compare, Connection, Op } from '../../../cluster/model'
 import { remove, unchanged } from '../../../cluster/txn'
@@ -12,7 +12,7 @@ import { codesAgain } from './codes'
 import { type Behind, ledgersBehind, requireOwnNumbers } from './numbers'
 import { obstacle } from './obstacle'
 import { placesAgain } from './places'
-import type { Loss, LostRecord, OrderStates } from './records'
+import { type Loss, type LostRecord, lostSteps, type OrderStates } from './records'
 
 /** A recovery, without the writes of the order and of its records. */
 export interface Plan extends OrderStates {
@@ -28,8 +28,9 @@ export interface Plan extends OrderStates {
  */
 export async function planned(parts: Uses<'connection' | 'replica'>, loss: Loss): Promise<Plan> {
   const { connection, replica } = parts
-  const { before, after } = loss
-  if (!after) throw obstacle('unknown')
+  if (!loss.after) throw obstacle('unknown')
+  const { before } = loss
+  const after = before?.number === loss.after.number ? withNotes(before, loss.after) : loss.after
   const records = loss.records.filter(
     ({ lost }) => !lost.action || after.operations.includes(lost.lostId) || lost === loss.last.lost,
   )
@@ -63,12 +64,23 @@ export async function keptForAll(connection: Connection, records: readonly LostR
   return [...new Set(claims.flat().map(({ key }) => key))]
 }
 
-/** An expiry does not count: the reservation ran out only because its payment or extension was missing. */
+const isNote = ({ action }: OrderStep) => isAction(action, 'note-set')
+
+/** A note conflicts with nothing, whether it was lost or written since. Of two notes, the one written since stays. */
+function withNotes(now: Order, remembered: Order): Order {
+  const { note } = lostSteps({ before: remembered, after: now }).some(isNote) ? now : remembered
+  const notes = lostSteps({ before: now, after: remembered }).filter(isNote)
+  const lost = remembered.operations.filter(id => !now.operations.includes(id))
+  if (lost.length > notes.length) return { ...remembered, note }
+  return { ...now, note, operations: [...now.operations, ...lost], steps: [...(now.steps ?? []), ...notes] }
+}
+
+/** A note does not count, nor does an expiry: the reservation ran out only because its payment or extension was missing. */
 function hasChanged(now: Order, remembered: Order): boolean {
   // A repeated call of the API makes its order again, with the same id and another number.
   if (now.number !== remembered.number) return true
   const harmless = (now.steps ?? []).filter(({ action }) =>
-    isAction(action, 'brought-back', 'reservation-expired'),
+    isAction(action, 'brought-back', 'reservation-expired', 'note-set'),
   )
   const known = new Set([...remembered.operations, ...harmless.map(({ operationId }) => operationId)])
   return !now.operations.every(id => known.has(id))

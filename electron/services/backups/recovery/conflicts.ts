@@ -56,7 +56,10 @@ export async function listing(
 }
 
 /** What a manager would call the change. Its papers come first, since she has those in her hand. */
-function subjectOf(change: Change, state: ReplicaState): Pick<Conflict, 'topic' | 'name' | 'money'> {
+function subjectOf(
+  change: Change,
+  state: ReplicaState,
+): Pick<Conflict, 'topic' | 'name' | 'money' | 'moved'> {
   const idIn = (...kinds: unknown[]) =>
     change.writes.map(({ key }) => kindAndParts(key)).find(one => kinds.includes(one?.kind))?.parts[0]
   const [closed] = valuesOf(change, closing)
@@ -72,7 +75,10 @@ function subjectOf(change: Change, state: ReplicaState): Pick<Conflict, 'topic' 
   }
   const [moved] = valuesOf(change, keyspace.movement)
   const money = moved && { amountMinor: moved.amountMinor, currency: moved.currency }
-  if (moved && moved.kind !== 'float') return { topic: 'movement', name: String(moved.number), money }
+  if (moved && moved.kind !== 'float') {
+    const way = moved.from?.drawer === moved.drawer ? 'out' : 'in'
+    return { topic: 'movement', name: String(moved.number), money, moved: { kind: moved.kind, way } }
+  }
   const tray = valuesOf(change, drawer).sort((a, b) => b.number - a.number)[0]
   if (tray) return { topic: 'shift', name: tray.shift?.number.toString(), money }
   const [card] = valuesOf(change, gift)

@@ -25,7 +25,7 @@ it('lets what was done since win, brings back the rest, and locks where money co
   await using house = await startRestoringHouse()
   const away = await house.start('away')
   const shift = await openShift(away.page, 1, 10_00)
-  const { orderId } = await sellSeat(away, 0)
+  const { orderId, payments: paid } = await sellSeat(away, 0)
   await away.page.codes.issueGift({ ...step(), code: 'GIFT', amountMinor: 40_00, currency: 'EUR' })
   const revoked = await makeKey(away.page, 'customers')
   const person = erin()
@@ -44,7 +44,13 @@ it('lets what was done since win, brings back the rest, and locks where money co
   const south = await restoreWithout(house, backup)
   const since = await reserveSeat(house, south, 2, { buyer: person.username, customerName: person.name })
   await south.page.orders.collect({ ...step(), orderId: since.orderId, payments: cash(40_00) })
-  await south.page.orders.setNote({ ...step(), seen: '', orderId, note: 'Comes late' })
+  await south.page.orders.correctTendered({
+    ...step(),
+    orderId,
+    paymentId: paid[0]?.paymentId ?? '',
+    tenderedMinor: 50_00,
+    reason: 'Mistyped',
+  })
   const back = await house.start('away')
 
   const open = {

@@ -69,7 +69,9 @@ export async function replay(
     const verdict: Verdict = isUnfit ? { is: 'conflict', writes: [] } : verdictOn(change, found)
     if (await endHoldsOn(options, verdict.writes, keys)) return false
     const marks =
-      verdict.is === 'conflict' ? await listing(options, change, keys, revision) : marksOf(change, verdict)
+      verdict.is === 'conflict'
+        ? await listing(options, change, keys, revision)
+        : marksOf(change, verdict, keys)
     const txn = packed({
       compare: [unchanged(eraKey, reading.modRevision), ...asRead(verdict.writes, keys, revision)],
       success: [...(await opsOf(change, verdict.writes)), ...marks, remove(handed.key(id))],
@@ -105,10 +107,21 @@ export async function replay(
   return true
 }
 
-function marksOf(change: Change, { is }: Verdict): Op[] {
+function marksOf(change: Change, { is }: Verdict, keys: ReadonlyMap<string, KeyValue>): Op[] {
   const id = idOf(change)
-  const [record] = is === 'back-without-record' ? valuesOf(change, audit) : []
-  const mark = put(recovered.key(id), recovered.encode({ actor: record?.actor, action: record?.action }))
+  // An earlier recovery's mark may hold a booking.
+  if (keys.has(recovered.key(id))) return []
+  const [deed] = (is === 'back-without-record' ? valuesOf(change, audit) : []).map(
+    ({ terminalId, at, actor, action, subject, detail }) => ({
+      terminalId,
+      at,
+      actor,
+      action,
+      subject,
+      detail,
+    }),
+  )
+  const mark = put(recovered.key(id), recovered.encode({ deed }))
   return is === 'there' ? [mark] : [mark, remove(conflict.key(id))]
 }
 

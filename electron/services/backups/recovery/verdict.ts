@@ -11,7 +11,7 @@ import {
   type Write,
 } from '../changes/change'
 
-const { recovered, audit } = keyspace
+const { recovered, audit, gift } = keyspace
 
 /** What becomes of a change, and which of its writes are carried out. */
 export interface Verdict {
@@ -43,8 +43,9 @@ export function verdictOn(change: Change, found: Found): Verdict {
   const standsAlone = those('with-trail').length === 0
   if (fits && fitsTrail) return { is: 'back', writes: [...own, ...newest, ...trail] }
   if (fits && standsAlone) return { is: 'back-without-record', writes: [...own, ...newest] }
+  const isBooking = own.some(({ key }) => gift.parts(key))
   // The record of a change without money is true even if the change lost. With it, the till's later sales still fit.
-  const record = standsAlone && fitsTrail ? trail : []
+  const record = standsAlone && !isBooking && fitsTrail ? trail : []
   return { is: 'conflict', writes: [...own.filter(({ erases }) => erases), ...record] }
 }
 

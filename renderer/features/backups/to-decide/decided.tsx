@@ -1,13 +1,15 @@
 import type { ReactNode } from 'react'
+import { givenUpAmong } from '#shared/backups/given-up'
 import type { Review } from '#shared/backups/lost-order'
 import type { LostSale } from '#shared/backups/lost-sale'
 import type { Conflict } from '#shared/backups/recovery'
 import { formatMoney } from '../../../ui/text'
+import { givenUpWords } from '../../../ui/text/given-up'
 import { ordersText, toDecideText as text } from '../../../ui/text/later'
 import { conflictEntry } from './entries'
 import { OrderLink } from './entry-item'
 
-/** What was recovered or given up lately, one line each. */
+/** What was recovered or given up lately. */
 export function Decided({
   sales,
   conflicts,
@@ -17,7 +19,9 @@ export function Decided({
   conflicts: Conflict[]
   names: Review['names']
 }) {
-  const count = sales.length + conflicts.length
+  const givenUp = givenUpAmong(sales)
+  const recovered = sales.filter(({ settled }) => settled?.broughtBack)
+  const count = givenUp.length + recovered.length + conflicts.length
   if (count === 0) return null
   const how = ({ by = '', broughtBack, isUnbooked }: Partial<LostSale['settled']> = {}) =>
     isUnbooked ? text.unbooked : broughtBack ? text.recovered : text.doneBy(names[by] ?? by)
@@ -25,10 +29,21 @@ export function Decided({
     <details className="border-line border-t px-4 py-2">
       <summary className="cursor-pointer rounded-key text-ink-soft">{text.decided(count)}</summary>
       <ul>
-        {sales.map(({ terminalId, lostId, action, settled, ...sale }) => (
+        {givenUp.map(sale => {
+          const { facts, advice } = givenUpWords(sale)
+          return (
+            <Line
+              key={`${sale.terminalId} ${sale.lostId}`}
+              name={<OrderLink {...sale} />}
+              notes={[facts, how(sale.settled)]}
+              afterDone={advice}
+            />
+          )
+        })}
+        {recovered.map(({ terminalId, lostId, action, settled, ...sale }) => (
           <Line
             key={`${terminalId} ${lostId}`}
-            name={action || settled?.broughtBack ? <OrderLink {...sale} /> : text.order(sale.number)}
+            name={<OrderLink {...sale} />}
             notes={[action && ordersText.what[action], sale.customerName, how(settled)]}
             sum={sale.totalMinor > 0 && formatMoney(sale.totalMinor, sale.currency)}
           />
@@ -41,11 +56,22 @@ export function Decided({
   )
 }
 
-function Line({ name, notes, sum }: { name: ReactNode; notes: unknown[]; sum?: ReactNode }) {
+function Line({
+  name,
+  notes,
+  sum,
+  afterDone,
+}: {
+  name: ReactNode
+  notes: unknown[]
+  sum?: ReactNode
+  afterDone?: string
+}) {
   return (
     <li className="flex justify-between gap-4 py-1">
       <span>
         {name} · {notes.filter(Boolean).join(' · ')}
+        <span className="block text-ink-soft">{afterDone}</span>
       </span>
       <span className="figures shrink-0">{sum}</span>
     </li>

@@ -3,7 +3,8 @@ import type { LostOrder, Review } from '#shared/backups/lost-order'
 import type { Conflict, Lock } from '#shared/backups/recovery'
 import { sum } from '#shared/orders/worth'
 import { formatMoney, listOf, named } from '../../../ui/text'
-import { ordersText, toDecideText as text } from '../../../ui/text/later'
+import { adviceOn, moneyWords } from '../../../ui/text/given-up'
+import { drawerPaperText, ordersText, toDecideText as text } from '../../../ui/text/later'
 import { lostPlaces } from '../../../ui/text/lost-sales'
 
 /** A lost order or a conflict, in words. */
@@ -38,7 +39,12 @@ export function orderEntry(order: LostOrder): Entry {
       `${code ? text.giftCard(code) : named(name)}, ${inMoney(priceMinor)}`,
   )
   const remedies: Partial<Record<string, string>> = text.remedy
-  const afterDone = joined(stepsAfterDone(order), ' ')
+  const afterDone = adviceOn(
+    order,
+    obstacle?.why === 'unknown'
+      ? undefined
+      : { money, askedMinor, actions: order.happened.map(({ action }) => action) },
+  )
   return {
     name: text.order(order.number),
     sum: askedMinor
@@ -55,12 +61,7 @@ export function orderEntry(order: LostOrder): Entry {
     })),
     customer: order.customer.join(' · '),
     bought: joined([lostPlaces(order), ...goods], '; '),
-    money: money.map(({ amountMinor, method, code, shift }) =>
-      joined(
-        [ordersText.detail.money(amountMinor, currency, method), code, shift && text.inShift(shift)],
-        ' · ',
-      ),
-    ),
+    money: money.map(part => moneyWords(part, currency)),
     why:
       obstacle &&
       text.why[obstacle.why](
@@ -76,25 +77,8 @@ export function orderEntry(order: LostOrder): Entry {
   }
 }
 
-/** The money has moved once, and is not in the books. So it is either booked without moving, or moved back without booking. */
-function stepsAfterDone({ exists, happened, money, currency, askedMinor, obstacle }: LostOrder) {
-  const say = text.afterDone
-  // A gift card's balance went back with the books.
-  const real = money.filter(({ method }) => method !== 'gift')
-  const minor = totalOf(real)
-  const amount = formatMoney(Math.abs(minor), currency)
-  const notes = [real.length < money.length && say.giftUntouched, askedMinor && say.checkCard]
-  if (!exists) return [say.tell, minor > 0 && say.giveBack(amount), ...notes]
-  const byCard = real.some(({ method }) => method === 'card') && say.noTerminal
-  const isMixed = new Set(real.map(({ amountMinor }) => amountMinor > 0)).size > 1
-  const isCheaper = minor < 0 && happened.some(({ action }) => action === 'exchange')
-  if (isMixed || isCheaper || obstacle?.why === 'unknown') return [say.byReceipt, byCard, ...notes]
-  if (minor === 0) return [...notes, say.repeat]
-  return [(minor > 0 ? say.paidTwice : say.refundedTwice)(amount), byCard, ...notes]
-}
-
 export function conflictEntry(conflict: Conflict, names: Review['names']): Entry {
-  const { topic, name = '', money, action = '', actor = '', at, terminalId } = conflict
+  const { topic, name = '', money, moved, action = '', actor = '', at, terminalId } = conflict
   const locks = conflict.locks.map(lockOn)
   // A person is stored by username, and an import by its id.
   const which = topic === 'person' ? names[name] : topic !== 'import' && named(name)
@@ -107,10 +91,18 @@ export function conflictEntry(conflict: Conflict, names: Review['names']): Entry
     name: joined([text.topics[topic].name, which], ' '),
     sum:
       amount &&
-      (topic === 'z-report' ? text.expected(amount) : topic === 'gift-card' ? text.balance(amount) : amount),
+      (topic === 'z-report'
+        ? text.expected(amount)
+        : topic === 'gift-card'
+          ? text.balance(amount)
+          : moved
+            ? text.moved[moved.way](amount)
+            : amount),
     happened: [
       {
-        what: text.did[action.split('-').at(-1) ?? ''] ?? ordersText.otherStep,
+        what: moved
+          ? drawerPaperText.movements[moved.kind]
+          : (text.did[action.split('-').at(-1) ?? ''] ?? ordersText.otherStep),
         at,
         who: whoAt(names[actor], terminalId),
       },

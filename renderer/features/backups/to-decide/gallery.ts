@@ -59,6 +59,15 @@ const sales = orders.map(
   (order): LostSale => ({ ...order, at, totalMinor: 30_00, action: order.exists ? 'refund' : undefined }),
 )
 
+const givenUp = (sale: LostSale): LostSale => ({
+  ...sale,
+  settled: {
+    at,
+    by: 'aoife',
+    left: { money: [{ method: 'cash', amountMinor: 30_00, shift: 22 }], actions: ['sale'] },
+  },
+})
+
 const closed = { at, terminalId, actor: 'aoife', money: { amountMinor: 140_00, currency: 'EUR' } }
 const conflicts: Conflict[] = [
   {
@@ -69,6 +78,7 @@ const conflicts: Conflict[] = [
     action: 'settlement-closed',
     locks: ['settlement:'],
   },
+  { ...closed, changeId: 'c', topic: 'movement', name: '31', moved: { kind: 'drop', way: 'out' }, locks: [] },
   { ...closed, changeId: 'a', topic: 'z-report', name: '20', action: 'shift-closed', locks: ['drawer:001'] },
 ]
 
@@ -98,7 +108,9 @@ export const toDecideStates: Record<string, State> = {
   'to-decide/conflicts': { ...listing([], conflicts), shows: ({ toDecideText }) => toDecideText.closeAgain },
   'to-decide/empty': {
     ...listing(
-      sales.map(sale => ({ ...sale, settled: { at, by: 'aoife', broughtBack: !sale.action } })),
+      sales.map(sale =>
+        sale.action ? givenUp(sale) : { ...sale, settled: { at, by: 'aoife', broughtBack: true } },
+      ),
       [],
     ),
     shows: ({ toDecideText }) => toDecideText.nothing,
@@ -124,6 +136,28 @@ export const toDecideStates: Record<string, State> = {
     change: locking('order', 'order-1'),
     answers: { 'orders.view': new Refusal('NOT_FOUND', { what: 'order', id: '' }) },
     shows: ({ missingText }) => missingText.orderNext,
+  },
+  'given-up/sale': {
+    path: '/orders/order-1',
+    change: ({ answers }) => Object.assign(answers['backups.missing'], { givenUp: sales.map(givenUp) }),
+    answers: { 'orders.view': new Refusal('NOT_FOUND', { what: 'order', id: '' }) },
+    shows: ({ missingText }) => missingText.givenUp('T02-000041'),
+  },
+  'given-up/payment': {
+    path: '/orders/:order',
+    change({ answers }) {
+      const { orderId } = answers['orders.view'].value.order
+      answers['backups.missing'].givenUp = sales.flatMap(sale =>
+        sale.action ? givenUp({ ...sale, orderId }) : [],
+      )
+    },
+    shows: ({ missingText }) => missingText.stepGivenUp,
+  },
+  'awaited/counter': {
+    path: '/counter/:seated',
+    change: ({ answers }) =>
+      Object.assign(answers['backups.missing'], { tills: [{ terminalId, name: terminalId }] }),
+    shows: ({ missingText }) => missingText.tills([terminalId]),
   },
   'locked/shift': { path: '/drawer/1', change: locking('drawer', '001'), shows: refusalOf('drawer') },
   'locked/voucher': {

@@ -40,7 +40,7 @@ export function ToDecide({
         if (!isRefusal(failure, 'NOT_BROUGHT_BACK')) throw failure
       })
   })
-  /** Their advice stays in view, since most of it is carried out after Done. */
+  /** Their advice stays in view, since most of it is carried out afterwards. */
   const [givenUp, setGivenUp] = useState<(Entry & { id: string; order?: LostOrder | undefined })[]>([])
   const item = (id: string, entry: Entry, giveUp: () => Promise<unknown>, order?: LostOrder) => (
     <EntryItem

@@ -3,21 +3,47 @@ import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { dayAndTime } from '../../../ui/dates'
 import { formatMoney } from '../../../ui/text'
+import { givenUpWords } from '../../../ui/text/given-up'
 import { ordersText, missingText as text } from '../../../ui/text/later'
 import { lostPlaces } from '../../../ui/text/lost-sales'
 
 /** Says that an order was made, although the cluster lacks it. */
 export function MissingOrder({ orderId }: { orderId: string }) {
   const sale = useMissing(({ sales }) => sales.find(own => own.orderId === orderId))
-  if (!sale) return null
+  const isGivenUp = useGivenUp(orderId).length > 0
+  if (!sale && !isGivenUp) return null
   return (
     <div className="mx-auto w-full max-w-180 shrink-0 p-4">
-      <Callout tone="warn" title={text.order(sale.number)}>
-        <p>{[sale.customerName, lostPlaces(sale)].filter(Boolean).join(' · ')}</p>
-        <p>{text.orderNext}</p>
-      </Callout>
+      {sale ? (
+        <Callout tone="warn" title={text.order(sale.number)}>
+          <p>{[sale.customerName, lostPlaces(sale)].filter(Boolean).join(' · ')}</p>
+          <p>{text.orderNext}</p>
+        </Callout>
+      ) : (
+        <GivenUp orderId={orderId} />
+      )}
     </div>
   )
+}
+
+export const useGivenUp = (orderId: string) =>
+  useMissing().givenUp?.filter(own => own.orderId === orderId) ?? []
+
+/** Says what an admin gave up of an order. Its money may still be owed. */
+export function GivenUp({ orderId }: { orderId: string }) {
+  return useGivenUp(orderId).map(sale => {
+    const { facts, advice } = givenUpWords(sale)
+    return (
+      <Callout
+        key={`${sale.terminalId} ${sale.lostId}`}
+        tone="warn"
+        title={sale.action ? text.stepGivenUp : text.givenUp(sale.number)}
+      >
+        <p>{facts}</p>
+        <p>{advice}</p>
+      </Callout>
+    )
+  })
 }
 
 /** Names the steps that an order lacks, so that nobody believes its state. */

@@ -17,7 +17,7 @@ import { ActsPanel } from '../acts/acts-panel'
 import { DocumentsCard } from '../documents/documents-card'
 import { MailCallout, MailCard } from '../documents/mail-card'
 import { Empty } from '../find/find-page'
-import { MissingOrder, MissingSteps } from '../find/missing-order'
+import { GivenUp, MissingOrder, MissingSteps, useGivenUp } from '../find/missing-order'
 import { SearchBar } from '../find/search-bar'
 import { ChangedElsewhere } from './changed-elsewhere'
 import { GoodsCard } from './goods-card'
@@ -33,6 +33,7 @@ const minuteMs = 60_000
 /** One order: what was bought, the money, what happened, and what can be done now. `code` is a scanned ticket's. */
 export function OrderPage({ orderId, code }: { orderId: string; code: string | undefined }) {
   const isLocked = useIsLocked('order', orderId)
+  const isGivenUp = useGivenUp(orderId).length > 0
   const state = useOrder(orderId, isLocked)
   return (
     <div className="flex h-full min-h-0 flex-col">
@@ -50,7 +51,7 @@ export function OrderPage({ orderId, code }: { orderId: string; code: string | u
       {state.is === 'shown' && <Shown view={state.view} code={code} />}
       {state.is === 'not-found' && <h1 className="sr-only">{ordersText.title}</h1>}
       {state.is === 'not-found' && <MissingOrder orderId={orderId} />}
-      {state.is === 'not-found' && !isLocked && (
+      {state.is === 'not-found' && !isLocked && !isGivenUp && (
         <Empty icon={<FileQuestion size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.notThere}>
           {ordersText.notThereHint}
         </Empty>
@@ -72,6 +73,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         <OrderHead view={view} />
         <ChangedElsewhere view={view} />
         {isLocked ? <MissingSteps orderId={order.orderId} /> : <PaperCallout order={order} code={code} />}
+        <GivenUp orderId={order.orderId} />
         <MailCallout mail={mail} />
         {order.note && (
           <p

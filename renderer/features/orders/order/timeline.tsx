@@ -42,9 +42,7 @@ export function Timeline({ view }: { view: OrderView }) {
                     {line}
                   </p>
                 ))}
-                <p className="text-ink-faint text-meta">
-                  {happening.terminalId ? ordersText.by(happening.who, happening.terminalId) : happening.who}
-                </p>
+                <p className="text-ink-faint text-meta">{whoOf(happening)}</p>
               </div>
               <time dateTime={happening.at} className="text-right text-ink-faint text-meta">
                 {clockTime(happening.at, timeZone)}
@@ -61,6 +59,12 @@ export function Timeline({ view }: { view: OrderView }) {
 function titleOf({ what, refunds }: Happening): string {
   const isDue = what === 'refund' && refunds.some(({ status }) => status === 'due')
   return isDue ? ordersText.returnedAndDue : (ordersText.what[what] ?? ordersText.otherStep)
+}
+
+/** A till that recovers an order by itself acts under its own id. */
+function whoOf({ what, who, terminalId }: Happening): string {
+  if (what === 'brought-back' && who === terminalId) return ordersText.recoveredByItself
+  return terminalId ? ordersText.by(who, terminalId) : who
 }
 
 function toneOf({ what }: Happening): Tone {

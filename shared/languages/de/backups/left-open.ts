@@ -7,7 +7,7 @@ const firstOf = (all: readonly string[]) =>
 export const leftOpenText: Catalogue['leftOpenText'] = {
   waiting: {
     title: 'Die Bücher sind seit der Wiederherstellung unvollständig',
-    next: 'Starten Sie alle Kassen. Über den Rest entscheidet ein Admin unter Cluster → Sicherungen.',
+    next: 'Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen. Über den Rest entscheidet ein Admin unter Cluster → Sicherungen.',
   },
   gaps: {
     title: 'Eine Wiederherstellung hat Lücken in den Büchern hinterlassen',
@@ -32,7 +32,7 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
 export const paperNumbersText: Catalogue['paperNumbersText'] = {
   title: 'Letzte Nummern auf Papier',
   why: tills =>
-    `Eine Sicherung wurde ohne ${listOf(tills)} wiederhergestellt. Starten Sie die ${isOne(tills.length) ? 'fehlende Kasse' : 'fehlenden Kassen'}, oder ändern Sie jede Nummer, die auf Papier höher ist.`,
+    `Eine Sicherung wurde ohne ${listOf(tills)} wiederhergestellt. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen, oder ändern Sie jede Nummer, die auf Papier höher ist.`,
   ofHouse: 'Im ganzen Haus',
   ofTill: terminalId => `Nur Nummern, die mit ${terminalId} beginnen`,
   series: {

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../..'
-import { counted, isOne, listOf } from '../format'
+import { counted, listOf } from '../format'
 
 export const missingText: Catalogue['missingText'] = {
   title: 'Fehlende Verkäufe',
@@ -9,11 +9,13 @@ export const missingText: Catalogue['missingText'] = {
   order: number => `Auftrag ${number} fehlt seit der Wiederherstellung.`,
   orderNext:
     'Es gab ihn wirklich. Verkaufen Sie ihn nicht erneut, und zahlen Sie nichts aus. Ein Admin entscheidet unter Cluster → Sicherungen.',
+  givenUp: number => `Auftrag ${number} wurde nach einer Wiederherstellung aufgegeben.`,
+  stepGivenUp: 'Eine Änderung dieses Auftrags wurde nach einer Wiederherstellung aufgegeben.',
   locked: 'Seit der Wiederherstellung gesperrt',
   shiftLocked: 'Diese Schicht ist seit der Wiederherstellung gesperrt. Rufen Sie einen Admin.',
   tills: names => `An ${listOf(names)} verkaufte Plätze können frei erscheinen`,
-  tillsWhy: n =>
-    `Der Cluster hat Verkäufe verloren, und diese ${isOne(n) ? 'Kasse hat' : 'Kassen haben'} ihre noch nicht gemeldet. Starten Sie sie.`,
+  tillsWhy:
+    'Seit der Wiederherstellung können Verkäufe von dort fehlen. Fragen Sie vor dem Verkauf einen Admin.',
   show: 'Anzeigen',
   decide: 'Entscheiden',
 }

@@ -121,7 +121,7 @@ export const restoreText: Catalogue['restoreText'] = {
     locked:
       'Sie können verkaufen. Nur was die offenen Änderungen betreffen, ist gesperrt, bis ein Admin entschieden hat.',
     awaited: tills =>
-      `Noch nicht gemeldet: ${listOf(tills)}. Dort verkaufte Plätze können frei aussehen. Schalten Sie jede Kasse ein, und laden Sie sie erneut ein, wenn dieser Computer neu ist. Gibt es eine nicht mehr, vermerken Sie das in der Liste.`,
+      `Noch nicht gemeldet: ${listOf(tills)}. Dort verkaufte Plätze können frei aussehen. Ersetzt dieser Computer den Hauptcomputer, lassen Sie den alten aus, sonst verkaufen beide dieselben Plätze. Schalten Sie jede andere Kasse ein, und laden Sie sie erneut ein, wenn dieser Computer neu ist. Ist eine ersetzt oder für immer fort, vermerken Sie das in der Liste.`,
     signIn: 'Melden Sie sich als Nächstes als Admin des eingespielten Hauses an.',
     toList: 'Zeigen, was noch zu tun ist',
     close: 'Schließen',

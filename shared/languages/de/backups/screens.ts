@@ -122,7 +122,7 @@ export const backupsText: Catalogue['backupsText'] = {
   awaited: {
     title: 'Kassen, deren Verkäufe fehlen könnten',
     about:
-      'Der Cluster hat Verkäufe verloren, und diese Kassen haben ihre noch nicht abgeglichen: Plätze können frei erscheinen. Starten Sie die Kassen; jede listet hier auf, was fehlt.',
+      'Der Cluster hat Verkäufe verloren, und diese Kassen haben ihre noch nicht abgeglichen: Plätze können frei erscheinen. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben, sonst verkauft er dieselben Plätze: Drücken Sie „Sie kommt nicht wieder“. Starten Sie die anderen Kassen; jede listet hier auf, was fehlt.',
     giveUp: 'Sie kommt nicht wieder',
   },
 }

@@ -53,11 +53,12 @@ export const toDecideText: Catalogue['toDecideText'] = {
   },
   remedy: {
     taken: `Machen Sie den Platz frei, etwa durch einen Umtausch für den anderen Kunden. ${comesBack}`,
-    till: `Starten Sie diese Kasse. Gibt es sie nicht mehr, drücken Sie „Sie kommt nicht wieder“. ${comesBack}`,
+    till: `Gibt es diese Kasse nicht mehr, oder ist sie ein ersetzter Hauptcomputer, lassen Sie sie aus und drücken Sie „Sie kommt nicht wieder“. Sonst starten Sie sie. ${comesBack}`,
     level: `Aktualisieren Sie alle Kassen, und schalten Sie es unter Cluster → Kassen ein. ${comesBack}`,
   },
   pressRecover: 'Drücken Sie „Zurückholen“. Alles kommt mit seinen Nummern zurück, und es fließt kein Geld.',
-  pressDone: 'Drücken Sie „Erledigt“.',
+  pressDone: 'Drücken Sie „Aufgeben…“.',
+  unlessDone: 'Vergewissern Sie sich zuerst, dass das noch niemand geregelt hat.',
   afterDone: {
     tell: 'Sagen Sie dem Kunden, dass dieser Auftrag nicht mehr gilt.',
     giveBack: sum =>
@@ -66,9 +67,9 @@ export const toDecideText: Catalogue['toDecideText'] = {
     checkCard: 'Hat das Terminal die Karte belastet, erstatten Sie den Betrag dort.',
     repeat: `Öffnen Sie den Auftrag, und ${repeat}`,
     paidTwice: sum =>
-      `Öffnen Sie den Auftrag. Hat der Kunde dort erneut bezahlt, geben Sie ${sum} zurück, ohne eine Erstattung zu buchen. Ist der Betrag noch offen, buchen Sie die Zahlung, ohne zu kassieren. Lässt er sich nicht mehr bezahlen, geben Sie das Geld ebenfalls zurück.`,
+      `Hat der Kunde laut Auftrag erneut bezahlt, geben Sie ${sum} zurück, ohne eine Erstattung zu buchen. Ist der Betrag noch offen, buchen Sie die Zahlung, ohne zu kassieren. Lässt er sich nicht mehr bezahlen, geben Sie das Geld ebenfalls zurück.`,
     refundedTwice: sum =>
-      `Öffnen Sie den Auftrag. Steht dort dieselbe Erstattung, hat der Kunde ${sum} doppelt erhalten: Fordern Sie das Geld zurück, ohne etwas zu buchen. Sonst buchen Sie die Erstattung, ohne auszuzahlen.`,
+      `Steht im Auftrag dieselbe Erstattung, hat der Kunde ${sum} doppelt erhalten: Fordern Sie das Geld zurück, ohne etwas zu buchen. Sonst buchen Sie die Erstattung, ohne auszuzahlen.`,
     byReceipt:
       'Vergleichen Sie den Auftrag mit dem Beleg des Kunden. Buchen Sie Fehlendes nach, ohne Geld zu bewegen.',
     noTerminal: 'Buchen Sie Kartenbeträge an einer Kasse, die kein Kartenterminal steuert.',
@@ -119,13 +120,14 @@ export const toDecideText: Catalogue['toDecideText'] = {
     erased: 'Gelöscht',
     merged: 'Zusammengeführt',
   },
+  moved: { in: sum => `${sum} eingelegt`, out: sum => `${sum} entnommen` },
   expected: sum => `${sum} erwartet`,
   balance: sum => `${sum} Guthaben`,
   conflictWhy:
     'Es wurde seit der Wiederherstellung erneut geändert oder baut auf etwas auf, das ebenfalls fehlt.',
   recover: 'Zurückholen',
   recoverAll: n => `${count(n)} Aufträge zurückholen`,
-  done: 'Erledigt',
+  done: 'Aufgeben…',
   question: name => `${name}: Dies endgültig aufgeben?`,
   frees: locked => `Damit wieder frei: ${listOf(locked)}.`,
   yes: 'Ja, aufgeben',

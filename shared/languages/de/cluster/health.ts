@@ -146,7 +146,7 @@ export const healthText: Catalogue['healthText'] = {
   },
   notCompared: {
     says: tills => `An ${listOf(tills)} verkaufte Plätze können frei erscheinen`,
-    next: 'Der Cluster hat Verkäufe verloren. Starten Sie diese Kassen: Nur sie wissen, was sie verkauft haben.',
+    next: 'Der Cluster hat Verkäufe verloren. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie die anderen Kassen: Nur sie wissen, was sie verkauft haben.',
   },
   didNotHelp: 'Das hat nicht geholfen.',
   atInviter:

@@ -160,7 +160,7 @@ export const readinessText: Catalogue['readinessText'] = {
       ready: () => 'Von keiner anderen Kasse können Verkäufe fehlen',
       wrong: finding => `An ${listed(finding)} verkaufte Plätze können frei erscheinen`,
       next: finding =>
-        `Der Cluster hat Verkäufe verloren. Starten Sie diese ${namesOne(finding) ? 'Kasse' : 'Kassen'}: Nur dort ist bekannt, was verkauft wurde.`,
+        `Der Cluster hat Verkäufe verloren. Nur diese ${namesOne(finding) ? 'Kasse weiß' : 'Kassen wissen'}, was verkauft wurde. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen.`,
       unanswered: 'Ob Verkäufe anderer Kassen fehlen, ließ sich nicht prüfen',
     },
     events: {

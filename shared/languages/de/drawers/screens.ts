@@ -184,6 +184,10 @@ export const drawerText: Catalogue['drawerText'] = {
     short: sum => `${sum} fehlen`,
     over: sum => `${sum} zu viel`,
     noCause: 'Kein einzelner Verkauf, keine Erstattung und kein Schein hat diesen Betrag.',
+    takenGivenUp: sum =>
+      `Eine Barzahlung von ${sum} wurde nach einer Wiederherstellung aufgegeben. Liegt das Geld noch in der Kassenlade?`,
+    paidGivenUp: sum =>
+      `Eine Barerstattung von ${sum} wurde nach einer Wiederherstellung aufgegeben. Fehlt sie noch in den Büchern?`,
     takenOutside: sum =>
       `Diese Kasse hat ${sum} bar eingenommen, als keine Kassenlade eingesetzt war. Wurde das mitgezählt?`,
     paidOutside: sum =>

@@ -8,7 +8,7 @@ const firstOf = (all: readonly string[]) =>
 export const leftOpenText = {
   waiting: {
     title: 'The books are not complete since the restore',
-    next: 'Start every till. An admin decides about the rest under Cluster → Backups.',
+    next: 'Keep a main computer that was replaced switched off. Start every other till. An admin decides about the rest under Cluster → Backups.',
   },
   gaps: {
     title: 'A restore has left gaps in the books',
@@ -34,7 +34,7 @@ export const leftOpenText = {
 export const paperNumbersText = {
   title: 'Last numbers on paper',
   why: (tills: readonly string[]) =>
-    `A backup was restored without ${listOf(tills)}. Start ${isOne(tills.length) ? 'that till' : 'those tills'}, or correct each number that is higher on paper.`,
+    `A backup was restored without ${listOf(tills)}. Keep a main computer that was replaced switched off. Start every other till, or correct each number that is higher on paper.`,
   ofHouse: 'Of the whole house',
   ofTill: (terminalId: string) => `Only numbers that begin with ${terminalId}`,
   series: {

@@ -1,4 +1,4 @@
-import { counted, isOne, listOf } from '../format'
+import { counted, listOf } from '../format'
 
 /** The counter's strings about missing sales. */
 export const missingText = {
@@ -9,11 +9,12 @@ export const missingText = {
   order: (number: string) => `Order ${number} is missing since the restore.`,
   orderNext:
     'It was really made. Do not sell it again, and pay nothing out. An admin decides under Cluster → Backups.',
+  givenUp: (number: string) => `Order ${number} was given up after a restore.`,
+  stepGivenUp: 'A change to this order was given up after a restore.',
   locked: 'Locked since the restore',
   shiftLocked: 'This shift is locked since the restore. Call an admin.',
   tills: (names: readonly string[]) => `Places sold at ${listOf(names)} may look free`,
-  tillsWhy: (n: number) =>
-    `The cluster lost sales, and ${isOne(n) ? 'that till has' : 'those tills have'} not said yet what ${isOne(n) ? 'it' : 'they'} had sold. Start ${isOne(n) ? 'it' : 'them'}.`,
+  tillsWhy: 'Sales made there before the restore may be missing. Ask an admin before you sell.',
   show: 'Show them',
   decide: 'Decide',
 }

@@ -125,7 +125,7 @@ export const restoreText = {
     sell: 'All tills can sell again.',
     locked: 'You can sell. Only what those changes touch is locked until an admin has decided.',
     awaited: (tills: string[]) =>
-      `Not heard from yet: ${listOf(tills)}. Places that were sold there may look free. Switch each till on, and invite it again if this computer is new. If one is gone for good, say so in the list.`,
+      `Not heard from yet: ${listOf(tills)}. Places that were sold there may look free. If this computer replaces the main computer, keep the old one off, or both will sell the same places. Switch each other till on, and invite it again if this computer is new. If one is replaced or gone for good, say so in the list.`,
     signIn: 'Next, sign in as an admin of the restored house.',
     toList: 'Show what is left to do',
     close: 'Close',

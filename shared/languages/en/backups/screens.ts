@@ -128,7 +128,7 @@ export const backupsText = {
   awaited: {
     title: 'Tills that may have lost sales',
     about:
-      'The cluster lost sales, and these tills have not compared what they sold: their places may look free. Start them, and each lists here what is missing.',
+      'The cluster lost sales, and these tills have not compared what they sold: their places may look free. Keep a main computer that was replaced switched off, or it will sell the same places: press “It will not come back”. Start the others, and each lists here what is missing.',
     giveUp: 'It will not come back',
   },
 }

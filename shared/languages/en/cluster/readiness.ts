@@ -163,7 +163,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
     ready: () => 'No other till may have lost sales',
     wrong: finding => `Places sold at ${listed(finding)} may look free`,
     next: finding =>
-      `The cluster lost sales. Start ${namesOne(finding) ? 'that till' : 'those tills'}: only there is known what was sold.`,
+      `The cluster lost sales. Only ${namesOne(finding) ? 'that till knows' : 'those tills know'} what was sold. Keep a main computer that was replaced switched off. Start every other till.`,
     unanswered: 'Whether other tills lost sales could not be checked',
   },
   events: {

@@ -177,6 +177,10 @@ export const drawerText = {
     short: (sum: string) => `${sum} is missing`,
     over: (sum: string) => `${sum} too much`,
     noCause: 'No single sale, refund or note has this amount.',
+    takenGivenUp: (sum: string) =>
+      `${sum} in cash was taken, and given up after a restore. Is it still in the drawer?`,
+    paidGivenUp: (sum: string) =>
+      `${sum} in cash was paid back, and given up after a restore. Do the books still lack it?`,
     takenOutside: (sum: string) =>
       `This till took ${sum} in cash while no drawer was in it. Did you count that too?`,
     paidOutside: (sum: string) =>

@@ -1,0 +1,38 @@
+import { merged } from '#shared/drawers/figures'
+import type { Posting } from '#shared/drawers/posting'
+import type { Order } from '#shared/orders/order'
+import { madeAt } from '#shared/orders/order-rules'
+import type { ReplicaState } from '../../../replica'
+import { takenAt } from '../../selling'
+import { parsed } from './numbers'
+import { lostMoney, lostSteps, type OrderStates } from './records'
+
+/** Whose work a recovery books again. Several steps have one posting, which goes by the first that moved money. */
+export function originOf(states: OrderStates): Posting['origin'] {
+  const { before, after } = states
+  const { payments, refunds } = lostMoney(states)
+  const money = [...payments, ...refunds]
+  const steps = lostSteps(states)
+  const isSale = !before && payments.some(({ paymentId }) => paymentId.startsWith(`${after.orderId}.`))
+  const step = isSale
+    ? undefined
+    : (steps.find(({ at }) => money.some(own => own.at === at)) ?? steps.findLast(({ shift }) => shift))
+  const { by: actor = after.seller, action = 'sale', at = madeAt(after) } = step ?? {}
+  const numbers = parsed([...new Set(money.flatMap(({ receipt }) => receipt ?? []))])
+  return { actor, action, at, receipts: numbers.map(({ terminalId, n }) => ({ terminalId, receipt: n })) }
+}
+
+/** What the card terminals took and paid back for an order, and the books lack. */
+export function lostCards(state: ReplicaState, { before, after }: OrderStates) {
+  const cardsOf = ({ payments, refunds }: Order, sign: number) =>
+    [
+      ...payments.filter(({ status }) => status === 'captured' || status === 'refund-due'),
+      ...refunds.flatMap(own => (own.status === 'due' ? [] : { ...own, amountMinor: -own.amountMinor })),
+    ]
+      .filter(({ method, receipt }) => method === 'card' && receipt)
+      .map(own => ({ ...takenAt(state, own), at: own.at, amountMinor: sign * own.amountMinor }))
+  const all = [...cardsOf(after, 1), ...(before ? cardsOf(before, -1) : [])]
+  return merged(all, ['amountMinor'], own => `${own.terminalId} ${own.at}`).filter(
+    own => own.amountMinor !== 0,
+  )
+}

@@ -1,0 +1,117 @@
+import { expect, it } from 'vitest'
+import { checkFigures } from '../../../book-keeper'
+import { storedAt } from '../../../book-keeper/stored'
+import { closeWith, openShift } from '../../../testing/drawer-house'
+import { stepOn } from '../../../testing/goods-house'
+import { quietLog } from '../../../testing/log'
+import { admin } from '../../../testing/printing-till'
+import { reserveSeat, sellSeat, step } from '../../../testing/restored-trade'
+import {
+  missingAt,
+  type RestoringHouse,
+  type RestoringTill,
+  startRestoringHouse,
+  untilRecovered,
+} from '../../../testing/restoring-house'
+import { cash } from '../../../testing/terminal'
+import { readEra } from './era'
+
+const byCard = { payments: [{ method: 'card' as const, amountMinor: 40_00 }] }
+const missing = (till: RestoringTill) => expect.poll(() => missingAt(till), untilRecovered)
+
+async function restoreOnNewTill(house: RestoringHouse, away: RestoringTill, backup: string) {
+  await away.stop()
+  await house.replaceBy(backup)
+  return house.start('new')
+}
+
+it('books a gift card that comes back without its record, and not a cancellation that lost, also after a second restore', async () => {
+  await using house = await startRestoringHouse()
+  const away = await house.start('away')
+  await away.page.codes.issueGift({ ...step(), code: 'SPENT', amountMinor: 40_00, currency: 'EUR' })
+  const backup = await house.backUp()
+  await away.page.codes.cancelGift({ ...step(), code: 'SPENT' })
+  await sellSeat(away, 0)
+  await away.page.codes.issueGift({ ...step(), code: 'LATE', amountMinor: 25_00, currency: 'EUR' })
+  const till = await restoreOnNewTill(house, away, backup)
+  await sellSeat(till, 0, { payments: [{ method: 'gift', amountMinor: 40_00, code: 'SPENT' }] })
+  await house.start('away')
+
+  async function expectBooked() {
+    await missing(till).toMatchObject({ conflicts: [{ name: 'SPENT' }], tills: [] })
+    const { issuedGifts } = await storedAt(house.keys, (await readEra(house.keys)).revision)
+    expect(issuedGifts.map(({ amountMinor }) => amountMinor)).toEqual([40_00, 25_00])
+    expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  }
+  await expectBooked()
+  await house.restore(backup)
+  await expectBooked()
+}, 180_000)
+
+it('leaves a recovered sale with its till, seller and receipt, and tells of one that was given up', async () => {
+  await using house = await startRestoringHouse()
+  const away = await house.start('away')
+  const shift = await openShift(away.page, 1, 100_00)
+  await sellSeat(away, 0, byCard)
+  const backup = await house.backUp()
+  const { terminalId, orderId, number } = await sellSeat(away, 1)
+  await sellSeat(away, 2, byCard)
+  await away.page.drawers.move({
+    ...step(),
+    shift,
+    kind: 'drop',
+    amountMinor: 5_00,
+    currency: 'EUR',
+    reason: '',
+  })
+  const till = await restoreOnNewTill(house, away, backup)
+  const { page } = till
+  await sellSeat(till, 1)
+  const faster = await sellSeat(till, 2)
+  const back = await house.start('away')
+  const conflicts = [{ moved: { kind: 'drop', way: 'out' } }]
+  await missing(till).toMatchObject({ sales: [{}, {}], tills: [] })
+  await back.stop()
+  const listed = (await missingAt(till)).conflicts
+  expect.soft(listed).toMatchObject(conflicts)
+  for (const { changeId } of listed) await page.backups.settleConflict({ ...step(), changeId })
+  await page.orders.void({ ...stepOn(faster), reason: 'Sold twice' })
+  await page.backups.settleLost({ ...step(), terminalId, lostId: orderId })
+  await missing(till).toMatchObject({ sales: [] })
+
+  expect
+    .soft((await missingAt(till)).givenUp)
+    .toMatchObject([{ number, settled: { left: { money: [{ method: 'cash', amountMinor: 40_00 }] } } }])
+  expect
+    .soft(await page.orders.find({ of: { by: 'text', text: number } }))
+    .toMatchObject({ missing: [{ orderId }] })
+  expect.soft(await page.drawers.activity({ shift })).toMatchObject({ sales: 2 })
+  const counted = { cash: { EUR: 140_00 }, cardMachines: [{ terminalId, amountMinor: 80_00 }] }
+  expect(await page.drawers.count({ ...step(), shift, counted })).toMatchObject({
+    causes: { EUR: [{ is: 'given-up', orderNumber: number, amountMinor: 40_00 }] },
+    shift: { counts: [{ cardsExpected: { [terminalId]: 80_00 } }] },
+    report: {
+      sections: [{ sellers: [{ username: admin.username, count: 2 }] }],
+      tills: [{ terminalId, receipts: [1, 3] }, {}],
+    },
+  })
+  await closeWith(page, shift, 100_00)
+  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+}, 180_000)
+
+it('keeps both a note and a payment, whichever of them was lost', async () => {
+  await using house = await startRestoringHouse()
+  const away = await house.start('away')
+  const orders = [await reserveSeat(house, away, 0), await reserveSeat(house, away, 1)] as const
+  const backup = await house.backUp()
+  const note = 'Comes late'
+  await away.page.orders.collect({ ...stepOn(orders[0]), payments: cash(40_00) })
+  await away.page.orders.setNote({ ...stepOn(orders[1]), seen: '', note })
+  const till = await restoreOnNewTill(house, away, backup)
+  await till.page.orders.setNote({ ...stepOn(orders[0]), seen: '', note })
+  await till.page.orders.collect({ ...stepOn(orders[1]), payments: cash(40_00) })
+  await house.start('away')
+  await missing(till).toMatchObject({ sales: [], tills: [] })
+  for (const { orderId } of orders)
+    expect(await till.page.orders.get({ orderId })).toMatchObject({ status: 'sold', note, payments: [{}] })
+}, 180_000)

@@ -1,0 +1,53 @@
+import type { LostOrder } from '#shared/backups/lost-order'
+import type { LeftOver, LostSale } from '#shared/backups/lost-sale'
+import { amountOf } from '#shared/drawers/figures'
+import { formatMoney } from '.'
+import { ordersText, toDecideText as text } from './later'
+import { lostPlaces } from './lost-sales'
+
+type About = Pick<LostOrder, 'exists' | 'currency'>
+
+const dotted = (parts: unknown[]) => parts.filter(Boolean).join(' · ')
+
+export const moneyWords = (
+  { amountMinor, method, code, shift }: LostOrder['money'][number],
+  currency: string,
+) => dotted([ordersText.detail.money(amountMinor, currency, method), code, shift && text.inShift(shift)])
+
+/** What was given up, and what to do about it. */
+export function givenUpWords(sale: LostSale): { facts: string; advice: string } {
+  const { action, currency, customerName, totalMinor } = sale
+  const left = sale.settled?.left
+  const steps = action
+    ? (left?.actions ?? [action]).map(own => ordersText.what[own] ?? ordersText.otherStep)
+    : []
+  const money = left?.money.map(part => moneyWords(part, currency)) ?? [
+    totalMinor > 0 && formatMoney(totalMinor, currency),
+  ]
+  return {
+    facts: dotted([...steps, customerName, lostPlaces(sale), ...money]),
+    advice: `${text.unlessDone} ${adviceOn({ exists: action !== undefined, currency }, left)}`,
+  }
+}
+
+/** @param left undefined if no journal had the order */
+export const adviceOn = (about: About, left: LeftOver | undefined): string =>
+  stepsAfterDone(about, left).filter(Boolean).join(' ')
+
+/** The money has moved once, and is not in the books. So it is either booked without moving, or moved back without booking. */
+function stepsAfterDone({ exists, currency }: About, left: LeftOver | undefined) {
+  const { money = [], askedMinor } = left ?? {}
+  const say = text.afterDone
+  // A gift card's balance went back with the books.
+  const real = money.filter(({ method }) => method !== 'gift')
+  const minor = amountOf(real)
+  const amount = formatMoney(Math.abs(minor), currency)
+  const notes = [real.length < money.length && say.giftUntouched, askedMinor && say.checkCard]
+  if (!exists) return [say.tell, minor > 0 && say.giveBack(amount), ...notes]
+  const byCard = real.some(({ method }) => method === 'card') && say.noTerminal
+  const isMixed = new Set(real.map(({ amountMinor }) => amountMinor > 0)).size > 1
+  const isCheaper = minor < 0 && left?.actions.includes('exchange')
+  if (isMixed || isCheaper || !left) return [say.byReceipt, byCard, ...notes]
+  if (minor === 0) return [...notes, say.repeat]
+  return [(minor > 0 ? say.paidTwice : say.refundedTwice)(amount), byCard, ...notes]
+}

@@ -1,0 +1,12 @@
+import type { LostSale } from './lost-sale'
+
+/** One record for each decision to give up what was missing of an order: the sale's own, if that was missing too. */
+export function givenUpAmong(all: readonly LostSale[]): LostSale[] {
+  const decisions = new Map<string, LostSale>()
+  for (const sale of all) {
+    const { orderId, action, settled } = sale
+    const decision = `${orderId} ${settled?.at}`
+    if (settled && !settled.broughtBack && !(action && decisions.has(decision))) decisions.set(decision, sale)
+  }
+  return [...decisions.values()]
+}

@@ -8,6 +8,7 @@ import { openShift } from '../../../testing/drawer-house'
 import { aGift, holdSeats, startGoodsHouse, stepOn } from '../../../testing/goods-house'
 import { smallHouse } from '../../../testing/house'
 import { cash } from '../../../testing/terminal'
+import { placeOf } from './refunds'
 
 const refused = (work: Promise<unknown>, code: string) => expect(work).rejects.toMatchObject({ code })
 const inCash = (amountMinor: number) => ({ method: 'cash', amountMinor, tenderedMinor: amountMinor }) as const
@@ -95,4 +96,30 @@ it('makes a deposit due back when its event is cancelled', async () => {
   await expect
     .poll(() => page.orders.get({ orderId: order.orderId }))
     .toMatchObject({ status: 'released', refunds: [{ status: 'due', method: 'cash', amountMinor: 10_00 }] })
+})
+
+it('needs a supervisor to void a pick-up that had a deposit, however soon', async () => {
+  await using house = await startGoodsHouse()
+  const { manager, cashier } = house
+  const order = await reserve(cashier, 0)
+  await cashier.orders.deposit({ ...stepOn(order), payments: cash(10_00) })
+  await cashier.orders.collect({ ...stepOn(order), payments: cash(30_00) })
+  await refused(cashier.orders.void(stepOn(order)), 'APPROVAL_NEEDED')
+  expect(await manager.orders.void(stepOn(order))).toMatchObject({ status: 'void' })
+})
+
+it('keeps what is split off a reservation with a deposit until its performance is over', async () => {
+  await using house = await startGoodsHouse()
+  const { cashier } = house
+  const order = await reserve(cashier, 0, 1, 2)
+  const split = (n: number) =>
+    cashier.orders.splitReservation({
+      orderId: order.orderId,
+      newOrderId: newId(),
+      places: order.lines.slice(n, n + 1).map(placeOf),
+    })
+  expect((await split(0)).reservedUntil).toBe(order.reservedUntil)
+  await cashier.orders.deposit({ ...stepOn(order), payments: cash(10_00) })
+  const { reservedUntil = '', lines } = await split(1)
+  expect(Date.parse(reservedUntil)).toBeGreaterThan(Date.parse(lines[0]?.eventStart ?? ''))
 })

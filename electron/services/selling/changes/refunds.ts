@@ -1,5 +1,6 @@
 import { leftForTicketsMinor } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
+import { depositedMinor } from '#shared/orders/deposits'
 import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/orders/order'
 import { goodsMinor, isSamePlace, keptLines, refundableMinor } from '#shared/orders/order-rules'
 import { wayBack, waysBack } from '#shared/orders/way-back'
@@ -102,7 +103,8 @@ export function voidPlan(
     return {
       order: { ...withReturned(order, order.goods ?? [], operationId), status: 'void', refunds },
       action: 'void',
-      isLate: agoMs(order, order.settledAt ?? order.startedAt) > voidWithinMs,
+      // A deposit was paid before this sale, so giving it back corrects no slip.
+      isLate: depositedMinor(order) > 0 || agoMs(order, order.settledAt ?? order.startedAt) > voidWithinMs,
       detail: {
         amountMinor: back.reduce((sum, part) => sum + part.amountMinor, 0),
         currency: order.currency,

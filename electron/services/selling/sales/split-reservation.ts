@@ -1,11 +1,11 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { depositedMinor } from '#shared/orders/deposits'
-import type { Order, Place } from '#shared/orders/order'
+import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { withoutLines } from '#shared/orders/order-rules'
 import { put } from '../../../cluster/txn'
 import { claimsOf, keyspace } from '../../../keyspace'
-import { houseCharges } from '../../../replica'
+import { houseCharges, type ReplicaState } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
 import { requireNoInvoice } from '../changes/invoices'
 import { requireKept, requireStatus } from '../changes/refunds'
@@ -38,14 +38,9 @@ export function splitReservation(
     let parts = await read()
     return orders.make(newOrderId, () => {
       const { kv, whole, stays, goes } = parts
-      const {
-        number: splitFrom,
-        note,
-        reservedUntil: until = whole.startedAt,
-        customerName,
-        customerPhone,
-      } = whole
+      const { number: splitFrom, note, customerName, customerPhone } = whole
       const { lines, fees, taxes, totalMinor } = goes
+      const until = keptUntil(replica.state, whole, lines)
       const keeps = { splitFrom, note, fees, taxes, totalMinor }
       const making = { status: 'reserved', until, customerName, customerPhone, keeps } as const
       const { currency, buyer, language } = whole
@@ -103,6 +98,22 @@ export function splitReservation(
     })
   }
   return orders.once(newOrderId, make, order => order.splitFrom !== undefined)
+}
+
+const dayMs = 86_400_000
+
+/**
+ * The end of the new reservation. With a deposit the old one does not expire. The new one has no deposit and must have an
+ * end, so it gets that of its last performance, or the next day where none is known.
+ */
+function keptUntil(state: ReplicaState, whole: Order, lines: readonly TicketLine[]): string {
+  const { reservedUntil = whole.startedAt } = whole
+  if (depositedMinor(whole) === 0) return reservedUntil
+  const ends = lines.map(({ eventId, eventStart }) => {
+    const { start = eventStart, end } = state.houses.get(eventId)?.event?.value ?? {}
+    return end ? Date.parse(end) : Date.parse(start) + dayMs
+  })
+  return new Date(Math.max(Date.parse(reservedUntil), ...ends)).toISOString()
 }
 
 /** The reservation without these tickets, and the bill of these tickets alone. Each keeps its discount and fee. */

@@ -23,7 +23,7 @@ test('the last sale is undone with one key and one confirmation, never twice', a
   await expect(counter.lastSale).toBeHidden()
 })
 
-test('a sum goes where the cashier meant it: after two cash parts, an undo’s question, and a refused key', async ({
+test('a sum goes where the cashier meant it: after two cash parts, a refused undo, and a refused key', async ({
   counter,
 }) => {
   const { page, lastSale, tender } = counter
@@ -41,8 +41,10 @@ test('a sum goes where the cashier meant it: after two cash parts, an undo’s q
   await expect(lastSale).toContainText(/paid €40.*€8\.00/)
 
   await press('F1', 'F1', 'Control+z')
-  await expect(page.getByRole('status', { name: `Undo ${first}?` })).toBeVisible()
+  await expect(counter.notice).toContainText('undoes the previous customer’s sale')
   await press('5', '0', 'Enter')
+  await expect(counter.notice).toContainText('may have been a slip')
+  await press('Enter')
   await counter.orderNumber(first)
   await expect(lastSale).toContainText('€18.00')
 })

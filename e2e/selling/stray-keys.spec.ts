@@ -63,6 +63,8 @@ test(
       await expect(search).toContainText('Not free:')
       await press(page, 'Enter')
       await expect(counter.notice).toContainText('Nothing was held.')
+      await press(page, 'Shift', 'Enter')
+      await expect(counter.notice).toContainText(/may have been a slip.*Nothing was held/)
       await counter.empty()
       await press(page, ...'tansey', 'Enter')
       await expect(page.getByRole('main')).toContainText('Mr Tansey')

@@ -245,7 +245,7 @@ test('places are reserved for somebody, and others go on an invoice that is no m
   await expect(counter.lastSale).toContainText(/Invoice T\d\d-I\d{6}/)
   await keyboard.press('Control+z')
   await expect(
-    counter.page.getByText('An invoice or a deposit is taken back on its order’s page'),
+    counter.page.getByText('an invoice or a deposit is taken back on its order’s page'),
   ).toBeVisible()
 })
 

@@ -1,16 +1,34 @@
-import { type ReactNode, useState } from 'react'
-import { isStrayEnter } from './stray-enter'
+import { type ReactNode, useLayoutEffect, useState } from 'react'
+import { isStrayEnter, noteIgnoredKey } from './stray-enter'
 import { counterText } from './text'
+
+const openPanels = new Set<(key: string | undefined) => void>()
+
+/** Has the open panel say that nobody took this key, and hold the next Enter back. Without a key, it stops saying so. */
+export function tellIdleKey(key: string | undefined): void {
+  if (key && openPanels.size > 0) noteIgnoredKey()
+  for (const tell of openPanels) tell(key)
+}
 
 /** For a panel whose Enter moves money: `isMeant` checks the key, and `refusal` says why the last one did nothing. */
 export function useMeantEnter(): { isMeant(): boolean; refusal: ReactNode } {
   const [wasStray, setStray] = useState(false)
+  const [idleKey, setIdleKey] = useState<string>()
+  useLayoutEffect(() => {
+    openPanels.add(setIdleKey)
+    return () => void openPanels.delete(setIdleKey)
+  }, [])
   const { what, next } = counterText.strayEnter
+  const why = idleKey ? counterText.idleKey(idleKey) : wasStray && `${what} ${next}`
   return {
     isMeant() {
       setStray(isStrayEnter())
       return !isStrayEnter()
     },
-    refusal: wasStray && <p role="alert" className="text-meta text-warn">{`${what} ${next}`}</p>,
+    refusal: why && (
+      <p role="alert" className="text-meta text-warn">
+        {why}
+      </p>
+    ),
   }
 }

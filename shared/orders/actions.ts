@@ -25,7 +25,12 @@ export const orderActions = {
   'payment-begun': sale,
   reservation: sale,
   'invoice-issued': sale,
-  deposit: onOrder.extend({ restMinor: number, currency: text, lastWord: lastWord.optional() }),
+  deposit: onOrder.extend({
+    restMinor: number,
+    currency: text,
+    lastWord: lastWord.optional(),
+    insteadOf: paymentMethod.optional(),
+  }),
   'card-charged': sale,
   'card-replaced': sale,
   'card-asked': money,

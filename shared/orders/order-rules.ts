@@ -35,6 +35,10 @@ export function isCollected({ reservedUntil, invoice }: Pick<Order, 'reservedUnt
   return reservedUntil !== undefined || invoice !== undefined
 }
 
+/** Whether an order began as a reservation or an invoice: it was made without a payment. */
+export const beganUnpaid = ({ orderId, payments }: Pick<Order, 'orderId' | 'payments'>): boolean =>
+  !payments.some(({ paymentId }) => paymentId.startsWith(`${orderId}.`))
+
 /** The sum of the captured payments, in minor units. */
 export function capturedMinor({ payments }: Pick<Order, 'payments'>): number {
   return payments.reduce((sum, { status, amountMinor }) => sum + (status === 'captured' ? amountMinor : 0), 0)

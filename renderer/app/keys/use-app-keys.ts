@@ -2,10 +2,12 @@ import { useEffect } from 'react'
 import { carryOut } from '../../features/selling/keys/commands'
 import { commandOf, isKeptFromBrowser, rowOf } from '../../features/selling/keys/keys'
 import { trainingId } from '../../transport/training-memory'
+import { chordOf } from '../../ui/chord'
 import { focusPlace } from '../../ui/focus-place'
 import { hearKeys } from '../../ui/heard-keys'
 import { beginSearch, closeOverlay, isPaletteOpen, useOverlay } from '../../ui/overlay'
 import { noteIgnoredKey } from '../../ui/stray-enter'
+import { tellIdleKey } from '../../ui/use-meant-enter'
 import { noteDigits, takeDigits } from './leading-digits'
 import { isStrayLetter } from './stray-letter'
 
@@ -20,6 +22,8 @@ function typeAhead({ key, ctrlKey, altKey, metaKey }: KeyboardEvent) {
     useOverlay.setState(({ text }) => ({ text: text + key }))
 }
 
+const actionKey = /^(F[1-9]|F10|Alt\+[A-Z])$/
+
 /** The elements that a held-down Enter activates repeatedly. */
 const pressedByEnter = 'button, a, input, select'
 
@@ -28,8 +32,10 @@ export function useAppKeys(): void {
   useEffect(() => {
     // Must run last, because the screens check `defaultPrevented`.
     const last = (event: KeyboardEvent) => {
-      const isForCounter = /^(F[1-9]|\d)$/.test(event.key) && focusPlace(document.activeElement) !== 'text'
-      if (isForCounter && !event.defaultPrevented && !event.repeat) noteIgnoredKey()
+      const place = focusPlace(document.activeElement)
+      const isIdle = !event.defaultPrevented && !event.repeat
+      if (isIdle && place !== 'text' && /^(F[1-9]|\d)$/.test(event.key)) noteIgnoredKey()
+      if (isIdle && place !== 'apart' && actionKey.test(chordOf(event))) tellIdleKey(chordOf(event))
       if (isKeptFromBrowser(event)) event.preventDefault()
     }
     const stopHearing = hearKeys('shell', event => {
@@ -37,6 +43,7 @@ export function useAppKeys(): void {
       window.removeEventListener('keydown', last)
       window.addEventListener('keydown', last)
       noteDigits(event)
+      if (!event.repeat && !/^\d$/.test(event.key)) tellIdleKey(undefined)
       const focused = document.activeElement
       // A held-down Enter was meant for the control that had the focus first, not for the next one.
       if (event.repeat && event.key === 'Enter' && focused?.matches(pressedByEnter)) return true

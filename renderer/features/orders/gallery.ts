@@ -54,6 +54,11 @@ export const states: Record<string, State> = {
     keys: ['2', 'Delete'],
     shows: ({ ordersText }) => ordersText.change.thenCosts,
   },
+  'reservation/release-part': {
+    ...reservation,
+    keys: ['2', 'Alt+l', 'Enter'],
+    shows: ({ ordersText }) => ordersText.whole.ask,
+  },
   'reservation/price': {
     ...reservation,
     keys: ['2', 'Alt+p'],

@@ -15,7 +15,7 @@ import {
 } from '../../till/page-till'
 import { isNumbered } from '../../till/rules/bill'
 import type { Elsewhere } from '../../till/rules/elsewhere'
-import { type Adding, noSuchPriceNotice, noticeOf, type Remedy } from '../../till/rules/notices'
+import { type Adding, noSuchPriceNotice, notHeld, noticeOf, type Remedy } from '../../till/rules/notices'
 import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
 import { listedPrice, mostAtOnce, pickedCount, pickedOf } from '../../till/rules/picks'
 import { type PlaceId, placeOf } from '../../till/rules/places'
@@ -102,7 +102,7 @@ export function add({ ticketType, priceType, count: presses, accessible }: Addin
   const kind = { eventId: chosen.type.eventId, ticketType }
   const count = ticketsToAdd(kind, priceFor(chosen.type, priceType), presses, currentBasket()?.lines ?? [])
   if (chosen.type.sells.by === 'area') addTickets(chosen, priceType, count)
-  else if (groupSize() + count > mostAtOnce) notify({ tone: 'warn', ...counterText.atMost(mostAtOnce) })
+  else if (groupSize() + count > mostAtOnce) notify(notHeld(counterText.atMost(mostAtOnce)))
   else addSeats(choice, priceType, count, accessible)
 }
 
@@ -168,7 +168,7 @@ function addTickets({ type, whyNot }: Offer, priceType: string, count: number): 
   const door = choice.house.standing?.find(own => own.areaId === area.areaId)?.door
   if (whyNot) refuseToSell(choice, type, whyNot)
   else if (pickedCount(useTill.getState().picks) + count > mostAtOnce)
-    notify({ tone: 'warn', ...counterText.atMost(mostAtOnce) })
+    notify(notHeld(counterText.atMost(mostAtOnce)))
   else void places.add(pickedOf(choice.house.event, { name: area.name, door }, type, price, count))
 }
 
@@ -211,7 +211,7 @@ async function refusePrice(
 
 function refuseToSell({ house }: Choice, type: TicketType, reason: NonNullable<Offer['whyNot']>) {
   const failure = new Refusal('NOT_ON_SALE', { name: `${house.event.name}, ${type.name}`, reason })
-  notify(noticeOf({ failure, lines: [] }))
+  notify(notHeld(noticeOf({ failure, lines: [] })))
 }
 
 /** Chooses the ticket type `by` steps further down the list; in general admission the arrow keys do it. */
@@ -238,7 +238,11 @@ export function confirm(): void {
   const { notice } = useNotice.getState()
   if (useTill.getState().sale.step === 'not-sold') payments.moneyReturned()
   else if (notice?.remedy) remedy(notice.remedy)
-  else if (isStrayEnter() && currentBill().itemCount > 0) notify({ tone: 'warn', ...counterText.strayEnter })
+  else if (notice?.stopsEnter && currentBill().itemCount > 0) {
+    const { what, next } = counterText.strayEnter
+    notify({ ...notice, what, next: `${notice.what} ${notice.next} ${next}`, stopsEnter: false })
+  } else if (isStrayEnter() && currentBill().itemCount > 0)
+    notify({ tone: 'warn', ...counterText.strayEnter })
   else if (typed !== '' && !isTillInUse(useTill.getState()) && !exchangeNow()) {
     clearDigits()
     notify({ tone: 'warn', ...counterText.nothingToPay })

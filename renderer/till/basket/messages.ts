@@ -69,7 +69,7 @@ export function createMessages(options: PlacesOptions) {
       } catch (failure) {
         till.setState(state => ({ asked: state.asked.filter(own => !refers(own)) }))
         if (isRefusal(failure, 'HOLD_EXPIRED') && !basket()) till.setState({ basketId: undefined })
-        notify(noticeOf({ failure, lines: about, ...(await otherwise(failure)) }))
+        notify({ ...noticeOf({ failure, lines: about, ...(await otherwise(failure)) }), stopsEnter: true })
       } finally {
         till.setState(state => ({ underWay: state.underWay - 1 }))
       }

@@ -6,6 +6,7 @@ import { instant } from '#shared/events/event'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Payment, Refund } from '#shared/orders/order'
 import { type Order, paymentMethod } from '#shared/orders/order'
+import { beganUnpaid } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
 import { handedMinor, movedMinor, roundingIn } from '#shared/selling/cash'
 import type { SaleReceipt } from '#shared/selling/contract'
@@ -144,6 +145,8 @@ export const lastSale = z.object({
   invoice: z.string().optional(),
   /** What was paid in advance, and is not part of `totalMinor`. */
   depositMinor: amountMinor.optional(),
+  /** It paid a reservation or an invoice. */
+  isPickUp: z.boolean().optional(),
   /** It has neither tickets nor a gift card to print. */
   hasOnlyReceipt: z.boolean().optional(),
   /** A short description of the tickets, and the money that an undo would return. */
@@ -152,9 +155,9 @@ export const lastSale = z.object({
 })
 export type LastSale = z.infer<typeof lastSale>
 
-/** An invoice, and a reservation with a deposit, are taken back on their order's page. */
-export const canBeUndone = ({ as, depositMinor }: LastSale): boolean =>
-  as !== 'invoice' && !(as === 'reserved' && depositMinor)
+/** An invoice, a deposit and a pick-up are taken back on their order's page: more than the last step would be lost. */
+export const canBeUndone = ({ as, depositMinor, isPickUp }: LastSale): boolean =>
+  as !== 'invoice' && !depositMinor && !isPickUp
 
 /** The cash that a customer handed over for a sale, without earlier deposits. */
 export const cashPaymentsOf = ({ payments }: Pick<Order, 'payments'>): Payment[] =>
@@ -194,7 +197,11 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
     return order.invoice
       ? { ...known, as: 'invoice', until: order.invoice.dueAt, invoice: order.invoice.number }
       : { ...known, as: 'reserved', until: order.reservedUntil }
-  return { ...known, as: rest.every(({ method }) => method === 'cash') ? 'cash' : 'paid' }
+  return {
+    ...known,
+    ...(beganUnpaid(order) && { isPickUp: true }),
+    as: rest.every(({ method }) => method === 'cash') ? 'cash' : 'paid',
+  }
 }
 
 /** `The Salt Road · Row E, seats 12–13` */
@@ -204,11 +211,14 @@ function aboutOf(order: Order): string {
   return [others.length === 0 && event?.eventName, labelOf(bill)].filter(Boolean).join(' · ')
 }
 
-/** The change due from an order's cash payments, without that of earlier deposits. */
-export function changeMinorOf({ payments }: Order): number {
-  return payments.reduce(
-    (sum, { method, status, isDeposit, amountMinor: paidMinor, tenderedMinor = paidMinor }) =>
-      method === 'cash' && status !== 'declined' && !isDeposit ? sum + tenderedMinor - paidMinor : sum,
-    0,
-  )
+/** The change due from the cash that was taken last: for the sale, or for the latest deposit of an unpaid order. */
+export function changeMinorOf(order: Order): number {
+  const latest = order.status === 'reserved' && order.payments.findLast(own => own.takenIn)?.takenIn
+  return order.payments
+    .filter(own => (latest ? own.takenIn === latest : !own.isDeposit))
+    .reduce(
+      (sum, { method, status, amountMinor: paidMinor, tenderedMinor = paidMinor }) =>
+        method === 'cash' && status !== 'declined' ? sum + tenderedMinor - paidMinor : sum,
+      0,
+    )
 }

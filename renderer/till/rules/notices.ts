@@ -53,7 +53,16 @@ export interface Notice {
   lacking?: number
   /** The notice only repeats what the basket says of a restricted view, so another warning may replace it. */
   isView?: boolean
+  /** The basket is not what the cashier asked for, so the next Enter does not sell it. */
+  stopsEnter?: boolean
 }
+
+/** The notice for tickets that were asked for, and did not come into the basket. */
+export const notHeld = (notice: Pick<Notice, 'what' | 'next'> & Partial<Notice>): Notice => ({
+  tone: 'warn',
+  ...notice,
+  stopsEnter: true,
+})
 
 /** A customer's state apart from the held places. */
 export type Besides = Pick<TillState, 'picks' | 'goods' | 'vouchers' | 'buyer'>
@@ -197,7 +206,7 @@ export function releasedNotice({ name = '', until, number }: Released, timeZone:
 
 /** The chosen ticket has no such price. */
 export function noSuchPriceNotice(words: Pick<Notice, 'what' | 'next'>, elsewhere: readonly Elsewhere[]) {
-  return withElsewhere({ tone: 'warn', ...words }, elsewhere)
+  return withElsewhere(notHeld(words), elsewhere)
 }
 
 function withElsewhere(notice: Notice, elsewhere: readonly Elsewhere[]): Notice {

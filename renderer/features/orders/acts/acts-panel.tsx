@@ -15,6 +15,7 @@ import { Kbd } from '../../../ui/kbd'
 import { LockedCallout } from '../../../ui/locked-callout'
 import { isPaletteOpen } from '../../../ui/overlay'
 import { askedForm, counterPath } from '../../../ui/paths'
+import { noteIgnoredKey } from '../../../ui/stray-enter'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { DrawerQuestion } from '../../selling/drawer/drawer-question'
@@ -96,7 +97,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
       setIdleKey(isCounterKey ? ordersText.actFirst : act?.whyNot && whyNotText(act.whyNot))
       if (act) {
         event.preventDefault()
-        if (!act.whyNot && !isBusy && !event.repeat) choose(act.name)
+        if (act.whyNot) noteIgnoredKey()
+        else if (!isBusy && !event.repeat) choose(act.name)
       } else if (/^\d$/.test(chord) && !isTyping() && (!opened || mustChoose || digitsChoose(opened.name))) {
         event.preventDefault()
         choice.byDigit(Number(chord))
@@ -142,6 +144,11 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
       {/* Only hidden, so that the act's form keeps its input. */}
       <section hidden={isAskedForShift} className="shrink-0 p-4">
         {'step' in step && step.step.orderId === orderId && <StepCard state={step} order={view.order} />}
+        {idleKey && (
+          <p role="alert" className="mb-2 text-meta text-warn">
+            {idleKey}
+          </p>
+        )}
         {mustChoose && !asking ? (
           <ChooseFirst
             {...form}
@@ -154,11 +161,6 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
         ) : (
           <>
             <h2 className="mb-2 text-panel">{ordersText.actsTitle}</h2>
-            {idleKey && (
-              <p role="alert" className="mb-2 text-meta text-warn">
-                {idleKey}
-              </p>
-            )}
             {isLocked ? (
               <LockedCallout kind="order" />
             ) : acts.length === 0 ? (

@@ -10,7 +10,7 @@ import type { useSupervisor } from '../../../stores/approvals'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
-import { Doubt } from '../../../ui/doubt'
+import { Doubt, unlessDoubtful } from '../../../ui/doubt'
 import { Kbd } from '../../../ui/kbd'
 import { approvalText } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
@@ -30,6 +30,8 @@ export function Form(props: {
   confirm: string
   kind?: 'primary' | 'danger'
   disabled?: boolean
+  /** Asked before the act is done. Enter does not answer it. */
+  question?: string | false
   busy: boolean
   supervisor?: ReturnType<typeof useSupervisor>
   onConfirm(): void
@@ -75,7 +77,7 @@ export function Form(props: {
 
   function submit(event: FormEvent) {
     event.preventDefault()
-    if (!disabled && !busy && enter.isMeant()) onConfirm()
+    if (!disabled && !busy && enter.isMeant()) unlessDoubtful(props.question, onConfirm)
   }
 
   function onKeyDown(event: FormKey) {
@@ -104,7 +106,7 @@ export function Form(props: {
           />
         </div>
       )}
-      <Doubt />
+      {props.question ? <Doubt answers={{ yes: confirm, no: ordersText.leave }} /> : <Doubt />}
       {enter.refusal}
       <div className="flex flex-wrap gap-1.5">
         <Button

@@ -3,7 +3,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import { amountOf } from '#shared/drawers/figures'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order, PaymentMethod } from '#shared/orders/order'
-import { capturedMinor, dueBackMinor, keptLines } from '#shared/orders/order-rules'
+import { beganUnpaid, capturedMinor, dueBackMinor, keptLines } from '#shared/orders/order-rules'
 import { useSupervisor } from '../../../stores/approvals'
 import { drivesCards } from '../../../stores/card-terminal'
 import { terminal } from '../../../transport'
@@ -13,11 +13,12 @@ import { formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { isLate } from '../rules/acts'
-import type { ActFormProps } from './act-form-props'
+import { type ActFormProps, isPartChosen } from './act-form-props'
 import { Form } from './form'
 import { leaveWhenDone, steps } from './steps'
 
 const minuteMs = 60_000
+const { whole } = ordersText
 
 interface Part {
   id: string
@@ -40,7 +41,11 @@ function Parts({ parts, currency }: { parts: readonly Part[]; currency: string }
 }
 
 /** Voids the whole sale: within minutes of it, or later with a supervisor's approval. */
-export function VoidForm({ view: { order, limits }, busy, onLeave }: ActFormProps) {
+export function VoidForm(props: ActFormProps) {
+  const { view, busy, onLeave } = props
+  const { order, limits } = view
+  const isPickUp = beganUnpaid(order)
+  const depositMinor = depositedMinor(order)
   const { orderId, number, currency } = order
   // This computer's clock may be wrong, so the terminal has the final say on lateness.
   const [wasLate, setWasLate] = useState(false)
@@ -62,10 +67,21 @@ export function VoidForm({ view: { order, limits }, busy, onLeave }: ActFormProp
     <Form
       title={`${ordersText.acts.void} ${number}`}
       kind="danger"
+      question={(isPickUp || isPartChosen(props)) && whole.ask}
       confirm={ordersText.confirm.void(capturedMinor(order), currency)}
       {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
     >
+      {isPartChosen(props) && (
+        <Callout tone="warn" title={whole.notOnlyChosen}>
+          {whole.refund}
+        </Callout>
+      )}
+      {isPickUp && (
+        <Callout tone="warn" title={whole.notReservedAgain}>
+          {depositMinor > 0 && whole.withDeposit(depositMinor, currency)}
+        </Callout>
+      )}
       <p className="text-ink-soft">{ordersText.voidWay}</p>
       <Parts parts={parts} currency={currency} />
     </Form>
@@ -121,7 +137,9 @@ function DepositsBack({ order }: { order: Order }) {
 }
 
 /** Releases a reservation that nobody collects. */
-export function ReleaseForm({ view: { order }, busy, onLeave }: ActFormProps) {
+export function ReleaseForm(props: ActFormProps) {
+  const { view, busy, onLeave } = props
+  const { order } = view
   const { orderId } = order
   const supervisor = useSupervisor('reservation-let-go', { backMinor: depositedMinor(order) })
   const confirm = () =>
@@ -134,18 +152,26 @@ export function ReleaseForm({ view: { order }, busy, onLeave }: ActFormProps) {
     <Form
       title={ordersText.acts.release}
       kind="danger"
+      question={(depositedMinor(order) > 0 || isPartChosen(props)) && whole.ask}
       confirm={ordersText.confirm.release(keptLines(order).length)}
       {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
     >
       <p className="text-ink-soft">{ordersText.actHints.release}</p>
+      {isPartChosen(props) && (
+        <Callout tone="warn" title={whole.notOnlyChosen}>
+          {order.lines.length > 1 && whole.fewer}
+        </Callout>
+      )}
       <DepositsBack order={order} />
     </Form>
   )
 }
 
 /** Cancels an invoice that nobody pays. */
-export function CancelInvoiceForm({ view: { order }, busy, onLeave }: ActFormProps) {
+export function CancelInvoiceForm(props: ActFormProps) {
+  const { view, busy, onLeave } = props
+  const { order } = view
   const { orderId } = order
   const supervisor = useSupervisor('invoice-cancelled')
   const [reason, setReason] = useState('')
@@ -163,11 +189,13 @@ export function CancelInvoiceForm({ view: { order }, busy, onLeave }: ActFormPro
     <Form
       title={`${ordersText.acts['cancel-invoice']} ${order.invoice?.number ?? ''}`}
       kind="danger"
+      question={isPartChosen(props) && whole.ask}
       confirm={ordersText.confirm['cancel-invoice']}
       disabled={reason.trim() === ''}
       {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
     >
+      {isPartChosen(props) && <Callout tone="warn" title={whole.notOnlyChosen} />}
       <DepositsBack order={order} />
       <TextField
         label={ordersText.reason}

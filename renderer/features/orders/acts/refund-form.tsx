@@ -11,6 +11,8 @@ import { Callout } from '../../../ui/banner'
 import { TextField } from '../../../ui/field'
 import { amountText, basketText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { keyOf } from '../../selling/keys/keys'
 import { brokenTermsMinor, placesOf } from '../rules/refund'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form, Sum } from './form'
@@ -44,6 +46,9 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const isDriven = way === 'card' && drivesCards()
   const codeMissing = way === 'gift' && reference.trim() === ''
   const feesMinor = feesBorneMinor(order, chosen)
+  const chooseWay = (value: Way | 'as-paid') =>
+    setOther(value === 'as-paid' || value === only?.to.method ? undefined : { way: value, reference: '' })
+  useOwnKeys({ [keyOf('card')]: () => way === 'card' || chooseWay('card') })
 
   function confirm() {
     if (ticketsMinor === undefined) return
@@ -106,13 +111,13 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
                     .join(', '),
                 },
               ]),
-          ...ways.map(value => ({ value, label: ordersText.methods[value] })),
+          ...ways.map(value => ({
+            value,
+            label: ordersText.methods[value],
+            keys: value === 'card' ? keyOf('card') : undefined,
+          })),
         ]}
-        onValue={value =>
-          setOther(
-            value === 'as-paid' || value === only?.to.method ? undefined : { way: value, reference: '' },
-          )
-        }
+        onValue={chooseWay}
       />
       {hasGoods && (
         <Sum name={basketText.goods.count(chosenGoods.length)}>{formatMoney(forGoodsMinor, currency)}</Sum>

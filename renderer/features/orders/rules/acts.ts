@@ -147,13 +147,13 @@ function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs:
   return undefined
 }
 
-/** Whether the time for correcting a sale without a supervisor has passed. */
+/** Whether the time for correcting a sale without a supervisor has passed. For a deposit it always has. */
 export function isLate(
-  { settledAt, startedAt }: Pick<Order, 'settledAt' | 'startedAt'>,
+  order: Order,
   { voidWithinMs }: Pick<OrderView['limits'], 'voidWithinMs'>,
   nowMs: number,
 ): boolean {
-  return nowMs - Date.parse(settledAt ?? startedAt) > voidWithinMs
+  return depositedMinor(order) > 0 || nowMs - Date.parse(order.settledAt ?? order.startedAt) > voidWithinMs
 }
 
 /** Payments that may have been booked to the wrong method: captured cash and card payments. */

@@ -1,7 +1,7 @@
 import { detailOf, isAction, orderActionNames } from '#shared/contract/actions'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { MovedSeat, Order, OrderStep, Payment, Refund } from '#shared/orders/order'
-import { madeAt } from '#shared/orders/order-rules'
+import { beganUnpaid, madeAt } from '#shared/orders/order-rules'
 
 /** How an order began. */
 export type Beginning = 'sold' | 'reserved' | 'invoiced' | 'begun'
@@ -72,9 +72,9 @@ function asFirstBooked(payment: Payment): Payment {
 }
 
 function howItBegan(order: Order): Beginning {
-  const { orderId, status, invoice, payments, steps = [] } = order
+  const { status, invoice, steps = [] } = order
   if (invoice) return 'invoiced'
-  if (!payments.some(isOf(orderId))) return 'reserved'
+  if (beganUnpaid(order)) return 'reserved'
   const waited = status === 'paying' || steps.some(({ action }) => isAction(action, ...settlements))
   return waited ? 'begun' : 'sold'
 }

@@ -26,17 +26,17 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
   const canUndo = isOwn && canBeUndone(sale)
   const hasChange = changeMinor > 0
   const isUnpaid = sale.as === 'reserved' || sale.as === 'invoice'
-  const isLarge = useIsFresh(`${orderId} ${changeMinor}`) && hasChange && !isUnpaid
+  const isLarge = useIsFresh(`${orderId} ${changeMinor}`) && hasChange
   const canCorrect = isOwn && sale.cash !== undefined && (sale.as === 'cash' || hasChange)
-  const sum = isUnpaid
-    ? formatMoney(totalMinor, currency)
-    : hasChange
-      ? formatMoney(changeMinor, currency)
+  const sum = hasChange
+    ? formatMoney(changeMinor, currency)
+    : isUnpaid
+      ? !sale.depositMinor && formatMoney(totalMinor, currency)
       : sale.as === 'cash' && counterText.noChangeToGive
   const sumLook = classes(
     'shrink-0 tabular-nums',
-    isUnpaid ? 'text-label' : isLarge ? 'text-change' : hasChange ? 'text-title' : 'text-label',
-    !isUnpaid && 'text-ok',
+    isLarge ? 'text-change' : hasChange ? 'text-title' : 'text-label',
+    (hasChange || !isUnpaid) && 'text-ok',
     isLarge && 'order-last basis-full',
   )
   const methods = sale.as === 'paid' ? tenderText.paidBy(sale.methods) : ''
@@ -45,7 +45,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
       <BriefStrip
         label={counterText.lastSale}
         title={titleOf(sale, timeZone)}
-        sum={hasChange && !isUnpaid ? formatMoney(changeMinor, currency) : ''}
+        sum={hasChange ? formatMoney(changeMinor, currency) : ''}
         {...{ orderId, number }}
       />
     )
@@ -78,6 +78,9 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
           </span>
           {methods && ` ${methods}`}
         </p>
+        {isUnpaid && sale.depositMinor && (
+          <p className="text-ink-soft text-meta">{`${tenderText.toPay}: ${formatMoney(totalMinor, currency)}`}</p>
+        )}
       </div>
       {canCorrect ? (
         <button
@@ -118,6 +121,7 @@ function titleOf(
   timeZone: string,
 ): string {
   const hasChange = changeMinor > 0
+  if (hasChange && (as === 'reserved' || as === 'invoice')) return tenderText.depositChange
   // A reservation with a deposit does not expire.
   if (as === 'reserved' && depositMinor) return stateWords.reserved
   if (as === 'reserved' && until) return tenderText.lastReserved(dayAndTime(until, Date.now(), timeZone))

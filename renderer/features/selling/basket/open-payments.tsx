@@ -2,12 +2,13 @@ import { CreditCard } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { useBaskets } from '../../../stores/baskets'
 import { useTimeZone } from '../../../stores/terminal'
-import { devicePayments, useExchange, useTill } from '../../../till/page-till'
+import { devicePayments, notify, useExchange, useTill } from '../../../till/page-till'
 import { devicePaymentOf } from '../../../till/payment/device-payment'
 import { Button } from '../../../ui/button'
 import { timeOfDay } from '../../../ui/dates'
 import { orderPath, withForm } from '../../../ui/paths'
 import { formatMoney, tenderText } from '../../../ui/text'
+import { useTender } from '../tender/tender-store'
 
 /** This till's card payments that still lack a result and that this window is not handling. */
 export function OpenPayments() {
@@ -21,11 +22,13 @@ export function OpenPayments() {
   const [first] = waiting
   if (!first) return null
   const { number, cardMinor, currency, begunAt } = devicePaymentOf(first)
-  // A card payment for an already sold order is settled on that order's page.
-  const answer = () =>
-    first.status === 'paying'
-      ? devicePayments.takeUp(first)
-      : navigate(orderPath(first.orderId), withForm('settle'))
+  const answer = () => {
+    // A card payment for an already sold order is settled on that order's page.
+    if (first.status !== 'paying') navigate(orderPath(first.orderId), withForm('settle'))
+    else if (useTender.getState().parts.length > 0)
+      notify({ tone: 'warn', what: tenderText.split.isOpen, next: '' })
+    else devicePayments.takeUp(first)
+  }
   return (
     <section
       aria-label={tenderText.card.openTitle(waiting.length)}

@@ -101,7 +101,7 @@ export const keyTable = [
   row('gift', 'tender', ['Alt+G'], ['selling', 'items', 'answer', 'paidNow'], { inPalette }),
   row('reserve', 'tender', ['Ctrl+Enter'], [...ofSale, 'noParts'], { inPalette }),
   row('invoice', 'tender', ['Alt+I'], [...ofSale, 'noParts'], { inPalette }),
-  row('undo', 'tender', ['Ctrl+Z'], ['open', 'noExchange', 'lastSale', 'undoable'], {
+  row('undo', 'tender', ['Ctrl+Z'], ['open', 'noExchange', 'lastSale', 'noNextSale', 'undoable'], {
     reach: 'control',
     inPalette,
   }),

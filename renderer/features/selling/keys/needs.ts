@@ -1,6 +1,8 @@
 import { trainingId } from '../../../transport/training-memory'
 import type { Situation } from './situation'
 
+const isEmpty = (now: Situation) => now.ticketCount === 0 && !now.hasGoods
+
 /** What a command may need. Each language says, under the same name, why a key does nothing without it. */
 const needs = {
   event: now => now.house !== 'none',
@@ -13,7 +15,7 @@ const needs = {
   numbered: now => now.hasNumbered,
   goods: now => now.hasGoods,
   items: now => now.ticketCount > 0 || now.hasGoods,
-  noItems: now => now.ticketCount === 0 && !now.hasGoods,
+  noItems: isEmpty,
   held: now => now.hasBasket,
   line: now => now.lineIsChosen,
   noParts: now => !now.hasParts,
@@ -21,6 +23,7 @@ const needs = {
   noExchange: now => !now.isExchanging,
   paidNow: now => !now.isChangingReservation,
   lastSale: now => now.hasLastSale,
+  noNextSale: isEmpty,
   undoable: now => now.canUndo,
   papers: now => now.hasPapers,
   unprinted: now => now.isUnprinted,

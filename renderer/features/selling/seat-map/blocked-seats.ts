@@ -18,7 +18,7 @@ export function askAboutBlocked(place: PlaceId, zone: string, { title, state, is
   const notice = { tone: 'warn', what: text.what(title, state) } as const
   const session = useSession.getState()
   if (isLocked || session.status !== 'signed-in' || !mayCall('manager', session.user.role)) {
-    notify({ ...notice, next: isLocked ? text.kept : text.managersOnly })
+    notify({ ...notice, next: isLocked ? text.kept : text.managersOnly, stopsEnter: true })
     return
   }
   // Enter must answer the question instead of choosing the seat again, and a double press must not answer it.
@@ -27,7 +27,7 @@ export function askAboutBlocked(place: PlaceId, zone: string, { title, state, is
   const others = [{ does: 'unblock', place, label: text.release } as const]
   const offer = offerForZone(currentChoice()?.offers ?? [], zone)
   if (!offer || offer.whyNot) {
-    notify({ ...notice, next: '', others })
+    notify({ ...notice, next: '', others, stopsEnter: true })
     return
   }
   const seat = {

@@ -2,6 +2,7 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import { areaOf, type Plan, seatAt } from '../../../seat-plan/plan'
 import type { SeatChoice } from '../../../till/basket/places'
 import { currentBasket, notify, places } from '../../../till/page-till'
+import { notHeld } from '../../../till/rules/notices'
 import { offerForZone, priceFor } from '../../../till/rules/offers'
 import { mostAtOnce } from '../../../till/rules/picks'
 import { counterText, mapText } from '../../../ui/text'
@@ -28,11 +29,12 @@ export function takeSeats(eventId: string, plan: Plan, { free, notFree }: Chosen
   })
   const held = currentBasket()?.lines.length ?? 0
   if (wanted.length + held > mostAtOnce) {
-    notify({ tone: 'warn', ...counterText.atMost(mostAtOnce) })
+    notify(notHeld(counterText.atMost(mostAtOnce)))
     return
   }
+  const refused = [...notFree, ...free.filter(index => !wanted.some(seat => seat.index === index))]
   if (wanted.length === 0) {
-    tell(plan, 0, notFree)
+    tell(plan, 0, refused)
     return
   }
   // The next price key adds a seat beside these.
@@ -40,12 +42,12 @@ export function takeSeats(eventId: string, plan: Plan, { free, notFree }: Chosen
   void places.holdFree(wanted, taken => {
     const lost = taken.flatMap(place => seatAt(plan, place) ?? [])
     const got = wanted.filter(seat => !taken.some(place => isSamePlace(place, seat)))
-    tell(plan, got.length, [...notFree, ...lost])
+    tell(plan, got.length, [...refused, ...lost])
   })
 }
 
 /** Reports the seats that were not free. Full success needs no notice: the map shows it. */
 function tell(plan: Plan, count: number, notFree: readonly number[]) {
   if (notFree.length === 0) return
-  notify({ tone: 'warn', what: mapText.held(count), next: mapText.notFree(seatsInWords(plan, notFree)) })
+  notify(notHeld({ what: mapText.held(count), next: mapText.notFree(seatsInWords(plan, notFree)) }))
 }

@@ -16,11 +16,17 @@ import { CashReceived } from './cash-received'
 import { SplitPanel } from './later-panels'
 import { Problem } from './panel'
 import { cashOf, type Part, tendersOf } from './split'
-import { createTender } from './tender-store'
+import { useTender as counterTender, createTender } from './tender-store'
 import { useCashKeys } from './use-cash-keys'
 import { WayButton } from './ways'
 
 const forms = ['split', 'gift', 'transfer'] as const
+
+/** The counter asks the card. There Enter would confirm another customer's card, or her split would be lost. */
+function whyNoCard(): string | undefined {
+  if (useTill.getState().sale.step === 'device') return tenderText.card.otherOpen
+  return counterTender.getState().parts.length > 0 ? tenderText.split.isOpen : undefined
+}
 
 /** The counter's ways to pay, with its keys, for money that is taken on an order's page. */
 export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, onPay }: PayPanelProps) {
@@ -37,11 +43,9 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
 
   async function pay(parts: readonly Part[]) {
     const tenders = tendersOf(parts).filter(({ amountMinor }) => amountMinor > 0)
-    // The counter would show the other customer's card first, and its Enter would confirm that one.
-    const mustWait =
-      tenders.some(({ method }) => method === 'card') && useTill.getState().sale.step === 'device'
-    setProblem(mustWait ? tenderText.card.otherOpen : undefined)
-    if (mustWait) return
+    const whyNot = tenders.some(({ method }) => method === 'card') ? whyNoCard() : undefined
+    setProblem(whyNot)
+    if (whyNot) return
     if (await onPay(tenders, cashOf(parts, currency).changeMinor)) useTender.end()
   }
   const payCash = (tenderedMinor: number) =>

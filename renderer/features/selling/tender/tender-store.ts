@@ -2,8 +2,9 @@ import { z } from 'zod'
 import { create } from 'zustand'
 import { typedMinor } from '#shared/base/money'
 import { exchangeInForce } from '../../../till/exchange/exchange-store'
-import { useExchange, useTill } from '../../../till/page-till'
+import { currentBill, notify, useExchange, useNotice, useTill } from '../../../till/page-till'
 import { isTillInUse, recalled } from '../../../till/till-store'
+import { formatMoney, tenderText } from '../../../ui/text'
 import { clearDigits, useDesk } from '../desk'
 import { cashOf, type Part, part } from './split'
 
@@ -63,12 +64,36 @@ const isPaying =
 export const useTender = createTender('basket', isPaying ? undefined : [])
 export const showPanel = useTender.show
 
+/** The currency of the parts. A basket that has ended no longer says it. */
+let currency: string | undefined
+function noteCurrency() {
+  if (useTender.getState().parts.length > 0) currency = currentBill().currency ?? currency
+}
+useTender.subscribe(noteCurrency)
+useTill.subscribe(noteCurrency)
+
+/** Says that a split has ended, unless its order was made. */
+function tellUnpaid(parts: readonly Part[], orderId: string | undefined) {
+  const { sale, lastSale } = useTill.getState()
+  if (sale.step !== 'open' || (lastSale && lastSale.orderId === orderId)) return
+  const { tenderedMinor } = cashOf(parts)
+  const ended = tenderText.split.ended(
+    tenderedMinor > 0 && currency ? formatMoney(tenderedMinor, currency) : undefined,
+  )
+  const { notice } = useNotice.getState()
+  notify(notice ? { ...notice, next: ended } : { tone: 'warn', what: ended, next: '' })
+}
+
 // Reset the tender when the customer is finished. Keep it after a refusal, for a retry.
 useTill.subscribe((now, before) => {
   const isOver =
     (now.sale.step === 'device' && before.sale.step !== 'device') ||
     (before.sale.step === 'settling' && now.sale.step === 'open') ||
     (isTillInUse(before) && !isTillInUse(now) && !isExchanging())
+  const { parts } = useTender.getState()
+  const isOfBasket = ['open', 'paying'].includes(before.sale.step) && now.sale.step !== 'device'
+  // The notice that says why the basket has ended comes first.
+  if (isOver && isOfBasket && parts.length > 0) setTimeout(() => tellUnpaid(parts, before.orderId))
   if (isOver) useTender.end()
 })
 

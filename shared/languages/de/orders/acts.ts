@@ -43,7 +43,7 @@ export const actsText = {
   actHints: {
     collect: 'Der Kunde ist da und zahlt.',
     part: 'Die übrigen bleiben reserviert.',
-    fewer: 'Ihre Plätze gehen wieder in den Verkauf.',
+    fewer: 'Nur die gewählten werden frei.',
     more: 'Sie wählen sie an der Kasse.',
     price: 'Etwa ein Kind statt Vollpreis.',
     seats: 'Andere Plätze oder ein anderer Termin.',
@@ -53,13 +53,13 @@ export const actsText = {
     'paid-back': 'Das Geld jetzt zurückgeben.',
     reprint: 'Alle oder einige. Die alten werden ungültig.',
     refund: 'Alle oder einige Tickets, jede Zahlart.',
-    void: 'Als wäre nie verkauft worden.',
+    void: 'Alles, als wäre nie verkauft worden.',
     exchange: 'Gegen andere Plätze oder Termine.',
     swap: 'Zwei Kunden tauschen Plätze.',
     correct: 'Bar gebucht, mit Karte bezahlt, oder umgekehrt.',
     tendered: 'Etwa 50 getippt, aber 20 erhalten.',
     extend: 'Die Plätze länger zurücklegen.',
-    release: 'Die Plätze gehen wieder in den Verkauf.',
+    release: 'Die ganze Reservierung endet.',
     'cancel-invoice': 'Sie wird nicht bezahlt: Die Plätze werden frei.',
   },
   whyNot: {
@@ -95,6 +95,15 @@ export const actsText = {
   asPaid: 'Wie bezahlt',
   termsBroken: (minor, currency) =>
     `Für den Gruppen- oder Familienpreis bleiben zu wenige. Zu Einzelpreisen kosten sie ${formatMoney(minor, currency)} mehr; das wird von der Erstattung abgezogen.`,
+  whole: {
+    notOnlyChosen: 'Das beendet den ganzen Auftrag, nicht nur das Gewählte.',
+    fewer: 'Nur für die gewählten Tickets: Weniger Tickets (Entf).',
+    refund: 'Nur für das Gewählte: Erstatten (Alt+R).',
+    notReservedAgain: 'Die Reservierung kommt nicht zurück: Die Plätze gehen in den Verkauf.',
+    withDeposit: (minor, currency) =>
+      `Auch die Anzahlung von ${formatMoney(minor, currency)} wird ausgezahlt.`,
+    ask: 'Den ganzen Auftrag beenden?',
+  },
   voidWay: 'Jede Zahlung geht auf ihrem Weg zurück:',
   needsYes: 'Eine Aufsicht muss zustimmen.',
   exchangeThese: tickets => `${tickets} umtauschen…`,

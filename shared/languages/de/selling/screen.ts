@@ -284,6 +284,7 @@ export const counterText: Catalogue['counterText'] = {
     what: 'Der Warenkorb ist leer; der Betrag wurde verworfen.',
     next: 'Alt+C korrigiert das Bargeld des letzten Verkaufs.',
   },
+  idleKey: key => `${key} bewirkt in diesem Formular nichts.`,
   strayEnter: {
     what: 'Dieses Enter war vielleicht ein Versehen; nichts ist gebucht.',
     next: 'Drücken Sie es noch einmal, wenn der Bildschirm stimmt.',
@@ -317,8 +318,10 @@ export const counterText: Catalogue['counterText'] = {
     paidNow: 'Eine Reservierung wird beim Abholen bezahlt. Enter ändert sie.',
     noExchange: 'Bei einem Umtausch bewirkt diese Taste nichts.',
     lastSale: 'Diese Taste gilt dem Verkauf von eben. Andere finden Sie unter Aufträge.',
+    noNextSale:
+      'Diese Taste nimmt den vorigen Verkauf zurück. Leeren Sie zuerst den Warenkorb, oder legen Sie ihn zurück.',
     undoable:
-      'Eine Rechnung oder Anzahlung nehmen Sie auf der Seite des Auftrags zurück. Klicken Sie auf seine Nummer.',
+      'Eine Abholung, Rechnung oder Anzahlung nehmen Sie auf der Seite des Auftrags zurück. Klicken Sie auf seine Nummer.',
     papers: 'Es gibt keinen letzten Verkauf mit Tickets oder Beleg.',
     unprinted: 'Nichts wartet auf den Druck.',
     noTraining: 'Diese Taste tut in einer Übung nichts.',

@@ -103,6 +103,10 @@ export const tenderText: Catalogue['tenderText'] = {
     part: methodWords,
     amount: 'Betrag dieses Teils',
     all: 'alles',
+    isOpen:
+      'An der Kasse ist eine geteilte Zahlung offen. Schließen Sie sie zuerst ab, oder entfernen Sie ihre Teile.',
+    ended: cash =>
+      `Die geteilte Zahlung ist beendet, nichts davon ist gebucht.${cash ? ` Geben Sie die ${cash} in bar zurück.` : ''}`,
     takeLastBack: 'Letzten Teil entfernen',
     notForCash: typed => `${typed} deckt keinen Teil in bar. Esc löscht die Zahl.`,
     takeBack: name => `${name} entfernen`,
@@ -177,6 +181,7 @@ export const tenderText: Catalogue['tenderText'] = {
   lastReserved: until => `Reserviert bis ${until}`,
   lastInvoiced: (number, due) => `Rechnung ${number}, fällig ${due}`,
   deposited: sum => `${sum} angezahlt`,
+  depositChange: 'Rückgeld, Anzahlung',
   notPaidYet: 'noch nicht bezahlt',
   undo: 'Storno',
   undoAsk: number => `${number} stornieren?`,

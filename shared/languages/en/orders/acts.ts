@@ -44,7 +44,7 @@ export const actsText = {
   actHints: {
     collect: 'The customer is here to pay.',
     part: 'The others stay reserved.',
-    fewer: 'Their places go back on sale.',
+    fewer: 'Only the chosen ones go back on sale.',
     more: 'Choose them at the counter.',
     price: 'For example, a child instead of an adult.',
     seats: 'Other seats, or another date.',
@@ -54,13 +54,13 @@ export const actsText = {
     'paid-back': 'Give the money back now.',
     reprint: 'All or some. The old tickets become invalid.',
     refund: 'All or some tickets, any payment method.',
-    void: 'As if it had never been sold.',
+    void: 'All of it, as if it had never been sold.',
     exchange: 'For other seats, another date or an upgrade.',
     swap: 'Two customers swap seats.',
     correct: 'Booked as cash but paid by card, or vice versa.',
     tendered: 'For example, 50 was typed but 20 received.',
     extend: 'Keep the places until a later time.',
-    release: 'The places go back on sale.',
+    release: 'The whole reservation ends.',
     'cancel-invoice': 'It will not be paid: the places go back on sale.',
   },
   whyNot: {
@@ -95,6 +95,16 @@ export const actsText = {
   asPaid: 'As it was paid',
   termsBroken: (minor: number, currency: string) =>
     `Too few are left for the group or family price. At single prices they cost ${formatMoney(minor, currency)} more, which is taken off the refund.`,
+  /** For acts that end the whole order. */
+  whole: {
+    notOnlyChosen: 'This ends the whole order, not only what is chosen.',
+    fewer: 'For the chosen tickets alone, use Fewer tickets (Del).',
+    refund: 'For that alone, use Refund (Alt+R).',
+    notReservedAgain: 'The reservation does not come back: its places go on sale.',
+    withDeposit: (minor: number, currency: string) =>
+      `The deposit of ${formatMoney(minor, currency)} is paid back too.`,
+    ask: 'End the whole order?',
+  },
   voidWay: 'Each payment goes back the way it came:',
   needsYes: 'A supervisor must approve this.',
   exchangeThese: (tickets: string) => `Exchange ${tickets}…`,

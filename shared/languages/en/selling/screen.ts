@@ -319,6 +319,7 @@ export const counterText = {
     what: 'The basket is empty, so that sum was dropped.',
     next: 'Alt+C corrects the cash of the last sale.',
   },
+  idleKey: (key: string) => `${key} does nothing in this form.`,
   strayEnter: {
     what: 'That Enter may have been a slip, so nothing was booked.',
     next: 'Look at the screen, and press it again if it is right.',
@@ -353,7 +354,8 @@ export const counterText = {
     paidNow: 'A reservation is paid when it is collected. Enter changes it.',
     noExchange: 'This key does nothing during an exchange.',
     lastSale: 'This key is for the sale just made. Find an exchange or an earlier sale under Orders.',
-    undoable: 'An invoice or a deposit is taken back on its order’s page. Click its number.',
+    noNextSale: 'This key undoes the previous customer’s sale. Empty this basket first, or put it aside.',
+    undoable: 'A pick-up, an invoice or a deposit is taken back on its order’s page. Click its number.',
     papers: 'There is no last sale with tickets or a receipt.',
     unprinted: 'Nothing is waiting to be printed.',
     noTraining: 'This key does nothing in a training.',

@@ -108,6 +108,9 @@ export const tenderText = {
     part: methodWords,
     amount: 'Amount of this part',
     all: 'all of it',
+    isOpen: 'A split payment is open at the counter. Finish it first, or remove its parts.',
+    ended: (cash: string | undefined) =>
+      `The split payment has ended, and nothing of it is booked.${cash ? ` Give the ${cash} cash back.` : ''}`,
     takeLastBack: 'Remove the last part',
     notForCash: (typed: string) => `${typed} covers no part in cash. Esc clears it.`,
     takeBack: (name: string) => `Remove ${name}`,
@@ -190,6 +193,7 @@ export const tenderText = {
   lastReserved: (until: string) => `Reserved until ${until}`,
   lastInvoiced: (number: string, due: string) => `Invoice ${number}, due ${due}`,
   deposited: (sum: string) => `${sum} deposit`,
+  depositChange: 'Change due, deposit',
   notPaidYet: 'not paid yet',
   undo: 'Undo',
   undoAsk: (number: string) => `Undo ${number}?`,

@@ -1,0 +1,81 @@
+import { countKeys } from '../drivers/counted-keys'
+import { expect, test } from '../fixtures'
+import { openCounter } from '../pages/counter-page'
+import { OrdersPage } from '../pages/orders-page'
+
+const event = 'Night Freight' // an adult is €16
+
+test('a deposit after a declined card shows its change, and its pick-up is not undone at the counter', async ({
+  counter,
+}) => {
+  const { page, lastSale, tender } = counter
+  const { acts, timeline } = new OrdersPage(page)
+  const { press } = countKeys(page)
+  await counter.openEvent(event)
+  await press('3', 'F1', 'Control+Enter', ...'Hanlon', 'Enter')
+  await lastSale.getByRole('link').click()
+  await expect(acts).toContainText('Take a deposit')
+  await press('Alt+a', '3', '0', 'F9')
+  await expect(tender).toContainText('into the card terminal')
+  await press('Alt+n', '5', '0', 'Enter')
+  await expect(lastSale).toContainText(/Change due.*€30\.00 deposit.*Still to pay: €18\.00€20\.00/)
+  await lastSale.getByRole('link').click()
+  await expect(timeline).toContainText('instead of a card that was declined')
+
+  await press('Alt+t', 'Enter')
+  await expect(acts).toContainText('is paid')
+  await page.getByRole('link', { name: 'Counter', exact: true }).click()
+  await expect(lastSale).toContainText('No change')
+  await press('Control+z', 'Enter')
+  await expect(counter.notice).toContainText('is taken back on its order’s page')
+  await lastSale.getByRole('link').click()
+  await expect(acts).toContainText('Void')
+  await press('Alt+v')
+  await expect(acts).toContainText(
+    /reservation does not come back.*deposit of €30\.00.*supervisor must approve/,
+  )
+})
+
+test('Enter neither releases nor voids a whole order of which a part is chosen', async ({ counter }) => {
+  const { page, lastSale } = counter
+  const { acts } = new OrdersPage(page)
+  const { press } = countKeys(page)
+  for (const { making, key, instead, done } of [
+    { making: ['Control+Enter', ...'Garvey'], key: 'Alt+l', instead: 'Fewer tickets', done: 'was released' },
+    { making: [], key: 'Alt+v', instead: 'Refund', done: 'is void' },
+  ]) {
+    await counter.openEvent(event)
+    await press('3', 'F1', ...making, 'Enter')
+    await lastSale.getByRole('link').click()
+    await expect(acts).toContainText(instead)
+    await press('1', key, 'Enter', 'Enter')
+    await expect(acts).toContainText(`use ${instead}`)
+    await expect(acts).toContainText('End the whole order?')
+    await press('Alt+y')
+    await expect(acts).toContainText(done)
+    await page.getByRole('link', { name: 'Counter', exact: true }).click()
+    await expect(lastSale).toBeHidden()
+  }
+})
+
+test('F9 refunds to the card, and a key that a form does not take says so and holds Enter back', async ({
+  till,
+}) => {
+  const counter = await openCounter(till, 'manager')
+  const { page } = counter
+  const { acts, confirm } = new OrdersPage(page)
+  const { press } = countKeys(page)
+  await counter.openEvent(event)
+  await press('F1', 'Enter')
+  await counter.lastSale.getByRole('link').click()
+  await expect(acts).toContainText('Refund')
+  await press('Alt+r')
+  for (const key of ['F10', 'Alt+J']) {
+    await press(key)
+    await expect(acts).toContainText(`${key} does nothing in this form.`)
+    await press('Enter')
+    await expect(acts).toContainText('may have been a slip')
+  }
+  await press('F9')
+  await expect(confirm).toContainText('Give back €16.00 on the card')
+})

@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest'
+import { planOf } from '../../../seat-plan/plan'
+import { hallSection } from '../../../testing/hall'
+import { typedSeats } from './seat-list'
+
+const section = hallSection({ sectionId: 'stalls', rows: [6, 6], at: [0, 0] })
+const plan = planOf([{ areaId: 'stalls', section }], [])
+
+it.each([
+  ['B 2', [7]],
+  ['2b', [7]],
+  ['Stalls a2-4', [1, 2, 3]],
+  ['B 1,2', [6, 7]],
+  ['B1 B2', [6, 7]],
+  ['row B seat 3', [8]],
+  ['Reihe B, Platz 1 und 3', [6, 8]],
+  ['A 1-2, 2, B 6', [0, 1, 11]],
+])('reads %s', (text, seats) => expect(typedSeats(plan, text)).toEqual([seats]))
+
+it.each(['', 'Burke', '12', 'B 1,7', 'B1 Z2', 'B 1-', 'B 1 x'])('names no seat for “%s”', text =>
+  expect(typedSeats(plan, text)).toEqual([]),
+)
+
+it('takes the first number for a numbered row, but no sum', () => {
+  const numbered = { ...plan, rows: plan.rows.map((row, n) => ({ ...row, label: `${n + 1}` })) }
+  expect(typedSeats(numbered, 'row 2 seats 1, 2')).toEqual([[6, 7]])
+  expect(typedSeats(numbered, '2,1')).toEqual([])
+})

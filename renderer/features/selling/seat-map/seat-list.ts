@@ -1,0 +1,47 @@
+import { areaOf, labelOf, type Plan } from '../../../seat-plan/plan'
+
+/** The words around rows and seats, in every language of the screens. */
+const fillers = /(?<!\p{L})(?:row|reihe|seats?|platz|plätze|sitze?|and|und)(?!\p{L})|[,;+]/giu
+/** Any other word before a row, such as its section. */
+const leadingWord = /^\p{L}{3,}\s+(?=\p{L}|\d+\s)/u
+/** `12F`, as on a boarding pass. */
+const seatFirst = /^(\d{1,4})\s*(\p{L}{1,2})$/u
+/** `F 12`, `f12-14`, or `13` for the row before. A row with a number stands first, and needs a gap before its seat. */
+const piece = /(?:(\p{L}{1,3})\s*|^(\d{1,3})\s+)?(\d{1,4})(?!\d)(?:\s*[-–]\s*(\d{1,4})(?!\d))?\s*/guy
+
+interface Range {
+  row: string | undefined
+  ends: (string | undefined)[]
+}
+
+function rangesOf(typed: string): Range[] {
+  // `12,50` is a sum.
+  if (/^\s*\d+,/.test(typed)) return []
+  const text = typed.replace(fillers, ' ').trim().replace(leadingWord, '').replace(seatFirst, '$2 $1')
+  if (text.replace(piece, '') !== '') return []
+  const ranges: Range[] = []
+  for (const [, letters, digits, from, to = from] of text.matchAll(piece))
+    ranges.push({ row: (letters ?? digits)?.toUpperCase() ?? ranges.at(-1)?.row, ends: [from, to] })
+  return ranges
+}
+
+/** The seats of each row that has the range's label and both its ends. */
+function seatsIn(plan: Plan, range: Range): number[][] {
+  return plan.rows
+    .filter(row => row.label.toUpperCase() === range.row)
+    .flatMap(({ first, count }) => {
+      const seats = Array.from({ length: count }, (_, n) => first + n)
+      const ends = range.ends.map(end => seats.findIndex(index => labelOf(plan, index) === end))
+      return ends.includes(-1) ? [] : [seats.slice(Math.min(...ends), Math.max(...ends) + 1)]
+    })
+}
+
+/** The seats that a text such as `F 12-14`, `L 1,2` or `row L seat 3` names, for each section that has all of them. */
+export function typedSeats(plan: Plan, text: string): number[][] {
+  const [first = [], ...others] = rangesOf(text).map(range => seatsIn(plan, range))
+  const sectionOf = ([index = 0]: number[]) => areaOf(plan, index).areaId
+  return first.flatMap(seats => {
+    const more = others.map(found => found.find(own => sectionOf(own) === sectionOf(seats)) ?? [])
+    return more.some(own => own.length === 0) ? [] : [[...new Set([...seats, ...more.flat()])]]
+  })
+}

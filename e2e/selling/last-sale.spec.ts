@@ -44,7 +44,7 @@ test('a sum goes where the cashier meant it: after two cash parts, a refused und
   await expect(counter.notice).toContainText('undoes the previous customer’s sale')
   await press('5', '0', 'Enter')
   await expect(counter.notice).toContainText('may have been a slip')
-  await press('Enter')
+  await counter.pay.click()
   await counter.orderNumber(first)
   await expect(lastSale).toContainText('€18.00')
 })

@@ -56,8 +56,8 @@ export const states: Record<string, State> = {
   },
   'reservation/release-part': {
     ...reservation,
-    keys: ['2', 'Alt+l', 'Enter'],
-    shows: ({ ordersText }) => ordersText.whole.ask,
+    keys: ['2', 'Alt+l'],
+    shows: ({ ordersText }) => ordersText.whole.notOnlyChosen,
   },
   'reservation/price': {
     ...reservation,

@@ -118,7 +118,7 @@ export function Form(props: {
           keys={ordersText.keys.enter}
           className="grow font-semibold"
         >
-          {confirm}
+          {props.question ? ordersText.goOn : confirm}
         </Button>
         <Button size="touch" keys={ordersText.keys.escape} onClick={onLeave}>
           {ordersText.leave}

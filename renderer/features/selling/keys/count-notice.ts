@@ -15,7 +15,7 @@ export function countNotice(
   currency = '',
 ): Notice {
   const text = counterText.counts
-  if (meant.means === 'none') return { tone: 'warn', ...text.none }
+  if (meant.means === 'none') return { tone: 'warn', ...text.none, stopsEnter: true }
   const cashMinor = typedMinor(typed, currency) ?? 0
   const one = {
     does: 'add' as const,

@@ -151,7 +151,8 @@ test(
 )
 
 test('a card that is answered from the count is on that shift’s report', async ({ startTill }) => {
-  const counter = await openCounter(await startTill({ demo: true, nodes: 1 }))
+  const till = await startTill({ demo: true, nodes: 1 })
+  const counter = await openCounter(till)
   const { page, tender } = counter
   const { press } = countKeys(page)
   const toDrawer = () => page.getByRole('link', { name: 'Drawer', exact: true }).click()
@@ -168,6 +169,10 @@ test('a card that is answered from the count is on that shift’s report', async
   await expect(page.getByText('Card payment without an answer')).toBeVisible()
   await page.getByLabel('€50', { exact: true }).fill('3')
   await expect(page.getByRole('link', { name: /^Drawer 1/ }).first()).toContainText('Paused')
+  const colleague = await till.openWindow()
+  await new SignInPage(colleague).signInAs('manager')
+  await colleague.getByRole('link', { name: 'Drawer', exact: true }).click()
+  await expect(colleague.getByRole('heading', { name: 'Drawer 1' })).toBeVisible()
   await press('Control+Enter')
   await expect(page.getByText('A card payment is still open. Once you compare')).toBeVisible()
   await press('Escape', 'F6')
@@ -215,6 +220,12 @@ test('a doubted sum is typed over, and what was not done is said', async ({ star
   await page.getByLabel(/PIN/).fill('1234')
   await press('Enter')
   await expect(page.getByText('Petty cash: €60.00')).toBeVisible()
+  await expect(
+    page
+      .getByRole('row', { name: /Flowers/ })
+      .getByRole('cell')
+      .first(),
+  ).toHaveText(/^\d+$/)
   await expect(page.getByText('A manager can reverse it under Reports → The day.')).toHaveCount(2)
   await expect(page.getByRole('button', { name: /^Reverse/ })).toHaveCount(0)
 })
@@ -239,16 +250,24 @@ test('a card refund that is left due shows at cash-up, and is no difference when
 
   await page.getByRole('link', { name: 'Drawer', exact: true }).click()
   await expect(page.getByRole('row', { name: /Voided/ })).toContainText('€16.00 still due back')
+  await press('Alt+x')
+  await expect(page.getByText('Figures so far.')).toBeVisible()
+  await press('Escape')
+  await expect(page.getByText('Figures so far.')).toBeHidden()
   await press('Alt+c')
   await expect(page.getByText('typing the count does not pause the shift')).toBeVisible()
   await press('Shift+F9')
   await expect(page.getByText('The first figure pauses the shift.')).toBeVisible()
   await expect(page.getByText(/Due back to a card: T.*€16.00/)).toBeVisible()
   await page.getByLabel('€50', { exact: true }).fill('3')
-  await page.getByLabel('total of the whole day').fill('16')
+  await page.getByLabel('total of the whole day').fill('61')
   await press('Control+Enter')
   await expect(page.getByText('A refund to a card is not confirmed yet.')).toBeVisible()
-  await press('Alt+y')
+  await page.getByRole('button', { name: /^Yes, compare/ }).click()
+  await expect(page.getByText('Expected, whole day')).toBeVisible()
+  await press('F2')
+  await page.getByLabel('total of the whole day').fill('16')
+  await press('Control+Enter')
   await expect(page.getByText('The cash is right')).toBeVisible()
   await press('F6')
   await expect(page.getByText('not paid back yet').first()).toBeVisible()
@@ -270,4 +289,7 @@ test('a card refund that is left due shows at cash-up, and is no difference when
     timeout: 30_000,
   })
   await expect(office.getByText('more than the orders')).toBeHidden()
+  await expect(office.getByText(/Card terminal at T\d+: €61.00, then €16.00/)).toBeVisible()
+  const shifts = office.getByRole('table', { name: 'Shifts' })
+  await expect(shifts.getByRole('row', { name: /^(Without a shift|Total)/ })).toHaveCount(2)
 })

@@ -45,7 +45,7 @@ test('a cashier types the last numbers on paper, and the day and the proof name 
   await page.keyboard.type(String(lostShift))
   await page.keyboard.press('Enter')
   await expect(form).toContainText(`Go on after Z report ${lostZ} and Shift ${lostShift}?`)
-  await expect(form.getByRole('button', { name: 'Go on' })).toBeHidden()
+  await expect(form.getByRole('button', { name: /^Go on/ })).toBeHidden()
   await page.keyboard.press('Alt+y')
   await expect(page.getByLabel('Float')).toBeFocused()
   await page.keyboard.type('150')

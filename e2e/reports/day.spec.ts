@@ -84,6 +84,7 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   await page.getByLabel('Number of the bag').fill('B-18')
   await page.keyboard.press('Enter')
   await expect(safe).toContainText('€20.00 are in the bag.')
+  await expect(page.getByRole('columnheader', { name: 'No.' })).toBeVisible()
   await reverse(/B-18/)
   await expect(safe).not.toContainText('are in the bag', { timeout: 15_000 })
 })

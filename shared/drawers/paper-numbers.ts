@@ -11,6 +11,13 @@ export const paperNumbers = z.record(paperSeries, last)
 export type PaperNumbers = z.infer<typeof paperNumbers>
 export const somePaperNumbers = z.partialRecord(paperSeries, last)
 
+/** The numbers as a Z report prints them: the house's, and those of its tills by their ids. */
+export const printedNumbers = z.looseObject({
+  house: z.record(z.string(), last),
+  tills: z.record(z.string(), z.record(z.string(), last)),
+})
+export type PrintedNumbers = z.infer<typeof printedNumbers>
+
 /** `above-shifts`: each Z report closes a shift, so there are never more of them. */
 export const wrongNumber = z.looseObject({
   series: paperSeries,

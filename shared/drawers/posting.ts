@@ -60,7 +60,7 @@ export const posting = figures.extend({
   /** The number of the till's receipt, if the step has one. */
   receipt: signed.optional(),
   /** For a payment that is booked to another method: where and when it was taken. */
-  corrects: z.looseObject({ terminalId: id, day: businessDay }).optional(),
+  corrects: z.looseObject({ terminalId: id, day: businessDay, at: instant.optional() }).optional(),
   /** For a recovery after a restore: the sale or step that it books again, and the numbers of its receipts. */
   origin: z
     .looseObject({

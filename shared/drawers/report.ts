@@ -5,6 +5,7 @@ import { type CardDay, cardDay } from '../cards/card-terminal'
 import { instant } from '../events/event'
 import { amountOf, merged, tallied, totalOf, turnoverMinor } from './figures'
 import { type Movement, movedInto, movementKind } from './movement'
+import { printedNumbers } from './paper-numbers'
 import { figures, type Posting, tally } from './posting'
 import { cashSums, type Shift, shift } from './shift'
 
@@ -64,6 +65,8 @@ export const closing = z.looseObject({
   rest: cashSums,
   /** The ends of day that its tills' card terminals had made for its business day. */
   cardDays: z.array(cardDay).optional(),
+  /** The last numbers that were given, its own included. A restore may ask for them. */
+  lastNumbers: printedNumbers.optional(),
   version: z.string().optional(),
   previousHash: z.string(),
   /** Seals the fields above. */

@@ -36,6 +36,8 @@ const count = counted.loose().extend({
   wasProvisional: z.boolean().optional(),
   /** What the cards of each counted machine's till came to on that day up to the count, by the till's id. */
   cardsExpected: z.record(id, z.number().int()).optional(),
+  /** This shift's part of `cardsExpected`. */
+  cardsOfShift: z.record(id, z.number().int()).optional(),
 })
 export type Count = z.infer<typeof count>
 
@@ -116,6 +118,10 @@ export const markOf = ({ number, drawer, day }: ShiftMark): ShiftMark => ({ numb
 /** The till that a shift's tray is in. */
 export const tillOf = (of: Shift | undefined): string | undefined =>
   of?.stints.find(({ to }) => to === undefined)?.terminalId
+
+/** The stint at the till that a shift's tray is in, or was in last. */
+export const lastStint = (of: Shift | undefined): Stint | undefined =>
+  of?.stints.findLast(({ isCorrection }) => !isCorrection)
 
 /** After a restore, a lost shift's number can be given to another one. */
 export const isSameShift = (one: ShiftMark, other: ShiftMark | undefined): boolean =>

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
-import { openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { closeWith, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { holdSeats } from '../../testing/goods-house'
+import { cash } from '../../testing/terminal'
 
 const step = () => ({ operationId: newId() })
 const rebooking = ({ orderId, payments }: Order, method: 'cash' | 'card') => ({
@@ -53,4 +55,56 @@ it('lists a card refund that was left due, at any till, until it is paid back', 
   const inBreak = await sellFor(cashier, 'card')
   await cashier.orders.void({ ...step(), orderId: inBreak.orderId })
   expect(await open()).toMatchObject([{ number: inBreak.number }])
+})
+
+it('books a card refund to the paused shift of its order, and leaves out what was sold in the break', async () => {
+  await using house = await startDrawerHouse()
+  const { cashier } = await house.start()
+  const shift = await openShift(cashier, 1, 0)
+  const [leftDue, voidedInBreak] = [await sellFor(cashier, 'card'), await sellFor(cashier, 'card', 2)]
+  await cashier.orders.void({ ...step(), orderId: leftDue.orderId })
+  await cashier.drawers.takeOut({ ...step(), shift, to: 'paused' })
+  await cashier.orders.paidBack({ ...step(), orderId: leftDue.orderId })
+  for (const { orderId } of [voidedInBreak, await sellFor(cashier, 'card', 4)]) {
+    await cashier.orders.void({ ...step(), orderId })
+    await cashier.orders.paidBack({ ...step(), orderId })
+  }
+  expect((await closeWith(cashier, shift, 0)).report.sections).toMatchObject([
+    { heldMinor: 0, money: [{ amountMinor: 45_00 }, { amountMinor: -45_00 }] },
+  ])
+})
+
+it('keeps on a second Z report its own part of the day’s cards, and the last numbers with its takings', async () => {
+  await using house = await startDrawerHouse()
+  const { cashier } = await house.start()
+  const first = await openShift(cashier, 1, 0)
+  await sellFor(cashier, 'card')
+  await closeWith(cashier, first, 0)
+  const shift = await openShift(cashier, 1, 0)
+  await sellFor(cashier, 'card', 2)
+  await sellFor(cashier, 'cash')
+  const counted = { cash: { EUR: 15_00 }, cardMachines: [{ terminalId: 'T01', amountMinor: 45_00 }] }
+  await cashier.drawers.count({ ...step(), shift, counted })
+  const { lastNumbers, ...closing } = await cashier.drawers.close({ ...step(), shift })
+  expect(closing.shift.counts).toMatchObject([
+    { cardsExpected: { T01: 45_00 }, cardsOfShift: { T01: 30_00 } },
+  ])
+  expect(lastNumbers?.house).toMatchObject({ lastMovement: 1, lastShift: shift.number + 1 })
+  expect({ ...lastNumbers?.house, ...lastNumbers?.tills.T01 }).toEqual(await cashier.drawers.lastNumbers({}))
+})
+
+it('leaves out a rebooked part that was paid after the count, though its order is older', async () => {
+  await using house = await startDrawerHouse()
+  const { manager } = await house.start()
+  const shift = await openShift(manager, 1, 0)
+  const until = `${house.day(2)}T12:00:00.000Z`
+  const { orderId } = (await manager.selling.reserve({ ...(await holdSeats(manager, 0)), until })).order
+  await manager.orders.deposit({ ...step(), orderId, payments: cash(10_00) })
+  const counted = { cash: { EUR: 10_00 }, cardMachines: [{ terminalId: 'T01', amountMinor: 0 }] }
+  await manager.drawers.count({ ...step(), shift, counted })
+  await openShift(manager, 2, 0)
+  const order = await manager.orders.collect({ ...step(), orderId, payments: cash(30_00) })
+  await manager.orders.correctPayment(rebooking({ ...order, payments: order.payments.slice(1) }, 'card'))
+  const closing = await manager.drawers.close({ ...step(), shift })
+  expect(closing.shift.counts).toMatchObject([{ cardsExpected: { T01: 0 } }])
 })

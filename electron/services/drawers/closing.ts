@@ -1,5 +1,6 @@
 import { isRefusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
+import { houseSeries, type PrintedNumbers, tillSeries } from '#shared/drawers/paper-numbers'
 import { type Closing, cardDaysOf, reportOf } from '#shared/drawers/report'
 import { type CashSums, markOf, type Shift, safe } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
@@ -43,6 +44,7 @@ export function createClosings(options: DrawerOptions): Closings {
         const unsealed = {
           ...closed,
           ...(cardDays.length > 0 && { cardDays }),
+          lastNumbers: lastNumbersOf(cash, shift),
           previousHash: cash.series.zHash,
           labels: labelsOf(replica.state, report),
         }
@@ -110,6 +112,20 @@ export function createClosings(options: DrawerOptions): Closings {
         ...(alone.length > 0 && { alone: alone.map(keyspace.alone.read) }),
       }
     },
+  }
+}
+
+/** The last numbers of the house, of the shift's tills and of the till that closes it. */
+function lastNumbersOf({ series, ledgers, now }: CashBook, { stints }: Shift): PrintedNumbers {
+  const tills = [...ledgers].filter(([id]) => [now, ...stints].some(({ terminalId }) => terminalId === id))
+  return {
+    house: Object.fromEntries(houseSeries.map(name => [name, series[name] ?? 0])),
+    tills: Object.fromEntries(
+      tills.map(([id, ledger]) => [
+        id,
+        Object.fromEntries(tillSeries.map(name => [name, ledger[name] ?? 0])),
+      ]),
+    ),
   }
 }
 

@@ -2,9 +2,10 @@ import { Refusal } from '#shared/contract/refusals'
 import { turnoverMinor } from '#shared/drawers/figures'
 import { figuresOf, handlesCash, type OrderChange, withMoneyMarked } from '#shared/drawers/posted-step'
 import type { Figures, Posting } from '#shared/drawers/posting'
-import { isSameShift, tillOf } from '#shared/drawers/shift'
+import { isSameShift, lastStint, markOf, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, Payment } from '#shared/orders/order'
+import { dueBackMinor } from '#shared/orders/order-rules'
 import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { drawerKey, keyspace, type Ledger } from '../../keyspace'
@@ -45,9 +46,32 @@ function hasPausedTray({ replica: { state }, clock, terminalId }: PostingOptions
   return [...state.drawers.values()].some(
     ({ shift }) =>
       shift?.state === 'paused' &&
-      shift.stints.findLast(({ isCorrection }) => !isCorrection)?.terminalId === terminalId &&
+      lastStint(shift)?.terminalId === terminalId &&
       shift.day >= houseDay(state, clock.now()),
   )
+}
+
+/**
+ * The shift that a card's answer or a refund still reaches while its tray is paused, as it is during the count. The tray
+ * was last in this till, and the order is one of its own.
+ */
+export function pausedShiftFor(options: PostingOptions, change: OrderChange): ShiftMark | undefined {
+  const {
+    replica: { state },
+    clock,
+    terminalId,
+  } = options
+  const { before, after } = change
+  if (!before || handlesCash(change)) return undefined
+  if (before.status !== 'paying' && dueBackMinor(before) === dueBackMinor(after)) return undefined
+  for (const { shift: mark } of [before, ...(before.steps ?? [])].reverse()) {
+    const shift = mark && state.drawers.get(drawerKey(mark.drawer))?.shift
+    if (!shift || !isSameShift(shift, mark) || lastStint(shift)?.terminalId !== terminalId) continue
+    // The replica may not have heard of the pause yet.
+    const isCounted = shift.state === 'counting' || options.isCounted?.(shift.number)
+    if (!isCounted && shift.day >= houseDay(state, clock.now())) return markOf(shift)
+  }
+  return undefined
 }
 
 /** The shift in which the payment began that an order is waiting for. */
@@ -114,6 +138,7 @@ export const takenAt = (
 ) => ({
   terminalId: receipt.slice(0, receipt.lastIndexOf('-')),
   day: shift?.day ?? dayAt(state, Date.parse(at)),
+  at,
 })
 
 const isEmpty = ({ money, tickets, goods, reprints }: Figures) =>

@@ -42,7 +42,7 @@ export function AwaitedTills({ tills }: Pick<MissingSales, 'tills'>) {
           </li>
         ))}
       </ul>
-      <Doubt />
+      <Doubt answers={leftOpenText.giveUpAnswers} />
     </Card>
   )
 }

@@ -151,7 +151,7 @@ export function DrawerPage({
         </Card>
       )}
       {shown?.is === 'moved' && <MovedNote moved={shown.moved} />}
-      {shown?.is === 'x' && <InterimReport house={house} interim={shown.interim} />}
+      {shown?.is === 'x' && <InterimReport house={house} interim={shown.interim} onLeave={leave} />}
       {drawer.shift && drawer.number !== safe && shown?.is !== 'x' && (
         <ShiftActivity
           moved={shown?.is === 'moved' ? shown.moved.number : undefined}

@@ -1,15 +1,16 @@
 import { Redirect, Route, Switch } from 'wouter'
 import type { DrawersState } from '#shared/drawers/contract'
 import { drawerNumber, type ShiftMark, shiftMark } from '#shared/drawers/shift-mark'
-import { useDrawers } from '../../stores/drawers'
+import { useDrawers, useDrawerWish } from '../../stores/drawers'
 import { useUser } from '../../stores/session'
+import { useTerminal } from '../../stores/terminal'
 import { KeysWait } from '../../ui/next-screen'
 import { closedShiftPath, drawerPath } from '../../ui/paths'
 import { CountPage } from './count/count-page'
 import { DrawerList } from './drawer-list'
 import { DrawerPage } from './drawer-page'
 import { ClosingPage } from './report/closing-page'
-import { drawerAt, traysToPutIn } from './rules/trays'
+import { drawerAt, trayLeftAt, traysToPutIn } from './rules/trays'
 
 type ShiftParams = Record<'day' | 'number' | 'drawer', string>
 
@@ -20,9 +21,12 @@ const markIn = ({ day, number, drawer }: ShiftParams): ShiftMark | undefined =>
 export function DrawerScreen() {
   const house = useDrawers()
   const user = useUser()
+  const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')
+  const wantsNew = useDrawerWish(({ act }) => act === 'open')
   if (!house || !user) return <KeysWait />
   const own = house.drawers.find(({ number, shift }) => number > 0 && shift?.cashier === user.username)
-  const usual = house.here ?? own?.number ?? traysToPutIn(house, user.username)[0].number
+  const left = wantsNew ? undefined : trayLeftAt(house, terminalId)
+  const usual = house.here ?? left?.number ?? own?.number ?? traysToPutIn(house, user.username)[0].number
   const home = <Redirect to={drawerPath(usual)} replace />
   return (
     <div className="grid h-full grid-cols-[var(--list-width)_minmax(0,1fr)] print:block">

@@ -93,7 +93,9 @@ function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { tills: r
       className="group grid max-w-120 gap-1.5 print:hidden"
     >
       <h2 className="text-panel">{text.title}</h2>
-      <p className="text-meta text-warn group-has-[[data-doubt]>*]:hidden">{text.why(tills)}</p>
+      <p className="text-meta text-warn group-has-[[data-doubt]>*]:hidden">
+        {text.why(tills)} {text.where}
+      </p>
       {fields(text.ofHouse, houseSeries)}
       {fields(text.ofTill(terminalId), tillSeries)}
       {wrong && (
@@ -103,7 +105,7 @@ function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { tills: r
       )}
       <FailureCallout state={known ? state : reading} />
       <div data-doubt className="contents">
-        <Doubt />
+        <Doubt answers={text.answers} />
       </div>
       {/* The basket has no room for the last question beside these. */}
       <div className="flex justify-end gap-1.5 group-has-[[data-doubt]>*]:hidden">

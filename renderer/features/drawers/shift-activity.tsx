@@ -71,6 +71,7 @@ export function ShiftActivity({
           rowKey={({ number }) => String(number)}
           empty={text.noneMoved}
           columns={[
+            { id: 'number', title: drawerPaperText.number, className: 'figures', cell: row => row.number },
             time,
             { id: 'what', title: drawerPaperText.reason, className: 'wrap-anywhere', cell: whatMoved },
             { ...amount, cell: row => signed(movedInto(shift.number, row), row.currency, '+') },

@@ -2,7 +2,7 @@ import type { DrawersState } from '#shared/drawers/contract'
 import type { PaperWords } from '#shared/drawers/paper/index'
 import { timeZoneNow } from '../../stores/terminal'
 import { format, methodWords, named } from '../../ui/text'
-import { drawerPaperText } from '../../ui/text/later'
+import { drawerPaperText, paperNumbersText } from '../../ui/text/later'
 
 export const drawerName = drawerPaperText.drawerNamed
 
@@ -15,6 +15,7 @@ export const personName = ({ people }: DrawersState, username: string): string =
 /** The screen shows a paper of the drawer in the user's language. */
 export const paperWords = ({ people }: DrawersState): PaperWords => ({
   drawerPaperText,
+  paperNumbersText,
   methodWords,
   format,
   named,

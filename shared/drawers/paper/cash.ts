@@ -2,7 +2,7 @@ import { type MadeKind, movementWays } from '../movement'
 import { differenceMinor, type Section } from '../report'
 import { type CashSums, type Count, type Counted, type Shift, safe } from '../shift'
 import type { PaperLine, PaperSection, PaperWords } from './model'
-import { section, type Writer, writerOf } from './writer'
+import { fact, section, type Writer, writerOf } from './writer'
 
 /**
  * From the float to what the drawer should hold, and what was found in it.
@@ -83,10 +83,15 @@ export function countSections(
   words: PaperWords,
 ): PaperSection[] {
   const { text, time, person, amount } = writerOf(words, currency)
-  const lines = counts.flatMap(({ cash, at, by, wasProvisional }, n): PaperLine[] => [
+  const besideCash = ({ cardMachines = [], vouchers }: Omit<Counted, 'cash'>) => [
+    ...cardMachines.map(own => amount(text.cardMachine(own.terminalId), own.amountMinor)),
+    ...fact(text.vouchers, vouchers?.toString()),
+  ]
+  const lines = counts.flatMap(({ cash, at, by, wasProvisional, ...others }, n): PaperLine[] => [
     ...Object.entries(cash).map(([own, minor]) =>
       writerOf(words, own).amount(text.countNumbered(n + 1), minor),
     ),
+    ...(counts.length > 1 ? besideCash(others) : []),
     {
       label: [time(at), person(by), ...(wasProvisional ? [text.wasProvisional] : [])].join(' · '),
       look: 'text',
@@ -105,11 +110,11 @@ export function countSections(
  * @param redeemed how many vouchers the sales used, if that is known
  */
 export function otherCountSections(
-  count: (Counted & Pick<Count, 'cardsExpected'>) | undefined,
+  count: (Counted & Pick<Count, 'cardsExpected' | 'cardsOfShift'>) | undefined,
   redeemed: number | undefined,
   { text, format, amount, total }: Writer,
 ): PaperSection[] {
-  const { vouchers, cardMachines = [], cardsExpected } = count ?? {}
+  const { vouchers, cardMachines = [], cardsExpected, cardsOfShift } = count ?? {}
   const isCompared = redeemed !== undefined && (redeemed > 0 || vouchers !== undefined)
   return [
     ...section(text.vouchers, [
@@ -121,8 +126,14 @@ export function otherCountSections(
       const expectedMinor = cardsExpected?.[terminalId]
       if (expectedMinor === undefined) return section(text.cardMachine(terminalId), [counted])
       const offMinor = amountMinor - expectedMinor
+      const ownMinor = cardsOfShift?.[terminalId] ?? expectedMinor
+      const parts = [
+        amount(text.cards.ofShift, ownMinor),
+        amount(text.cards.outside, expectedMinor - ownMinor),
+      ]
       const lines = [
-        amount(text.expected, expectedMinor),
+        ...(ownMinor === expectedMinor ? [] : parts),
+        amount(text.cards.expected, expectedMinor),
         counted,
         total(text.difference(offMinor), offMinor),
       ]

@@ -12,7 +12,8 @@ export type PaperSubject =
   | { is: 'slip'; movement: Movement }
 
 /** The words of one language, and what the house calls its people and things. */
-export interface PaperWords extends Pick<Catalogue, 'drawerPaperText' | 'methodWords' | 'format'> {
+export interface PaperWords
+  extends Pick<Catalogue, 'drawerPaperText' | 'paperNumbersText' | 'methodWords' | 'format'> {
   timeZone: string
   /** The names of the staff, by username. */
   people: Readonly<Record<string, string>>

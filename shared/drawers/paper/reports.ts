@@ -1,5 +1,6 @@
 import { sum } from '../../orders/worth'
 import type { Interim } from '../contract'
+import { type PrintedNumbers, paperSeries } from '../paper-numbers'
 import type { Closing, ShiftReport } from '../report'
 import type { CashSums, Shift } from '../shift'
 import { cardDaySections } from './card-days'
@@ -34,6 +35,7 @@ export function zReport(closing: Closing, words: PaperWords): DrawerPaper {
       ...figureSections(closing, words),
       ...cardDaySections(closing.cardDays ?? [], words),
       ...section(text.note, note ? [{ label: note, look: 'text' }] : []),
+      ...section(text.lastNumbers, closing.lastNumbers ? numberLines(closing.lastNumbers, writer) : []),
       ...section(text.record, [
         ...recordLines(report, writer),
         ...hashLines(text.previousHash, closing.previousHash),
@@ -119,6 +121,19 @@ function recordLines({ openings, tills }: ShiftReport, writer: Writer): PaperLin
       ...fact(text.receipts, receipts && [...new Set(receipts)].join('–')),
       ...Object.entries(running).map(([own, minor]) => writerOf(writer, own).amount(text.running, minor)),
       ...(hash ? [{ label: text.lastHash }, { label: hash, look: 'code' as const }] : []),
+    ]),
+  ]
+}
+
+/** Named and ordered as in the form that asks for them after a restore. */
+function numberLines({ house, tills }: PrintedNumbers, { text, paperNumbersText }: Writer): PaperLine[] {
+  const lines = (numbers: Record<string, number>) =>
+    paperSeries.options.flatMap(name => fact(paperNumbersText.series[name], numbers[name]?.toString()))
+  return [
+    ...lines(house),
+    ...Object.entries(tills).flatMap(([id, numbers]): PaperLine[] => [
+      { label: text.tillNamed(id), look: 'head' },
+      ...lines(numbers),
     ]),
   ]
 }

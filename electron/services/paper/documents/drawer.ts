@@ -19,17 +19,17 @@ export async function headedPaper(
   isCopy: boolean,
 ): Promise<HeadedPaper> {
   const house = paperHouse(state)
-  const { drawerPaperText, methodWords, format } = catalogues[house.language]
+  const words = catalogues[house.language]
   const people = Object.fromEntries([...state.staff.values()].map(({ username, name }) => [username, name]))
   const { timeZone } = house
   const { text, named } = wordingOf(house)
-  const paper = drawerPaper(subject, { drawerPaperText, methodWords, format, timeZone, people, named })
+  const paper = drawerPaper(subject, { ...words, timeZone, people, named })
   const lines = subject.is === 'z' ? await zSignature(signing, subject.closing, house) : []
   return {
     ...paper,
     sections: [...paper.sections, ...(lines.length > 0 ? [{ title: text.signature.title, lines }] : [])],
     house,
     issuer: issuerOf({ ...house, bankAccount: undefined }),
-    ...(isCopy && { copy: drawerPaperText.copy }),
+    ...(isCopy && { copy: words.drawerPaperText.copy }),
   }
 }

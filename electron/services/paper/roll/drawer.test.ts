@@ -7,6 +7,7 @@ import { catalogues } from '#shared/languages/all'
 import { createDecoder } from '../../../testing/fake-printer/decode'
 import { createPaper } from '../../../testing/fake-printer/paper'
 import type { HeadedPaper } from '../documents/drawer'
+import { drawerPdf } from '../drawing/pdf'
 import { rollBytes } from './papers'
 import { rollWidth } from './width'
 
@@ -56,7 +57,7 @@ const counted = {
   cash: { EUR: 515_00 },
   pieces,
   vouchers: 1,
-  cardMachines: [{ terminalId: 'T02', amountMinor: 1_205_00 }],
+  cardMachines: [{ terminalId: 'T02', amountMinor: 1_233_00 }],
 }
 const closing: Closing = {
   z: 12,
@@ -69,8 +70,14 @@ const closing: Closing = {
     float: { EUR: 150_00 },
     stints: [{ terminalId: 'T02', from: 1, to: 90 }],
     counts: [
-      { cash: { EUR: 465_00 }, at, by: 'mia' },
-      { ...counted, cardsExpected: { T02: 1_200_00 }, at, by: 'mia' },
+      {
+        cash: { EUR: 465_00 },
+        vouchers: 3,
+        cardMachines: [{ terminalId: 'T02', amountMinor: 89_00 }],
+        at,
+        by: 'mia',
+      },
+      { ...counted, cardsExpected: { T02: 1_228_00 }, cardsOfShift: { T02: 1_200_00 }, at, by: 'mia' },
     ],
   },
   report: {
@@ -83,6 +90,10 @@ const closing: Closing = {
   by: 'mia',
   terminalId: 'T02',
   rest: { EUR: 150_00 },
+  lastNumbers: {
+    house: { lastZ: 12, lastShift: 14, lastMovement: 44, lastSettlement: 0 },
+    tills: { T02: { lastOrder: 1_140, lastReceipt: 152, lastInvoice: 3 } },
+  },
   version: '0.9.0',
   previousHash: hash('b'),
   hash: hash('c'),
@@ -137,10 +148,37 @@ it('shows refunds apart, gift cards as a debt, the day against advance sales, an
     'Gift cards: owed, not earned': ['2 Sold €100.00', '1 Redeemed −€40.00', 'Change in what is owed €60.00'],
     Cash: expect.arrayContaining(['Expected €520.00', 'Difference, short −€5.00', 'To the safe €365.00']),
     'Notes and coins': ['10 €50.00 €500.00', '3 €5.00 €15.00'],
-    Counts: expect.arrayContaining(['Count 1 €465.00', 'Count 2 €515.00']),
-    'Card terminal at T02': ['Expected €1,200.00', 'Counted €1,205.00', 'Difference, over €5.00'],
+    Counts: expect.arrayContaining([
+      'Count 1 €465.00',
+      'Card terminal at T02 €89.00',
+      'Paper vouchers 3',
+      'Count 2 €515.00',
+      'Card terminal at T02 €1,233.00',
+    ]),
+    'Card terminal at T02': [
+      'This shift €1,200.00',
+      'Outside this shift €28.00',
+      'Expected, whole day €1,228.00',
+      'Counted €1,233.00',
+      'Difference, over €5.00',
+    ],
+    'Last numbers': [
+      'Z report 12',
+      'Shift 14',
+      'Movement 44',
+      'Settlement 0',
+      'Till T02',
+      'Order 1140',
+      'Receipt 152',
+      'Invoice 3',
+    ],
     Record: expect.arrayContaining(['Running total €1,234,567.89', hash('c'), 'Version 0.9.0']),
   })
+})
+
+it.each(['en', 'de'] as const)('fits a full Z report on one page in %s', async language => {
+  const pdf = await drawerPdf(paperOf(z, language))
+  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1)
 })
 
 it('gives each currency its own sections', () => {

@@ -13,7 +13,7 @@ import { instantOf } from '../../../terminal/clock'
 import { houseDay } from '../../../terminal/house-day'
 import type { Uses } from '../../../terminal/uses'
 import { dealOfStep } from '../journal/deals'
-import { begunIn, joinShift, type PostingOptions, posted, shiftFor } from '../posting'
+import { begunIn, joinShift, type PostingOptions, pausedShiftFor, posted, shiftFor } from '../posting'
 import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
 import { giftsChanged } from './sold-gifts'
@@ -125,7 +125,9 @@ async function shiftOfStep(
   if (isUnattended) return {}
   // Cash that waited beside a card lies in the tray that took it, wherever that is now.
   const joined = settlesWaitingCash(change) ? await joinShift(options, ledger, begunIn(change)) : {}
-  return joined.shift ? joined : { shift: shiftFor(options, ledger, { ...change, isCashNext }) }
+  if (joined.shift) return joined
+  const shift = shiftFor(options, ledger, { ...change, isCashNext })
+  return shift ? { shift } : joinShift(options, ledger, pausedShiftFor(options, change))
 }
 
 function txnOf(

@@ -123,7 +123,7 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
           onType={onType}
           onCounted={counted => unlessDoubtful(doubtOf(counted), () => send(counted))}
         >
-          <Doubt />
+          <Doubt {...((isCardOpen || isRefundOpen) && { answers: drawerText.stillOpen.answers })} />
           {isOld && <Callout tone="warn" title={text.wentOn} />}
           {canSell && !isReminded && <p className="text-ink-soft">{text.endsSelling}</p>}
           <FailureCallout state={state} />

@@ -36,7 +36,7 @@ export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }
 
   const isTillEmpty = useDrawers()?.here === undefined
   const answering = useAction(async (orderId: string) => {
-    // The payment or refund belongs on this shift's Z report, so its tray goes back in first.
+    // Cash may take the card's place, so the tray goes back in first.
     if (shift.state === 'paused' && soldAt(ownTill) && isTillEmpty)
       await terminal.drawers.putIn({ operationId: newId(), shift: markOf(shift) })
     const order = paying.find(own => own.orderId === orderId && own.status === 'paying')
@@ -60,7 +60,7 @@ export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }
       says: text.dueToCard(number, formatMoney(amountMinor, currency)),
       does: text.toOrder,
       key: 'F6',
-      settle: () => void answering.run(orderId),
+      settle: () => navigate(orderPath(orderId), withForm('settle')),
     })),
     ...baskets.map(({ basketId, customerName = '' }) => ({
       id: basketId,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { DrawersState } from '#shared/drawers/contract'
 import { type Drawer, type Shift, usualRules } from '#shared/drawers/shift'
 import { allowedWith, movementKinds } from './allowed'
-import { daysUnclosed, sellingShift, traysToPutIn, usualFloatMinor } from './trays'
+import { daysUnclosed, sellingShift, trayLeftAt, traysToPutIn, usualFloatMinor } from './trays'
 
 const today = '2026-11-20'
 const shiftOf = (drawer: number, more: Partial<Shift> = {}): Shift => ({
@@ -59,4 +59,14 @@ it('leaves a tray in another till, and the safe, to managers', () => {
   expect(allowedWith(other, house, aoife)).toMatchObject({ takeOut: true, takeOver: true, count: true })
   expect(movementKinds(safe, house, aoife)).toContain('bank-bag')
   expect(movementKinds(other, houseOf([other], 1), nora)).toEqual(['change-in', 'drop', 'petty-cash'])
+})
+
+it('finds the tray that came out of a till last, whoever answers for it', () => {
+  const stint = (to: number, terminalId = 'T01') => ({ terminalId, from: 1, to })
+  const house = houseOf([
+    tray(1, { stints: [stint(5), { ...stint(30), isCorrection: true }] }),
+    tray(2, { stints: [stint(9)], state: 'counting' }),
+    tray(3, { stints: [stint(20), stint(4, 'T02')] }),
+  ])
+  expect(['T01', 'T02', 'T03'].map(till => trayLeftAt(house, till)?.number)).toEqual([2, 3, undefined])
 })

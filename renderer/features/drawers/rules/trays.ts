@@ -1,5 +1,5 @@
 import type { DrawersState } from '#shared/drawers/contract'
-import { type Drawer, type Shift, safe } from '#shared/drawers/shift'
+import { type Drawer, lastStint, type Shift, safe } from '#shared/drawers/shift'
 
 type House = Pick<DrawersState, 'drawers' | 'today' | 'here' | 'currency' | 'provisional'>
 
@@ -19,6 +19,15 @@ export const drawerAt = ({ drawers }: House, number: number): Drawer =>
 /** The tray that is in this till. */
 export const trayHere = (house: House): Drawer | undefined =>
   house.here === undefined ? undefined : drawerAt(house, house.here)
+
+/** Of the trays that were paused or counted at a till and are not closed, the one that came out last. */
+export function trayLeftAt({ drawers }: House, terminalId: string): Drawer | undefined {
+  const leftAt = ({ shift }: Drawer) => lastStint(shift)?.to ?? 0
+  return drawers
+    .filter(({ shift }) => lastStint(shift)?.terminalId === terminalId)
+    .sort((one, other) => leftAt(one) - leftAt(other))
+    .at(-1)
+}
 
 /** The shift that this till's cash goes into now. */
 export function sellingShift(house: House): Shift | undefined {

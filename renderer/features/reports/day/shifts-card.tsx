@@ -1,9 +1,10 @@
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { Link } from 'wouter'
 import { amountOf } from '#shared/drawers/figures'
 import type { Closing } from '#shared/drawers/report'
 import { markOf, type Shift } from '#shared/drawers/shift'
 import { sectionOf, sinceClosing } from '#shared/drawers/since-closing'
+import { sum } from '#shared/orders/worth'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -11,18 +12,40 @@ import { Tag } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { closedShiftPath, drawerPath } from '../../../ui/paths'
 import type { Column } from '../../../ui/table'
-import { dayPageText } from '../../../ui/text/later'
+import { dayPageText, drawerPaperText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { moneyText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
-import type { Day } from './figures'
+import { type Day, withoutShift } from './figures'
+import { recountsOf } from './recounts'
 
 const text = dayPageText.shifts
 
 interface Row {
   shift: Shift
   closing?: Closing
+}
+
+/** A shift, the money without one, or the total. */
+interface Line {
+  key: string
+  name: ReactNode
+  takenMinor: number | undefined
+  countedMinor?: number | undefined
+  offMinor?: number | undefined
+  status?: ReactNode
+}
+
+/** Counted cash has no total, since one float is counted in shift after shift. */
+function totalOf(lines: readonly Line[]): Line {
+  const differences = lines.flatMap(line => line.offMinor ?? [])
+  return {
+    key: 'total',
+    name: <strong>{drawerPaperText.total}</strong>,
+    takenMinor: sum(lines.map(line => line.takenMinor ?? 0)),
+    offMinor: differences.length > 0 ? sum(differences) : undefined,
+  }
 }
 
 /** The day's shifts with their counts. Alt+A approves the first that waits. */
@@ -55,28 +78,38 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
     if (closing) return amountOf(sectionOf(closing, currency)?.money ?? [])
     return shift.day === day.day ? amountOf(taken.filter(own => own.shift === shift.number)) : undefined
   }
-  const columns: Column<Row>[] = [
-    { id: 'shift', title: text.shift, cell: row => <Named {...row} cashier={nameOf(row.shift.cashier)} /> },
-    moneyColumn(text.taken, currency, takenMinor),
-    moneyColumn(text.counted, currency, ({ closing }) => closing?.shift.counts.at(-1)?.cash[currency]),
-    moneyColumn(
-      dayPageText.difference,
-      currency,
-      ({ closing }) => closing && sectionOf(closing, currency) && sinceClosing(closing, day).leftMinor,
-      'text-danger',
-    ),
-    { id: 'status', title: text.status, align: 'end', cell: status },
+  const lineOf = (row: Row): Line => {
+    const { shift, closing } = row
+    return {
+      key: String(shift.number),
+      name: <Named {...row} cashier={nameOf(shift.cashier)} />,
+      takenMinor: takenMinor(row),
+      countedMinor: closing?.shift.counts.at(-1)?.cash[currency],
+      offMinor: closing && sectionOf(closing, currency) && sinceClosing(closing, day).leftMinor,
+      status: status(row),
+    }
+  }
+  const columns: Column<Line>[] = [
+    { id: 'shift', title: text.shift, cell: line => line.name },
+    moneyColumn(text.taken, currency, line => line.takenMinor),
+    moneyColumn(text.counted, currency, line => line.countedMinor),
+    moneyColumn(dayPageText.difference, currency, line => line.offMinor, 'text-danger'),
+    { id: 'status', title: text.status, align: 'end', cell: line => line.status },
   ]
-  const rows = [
-    ...closings.map(closing => ({ shift: closing.shift, closing })),
-    ...unclosed.map(shift => ({ shift })),
+  const shifts = [
+    ...closings.map(closing => lineOf({ shift: closing.shift, closing })),
+    ...unclosed.map(shift => lineOf({ shift })),
   ]
+  const outside = withoutShift(day)
+  const without = { key: 'without', name: text.without, takenMinor: amountOf(outside) }
+  const lines = shifts.length > 0 && outside.length > 0 ? [...shifts, without] : shifts
+  const rows = lines.length > 1 ? [...lines, totalOf(lines)] : lines
   return (
     <>
-      <TableCard<Row>
+      <TableCard<Line>
         title={text.title}
         {...{ columns, rows }}
-        rowKey={({ shift }) => String(shift.number)}
+        rowKey={({ key }) => key}
         empty={text.none}
       />
       <FailureCallout state={state} />
@@ -106,7 +139,7 @@ function noticed({ shift: { counts, spotCounts = [], currency }, closing }: Row)
   const { voids } = (closing && sectionOf(closing, currency)) ?? {}
   const openings = closing?.report.openings ?? 0
   return [
-    ...(counts.length > 1 ? [text.recounted(counts.map(({ cash }) => money(cash[currency])))] : []),
+    ...recountsOf({ counts, currency }),
     ...spotCounts.map(({ differenceMinor: offMinor }) => text.spotCounted(money(offMinor))),
     ...(voids ? [text.voids(voids.count, money(-voids.amountMinor))] : []),
     ...(openings > 0 ? [text.openings(openings)] : []),

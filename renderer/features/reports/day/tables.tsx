@@ -129,6 +129,7 @@ export function MovementsCard({
       <TableCard<Movement>
         title={text.movements.title}
         columns={[
+          { id: 'number', title: drawerPaperText.number, className: 'figures', cell: row => row.number },
           {
             id: 'at',
             title: text.movements.when,

@@ -25,6 +25,7 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
       : `Die Z-Berichte ${from} bis ${to} fehlen; ihre Nummern wurden übersprungen.`,
   strayCash: (shift, sum) =>
     `${sum} Bargeld gehören zur fehlenden Schicht ${shift} und stehen hier auf keinem Z-Bericht.`,
+  giveUpAnswers: { yes: 'Ja, nicht mehr warten', no: 'Weiter warten' },
   giveUp: till =>
     `Nicht mehr auf ${till} warten? Was nur diese Kasse weiß, fehlt weiter, und dort verkaufte Plätze können erneut verkauft werden.`,
 }
@@ -33,6 +34,7 @@ export const paperNumbersText: Catalogue['paperNumbersText'] = {
   title: 'Letzte Nummern auf Papier',
   why: tills =>
     `Eine Sicherung wurde ohne ${listOf(tills)} wiederhergestellt. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen, oder ändern Sie jede Nummer, die auf Papier höher ist.`,
+  where: 'Siehe „Letzte Nummern“ im neuesten Z-Bericht, und spätere Belege.',
   ofHouse: 'Im ganzen Haus',
   ofTill: terminalId => `Nur Nummern, die mit ${terminalId} beginnen`,
   series: {
@@ -46,6 +48,7 @@ export const paperNumbersText: Catalogue['paperNumbersText'] = {
   },
   noNumber: 'Geben Sie nur die Ziffern der Nummer ein.',
   confirm: 'Weiter',
+  answers: { yes: 'Ja, weiter', no: 'Erneut prüfen' },
   noneHigher: 'Ist keine Nummer auf Papier höher? Die Frage kommt nur einmal.',
   higher: numbers => `Nach ${listOf(numbers)} weiterzählen? Das lässt sich nicht zurücknehmen.`,
   due: {

@@ -3,6 +3,7 @@ import { count, counted } from '../format'
 
 export const drawerPaperText: Catalogue['drawerPaperText'] = {
   titles: { z: 'Z-Bericht', x: 'X-Bericht', provisional: 'Vorläufige Zählung', slip: 'Geldbewegung' },
+  number: 'Nr.',
   numbered: number => `Nr. ${number}`,
   shiftNumbered: number => `Schicht ${number}`,
   copy: 'KOPIE',
@@ -103,6 +104,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   vouchers: 'Papiergutscheine',
   redeemed: 'Eingelöst',
   cardMachine: till => `Kartenterminal an ${till}`,
+  cards: { ofShift: 'Diese Schicht', outside: 'Außerhalb der Schicht', expected: 'Soll, ganzer Tag' },
   cardDay: {
     device: 'Terminal-ID',
     at: 'Kassenschnitt',
@@ -117,6 +119,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   corrects: 'Korrigiert',
   reason: 'Grund',
 
+  lastNumbers: 'Letzte Nummern',
   record: 'Nachweis',
   openings: 'Ohne Verkauf geöffnet',
   tillNamed: till => `Kasse ${till}`,

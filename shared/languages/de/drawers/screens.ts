@@ -163,6 +163,7 @@ export const drawerText: Catalogue['drawerText'] = {
       'Eine Erstattung auf eine Karte ist noch offen. Beantworten Sie den Hinweis oben, bevor Sie vergleichen.',
     refundDoubt:
       'Eine Erstattung auf eine Karte ist noch nicht bestätigt. Nach dem Vergleich kommt sie nicht mehr auf diesen Z-Bericht. Trotzdem vergleichen?',
+    answers: { yes: 'Ja, vergleichen', no: 'Noch nicht' },
     notPaused: 'Bis dahin unterbricht Ihre Eingabe die Schicht nicht.',
     dueToCard: (order, sum) => `Auf eine Karte zu erstatten: ${order}, ${sum}`,
     toOrder: 'Zum Auftrag',

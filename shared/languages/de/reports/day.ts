@@ -125,6 +125,8 @@ export const dayPageText: Catalogue['dayPageText'] = {
     states: { open: 'Offen', paused: 'Unterbrochen', counting: 'Abzuschließen' },
     approve: 'Freigeben',
     recounted: sums => `Gezählt ${sums.join(', dann ')}`,
+    changed: (what, figures) => `${what}: ${figures.join(', dann ')}`,
+    without: 'Ohne Schicht',
     spotCounted: difference => `Zwischenzählung, Differenz ${difference}`,
     voids: (n, sum) => `${counted(n, 'Storno', 'Stornos')}, ${sum}`,
     openings: n => `${counted(n, 'Öffnung', 'Öffnungen')} ohne Verkauf`,

@@ -26,6 +26,7 @@ export const leftOpenText = {
       : `Z reports ${from} to ${to} are missing, and their numbers were skipped.`,
   strayCash: (shift: number, sum: string) =>
     `${sum} in cash belongs to shift ${shift}, which is missing. No Z report here has it.`,
+  giveUpAnswers: { yes: 'Yes, stop waiting', no: 'Keep waiting' },
   giveUp: (till: string) =>
     `Stop waiting for ${till}? What only that till knows stays missing, and places that it sold can be sold again.`,
 }
@@ -35,6 +36,7 @@ export const paperNumbersText = {
   title: 'Last numbers on paper',
   why: (tills: readonly string[]) =>
     `A backup was restored without ${listOf(tills)}. Keep a main computer that was replaced switched off. Start every other till, or correct each number that is higher on paper.`,
+  where: 'The newest Z report lists them under “Last numbers”. Check later papers too.',
   ofHouse: 'Of the whole house',
   ofTill: (terminalId: string) => `Only numbers that begin with ${terminalId}`,
   series: {
@@ -48,6 +50,7 @@ export const paperNumbersText = {
   } satisfies Record<PaperSeries, string>,
   noNumber: 'Type only the digits of the number.',
   confirm: 'Go on',
+  answers: { yes: 'Yes, go on', no: 'Check again' },
   noneHigher: 'Is no number higher on paper? You are asked only once.',
   higher: (numbers: readonly string[]) => `Go on after ${listOf(numbers)}? This cannot be undone.`,
   due: {

@@ -4,6 +4,7 @@ import { count, counted } from '../format'
 /** The wording of X and Z reports, counts and slips. */
 export const drawerPaperText = {
   titles: { z: 'Z report', x: 'X report', provisional: 'Provisional count', slip: 'Cash movement' },
+  number: 'No.',
   numbered: (number: number) => `No. ${number}`,
   shiftNumbered: (number: number) => `Shift ${number}`,
   copy: 'COPY',
@@ -105,6 +106,7 @@ export const drawerPaperText = {
   vouchers: 'Paper vouchers',
   redeemed: 'Redeemed',
   cardMachine: (till: string) => `Card terminal at ${till}`,
+  cards: { ofShift: 'This shift', outside: 'Outside this shift', expected: 'Expected, whole day' },
   cardDay: {
     device: 'Terminal ID',
     at: 'End of day',
@@ -119,6 +121,7 @@ export const drawerPaperText = {
   corrects: 'Corrects',
   reason: 'Reason',
 
+  lastNumbers: 'Last numbers',
   record: 'Record',
   openings: 'Opened without a sale',
   tillNamed: (till: string) => `Till ${till}`,

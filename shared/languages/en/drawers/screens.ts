@@ -154,6 +154,7 @@ export const drawerText = {
     refund: 'A refund to a card is still open. Answer the reminder at the top before you compare.',
     refundDoubt:
       'A refund to a card is not confirmed yet. Once you compare, it can no longer get onto this Z report. Compare all the same?',
+    answers: { yes: 'Yes, compare', no: 'Not yet' },
     notPaused: 'Until then, typing the count does not pause the shift.',
     dueToCard: (order: string, sum: string) => `Due back to a card: ${order}, ${sum}`,
     toOrder: 'Open the order',

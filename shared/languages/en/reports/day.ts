@@ -133,6 +133,8 @@ export const dayPageText = {
     states: { open: 'Open', paused: 'Paused', counting: 'To be closed' },
     approve: 'Approve',
     recounted: (sums: string[]) => `Counted ${sums.join(', then ')}`,
+    changed: (what: string, figures: string[]) => `${what}: ${figures.join(', then ')}`,
+    without: 'Without a shift',
     spotCounted: (difference: string) => `Spot count, difference ${difference}`,
     voids: (n: number, sum: string) => `${counted(n, 'void')}, ${sum}`,
     openings: (n: number) => `${counted(n, 'opening')} without a sale`,

@@ -1,4 +1,5 @@
 import { seededRandom } from '../../electron/services/demonstration/house/random'
+import type { Fault } from './faults'
 import { drawWalk } from './habits'
 import { type HouseOptions, prepareHouse } from './house'
 import { inWords, type Press } from './press'
@@ -11,6 +12,8 @@ export interface EveningOptions extends HouseOptions {
   lastsMs: number
   /** Runs this one walk instead of random walks. */
   only?: { show: string; presses: readonly Press[] } | undefined
+  /** The fault that was put back into this build. */
+  fault?: Fault | undefined
   say(line: string): void
 }
 
@@ -35,7 +38,7 @@ const shortenMs = 120_000
 
 /** Runs walk after walk on separate tills, until the time is over or a rule is broken. */
 export async function restlessEvening(options: EveningOptions): Promise<Evening> {
-  const { tills, seed, lastsMs, kills = false, only, say } = options
+  const { tills, seed, lastsMs, kills = false, only, fault, say } = options
   const house = await prepareHouse(options)
   const evening: Evening = { walks: 0, presses: 0, found: undefined, once: [] }
   const endsAt = performance.now() + lastsMs
@@ -44,7 +47,7 @@ export async function restlessEvening(options: EveningOptions): Promise<Evening>
       const random = seededRandom('restless', seed, evening.walks)
       const { show, presses } = only ?? {
         show: random.pick(shows),
-        presses: drawWalk(random, { tills, length: habitsOfWalk, kills }),
+        presses: drawWalk(random, { tills, length: habitsOfWalk, kills, favours: fault?.near }),
       }
       say(`${evening.walks + 1}. ${show}: ${inWords(presses)}`)
       const broken = await house.walk(show, presses)
@@ -67,7 +70,10 @@ export async function restlessEvening(options: EveningOptions): Promise<Evening>
         evening.once.push({ ...broken, presses: sofar, words: `${show}: ${inWords(sofar)}` })
         continue
       }
-      const shortest = await shorten(sofar, breaksAgain, () => performance.now() > stopsAt)
+      // Nobody needs the fewest keys for a fault that is known.
+      const shortest = fault?.foundAs.test(last.how)
+        ? sofar
+        : await shorten(sofar, breaksAgain, () => performance.now() > stopsAt)
       evening.found = { ...last, presses: shortest, words: `${show}: ${inWords(shortest)}` }
     }
     return evening

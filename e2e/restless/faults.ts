@@ -11,6 +11,8 @@ export interface Fault {
   tells: string
   /** The walk's finding must match this; another finding does not count. */
   foundAs: RegExp
+  /** The walks favour habits with these presses. Otherwise a rare habit may not come up before the time is over. */
+  near: string
   edits: readonly { file: string; now: string; was: string }[]
 }
 
@@ -18,6 +20,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   'one-more-adult': {
     tells: 'one more adult is refused, because the transaction is larger than etcd takes',
     foundAs: /nothing is wrong with the cluster/,
+    near: 'F1 F1 F1',
     edits: [
       {
         file: 'electron/services/selling/places/best-transaction.ts',
@@ -29,6 +32,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   'free-for-nothing': {
     tells: 'a cashier gives tickets away, and pays money out for them, without a supervisor’s yes',
     foundAs: /nobody said yes/,
+    near: 'F8',
     edits: [
       { file: 'shared/users/yes.ts', now: "  sale: 'comps',", was: "  sale: 'never'," },
       { file: 'shared/users/yes.ts', now: "  exchange: 'gives',", was: "  exchange: 'never'," },
@@ -37,6 +41,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   'same-key-again': {
     tells: 'the second Alt+U at the card terminal answers the next question: the card was declined',
     foundAs: /card is "declined"/,
+    near: 'Alt+u',
     edits: [
       {
         file: 'renderer/features/selling/tender/card-panel.tsx',
@@ -53,6 +58,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   'surname-sells': {
     tells: 'the letters of a surname are keys of the counter, and Enter sells what they have held',
     foundAs: /a word was typed outside a field|the keys promised .*Find an event/,
+    near: '"…"',
     edits: [
       {
         file: 'renderer/app/keys/use-app-keys.ts',
@@ -69,6 +75,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   'card-as-cash': {
     tells: 'F9 does nothing at a pick-up, and Enter books the card’s money as cash',
     foundAs: /asked for no card/,
+    near: 'Alt+t',
     edits: [
       { file: 'renderer/features/selling/tender/pay-panel.tsx', now: "[keyOf('card')]: payByCard,", was: '' },
     ],
@@ -76,6 +83,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   'split-lost': {
     tells: 'a voucher throws the parts of a split payment away',
     foundAs: /a part of the payment is gone/,
+    near: 'F1 F10 5',
     edits: [
       {
         file: 'renderer/features/selling/tender/tender-store.ts',
@@ -87,6 +95,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   'digits-stay': {
     tells: 'the note that is typed into a split payment becomes the next customer’s number of tickets',
     foundAs: /outlived their sale/,
+    near: 'F1 F10 5',
     edits: [
       {
         file: 'renderer/features/selling/tender/split-panel.tsx',
@@ -104,6 +113,7 @@ export const faults: Readonly<Record<string, Fault>> = {
     tells:
       'a key that is pressed while seats are being held does nothing, and the name behind it presses buttons',
     foundAs: /(field|made|card) is|was typed/,
+    near: 'F1 Control+Enter',
     edits: [
       {
         file: 'renderer/features/selling/keys/in-turn.ts',

@@ -120,15 +120,19 @@ export interface WalkOptions {
   length: number
   /** Now and then a node dies. */
   kills: boolean
+  /** Every other habit is one that has these presses, such as `F10 5`. */
+  favours?: string | undefined
 }
 
 /** Generates a random walk: the presses, the till for each, and whether the cashier waits for the screen. */
-export function drawWalk(random: Random, { tills, length, kills }: WalkOptions): Press[] {
-  return Array.from({ length }, () => {
+export function drawWalk(random: Random, { tills, length, kills, favours }: WalkOptions): Press[] {
+  const favoured = habits.filter(({ does }) => does.join(' ').includes(favours ?? ''))
+  if (favoured.length === 0) throw new Error(`no habit has ${favours}`)
+  return Array.from({ length }, (_, place) => {
     const at = random.next() < 0.7 ? 0 : random.below(tills)
     const haste = random.pick([0, 0, 0.5, 1])
     if (kills && random.next() < 0.01) return [{ at, does: { kill: 'node' as const }, waits: false }]
-    const { does } = random.weighted(habits, ({ often }) => often)
+    const { does } = random.weighted(place % 2 === 0 ? favoured : habits, ({ often }) => often)
     return does.map((written, n) => ({
       at,
       does: written === anyWord ? { type: random.pick(words) } : doesOf(written),

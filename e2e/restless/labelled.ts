@@ -1,6 +1,6 @@
 import type { Judged } from './moment'
 import type { Press } from './press'
-import { palette } from './promised'
+import { eventSearch, palette } from './promised'
 
 const keyOf = ({ does }: Press) => ('key' in does ? does.key : undefined)
 const isWord = ({ does }: Press) => 'type' in does && /^\p{L}/u.test(does.type)
@@ -12,12 +12,13 @@ export function needsItsKey(judged: Judged): string | undefined {
 
 /** A word outside a field is a search. Neither it nor the Enter behind it books anything. */
 function byWord({ before, now, presses }: Judged): string | undefined {
-  const isOutside = [palette, ''].includes(before.glance.focus)
-  const begunInSearch = before.glance.focus === palette || (presses[0] && isWord(presses[0]))
+  const { focus } = before.glance
+  const begunInSearch =
+    [palette, eventSearch].includes(focus) || (focus === '' && presses[0] && isWord(presses[0]))
   const isSearch = presses.every(
     (press, n) => isWord(press) || (keyOf(press) === 'Enter' && n === presses.length - 1),
   )
-  if (!isOutside || !begunInSearch || !isSearch || presses.length === 0) return undefined
+  if (!begunInSearch || !isSearch || presses.length === 0) return undefined
   const [step] = now.books.steps.slice(before.books.steps.length)
   if (step) return `a word was typed outside a field, and the till booked: ${step.action}`
   const more = now.books.held.tickets - before.books.held.tickets

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { launchLightBrowser } from '../drivers/browser-host'
 import { type Evening, restlessEvening } from './evening'
-import { buildWith, faults } from './faults'
+import { buildWith, type Fault, faults } from './faults'
 import { pressesOf } from './press'
 
 const usage = `npm run restless -- [flags]
@@ -27,7 +27,7 @@ const say = (line: string) => process.stderr.write(`${line}\n`)
 const tell = (line: string) => process.stdout.write(`${line}\n`)
 const seed = Number(values.seed)
 
-async function evening(hostScript?: string): Promise<Evening> {
+async function evening(faulty?: { fault: Fault; hostScript: string }): Promise<Evening> {
   const browser = await launchLightBrowser()
   try {
     return await restlessEvening({
@@ -36,7 +36,7 @@ async function evening(hostScript?: string): Promise<Evening> {
       lastsMs: Number(values.minutes) * 60_000,
       tills: values.tills === '1' ? 1 : 2,
       kills: true,
-      hostScript,
+      ...faulty,
       only: values.keys === undefined ? undefined : { show: values.show, presses: pressesOf(values.keys) },
       say,
     })
@@ -56,13 +56,15 @@ else if (values.fault === undefined) {
   const done = await evening()
   tellOf(done)
   process.exitCode = done.found ? 1 : 0
+} else if (values.fault !== 'all' && !Object.hasOwn(faults, values.fault)) {
+  say(`There is no fault named ${values.fault}.\n${usage}`)
+  process.exitCode = 2
 } else {
   for (const [name, fault] of Object.entries(faults)) {
     if (values.fault !== 'all' && values.fault !== name) continue
     tell(`${name}: ${fault.tells}`)
     const built = await buildWith(fault)
-    const done = await evening(built.hostScript)
-    await built.remove()
+    const done = await evening({ fault, hostScript: built.hostScript }).finally(built.remove)
     tellOf(done)
     if (!fault.foundAs.test(done.found?.how ?? '')) process.exitCode = 1
   }

@@ -2,9 +2,11 @@ import { type Desk, minorOf } from './desk'
 import type { Glance } from './glance'
 import type { Press } from './press'
 
+export const eventSearch = 'Search events'
+
 /** Keys that open a form, each with the field that gets the focus. */
 const opens: Record<string, string> = {
-  '/': 'Search events',
+  '/': eventSearch,
   'Control+Enter': 'Who will collect it',
   F10: 'Amount of this part',
   'Alt+g': 'Gift card code',
@@ -82,6 +84,8 @@ function typedInto(desk: Desk, text: string): Desk | undefined {
 /** A key that is pressed twice repeats the first answer: it must never answer the next question. */
 function atCard(desk: Desk, key: string): Desk | undefined {
   const { card } = desk
+  // The Enter that ends a search is no answer.
+  if (key === 'Enter' && desk.field) return undefined
   if (card === 'asked' && key === 'Enter') return { ...desk, ...none, card: 'none' }
   if (card === 'asked' && key === 'Alt+n') return { ...desk, card: 'declined' }
   if (key === 'Alt+u' && card !== 'declined') return { ...desk, card: 'unanswered' }

@@ -127,10 +127,24 @@ async function perform({ counters, killNode }: Walking, { at, does }: Press): Pr
   // The rules cannot tell from the screen whether the till will take a hasty Enter for a slip, so Shift rules that out.
   if ('key' in does && does.key === 'Enter') await page.keyboard.press('Shift')
   if ('key' in does) await page.keyboard.press(does.key)
-  else if ('type' in does) await page.keyboard.type(does.type, { delay: hastyMs })
+  else if ('type' in does) await type(page, does.type)
   else if ('scan' in does) await scan(page, does.scan === lastSale ? await lastNumber(page) : does.scan)
   else if ('click' in does) await click(page, does.click)
   else await killNode()
+}
+
+/** Presses a key for each character. Playwright has none for a letter such as ë, and would insert it without a press. */
+async function type(page: Page, text: string): Promise<void> {
+  for (const key of text) {
+    if (/\p{ASCII}/u.test(key)) await page.keyboard.type(key, { delay: hastyMs })
+    else {
+      const session = await page.context().newCDPSession(page)
+      await session.send('Input.dispatchKeyEvent', { type: 'keyDown', key, text: key })
+      await page.waitForTimeout(hastyMs)
+      await session.send('Input.dispatchKeyEvent', { type: 'keyUp', key })
+      await session.detach()
+    }
+  }
 }
 
 /** Clicks the target. Skips the click if the button is missing or covered. */

@@ -43,7 +43,9 @@ function partsLost({ before, now, presses }: Judged): string | undefined {
     press => !('type' in press.does) && !['Alt+v', 'Enter'].includes(keyOf(press) ?? ''),
   )
   const isSameSale = now.desk.made === before.desk.made && now.desk.tickets > 0
-  return isSameSale && !mayRemove && now.glance.parts < before.glance.parts
+  // The question for a supervisor covers the parts.
+  const isCovered = now.glance.fields.some(({ label }) => label === 'PIN')
+  return isSameSale && !mayRemove && !isCovered && now.glance.parts < before.glance.parts
     ? 'a part of the payment is gone, and no key took it back'
     : undefined
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { id, nameId } from '#shared/base/ids'
-import { profile } from '#shared/customers/profile'
+import { consent, profile } from '#shared/customers/profile'
 import { instant } from '#shared/events/event'
 import { orderState } from '#shared/orders/order-states'
 import { role } from '#shared/users/roles'
@@ -20,6 +20,10 @@ export const user = aggregate(
     pinHash: z.string().startsWith('$argon2id$').optional(),
     /** Consecutive wrong PINs, counted across all terminals. */
     wrongPins: z.number().int().min(0).optional(),
+    /** What a double gave to the record that it was merged into: fields, and consents with the answers that they replaced. */
+    gave: z
+      .looseObject({ fields: z.array(z.string()), replaced: z.record(z.string(), consent.nullable()) })
+      .optional(),
   }),
   {
     kept: true,

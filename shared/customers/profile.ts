@@ -10,7 +10,7 @@ export type Purpose = (typeof purposes)[number]
 export const consentSources = ['counter', 'telephone', 'letter', 'window', 'program'] as const
 export type ConsentSource = (typeof consentSources)[number]
 
-const consent = z.looseObject({ isGiven: z.boolean(), at: instant, source: z.string().max(40) })
+export const consent = z.looseObject({ isGiven: z.boolean(), at: instant, source: z.string().max(40) })
 
 /** What the house knows of a customer. The `user:` key is the one place for it. */
 export const profile = z.object({

@@ -48,6 +48,53 @@ it('lets history, search and favourites, but no password, follow a merge, and pu
   await expect.poll(() => namesFor('quist')).toEqual(['Zoë Quist', 'Z. Quist'])
 })
 
+it('gives the kept record the details that it lacks and the later consents, until the merge is undone', async () => {
+  const phone = '087 550 4321'
+  const old = await newCustomerAt(till, { name: 'Z. Quist', phone })
+  const zoe = await newCustomerAt(till, { name: 'Zoë Quist', phone })
+  const wanted = { address: '1 Quay', accessNeeds: 'Aisle seat', notes: 'Old' }
+  await customers.change(by, { username: old, wanted })
+  await customers.change(by, { username: zoe, wanted: { notes: 'New' } })
+  for (const [username, purpose, isGiven] of [
+    [zoe, 'post', true],
+    [old, 'telephone', true],
+    [old, 'newsletter', true],
+    [old, 'post', false],
+    [zoe, 'telephone', false],
+  ] as const)
+    await customers.setConsent(by, { username, purpose, isGiven, source: 'counter' })
+  const before = await customers.profile(zoe)
+
+  await customers.merge(by, { username: old, into: zoe })
+  expect(await customers.profile(zoe)).toMatchObject({
+    ...wanted,
+    notes: 'New',
+    consents: { newsletter: { isGiven: true }, post: { isGiven: false }, telephone: { isGiven: false } },
+  })
+  await customers.change(by, { username: zoe, wanted: { address: '2 Hill' } })
+  await customers.split(by, { username: old })
+  expect(await customers.profile(zoe)).toEqual({ ...before, address: '2 Hill' })
+  expect(await customers.profile(old)).toMatchObject(wanted)
+})
+
+it('passes number and household on through two merges, and takes both back when the first is undone', async () => {
+  const old = await newCustomerAt(till, { name: 'Z. Quist', phone: '087 550 4321' })
+  const named = (name: string) => newCustomerAt(till, { name })
+  const [between, zoe, ben, cai] = await Promise.all([named('Zoe'), named('Zoë'), named('Ben'), named('Cai')])
+  const seen = async (username: string) => {
+    const { person, household } = await customers.read({ username })
+    return [person.phone, ...household.map(({ name }) => name)].filter(Boolean)
+  }
+  await customers.joinHousehold(by, { username: old, with: ben })
+  await customers.merge(by, { username: old, into: between })
+  await customers.merge(by, { username: between, into: zoe })
+  await customers.joinHousehold(by, { username: zoe, with: cai })
+  expect(await seen(zoe)).toEqual(['087 550 4321', 'Ben', 'Cai'])
+  expect(await seen(ben)).toContain('Cai')
+  await customers.split(by, { username: old })
+  expect(await seen(zoe)).toEqual([])
+})
+
 it('opens a customer’s orders to a registered password only while a confirmed merge lasts', async () => {
   const zoe = await newCustomerAt(till, { name: 'Zoë Quist' })
   await buyingAt(till).sell(1, zoe)

@@ -24,10 +24,10 @@ import {
   asRead,
   changed,
   entryAbout,
+  housematesOf,
   livingPerson,
   type PersonRecord,
   personOf,
-  recordsOf,
   without,
 } from './records'
 
@@ -124,8 +124,7 @@ export async function eraseAsRead(
       return false
   }
 
-  const neighbours = [...new Set(records.flatMap(({ user }) => without(user.household, usernames) ?? []))]
-  const household = await recordsOf(connection, neighbours)
+  const household = await housematesOf(connection, records)
   const { at: erasedAt, why, operationId } = moment
   const actor = usernames.includes(by.username) ? kept(by.username) : by.username
   const { succeeded } = await book.administer({

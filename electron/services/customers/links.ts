@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { found } from '../../terminal/edit-record'
+import { withDetailsGiven, withoutDetailsOf } from './merged-details'
 import type { Parts } from './options'
 import {
   changed,
@@ -9,6 +10,7 @@ import {
   livingPerson,
   type PersonRecord,
   recordOf,
+  recordsAbove,
   recordsOf,
   withDoubles,
   without,
@@ -32,8 +34,11 @@ function requireNoAccount(kept: PersonRecord, double: PersonRecord): void {
 
 export function createLinks(parts: Parts): Links {
   const { connection } = parts
-  const both = (one: string, other: string) =>
-    Promise.all([livingPerson(connection, one), livingPerson(connection, other)])
+  /** The customer's record that is in a household, which may be a double; or else their own. */
+  async function housed(username: string) {
+    const person = await livingPerson(connection, username)
+    return (await withDoubles(connection, person)).find(({ user }) => user.household) ?? person
+  }
   const householdOf = async (person: PersonRecord) => [
     person,
     ...(await recordsOf(connection, person.user.household)),
@@ -42,7 +47,7 @@ export function createLinks(parts: Parts): Links {
   return {
     joinHousehold: (by, wish) =>
       writeRecords(parts, async () => {
-        const [person, other] = await both(wish.username, wish.with)
+        const [person, other] = await Promise.all([housed(wish.username), housed(wish.with)])
         const own = await householdOf(person)
         if (own.some(({ kv }) => kv.key === other.kv.key)) return undefined
         const read = [...own, ...(await householdOf(other))]
@@ -71,17 +76,21 @@ export function createLinks(parts: Parts): Links {
 
     merge: (by, wish) =>
       writeRecords(parts, async () => {
-        const [double, person] = await both(wish.username, wish.into)
+        const [double, person] = await Promise.all([
+          livingPerson(connection, wish.username),
+          livingPerson(connection, wish.into),
+        ])
         if (double.kv.key === person.kv.key) return undefined
         const read = [...(await withDoubles(connection, double)), ...(await withDoubles(connection, person))]
         requireFew(read)
         if (!wish.isConfirmed) requireNoAccount(person, double)
         const { username } = double.user
+        const [given, filled] = withDetailsGiven(double.user, person.user)
         return {
           read,
           success: [
-            changed(double, { mergedInto: person.user.username }),
-            changed(person, { doubles: [...(person.user.doubles ?? []), username] }),
+            changed(double, { ...given, mergedInto: person.user.username }),
+            changed(person, { ...filled, doubles: [...(person.user.doubles ?? []), username] }),
           ],
           entry: entryAbout(username, by, { action: 'customer-merged', detail: {} }),
         }
@@ -90,14 +99,19 @@ export function createLinks(parts: Parts): Links {
     split: (by, { username }) =>
       writeRecords(parts, async () => {
         const double = found(await recordOf(connection, username), 'customer', username)
-        const { mergedInto } = double.user
-        if (mergedInto === undefined) return undefined
-        const person = found(await recordOf(connection, mergedInto), 'customer', mergedInto)
+        if (double.user.mergedInto === undefined) return undefined
+        const above = await recordsAbove(connection, double)
+        const left = withoutDetailsOf(
+          double.user,
+          above.map(({ user }) => user),
+        )
         return {
-          read: [double, person],
+          read: [double, ...above],
           success: [
-            changed(double, { mergedInto: undefined }),
-            changed(person, { doubles: without(person.user.doubles, [username]) }),
+            changed(double, { mergedInto: undefined, gave: undefined }),
+            ...above.map((one, at) =>
+              changed(one, { ...left[at], doubles: without(one.user.doubles, [username]) }),
+            ),
           ],
           entry: entryAbout(username, by, { action: 'customer-split', detail: {} }),
         }

@@ -13,10 +13,10 @@ import {
   buyerOf,
   changed,
   entryAbout,
+  housematesOf,
   livingPerson,
   personOf,
   profileOf,
-  recordsOf,
   withDoubles,
   writeRecords,
 } from './records'
@@ -72,10 +72,8 @@ export function createProfiles(parts: Parts): Profiles {
 
     async read({ username }) {
       const record = found(await personOf(connection, username), 'customer', username)
-      const [all, household] = await Promise.all([
-        withDoubles(connection, record),
-        recordsOf(connection, record.user.household),
-      ])
+      const all = await withDoubles(connection, record)
+      const household = await housematesOf(connection, all)
       return {
         person: profileOf(record.user),
         maySignIn: record.user.passwordHash !== undefined,

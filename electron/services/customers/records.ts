@@ -70,6 +70,27 @@ export async function withDoubles(connection: Connection, record: PersonRecord):
   return all
 }
 
+/** The records that this one was merged into, the nearest first. */
+export async function recordsAbove(connection: Connection, record: PersonRecord): Promise<PersonRecord[]> {
+  const all = [record]
+  for (const { user } of all)
+    if (user.mergedInto && all.length <= linkedAtMost)
+      all.push(...(await recordsOf(connection, [user.mergedInto])))
+  return all.slice(1)
+}
+
+/** Who shares a household with any of one customer's records. */
+export function housematesOf(connection: Connection, records: readonly PersonRecord[]) {
+  const members = new Set(records.flatMap(({ user }) => user.household ?? []))
+  return recordsOf(
+    connection,
+    without(
+      [...members],
+      records.map(({ user }) => user.username),
+    ),
+  )
+}
+
 export const asRead = ({ key, modRevision }: KeyValue): Compare => unchanged(key, modRevision)
 
 /** Writes a record with these fields changed. @throws Refusal `UPDATE_NEEDED` */

@@ -81,7 +81,7 @@ export const customersText: Catalogue['customersText'] = {
     lastOrder: day => `Letzter Auftrag ${day}`,
     confirm: 'Ja, zusammenführen',
     undo: 'Wieder trennen',
-    none: 'Zusammenführen verbindet die Aufträge zweier Einträge. Sie lassen sich jederzeit wieder trennen.',
+    none: 'Zusammenführen verbindet Aufträge, Angaben und Einwilligungen zweier Einträge. Sie lassen sich jederzeit wieder trennen.',
   },
   export: {
     act: 'Auskunft',

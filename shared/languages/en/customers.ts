@@ -81,7 +81,7 @@ export const customersText = {
     lastOrder: (day: string) => `Last order ${day}`,
     confirm: 'It is theirs: merge',
     undo: 'Undo merge',
-    none: 'A merge joins the orders of two records. It can always be undone.',
+    none: 'A merge joins the orders, details and consents of two records. It can always be undone.',
   },
   export: {
     act: 'Export',

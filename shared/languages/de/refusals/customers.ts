@@ -11,7 +11,7 @@ export const peopleSentences: Sentences<typeof customerRefusals> = {
   MERGE_UNCONFIRMED: ({ login, isKept }) =>
     says(
       `Fragen Sie den Kunden, ob „${login}“ sein Konto ist.`,
-      `Jeder kann sich unter jedem Namen registrieren. ${isKept ? 'Das Passwort des Kontos öffnet danach die Aufträge beider Einträge.' : 'Das Passwort gilt danach nicht mehr, doch E-Mails zu beiden Einträgen können an diese Adresse gehen.'}`,
+      `Jeder kann sich unter jedem Namen registrieren. ${isKept ? 'Das Passwort des Kontos öffnet danach die Aufträge und Angaben beider Einträge.' : 'Das Passwort gilt danach nicht mehr, doch E-Mails zu beiden Einträgen können an diese Adresse gehen.'}`,
     ),
   TOO_MANY_LINKED: ({ most }) =>
     says(`Höchstens ${most} Kunden können miteinander verknüpft sein.`, 'Lösen Sie zuerst eine Verknüpfung.'),

@@ -8,7 +8,7 @@ export const peopleSentences: Sentences<typeof customerRefusals> = {
   }),
   MERGE_UNCONFIRMED: ({ login, isKept }) => ({
     what: `Ask the customer whether “${login}” is their account.`,
-    next: `Anybody can register under any name. ${isKept ? 'Its password will open the orders of both records.' : 'Its password will stop working, but e-mails about both records may go to its address.'}`,
+    next: `Anybody can register under any name. ${isKept ? 'Its password will open the orders and details of both records.' : 'Its password will stop working, but e-mails about both records may go to its address.'}`,
   }),
   TOO_MANY_LINKED: ({ most }) => ({
     what: `At most ${most} customers can be linked with each other.`,

@@ -1,0 +1,57 @@
+import type { User } from '../../keyspace'
+
+type Consent = NonNullable<User['consents']>[string]
+
+/** The e-mail address is not among them: it belongs to one record, and mail finds it on the double. */
+const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as const
+
+/** The later answer counts. Of two at the same moment, the no does. */
+const outweighs = (answer: Consent, other: Consent | undefined) =>
+  !other || answer.at > other.at || (answer.at === other.at && !answer.isGiven)
+
+/** Both records after a merge: the kept one has the details that it lacked and the later consents, and the double notes which. */
+export function withDetailsGiven(double: User, kept: User): [double: User, kept: User] {
+  const fields = details.filter(field => double[field] && !kept[field])
+  const answers = Object.entries(double.consents ?? {}).filter(([purpose, answer]) =>
+    outweighs(answer, kept.consents?.[purpose]),
+  )
+  const replaced = Object.fromEntries(answers.map(([purpose]) => [purpose, kept.consents?.[purpose] ?? null]))
+  return [
+    { ...double, gave: { fields, replaced } },
+    {
+      ...kept,
+      ...Object.fromEntries(fields.map(field => [field, double[field]])),
+      ...(answers.length > 0 && { consents: { ...kept.consents, ...Object.fromEntries(answers) } }),
+    },
+  ]
+}
+
+/** The kept record without what the double gave it. What was edited since stays. */
+function withDetailsTaken(double: User, kept: User): User {
+  const { gave } = double
+  const fields = details.filter(field => gave?.fields.includes(field) && kept[field] === double[field])
+  const answers = Object.entries(kept.consents ?? {}).flatMap(([purpose, answer]) => {
+    const before = answer.at === double.consents?.[purpose]?.at ? gave?.replaced[purpose] : undefined
+    return before === null ? [] : [[purpose, before ?? answer] as const]
+  })
+  return {
+    ...kept,
+    ...Object.fromEntries(fields.map(field => [field, undefined])),
+    consents: answers.length > 0 ? Object.fromEntries(answers) : undefined,
+  }
+}
+
+/**
+ * Takes back what a double gave, however far it was passed on.
+ * @param above the record that it was merged into, then the one that this was merged into, and so on
+ * @returns these records, in the same order
+ */
+export function withoutDetailsOf(double: User, above: readonly User[]): User[] {
+  return passedOn(above.map((kept, at) => withDetailsTaken(above[at - 1] ?? double, kept)))
+}
+
+function passedOn([double, kept, ...further]: readonly User[]): User[] {
+  if (!double || !kept) return double ? [double] : []
+  const [given, filled] = withDetailsGiven(double, kept)
+  return [given, ...passedOn([filled, ...further])]
+}

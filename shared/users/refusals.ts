@@ -2,6 +2,9 @@ import { z } from 'zod'
 import { none } from '../base/refusal-data'
 import { role } from './roles'
 
+/** `isOwn`: the owner wanted to take the till over, so no supervisor can stand in. */
+const pinOwner = z.looseObject({ name: z.string(), isOwn: z.boolean().optional() })
+
 /** Who may do something. */
 export const accessRefusals = {
   NOT_SIGNED_IN: { status: 401, data: none },
@@ -30,6 +33,6 @@ export const accessRefusals = {
   /** The step needs a supervisor's approval. */
   APPROVAL_NEEDED: { status: 403, data: none },
   PIN_WRONG: { status: 403, data: z.looseObject({ left: z.number() }) },
-  PIN_LOCKED: { status: 403, data: z.looseObject({ name: z.string() }) },
-  PIN_NOT_SET: { status: 403, data: z.looseObject({ name: z.string() }) },
+  PIN_LOCKED: { status: 403, data: pinOwner },
+  PIN_NOT_SET: { status: 403, data: pinOwner },
 } as const

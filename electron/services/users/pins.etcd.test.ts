@@ -71,6 +71,15 @@ describe('a PIN', () => {
     expect(await records()).toEqual(['pin-set', 'pin-set'])
   })
 
+  it('says that a missing or locked PIN is one’s own at a change of cashier', async () => {
+    const takeOver = () => here.check(asking, 'mira', '0000', 'takes-over').catch(error => error)
+    expect(await takeOver()).toMatchObject({ code: 'PIN_NOT_SET', data: { isOwn: true } })
+    await here.set(admin, { username: 'mira', pin: '2468' })
+    for (let tries = 0; tries < 4; tries++) await takeOver()
+    for (let tries = 0; tries < 2; tries++)
+      expect(await takeOver()).toMatchObject({ code: 'PIN_LOCKED', data: { isOwn: true } })
+  })
+
   it('is locked by five wrong ones in a row, at whichever tills, until there is a new one', async () => {
     await here.set(ines, { username: 'ines', pin: '4711' })
     expect(await guess(here, '0000')).toBe('PIN_WRONG')

@@ -40,10 +40,10 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
     )
 
   /** Counts a try before checking the PIN, so that at most five concurrent guesses from any tills are checked. */
-  const counted = (user: User): Change<User> => {
-    if (!user.pinHash) throw new Refusal('PIN_NOT_SET', { name: user.name })
+  const counted = (user: User, use: Use): Change<User> => {
+    if (!user.pinHash) throw new Refusal('PIN_NOT_SET', ownerOf(user, use))
     const wrong = user.wrongPins ?? 0
-    if (wrong >= wrongPinsAtMost) throw new Refusal('PIN_LOCKED', { name: user.name })
+    if (wrong >= wrongPinsAtMost) throw new Refusal('PIN_LOCKED', ownerOf(user, use))
     const value = { ...user, wrongPins: wrong + 1 }
     // The try that may lock the PIN is audited, whether or not it succeeds.
     return value.wrongPins === wrongPinsAtMost
@@ -73,10 +73,10 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
     },
 
     async check(asking, username, pin, use = 'approves') {
-      const user = await editOwner(asking, username, use, counted)
+      const user = await editOwner(asking, username, use, stored => counted(stored, use))
       if (!(await passwordFits(user.pinHash, pin))) {
         const left = wrongPinsAtMost - (user.wrongPins ?? 0)
-        throw left > 0 ? new Refusal('PIN_WRONG', { left }) : new Refusal('PIN_LOCKED', { name: user.name })
+        throw left > 0 ? new Refusal('PIN_WRONG', { left }) : new Refusal('PIN_LOCKED', ownerOf(user, use))
       }
       await editOwner(asking, username, use, now => ({
         value: { ...now, wrongPins: undefined },
@@ -86,6 +86,8 @@ export function createPins(options: { connection: Connection; book: Book }): Pin
     },
   }
 }
+
+const ownerOf = ({ name }: User, use: Use) => ({ name, isOwn: use === 'takes-over' })
 
 /** @throws Refusal `FORBIDDEN` */
 function requireRole({ state, role }: User, needs: 'cashier' | 'manager'): void {

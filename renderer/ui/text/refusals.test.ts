@@ -125,6 +125,12 @@ describe('the sentence for a refusal', () => {
     expect(what).toBe('Row F, seat 9 is held by T02 (Jonas Weber), and 2 more.')
   })
 
+  it.each(['PIN_LOCKED', 'PIN_NOT_SET'] as const)('sends the owner of a PIN to their password: %s', code => {
+    const next = (isOwn: boolean) => refusalSentence(new Refusal(code, { name: 'Mira', isOwn })).next
+    expect(next(true)).toMatch(/^Sign in with your password/)
+    expect(next(false)).toMatch(/^Ask another supervisor/)
+  })
+
   it('tells what can be held again when a hold ran out', () => {
     const free = { eventId: 'e1', areaId: 'stalls', slot: 10 }
     const next = (data: RefusalData<'HOLD_EXPIRED'>) =>

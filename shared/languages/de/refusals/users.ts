@@ -4,6 +4,8 @@ import { commonText } from '../common'
 import { counted } from '../format'
 import { says } from './phrases'
 
+const setOwnPin = 'Melden Sie sich mit Passwort an, und wählen Sie unter Ihrem Namen „Ihre PIN“.'
+
 export const accessSentences: Sentences<typeof accessRefusals> = {
   NOT_SIGNED_IN: () =>
     says('Sie sind nicht mehr angemeldet.', 'Melden Sie sich an, und versuchen Sie es erneut.'),
@@ -48,14 +50,14 @@ export const accessSentences: Sentences<typeof accessRefusals> = {
   APPROVAL_NEEDED: () => says('Eine Aufsicht muss zustimmen.', 'Bitten Sie sie, hier ihre PIN einzugeben.'),
   PIN_WRONG: ({ left }) =>
     says('Die PIN ist falsch.', `Noch ${counted(left, 'Versuch', 'Versuche')} bis zur Sperre.`),
-  PIN_LOCKED: ({ name }) =>
+  PIN_LOCKED: ({ name, isOwn }) =>
     says(
       `Die PIN von ${name} ist nach zu vielen Fehlversuchen gesperrt.`,
-      'Fragen Sie eine andere Aufsicht. Eine neue PIN hebt die Sperre auf.',
+      isOwn ? setOwnPin : 'Fragen Sie eine andere Aufsicht. Eine neue PIN hebt die Sperre auf.',
     ),
-  PIN_NOT_SET: ({ name }) =>
+  PIN_NOT_SET: ({ name, isOwn }) =>
     says(
       `${name} hat noch keine PIN.`,
-      'Fragen Sie eine andere Aufsicht, oder lassen Sie eine PIN festlegen.',
+      isOwn ? setOwnPin : 'Fragen Sie eine andere Aufsicht, oder lassen Sie eine PIN festlegen.',
     ),
 }

@@ -3,6 +3,8 @@ import type { Sentences } from '../../sentence'
 import { commonText } from '../common'
 import { count, isOne } from '../format'
 
+const setOwnPin = 'Sign in with your password, and choose “Your PIN” in the menu with your name.'
+
 export const accessSentences: Sentences<typeof accessRefusals> = {
   NOT_SIGNED_IN: () => ({ what: 'You are no longer signed in.', next: 'Sign in and try again.' }),
   SIGN_IN_FAILED: () => ({
@@ -56,13 +58,13 @@ export const accessSentences: Sentences<typeof accessRefusals> = {
       ? 'One more try before it is locked.'
       : `${count(left)} more tries before it is locked.`,
   }),
-  PIN_LOCKED: ({ name }) => ({
+  PIN_LOCKED: ({ name, isOwn }) => ({
     what: `${name}’s PIN is locked after too many wrong tries.`,
-    next: 'Ask another supervisor. A new PIN unlocks it.',
+    next: isOwn ? setOwnPin : 'Ask another supervisor. A new PIN unlocks it.',
   }),
-  PIN_NOT_SET: ({ name }) => ({
+  PIN_NOT_SET: ({ name, isOwn }) => ({
     what: `${name} has no PIN yet.`,
-    next: 'Ask another supervisor, or ask them to sign in and set one.',
+    next: isOwn ? setOwnPin : 'Ask another supervisor, or ask them to sign in and set one.',
   }),
 }
 

@@ -71,3 +71,15 @@ it('says whose end took the nodes along', () => {
     { is: 'quorum-lost', closedTill: 'T01' },
   ])
 })
+
+it('lets a node join and leave once, whether its name or its endpoint is known first', () => {
+  const changes = new Changes()
+  const endpoint = 'http://127.0.0.1:2381'
+  const [listed, asked] = [node('b', { answers: false }), node('b', { endpoint })]
+  const silent = { ...asked, answers: false }
+  const told = (...looks: ClusterNode[][]) =>
+    looks.flatMap(more => changes.since(picture([node('a'), ...more]), 0)).map(({ is }) => is)
+  expect(told([], [listed], [asked], [listed], [])).toEqual(['joined', 'left'])
+  expect(told([node(endpoint, { endpoint })], [asked], [])).toEqual(['joined', 'left'])
+  expect(told([silent, listed], [asked], [])).toEqual(['joined', 'node-back', 'left'])
+})

@@ -10,8 +10,13 @@ export interface Picture {
   closedTill?: string | undefined
 }
 
-/** Prefers the endpoint, because a node may answer before its name is known. */
-const placeOf = ({ endpoint, name }: Picture['nodes'][number]): string => endpoint ?? name
+/** A node may answer before its name is known, or be listed as a member before the till has its endpoint. */
+const isSame = (one: ClusterNode, other: ClusterNode): boolean =>
+  one.endpoint && other.endpoint ? one.endpoint === other.endpoint : one.name === other.name
+
+/** Until a new node has answered, a look can have it twice: at its endpoint, and as a member without one. */
+const eachOnce = (nodes: readonly ClusterNode[]) =>
+  nodes.filter(node => node.endpoint || !nodes.some(other => other.endpoint && isSame(other, node)))
 
 /** Writes down what changed from one look at the cluster to the next. */
 export class Changes {
@@ -23,7 +28,8 @@ export class Changes {
   #since = new Map<string, number>()
 
   /** @param now milliseconds on the same monotonic clock */
-  since(picture: Picture, now: number): Happened[] {
+  since(seen: Picture, now: number): Happened[] {
+    const picture = { ...seen, nodes: eachOnce(seen.nodes) }
     const before = this.#before
     this.#before = picture
     const leader = picture.nodes.find(({ role }) => role === 'leader')?.name
@@ -37,11 +43,13 @@ export class Changes {
       ...this.#quorum(before, picture, now),
       ...(leader && led && leader !== led ? [{ is: 'leader', node: leader } as const] : []),
       ...picture.nodes.flatMap(node => {
-        const own = before.nodes.find(other => placeOf(other) === placeOf(node))
-        return own ? this.#node(own, node, now) : [{ is: 'joined', node: node.name } as const]
+        const own = before.nodes.find(other => isSame(other, node))
+        if (!own) return [{ is: 'joined', node: node.name } as const]
+        // Without an endpoint it was not asked, which is no silence.
+        return own.endpoint === node.endpoint ? this.#node(own, node, now) : []
       }),
       ...before.nodes
-        .filter(node => !picture.nodes.some(other => placeOf(other) === placeOf(node)))
+        .filter(node => !picture.nodes.some(other => isSame(other, node)))
         .map(({ name }) => ({ is: 'left', node: name }) as const),
     ]
   }

@@ -40,6 +40,7 @@ it('brings back what was sold until the backup, and what was there before when i
   for (const slot of [1, 2, 3]) await sell(till, slot)
   const first = await backUp()
   expect(first).toMatchObject({ status: 0, said: { ok: true } })
+  expect(first.err.at(-1)).toBe(`Wrote ${(first.said.bytes / 1e6).toFixed(1)} MB to ${file}.`)
   expect(first.said.revision).toBeLessThanOrEqual((await house.keys.range('', '\0')).revision)
   const restored = await restore()
   expect(restored).toMatchObject({ status: 0, said: first.said })

@@ -24,8 +24,8 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
     const path = fileOf('backup', invocation)
     checkTarget(path)
     return withCluster(invocation, async (connection, log) => {
-      const written = await saveSnapshot(connection, path)
-      io.err(`Wrote ${(written / 1e6).toFixed(1)} MB. Restoring it to a temporary cluster, to verify it`)
+      await saveSnapshot(connection, path)
+      io.err('Restoring the backup to a temporary cluster, to verify it')
       const binary = await obtainEtcd({
         cacheDir: defaultCacheDir(),
         data: path,
@@ -34,7 +34,9 @@ With --json the last line is {"ok","revision","keys","bytes"}.`,
       })
       const { namespace, credentials } = connection.access
       const checked = await checkBackup({ path, binary, namespace, credentials, isNew: true }, log)
+      // The check writes the file again if the house has erased somebody, so only now is its size known.
       const { size: bytes } = await stat(path)
+      io.err(`Wrote ${(bytes / 1e6).toFixed(1)} MB to ${path}.`)
       const { revision, keys, violations } = checked
       const ok = violations.length === 0
       if (flags.json) io.out(JSON.stringify({ ok, revision, keys, bytes }))

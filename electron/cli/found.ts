@@ -11,10 +11,10 @@ export const foundHelp = `  --fail-if-empty    ends with ${nothingFound} instead
 /** @returns the exit status for these rows. If there are none, `sentence` tells a person so. */
 export function statusOfFound(
   rows: readonly unknown[],
-  sentence: string,
+  sentence: string | undefined,
   { flags, values, io }: Invocation,
 ): number {
   if (rows.length > 0) return 0
-  if (!flags.json) io.err(sentence)
+  if (sentence && !flags.json) io.err(sentence)
   return values['fail-if-empty'] ? nothingFound : 0
 }

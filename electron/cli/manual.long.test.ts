@@ -54,6 +54,15 @@ it('every command prints the JSON line and ends with the status that the manual 
     out: [],
     err: [expect.stringContaining('business days until 1999-01-01')],
   })
+  for (const name of ['settlement', 'pace', 'seats', 'seats-packed'])
+    expect(await run('report', name)).toMatchObject({
+      status: statusFor('finds nothing'),
+      line: { rows: [] },
+      err: [expect.stringContaining('Add --event')],
+    })
+  expect((await answerOf(['report', 'settlement', '--event', 'nope', ...where])).err).toEqual([
+    'Nothing was found for the event "nope".',
+  ])
   expect((await run('audit', '--frob')).status).toBe(statusFor('asked wrongly'))
   await connection.txn({ compare: [], success: [put('event:broken', '{')] })
   expect(await run('audit')).toMatchObject({ status: statusFor('a check failed'), line: { ok: false } })

@@ -7,6 +7,9 @@ import { type Command, CommandFailure, type Invocation } from './command'
 import { foundHelp, foundOptions, statusOfFound } from './found'
 import { givenFilter, withDays } from './report-filter'
 
+/** These have rows only for one event, whatever the days. */
+const ofOneEvent: readonly ReportName[] = ['settlement', 'pace', 'seats', 'seats-packed']
+
 /** `cli report NAME`: prints a report's rows for other programs to read. */
 export const reportCommand: Command = {
   usage: 'NAME [--from DAY --until DAY] [--event ID] [--type NAME] [--currency CODE] [--fail-if-empty]',
@@ -16,7 +19,7 @@ their revision. Amounts are in the currency's smallest unit.
 ${reportNames.map(name => `  ${name.padEnd(16)}${booksText.reports[name].question}`).join('\n')}
 
   --from, --until    first and last business day, such as 2026-11-20 (default: first sale to today)
-  --event, --type    one event by its id; one event type
+  --event, --type    one event by its id; one event type. These need --event: ${ofOneEvent.join(', ')}
   --currency         default: the one with the highest sales
 ${foundHelp}
 
@@ -48,6 +51,13 @@ With --json the last line is {"report","revision","currency","rows":[…]}.`,
     const { revision, currency } = page
     if (flags.json) io.out(JSON.stringify({ report: name, revision, currency, rows }))
     else for (const row of rows) io.out(JSON.stringify(row))
+    if (ofOneEvent.includes(name)) {
+      if (given.eventId)
+        return statusOfFound(rows, `Nothing was found for the event "${given.eventId}".`, invocation)
+      // Scripts were promised the status of an empty answer, so this is no failure.
+      io.err(`The report ${name} is about one event. Add --event ID; "report by-event" lists the ids.`)
+      return statusOfFound(rows, undefined, invocation)
+    }
     const days = `${given.from ? `from ${filter.from} ` : ''}until ${filter.until}`
     const sentence = `Nothing was found for the business days ${days}. Sales after midnight belong to the day before.`
     return statusOfFound(rows, sentence, invocation)

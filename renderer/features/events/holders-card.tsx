@@ -1,8 +1,10 @@
 import { useEffect } from 'react'
 import type { FoundOrders } from '#shared/orders/find-orders'
+import { useOutbox } from '../../stores/shown-states'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
+import { Tag } from '../../ui/chip'
 import { FailureCallout } from '../../ui/failure-callout'
 import { eventsText, ordersText } from '../../ui/text/later'
 import { useLatest } from '../../ui/use-latest'
@@ -17,12 +19,13 @@ async function readOn(eventId: string, before?: FoundOrders): Promise<FoundOrder
 /** Who has tickets for an event that is being moved, and how to reach them. */
 export function HoldersCard({ eventId }: { eventId: string }) {
   const { answer, state, run } = useLatest(readOn)
+  const hasServer = useOutbox()?.hasServer
   useEffect(() => void run(eventId), [run, eventId])
   if (answer?.rows.length === 0) return null
   return (
     <Card title={text.title}>
       <div className="grid gap-3 p-4">
-        <p className="text-warn">{text.why}</p>
+        <p className="text-warn">{hasServer === false ? text.whyAll : text.why}</p>
         <FailureCallout state={state} />
         <ul aria-label={text.title} className="grid select-text gap-2 wrap-anywhere">
           {answer?.rows.map(({ number, buyer, customerName, customerPhone, events }) => (
@@ -40,6 +43,7 @@ export function HoldersCard({ eventId }: { eventId: string }) {
                   .filter(Boolean)
                   .join(' · ')}
               </p>
+              {hasServer && buyer?.email && <Tag tone="ok">{text.mailed}</Tag>}
             </li>
           ))}
         </ul>

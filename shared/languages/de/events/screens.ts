@@ -171,7 +171,10 @@ export const eventsText: Catalogue['eventsText'] = {
   passes: { title: 'Gültig am', hint: 'Ein Ticket ohne gewählten Tag gilt an allen Tagen.' },
   holders: {
     title: 'Tickets für den alten Termin',
-    why: 'Sie bleiben gültig, und Nachdrucke zeigen den neuen Termin. Bitte benachrichtigen Sie diese Personen.',
+    why: 'Sie bleiben gültig, und Nachdrucke zeigen den neuen Termin. Bitte benachrichtigen Sie alle ohne den Vermerk „Erhält E-Mail“.',
+    whyAll:
+      'Sie bleiben gültig, und Nachdrucke zeigen den neuen Termin. Das Haus hat keinen Mailserver: Bitte benachrichtigen Sie alle.',
+    mailed: 'Erhält E-Mail',
     nameless: 'Laufkunde',
     more: 'Mehr zeigen',
   },
@@ -187,7 +190,7 @@ export const eventsText: Catalogue['eventsText'] = {
     openDraft: 'Verkauf starten',
     close: 'Verkauf schließen',
     visitorsCancel: 'Gäste dürfen Reservierungen aufheben',
-    closeHint: 'Neue Plätze lassen sich nicht mehr halten. Offene Warenkörbe können noch bezahlt werden.',
+    closeHint: 'Das Schließen stoppt neue Verkäufe. Offene Warenkörbe können noch bezahlt werden.',
     copy: 'Kopieren',
     cancel: 'Veranstaltung absagen…',
     remove: 'Veranstaltung entfernen',

@@ -174,7 +174,10 @@ export const eventsText = {
   passes: { title: 'Valid on', hint: 'A ticket without a chosen day is valid on all days.' },
   holders: {
     title: 'Tickets for the old date',
-    why: 'They stay valid, and reprints show the new date. Please tell these people.',
+    why: 'They stay valid, and reprints show the new date. Please tell everybody who is not marked “Gets an e-mail”.',
+    whyAll:
+      'They stay valid, and reprints show the new date. The house has no mail server, so please tell all these people.',
+    mailed: 'Gets an e-mail',
     nameless: 'Walk-up',
     more: 'Show more',
   },
@@ -190,7 +193,7 @@ export const eventsText = {
     openDraft: 'Put on sale',
     close: 'Close the sale',
     visitorsCancel: 'Guests may cancel reservations',
-    closeHint: 'No new places can be held. Baskets that already hold places can still be paid.',
+    closeHint: 'Closing stops new sales. Baskets that already hold places can still be paid.',
     copy: 'Copy',
     cancel: 'Cancel the event…',
     remove: 'Remove the event',

@@ -17,8 +17,9 @@ export function movementKinds({ number, shift }: Drawer, { here }: DrawersState,
       number === safe ? !(ends.includes('drawer') && ends.includes('safe')) : ends.includes('drawer')
     return fits && mayCall(here === number ? needs : 'manager', role)
   })
-  // The safe's usual movement comes first.
-  return kinds.sort((one, other) => Number(other === 'bank-bag') - Number(one === 'bank-bag'))
+  // A form begins with the first kind, and the safe's cash usually comes from the bank or goes there.
+  const isUsual = (kind: MadeKind) => kind === 'from-bank' || kind === 'bank-bag'
+  return kinds.sort((one, other) => Number(isUsual(other)) - Number(isUsual(one)))
 }
 
 /** Whether a kind of movement brings cash into this drawer. */

@@ -57,7 +57,7 @@ it('leaves a tray in another till, and the safe, to managers', () => {
   for (const drawer of [other, safe])
     expect(Object.values(allowedWith(drawer, house, nora))).not.toContain(true)
   expect(allowedWith(other, house, aoife)).toMatchObject({ takeOut: true, takeOver: true, count: true })
-  expect(movementKinds(safe, house, aoife)).toContain('bank-bag')
+  expect(movementKinds(safe, house, aoife).slice(0, 2)).toEqual(['from-bank', 'bank-bag'])
   expect(movementKinds(other, houseOf([other], 1), nora)).toEqual(['change-in', 'drop', 'petty-cash'])
 })
 

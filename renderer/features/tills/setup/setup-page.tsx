@@ -37,7 +37,8 @@ export function SetupPage() {
             </li>
           ))}
         </ol>
-        <div className="mt-5 ml-10 flex flex-wrap gap-2">
+        <p className="mt-5 ml-10 text-ink-soft">{setupText.safe}</p>
+        <div className="mt-3 ml-10 flex flex-wrap gap-2">
           <Button kind="primary" size="touch" onClick={() => navigate(hallsPath)}>
             {setupText.firstHall}
           </Button>

@@ -26,7 +26,9 @@ export const drawerSentences: Sentences<typeof drawerRefusals> = {
   HOLDS_LESS: ({ isSafe }) =>
     says(
       `Laut den Büchern liegt nicht so viel ${isSafe ? 'im Tresor' : 'in der Kassenlade'}.`,
-      'Prüfen Sie den Betrag.',
+      isSafe
+        ? 'Prüfen Sie den Betrag. Geld von der Bank erfasst die Leitung unter Kassenlade → Tresor → Einlage.'
+        : 'Prüfen Sie den Betrag.',
     ),
   PAPER_NUMBERS_NEEDED: () =>
     says(

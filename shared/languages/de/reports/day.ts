@@ -158,7 +158,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     atEnd: 'Im Tresor nach diesem Tag',
     now: 'Jetzt im Tresor',
     belowZero:
-      'Der Tresor gab Bargeld aus, das nie gebucht wurde. Erfassen Sie es unter Kassenlade als Geld von der Bank.',
+      'Der Tresor gab Bargeld aus, das nie gebucht wurde. Erfassen Sie es unter Kassenlade → Tresor → Einlage.',
     bag: 'Geldtasche für die Bank',
     amount: 'Betrag',
     bagNumber: 'Nummer der Tasche',

@@ -5,6 +5,7 @@ export const setupText: Catalogue['setupText'] = {
   title: 'Kasse einrichten',
   intro: 'Vier kurze Schritte. Sie können jeden überspringen und später unter Verwaltung nachholen.',
   steps: { house: 'Haus', printer: 'Drucker', scanner: 'Scanner', computer: 'Computer' },
+  safe: 'Erfassen Sie vor der ersten Schicht das Bargeld im Tresor unter Kassenlade → Tresor → Einlage.',
   firstHall: 'Saal zeichnen',
   firstEvent: 'Veranstaltung anlegen',
   secondTill: 'Zweite Kasse einladen',

@@ -20,7 +20,9 @@ export const drawerSentences: Sentences<typeof drawerRefusals> = {
   }),
   HOLDS_LESS: ({ isSafe }) => ({
     what: `By the books, the ${isSafe ? 'safe' : 'drawer'} does not hold that much.`,
-    next: 'Check the amount.',
+    next: isSafe
+      ? 'Check the amount. A manager records cash from the bank under Drawer → Safe → Cash in.'
+      : 'Check the amount.',
   }),
   PAPER_NUMBERS_NEEDED: () => ({
     what: 'Since the restore, the next number may already be on paper.',

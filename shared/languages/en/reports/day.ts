@@ -165,8 +165,7 @@ export const dayPageText = {
     float: (number: number) => `Float for tomorrow in drawer ${number}`,
     atEnd: 'In the safe after this day',
     now: 'In the safe now',
-    belowZero:
-      'The safe gave out cash that the books never got. Record it under Drawer, as cash from the bank.',
+    belowZero: 'The safe gave out cash that the books never got. Record it under Drawer → Safe → Cash in.',
     bag: 'Bank bag',
     amount: 'Amount',
     bagNumber: 'Number of the bag',

@@ -4,6 +4,7 @@ export const setupText = {
   title: 'Set up this till',
   intro: 'Four short steps. You can skip any of them, and come back under Manage.',
   steps: { house: 'House', printer: 'Printer', scanner: 'Scanner', computer: 'Computer' },
+  safe: 'Before the first shift, record the cash in your safe under Drawer → Safe → Cash in.',
   firstHall: 'Draw your hall',
   firstEvent: 'Create an event',
   secondTill: 'Invite a second till',

@@ -38,6 +38,17 @@ test(
     for (const key of ['F1', '5', '0', 'Enter']) await keyboard.press(key)
     await expect(exercises).toContainText('Right: Change')
 
+    const help = page.getByRole('dialog', { name: 'Help' })
+    await keyboard.press('Control+k')
+    await page.getByRole('dialog').getByRole('combobox').fill('help')
+    await page.getByRole('option', { name: 'Help', exact: true }).click()
+    await expect(help.getByRole('textbox')).toBeFocused()
+    await keyboard.press('Escape')
+    await page.getByRole('button', { name: 'appearance and sign-out' }).click()
+    await expect(page.getByRole('menuitem')).toHaveText(['Help', 'Sign out'])
+    await page.getByRole('menuitem', { name: 'Help' }).click()
+    await expect(help).toBeVisible()
+
     await page.reload()
     await expect(band).toBeVisible()
     await expect(exercises.getByRole('button', { name: 'Change: done' })).toBeVisible()

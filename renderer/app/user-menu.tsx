@@ -28,7 +28,7 @@ export function UserMenu({ user }: { user: SessionUser }) {
       <MenuPanel>
         <Choice label={appText.menu.theme} names={appText.menu.themes} value={theme} onValue={chooseTheme} />
         <Choice label={languagesText.own} names={languageNames} value={language} onValue={chooseLanguage} />
-        {!trainingId && <Entries user={user} />}
+        <Entries user={user} />
         <Menu.Separator className="my-1 border-line border-t" />
         <Menu.Item className={menuItemLook} onClick={() => void leave()}>
           <LogOut size={16} aria-hidden className="absolute left-2" />
@@ -40,7 +40,9 @@ export function UserMenu({ user }: { user: SessionUser }) {
 }
 
 function Entries({ user }: { user: SessionUser }) {
-  const entries = inOrder(useDeclared('menu')).filter(({ needs }) => mayCall(needs, user.role))
+  const entries = inOrder(useDeclared('menu')).filter(
+    ({ needs, alsoInTraining }) => mayCall(needs, user.role) && (alsoInTraining || !trainingId),
+  )
   return (
     <>
       <Menu.Separator className="my-1 border-line border-t" />

@@ -66,8 +66,10 @@ export interface Part extends Shown {
   Component: ComponentType
 }
 
-/** An entry of the user's menu. A training shows none: a password that is changed there would be the real one. */
+/** An entry of the user's menu. */
 export interface MenuEntry extends Shown {
+  /** A training hides the other entries: a password that is changed there would be the real one. */
+  alsoInTraining?: true
   label: string
   Icon: LucideIcon
   /** The key that does the same. */

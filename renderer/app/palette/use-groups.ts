@@ -92,6 +92,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
       { id: 'training', title: appText.menu.training, run: () => toggleOverlay('training') },
       { id: 'notifications', title: appText.notifications.title, run: () => toggleOverlay('notifications') },
     )
+  if (!onlyFinds) places.push({ id: 'help', title: appText.help, run: () => toggleOverlay('help') })
   const things = found.map(
     ({ heading, found: own }): Group => ({
       heading,

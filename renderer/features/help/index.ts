@@ -9,6 +9,7 @@ export const feature: Feature = {
     {
       place: 70,
       needs: 'signed-in',
+      alsoInTraining: true,
       label: appText.help,
       Icon: CircleHelp,
       choose: () => toggleOverlay('help'),

@@ -27,6 +27,17 @@ it('links to its own pages only, and shows its own pictures', () => {
   expect(pageAsHtml(contents)).not.toContain('engineers')
 })
 
+it('leads each link with an anchor to its heading, and gives each link of the settings one', () => {
+  const linksOf = (page: string) =>
+    [...pageAsHtml(page).matchAll(/data-page="(.+?)"/g)].map(([, address = '']) => address)
+  const anchored = linksOf(contents)
+    .flatMap(linksOf)
+    .filter(address => address.includes('#'))
+  expect([...anchored, ...linksOf('office/settings')].filter(address => spotAt(address).place === 0)).toEqual(
+    [],
+  )
+})
+
 it.each([
   ['take a backup', 'Take a backup, and choose where it goes'],
   ['reprint', 'Reprint, or correct a payment'],
@@ -35,6 +46,19 @@ it.each([
   ['Shift+F10', 'Give money back to a card'],
   ['shift f10', 'Give money back to a card'],
   ['how do I refund', 'Refund or void'],
+  ['add cashier', 'Add a cashier, manager or admin'],
+  ['add user', 'Add a cashier, manager or admin'],
+  ['booking fee', 'Set booking fee and tax'],
+  ['comp', 'Prices and extras'],
+  ['complimentary', 'Prices and extras'],
+  ['promo code', 'Create a voucher'],
+  ['coupon', 'Create a voucher'],
+  ['Ticket keys', 'Shut a till out'],
+  ['PIN locked', 'Set a PIN, or replace a locked one'],
+  ['GDPR', 'Erase a customer (GDPR)'],
+  ['audit trail', 'Read the audit trail'],
+  ['populate', 'Commands'],
+  ['check-figures', 'Commands'],
 ])('finds the answer to “%s” among the first two', (words, title) => {
   expect(
     partsWith(words)

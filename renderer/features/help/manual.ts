@@ -67,9 +67,16 @@ export function spotAt(address: string): Spot {
 }
 
 const pages = Object.keys(texts).map(path => path.slice(docs.length, -'.md'.length))
-// The reference is for programmers, and would crowd out what the staff looks for.
-const parts = pages.filter(page => page !== contents && !page.startsWith('reference/')).flatMap(partsOf)
+const parts = pages.filter(page => page !== contents).flatMap(partsOf)
 const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', 'of'])
+/** Other houses' words for what the manual calls by one name. */
+const synonyms = new Map([
+  ['comp', 'complimentary'],
+  ['promo', 'voucher'],
+  ['coupon', 'voucher'],
+  ['privacy', 'gdpr'],
+  ['dsgvo', 'gdpr'],
+])
 const index = new MiniSearch({
   fields: ['title', 'pageTitle', 'words'],
   // The usual tokenizer leaves backticks on a word.
@@ -100,12 +107,28 @@ export function partsWith(words: string): Part[] {
     /^`(f\d+|(alt|ctrl|shift)\+.+)`$/.test(key) &&
     parts.filter(part => part.words.toLowerCase().includes(key))
   if (naming) return naming.slice(0, 12)
-  const found = index.search(words, {
+  const asked = words
+    .trim()
+    .toLowerCase()
+    .replace(/\p{L}+/gu, word => synonyms.get(word) ?? word)
+  const found = index.search(asked, {
     prefix: true,
     combineWith: 'AND',
     boost: { title: 4, pageTitle: 2 },
-    // Most readers are cashiers.
-    boostDocument: id => (parts[id]?.page.startsWith('counter/') ? 1.5 : 1),
+    boostDocument(id) {
+      const { page = '', words: text = '' } = parts[id] ?? {}
+      // The words of a screen stand in italics, alone or at the end of a path.
+      const isLabel = asked.includes(' ') && text.toLowerCase().includes(`${asked}*`)
+      // A table's row that begins with a command or a flag defines it.
+      const isDefined = text.includes(`\n| \`${asked}`)
+      // Most readers are cashiers.
+      return (page.startsWith('counter/') ? 1.5 : 1) * (isLabel || isDefined ? 5 : 1)
+    },
   })
-  return found.slice(0, 12).flatMap(({ id }) => parts[id] ?? [])
+  // The reference is for programmers, and must not crowd out what the staff looks for.
+  const isReference = ({ page }: Part) => Number(page.startsWith('reference/'))
+  return found
+    .flatMap(({ id }) => parts[id] ?? [])
+    .sort((one, other) => isReference(one) - isReference(other))
+    .slice(0, 12)
 }

@@ -8,7 +8,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/pin',
-      help: 'office/settings#set-your-pin',
+      help: 'operating/staff#set-a-pin-or-replace-a-locked-one',
       entry: { place: 110, name: words => words.manageText.pages.pin },
       Component: loadedLater('PinPage', () => import('./pin-page')),
     },

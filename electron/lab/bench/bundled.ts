@@ -3,6 +3,13 @@ import { build, type Plugin } from 'vite'
 
 const root = join(import.meta.dirname, '..', '..', '..')
 
+/** The bundle has no scripts for child processes, so they must be found among the sources. */
+const withSourceFolders: Plugin = {
+  name: 'source-folders',
+  transform: (code, id) =>
+    code.replaceAll('source: import.meta.dirname', () => `source: ${JSON.stringify(dirname(id))}`),
+}
+
 /**
  * Bundles a process of a bench or a campaign like the application. When run from source, the loader names every closure that a sale
  * creates, a cost that the application never pays.
@@ -14,7 +21,7 @@ export async function bundled(path: string, plugins: Plugin[] = []): Promise<str
   const rollupOptions = { output: { entryFileNames: name } }
   await build({
     root,
-    plugins,
+    plugins: [...plugins, withSourceFolders],
     configFile: false,
     logLevel: 'error',
     build: { ssr: path, target: 'node20.19', outDir, rollupOptions },

@@ -90,6 +90,7 @@ export async function runRestores(
   await sell(stage, {
     'an erasure': grows(() => erasedIn(world).length),
     'an e-mail': grows(() => recipients.length),
+    'a settlement': grows(() => stored(stage, 'settlement').length),
     'a Z report': grows(() => stored(stage, 'closing').length),
   })
   shop.goOnWithRevoked(former)

@@ -1,4 +1,5 @@
 import { newId } from '#shared/base/ids'
+import { draftOf, hasNews, lineOf } from '#shared/drawers/settlement'
 import type { Services } from '../../../capabilities'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace } from '../../../keyspace'
@@ -11,7 +12,14 @@ import { manager } from '../till/window'
 export const fewCustomers = 3
 
 /** The operations of every campaign, and those that need a whole application. */
-export const operationsOf = ({ connection, customers, drawers, mail }: Services): Operation[] => [
+export const operationsOf = ({
+  connection,
+  customers,
+  drawers,
+  mail,
+  settlements,
+  warehouse,
+}: Services): Operation[] => [
   // Erasures need a supply.
   ...operations.map(one => (one.name === 'make a customer' ? { ...one, weight: 4 } : one)),
   {
@@ -35,6 +43,28 @@ export const operationsOf = ({ connection, customers, drawers, mail }: Services)
       await recorder.attempt('answer for the numbers on paper', { does: 'nothing-checked' }, () =>
         drawers.goOnAfter(manager, { operationId: newId(), numbers: {} }),
       )
+    },
+  },
+  {
+    name: 'settle a performance',
+    weight: 2,
+    // Each till that settles runs a process for its reports.
+    can: window => window.terminal.id === 'T01' && hasSold(window),
+    async run(window) {
+      const { currency, lines } = aSale(window).order
+      const eventIds = lines.slice(0, 1).map(({ eventId }) => eventId)
+      const { today } = drawers.state.state()
+      await window.recorder.attempt('settle a performance', { does: 'nothing-checked' }, async () => {
+        const { settlements: closed, last } = await settlements.settlements({})
+        const [page] = await warehouse.read([
+          { names: ['statement'], filter: { from: today, until: today, currency } },
+        ])
+        const now = page?.reports.flatMap(({ rows }) => rows.map(lineOf)) ?? []
+        const terms = { shareBasisPoints: 50_00, costsMinor: 0, costsFor: '' }
+        const seen = draftOf(closed, { eventIds, currency, now, last }, terms)
+        if (seen && hasNews(seen))
+          await settlements.settle(manager, { operationId: newId(), eventIds, seen, paidBy: 'transfer' })
+      })
     },
   },
   {

@@ -13,6 +13,7 @@ import { type Behind, ledgersBehind, requireOwnNumbers } from './numbers'
 import { obstacle } from './obstacle'
 import { placesAgain } from './places'
 import { type Loss, type LostRecord, lostSteps, type OrderStates } from './records'
+import { onFreeStandingPlaces } from './standing'
 
 /** A recovery, without the writes of the order and of its records. */
 export interface Plan extends OrderStates {
@@ -46,7 +47,11 @@ export async function planned(parts: Uses<'connection' | 'replica'>, loss: Loss)
   if (before && !reaches(replica.state, levels.changes)) throw obstacle('level')
   if (isThere)
     return { before, after: before, records, behind: [], compare, success: kept.map(key => remove(key)) }
-  const states = { before, after }
+  const mayMove = reaches(replica.state, levels.changes)
+  const states = {
+    before,
+    after: mayMove ? onFreeStandingPlaces(replica.state, { before, after }, kept) : after,
+  }
   const places = await placesAgain(parts, states, kept)
   const codes = await codesAgain(connection, states)
   await requireOwnNumbers(connection, states)

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
+import { scannedPaper } from '#shared/moves/moved-tickets'
 import { checkFigures } from '../../../book-keeper'
 import { storedAt } from '../../../book-keeper/stored'
-import { closeWith, openShift } from '../../../testing/drawer-house'
+import { keyspace } from '../../../keyspace'
+import { closeWith, openShift, sellFor } from '../../../testing/drawer-house'
 import { stepOn } from '../../../testing/goods-house'
 import { quietLog } from '../../../testing/log'
 import { admin } from '../../../testing/printing-till'
@@ -114,4 +116,26 @@ it('keeps both a note and a payment, whichever of them was lost', async () => {
   await missing(till).toMatchObject({ sales: [], tills: [] })
   for (const { orderId } of orders)
     expect(await till.page.orders.get({ orderId })).toMatchObject({ status: 'sold', note, payments: [{}] })
+}, 180_000)
+
+it('gives a late standing ticket another place as soon as its area has one, and keeps its paper valid', async () => {
+  await using house = await startRestoringHouse(2)
+  const away = await house.start('away')
+  const backup = await house.backUp()
+  const late = await sellFor(away.page, 'cash')
+  const till = await restoreOnNewTill(house, away, backup)
+  const since = [await sellFor(till.page, 'cash'), await sellFor(till.page, 'cash')]
+  await house.start('away')
+  await missing(till).toMatchObject({ sales: [{ orderId: late.orderId }], tills: [] })
+  const [place] = late.lines
+  const other = since.find(({ lines }) => lines[0]?.slot !== place?.slot)
+  if (!place || !other) throw new Error('the area has two places')
+  await till.page.orders.void({ ...stepOn(other), reason: 'Ill' })
+  await missing(till).toMatchObject({ sales: [] })
+  const [stored = ''] = Object.values(await house.stored(keyspace.order.key(late.orderId)))
+  expect(scannedPaper(JSON.parse(stored), { place, issue: 1 })).toMatchObject({
+    is: 'valid',
+    line: { slot: other.lines[0]?.slot },
+  })
+  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
 }, 180_000)

@@ -1,0 +1,40 @@
+import { newId } from '#shared/base/ids'
+import { type Reseating, withSeatsMoved } from '#shared/moves/moved-tickets'
+import type { Order, Place } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import { slotState } from '#shared/selling/occupancy'
+import { claimKey, claimsOf } from '../../../keyspace'
+import { type ReplicaState, stateOf } from '../../../replica'
+import type { OrderStates } from './records'
+
+/**
+ * The lost order, with a free standing place for each one that somebody else has by now. A ticket's code names its
+ * slot, so the order notes a move, which keeps the printed ticket valid.
+ * @param kept the keys of the claims that are kept for it
+ */
+export function onFreeStandingPlaces(
+  { houses }: ReplicaState,
+  { before, after }: OrderStates,
+  kept: readonly string[],
+): Order {
+  const own = new Set([...(before ? claimsOf(before).keys() : []), ...kept])
+  const wanted = claimsOf(after)
+  const used = new Set(after.lines.map(claimKey))
+  const byEvent = new Map<string, Reseating[]>()
+  for (const line of keptLines(after)) {
+    const { eventId, areaId, areaName, placeLabel } = line
+    const { area, claims } = houses.get(eventId)?.areas.get(areaId) ?? {}
+    if (!claims || area?.value.kind !== 'general-admission') continue
+    const isFree = ({ slot }: Place) => stateOf(claims, slot) === slotState.free
+    if (!wanted.has(claimKey(line)) || own.has(claimKey(line)) || isFree(line)) continue
+    const to = { eventId, areaId, slot: area.value.capacity - 1 }
+    while (to.slot >= 0 && (!isFree(to) || used.has(claimKey(to)))) to.slot--
+    if (to.slot < 0) continue
+    used.add(claimKey(to))
+    byEvent.set(eventId, [
+      ...(byEvent.get(eventId) ?? []),
+      { from: line, to: { ...to, areaName, placeLabel } },
+    ])
+  }
+  return [...byEvent.values()].reduce((order, changes) => withSeatsMoved(order, newId(), changes), after)
+}

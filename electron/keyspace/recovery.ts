@@ -66,13 +66,16 @@ export const conflict = aggregate('conflict', ['changeId'], recovery.conflict, {
   comesBack: 'alone',
 })
 
+/** The keys that a replay deletes for an erasure. etcd tells the journals only of those that were there. */
+const erased = z.array(z.object({ key: z.string(), was: z.string().optional() })).optional()
+
 /**
  * A transaction without an audit record writes this key, so that other tills know it for the application's. What
  * another program does to the keys is in no journal, and a restore undoes it.
  */
-export const stamp = aggregate('stamp', ['of'], z.looseObject({}), {
+export const stamp = aggregate('stamp', ['of'], z.looseObject({ erased }), {
   ...common,
   kept: false,
-  person: 'nobody',
+  person: 'by-own-rule',
   comesBack: 'never',
 })

@@ -7,9 +7,10 @@ import { type Duty, duty } from '../../terminal/duty'
 import type { Kept } from '../../terminal/kept'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, readOrders } from '../orders'
-import { momentOf } from './erasure'
+import { addressesFreed, erasedRecord, momentOf } from './erasure'
 import { type Moment, makeNameless, nameless } from './nameless'
 import { personalKeys, removal } from './personal-keys'
+import { changed, recordOf, recordsOf, withDoubles, without } from './records'
 
 /** The people and orders whose names a till's own files must forget. */
 export interface Erased {
@@ -42,6 +43,40 @@ export function withoutErasedNames(order: Order, { moment, usernames, orderIds }
   if (!orderIds.has(order.orderId) && !usernames.has(order.buyer ?? '')) return order
   const without = nameless(order, moment)
   return order.erasedAt === undefined ? without : { ...order, invoice: without.invoice }
+}
+
+/**
+ * Erases the records that are merged into an erased person, because the merge or the erasure came back late.
+ * @returns their usernames, for `finishErasures`
+ */
+export async function eraseDoubles(
+  connection: Connection,
+  erased: ReadonlyMap<string, unknown>,
+  { at }: Moment,
+): Promise<string[]> {
+  const all: string[] = []
+  if (erased.size === 0) return all
+  for await (const { kvs } of connection.pages(keyspace.user.prefix()))
+    for (const { value } of kvs) {
+      const decoded = value.includes('"mergedInto":') ? keyspace.user.decode(value) : undefined
+      const { username = '', mergedInto = '' } = decoded?.ok ? decoded.value : {}
+      if (!erased.has(mergedInto)) continue
+      const [person, double] = [await recordOf(connection, mergedInto), await recordOf(connection, username)]
+      // Somebody else may have taken the username.
+      if (!double || (person && !person.user.erasedAt)) continue
+      const records = await withDoubles(connection, double)
+      const usernames = records.map(({ user }) => user.username)
+      const neighbours = new Set(records.flatMap(({ user }) => without(user.household, usernames) ?? []))
+      const household = await recordsOf(connection, [...neighbours])
+      const success = [
+        ...usernames.map(one => erasedRecord(one, at)),
+        ...(await addressesFreed(connection, records)),
+        ...household.map(one => changed(one, { household: without(one.user.household, usernames) })),
+      ]
+      await connection.txn({ compare: [], success })
+      all.push(...usernames)
+    }
+  return all
 }
 
 /** An erasure that comes back late did not know what the person has got since the restore. This erases that too. */

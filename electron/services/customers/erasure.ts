@@ -170,13 +170,13 @@ function noNewOrder(username: string, records: Dossier['records'], orders: Dossi
   return { key, rangeEnd: prefixEnd(key), target: 'create', is: '<', revision: newest + 1 }
 }
 
-const erasedRecord = (username: string, erasedAt: string): Op =>
+export const erasedRecord = (username: string, erasedAt: string): Op =>
   put(
     keyspace.user.key(username),
     keyspace.user.encode({ username, name: noName, role: 'customer', state: 'disabled', erasedAt }),
   )
 
-async function addressesFreed(connection: Connection, records: Dossier['records']): Promise<Op[]> {
+export async function addressesFreed(connection: Connection, records: Dossier['records']): Promise<Op[]> {
   const freed: Op[] = []
   for (const { user } of records) {
     const kv = user.email === undefined ? undefined : await connection.get(addressKey(user.email))

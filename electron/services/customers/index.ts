@@ -8,6 +8,7 @@ import { createCustomers } from './service'
 export {
   afterErasures,
   type Erased,
+  eraseDoubles,
   erasedAmong,
   finishErasures,
   isNamed,

@@ -76,10 +76,25 @@ export function changeOf(
     .map(({ key, former, now }) => ({ key, former: lasting(key, former), value: lasting(key, now) }))
     .filter(({ former, value }) => (former ?? value) !== undefined)
   if (all.every(({ former, value }) => former === value)) return undefined
-  const writes = all.map(({ key, former, value }) => ({ key, value, was: fingerprint(key, former) }))
+  const erasing = erasingIn(written)
+  const erased = new Set(erasing.map(({ key }) => key))
+  const writes = all
+    .filter(({ key }) => !erased.has(key))
+    .map(({ key, former, value }): Write => ({ key, value, was: fingerprint(key, former) }))
+    .concat(erasing)
   const { houseId, eraId, past } = era
   return { houseId, eraId, past, revision, at, writes }
 }
+
+/** What a replay has deleted for an erasure, also where it found nothing. Another backup may have those keys. */
+const erasingIn = (written: readonly Written[]): Write[] =>
+  valuesOf({ writes: written.map(({ key, now }) => ({ key, value: now?.value })) }, keyspace.stamp)
+    .flatMap(({ erased = [] }) => erased)
+    .map(write => ({ ...write, erases: true }))
+
+/** The ids of the changes that this one has replayed, also through earlier replays. */
+export const originalsOf = ({ writes }: Change): string[] =>
+  writes.flatMap(({ key }) => keyspace.recovered.parts(key) ?? [])
 
 /** The readable values that a change has put under keys of one kind. */
 export function valuesOf<Value>(

@@ -3,7 +3,17 @@ import { readKeys } from '../../../cluster/read-keys'
 import { type Era, keyspace, kindAndParts } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { type Erased, erasedAmong, isNamed, withoutErasedNames } from '../../customers'
-import { type Change, holdsOrder, idOf, isPartOf, ordersOf, valuesOf, type Write } from './change'
+import {
+  type Change,
+  fingerprint,
+  holdsOrder,
+  idOf,
+  isPartOf,
+  ordersOf,
+  originalsOf,
+  valuesOf,
+  type Write,
+} from './change'
 
 const { user, email, audit, outbox } = keyspace
 
@@ -11,10 +21,24 @@ const { user, email, audit, outbox } = keyspace
 export interface Forgotten extends Erased {
   /**
    * What is left under each erased username. A chosen username keeps no record, and somebody else may take it, so it is
-   * forgotten only up to the change `until`.
+   * forgotten only up to the changes in `until`.
    */
-  left: Map<string, { record?: string | undefined; until?: string }>
+  left: Map<string, { record?: string | undefined; until?: End[] }>
 }
+
+/** Where a change stands in its own history, and where it was first made. */
+type End = Pick<Change, 'eraId' | 'past' | 'revision'> & { origin: string }
+
+const originOf = (change: Change): string => originalsOf(change).sort()[0] ?? idOf(change)
+
+function endAt(change: Change): End {
+  const { eraId, past, revision } = change
+  return { eraId, past, revision, origin: originOf(change) }
+}
+
+/** Ids alone do not tell: the replay of an erasure is newer than all that followed the erasure itself. */
+const isUpTo = (change: Change, end: End): boolean =>
+  originOf(change) <= end.origin || (isPartOf(end, change) && idOf(change) <= idOf(end))
 
 export async function forgottenIn(
   parts: Uses<'connection' | 'clock'>,
@@ -25,7 +49,9 @@ export async function forgottenIn(
   const left: Forgotten['left'] = new Map()
   const nameless = new Set<string>()
   /** Customers that the cluster has had, each with their last change. One whom it lacks now was erased. */
-  const had = new Map<string, string>()
+  const had = new Map<string, End>()
+  const forgetUpTo = (username: string, end: End) =>
+    left.set(username, { until: [...(left.get(username)?.until ?? []), end] })
   for await (const change of changes) {
     for (const one of ordersOf(change)) {
       if (one.erasedAt) nameless.add(one.orderId)
@@ -33,15 +59,15 @@ export async function forgottenIn(
       if (one.buyer) among.usernames.add(one.buyer)
     }
     for (const { username, role } of valuesOf(change, user))
-      if (role === 'customer' && isPartOf(era, change)) had.set(username, idOf(change))
+      if (role === 'customer' && isPartOf(era, change)) had.set(username, endAt(change))
     const isErasure = valuesOf(change, audit).some(({ action }) => action === 'customer-erased')
-    for (const { key, value } of change.writes) {
+    for (const { key, value, erases } of change.writes) {
       const owner = ownerOf(key)
       if (owner === undefined) continue
       among.usernames.add(owner)
       if (!user.parts(key)) among.orderIds.add(owner)
       else if (value?.includes('"erasedAt":')) left.set(owner, { record: value })
-      else if (isErasure && value === undefined) left.set(owner, { until: idOf(change) })
+      else if ((isErasure || erases) && value === undefined) forgetUpTo(owner, endAt(change))
     }
   }
   const { moment, usernames, orderIds } = await erasedAmong(parts, among)
@@ -50,9 +76,7 @@ export async function forgottenIn(
     [...usernames, ...had.keys()].map(one => user.key(one)),
   )
   for (const username of usernames) left.set(username, { record: records.get(user.key(username))?.value })
-  for (const [username, until] of had)
-    if (!records.has(user.key(username)) && until > (left.get(username)?.until ?? ''))
-      left.set(username, { until })
+  for (const [username, end] of had) if (!records.has(user.key(username))) forgetUpTo(username, end)
   const forGood = [...left].flatMap(([username, { record }]) => (record ? username : []))
   return { moment, left, usernames: new Set(forGood), orderIds: new Set([...orderIds, ...nameless]) }
 }
@@ -71,14 +95,23 @@ export const someAddress = email.prefix()
 export function withoutForgotten<Line extends Change>(change: Line, forgotten: Forgotten): Line {
   const leftOf = (username = '') => {
     const left = forgotten.left.get(username)
-    return left && (left.until === undefined || idOf(change) <= left.until) ? left : undefined
+    return left && (left.until === undefined || left.until.some(end => isUpTo(change, end)))
+      ? left
+      : undefined
   }
   const isOfErased = change.writes.some(({ key }) => leftOf(user.parts(key)?.[0]))
   const writes = change.writes.flatMap((write): Write[] => {
     const { key, value, was } = write
     if (value && holdsOrder(key)) return [{ ...write, value: orderWithout(value, forgotten) }]
     if (key.startsWith(someAddress)) {
-      if (value === undefined) return [isOfErased ? { key: someAddress, was, erases: true } : write]
+      if (key === someAddress) return [write]
+      const isOwner = (username: string) => fingerprint(key, email.encode({ username })) === was
+      if (value === undefined)
+        return [
+          isOfErased || [...forgotten.usernames].some(isOwner)
+            ? { key: someAddress, was, erases: true }
+            : write,
+        ]
       return leftOf(valuesOf({ writes: [write] }, email)[0]?.username) ? [] : [write]
     }
     const owner = ownerOf(key) ?? ''
@@ -86,7 +119,10 @@ export function withoutForgotten<Line extends Change>(change: Line, forgotten: F
     if (left && user.parts(key)) return [{ key, value: left.record, erases: true }]
     return [left || forgotten.orderIds.has(owner) ? { key, erases: true } : write]
   })
-  return { ...change, writes }
+  // A replay has a freed address twice: as etcd told it, and as its stamp did.
+  const isRepeated = ({ key, was }: Write, at: number) =>
+    key === someAddress && writes.findIndex(other => other.key === key && other.was === was) < at
+  return { ...change, writes: writes.filter((write, at) => !isRepeated(write, at)) }
 }
 
 /** @param text a stored order, or a lost sale with a copy of one */

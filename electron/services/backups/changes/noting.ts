@@ -5,7 +5,7 @@ import { comesBack } from './change'
 
 const { audit, importRun, stamp } = keyspace
 const marks = [audit, importRun, stamp].map(kind => kind.prefix())
-const stamping = put(stamp.key('house'), stamp.encode({}))
+export const stamping = put(stamp.key('house'), stamp.encode({}))
 
 /** Whether a transaction that puts this key is the application's. */
 export const isOurMark = (key: string): boolean => marks.some(prefix => key.startsWith(prefix))

@@ -5,7 +5,7 @@ import { readKeys } from '../../../cluster/read-keys'
 import { packed, put, remove, unchanged } from '../../../cluster/txn'
 import { type Era, eraKey, keyspace, kindOf, rememberedForMs } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
-import { erasedMark, finishErasures } from '../../customers'
+import { eraseDoubles, erasedMark, finishErasures } from '../../customers'
 import {
   type Change,
   fingerprint,
@@ -16,13 +16,14 @@ import {
   type Write,
 } from '../changes/change'
 import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgetting'
+import { stamping } from '../changes/noting'
 import { listing } from './conflicts'
 import type { Reading } from './era'
 import { handedChanges } from './hand-in'
 import { hasPlaces } from './places'
 import { type Verdict, verdictOn } from './verdict'
 
-const { handed, recovered, conflict, audit, claim } = keyspace
+const { handed, recovered, conflict, audit, claim, stamp } = keyspace
 
 export type ReplayOptions = Uses<'connection' | 'replica' | 'clock' | 'log'>
 
@@ -58,7 +59,8 @@ export async function replay(
   }
 
   /** @param isUnfit the cluster cannot take the change as it is */
-  async function tryOnce(change: Change, isUnfit = false): Promise<boolean> {
+  async function tryOnce(journaled: Change, isUnfit = false): Promise<boolean> {
+    const change = await withAddresses(options, journaled)
     const id = idOf(change)
     const keys = await readKeys(connection, [
       recovered.key(id),
@@ -72,6 +74,7 @@ export async function replay(
       verdict.is === 'conflict'
         ? await listing(options, change, keys, revision)
         : marksOf(change, verdict, keys)
+    if (verdict.is !== 'there' && !isUnfit) marks.push(...stampOfErasure(journaled))
     const txn = packed({
       compare: [unchanged(eraKey, reading.modRevision), ...asRead(verdict.writes, keys, revision)],
       success: [...(await opsOf(change, verdict.writes)), ...marks, remove(handed.key(id))],
@@ -96,15 +99,26 @@ export async function replay(
   }
 
   for (const whole of changes) {
-    const change = await withAddresses(options, withoutForgotten(whole, forgotten))
+    const change = withoutForgotten(whole, forgotten)
     while (!(await tryOrList(change)))
       if ((await connection.get(eraKey))?.modRevision !== reading.modRevision) return false
   }
+  const doubles = era.outcome ? await eraseDoubles(connection, forgotten.left, forgotten.moment) : []
+  for (const username of doubles) forgotten.usernames.add(username)
   await finishErasures(connection, forgotten)
+  // The last stamp may have an erased username.
+  await connection.txn({ compare: [], success: [stamping] })
+  const hasErased =
+    doubles.length > 0 || changes.some(change => valuesOf(change, keyspace.config.erased).length > 0)
   // A late erasure's own mark loses against a newer one, and the other tills forget only when the mark is written.
-  if (era.outcome && changes.some(change => valuesOf(change, keyspace.config.erased).length > 0))
+  if (era.outcome && hasErased)
     await connection.txn({ compare: [], success: [erasedMark(forgotten.moment.at)] })
   return true
+}
+
+function stampOfErasure({ writes }: Change): Op[] {
+  const erased = writes.flatMap(({ key, value, was, erases }) => (erases && !value ? { key, was } : []))
+  return erased.length > 0 ? [put(stamp.key('house'), stamp.encode({ erased }))] : []
 }
 
 function marksOf(change: Change, { is }: Verdict, keys: ReadonlyMap<string, KeyValue>): Op[] {

@@ -7,6 +7,7 @@ import {
   idOf,
   isPartOf,
   lasting,
+  originalsOf,
   positionOf,
   type Write,
 } from '../changes/change'
@@ -51,12 +52,12 @@ export function verdictOn(change: Change, found: Found): Verdict {
 
 /** A change that an earlier recovery made is there if its original is. It names that by the mark that it wrote. */
 function isThere(change: Change, { era, keys }: Found): boolean {
-  const originals = change.writes.flatMap(({ key }) => recovered.parts(key) ?? [])
   const isDone = (id: string) => keys.has(recovered.key(id)) || isPartOf(era, positionOf(id))
   const isWritten = ({ key, value }: Write) => lasting(key, keys.get(key)) === value
   return (
-    [idOf(change), ...originals].some(isDone) ||
-    change.writes.every(isWritten) ||
+    [idOf(change), ...originalsOf(change)].some(isDone) ||
+    // An erasure that finds nothing is replayed all the same, so that the journals have it for the next backup.
+    change.writes.every(write => !write.erases && isWritten(write)) ||
     change.writes.some(write => write.value && audit.parts(write.key) && isWritten(write))
   )
 }

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { businessDays } from '#shared/base/business-day'
+import { newId } from '#shared/base/ids'
 import type { Connection } from '../cluster/model'
 import { caughtUp } from '../testing/caught-up'
 import { openSmallHouse, smallHouse } from '../testing/house'
@@ -84,5 +85,34 @@ it('tells how baskets ended that came to nothing, and remembers it when everythi
     ['put-back', 2, 3],
     ['ran-out', 1, 3],
   ])
+  await anew.close()
+})
+
+it('counts a basket that was put aside and recalled only by how it ended at last', async () => {
+  const loader = await start()
+  const { selling, seller } = till
+  async function recalled(...slots: number[]) {
+    const [{ basketId }, aside, sale] = [await hold(till, ...slots), newId(), newSale()]
+    await selling.baskets.putAside(seller, { basketId, newBasketId: aside, customerName: 'Byrne' })
+    const from = { terminalId: till.id, basketId: aside }
+    await selling.baskets.recall(seller, { ...from, newBasketId: sale.basketId, orderId: sale.orderId })
+    return sale
+  }
+  await selling.commit(seller, { ...(await recalled(0)), payments: cash(hall.adultMinor) })
+  await selling.release((await recalled(1, 2)).basketId)
+  await recalled(3)
+  expect(await abandoned(loader)).toEqual([['put-back', 1, 2]])
+  await loader.close()
+})
+
+it('keeps the ended baskets of a copy that 0.10.0 has made', async () => {
+  const loader = await start()
+  await till.selling.release((await hold(till, 0)).basketId)
+  await caughtUp(keys, loader)
+  await loader.close()
+  await store.read(connection => connection.run('COMMIT; ALTER TABLE holds DROP COLUMN moved_from'))
+  await store.clear()
+  const anew = await start()
+  expect(await abandoned(anew)).toEqual([['put-back', 1, 1]])
   await anew.close()
 })

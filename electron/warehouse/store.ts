@@ -110,7 +110,7 @@ export async function openStore(file: string, houseTime: string): Promise<Store>
         await opened.writer.run('DELETE FROM loaded')
         for (const table of tables) {
           // Drop the open rows: some may have ended unobserved, and those still open are read again.
-          if (table.endsIn && (await isAsWanted(opened.writer, table)))
+          if (table.endsIn && (await widened(opened.writer, table)))
             await opened.writer.run(`DELETE FROM ${table.name} WHERE ${table.endsIn} IS NULL`)
           else await opened.writer.run(creating(table))
         }
@@ -161,14 +161,20 @@ function creating({ name, columns }: AnyTable): string {
   return `CREATE OR REPLACE TABLE ${name} (${parts.join(', ')})`
 }
 
-/** Whether the table is there already, with these columns. */
-async function isAsWanted(writer: DuckDBConnection, { name, columns }: AnyTable): Promise<boolean> {
+/** Adds the optional columns that a table lacks at its end. @returns false if it is missing, or differs otherwise */
+async function widened(writer: DuckDBConnection, { name, columns }: AnyTable): Promise<boolean> {
   const found = await writer.runAndReadAll(
     'SELECT column_name, data_type FROM duckdb_columns() WHERE table_name = $1 ORDER BY column_index',
     [name],
   )
   const wanted = Object.entries(columns).map(([column, { kind }]) => [column, String(typeOf[kind])])
-  return JSON.stringify(found.getRows()) === JSON.stringify(wanted)
+  const has = found.getRows()
+  const lacks = Object.entries(columns).slice(has.length)
+  if (JSON.stringify(has) !== JSON.stringify(wanted.slice(0, has.length))) return false
+  if (lacks.some(([, { isOptional }]) => !isOptional)) return false
+  for (const [column, { kind }] of lacks)
+    await writer.run(`ALTER TABLE ${name} ADD COLUMN ${column} ${typeOf[kind]}`)
+  return true
 }
 
 async function append(writer: DuckDBConnection, table: AnyTable, rows: Replacement['rows']) {

@@ -9,6 +9,7 @@ export function holdRows(
   basketKey: string,
 ): HoldRow[] {
   const { at, ...day } = momentOf(Date.parse(basket.openedAt))
+  const { movedFrom } = basket
   const rows = new Map<string, HoldRow>()
   for (const { eventId, ticketType, priceMinor } of basket.lines) {
     const own = rows.get(`${eventId}:${ticketType}`)
@@ -26,6 +27,7 @@ export function holdRows(
       price_minor: (own?.price_minor ?? 0) + priceMinor,
       open_until: Date.parse(basket.openUntil),
       ended_at: undefined,
+      moved_from: movedFrom && `${movedFrom.terminalId}:${movedFrom.basketId}`,
     })
   }
   return [...rows.values()]

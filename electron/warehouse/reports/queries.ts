@@ -210,8 +210,8 @@ export const queries: Record<ReportName, string | ((filter: ReportFilter) => str
     ORDER BY 3 DESC NULLS LAST, 1 DESC`,
   abandoned: `
     , given_up AS (
-        -- A basket that was handed over has the order of the one before: the last of them says how it ended.
-        SELECT * FROM holds
+        -- A basket that moved lives on in the next one. Of several baskets for one order, the last says how it ended.
+        SELECT * FROM holds ANTI JOIN holds AS later ON later.moved_from = holds.basket_key
         QUALIFY basket_key = last_value(basket_key) OVER (
           PARTITION BY order_id ORDER BY ended_at NULLS LAST ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING))
     SELECT coalesce(name, event_id), step, count(DISTINCT order_id), sum(quantity), sum(price_minor)

@@ -105,6 +105,7 @@ export const holds = table(
     price_minor: minor,
     open_until: instant,
     ended_at: optional(instant),
+    moved_from: optional(text),
   },
   { endsIn: 'ended_at' },
 )
@@ -244,4 +245,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 12
+export const schemaVersion = 13

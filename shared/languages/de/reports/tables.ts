@@ -164,6 +164,7 @@ export const tablesText: Catalogue['tablesText'] = {
       price_minor: 'Der verlangte Preis für alle zusammen.',
       open_until: 'Wann seine Zeit ablief, falls er nicht vorher endete.',
       ended_at: 'Sein Ende; leer, solange er offen ist.',
+      moved_from: 'Der Warenkorb, den er fortsetzt, etwa ein geparkter.',
     },
   },
   events: {

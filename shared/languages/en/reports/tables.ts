@@ -163,6 +163,7 @@ export const tablesText = {
       price_minor: 'What was asked for them together.',
       open_until: 'When its time was over, unless it ended before.',
       ended_at: 'When it was gone; empty while it is open.',
+      moved_from: 'The basket that it continues, such as one that was put aside.',
     },
   },
   events: {

@@ -66,6 +66,6 @@ test('a cashier types the last numbers on paper, and the day and the proof name 
   await office.keyboard.press('Alt+y')
   await open('Proof')
   await office.getByRole('button', { name: 'Check now' }).click()
-  await expect(missing).toContainText('A restore has left gaps in the books', { timeout: 60_000 })
+  await expect(missing).toContainText('In order, apart from the gaps of a restore', { timeout: 60_000 })
   await expect(missing).not.toContainText('in cash belongs')
 })

@@ -55,6 +55,14 @@ export const states: Record<string, State> = {
     },
     shows: ({ leftOpenText }) => leftOpenText.waiting.title,
   },
+  'proof/gaps': {
+    path: '/cluster/proof',
+    change({ answers }) {
+      const leftOpen = { tills: [], sales: [], conflicts: 0, skippedZ: [{ from: 20, to: 20 }], strayCash: [] }
+      Object.assign(answers['proof.state'].result ?? {}, { leftOpen })
+    },
+    shows: ({ proofText }) => proofText.wellButGaps,
+  },
   'proof/empty': {
     path: '/cluster/proof',
     answers: { 'proof.state': {} },

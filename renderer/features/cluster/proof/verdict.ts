@@ -18,7 +18,9 @@ export function verdictOf({
   const wrong = Object.values(found).reduce((sum, own) => sum + own, 0)
   if (wrong > 0) return { says: text.wrong(wrong), ...looks.danger }
   const standing = standingOf(leftOpen)
-  if (standing) return { says: leftOpenText[standing].title, ...looks.warn }
+  if (standing === 'waiting') return { says: leftOpenText.waiting.title, ...looks.warn }
   const unheard = terminals.silent.length
-  return unheard > 0 ? { says: text.unheard(unheard), ...looks.warn } : { says: text.well, ...looks.ok }
+  if (unheard > 0) return { says: text.unheard(unheard), ...looks.warn }
+  // Nobody can close a gap, and a warning that never ends would hide the next one.
+  return { says: standing ? text.wellButGaps : text.well, ...looks.ok }
 }

@@ -10,6 +10,7 @@ export const proofText: Catalogue['proofText'] = {
   neverBody:
     'Die Prüfung liest den ganzen Cluster zu einem Zeitpunkt, vergleicht Platz für Platz und Cent für Cent und fragt jede Kasse, was sie anzeigt. Sie können weiter verkaufen.',
   well: 'Alles ist in Ordnung',
+  wellButGaps: 'In Ordnung, bis auf die Lücken einer Wiederherstellung',
   unheard: tills =>
     `Die Daten sind in Ordnung, doch ${counted(tills, 'Kasse hat', 'Kassen haben')} nicht geantwortet`,
   wrong: found => `${counted(found, 'Punkt ist', 'Punkte sind')} nicht in Ordnung`,

@@ -80,6 +80,7 @@ export const proofText = {
   neverBody:
     'The check reads everything in the cluster at one moment, compares it place by place and cent by cent, and asks every till what it shows. You can keep selling.',
   well: 'Everything is in order',
+  wellButGaps: 'In order, apart from the gaps of a restore',
   unheard: (tills: number) => `The data is in order, but ${counted(tills, 'till')} did not answer`,
   wrong: (found: number) => `${counted(found, 'thing is', 'things are')} not in order`,
   when: (at: string, { revision, seconds, counts }: ProofResult) =>

@@ -165,7 +165,7 @@ export const config = {
     since: '0.10.0',
   }),
   /** The cluster in which the outbox's messages wait. Another id shows that they come from a backup. */
-  outbox: setting('outbox', z.looseObject({ clusterId: z.string() }), {
+  outbox: setting('outbox', z.looseObject({ clusterId: z.string(), uncertain: z.number().optional() }), {
     secrets: [],
     training: 'none',
     comesBack: 'newest',

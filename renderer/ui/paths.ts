@@ -31,6 +31,8 @@ export const countPath = ({ day, number, drawer }: ShiftMark) => `/drawer/count/
 export const closedShiftPath = ({ day, number, drawer }: ShiftMark) =>
   `/drawer/closed/${day}/${number}/${drawer}`
 
+export const outboxPath = '/manage/outbox'
+
 export const setupPath = '/manage/setup'
 
 export const personPath = (username: string) => `/customers/of/${encodeURIComponent(username)}`

@@ -49,6 +49,8 @@ export const restorePreview = z.looseObject({
   /** Who knows `lacks`: the running house, only this computer's journals, or nobody here. */
   knownFrom: z.enum(['house', 'journal', 'nothing']),
   lacks: z.array(lacked),
+  /** The baskets that were put aside since. None comes back. Known only while the house runs. */
+  aside: z.array(z.looseObject({ customerName: z.string(), tickets: z.number() })).optional(),
   /** The house's other tills. `isOn` is known only while the house runs. */
   tills: z.array(z.looseObject({ terminalId: id, name: z.string(), isOn: z.boolean().optional() })),
 })
@@ -65,6 +67,8 @@ export const restoreProgress = z.discriminatedUnion('is', [
     toDecide: z.number(),
     /** The names of the tills that have not compared their journals yet. */
     awaited: z.array(z.string()),
+    /** How many e-mails may have gone out, and wait in the outbox for a person's decision. */
+    uncertainMail: z.number().optional(),
   }),
 ])
 export type RestoreProgress = z.infer<typeof restoreProgress>

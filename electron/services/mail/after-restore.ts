@@ -11,7 +11,8 @@ const mark = keyspace.config.outbox
  * Makes the messages uncertain that were waiting in a restored backup: it does not know what went out after it was made.
  *
  * However a backup is restored, the cluster has a new id afterwards. So the outbox notes the id of its cluster when its
- * first message waits, and a till that finds another id there knows that the messages come from a backup.
+ * first message waits, and a till that finds another id there knows that the messages come from a backup. It also
+ * notes how many are uncertain, for the result of the restore.
  */
 export async function doubtRestored(options: Options): Promise<void> {
   const { connection } = options
@@ -24,19 +25,29 @@ export async function doubtRestored(options: Options): Promise<void> {
   else if ((await onShelf(connection, 'waiting').next()).done) return
   await connection.txn({
     compare: [unchanged(key, kv?.modRevision ?? 0)],
-    success: [put(key, mark.encode({ clusterId }))],
+    success: [put(key, mark.encode({ clusterId, uncertain: await countDoubted(options) }))],
   })
 }
 
 /** @param revision what was written after it is not from the backup */
 async function doubtWaiting({ connection, clock }: Options, revision: number): Promise<void> {
+  const hasServer = (await connection.get(keyspace.config.mail.key())) !== undefined
   for await (const { key } of onShelf(connection, 'waiting')) {
     const found = await readMail(connection, key)
-    if (found && found.modRevision <= revision)
+    // Without a server nothing has gone out, unless a try shows that there was one.
+    if (found && found.modRevision <= revision && (hasServer || found.value.tries > 0))
       await replaceMail(
         connection,
         found,
         ended(found.value, 'uncertain', clock.now(), { cause: 'restored' }),
       )
   }
+}
+
+/** Several tills may have shared the work, so the shelf is counted. */
+async function countDoubted({ connection }: Options): Promise<number> {
+  let count = 0
+  for await (const { key } of onShelf(connection, 'trouble'))
+    if ((await readMail(connection, key))?.value.problem?.cause === 'restored') count++
+  return count
 }

@@ -1,10 +1,11 @@
 import type { Feature } from '../../declared/feature'
 import { loadedLater } from '../../ui/loaded-later'
+import { outboxPath } from '../../ui/paths'
 
 export const feature: Feature = {
   pages: [
     {
-      path: '/manage/outbox',
+      path: outboxPath,
       help: 'office/mail#check-the-outbox',
       entry: { place: 70, name: words => words.mailText.outbox.title },
       Component: loadedLater('OutboxPage', () => import('./outbox-page')),

@@ -21,6 +21,8 @@ const { audit } = keyspace
 interface Later {
   kind: LackedKind
   thing: string
+  /** The basket that it has made out of another one. */
+  basketId?: unknown
   paid?: { currency: string; amountMinor: number } | undefined
 }
 
@@ -59,7 +61,8 @@ function lacksOrder({ ledgers }: HouseInBackup, number: unknown): boolean {
 
 function laterOf(backup: HouseInBackup, { action, subject, detail, hash, posting }: AuditRecord): Later {
   if (action in eventActions || action in hallActions) return { kind: 'events', thing: hash }
-  if (!(action in orderActions)) return { kind: kindOfAction[action] ?? 'other', thing: hash }
+  if (!(action in orderActions))
+    return { kind: kindOfAction[action] ?? 'other', thing: hash, basketId: detail.basketId }
   const paid = posting && {
     currency: posting.currency,
     amountMinor: posting.money.reduce((sum, { amountMinor }) => sum + amountMinor, 0),

@@ -20,10 +20,12 @@ export function outcomeOf(
   const recovered = lostSalesIn(state).filter(
     ({ settled }) => settled?.broughtBack && settled.at >= restored.at,
   )
+  const outbox = settingOf(state, 'outbox')
   return {
     is: 'done',
     cameBack: (era?.outcome?.changes ?? 0) + recovered.length,
     toDecide: new Set(sales.map(({ orderId }) => orderId)).size + conflicts.length,
     awaited: tills.map(({ name }) => name),
+    uncertainMail: outbox?.clusterId === epoch ? outbox?.uncertain : undefined,
   }
 }

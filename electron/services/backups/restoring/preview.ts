@@ -5,7 +5,7 @@ import { isAnotherHouse } from '../../../audit/house-marks'
 import { ClusterFailure } from '../../../cluster/model'
 import { keptIn, lastTillFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'
-import { venueOf } from '../../../replica'
+import { type ReplicaState, venueOf } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 import { belongsTo, marksIn, tillFolderFor } from './identity'
 import { type Laters, laterInChanges, laterInHouse, laterInSales, tally } from './lacks'
@@ -48,8 +48,16 @@ export async function previewOf(
     comesBack: house.houseId === undefined ? 'sales' : 'changes',
     knownFrom: inHouse ? 'house' : inJournal ? 'journal' : 'nothing',
     lacks: tally(inHouse ?? journaled, journaled),
+    aside: inHouse && putAsideBy(inHouse, live.replica.state),
     tills,
   }
+}
+
+function putAsideBy(laters: Laters, { baskets }: ReplicaState): RestorePreview['aside'] {
+  const made = new Set([...laters.values()].map(({ basketId }) => basketId))
+  return [...baskets.values()].flatMap(({ value: { basketId, aside, lines } }) =>
+    aside && made.has(basketId) ? { customerName: aside.customerName, tickets: lines.length } : [],
+  )
 }
 
 /** A cluster that does not answer any more can be restored too. */

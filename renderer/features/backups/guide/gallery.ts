@@ -20,6 +20,7 @@ const usual: RestorePreview = {
   comesBack: 'changes',
   knownFrom: 'house',
   lacks,
+  aside: [],
   tills: [
     { terminalId: 'T02', name: 'Foyer', isOn: true },
     { terminalId: 'T03', name: 'T03', isOn: false },
@@ -45,6 +46,15 @@ export const guideStates: Record<string, State> = {
     shows: () => chosen.name,
   },
   'restore/full': { ...previewing({}), shows: ({ restoreText }) => restoreText.lacks.outlooks.all.what },
+  'restore/baskets-aside': {
+    ...previewing({
+      aside: [
+        { customerName: 'Byrne', tickets: 2 },
+        { customerName: 'Okafor', tickets: 1 },
+      ],
+    }),
+    shows: ({ restoreText }) => restoreText.preview.aside(2),
+  },
   'restore/only-sales': {
     ...previewing({
       comesBack: 'sales',
@@ -69,6 +79,10 @@ export const guideStates: Record<string, State> = {
   'restore/done': {
     ...standing({ is: 'done', cameBack: 238, toDecide: 0, awaited: [] }),
     shows: ({ restoreText }) => restoreText.result.sell,
+  },
+  'restore/uncertain-mail': {
+    ...standing({ is: 'done', cameBack: 238, toDecide: 0, awaited: [], uncertainMail: 3 }),
+    shows: ({ restoreText }) => restoreText.result.toOutbox,
   },
   'restore/left-open': {
     ...standing({ is: 'done', cameBack: 236, toDecide: 2, awaited: ['T03'] }),

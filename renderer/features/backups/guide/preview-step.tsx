@@ -52,6 +52,11 @@ export function PreviewStep(chosen: Chosen) {
           {text.faultyMore}
         </Callout>
       )}
+      {answer?.aside && answer.aside.length > 0 && (
+        <Callout tone="warn" title={text.aside(answer.aside.length)}>
+          {text.asideMore(answer.aside)}
+        </Callout>
+      )}
       {answer && (
         <div className="grid grid-cols-[minmax(0,1fr)_--spacing(80)] items-start gap-4">
           <LacksCard {...answer} />
@@ -80,6 +85,7 @@ function Confirm({ chosen, preview }: { chosen: Chosen; preview: RestorePreview 
         <ul className="grid list-disc gap-1.5 pl-4 text-ink-soft">
           <li>{text.noUndo[preview.comesBack]}</li>
           <li>{preview.knownFrom === 'house' ? text.stands : text.oneComputer}</li>
+          {!preview.aside && !preview.replaces && <li>{text.asideUnknown}</li>}
           <li>{text.wayBack}</li>
         </ul>
         <TextField label={text.confirm(text.word)} value={typed} onValue={setTyped} spellCheck={false} />

@@ -9,7 +9,7 @@ import { isCallFailure, pause, terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { backupsPath } from '../../../ui/paths'
+import { backupsPath, outboxPath } from '../../../ui/paths'
 import { Spinner } from '../../../ui/spinner'
 import { worded } from '../../../ui/text'
 import { restoreText as text } from '../../../ui/text/later'
@@ -92,12 +92,17 @@ function Steps({ step }: Extract<RestoreProgress, { is: 'running' }>) {
   )
 }
 
-function Result({ cameBack, toDecide, awaited }: Extract<RestoreProgress, { is: 'done' }>) {
+function Result({
+  cameBack,
+  toDecide,
+  awaited,
+  uncertainMail = 0,
+}: Extract<RestoreProgress, { is: 'done' }>) {
   const [, navigate] = useLocation()
   const user = useUser()
   const isOpen = toDecide + awaited.length > 0
-  function leave() {
-    if (isOpen) navigate(backupsPath)
+  function leave(path: string | undefined) {
+    if (path) navigate(path)
     setRestoreGuide(null)
   }
   return (
@@ -111,10 +116,18 @@ function Result({ cameBack, toDecide, awaited }: Extract<RestoreProgress, { is: 
         {toDecide > 0 && <p>{text.result.locked}</p>}
         {awaited.length > 0 && <p>{text.result.awaited(awaited)}</p>}
       </Callout>
+      {uncertainMail > 0 && (
+        <Callout tone="warn" title={text.result.mail(uncertainMail)}>
+          {text.result.mailMore}
+        </Callout>
+      )}
       {!user && <p className="text-ink-soft">{text.result.signIn}</p>}
-      <Button kind="primary" className="self-start" onClick={leave}>
-        {isOpen ? text.result.toList : text.result.close}
-      </Button>
+      <div className="flex gap-2">
+        <Button kind="primary" onClick={() => leave(isOpen ? backupsPath : undefined)}>
+          {isOpen ? text.result.toList : text.result.close}
+        </Button>
+        {uncertainMail > 0 && <Button onClick={() => leave(outboxPath)}>{text.result.toOutbox}</Button>}
+      </div>
     </>
   )
 }

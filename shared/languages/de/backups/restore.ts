@@ -29,6 +29,11 @@ export const restoreText: Catalogue['restoreText'] = {
       'Sie brauchen ein Admin-Passwort des anderen Hauses, auch für den Weg zurück. Spielen Sie dafür die neueste Sicherung dieses Hauses ein.',
     faulty: errors => `Die Prüfung hat in dieser Sicherung ${count(errors)} Fehler gefunden`,
     faultyMore: 'Wählen Sie möglichst eine frühere.',
+    aside: baskets =>
+      `${counted(baskets, 'seit der Sicherung geparkter Warenkorb kommt', 'seit der Sicherung geparkte Warenkörbe kommen')} nicht zurück`,
+    asideMore: baskets =>
+      `${listOf(baskets.map(one => `${one.customerName} (${counted(one.tickets, 'Ticket', 'Tickets')})`))}. Um die Plätze zu behalten, holen und reservieren Sie sie vorher.`,
+    asideUnknown: 'Seit der Sicherung geparkte Warenkörbe kommen nicht zurück.',
     before: 'Bevor Sie beginnen',
     noUndo: {
       changes:
@@ -123,6 +128,10 @@ export const restoreText: Catalogue['restoreText'] = {
     awaited: tills =>
       `Noch nicht gemeldet: ${listOf(tills)}. Dort verkaufte Plätze können frei aussehen. Ersetzt dieser Computer den Hauptcomputer, lassen Sie den alten aus, sonst verkaufen beide dieselben Plätze. Schalten Sie jede andere Kasse ein, und laden Sie sie erneut ein, wenn dieser Computer neu ist. Ist eine ersetzt oder für immer fort, vermerken Sie das in der Liste.`,
     signIn: 'Melden Sie sich als Nächstes als Admin des eingespielten Hauses an.',
+    mail: messages => `${counted(messages, 'E-Mail wurde', 'E-Mails wurden')} vielleicht nicht gesendet`,
+    mailMore:
+      'Nichts geht von selbst zweimal hinaus. Entscheiden Sie im Postausgang, was erneut gesendet wird.',
+    toOutbox: 'Postausgang öffnen',
     toList: 'Zeigen, was noch zu tun ist',
     close: 'Schließen',
     failed: 'Das Einspielen hat nicht geklappt. Alles ist wie vorher',

@@ -32,6 +32,10 @@ export const restoreText = {
       'You need an admin’s password of the other house, also to go back. To go back, restore this house’s newest backup.',
     faulty: (errors: number) => `The check found ${counted(errors, 'error')} in this backup`,
     faultyMore: 'Choose an earlier one if you can.',
+    aside: (baskets: number) => `${counted(baskets, 'basket')} put aside since the backup will not come back`,
+    asideMore: (baskets: { customerName: string; tickets: number }[]) =>
+      `${listOf(baskets.map(one => `${one.customerName} (${counted(one.tickets, 'ticket')})`))}. To keep the places, recall and reserve them first.`,
+    asideUnknown: 'Baskets put aside since the backup do not come back.',
     before: 'Before you start',
     noUndo: {
       changes:
@@ -127,6 +131,9 @@ export const restoreText = {
     awaited: (tills: string[]) =>
       `Not heard from yet: ${listOf(tills)}. Places that were sold there may look free. If this computer replaces the main computer, keep the old one off, or both will sell the same places. Switch each other till on, and invite it again if this computer is new. If one is replaced or gone for good, say so in the list.`,
     signIn: 'Next, sign in as an admin of the restored house.',
+    mail: (messages: number) => `${counted(messages, 'e-mail')} may not have gone out`,
+    mailMore: 'Nothing is sent twice by itself. Decide in the Outbox what to send again.',
+    toOutbox: 'Open the Outbox',
     toList: 'Show what is left to do',
     close: 'Close',
     failed: 'The restore did not work. Everything is as it was before',

@@ -19,6 +19,7 @@ function outlookOf({ knownFrom, comesBack, lacks }: RestorePreview): keyof typeo
 export function LacksCard(preview: RestorePreview) {
   const { lacks, tills, comesBack } = preview
   const outlook = outlookOf(preview)
+  const title = outlook === 'all' && preview.aside?.length ? text.allButBaskets : text.outlooks[outlook].what
   const isWell = outlook === 'complete' || outlook === 'all' || outlook === 'known'
   const groups = [
     { isOn: true, words: text.on },
@@ -36,7 +37,7 @@ export function LacksCard(preview: RestorePreview) {
   return (
     <Card title={text.title} className="overflow-hidden">
       <div className="grid gap-2 p-4">
-        <Callout tone={isWell ? 'ok' : 'warn'} title={text.outlooks[outlook].what}>
+        <Callout tone={isWell ? 'ok' : 'warn'} title={title}>
           {text.outlooks[outlook].more} {!isWell && text.again}
         </Callout>
         {groups.length > 0 && (

@@ -78,6 +78,7 @@ export const restoreText: Catalogue['restoreText'] = {
         more: 'Er hat kein Journal des gesicherten Hauses und weiß nicht, was seitdem geschah. Was keine andere Kasse mitbringt, geht verloren.',
       },
     },
+    allButBaskets: 'Bis auf die Warenkörbe kommt alles von selbst zurück',
     again:
       'Prüfen Sie danach, wer seitdem gelöscht und welche Schlüssel widerrufen wurden, und wiederholen Sie beides.',
     on: tills => `Eingeschaltet: ${listOf(tills)}.`,

@@ -78,6 +78,7 @@ export const restoreText = {
         more: 'It has no journal of the backup’s house, so it cannot tell what was done since. What no other till brings is lost.',
       },
     },
+    allButBaskets: 'All but the baskets comes back by itself',
     again:
       'Afterwards, check who was erased and which keys were revoked since, and erase and revoke them again.',
     on: (tills: string[]) => `Switched on: ${listOf(tills)}.`,

@@ -40,8 +40,6 @@ const pictured = [
   'first-start/empty',
   'backups/failing',
   'tills/update',
-  'computers/full',
-  'repair/take-over',
 ]
 
 for (const { name, capability, shows } of states.filter(({ name }) => pictured.includes(name))) {

@@ -2,18 +2,16 @@ import { coded, messageIn } from '#shared/languages/coded'
 import type { Services } from '../capabilities'
 import { LocalClusterFailure, type LocalClusterReason } from '../cluster/local'
 import { cliCommand } from '../installation'
-import type { Standstill, Training } from '../router'
+import type { Training } from '../router'
 import type { Rescue } from '../services/backups/rescue'
 import type { Access } from '../services/tills/access'
 import { systemClock } from '../terminal/clock'
 import type { Computer } from '../terminal/computer'
-import type { Home } from '../terminal/home'
 import { unlessAborted } from '../terminal/patience'
 import { Running } from '../terminal/running'
 import { createStatusBoard, type StatusBoard } from '../terminal/status'
 import { findCluster, loadClient } from './find-cluster'
 import { openAccess } from './open-access'
-import { openStandstill } from './open-standstill'
 import type { AppOptions } from './options'
 import { createTraining } from './training'
 
@@ -22,7 +20,6 @@ export interface Life {
   readonly status: StatusBoard
   readonly access: Access
   readonly training: Training
-  readonly standstill: Standstill
   /** Undefined while the terminal starts. */
   services(): Services | undefined
   /** Defined only if this computer's nodes did not start and a person is there to decide what to do. */
@@ -53,21 +50,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
   const closing = new AbortController()
   let services: Services | undefined
   let rescue: Rescue | undefined
-  let home: Home | undefined
-  const access = running.add(
-    openAccess(
-      options,
-      () => services,
-      () => home?.keeper,
-    ),
-  )
-  const standstill = openStandstill(options, {
-    home: () => home,
-    services: () => services,
-    status,
-    clock,
-    running,
-  })
+  const access = running.add(openAccess(options, () => services))
   const training = createTraining(options)
 
   access.onMoved(onCluster)
@@ -91,7 +74,6 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
   // Callers that await `endpoints` get the failure, so it is ignored here.
   endpoints.then(known => onCluster({ ...access.inUse(), endpoints: known })).catch(() => {})
   const ready = cluster.then(async found => {
-    home = found
     const parts = { clock, status, access, cluster: found, signal: closing.signal }
     const { startTerminal } = await loadTerminal()
     services = await startTerminal({ ...options, ...parts }, running)
@@ -107,7 +89,6 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     status,
     access,
     training,
-    standstill,
     endpoints,
     ready,
     services: () => services,

@@ -4,7 +4,6 @@ import { backupsCapability, type Recovery } from '../services/backups'
 import { cardsCapability } from '../services/cards'
 import { clusterCapability } from '../services/cluster'
 import { codesCapability } from '../services/codes'
-import { computersCapability } from '../services/computers'
 import { customersCapability } from '../services/customers'
 import { demonstrationCapability } from '../services/demonstration'
 import { drawersCapability } from '../services/drawers'
@@ -61,7 +60,7 @@ export const floors = [
     demonstrationCapability,
   ],
   [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
-  [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
+  [backupsCapability, clusterCapability, tillsCapability, logsCapability],
   [organisersCapability, leftOrdersCapability, audienceCapability, apiCapability],
 ] as const
 

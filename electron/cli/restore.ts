@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
-import { basename, join, resolve } from 'node:path'
+import { basename, join } from 'node:path'
 import pino from 'pino'
 import { englishOf } from '#shared/languages/coded'
 import { auditKeyspace } from '../audit/audit-keyspace'
@@ -18,14 +18,12 @@ import {
 } from '../data-folder'
 import { defaultNamespace, eraKey } from '../keyspace'
 import { restoredStep, tellRestored } from '../services/backups/restored-step'
-import { restoreAt } from '../services/backups/restoring/at-keeper'
 import { belongsTo, chooseOwnDir } from '../services/backups/restoring/identity'
 import { createBook } from '../terminal/book'
 import { systemClock } from '../terminal/clock'
 import { reportLines } from './audit/report'
 import { withCluster } from './cluster-access'
 import { type Command, CommandFailure, type Invocation } from './command'
-import { hasStarted, houseWhen, withKeeper } from './computers/with-keeper'
 import { fileOf } from './file-argument'
 
 /** `cli restore FILE`: rebuilds a data folder's own cluster from a backup. */
@@ -38,7 +36,6 @@ application that uses the folder first. Afterwards, start the existing tills bef
 number. The exit status is 0 only if the restored data passes every rule.
 
 A till that used another computer's cluster runs the restored one itself from then on, and keeps its number and journals.
-The computer that had the house joins this one when it hears of that.
 
 With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
   options: {},
@@ -56,18 +53,15 @@ With --json the last line is {"ok","revision","keys","bytes"}, of the backup.`,
     const { dataDir } = flags
     const saved = await readAccess(dataDir)
     const { revision, keys, aside } = await prepare(path, invocation)
-    const audited = await withCluster({ ...invocation, isOwn: !saved?.keeper }, async (connection, log) => {
+    const audited = await withCluster({ ...invocation, isOwn: true }, async (connection, log) => {
       if (aside !== undefined && !existsSync(aside))
         throw new CommandFailure('The restored cluster does not start. Nothing was changed.')
-      if (saved && !saved.keeper)
+      if (saved)
         io.err(
           `This till now runs the house itself. Keep the former cluster (${saved.endpoints.join(', ')}) switched off, or both ` +
             `will sell the same places. The access to it is kept in ${await putAccessAside(dataDir)}`,
         )
-      const folder = saved?.keeper && saved.folder
-      const terminalId = await keptIn(
-        await chooseOwnDir(connection, { dataDir, folder, log }),
-      ).terminalId.read()
+      const terminalId = await keptIn(await chooseOwnDir(connection, { dataDir, log })).terminalId.read()
       io.err(`In the restored house this computer is ${terminalId ?? 'a new till'}.`)
       // Where journals bring changes back, the till's trail must first go on as it did. Its start records the restore.
       if (terminalId && !(await connection.get(eraKey)))
@@ -107,15 +101,17 @@ async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | '
     io.err('Restoring it to this data folder')
     const at = new Date()
     const takenAt = (await stat(path)).mtime.toISOString()
-    const { revision } = checked
-    const owed = (aside?: string) =>
-      restoredStep({ at: at.toISOString(), takenAt, aside }, { name: basename(path), revision })
-    const aside = await withKeeper(dataDir, async keeper => {
-      if (!keeper) return prepareReplacement(path, { dataDir, binary, revision, at, log, owed })
-      // It must have heard the house's generation, to begin a later one.
-      await houseWhen(keeper, hasStarted)
-      await restoreAt(keeper, { path: resolve(path), owed: owed() })
-      return undefined
+    const aside = await prepareReplacement(path, {
+      dataDir,
+      binary,
+      revision: checked.revision,
+      at,
+      log,
+      owed: aside =>
+        restoredStep(
+          { at: at.toISOString(), takenAt, aside },
+          { name: basename(path), revision: checked.revision },
+        ),
     })
     if (aside) io.err(`The previous data is kept in ${aside}`)
     return { ...checked, aside }

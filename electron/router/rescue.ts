@@ -4,9 +4,7 @@ import type { SessionUser } from '#shared/users/session-contract'
 import type { Restorer } from '../services/backups/rescue'
 import type { StatusBoard } from '../terminal/status'
 import { type Base, type Implemented, signedInAs } from './base'
-import type { Page } from './page'
 import { type RouterOptions, running } from './services'
-import { isUnlocked } from './standstill'
 
 export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'rescue'> => {
   /** The last restore. It outlasts the terminal, whose `ended` status it keeps if that had to start again. */
@@ -24,9 +22,8 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
     return {}
   }
   /** Where nobody can sign in, anybody at the till may restore. */
-  const restorer = async (context: Page & { user: SessionUser | undefined }): Promise<Restorer> => {
+  const restorer = (context: { user: SessionUser | undefined }): Restorer => {
     if (options.rescue()) return rescue()
-    if (isUnlocked(context, options)) return options.standstill.restorer()
     const { backups, welcome } = running(options)
     return backups.restorerFor(welcome().empty ? undefined : signedInAs(context, 'admin').username)
   }
@@ -40,9 +37,7 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
 
   return base.rescue.router({
     nodes: base.rescue.nodes.handler(async () => ({ nodes: await rescue().nodes() })),
-    backups: base.rescue.backups.handler(async ({ input, context }) =>
-      (await restorer(context)).backups(input.folder),
-    ),
+    backups: base.rescue.backups.handler(({ input, context }) => restorer(context).backups(input.folder)),
     startAgain: base.rescue.startAgain.handler(startAgain),
     beginAnew: base.rescue.beginAnew.handler(async () => {
       await rescue().beginAnew()
@@ -52,16 +47,12 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
       await rescue().rebuild()
       return startAgain()
     }),
-    preview: base.rescue.preview.handler(async ({ input, context }) =>
-      (await restorer(context)).preview(input),
-    ),
+    preview: base.rescue.preview.handler(({ input, context }) => restorer(context).preview(input)),
     restore: base.rescue.restore.handler(async ({ input: { restoreId, ...chosen }, context }) => {
-      const needsOwnNodes = options.rescue() || (isUnlocked(context, options) && !options.standstill.keeper())
-      const ended = needsOwnNodes ? options.status : undefined
-      await (await restorer(context)).restore(chosen, restoreId)
+      const ended = options.rescue() && options.status
+      await restorer(context).restore(chosen, restoreId)
       begun = { restoreId, ended }
-      if (ended) options.startAgain()
-      return {}
+      return ended ? startAgain() : {}
     }),
     progress: base.rescue.progress.handler(({ input }) => progressOf(input.restoreId)),
   })

@@ -234,6 +234,5 @@ function nodesAtAfter(
   presences: ReplicaState['presences'],
 ): TerminalStatus['nodesAt'] {
   for (const [terminalId, { runsNodes }] of presences) if (runsNodes) return { terminalId, isClosed: false }
-  // A till that goes on without its nodes has handed them to its keeper.
-  return before && !presences.has(before.terminalId) ? { ...before, isClosed: true } : undefined
+  return before && { ...before, isClosed: true }
 }

@@ -72,9 +72,8 @@ export function connect(options: ConnectOptions): Connection {
 
     moveTo(access) {
       credentials = access.credentials
-      follow = access.isInOrder ? () => undefined : followMembers(access.endpoints)
-      if (access.isInOrder) hosts.use(access.endpoints)
-      else hosts.use(inOrderOf(options.seed, access.endpoints), true)
+      follow = followMembers(access.endpoints)
+      hosts.use(inOrderOf(options.seed, access.endpoints), true)
     },
 
     async get(key, { revision, deadlineMs = deadlines.read } = {}) {

@@ -11,19 +11,22 @@ import type { EtcdBinary, RestartableCluster } from '../../cluster/local'
 import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { untilAnswered } from '../../cluster/until-answered'
-import { requireKeeper } from '../../keeper'
 import { keyspace } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
-import type { Home } from '../../terminal/home'
 import type { TerminalParts } from '../../terminal/uses'
 import { isBy, listBackups, nameOf, removeBackup, type Taker, writeNote } from './folder'
 import { ownerIdOf, ownerStays } from './owner-id'
 import { asTheyAre, restoredStep, tellRestored } from './restored-step'
-import { restoreAt } from './restoring/at-keeper'
 import { marksIn } from './restoring/identity'
 import { outdated } from './rotation'
 import { saveBackupAside } from './saver-process'
 import { whileAnswering } from './while-answering'
+
+/** The cluster that this terminal runs itself, in its data folder. */
+export interface OwnCluster {
+  dataDir: string
+  cluster: Pick<RestartableCluster, 'restart' | 'undone'>
+}
 
 /** A backup that has just been tried out. */
 export interface ToRestore {
@@ -36,8 +39,6 @@ export interface ToRestore {
 }
 
 export interface ActsOptions extends TerminalParts {
-  dataDir: string
-  home: Omit<Home, 'nodes'> & { readonly nodes?: Pick<RestartableCluster, 'restart' | 'undone'> | undefined }
   /** An etcd that can open this backup. */
   binary(backup: string): Promise<EtcdBinary>
   /** The timeout for each operation on the backup folder. */
@@ -61,7 +62,7 @@ type Found = NonNullable<Backup['found']>
  * ClusterFailure.
  */
 export function createActs(options: ActsOptions) {
-  const { connection, replica, book, terminalId, clock, log, binary, dataDir, home } = options
+  const { connection, replica, book, terminalId, clock, log, binary } = options
   const { patienceMs = 15_000, checkWithinMs = 20 * 60_000 } = options
 
   async function save({ folder, signal, onStep }: Way): Promise<Backup & Taker> {
@@ -70,10 +71,7 @@ export function createActs(options: ActsOptions) {
     // Whole seconds, as in the file name.
     const at = Math.floor(clock.now() / 1_000) * 1_000
     const name = nameOf(at, taker)
-    // A computer with a node backs up that one, which spares the network.
-    const own = home.keeper?.state().ownEndpoint
-    const access = { ...connection.access, ...(own && { endpoints: [own] }) }
-    const toSave = { folder, name, taker, access, patienceMs }
+    const toSave = { folder, name, taker, access: connection.access, patienceMs }
     const onProgress = (share: number) => onStep('saving', share)
     const bytes = await saveBackupAside(toSave, { log, signal, onProgress })
     return { name, ...taker, takenAt: new Date(at).toISOString(), bytes }
@@ -146,7 +144,11 @@ export function createActs(options: ActsOptions) {
      * @returns `prepared` for another house's backup. This terminal must never see that house, so the caller starts it
      * again, which replaces the cluster.
      */
-    async restore(way: Way, wanted: ToRestore): Promise<'replaced' | 'prepared'> {
+    async restore(
+      way: Way,
+      { dataDir, cluster }: OwnCluster,
+      wanted: ToRestore,
+    ): Promise<'replaced' | 'prepared'> {
       const { signal, onStep } = way
       const { folder, backup, checked, by, restoreId } = wanted
       const { takenAt, name } = backup
@@ -179,16 +181,6 @@ export function createActs(options: ActsOptions) {
           ...ownerStays(replica, backup),
         ])
       }
-      const { nodes: cluster, keeper } = home
-      if (!cluster) {
-        onStep('replacing')
-        await restoreAt(requireKeeper(keeper), {
-          path: join(folder, name),
-          owed: owed(undefined),
-          seen: replica.state.revision,
-        })
-        return isForeign ? 'prepared' : 'replaced'
-      }
       onStep('preparing')
       await prepareReplacement(join(folder, name), {
         dataDir,
@@ -211,7 +203,7 @@ export function createActs(options: ActsOptions) {
     },
 
     /** Records the restore in the restored cluster, even if the restoring process was killed before it could. */
-    finishRestore: (signal: AbortSignal): Promise<void> =>
+    finishRestore: (dataDir: string, signal: AbortSignal): Promise<void> =>
       untilAnswered(() => tellRestored(dataDir, book, terminalId), { signal }),
   }
 }

@@ -11,12 +11,9 @@ import { snapshotNode } from '../../cluster/backup/node-copy'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import { temporaryFolder } from '../../cluster/backup/throw-away'
 import { type EtcdBinary, nodeCopies } from '../../cluster/local'
-import { nodeDataPath } from '../../cluster/local/node-arguments'
-import type { Keeper } from '../../keeper'
 import type { Log } from '../../logging/log'
 import { type Clock, instantOf } from '../../terminal/clock'
 import { restoredStep } from './restored-step'
-import { restoreAt } from './restoring/at-keeper'
 import { backupsAt, type Chosen, checkingOnce, findBackup, type Offered, orRefused } from './restoring/files'
 import { previewOf } from './restoring/preview'
 
@@ -50,14 +47,8 @@ export interface SaleMade {
 
 type Source = Pick<Backup, 'name' | 'takenAt'> & { path: string; revision: number }
 
-export interface RescueOptions {
+export function createRescue(options: {
   dataDir: string
-  /** The subfolder that the till's access names. */
-  folder?: string | undefined
-  /** Where the house's computers are the cluster, the keeper restores at once. */
-  keeper?(): Keeper | undefined
-  /** Called when the next start would run the restored house on this computer's own nodes. */
-  onPrepared?(): Promise<unknown>
   defaultFolder: string
   namespace: string
   /** The last sales of this till, the newest at the end. */
@@ -67,9 +58,7 @@ export interface RescueOptions {
   binary(data: string): Promise<EtcdBinary>
   clock: Clock
   log: Log
-}
-
-export function createRescue(options: RescueOptions): Rescue {
+}): Rescue {
   const { dataDir, defaultFolder, namespace, lastSales, binary, clock, log } = options
   const closing = new AbortController()
   let isBusy = false
@@ -96,10 +85,7 @@ export function createRescue(options: RescueOptions): Rescue {
   /** @returns whether the node's data is good enough to start with. */
   const copyNode = async (name: string, path: string): Promise<boolean> => {
     try {
-      await snapshotNode(nodeDataPath(join(dataDir, 'etcd', name)), path, {
-        binary: await binary(dataDir),
-        log,
-      })
+      await snapshotNode(dataDir, name, path, { binary: await binary(dataDir), namespace, log })
       return true
     } catch (error) {
       log.warn(
@@ -112,19 +98,15 @@ export function createRescue(options: RescueOptions): Rescue {
 
   /** Prepares the data that replaces the nodes at the terminal's next start. */
   const prepare = async ({ path, name, takenAt, revision }: Source, restoreId?: string): Promise<void> => {
-    const owed = (aside?: string) =>
-      restoredStep({ at: instantOf(clock), takenAt, aside, restoreId, recovers: true }, { name, revision })
-    const keeper = options.keeper?.()
-    if (keeper) return restoreAt(keeper, { path, owed: owed() })
     await prepareReplacement(path, {
       dataDir,
       binary: await binary(path),
       revision,
       at: new Date(clock.now()),
       log,
-      owed,
+      owed: aside =>
+        restoredStep({ at: instantOf(clock), takenAt, aside, restoreId, recovers: true }, { name, revision }),
     })
-    await options.onPrepared?.()
   }
 
   return {

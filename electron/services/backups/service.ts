@@ -5,6 +5,7 @@ import type { Backup, BackupsState, BackupTask } from '#shared/backups/contract'
 import type { MissingSales } from '#shared/backups/lost-sale'
 import type { RestoreProgress } from '#shared/backups/restoring'
 import { businessDays } from '#shared/base/business-day'
+import type { RunBy } from '#shared/cluster/run-by'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { BackupFailure } from '../../cluster/backup/failure'
@@ -14,7 +15,7 @@ import { conflictsIn, eraIn, lostSalesIn, settingOf, type Told, toldState } from
 import { instantOf } from '../../terminal/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
 import { type Duty, duty } from '../../terminal/duty'
-import { type ActsOptions, createActs, type ToRestore, type Way } from './acts'
+import { type ActsOptions, createActs, type OwnCluster, type ToRestore, type Way } from './acts'
 import { restoreCommands } from './commands'
 import { listBackups } from './folder'
 import { requireAnswer } from './folder-answers'
@@ -58,15 +59,16 @@ export function createBackups(
   options: ActsOptions & {
     /** The backup folder, unless an admin names another. */
     defaultFolder: string
-    /** A computer that strangers can carry away keeps no backups unasked. */
-    isInFoyer: boolean
+    /** Absent where the cluster runs elsewhere. */
+    own: OwnCluster | undefined
     /** Ends this terminal, and starts it again with its nodes. */
     startAgain(): void
+    runBy: RunBy
     health: Pick<HealthWatch, 'mayMaintain' | 'onChange'>
     house(): { timeZone: string; businessDayStartsAt?: string | undefined }
   },
 ): Backups {
-  const { connection, replica, terminalId, clock, log, defaultFolder, home, health, house } = options
+  const { connection, replica, terminalId, clock, log, defaultFolder, own, runBy, health, house } = options
   const acts = createActs(options)
   const missing = tellMissing(replica)
   const closing = new AbortController()
@@ -76,8 +78,8 @@ export function createBackups(
   let backups: Backup[] = []
   let task: BackupTask | undefined
   let problem: BackupsState['problem']
-  if (home.nodes?.undone !== undefined)
-    problem = { reason: 'undone', detail: home.nodes.undone, at: instantOf(clock) }
+  if (own?.cluster.undone !== undefined)
+    problem = { reason: 'undone', detail: own.cluster.undone, at: instantOf(clock) }
   let review: BackupsState['review']
   /** How the last restore stands until its backup is in place. */
   let restoring: RestoreProgress | undefined = problem && { is: 'failed', ...problem }
@@ -89,10 +91,9 @@ export function createBackups(
     return businessDays(timeZone, businessDayStartsAt)(at).day
   }
   const isForeign = (backup: Backup) => isOfAnotherHouse(backup, knownOwnerId(replica))
-  const hasNode = () => (home.nodes ?? home.keeper?.state().ownEndpoint) !== undefined
-  const backsUpUnasked = () => hasNode() || (home.runBy !== 'others' && !options.isInFoyer)
+  /** A till schedules backups only if it runs the cluster, or an admin named a folder for it. */
   const nextAt = () => {
-    if (!backsUpUnasked() && wanted === undefined) return undefined
+    if (!own && wanted === undefined) return undefined
     // Ignore backups that a wrong clock dated in the future: they would delay the next backup until then.
     const isPast = ({ takenAt }: Backup) => Date.parse(takenAt) <= clock.now()
     const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && isPast(one))
@@ -106,7 +107,7 @@ export function createBackups(
       folder: folder(),
       ownerId: knownOwnerId(replica),
       backups,
-      runBy: home.runBy,
+      runBy,
       isForbidden: !health.mayMaintain,
       task,
       problem,
@@ -161,11 +162,9 @@ export function createBackups(
   })
   const stopListening = replica.onChange(touched => {
     if (touched.welcome || touched.lostSales || touched.anew) tell()
-    // A command may have told the keeper to take over.
-    if (touched.anew && home.keeper) finishRestore()
   })
   const stopWatching = health.onChange(() => {
-    if (told.state().isForbidden === health.mayMaintain || told.state().runBy !== home.runBy) tell()
+    if (told.state().isForbidden === health.mayMaintain) tell()
   })
 
   /** Runs tasks one at a time, and remembers why the last one failed. */
@@ -208,15 +207,15 @@ export function createBackups(
     },
   })
   /** Runs in the background: a restored cluster may still lack a quorum, or space. */
-  const finishRestore = () =>
-    void acts.finishRestore(closing.signal).catch((error: unknown) => {
+  const finishRestore = ({ dataDir }: OwnCluster) =>
+    void acts.finishRestore(dataDir, closing.signal).catch((error: unknown) => {
       if (!closing.signal.aborted)
         log.error(
           { 'event.action': 'restore-unfinished', err: error },
           'could not finish a restore; the next start will',
         )
     })
-  if (home.nodes || home.keeper) finishRestore()
+  if (own) finishRestore(own)
   look().catch(fail)
 
   const find = (name: string): Backup => {
@@ -225,12 +224,13 @@ export function createBackups(
     return backup
   }
 
-  const expectOwn = () => {
-    if (!home.nodes && !home.keeper) throw new Refusal('NOT_OWN_CLUSTER', { runBy: home.runBy })
+  const ownCluster = (): OwnCluster => {
+    if (!own) throw new Refusal('NOT_OWN_CLUSTER', { runBy })
+    return own
   }
   const check = checkingOnce(path => acts.tryOut(path, closing.signal))
 
-  async function beginRestore(wanted: Omit<ToRestore, 'checked'>): Promise<void> {
+  async function beginRestore(nodes: OwnCluster, wanted: Omit<ToRestore, 'checked'>): Promise<void> {
     const { by: username = terminalId, folder, backup } = wanted
     const endTurn = await takeTurn(options, {
       terminalId,
@@ -242,9 +242,9 @@ export function createBackups(
     void inTurn('restore', username, async way => {
       way.onStep('checking')
       const checked = await check({ folder, name: backup.name })
-      if ((await acts.restore(way, { ...wanted, checked })) === 'prepared') return options.startAgain()
+      if ((await acts.restore(way, nodes, { ...wanted, checked })) === 'prepared') return options.startAgain()
       restoring = undefined
-      finishRestore()
+      finishRestore(nodes)
     }).finally(endTurn)
   }
 
@@ -262,29 +262,26 @@ export function createBackups(
       await look().catch(fail)
     },
     async commands({ name }) {
-      const { runBy } = home
-      if (runBy === 'inviting-till' || runBy === 'computers') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
+      if (runBy === 'inviting-till') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
       const { found } = find(name)
       const revisions = { revision: found?.revision ?? 0, seen: replica.state.revision }
       const skip = revisionsToSkip(new Date(clock.now()), revisions)
       return restoreCommands(name, await connection.care.members(), skip)
     },
-    async restore({ username: by }, { name }) {
-      expectOwn()
-      await beginRestore({ by, folder: folder(), backup: find(name) })
-    },
+    restore: async ({ username: by }, { name }) =>
+      beginRestore(ownCluster(), { by, folder: folder(), backup: find(name) }),
     restorerFor(by) {
-      expectOwn()
+      const nodes = ownCluster()
       return {
         backups: typed => orRefused(log, () => backupsAt(typed, folder())),
         preview: chosen =>
           orRefused(log, async () => {
-            const preview = await previewOf(await check(chosen), { dataDir: options.dataDir, log }, options)
+            const preview = await previewOf(await check(chosen), { ...nodes, log }, options)
             return by === undefined ? { ...preview, replaces: undefined } : preview
           }),
         async restore(chosen, restoreId) {
           const backup = await orRefused(log, () => findBackup(chosen))
-          await beginRestore({ by, folder: chosen.folder, backup, restoreId })
+          await beginRestore(nodes, { by, folder: chosen.folder, backup, restoreId })
         },
       }
     },

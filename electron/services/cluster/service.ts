@@ -47,7 +47,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const { health, confirmations, clock, log } = options
   const changes = new Changes()
   const history = new History()
-  const spaceOf = watchSpace({ ...options, dataDir: options.home.nodes && options.dataDir })
+  const spaceOf = watchSpace({ ...options, dataDir: options.local && options.dataDir })
   const diary = new Diary(options)
   let task: TaskState | undefined
 
@@ -85,7 +85,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       ...(last && { lastWrite: { ...last, at: new Date(last.at).toISOString() } }),
       ...(lately && { confirmation: lately }),
       openBaskets: options.openBaskets(),
-      runBy: options.home.runBy,
+      runBy: options.runBy,
       task,
       lastBackup: lastVerified,
       nextBackupAt: nextAt,

@@ -58,8 +58,7 @@ export function createTasks(options: TaskOptions): Tasks {
   return {
     callOff: () => callOff(),
     async clearLeftovers() {
-      const { connection } = options
-      const local = options.home.nodes
+      const { local, connection } = options
       if (!local || (local.leftOut.length === 0 && !(await hasStrays(local, connection.care)))) return
       const turn = { terminalId, username: terminalId, task: 'replace', since: instantOf(clock) }
       const endTurn = await takeTurn(options, turn)

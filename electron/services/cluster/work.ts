@@ -7,7 +7,9 @@ import type { Connection } from '../../cluster/model'
 export interface WorkOptions {
   connection: Connection
   health: HealthWatch
-  home: { readonly runBy: RunBy; readonly nodes?: LocalCluster | undefined }
+  /** The nodes, where this application runs them. */
+  local: LocalCluster | undefined
+  runBy: RunBy
   /** How long a node is down in a drill. */
   drillMs?: number
 }

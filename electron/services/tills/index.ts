@@ -4,24 +4,20 @@ import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
-import { callFormerInviter } from './former-inviter'
 import { createInvitations } from './invitations'
 import { createUpdates } from './updates'
 
-export type { Invitations } from './invitations'
-export { addressNear, ownAddresses } from './invitations/own-addresses'
+export { ownAddresses } from './invitations/own-addresses'
 
 /** `access/` also works while the cluster keeps the till out, so the application opens it before any capability. */
 export const tillsCapability = capability({
   async start(terminal: Terminal & { computer: Computer }) {
-    const { dataDir, version, home, share, stepDown, status, restart } = terminal.computer
+    const { dataDir, version, nodes, status, restart } = terminal.computer
     const kept = keptIn(dataDir)
     const invitations = createInvitations({
       ...terminal,
       namespace: terminal.connection.namespace,
-      home,
-      share,
-      stepDown,
+      nodes: nodes && (() => nodes.endpoints),
       dataDir,
       store: kept.invited,
     })
@@ -32,13 +28,13 @@ export const tillsCapability = capability({
         version,
         source: kept.updateSource,
         versionsDir: isPacked() ? versionsDir : undefined,
-        runsNodes: home.nodes !== undefined,
+        runsNodes: nodes !== undefined,
         restart,
         onNewer: status.newerVersion,
       }),
     }
   },
-  duties: terminal => [terminal.updates, terminal.invitations.following, callFormerInviter(terminal)],
+  duties: ({ updates }) => [updates],
   routes: ({ invitations, updates }): Routes<'invitations' | 'updates'> => ({
     invitations: { ...invitations, state: (_, signal) => statesOf(invitations, signal) },
     updates: { ...updates, state: (_, signal) => statesOf(updates, signal) },

@@ -1,5 +1,4 @@
 import type { MissingSales } from '#shared/backups/lost-sale'
-import { useComputers } from '../../stores/computers'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
@@ -20,12 +19,9 @@ export function AwaitedTills({ tills }: Pick<MissingSales, 'tills'>) {
     await terminal.backups.giveUpTill({ operationId: tries.idFor(wanted), ...wanted })
     tries.done()
   })
-  const isShared = useComputers(({ house }) => house?.isShared)
   return (
     <Card title={text.title} className="shrink-0">
-      <p className="border-line border-b px-4 py-2 text-ink-soft">
-        {isShared ? text.aboutShared : text.about}
-      </p>
+      <p className="border-line border-b px-4 py-2 text-ink-soft">{text.about}</p>
       <FailureCallout state={giveUp.state} />
       <ul>
         {tills.map(till => (

@@ -21,7 +21,7 @@ export function BackupsPage() {
   /** A till that may not take backups needs no folder, but one that was named can be taken away. */
   const isFolderShown = !now?.isForbidden || now.nextAt !== undefined
   const close = () => setChosenName(undefined)
-  const isGuided = now?.runBy === 'this-till' || now?.runBy === 'computers'
+  const isGuided = now?.runBy === 'this-till'
   const choose = (name: string) =>
     isGuided ? setRestoreGuide({ folder: now.folder, name }) : setChosenName(name)
   return (

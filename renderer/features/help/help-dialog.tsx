@@ -2,7 +2,6 @@ import { Dialog } from '@base-ui/react/dialog'
 import { type MouseEvent, useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { useDeclared } from '../../declared/features'
-import { useComputers } from '../../stores/computers'
 import { useUser } from '../../stores/session'
 import { Button } from '../../ui/button'
 import { TextField } from '../../ui/field'
@@ -26,10 +25,7 @@ export function HelpDialog() {
   const own = [...below, ...useDeclared('pages'), ...screens].find(({ path }) =>
     location.startsWith(path.replace(/\/\*\??$/, '')),
   )
-  const isStopped = useComputers(({ house }) => house?.stop !== undefined)
-  const [first] = useState(() =>
-    spotAt(isStopped ? 'operating/computers#when-selling-is-stopped' : ((user && own?.help) ?? contents)),
-  )
+  const [first] = useState(() => spotAt((user && own?.help) ?? contents))
   const [followed, setFollowed] = useState<Spot[]>([])
   const spot = followed.at(-1) ?? first
   const [words, setWords] = useState('')

@@ -53,7 +53,7 @@ export const appText = {
     refused: 'not allowed',
     'disk-full': 'disk full',
     'disk-failed': 'disk fails',
-    recovering: 'recovering',
+    recovering: 'restoring',
     stale: 'catching up',
   } satisfies Record<TerminalStatus['phase'], string>,
   chip: {
@@ -126,7 +126,6 @@ export const appText = {
     missing: 'Missing:',
     needed: (needed: number) =>
       `${isOne(needed) ? 'One is' : `${numerals[needed] ?? count(needed)} are`} needed.`,
-    resumes: 'Selling then resumes by itself.',
     promise: 'Nothing sold is lost, and selling resumes by itself.',
     closed: (terminalId: string) => `Selling is stopped: ${terminalId} was closed`,
     startAgain: (terminalId: string) =>
@@ -166,9 +165,9 @@ export const appText = {
       `Since ${since}. It is read-only or damaged. Restart the computer, and have its disk checked.`,
   },
   recovering: {
-    title: 'One moment: the house is recovering',
+    title: 'One moment: a backup was restored',
     body: (since: string) =>
-      `Since ${since}. The tills are bringing back the latest changes. Selling resumes by itself.`,
+      `Since ${since}. What was done after the backup is coming back. Selling resumes by itself.`,
   },
   stale: {
     title: 'What you see may be out of date',

@@ -42,11 +42,9 @@ beforeEach(async () => {
   }
   const { replica, book } = await house.start('T01')
   const { namespace, cluster } = house
-  const unasked = () => Promise.reject(new Error('not asked for'))
+  const nodes = () => cluster.endpoints
   invitations = createInvitations({
-    home: { runBy: 'this-till', nodes: cluster },
-    share: unasked,
-    stepDown: unasked,
+    nodes,
     dataDir: 'till',
     store,
     namespace,

@@ -3,7 +3,7 @@ import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth, ClusterTask, Finding } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
-import { computersText, findingSentence, findingText, healthText } from '../../../ui/text/later'
+import { findingSentence, findingText, healthText } from '../../../ui/text/later'
 import { tillName } from '../../../ui/text/lost-sales'
 import { canBeDone } from '../maintenance/tasks'
 import { foundAt, remedies } from './findings'
@@ -124,8 +124,7 @@ function whatHelps(
   const { next } = findingText[is]
   const { helps, isSafe } = remedies[is] ?? {}
   if (helps && runBy === 'inviting-till' && !canBeDone(helps, runBy)) return { next: healthText.atInviter }
-  if (helps === 'replace' && runBy === 'computers') return { next: computersText.maintenance }
-  if (!helps || (helps === 'start' && !canBeDone(helps, runBy))) return { next }
+  if (!helps || (helps === 'start' && runBy === 'others')) return { next }
   if (!mayMaintain) return { next: `${next} ${healthText.onlyRoot}` }
   if (!isSafe) return { next, page: 'maintenance' }
   return helps === 'start'

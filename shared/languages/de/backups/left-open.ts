@@ -6,7 +6,7 @@ const firstOf = (all: readonly string[]) =>
 
 export const leftOpenText: Catalogue['leftOpenText'] = {
   waiting: {
-    title: 'Die Bücher sind seit der Wiederherstellung oder Übernahme unvollständig',
+    title: 'Die Bücher sind seit der Wiederherstellung unvollständig',
     next: 'Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen. Über den Rest entscheidet ein Admin unter Cluster → Sicherungen.',
   },
   gaps: {
@@ -33,7 +33,7 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
 export const paperNumbersText: Catalogue['paperNumbersText'] = {
   title: 'Letzte Nummern auf Papier',
   why: tills =>
-    `Das Haus hat ohne ${listOf(tills)} weitergemacht. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen, oder ändern Sie jede Nummer, die auf Papier höher ist.`,
+    `Eine Sicherung wurde ohne ${listOf(tills)} wiederhergestellt. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen, oder ändern Sie jede Nummer, die auf Papier höher ist.`,
   where: 'Siehe „Letzte Nummern“ im neuesten Z-Bericht, und spätere Belege.',
   ofHouse: 'Im ganzen Haus',
   ofTill: terminalId => `Nur Nummern, die mit ${terminalId} beginnen`,
@@ -52,7 +52,7 @@ export const paperNumbersText: Catalogue['paperNumbersText'] = {
   noneHigher: 'Ist keine Nummer auf Papier höher? Die Frage kommt nur einmal.',
   higher: numbers => `Nach ${listOf(numbers)} weiterzählen? Das lässt sich nicht zurücknehmen.`,
   due: {
-    says: 'Noch fehlen die letzten Nummern auf Papier',
+    says: 'Seit der Wiederherstellung fehlen die letzten Nummern auf Papier',
     next: 'Geben Sie sie unter Kassenlade ein. Bis dahin wird keine Schicht geöffnet oder abgeschlossen.',
   },
 }

@@ -98,7 +98,7 @@ export const backupsText: Catalogue['backupsText'] = {
     named: 'Diese Kasse sichert den Cluster stündlich und am Ende jedes Geschäftstags.',
     none: 'Ein anderer Computer betreibt den Cluster. Wählen Sie einen Ordner, dann sichert diese Kasse ihn stündlich.',
     restoredThere:
-      'Sicherungen spielen Sie an der Kasse ein, die diese eingeladen hat. Ist jener Computer defekt oder weg, bietet diese Kasse es an, solange der Verkauf steht.',
+      'Sicherungen spielen Sie an der Kasse ein, die diese eingeladen hat: Sie betreibt den Cluster.',
     kept: 'Aufbewahrt: die letzten 24, dann 14 Tage lang eine pro Tag und 8 Wochen lang eine pro Woche.',
     elsewhere:
       'Nutzen Sie möglichst ein anderes Laufwerk: Eine Sicherung auf diesem Computer geht mit ihm verloren.',
@@ -116,7 +116,6 @@ export const backupsText: Catalogue['backupsText'] = {
   },
   restored: {
     what: (at, taken) => `Wiederhergestellt ${at} aus der Sicherung von ${taken}`,
-    takenOver: (at, terminalId, until) => `${terminalId} hat ${at} übernommen, mit allem bis ${until}`,
     aside: (path, terminalId) =>
       `Die früheren Daten liegen an ${terminalId} in ${path}. Löschen Sie sie, wenn Sie sie nicht mehr brauchen.`,
   },
@@ -124,8 +123,6 @@ export const backupsText: Catalogue['backupsText'] = {
     title: 'Kassen, deren Verkäufe fehlen könnten',
     about:
       'Der Cluster hat Verkäufe verloren, und diese Kassen haben ihre noch nicht abgeglichen: Plätze können frei erscheinen. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben, sonst verkauft er dieselben Plätze: Drücken Sie „Sie kommt nicht wieder“. Starten Sie die anderen Kassen; jede listet hier auf, was fehlt.',
-    aboutShared:
-      'Das Haus hat ohne diese Kassen weitergemacht: Dort verkaufte Plätze können frei erscheinen. Verbinden Sie jede mit dem Netzwerk, und schalten Sie sie ein, während der Hauptcomputer läuft: Sie tritt wieder bei und bringt ihre Verkäufe mit.',
     giveUp: 'Sie kommt nicht wieder',
   },
 }

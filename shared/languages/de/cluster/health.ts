@@ -40,15 +40,15 @@ export const healthText: Catalogue['healthText'] = {
     unconfirmed: `Die Knoten bestätigen nicht rechtzeitig. ${safe}`,
     noQuorum: (answering, all, needed) =>
       isOne(all)
-        ? 'Der einzige Knoten antwortet nicht.'
-        : `${count(answering)} von ${nodes(all)} ${isOne(answering) ? 'antwortet' : 'antworten'}; ${needed} sind nötig.${answering > 0 ? ` ${safe}` : ''}`,
+        ? `Der einzige Knoten antwortet nicht. ${safe}`
+        : `${count(answering)} von ${nodes(all)} ${isOne(answering) ? 'antwortet' : 'antworten'}; ${needed} sind nötig. ${safe}`,
     notReached:
       'Kein Knoten, dessen Adresse diese Kasse kennt, bestätigt Verkäufe. Andere Kassen verkaufen vielleicht noch: Ergänzen Sie die Knoten unter Zugang.',
     'kept-out': 'Diese Kasse wurde ausgesperrt. Andere Kassen verkaufen vielleicht noch.',
     full: `Der Cluster ist voll. ${safe}`,
     corrupt: `Die Daten eines Knotens sind beschädigt. ${safe}`,
     refused: `Der Cluster lässt diese Kasse nicht speichern. ${safe}`,
-    recovering: 'Die Kassen holen die letzten Änderungen zurück. Es geht von selbst weiter.',
+    recovering: 'Was nach der Sicherung geschah, wird zurückgeholt. Es geht von selbst weiter.',
     electing: 'Die Knoten wählen einen Leitknoten; Verkäufe warten darauf.',
     unknown: 'Der erste Schreibtest läuft.',
   },

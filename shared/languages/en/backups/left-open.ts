@@ -7,7 +7,7 @@ const firstOf = (all: readonly string[]) =>
 /** What a restore has left open, for the day, the audit and the health page. */
 export const leftOpenText = {
   waiting: {
-    title: 'The books are not complete since the restore or take-over',
+    title: 'The books are not complete since the restore',
     next: 'Keep a main computer that was replaced switched off. Start every other till. An admin decides about the rest under Cluster → Backups.',
   },
   gaps: {
@@ -35,7 +35,7 @@ export const leftOpenText = {
 export const paperNumbersText = {
   title: 'Last numbers on paper',
   why: (tills: readonly string[]) =>
-    `The house went on without ${listOf(tills)}. Keep a main computer that was replaced switched off. Start every other till, or correct each number that is higher on paper.`,
+    `A backup was restored without ${listOf(tills)}. Keep a main computer that was replaced switched off. Start every other till, or correct each number that is higher on paper.`,
   where: 'The newest Z report lists them under “Last numbers”. Check later papers too.',
   ofHouse: 'Of the whole house',
   ofTill: (terminalId: string) => `Only numbers that begin with ${terminalId}`,
@@ -54,7 +54,7 @@ export const paperNumbersText = {
   noneHigher: 'Is no number higher on paper? You are asked only once.',
   higher: (numbers: readonly string[]) => `Go on after ${listOf(numbers)}? This cannot be undone.`,
   due: {
-    says: 'The last numbers on paper have not been entered yet',
+    says: 'The last numbers on paper have not been entered since the restore',
     next: 'Enter them under Drawer. Until then no shift opens or closes.',
   },
 }

@@ -102,8 +102,7 @@ export const backupsText = {
     own: 'This till runs the cluster, so it backs it up every hour and at the end of each business day.',
     named: 'This till backs up the cluster every hour and at the end of each business day.',
     none: 'Another computer runs the cluster. Choose a folder, and this till backs it up every hour.',
-    restoredThere:
-      'To restore a backup, go to the till that invited this one. If that computer is broken or gone, this till offers the restore while selling is stopped.',
+    restoredThere: 'To restore a backup, go to the till that invited this one: it runs the cluster.',
     kept: 'Kept: the last 24, then one per day for 14 days, and one per week for 8 weeks.',
     elsewhere: 'Use another disk if you can: a backup on this computer is lost with it.',
     save: 'Save',
@@ -122,8 +121,6 @@ export const backupsText = {
 
   restored: {
     what: (at: string, taken: string) => `Restored ${at} from the backup of ${taken}`,
-    takenOver: (at: string, terminalId: string, until: string) =>
-      `${terminalId} took over ${at}, with everything until ${until}`,
     aside: (path: string, terminalId: string) =>
       `The previous data is kept on ${terminalId}, in ${path}. Delete it when you no longer need it.`,
   },
@@ -132,8 +129,6 @@ export const backupsText = {
     title: 'Tills that may have lost sales',
     about:
       'The cluster lost sales, and these tills have not compared what they sold: their places may look free. Keep a main computer that was replaced switched off, or it will sell the same places: press “It will not come back”. Start the others, and each lists here what is missing.',
-    aboutShared:
-      'The house went on without these tills, so places that they sold may look free. Connect each to the network, and switch it on while the main computer runs: it joins again, and brings back what it sold.',
     giveUp: 'It will not come back',
   },
 }

@@ -35,15 +35,15 @@ export const healthText = {
     unconfirmed: 'The nodes do not confirm in time. Everything sold so far is safe.',
     noQuorum: (answering: number, all: number, needed: number) =>
       isOne(all)
-        ? 'The only node does not answer.'
-        : `${count(answering)} of ${nodes(all)} ${isOne(answering) ? 'answers' : 'answer'}; ${needed} are needed.${answering > 0 ? ' Everything sold so far is safe.' : ''}`,
+        ? 'The only node does not answer. Everything sold so far is safe.'
+        : `${count(answering)} of ${nodes(all)} ${isOne(answering) ? 'answers' : 'answer'}; ${needed} are needed. Everything sold so far is safe.`,
     notReached:
       'No node that this till knows the address of confirms a sale. Other tills may still sell: add the other nodes under Access.',
     'kept-out': 'This till was shut out of its cluster. Other tills may still sell.',
     full: 'The cluster is full. Everything sold so far is safe.',
     corrupt: 'A node’s data is damaged. Everything sold so far is safe on the others.',
     refused: 'The cluster does not let this till save. Everything sold so far is safe.',
-    recovering: 'The tills are bringing back the latest changes. Selling resumes by itself.',
+    recovering: 'What was done after the backup is coming back. Selling resumes by itself.',
     electing: 'The nodes are choosing a leader; sales wait for it.',
     unknown: 'The first test write is in progress.',
   },

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { z } from 'zod'
+import { newId } from '#shared/base/ids'
 import { createApp } from '../../app'
 import { connect } from '../../cluster/connection'
 import { obtainEtcd, type RestartableCluster, startLocalCluster, startRestartable } from '../../cluster/local'
@@ -16,7 +16,7 @@ import { openSmallHouse } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
 import { cash, newSale, seats, startTerminal } from '../../testing/terminal'
 import { doubtRestored } from '../mail/after-restore'
-import { mailKind } from '../mail/outbox'
+import { mailWrites } from '../mail/outbox'
 import { createActs } from './acts'
 import { listBackups } from './folder'
 
@@ -51,8 +51,10 @@ it('tells the cluster that it was restored at the next start, where the applicat
   const acts = createActs({ ...till, terminalId: till.id, clock: systemClock, log, binary })
   const folder = join(dataDir, 'backups')
   const way = { by: 'chief', folder, signal: new AbortController().signal, onStep: () => {} }
-  const note = { mailId: 'note', to: { username: 'ada' }, data: '', at: new Date().toISOString() }
-  await keys.txn({ compare: [], success: [mailKind('note', z.string()).queue(note)] })
+  const at = new Date().toISOString()
+  const message = { about: newId(), kind: 'order', data: {}, queuedAt: at, changedAt: at, dueAt: at }
+  const tried = mailWrites(undefined, { ...message, mailId: newId(), state: 'waiting', tries: 1 })
+  await keys.txn({ compare: [], success: tried })
   await doubtRestored({ connection: keys, clock: systemClock })
   // Back up before anything is on sale, so that nothing else in the backup identifies the house.
   await acts.backUp(way, () => 0)
@@ -60,7 +62,6 @@ it('tells the cluster that it was restored at the next start, where the applicat
   if (!backup) throw new Error('there is a backup')
 
   await openSmallHouse(keys)
-  const at = new Date().toISOString()
   const ticketKeys = [{ publicKey: 'stolen', since: at, revokedAt: at, revokedBy: 'chief' }]
   const stolen = { terminalId: 'T02', name: 'Foyer', enrolledAt: at, folder: 'foyer:/data', ticketKeys }
   await keys.txn({

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { businessDays } from '#shared/base/business-day'
 import { newId } from '#shared/base/ids'
 import type { Connection } from '../cluster/model'
+import { keyspace } from '../keyspace'
 import { caughtUp } from '../testing/caught-up'
 import { openSmallHouse, smallHouse } from '../testing/house'
 import { quietLog } from '../testing/log'
@@ -36,14 +37,17 @@ afterEach(async () => {
   await hasty[Symbol.asyncDispose]()
 })
 
-const start = () =>
-  startLoader({
+async function start() {
+  const loader = await startLoader({
     connection: keys,
     store,
     momentOf: businessDays('UTC', '00:00'),
     log: quietLog,
     onState: () => {},
   })
+  await caughtUp(keys, loader)
+  return loader
+}
 
 async function hold({ selling, seller }: TestTerminal, ...slots: number[]) {
   const sale = newSale()
@@ -103,6 +107,23 @@ it('counts a basket that was put aside and recalled only by how it ended at last
   await recalled(3)
   expect(await abandoned(loader)).toEqual([['put-back', 1, 2]])
   await loader.close()
+})
+
+it('blames nobody for a basket that a restore has brought back, or has taken away', async () => {
+  const { selling, seller } = till
+  const ofBackup = await hold(till, 0, 1)
+  const loader = await start()
+  const [{ basketId }, newBasketId] = [await hold(till, 2), newId()]
+  await selling.baskets.putAside(seller, { basketId, newBasketId, customerName: 'Byrne' })
+  await caughtUp(keys, loader)
+  await loader.close()
+  await keys.leases.revoke((await keys.get(keyspace.basket.key(till.id, newBasketId)))?.leaseId ?? '')
+
+  await store.clear()
+  const anew = await start()
+  await selling.release(ofBackup.basketId)
+  expect(await abandoned(anew)).toEqual([])
+  await anew.close()
 })
 
 it('keeps the ended baskets of a copy that 0.10.0 has made', async () => {

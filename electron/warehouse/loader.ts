@@ -122,7 +122,9 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
     after,
     prefix: '',
     onState: () => {},
+    // Only the watch tells of baskets. Those in a restored backup may have been sold long ago.
     snapshotPrefixes: [...tellings.values()]
+      .filter(telling => !staysWhenOver(telling))
       .map(({ kind }) => kind.prefix())
       .filter(prefix => !readLast.includes(prefix)),
     onSnapshot() {

@@ -109,10 +109,8 @@ export async function openStore(file: string, houseTime: string): Promise<Store>
       transaction(async () => {
         await opened.writer.run('DELETE FROM loaded')
         for (const table of tables) {
-          // Drop the open rows: some may have ended unobserved, and those still open are read again.
-          if (table.endsIn && (await widened(opened.writer, table)))
-            await opened.writer.run(`DELETE FROM ${table.name} WHERE ${table.endsIn} IS NULL`)
-          else await opened.writer.run(creating(table))
+          const isKept = table.endsIn && (await widened(opened.writer, table))
+          if (!isKept) await opened.writer.run(creating(table))
         }
         await opened.writer.run(`CREATE OR REPLACE VIEW ${sales.name} AS ${sales.query}`)
       }),
@@ -129,7 +127,7 @@ export async function openStore(file: string, houseTime: string): Promise<Store>
           await append(opened.writer, table, rows)
           if (ended.length > 0)
             await opened.writer.run(
-              `UPDATE ${table.name} SET ${table.endsIn} = $2 WHERE ${table.key} IN (SELECT unnest($1))`,
+              `UPDATE ${table.name} SET ${table.endsIn} = $2 WHERE ${table.endsIn} IS NULL AND ${table.key} IN (SELECT unnest($1))`,
               [listValue(ended), written.instant(Date.now() as never)],
               [LIST(VARCHAR), TIMESTAMP],
             )

@@ -1,6 +1,5 @@
 import { readdirSync } from 'node:fs'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createRouterClient } from '@orpc/server'
 import { expect, it, onTestFinished } from 'vitest'
@@ -8,8 +7,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import { checkBackup } from '../audit/check-backup'
 import { connect } from '../cluster/connection'
-import { drawPorts, obtainEtcd } from '../cluster/local'
-import { runTool } from '../cluster/local/obtain/run-tool'
+import { obtainEtcd } from '../cluster/local'
 import { defaultCacheDir } from '../data-folder'
 import { defaultNamespace as namespace } from '../keyspace'
 import { systemClock } from '../terminal/clock'
@@ -18,24 +16,8 @@ import { quietLog as log } from '../testing/log'
 import { admin, sellSeats } from '../testing/printing-till'
 import { expectServed } from '../testing/released/expect-served'
 import type { Expected } from '../testing/released/make-folder'
+import { released, unpacked } from '../testing/released/unpacked'
 import { createApp } from '.'
-
-const released = join(import.meta.dirname, '..', 'testing', 'released')
-
-async function unpacked(name: string): Promise<string> {
-  const dataDir = await mkdtemp(join(tmpdir(), 'box-office-released-'))
-  onTestFinished(() => rm(dataDir, { recursive: true, force: true }))
-  await runTool('tar', ['-xzf', join(released, name), '-C', dataDir])
-  await moveToFreePorts(join(dataDir, 'cluster.json'))
-  return dataDir
-}
-
-/** A test that runs beside this one may have drawn the ports that the folder was made with. */
-async function moveToFreePorts(clusterFile: string): Promise<void> {
-  const cluster = JSON.parse(await readFile(clusterFile, 'utf8'))
-  for (const node of cluster.nodes) [node.clientPort, node.peerPort] = await drawPorts(2)
-  await writeFile(clusterFile, JSON.stringify(cluster))
-}
 
 it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
   'opens the data folder %s whole, backs it up first, and sells on',

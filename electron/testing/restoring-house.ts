@@ -20,7 +20,7 @@ import { quietLog as log } from './log'
 import { admin } from './printing-till'
 
 const namespace = 'house/'
-const dayMs = 86_400_000
+export const dayMs = 86_400_000
 export const untilRecovered = { timeout: 60_000, interval: 100 }
 
 export interface RestoringTill {
@@ -42,7 +42,7 @@ export async function startRestoringHouse(floor?: number) {
   const endpoints = [...nodes.endpoints]
   const keys = connect({ endpoints, namespace, seed: 'test', log })
   await openSmallHouse(keys, floor)
-  const aheadMs = dayMs / 2 - (Date.now() % dayMs)
+  let aheadMs = dayMs / 2 - (Date.now() % dayMs)
   const clock: Clock = { ...systemClock, now: () => Date.now() + aheadMs }
   const apps = new Set<TestApp>()
   let isSetUp = false
@@ -52,6 +52,10 @@ export async function startRestoringHouse(floor?: number) {
     keys,
     endpoints,
     clock,
+    folder,
+    moveClocks(byMs: number): void {
+      aheadMs += byMs
+    },
     /** @param name of its data folder: the same name starts the same till again */
     async start(name: string): Promise<RestoringTill> {
       const dataDir = join(folder, name)

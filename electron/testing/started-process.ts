@@ -26,6 +26,7 @@ export async function startAppProcess(options: Options, within: readonly string[
       if (problem) throw new Error(problem)
       return value
     },
+    freeze: () => void child.kill('SIGSTOP'),
     /** @returns the signal that ended the process */
     async kill(): Promise<NodeJS.Signals | null> {
       const gone = once(child, 'exit')

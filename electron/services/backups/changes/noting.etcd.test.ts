@@ -1,3 +1,5 @@
+import { readlinkSync } from 'node:fs'
+import { type FileHandle, open } from 'node:fs/promises'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { keyspace } from '../../../keyspace'
 import { smallHouse } from '../../../testing/house'
@@ -8,6 +10,11 @@ import { readEra } from '../recovery/era'
 import { ordersOf } from './change'
 
 const house = houseForEachTest()
+
+function oneStanding() {
+  const expectedMinor = smallHouse.floor.adultMinor
+  return { orderId: newSale().orderId, wanted: standing(1), expectedMinor, payments: cash(expectedMinor) }
+}
 
 it('journals a sale with the one request that it always took', async () => {
   const plain = await house.start('T02')
@@ -20,15 +27,9 @@ it('journals a sale with the one request that it always took', async () => {
   const sold: string[] = []
   async function requestsOfSale() {
     for (const spy of spies) spy.mockClear()
-    const expectedMinor = smallHouse.floor.adultMinor
-    const { orderId } = newSale()
-    await selling.sellAtOnce(seller, {
-      orderId,
-      wanted: standing(1),
-      expectedMinor,
-      payments: cash(expectedMinor),
-    })
-    sold.push(orderId)
+    const sale = oneStanding()
+    await selling.sellAtOnce(seller, sale)
+    sold.push(sale.orderId)
     return spies.map(spy => spy.mock.calls.length)
   }
   // The first sales run beside the reads of a till that has just started.
@@ -39,6 +40,33 @@ it('journals a sale with the one request that it always took', async () => {
     noted.push(...ordersOf(line).map(({ orderId }) => orderId))
   expect(noted).toEqual(sold)
 })
+
+it.runIf(process.platform === 'linux')(
+  'sells while a flush of the journal of changes hangs (needs /proc)',
+  async () => {
+    const recovery = await openRecovery(await house.start('T02'))
+    onTestFinished(() => recovery.close())
+    await recovery.untilOver()
+    const { selling, seller } = await house.start('T01', { connection: () => recovery.connection })
+    await using file = await open(import.meta.filename)
+    const files: FileHandle = Object.getPrototypeOf(file)
+    const { datasync } = files
+    const hanging: (() => void)[] = []
+    const flush = vi.spyOn(files, 'datasync').mockImplementation(function (this: FileHandle) {
+      const isOfChanges = readlinkSync(`/proc/self/fd/${this.fd}`).endsWith('.till.ndjson')
+      return isOfChanges ? new Promise(flushed => hanging.push(flushed)) : datasync.call(this)
+    })
+    onTestFinished(() => {
+      flush.mockRestore()
+      for (const flushed of hanging) flushed()
+    })
+
+    await selling.sellAtOnce(seller, oneStanding())
+    await expect.poll(() => hanging).not.toEqual([])
+    await selling.sellAtOnce(seller, oneStanding())
+    expect(await house.all('order:')).toHaveLength(2)
+  },
+)
 
 it('notices nodes that have come back with the data of an earlier era', async () => {
   const recovery = await openRecovery(await house.start())

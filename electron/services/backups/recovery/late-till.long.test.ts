@@ -1,15 +1,18 @@
-import { expect, it } from 'vitest'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { makeKey, programAt, serveApi } from '../../../testing/api-house'
 import { closeWith, openShift, settlementAt } from '../../../testing/drawer-house'
 import { firstOf } from '../../../testing/foyer'
 import { booksOf, filesUnder, reserveSeat, sellSeat, shopOrder, step } from '../../../testing/restored-trade'
 import {
+  dayMs,
   missingAt,
   type RestoringHouse,
   startRestoringHouse,
   untilRecovered,
 } from '../../../testing/restoring-house'
+import { startAppProcess } from '../../../testing/started-process'
 import { cash } from '../../../testing/terminal'
 
 /** Restores a backup while only a till runs that has seen nothing of what followed it. */
@@ -21,8 +24,9 @@ async function restoreWithout(house: RestoringHouse, backup: string) {
 const locked = (kind: string) => ({ code: 'LOCKED_AFTER_RESTORE', data: { kind } })
 const erin = () => ({ username: newId(), name: 'Erin Quill', email: 'erin.quill@example.org' })
 
-it('lets what was done since win, brings back the rest, and locks where money could move twice', async () => {
+it('lets what was done since win when a till returns a week later, brings back the rest, and locks where money could move twice', async () => {
   await using house = await startRestoringHouse()
+  house.moveClocks(-7 * dayMs)
   const away = await house.start('away')
   const shift = await openShift(away.page, 1, 10_00)
   const { orderId, payments: paid } = await sellSeat(away, 0)
@@ -41,7 +45,7 @@ it('lets what was done since win, brings back the rest, and locks where money co
   await away.page.apiKeys.revoke({ keyId: revoked.keyId })
   await away.stop()
 
-  const south = await restoreWithout(house, backup)
+  let south = await restoreWithout(house, backup)
   const since = await reserveSeat(house, south, 2, { buyer: person.username, customerName: person.name })
   await south.page.orders.collect({ ...step(), orderId: since.orderId, payments: cash(40_00) })
   await south.page.orders.correctTendered({
@@ -51,6 +55,9 @@ it('lets what was done since win, brings back the rest, and locks where money co
     tenderedMinor: 50_00,
     reason: 'Mistyped',
   })
+  await south.stop()
+  house.moveClocks(7 * dayMs)
+  south = await house.start('south')
   const back = await house.start('away')
 
   const open = {
@@ -113,3 +120,28 @@ it('makes no second order for a repeated call, and brings back no name that was 
   expect(orders).toContain(`order:${hers.orderId}`)
   expect(JSON.stringify(await house.stored())).not.toMatch(/quill/i)
 })
+
+// Time is this test's subject.
+it('sells again within 30 seconds when a running till stays silent, and names that till', async () => {
+  await using house = await startRestoringHouse()
+  const north = await house.start('north')
+  const { endpoints, keys, folder } = house
+  const silent = await startAppProcess({
+    dataDir: join(folder, 'silent'),
+    endpoints,
+    namespace: keys.namespace,
+  })
+  onTestFinished(async () => void (await silent.kill()))
+  const backup = await house.backUp()
+  await sellSeat(north, 0)
+  silent.freeze()
+
+  await house.replaceBy(backup)
+  const restoredAt = performance.now()
+  await house.recovered()
+  expect(await sellSeat(north, 1)).toMatchObject({ number: 'T01-000002' })
+  const pauseMs = performance.now() - restoredAt
+  expect(pauseMs).toBeGreaterThan(15_000)
+  expect(pauseMs).toBeLessThan(30_000)
+  await expect.poll(() => missingAt(north)).toMatchObject({ sales: [], tills: [{ terminalId: 'T02' }] })
+}, 180_000)

@@ -3,17 +3,65 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { detailsOf } from '#shared/events/event-details'
+import { reportNames } from '#shared/reports/reports'
 import { answerOf } from '../../../cli/testing'
 import { removePrefix } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
-import { closeWith, openShift, sellFor } from '../../../testing/drawer-house'
+import { closeWith, openShift, sellFor, settlementAt } from '../../../testing/drawer-house'
 import { smallHouse } from '../../../testing/house'
+import { admin } from '../../../testing/printing-till'
 import { booksOf, sellSeat, step } from '../../../testing/restored-trade'
-import { missingAt, startRestoringHouse, untilRecovered } from '../../../testing/restoring-house'
+import {
+  dayMs,
+  missingAt,
+  type RestoringHouse,
+  type RestoringTill,
+  startRestoringHouse,
+  untilRecovered,
+} from '../../../testing/restoring-house'
 import { cash, inHundreds, newSale, seats } from '../../../testing/terminal'
 import { ticketcdData } from '../../../testing/ticketcd-data'
 
 const nothing = { sales: [], conflicts: [] }
+
+async function importAt({ endpoints, keys }: RestoringHouse, { dataDir }: RestoringTill, users: number) {
+  const file = join(dataDir, 'old.json')
+  await writeFile(file, JSON.stringify(ticketcdData({ users, events: 3 })))
+  const where = ['--endpoints', endpoints.join(), '--namespace', keys.namespace, '--data-dir', dataDir]
+  expect(await answerOf(['import', file, '--as', 'ticketcd', '--allow-rejected', ...where])).toMatchObject({
+    status: 0,
+  })
+}
+
+it('shows every report and the day as before, after the restore of an hour-old backup', async () => {
+  await using house = await startRestoringHouse()
+  const till = await house.start('north')
+  const { page } = till
+  const shift = await openShift(page, 1, 100_00)
+  const { orderId } = await sellSeat(till, 0)
+  const backup = await house.backUp()
+  house.moveClocks(dayMs / 24)
+  await page.session.signIn({ username: admin.username, password: admin.password })
+  await page.orders.void({ ...step(), orderId, reason: 'The wrong day' })
+  await page.codes.issueGift({ ...step(), code: 'GIFT', amountMinor: 50_00, currency: 'EUR' })
+  await sellSeat(till, 1, { payments: [{ method: 'gift', amountMinor: 40_00, code: 'GIFT' }] })
+  await sellSeat(till, 2)
+  await closeWith(page, shift, 140_00)
+  await page.reports.settle({ ...(await settlementAt(page, 2)), paidBy: 'transfer' })
+  const today = new Date(house.clock.now()).toISOString().slice(0, 10)
+  const filter = { from: today, until: today }
+  async function figures() {
+    const { revision } = await house.keys.txn({ compare: [], success: [] })
+    const read = async () => (await page.reports.read([{ names: [...reportNames], filter }]))[0]
+    await expect.poll(async () => (await read())?.revision, untilRecovered).toBeGreaterThanOrEqual(revision)
+    return [(await read())?.reports, await page.drawers.days(filter), await page.reports.settlements({})]
+  }
+  const before = await figures()
+
+  await house.restore(backup)
+  await expect.poll(() => missingAt(till), untilRecovered).toMatchObject({ ...nothing, tills: [] })
+  expect(await figures()).toEqual(before)
+}, 180_000)
 
 it('has every change once after restores in a row: a newer backup, an older one, and the way back', async () => {
   await using house = await startRestoringHouse()
@@ -82,17 +130,7 @@ it('undoes what another program did to the keys, and brings back what a command 
   const till = await house.start('north')
   await till.stop()
   const backup = await house.backUp()
-  const file = join(till.dataDir, 'old.json')
-  await writeFile(file, JSON.stringify(ticketcdData({ users: 20, events: 3 })))
-  const where = [
-    '--endpoints',
-    house.endpoints.join(),
-    '--namespace',
-    house.keys.namespace,
-    '--data-dir',
-    till.dataDir,
-  ]
-  expect(await answerOf(['import', file, '--as', 'ticketcd', ...where])).toMatchObject({ status: 0 })
+  await importAt(house, till, 20)
   const imported = await booksOf(house)
   await house.replaceBy(backup)
   const again = await house.start('north')
@@ -105,7 +143,28 @@ it('undoes what another program did to the keys, and brings back what a command 
   expect(await house.stored('claim:')).toEqual(claims)
 })
 
-it('recovers the sales of a journal that knows nothing else, as those of 0.10.0 do', async () => {
+it('lists an import once that cannot come back, and completes it when it is run again', async () => {
+  await using house = await startRestoringHouse()
+  const away = await house.start('away')
+  await away.stop()
+  const backup = await house.backUp()
+  await importAt(house, away, 20)
+  const people = Object.keys(await house.stored('user:'))
+  await house.replaceBy(backup)
+  const south = await house.start('south')
+  await importAt(house, south, 5)
+  const orders = await house.stored('order:')
+
+  await house.start('away')
+  await expect.poll(() => missingAt(south), untilRecovered).toMatchObject({ sales: [], tills: [] })
+  const { conflicts } = await missingAt(south)
+  expect(conflicts.filter(({ topic }) => topic === 'import')).toMatchObject([{ name: 'TCD1' }])
+  expect(await house.stored('order:')).toEqual(orders)
+  await importAt(house, south, 20)
+  expect(Object.keys(await house.stored('user:'))).toEqual(people)
+}, 180_000)
+
+it('recovers the sales of a till that has lost its journal of changes', async () => {
   await using house = await startRestoringHouse()
   const till = await house.start('north')
   const backup = await house.backUp()

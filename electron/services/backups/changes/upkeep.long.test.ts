@@ -1,0 +1,37 @@
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { put } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import { sellSeat } from '../../../testing/restored-trade'
+import { dayMs, startRestoringHouse, untilRecovered } from '../../../testing/restoring-house'
+
+it('drops the days that the oldest kept backup has, but none of the last eight weeks', async () => {
+  await using house = await startRestoringHouse()
+  const days: string[] = []
+  for (const [slot, daysAgo] of [100, 70, 40].entries()) {
+    house.moveClocks(-daysAgo * dayMs)
+    const till = await house.start('north')
+    await sellSeat(till, slot)
+    days.push(new Date(house.clock.now()).toISOString().slice(0, 10))
+    await till.stop()
+    house.moveClocks(daysAgo * dayMs)
+  }
+
+  async function expectKept(oldestBackupDaysAgo: number, kept: string[]) {
+    const oldestAt = new Date(house.clock.now() - oldestBackupDaysAgo * dayMs).toISOString()
+    const { backup } = keyspace.config
+    const last = { takenAt: oldestAt, terminalId: 'T09', folder: '/backups', revision: 1, bytes: 1, keys: 1 }
+    await house.keys.txn({ compare: [], success: [put(backup.key(), backup.encode({ ...last, oldestAt }))] })
+    const till = await house.start('north')
+    async function journaled() {
+      const names = await readdir(join(till.dataDir, 'changes'))
+      return days.filter(day => names.some(name => name.startsWith(day)))
+    }
+    await expect.poll(journaled, untilRecovered).toEqual(kept)
+    await till.stop()
+    expect(await journaled()).toEqual(kept)
+  }
+  await expectKept(80, days.slice(1))
+  await expectKept(1, days.slice(2))
+}, 180_000)

@@ -3,7 +3,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { Refusal } from '#shared/contract/refusals'
 import { untilAnswered } from '../cluster/until-answered'
-import { keptIn } from '../data-folder'
+import { hostedFolders, keptIn } from '../data-folder'
 import type { Drawers } from '../services/drawers'
 import type { Unattended } from '../services/selling'
 import type { Signing } from '../services/signing'
@@ -21,8 +21,8 @@ type Start = (terminal: Terminal) => Promise<Hosted>
 export const hosting = (start: Start) =>
   capability({
     start: (host: Host) => ({
-      unattended: keepHosted('unattended', host, start),
-      secondDesk: keepHosted('second-cashier', host, start),
+      unattended: keepHosted(hostedFolders.unattended, host, start),
+      secondDesk: keepHosted(hostedFolders.secondDesk, host, start),
     }),
   })
 

@@ -20,7 +20,7 @@ export { defaultCacheDir, defaultDataDir, versionsDir } from './locations'
 export { putHouseAside } from './put-aside'
 export { type RunRecord, readRunning } from './run-record'
 export { fileSecrets, type SecretKeeper } from './secrets'
-export { clusterFolder, lastTillFolder } from './till-folder'
+export { clusterFolder, hostedFolders, lastTillFolder } from './till-folder'
 
 /** The folder is ours until `release`, or until this process ends. */
 export interface OwnedFolder {

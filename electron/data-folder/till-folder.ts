@@ -12,3 +12,6 @@ export const clusterFolder = (...marks: string[]): string =>
 export async function lastTillFolder(dataDir: string, usual = ''): Promise<string> {
   return (await keptIn(dataDir).tillFolders.read())?.[usual] ?? usual
 }
+
+/** The subfolders of a till's folder that belong to the further terminals in its process. */
+export const hostedFolders = { unattended: 'unattended', secondDesk: 'second-cashier' }

@@ -49,6 +49,8 @@ export const restorePreview = z.looseObject({
   /** Who knows `lacks`: the running house, only this computer's journals, or nobody here. */
   knownFrom: z.enum(['house', 'journal', 'nothing']),
   lacks: z.array(lacked),
+  /** The backup has changes that the running house lacks, because that came from an older one. */
+  hasMore: z.boolean().optional(),
   /** The baskets that were put aside since. None comes back. Known only while the house runs. */
   aside: z.array(z.looseObject({ customerName: z.string(), tickets: z.number() })).optional(),
   /** The house's other tills. `isOn` is known only while the house runs. */

@@ -9,12 +9,13 @@ import { BackupFailure } from '../../cluster/backup/failure'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import type { EtcdBinary, RestartableCluster } from '../../cluster/local'
 import type { Op } from '../../cluster/model'
-import { put } from '../../cluster/txn'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace } from '../../keyspace'
+import { settingOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import type { TerminalParts } from '../../terminal/uses'
 import { isBy, listBackups, nameOf, removeBackup, type Taker, writeNote } from './folder'
+import { lastVerified } from './last-verified'
 import { ownerIdOf, ownerStays } from './owner-id'
 import { asTheyAre, restoredStep, tellRestored } from './restored-step'
 import { marksIn } from './restoring/identity'
@@ -100,13 +101,12 @@ export function createActs(options: ActsOptions) {
   /** The write that announces a verified backup to every till. */
   function telling(
     folder: string,
-    { takenAt, bytes }: BackupFile,
+    { takenAt, bytes, terminalId: taker = terminalId }: BackupFile,
     { revision, keys, violations }: Pick<Found, 'revision' | 'keys' | 'violations'>,
     oldestAt?: string,
   ): Op[] {
-    const { backup } = keyspace.config
-    const verified = { takenAt, terminalId, folder, revision, bytes, keys, oldestAt }
-    return violations > 0 ? [] : [put(backup.key(), backup.encode(verified))]
+    const verified = { takenAt, terminalId: taker, folder, revision, bytes, keys, oldestAt }
+    return violations > 0 ? [] : [lastVerified(verified)]
   }
 
   return {
@@ -174,9 +174,12 @@ export function createActs(options: ActsOptions) {
           recovers: restoreId !== undefined,
         }
         const from = { name, revision: checked.revision }
-        if (isForeign) return restoredStep(restored, from)
+        // A backup does not know of itself. A file that no till has named has no reliable time.
+        const ofItself = backup.ownerId === undefined ? [] : telling(folder, backup, checked)
+        if (isForeign) return restoredStep(restored, from, ofItself)
+        const known = settingOf(replica.state, 'backup')
         return restoredStep({ ...restored, by }, from, [
-          ...(isListed ? telling(folder, backup, checked) : []),
+          ...(known && known.takenAt >= takenAt ? [lastVerified(known)] : ofItself),
           ...[...replica.state.terminals.values()].map(asTheyAre),
           ...ownerStays(replica, backup),
         ])

@@ -1,7 +1,13 @@
 import type { Backup } from '#shared/backups/contract'
-import type { Connection } from '../../cluster/model'
+import type { Connection, Op } from '../../cluster/model'
 import { absent, put, unchanged } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+
+const setting = keyspace.config.backup
+const key = setting.key()
+
+export const lastVerified = (backup: Parameters<typeof setting.encode>[0]): Op =>
+  put(key, setting.encode(backup))
 
 /**
  * Announces a folder's last good backup to every till, unless the cluster knows one at least as new. A cluster restored
@@ -16,8 +22,6 @@ export async function tellLastVerified(
 ): Promise<void> {
   const last = own.find(({ found }) => found?.violations === 0)
   if (!last?.found) return
-  const { backup: setting } = keyspace.config
-  const key = setting.key()
   const known = await connection.get(key)
   const { takenAt, terminalId, bytes } = last
   if (known && setting.read(known).takenAt >= takenAt) return
@@ -25,6 +29,6 @@ export async function tellLastVerified(
   const oldestAt = own.at(-1)?.takenAt
   await connection.txn({
     compare: [known ? unchanged(key, known.modRevision) : absent(key)],
-    success: [put(key, setting.encode({ takenAt, terminalId, folder, revision, bytes, keys, oldestAt }))],
+    success: [lastVerified({ takenAt, terminalId, folder, revision, bytes, keys, oldestAt })],
   })
 }

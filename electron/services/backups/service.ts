@@ -285,7 +285,7 @@ export function createBackups(
         },
       }
     },
-    progressOf: restoreId => restoring ?? outcomeOf(options, restoreId),
+    progressOf: restoreId => restoring ?? outcomeOf(options, restoreId, review),
     async close() {
       stopListening()
       stopWatching()

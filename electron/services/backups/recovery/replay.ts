@@ -3,7 +3,7 @@ import { limits } from '../../../cluster/connection/limits'
 import { ClusterFailure, type Compare, type KeyValue, type Op } from '../../../cluster/model'
 import { readKeys } from '../../../cluster/read-keys'
 import { packed, put, remove, unchanged } from '../../../cluster/txn'
-import { type Era, eraKey, keyspace, kindOf, rememberedForMs } from '../../../keyspace'
+import { type AuditRecord, type Era, eraKey, keyspace, kindOf, rememberedForMs } from '../../../keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { eraseDoubles, erasedMark, finishErasures } from '../../customers'
 import {
@@ -30,13 +30,13 @@ export type ReplayOptions = Uses<'connection' | 'replica' | 'clock' | 'log'>
 /**
  * Deals with all changes that were handed in. Each takes one transaction, which also deletes its `handed` key and
  * compares the era. So after a power cut any till goes on, and nothing is replayed twice.
- * @param onBack is called for each change with an audit record that has come back
+ * @param onBack is called with the audit records of each change that has come back
  * @returns false if the era's key has changed meanwhile
  */
 export async function replay(
   options: ReplayOptions,
   reading: Reading & { era: Era },
-  onBack: () => void,
+  onBack: (record: AuditRecord) => void,
 ): Promise<boolean> {
   const { connection, clock, log } = options
   const { era } = reading
@@ -82,7 +82,7 @@ export async function replay(
     const result = await connection.txn(txn, { deadlineMs: limits.deadlineMs.bulk })
     revision = result.revision
     const isBack = verdict.is === 'back' || verdict.is === 'back-without-record'
-    if (result.succeeded && isBack && change.writes.some(({ key }) => audit.parts(key))) onBack()
+    if (result.succeeded && isBack) for (const record of valuesOf(change, audit)) onBack(record)
     return result.succeeded
   }
 

@@ -1,8 +1,10 @@
+import { readLedgers } from '../../../audit/house-marks'
 import { type Era, levels } from '../../../keyspace'
 import { instantOf } from '../../../terminal/clock'
 import { askToCompare } from '../../../terminal/compared-journals'
 import { reaches } from '../../../terminal/house-level'
 import type { ChangeJournal } from '../changes/journal'
+import { laterOf } from '../restoring/lacks'
 import { firstEra, nextEra, owesJournal, type Reading, writeEra } from './era'
 import { handIn, lackedBy } from './hand-in'
 import { type ReplayOptions, replay } from './replay'
@@ -27,7 +29,8 @@ interface RoundsOptions extends ReplayOptions {
 export function createRounds(options: RoundsOptions) {
   const { connection, replica, terminalId, journal, before, clock, log } = options
   let waiting: { eraId: string; since: number } | undefined
-  let cameBack = 0
+  /** Counted as the preview of a restore counts them. */
+  const cameBack = new Set<string>()
 
   async function afterHandingIn(reading: Reading, era: Era): Promise<Era> {
     const { changes, isNews } = await lackedBy(connection, era, journal)
@@ -52,14 +55,15 @@ export function createRounds(options: RoundsOptions) {
   }
 
   async function finish(reading: Reading & { era: Era }): Promise<void> {
-    if (!(await replay(options, reading, () => cameBack++))) return
+    const ledgers = await readLedgers(connection)
+    if (!(await replay(options, reading, record => cameBack.add(laterOf({ ledgers }, record).thing)))) return
     const { round: _over, ...era } = reading.era
-    const outcome = { at: instantOf(clock), changes: (era.outcome?.changes ?? 0) + cameBack }
+    const outcome = { at: instantOf(clock), changes: (era.outcome?.changes ?? 0) + cameBack.size }
     // The journals of sales reach further back, and asking for them names the tills that are off.
     const asking = era.outcome ? undefined : await askToCompare(connection, terminalId)
     await writeEra(connection, reading, { ...era, outcome }, asking)
     log.warn(
-      { 'event.action': 'changes-replayed', count: cameBack },
+      { 'event.action': 'changes-replayed', count: cameBack.size },
       'changes have come back from the journals',
     )
   }
@@ -76,7 +80,7 @@ export function createRounds(options: RoundsOptions) {
     const { round } = era
     if (!round) {
       waiting = undefined
-      cameBack = 0
+      cameBack.clear()
       return 'never'
     }
     if (round.replayer === terminalId) return finish({ ...reading, era }).then(() => 'now')

@@ -7,6 +7,7 @@ import { orderActions } from '#shared/orders/actions'
 import { capturedMinor, returnedMinor } from '#shared/orders/order-rules'
 import { type HouseInBackup, readLedgers } from '../../../audit/house-marks'
 import type { Connection } from '../../../cluster/model'
+import { hostedFolders } from '../../../data-folder'
 import { type AuditRecord, keyspace } from '../../../keyspace'
 import { auditPart } from '../../../keyspace/audit-chain'
 import type { Log } from '../../../logging/log'
@@ -54,12 +55,14 @@ const makingAnOrder: readonly string[] = [
   'brought-back',
 ] satisfies ActionName[]
 
-function lacksOrder({ ledgers }: HouseInBackup, number: unknown): boolean {
+type Ledgers = Pick<HouseInBackup, 'ledgers'>
+
+function lacksOrder({ ledgers }: Ledgers, number: unknown): boolean {
   const [, till = '', n] = /^(.+)-(\d+)$/.exec(String(number)) ?? []
   return Number(n) > (ledgers[till]?.lastOrder ?? 0)
 }
 
-function laterOf(backup: HouseInBackup, { action, subject, detail, hash, posting }: AuditRecord): Later {
+export function laterOf(backup: Ledgers, { action, subject, detail, hash, posting }: AuditRecord): Later {
   if (action in eventActions || action in hallActions) return { kind: 'events', thing: hash }
   if (!(action in orderActions))
     return { kind: kindOfAction[action] ?? 'other', thing: hash, basketId: detail.basketId }
@@ -102,10 +105,14 @@ export async function laterInChanges(backup: HouseInBackup, ownDir: string, log:
   return laters
 }
 
-/** The orders and steps that a till's journal of sales has beyond a backup; undefined if the till has never sold. */
+async function* doneAt(ownDir: string) {
+  for (const folder of ['', ...Object.values(hostedFolders)]) yield* doneIn(join(ownDir, folder, journalName))
+}
+
+/** The orders and steps that a till's journals of sales have beyond a backup; undefined if the till has never sold. */
 export async function laterInSales(backup: HouseInBackup, ownDir: string) {
   let laters: Laters | undefined
-  for await (const { order, operationId } of doneIn(join(ownDir, journalName))) {
+  for await (const { order, operationId } of doneAt(ownDir)) {
     laters ??= new Map()
     const isLacked = lacksOrder(backup, order.number)
     const step = order.steps?.find(one => one.operationId === operationId)

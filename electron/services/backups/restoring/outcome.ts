@@ -1,22 +1,29 @@
+import type { Review } from '#shared/backups/lost-order'
 import type { RestoreProgress } from '#shared/backups/restoring'
 import { eraIn, lostSalesIn, missingSalesIn, settingOf } from '../../../replica'
 import type { Uses } from '../../../terminal/uses'
 
-/** How a restore stands once its backup is in place. It is done when this till has looked through both journals. */
+/**
+ * How a restore stands once its backup is in place. It is done when this till has looked through both journals, and
+ * has tried to recover each lost sale.
+ */
 export function outcomeOf(
   { replica, terminalId }: Uses<'replica' | 'terminalId'>,
   restoreId: string,
+  review: Review | undefined,
 ): RestoreProgress {
   const { state, epoch } = replica
   const restored = settingOf(state, 'restored')
   const era = eraIn(state)
+  const { sales, conflicts, tills } = missingSalesIn(replica)
+  const tried = new Set(review?.orders.map(({ orderId }) => orderId))
   if (
     restored?.restoreId !== restoreId ||
     era?.round ||
-    state.terminals.get(terminalId)?.comparedWith !== epoch
+    state.terminals.get(terminalId)?.comparedWith !== epoch ||
+    sales.some(({ orderId }) => !tried.has(orderId))
   )
     return { is: 'running', step: 'returning' }
-  const { sales, conflicts, tills } = missingSalesIn(replica)
   const recovered = lostSalesIn(state).filter(
     ({ settled }) => settled?.broughtBack && settled.at >= restored.at,
   )

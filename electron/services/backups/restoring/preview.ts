@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import type { RestorePreview } from '#shared/backups/restoring'
 import type { CheckedBackup } from '../../../audit/checker-process'
-import { isAnotherHouse } from '../../../audit/house-marks'
-import { ClusterFailure } from '../../../cluster/model'
+import { type HouseInBackup, isAnotherHouse, readLedgers } from '../../../audit/house-marks'
+import { ClusterFailure, type Connection } from '../../../cluster/model'
 import { keptIn, lastTillFolder } from '../../../data-folder'
 import type { Log } from '../../../logging/log'
 import { type ReplicaState, venueOf } from '../../../replica'
@@ -48,9 +48,17 @@ export async function previewOf(
     comesBack: house.houseId === undefined ? 'sales' : 'changes',
     knownFrom: inHouse ? 'house' : inJournal ? 'journal' : 'nothing',
     lacks: tally(inHouse ?? journaled, journaled),
+    hasMore: inHouse && (await hasMore(house, live.connection).catch(unlessSilent)),
     aside: inHouse && putAsideBy(inHouse, live.replica.state),
     tills,
   }
+}
+
+async function hasMore(backup: HouseInBackup, connection: Connection): Promise<boolean> {
+  const now = await readLedgers(connection)
+  return Object.entries(backup.ledgers).some(
+    ([till, { lastAudit }]) => lastAudit > (now[till]?.lastAudit ?? 0),
+  )
 }
 
 function putAsideBy(laters: Laters, { baskets }: ReplicaState): RestorePreview['aside'] {

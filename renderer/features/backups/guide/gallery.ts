@@ -26,15 +26,15 @@ const usual: RestorePreview = {
     { terminalId: 'T03', name: 'T03', isOn: false },
   ],
 }
-const previewing = (more: Partial<RestorePreview>) => ({
+const file = { name: chosen.name, takenAt: recordedAt, bytes: 48e6 }
+const previewing = (more: Partial<RestorePreview>, backups = [file]) => ({
   ...at(chosen),
-  answers: { 'rescue.preview': { ...usual, ...more } },
+  answers: { 'rescue.preview': { ...usual, ...more }, 'rescue.backups': { ...chosen, backups } },
 })
 const standing = (progress: RestoreProgress) => ({
   ...at({ ...chosen, restoreId: 'one' }),
   answers: { 'rescue.progress': progress },
 })
-const file = { name: chosen.name, takenAt: recordedAt, bytes: 48e6 }
 const found = { at: recordedAt, revision: 1, keys: 1, orders: 18_240, violations: 0 }
 
 export const guideStates: Record<string, State> = {
@@ -71,6 +71,17 @@ export const guideStates: Record<string, State> = {
       tills: [{ terminalId: 'T01', name: 'T01' }],
     }),
     shows: ({ restoreText }) => restoreText.preview.foreign('Odeon'),
+  },
+  'restore/newer-beside-it': {
+    ...previewing({ knownFrom: 'nothing', lacks: [], tills: [], aside: undefined }, [
+      { ...file, name: 'newer.db' },
+      { ...file, takenAt: new Date(Date.parse(recordedAt) - 3_600_000).toISOString() },
+    ]),
+    shows: ({ restoreText }) => restoreText.preview.newerMore,
+  },
+  'restore/may-clash': {
+    ...previewing({ hasMore: true, lacks: lacks.slice(0, 2) }),
+    shows: ({ restoreText }) => restoreText.lacks.outlooks.clash.what,
   },
   'restore/running': {
     ...standing({ is: 'running', step: 'replacing' }),

@@ -7,12 +7,13 @@ import { restoreText } from '../../../ui/text/later'
 
 const text = restoreText.lacks
 
-function outlookOf({ knownFrom, comesBack, lacks }: RestorePreview): keyof typeof text.outlooks {
+function outlookOf({ knownFrom, comesBack, lacks, hasMore }: RestorePreview): keyof typeof text.outlooks {
   if (knownFrom === 'nothing') return 'nothing'
   if (knownFrom === 'house' && lacks.length === 0) return 'complete'
   if (comesBack === 'sales') return 'sales'
   if (knownFrom === 'journal') return 'known'
-  return lacks.every(({ count, back }) => back === count) ? 'all' : 'part'
+  if (lacks.some(({ count, back }) => back < count)) return 'part'
+  return hasMore ? 'clash' : 'all'
 }
 
 /** What the backup lacks, how much of it comes back, and what the other tills can add. */
@@ -30,6 +31,7 @@ export function LacksCard(preview: RestorePreview) {
     return names.length > 0 ? words(names) : []
   })
   function backOf({ kind, count, back }: Lacked) {
+    if (back === count && preview.hasMore) return <span className="text-warn">{text.unlessClashing}</span>
     if (back === count) return <span className="text-ok">{text.all}</span>
     const mayGrow = tills.length > 0 && (comesBack === 'changes' || kind === 'orders' || kind === 'steps')
     return <span className="text-warn">{text.some(back, mayGrow)}</span>

@@ -52,6 +52,7 @@ export function PreviewStep(chosen: Chosen) {
           {text.faultyMore}
         </Callout>
       )}
+      {answer && answer.knownFrom !== 'house' && <NewerBackups {...chosen} />}
       {answer?.aside && answer.aside.length > 0 && (
         <Callout tone="warn" title={text.aside(answer.aside.length)}>
           {text.asideMore(answer.aside)}
@@ -64,6 +65,20 @@ export function PreviewStep(chosen: Chosen) {
         </div>
       )}
     </Frame>
+  )
+}
+
+/** Without the running house, nothing promises that a journal has what a newer backup has. */
+function NewerBackups({ folder, name }: Chosen) {
+  const { answer } = useRead(() => terminal.rescue.backups({ folder }))
+  const when = useWhen()
+  const own = answer?.backups.find(one => one.name === name)
+  const newest = answer?.backups.find(one => one.ownerId === own?.ownerId && !one.found?.violations)
+  if (!own || !newest || newest.takenAt <= own.takenAt) return null
+  return (
+    <Callout tone="warn" title={text.newer(when(newest.takenAt))}>
+      {text.newerMore}
+    </Callout>
   )
 }
 
@@ -83,7 +98,7 @@ function Confirm({ chosen, preview }: { chosen: Chosen; preview: RestorePreview 
     <Card title={text.before}>
       <form onSubmit={submit} noValidate autoComplete="off" className="grid gap-3 p-4">
         <ul className="grid list-disc gap-1.5 pl-4 text-ink-soft">
-          <li>{text.noUndo[preview.comesBack]}</li>
+          {preview.knownFrom !== 'nothing' && <li>{text.noUndo[preview.comesBack]}</li>}
           <li>{preview.knownFrom === 'house' ? text.stands : text.oneComputer}</li>
           {!preview.aside && !preview.replaces && <li>{text.asideUnknown}</li>}
           <li>{text.wayBack}</li>

@@ -10,7 +10,8 @@ export const restoreText: Catalogue['restoreText'] = {
   another: 'Andere Sicherung wählen',
   choose: {
     title: 'Welche Sicherung?',
-    about: 'Meist ist die neueste ohne Fehler die richtige. Die Auswahl ändert noch nichts.',
+    about:
+      'Meist ist die neueste die richtige, auch wenn sie noch nicht geprüft ist. Die Auswahl prüft sie und ändert nichts.',
     path: 'Ordner oder Datei',
     hint: 'Liegt die Sicherung auf einem anderen Laufwerk oder einem USB-Stick, geben Sie den vollständigen Pfad ein.',
     look: 'Anzeigen',
@@ -29,6 +30,9 @@ export const restoreText: Catalogue['restoreText'] = {
       'Sie brauchen ein Admin-Passwort des anderen Hauses, auch für den Weg zurück. Spielen Sie dafür die neueste Sicherung dieses Hauses ein.',
     faulty: errors => `Die Prüfung hat in dieser Sicherung ${count(errors)} Fehler gefunden`,
     faultyMore: 'Wählen Sie möglichst eine frühere.',
+    newer: taken => `In diesem Ordner liegt eine neuere Sicherung: ${taken}`,
+    newerMore:
+      'Wählen Sie möglichst diese. Was nur sie enthält, geht sonst verloren, und die Plätze können erneut verkauft werden.',
     aside: baskets =>
       `${counted(baskets, 'seit der Sicherung geparkter Warenkorb kommt', 'seit der Sicherung geparkte Warenkörbe kommen')} nicht zurück`,
     asideMore: baskets =>
@@ -41,7 +45,8 @@ export const restoreText: Catalogue['restoreText'] = {
       sales:
         'Das Einspielen macht keinen Verkauf rückgängig: Auch ein falscher kommt aus den Journalen zurück. Erstatten Sie ihn stattdessen.',
     },
-    stands: 'Etwa eine Minute lang kann keine Kasse verkaufen.',
+    stands:
+      'Etwa eine Minute lang kann keine Kasse verkaufen. Offene Warenkörbe werden geleert: Schließen Sie diese Verkäufe vorher ab.',
     oneComputer:
       'Hat bisher ein anderer Computer das Haus betrieben, lassen Sie ihn aus. Sonst verkaufen beide dieselben Plätze.',
     wayBack: 'Nichts wird gelöscht. Scheitert das Einspielen, kommt der jetzige Stand von selbst zurück.',
@@ -64,6 +69,10 @@ export const restoreText: Catalogue['restoreText'] = {
       known: {
         what: 'Was diese Kasse kennt, kommt von selbst zurück',
         more: 'Ihr Journal hat, was alle Kassen taten, bis sie zuletzt verbunden war.',
+      },
+      clash: {
+        what: 'Manches kann der Sicherung widersprechen',
+        more: 'Die Sicherung hat Verkäufe oder andere Änderungen, die dem Haus jetzt fehlen. Betreffen beide denselben Platz oder dieselbe Sache, gilt die Sicherung, und Sie entscheiden danach über das andere.',
       },
       part: {
         what: 'Vielleicht kommt nicht alles zurück',
@@ -94,13 +103,14 @@ export const restoreText: Catalogue['restoreText'] = {
     back: 'Kommt zurück',
     sums: money => listOf(Object.entries(money).map(([currency, minor]) => formatMoney(minor, currency))),
     all: 'alles',
+    unlessClashing: 'außer bei Widerspruch',
     some: (back, mayGrow) => `${back > 0 ? count(back) : 'nichts'}${mayGrow ? ' von dieser Kasse' : ''}`,
     kinds: {
       orders: 'Aufträge',
       steps: 'Erstattungen und andere Schritte',
       'z-reports': 'Z-Berichte',
       shifts: 'Begonnene Schichten',
-      movements: 'Geldbewegungen',
+      movements: 'Ein- und Auszahlungen in Schichten',
       settlements: 'Abrechnungen',
       customers: 'Neue oder geänderte Kunden',
       erasures: 'Gelöschte Kunden',

@@ -12,7 +12,8 @@ export const restoreText = {
 
   choose: {
     title: 'Which backup?',
-    about: 'The newest one without errors is usually right. Choosing changes nothing yet.',
+    about:
+      'The newest one is usually right, also if it is not verified yet. Choosing checks it, and changes nothing.',
     path: 'Folder or file',
     hint: 'If the backup is on another disk or a USB stick, enter its full path.',
     look: 'Show',
@@ -32,6 +33,9 @@ export const restoreText = {
       'You need an admin’s password of the other house, also to go back. To go back, restore this house’s newest backup.',
     faulty: (errors: number) => `The check found ${counted(errors, 'error')} in this backup`,
     faultyMore: 'Choose an earlier one if you can.',
+    newer: (taken: string) => `This folder has a newer backup: ${taken}`,
+    newerMore:
+      'Choose that one if you can. What only it has is lost otherwise, and its places can be sold again.',
     aside: (baskets: number) => `${counted(baskets, 'basket')} put aside since the backup will not come back`,
     asideMore: (baskets: { customerName: string; tickets: number }[]) =>
       `${listOf(baskets.map(one => `${one.customerName} (${counted(one.tickets, 'ticket')})`))}. To keep the places, recall and reserve them first.`,
@@ -43,7 +47,7 @@ export const restoreText = {
       sales:
         'A restore does not undo what staff sold: a wrong sale comes back from the journals, too. Refund it instead.',
     },
-    stands: 'No till can sell for about a minute.',
+    stands: 'No till can sell for about a minute. Open baskets are emptied, so finish those sales first.',
     oneComputer:
       'If another computer ran the house before, keep it switched off, or both will sell the same places.',
     wayBack: 'Nothing is deleted. If the restore fails, the present data comes back by itself.',
@@ -64,6 +68,10 @@ export const restoreText = {
       known: {
         what: 'What this till knows comes back by itself',
         more: 'Its journal has what all tills did until it was last connected.',
+      },
+      clash: {
+        what: 'Some of it may clash with the backup',
+        more: 'The backup has sales or other changes that the house lacks now. Where both took the same place or changed the same thing, the backup wins, and the other is listed for you to decide.',
       },
       part: {
         what: 'Not all of it may come back',
@@ -95,6 +103,7 @@ export const restoreText = {
     sums: (money: Record<string, number>) =>
       listOf(Object.entries(money).map(([currency, minor]) => formatMoney(minor, currency))),
     all: 'all',
+    unlessClashing: 'unless it clashes',
     some: (back: number, mayGrow: boolean) =>
       `${back > 0 ? count(back) : 'none'}${mayGrow ? ' from this till' : ''}`,
     kinds: {
@@ -102,7 +111,7 @@ export const restoreText = {
       steps: 'Refunds and other steps on orders',
       'z-reports': 'Z reports',
       shifts: 'Shifts opened',
-      movements: 'Cash movements',
+      movements: 'Cash in and out during shifts',
       settlements: 'Settlements',
       customers: 'Customers added or changed',
       erasures: 'Customers erased',

@@ -1,0 +1,86 @@
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { createRouterClient } from '@orpc/server'
+import { expect, it, onTestFinished } from 'vitest'
+import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
+import { createApp } from '../../../app'
+import { auditKeyspace } from '../../../audit/audit-keyspace'
+import { allUnder } from '../../../cluster/all-under'
+import { saveSnapshot } from '../../../cluster/backup/snapshot-file'
+import { connect } from '../../../cluster/connection'
+import { obtainEtcd, startLocalCluster } from '../../../cluster/local'
+import type { Connection } from '../../../cluster/model'
+import { put } from '../../../cluster/txn'
+import { defaultCacheDir } from '../../../data-folder'
+import { defaultNamespace as namespace } from '../../../keyspace'
+import { systemClock } from '../../../terminal/clock'
+import { quietLog as log } from '../../../testing/log'
+import { admin } from '../../../testing/printing-till'
+import type { Expected } from '../../../testing/released/make-folder'
+import { unpacked } from '../../../testing/released/unpacked'
+import { sellSeat } from '../../../testing/restored-trade'
+import { missingAt, untilRecovered } from '../../../testing/restoring-house'
+
+async function withNodeIn<T>(dataDir: string, work: (keys: Connection) => Promise<T>): Promise<T> {
+  const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })
+  const node = await startLocalCluster({ dataDir, nodes: 1, binary, log })
+  const keys = connect({ endpoints: node.endpoints, namespace, seed: 'test', log })
+  try {
+    return await work(keys)
+  } finally {
+    keys.close()
+    await node.stop()
+  }
+}
+
+/** The folder has no backup, but its node remembers what one would have held before the first sale. */
+async function backUpBeforeSales(dataDir: string) {
+  const kvs = await withNodeIn(dataDir, async keys => {
+    const firstSale = Math.min(...(await allUnder(keys, 'order:')).map(kv => kv.createRevision))
+    return allUnder(keys, '', { revision: firstSale - 1 })
+  })
+  const chosen = { folder: join(dataDir, 'before'), name: 'house.db' }
+  await withNodeIn(chosen.folder, async keys => {
+    for (const { key, value, leaseId } of kvs)
+      if (leaseId === undefined) await keys.txn({ compare: [], success: [put(key, value)] })
+    await saveSnapshot(keys, join(chosen.folder, chosen.name))
+  })
+  return chosen
+}
+
+it('recovers or lists each order from the journals that 0.10.0 wrote, and gives no number again', async () => {
+  const dataDir = await unpacked('0.10.0.tgz')
+  const { atMs, values }: Expected = JSON.parse(await readFile(join(dataDir, 'expected.json'), 'utf8'))
+  const chosen = await backUpBeforeSales(dataDir)
+  const agoMs = Date.now() - atMs
+  const clock = { ...systemClock, now: () => Date.now() - agoMs }
+  const app = createApp({ dataDir, nodes: 1, version: '99.0.0', clock, log })
+  onTestFinished(app.close)
+  await app.ready
+  const page: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
+  await page.session.signIn({ username: admin.username, password: admin.password })
+
+  // The counter made 13 orders and the web shop 3. The other 4 were imported, which 0.10.0 does not journal.
+  expect((await page.rescue.preview(chosen)).lacks[0]).toMatchObject({ kind: 'orders', count: 20, back: 16 })
+  const restoreId = newId()
+  await page.rescue.restore({ ...chosen, restoreId })
+  await expect.poll(() => page.rescue.progress({ restoreId }), untilRecovered).toMatchObject({ is: 'done' })
+  const open = async () => (await missingAt({ page })).sales.map(({ number }) => number)
+  expect(await open()).not.toContain('T01-000009')
+  const keys = connect({ endpoints: await app.endpoints, namespace, seed: 'test', log })
+  onTestFinished(() => keys.close())
+  // The backup lacks their event, their gift card or their level, and the last one's card was never answered.
+  const listed = ['T02-000002', 'T01-000010', 'T01-000008', 'T01-000007', 'T01-000006']
+  await expect.poll(open, untilRecovered).toEqual(listed)
+  for (const [key, value] of Object.entries(values)) {
+    const { number, status, lines, payments } = JSON.parse(value)
+    if (key.startsWith('order:') && !number.startsWith('TCD') && !listed.includes(number))
+      expect
+        .soft(JSON.parse((await keys.get(key))?.value ?? '{}'))
+        .toMatchObject({ number, status, lines, payments })
+  }
+  const { lastOrder } = JSON.parse(values['ledger:T01'] ?? '')
+  expect((await sellSeat({ page }, 19)).number).toBe(`T01-${String(lastOrder + 1).padStart(6, '0')}`)
+  expect(await auditKeyspace(keys)).toMatchObject({ violations: [] })
+}, 180_000)

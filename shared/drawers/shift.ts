@@ -88,6 +88,8 @@ export const drawer = z.looseObject({
   number: drawerNumber,
   /** What its last shift left in it. */
   rest: cashSums,
+  /** The till that it was in last, when its last shift was closed. */
+  lastTill: id.optional(),
   /** Its shift, until that is closed. */
   shift: shift.optional(),
 })

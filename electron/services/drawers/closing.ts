@@ -2,7 +2,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { houseSeries, type PrintedNumbers, tillSeries } from '#shared/drawers/paper-numbers'
 import { type Closing, cardDaysOf, reportOf } from '#shared/drawers/report'
-import { type CashSums, markOf, type Shift, safe } from '#shared/drawers/shift'
+import { type CashSums, lastStint, markOf, type Shift, safe } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { put } from '../../cluster/txn'
 import { aloneKey, closingHash, closingKey, keyspace } from '../../keyspace'
@@ -50,7 +50,8 @@ export function createClosings(options: DrawerOptions): Closings {
         }
         const closing: Closing = { ...unsealed, hash: closingHash(unsealed), ...(note && { note }) }
         cash.series.zHash = closing.hash
-        cash.drawers.set(shift.drawer, { ...cash.drawer(shift.drawer), rest, shift: undefined })
+        const lastTill = lastStint(shift)?.terminalId
+        cash.drawers.set(shift.drawer, { ...cash.drawer(shift.drawer), rest, lastTill, shift: undefined })
         return {
           action: 'shift-closed',
           drawer: shift.drawer,

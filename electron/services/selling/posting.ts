@@ -35,19 +35,23 @@ export function shiftFor(
     return shift
   // A refusal compares nothing, so it would never notice that another computer has taken the old tray out.
   const isOver = shift && tillOf(state.drawers.get(drawerKey(shift.drawer))?.shift) === options.terminalId
-  const needsShift = isOver || drawerRulesOf(state).isRequired || hasPausedTray(options)
+  const needsShift = isOver || drawerRulesOf(state).isRequired || hasWaitingTray(options)
   if (needsShift && (change.isCashNext || handlesCash(change)))
     throw new Refusal('NO_SHIFT', { why: isOver ? 'day-over' : 'none' })
   return undefined
 }
 
-/** Whether a tray was taken out of this till today, and waits. Cash must not pass it by, even where it needs no shift. */
-function hasPausedTray({ replica: { state }, clock, terminalId }: PostingOptions): boolean {
-  return [...state.drawers.values()].some(
-    ({ shift }) =>
-      shift?.state === 'paused' &&
-      lastStint(shift)?.terminalId === terminalId &&
-      shift.day >= houseDay(state, clock.now()),
+/**
+ * Whether a tray was taken out of this till today, or was closed here with cash in it. Cash must not pass it by, even
+ * where it needs no shift: the next float would book the difference to the safe.
+ */
+function hasWaitingTray({ replica: { state }, clock, terminalId }: PostingOptions): boolean {
+  return [...state.drawers.values()].some(({ shift, rest, lastTill }) =>
+    shift
+      ? shift.state !== 'open' &&
+        lastStint(shift)?.terminalId === terminalId &&
+        shift.day >= houseDay(state, clock.now())
+      : lastTill === terminalId && Object.values(rest).some(minor => minor > 0),
   )
 }
 

@@ -90,8 +90,15 @@ export function receiptPaper(order: Order, house: PaperHouse): BillPaper {
       { label: text.till, value: order.settledBy ?? order.terminalId },
     ],
     billTo: stateOf(order).owes && name ? [name] : [],
-    closing: until ? text.keptUntil(when(until)) : (house.note ?? text.thanks),
+    closing: until ? text.keptUntil(when(until)) : thanksFor(order, house),
   }
+}
+
+/** The house's own note may wish a good show too, so an order that has ended does not get it. */
+function thanksFor(order: Order, house: PaperHouse): string {
+  const { text } = wordingOf(house)
+  if (order.lines.length === 0) return house.note ?? text.plainThanks
+  return keptLines(order).length > 0 ? (house.note ?? text.thanks) : text.plainThanks
 }
 
 /** The invoice of an order; undefined when it has none. */
@@ -120,7 +127,7 @@ export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undef
       ],
       ...(buyer.taxId ? [text.taxId(buyer.taxId)] : []),
     ],
-    closing: stateOf(order).owes ? text.payBy(dueDate) : (house.note ?? text.thanks),
+    closing: stateOf(order).owes ? text.payBy(dueDate) : thanksFor(order, house),
   }
 }
 

@@ -14,7 +14,7 @@ import { wordingOf } from './wording'
  * @returns undefined if nothing was paid back
  */
 export function refundPaper(order: Order, house: PaperHouse, receipt?: string): BillPaper | undefined {
-  const { text, formatMoney, named, shortDate, timeOfDay } = wordingOf(house)
+  const { text, methodWords, formatMoney, named, shortDate, timeOfDay } = wordingOf(house)
   const given = order.refunds.filter(own => own.receipt).sort((one, other) => one.at.localeCompare(other.at))
   const last = given.findLast(own => own.receipt === (receipt ?? own.receipt))
   if (!last?.receipt) return undefined
@@ -43,6 +43,7 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
   const backMinor = amountOf(refunds)
   // A card's part is confirmed later, and has a receipt of its own. The step's first receipt names the tax.
   const elsewhereMinor = amountOf(refunds.filter(own => own.receipt !== last.receipt))
+  const due = refunds.filter(({ status }) => status === 'due')
   const isFirst = given.find(isOfSteps)?.receipt === last.receipt
   const taxes = new Map<string, number>()
   for (const { tax, taxMinor } of [
@@ -65,7 +66,8 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
     billTo: name ? [name] : [],
     sums: [
       { name: text.notRefunded, minor: listedMinor - backMinor },
-      { name: text.onOtherReceipt, minor: elsewhereMinor },
+      { name: text.onOtherReceipt, minor: elsewhereMinor - amountOf(due) },
+      ...due.map(own => ({ name: text.stillDue(methodWords[own.method]), minor: own.amountMinor })),
     ].flatMap(({ name, minor }) => (minor > 0 ? { name, amount: `−${money(minor)}` } : [])),
     total: { name: text.refundTotal, amount: money(backMinor - elsewhereMinor) },
     taxes: isFirst ? [...taxes].map(([tax, minor]) => ({ name: tax, amount: money(minor) })) : [],

@@ -233,6 +233,21 @@ describe('a receipt', () => {
     ]
     const totalOf = (number: string) => refundPaper(order({ refunds }), house, number)?.total.amount
     expect(['T03-R1', 'T03-R2'].map(totalOf)).toEqual(['€20.00', '€48.00'])
+
+    const sumsOf = (parts: typeof refunds) => refundPaper(order({ refunds: parts }), house, 'T03-R1')?.sums
+    expect(sumsOf(refunds)).toEqual([{ name: 'With another receipt', amount: '−€48.00' }])
+    expect(
+      sumsOf(
+        refunds.map(own => (own.method === 'card' ? { ...own, status: 'due', receipt: undefined } : own)),
+      ),
+    ).toEqual([{ name: 'Still due back, card', amount: '−€48.00' }])
+  })
+
+  it('wishes a good show only to somebody who has a ticket', () => {
+    const closingOf = (status: 'sold' | 'void' | 'released') =>
+      receiptPaper(order({ status }), { ...house, note: undefined }).closing
+    expect(closingOf('sold')).toBe('Thank you, and enjoy the show.')
+    expect([closingOf('void'), closingOf('released')]).toEqual(['Thank you.', 'Thank you.'])
   })
 
   it('of a reservation says for whom it is kept, and until when', () => {

@@ -45,6 +45,24 @@ test('a card that is declined is paid in cash instead, and the places never left
   await expect.poll(() => counter.placesLeft()).toBe(before - 1)
 })
 
+for (const { handed, keys, says, change } of [
+  { handed: '50', keys: [], says: /Cash instead.*€18\.00/, change: '€18.00' },
+  { handed: '25', keys: ['2', '0'], says: /Take €7\.00 more.*€13\.00/, change: '€13.00' },
+  { handed: '40', keys: ['F10', 'Enter'], says: /Sell.*€8\.00/, change: '€8.00' },
+])
+  test(`the change from €${handed} in hand pays for a declined card`, async ({ counter }) => {
+    await counter.openEvent(event)
+    const { press } = countKeys(counter.page)
+    await press('F1', 'F1', 'F10', ...'10', 'F9', ...handed, 'Enter', 'Enter')
+    await expect(atTerminal(counter, '€10.00')).toBeVisible()
+    await press('Alt+n')
+    await expect(counter.tender).toContainText('Cash instead')
+    await press(...keys)
+    await expect(counter.tender).toContainText(says)
+    await press('Enter')
+    await expect(counter.lastSale).toContainText(change)
+  })
+
 test('no answer and a reload: the cashier says whether it was charged, each answer has its end', async ({
   counter,
 }) => {

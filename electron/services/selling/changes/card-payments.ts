@@ -3,6 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order, Payment } from '#shared/orders/order'
 import { goodsMinor, isCollected, openCard } from '#shared/orders/order-rules'
+import { handedMinor, movedMinor } from '#shared/selling/cash'
 import type { Connection } from '../../../cluster/model'
 import { giftMoves, giftsSpent } from './gifts'
 import { requireStatus } from './refunds'
@@ -154,12 +155,13 @@ export function payInsteadPlan(
     requireStatus(order, 'paying')
     const card = requireOpen(order, paymentId)
     requirePaid(payments, card.amountMinor, order.currency)
-    const instead = paymentsOf(payments, operationId, {
+    const paid = withChangeUsed(order.payments, payments)
+    const instead = paymentsOf(paid.tenders, operationId, {
       status: 'pending',
       askedAt: terminalId,
       at: numbers.at,
     }).map(own => (card.isDeposit ? { ...own, isDeposit: true } : own))
-    const all = order.payments.flatMap((own): Payment[] =>
+    const all = paid.payments.flatMap((own): Payment[] =>
       own === card ? [{ ...card, status: 'declined' }, ...instead] : [own],
     )
     const after = waitingOrSold(order, all, { terminalId, numbers })
@@ -167,6 +169,21 @@ export function payInsteadPlan(
       ...paidOr('card-replaced', after, { lastWord: { by: 'device' }, insteadOf: 'card' }),
       others: await giftsSpent(connection, payments, order.currency),
     }
+  }
+}
+
+/** Change that the cashier still holds counts as handed over for the new cash, which then carries all the change. */
+function withChangeUsed(payments: readonly Payment[], tenders: readonly Tender[]) {
+  const cash = tenders.findLast(own => own.method === 'cash')
+  if (!cash) return { payments, tenders }
+  const inHand = payments.filter(({ method, status }) => method === 'cash' && status === 'pending')
+  const tenderedMinor = inHand.reduce(
+    (sum, own) => sum + handedMinor(own) - movedMinor(own),
+    cash.tenderedMinor,
+  )
+  return {
+    payments: payments.map(own => (inHand.includes(own) ? { ...own, tenderedMinor: own.amountMinor } : own)),
+    tenders: tenders.map(own => (own === cash ? { ...cash, tenderedMinor } : own)),
   }
 }
 

@@ -13,7 +13,7 @@ import { payParts } from '../tender/acts'
 import { CardFrame } from '../tender/card-frame'
 import { DeclinedFrame, Instead } from '../tender/declined'
 import { DeviceAnswers } from '../tender/device-answers'
-import { cashOf, dueMinor } from '../tender/split'
+import { cashOf, dueMinor, withCashInstead } from '../tender/split'
 import { showPanel, useTender } from '../tender/tender-store'
 import { exchangeAndGiveBack, leaveExchange, settleExchange } from '.'
 import { wayBackOf } from './words'
@@ -178,13 +178,14 @@ function Declined({ exchange, bill: { totalMinor, currency = '' } }: { exchange:
     paymentId: exchange.cardPaymentId,
     cardMinor,
     cashMinor: cashOf(parts).tenderedMinor,
+    changeMinor: cashOf(parts, currency).changeMinor,
     currency,
   }
   return (
     <DeclinedFrame card={card}>
       <Instead
         card={card}
-        onCash={cash => payParts([...parts, cash])}
+        onCash={cash => payParts(withCashInstead(parts, cash, currency))}
         onCard={() => payParts([...parts, { method: 'card', amountMinor: cardMinor }])}
         onLetGo={leaveExchange}
         onBack={() => showPanel('notes')}

@@ -87,6 +87,7 @@ function Declined({ payment }: { payment: DevicePayment }) {
         <SplitPanel
           useTender={useTender}
           totalMinor={cardMinor}
+          spareMinor={payment.changeMinor}
           currency={currency}
           isShown
           isBusy={false}

@@ -8,10 +8,15 @@ export type TypedTender =
   | { says: 'too-little'; missingMinor: number }
   | { says: 'no-amount' }
 
-/** Nothing typed means the exact sum. */
-export function typedTender(typed: string, exactMinor: number, currency: string): TypedTender {
-  const totalMinor = inCash(exactMinor, currency)
-  const tenderedMinor = typed === '' ? totalMinor : typedMinor(typed, currency)
+/** Nothing typed means the exact sum. @param spareMinor change that the cashier still holds, which pays first */
+export function typedTender(
+  typed: string,
+  exactMinor: number,
+  currency: string,
+  spareMinor = 0,
+): TypedTender {
+  const totalMinor = inCash(exactMinor, currency) - spareMinor
+  const tenderedMinor = typed === '' ? Math.max(0, totalMinor) : typedMinor(typed, currency)
   if (tenderedMinor === undefined) return { says: 'no-amount' }
   if (tenderedMinor < totalMinor) return { says: 'too-little', missingMinor: totalMinor - tenderedMinor }
   return { says: 'enough', tenderedMinor, changeMinor: tenderedMinor - totalMinor }

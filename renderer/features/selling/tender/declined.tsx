@@ -1,5 +1,6 @@
 import { CircleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { inCash } from '../../../stores/terminal'
 import { pageTill } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { unlessDoubtful } from '../../../ui/doubt'
@@ -24,6 +25,8 @@ interface DeclinedCard {
   cardMinor: number
   /** The cash that was handed over beside the card. */
   cashMinor: number
+  /** What is left of that cash after its own part. */
+  changeMinor: number
   currency: string
 }
 
@@ -62,6 +65,7 @@ export function DeclinedFrame({ card, children }: { card: DeclinedCard; children
 
 interface InsteadProps {
   card: DeclinedCard
+  /** Its `tenderedMinor` is only the further cash. */
   onCash(part: Part & { method: 'cash' }): void
   onCard(): void
   onLetGo(): void
@@ -73,7 +77,7 @@ interface InsteadProps {
 
 /** Offers another way to pay this card's amount. The other parts of the payment are unchanged. */
 export function Instead({
-  card: { cardMinor, currency },
+  card: { cardMinor, changeMinor: spareMinor, currency },
   onCash,
   onCard,
   onLetGo,
@@ -81,7 +85,9 @@ export function Instead({
   children,
 }: InsteadProps) {
   const typed = useDesk(state => state.typed)
-  const tender = typedTender(typed, cardMinor, currency)
+  const tender = typedTender(typed, cardMinor, currency, spareMinor)
+  const money = (minor: number) => formatMoney(minor, currency)
+  const missingMinor = inCash(cardMinor, currency) - spareMinor
   const cash = useCashKeys(currency, [keyOf('reserve'), keyOf('invoice'), keyOf('putAside')])
   const payCash = () => {
     if (tender.says !== 'enough' || !cash.isMeant()) return
@@ -111,11 +117,20 @@ export function Instead({
   return (
     <div ref={root} className="contents">
       {cash.refusal}
+      {spareMinor > 0 && (
+        <p className="font-semibold text-meta">
+          {missingMinor > 0 ? text.takeMore(money(missingMinor)) : text.isCovered}
+        </p>
+      )}
       <CashReceived currency={currency} disabled={false} tender={tender} />
       <Button kind="primary" size="tender" keys="Enter" disabled={tender.says !== 'enough'} onClick={payCash}>
         <span className="grow text-left">{text.cashAll}</span>
         {tender.says === 'enough' && (
-          <span className="tabular-nums">{formatMoney(tender.tenderedMinor, currency)}</span>
+          <span className="tabular-nums">
+            {missingMinor > 0 || spareMinor === 0
+              ? money(tender.tenderedMinor)
+              : tenderText.split.change(money(tender.changeMinor))}
+          </span>
         )}
       </Button>
       <div className="grid grid-cols-2 gap-1.5">

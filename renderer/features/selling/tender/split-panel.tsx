@@ -9,7 +9,7 @@ import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { clearDigits, useDesk } from '../desk'
 import { Problem, TenderPanel } from './panel'
 import { GiftCode, TransferReference } from './part-forms'
-import { cashOf, dueMinor, fitted, type Part, withCashHanded, withPart } from './split'
+import { cashOf, dueMinor, fitted, type Part, withCashHanded, withPart, withSpare } from './split'
 import type { TenderStore } from './tender-store'
 
 const text = tenderText.split
@@ -26,6 +26,8 @@ export function SplitPanel(props: {
   isShown: boolean
   isBusy: boolean
   cards?: 'one' | 'any'
+  /** Change from cash that was taken beside a declined card. */
+  spareMinor?: number
   onPay(parts: readonly Part[]): void
 }) {
   const {
@@ -52,6 +54,7 @@ export function SplitPanel(props: {
   const withHanded =
     handed === '' ? fitting : withCashHanded(fitting, typedMinor(handed, currency) ?? 0, currency)
   const parts = withHanded ?? fitting
+  const paying = withSpare(parts, props.spareMinor ?? 0, currency)
   const handedProblem = !withHanded && text.notForCash(handed)
 
   const isAsking = panel === 'gift' || panel === 'transfer'
@@ -79,10 +82,10 @@ export function SplitPanel(props: {
   const sell = () => {
     if (!isPaid || !withHanded || isBusy) return
     unlessDoubtful(
-      changeDoubt(cashOf(parts, currency).changeMinor, currency),
+      changeDoubt(paying.changeMinor, currency),
       () => {
         clearDigits()
-        onPay(parts)
+        onPay(paying.parts)
       },
       clearDigits,
     )
@@ -137,7 +140,7 @@ export function SplitPanel(props: {
         </p>
       )}
       {isPaid ? (
-        <SellParts parts={parts} currency={currency} isBusy={isBusy} confirm={confirm} onSell={sell} />
+        <SellParts {...paying} currency={currency} isBusy={isBusy} confirm={confirm} onSell={sell} />
       ) : panel === 'transfer' ? (
         <TransferReference
           onGiven={reference => add({ method: 'transfer', reference }) && showPanel('split')}
@@ -218,15 +221,15 @@ function PartLine({ part, currency, onTakeBack }: { part: Part; currency: string
 
 function SellParts(props: {
   parts: readonly Part[]
+  changeMinor: number
   currency: string
   isBusy: boolean
   confirm: string
   onSell: () => void
 }) {
-  const { parts, currency, isBusy, confirm, onSell } = props
+  const { parts, changeMinor, currency, isBusy, confirm, onSell } = props
   const cards = parts.filter(part => part.method === 'card')
   const [card] = cards
-  const { changeMinor } = cashOf(parts, currency)
   return (
     <Button kind="primary" size="tender" keys={counterText.keys.enter} busy={isBusy} onClick={onSell}>
       <span className="grow text-left">

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { cashOf, dueMinor, fitted, type Part, tendersOf, withPart } from './split'
+import { cashOf, dueMinor, fitted, type Part, tendersOf, withCashInstead, withPart } from './split'
 
 const total = 170_00
 const gift = { code: 'GIFT1', balanceMinor: 50_00, currency: 'EUR' }
@@ -71,4 +71,16 @@ it('works the parts out again when the total changes', () => {
   expect(dueMinor(fitted(parts, 40_00), 40_00), 'the cash is not needed, and is shown as too much').toBe(
     -120_00,
   )
+})
+
+it('pays an exchange’s declined card from the change in hand', () => {
+  const cash = (amountMinor: number, tenderedMinor: number) => ({
+    method: 'cash' as const,
+    amountMinor,
+    tenderedMinor,
+  })
+  expect(withCashInstead([cash(22_00, 50_00)], cash(10_00, 0))).toEqual([
+    cash(22_00, 22_00),
+    cash(10_00, 28_00),
+  ])
 })

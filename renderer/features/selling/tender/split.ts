@@ -62,6 +62,34 @@ export function withCashHanded(
   return parts.map(own => (own === last ? { ...own, tenderedMinor } : own))
 }
 
+/** Adds cash that replaces a declined card. The change that the cashier still holds counts as handed over for it. */
+export function withCashInstead(
+  parts: readonly Part[],
+  cash: Part & { method: 'cash' },
+  currency = '',
+): Part[] {
+  const { changeMinor } = cashOf(parts, currency)
+  const rest = parts.map(own =>
+    own.method === 'cash'
+      ? { ...own, tenderedMinor: Math.min(own.tenderedMinor, inCash(own.amountMinor, currency)) }
+      : own,
+  )
+  return [...rest, { ...cash, tenderedMinor: cash.tenderedMinor + changeMinor }]
+}
+
+/**
+ * The parts and their change, where the cashier still holds `spareMinor` of change. If that covers the last cash part,
+ * and no larger note was typed for it, nothing more is handed over.
+ */
+export function withSpare(parts: readonly Part[], spareMinor: number, currency = '') {
+  const last = parts.findLast(own => own.method === 'cash')
+  const isCovered = last && last.tenderedMinor <= Math.min(spareMinor, inCash(last.amountMinor, currency))
+  return {
+    parts: parts.map(own => (isCovered && own === last ? { ...last, tenderedMinor: 0 } : own)),
+    changeMinor: cashOf(parts, currency).changeMinor + spareMinor - (isCovered ? last.tenderedMinor : 0),
+  }
+}
+
 /** The cash received, and the change due. */
 export function cashOf(
   parts: readonly Part[],

@@ -57,6 +57,8 @@ export const tenderText: Catalogue['tenderText'] = {
     saysNoWhy: 'Die Plätze bleiben belegt. Versuchen Sie diese Karte erneut, eine andere oder Bargeld.',
     besideUnanswered: cash => `Ja bucht auch ${cash} in bar: Sie gehören in die Kassenlade.`,
     inHand: cash => `Die ${cash} in bar haben Sie schon in der Hand.`,
+    isCovered: 'Das reicht auch für den Kartenanteil. Nehmen Sie nichts dazu.',
+    takeMore: cash => `Es fehlen noch ${cash}. Geben Sie nur das weitere Bargeld ein.`,
     otherWays: 'Teilen',
     cashAll: 'Doch bar',
     again: 'Karte erneut',

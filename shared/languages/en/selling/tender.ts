@@ -60,6 +60,8 @@ export const tenderText = {
     saysNoWhy: 'The places are still kept for this customer. Try this card again, another card, or cash.',
     besideUnanswered: (cash: string) => `Yes also books ${cash} cash: see that it goes into the drawer.`,
     inHand: (cash: string) => `You already have the ${cash} cash in your hand.`,
+    isCovered: 'It is enough for the card’s part too. Take no more.',
+    takeMore: (cash: string) => `Take ${cash} more. Type only the further cash.`,
     otherWays: 'Split',
     cashAll: 'Cash instead',
     again: 'Card again',

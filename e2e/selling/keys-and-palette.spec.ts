@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { expectAccessible } from '../drivers/accessible'
 import { expect, test } from '../fixtures'
+import { openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 const palette = (page: Page) => page.getByRole('dialog', { name: 'Find or do' })
@@ -105,3 +106,11 @@ async function type(page: Page, text: string): Promise<void> {
   await expect(palette(page).getByRole('combobox')).toBeFocused()
   await page.keyboard.type(text)
 }
+
+test('the palette opens the pages of Manage and Admin', async ({ till }) => {
+  const { page } = await openCounter(till, 'admin')
+  await page.keyboard.press('Control+k')
+  await page.keyboard.type('users', { delay: 60 })
+  await page.getByRole('option', { name: /Users/ }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Users')
+})

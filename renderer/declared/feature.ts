@@ -96,3 +96,5 @@ export interface Feed {
 
 export const inOrder = <Thing extends Placed>(things: readonly Thing[]): Thing[] =>
   things.toSorted((one, other) => one.place - other.place)
+
+export const addressOf = ({ path }: Pick<SidePage, 'path'>): string => path.replace('/*?', '')

@@ -3,7 +3,7 @@ import { Link, Redirect, Route, Switch, useRoute } from 'wouter'
 import { classes } from '../ui/classes'
 import { KeysWait } from '../ui/next-screen'
 import { laterText } from '../ui/text/later'
-import { inOrder, type SidePage } from './feature'
+import { addressOf, inOrder, type SidePage } from './feature'
 import { useDeclared } from './features'
 
 type Entry = NonNullable<SidePage['entry']> & { path: string }
@@ -40,8 +40,6 @@ export function SideScreen({ label, under }: { label: string; under: string }) {
     </div>
   )
 }
-
-const addressOf = ({ path }: Entry) => path.replace('/*?', '')
 
 function PageLink({ page }: { page: Entry }) {
   const [isHere] = useRoute(page.path)

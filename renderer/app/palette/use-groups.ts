@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { useLocation } from 'wouter'
 import { answersTo } from '#shared/base/folded'
-import { inOrder, type Screen } from '../../declared/feature'
+import { addressOf, inOrder, type Screen } from '../../declared/feature'
 import { useDeclared } from '../../declared/features'
 import { possibleNow } from '../../features/selling/keys/commands'
 import { seatsNamed } from '../../features/selling/seat-map/typed-seats'
@@ -9,6 +9,7 @@ import { useDrawerWish } from '../../stores/drawers'
 import { trainingId } from '../../transport/training-memory'
 import { closeOverlay, toggleOverlay, useOverlay } from '../../ui/overlay'
 import { appText, paletteText } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
 import { type Search, useFound } from './use-found'
 
 export interface Entry {
@@ -29,6 +30,7 @@ export interface Group {
 export function useGroups(screens: readonly Screen[], text: string): { groups: Group[]; search: Search } {
   const [location, navigate] = useLocation()
   const finders = useDeclared('finders')
+  const pages = useDeclared('pages')
   const asked = useMemo(
     () => inOrder(finders).filter(({ screen }) => screens.some(({ path }) => path === screen)),
     [finders, screens],
@@ -93,6 +95,12 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
       { id: 'notifications', title: appText.notifications.title, run: () => toggleOverlay('notifications') },
     )
   if (!onlyFinds) places.push({ id: 'help', title: appText.help, run: () => toggleOverlay('help') })
+  for (const page of onlyFinds || text.trim() === '' ? [] : pages) {
+    const screen = screens.find(({ path }) => page.path.startsWith(`${path}/`))
+    if (!screen || !page.entry) continue
+    const title = paletteText.openScreen(page.entry.name(laterText))
+    places.push({ id: addressOf(page), title, detail: screen.name, run: open(addressOf(page)) })
+  }
   const things = found.map(
     ({ heading, found: own }): Group => ({
       heading,

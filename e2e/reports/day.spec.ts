@@ -65,6 +65,7 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: /^Back/ }).click()
   await expect(page.getByText('Corrected since the closing: now €2.00 short')).toBeVisible()
+  await expect(page.getByText('€5.00 was missing at the closing')).toBeVisible()
 
   await page.getByRole('link', { name: 'Reports' }).click()
   await page.getByRole('link', { name: 'The day' }).click()

@@ -82,10 +82,16 @@ function followLastSale({ useTill, useExchange, undoing }: Till, orders: Orders)
     const back = undo.back.filter(({ method }) => method !== 'card')
     useTill.setState({ undo: back.length > 0 ? { ...undo, back } : undefined })
   }
+  const notePaidBack = ({ refunds }: Order) => {
+    const { done } = useExchange.getState()
+    if (done && refunds.some(own => own.operationId === done.dueIn && own.status === 'paid'))
+      useExchange.setState({ done: { ...done, dueIn: undefined, isPaidBack: true } })
+  }
   const waitsForCard = (undo: Undo | undefined) =>
     undo?.is === 'done' && undo.back.some(({ method }) => method === 'card') && !drivesCards()
   return [
     followOrder(orders, useTill, ({ lastSale }) => lastSale?.orderId, show),
+    followOrder(orders, useExchange, ({ done }) => done?.dueIn && done.orderId, notePaidBack),
     followOrder(
       orders,
       useTill,

@@ -9,12 +9,16 @@ import { drawerPaperText, drawerText } from '../../ui/text/later'
 
 const text = drawerText.verdict
 
+/** A closed shift's difference may have been corrected since, so it is told in the past. */
+const differenceText = (minor: number, currency: string, isClosed = false) =>
+  (isClosed ? text.closed : text)[minor < 0 ? 'short' : 'over'](formatMoney(Math.abs(minor), currency))
+
 /** Names each card terminal whose total differs from what its till took by card. */
-export function CardsVerdict({ shift }: { shift: Shift }) {
+export function CardsVerdict({ shift, isClosed }: { shift: Shift; isClosed?: boolean }) {
   const { cardMachines = [], cardsExpected = {} } = shift.counts.at(-1) ?? {}
   return cardMachines.map(({ terminalId, amountMinor }) => {
     const minor = amountMinor - (cardsExpected[terminalId] ?? amountMinor)
-    const sum = text[minor < 0 ? 'short' : 'over'](formatMoney(Math.abs(minor), shift.currency))
+    const sum = differenceText(minor, shift.currency, isClosed)
     return (
       minor !== 0 && (
         <Callout key={terminalId} tone="warn" title={`${drawerPaperText.cardMachine(terminalId)}: ${sum}`} />
@@ -24,15 +28,19 @@ export function CardsVerdict({ shift }: { shift: Shift }) {
 }
 
 /** Says whether the cash of one currency is right. With `causes`, also what may explain a difference. */
-export function CashVerdict(props: { shift: Shift; section: Section; causes?: readonly Cause[] }) {
-  const { shift, section, causes } = props
+export function CashVerdict(props: {
+  shift: Shift
+  section: Section
+  causes?: readonly Cause[]
+  isClosed?: boolean
+}) {
+  const { shift, section, causes, isClosed } = props
   const { currency } = section
   const minor = differenceMinor(shift, section)
   if (minor === 0)
     return <Callout tone="ok" title={text.right(currency === shift.currency ? '' : currency)} />
-  const sum = formatMoney(Math.abs(minor), currency)
   return (
-    <Callout tone="warn" title={minor < 0 ? text.short(sum) : text.over(sum)}>
+    <Callout tone="warn" title={differenceText(minor, currency, isClosed)}>
       {causes?.length === 0 && text.noCause}
       {causes?.map((cause, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: one order can be a cause twice, and none ever moves

@@ -60,6 +60,9 @@ const exchanged = z.object({
   differenceMinor: z.number(),
   changeMinor: amountMinor,
   back: z.array(z.object({ method: paymentMethod, amountMinor })),
+  /** The step, while money that it made due has not gone back. */
+  dueIn: id.optional(),
+  isPaidBack: z.boolean().optional(),
   /** For a reservation: what it costs now. */
   reservedMinor: amountMinor.optional(),
   /** The answer was lost, and a later check found that the exchange was made. */

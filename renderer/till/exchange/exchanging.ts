@@ -248,7 +248,7 @@ function exchangedOf(
     (sum, { amountMinor, tenderedMinor = amountMinor }) => sum + tenderedMinor - amountMinor,
     0,
   )
-  const back = handedBack(order.refunds.filter(own => own.operationId === operationId))
+  const refunds = order.refunds.filter(own => own.operationId === operationId)
   return {
     orderId,
     number,
@@ -257,7 +257,8 @@ function exchangedOf(
     changeMinor,
     tickets: made?.from.length ?? 0,
     differenceMinor: made?.differenceMinor ?? 0,
-    back,
+    back: handedBack(refunds),
+    ...(refunds.some(({ status }) => status === 'due') && { dueIn: operationId }),
     ...(order.status === 'reserved' && { reservedMinor: order.totalMinor }),
   }
 }

@@ -108,7 +108,7 @@ it('needs a supervisor to void a pick-up that had a deposit, however soon', asyn
   expect(await manager.orders.void(stepOn(order))).toMatchObject({ status: 'void' })
 })
 
-it('keeps what is split off a reservation with a deposit until its performance is over', async () => {
+it('keeps what is split off a reservation with a deposit until its performance begins', async () => {
   await using house = await startGoodsHouse()
   const { cashier } = house
   const order = await reserve(cashier, 0, 1, 2)
@@ -121,5 +121,5 @@ it('keeps what is split off a reservation with a deposit until its performance i
   expect((await split(0)).reservedUntil).toBe(order.reservedUntil)
   await cashier.orders.deposit({ ...stepOn(order), payments: cash(10_00) })
   const { reservedUntil = '', lines } = await split(1)
-  expect(Date.parse(reservedUntil)).toBeGreaterThan(Date.parse(lines[0]?.eventStart ?? ''))
+  expect(Date.parse(reservedUntil)).toBe(Date.parse(lines[0]?.eventStart ?? ''))
 })

@@ -40,7 +40,7 @@ export function splitReservation(
       const { kv, whole, stays, goes } = parts
       const { number: splitFrom, note, customerName, customerPhone } = whole
       const { lines, fees, taxes, totalMinor } = goes
-      const until = keptUntil(replica.state, whole, lines)
+      const until = keptUntil(replica.state, whole, lines, clock.now())
       const keeps = { splitFrom, note, fees, taxes, totalMinor }
       const making = { status: 'reserved', until, customerName, customerPhone, keeps } as const
       const { currency, buyer, language } = whole
@@ -104,14 +104,16 @@ const dayMs = 86_400_000
 
 /**
  * The end of the new reservation. With a deposit the old one does not expire. The new one has no deposit and must have an
- * end, so it gets that of its last performance, or the next day where none is known.
+ * end, so it gets the start of its last performance. If that has begun or lasts for days, it gets the performance's end.
  */
-function keptUntil(state: ReplicaState, whole: Order, lines: readonly TicketLine[]): string {
+function keptUntil(state: ReplicaState, whole: Order, lines: readonly TicketLine[], nowMs: number): string {
   const { reservedUntil = whole.startedAt } = whole
   if (depositedMinor(whole) === 0) return reservedUntil
   const ends = lines.map(({ eventId, eventStart }) => {
     const { start = eventStart, end } = state.houses.get(eventId)?.event?.value ?? {}
-    return end ? Date.parse(end) : Date.parse(start) + dayMs
+    const startMs = Date.parse(start)
+    const endMs = end ? Date.parse(end) : startMs + dayMs
+    return startMs > nowMs && endMs - startMs <= dayMs ? startMs : endMs
   })
   return new Date(Math.max(Date.parse(reservedUntil), ...ends)).toISOString()
 }

@@ -63,9 +63,9 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
             <LaterCorrections key={`since ${corrections}`} closing={closing} today={house.today} />
           )}
           {closing.report.sections.map(section => (
-            <CashVerdict key={section.currency} shift={closing.shift} section={section} />
+            <CashVerdict key={section.currency} shift={closing.shift} section={section} isClosed />
           ))}
-          <CardsVerdict shift={closing.shift} />
+          <CardsVerdict shift={closing.shift} isClosed />
           {correction ? (
             <Correction
               key={forms}

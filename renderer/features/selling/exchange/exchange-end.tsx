@@ -54,7 +54,9 @@ export function ExchangedStrip({ done, hasNext }: { done: Exchanged; hasNext: bo
             .map(({ method, amountMinor }, at) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: the parts of one step have no names and keep their order.
               <li key={at} className="text-label">
-                {exchangeText.goesBackOn(money(amountMinor), method)}
+                {done.isPaidBack && method === 'card'
+                  ? exchangeText.wentBack(money(amountMinor))
+                  : exchangeText.goesBackOn(money(amountMinor), method)}
               </li>
             ))}
         </ul>

@@ -184,6 +184,10 @@ export const drawerText: Catalogue['drawerText'] = {
     right: currency => (currency ? `Das Bargeld in ${currency} stimmt` : 'Das Bargeld stimmt'),
     short: sum => `${sum} fehlen`,
     over: sum => `${sum} zu viel`,
+    closed: {
+      short: sum => `${sum} fehlten beim Abschluss`,
+      over: sum => `${sum} zu viel beim Abschluss`,
+    },
     noCause: 'Kein einzelner Verkauf, keine Erstattung und kein Schein hat diesen Betrag.',
     takenGivenUp: sum =>
       `Eine Barzahlung von ${sum} wurde nach einer Wiederherstellung aufgegeben. Liegt das Geld noch in der Kassenlade?`,

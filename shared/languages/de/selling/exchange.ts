@@ -69,6 +69,7 @@ export const exchangeText: Catalogue['exchangeText'] = {
       'Die Kartenzahlung wurde im Auftrag geklärt. Zahlen Sie sie dort zurück, und beginnen Sie neu.',
     overtaken: 'Der Auftrag wurde anderswo geändert. Sehen Sie ihn sich an.',
   },
+  wentBack: sum => `${sum} wurden erstattet`,
   goesBackOn: (sum, method) => `${sum} gehen ${inMethod[method]} zurück`,
   asPaid: 'wie bezahlt',
   reservation: {

@@ -177,6 +177,10 @@ export const drawerText = {
       currency ? `The cash in ${currency} is right` : 'The cash is right',
     short: (sum: string) => `${sum} is missing`,
     over: (sum: string) => `${sum} too much`,
+    closed: {
+      short: (sum: string) => `${sum} was missing at the closing`,
+      over: (sum: string) => `${sum} too much at the closing`,
+    },
     noCause: 'No single sale, refund or note has this amount.',
     takenGivenUp: (sum: string) =>
       `${sum} in cash was taken, and given up after a restore. Is it still in the drawer?`,

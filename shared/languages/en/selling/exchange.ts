@@ -84,6 +84,7 @@ export const exchangeText = {
     settledThere: 'The card was settled on the order’s page. Pay it back there, and begin again.',
     overtaken: 'The order was changed elsewhere. Look at it as it is now.',
   },
+  wentBack: (sum: string) => `${sum} was given back`,
   goesBackOn: (sum: string, method: PaymentMethod) => `${sum} goes back ${way[method]}`,
   asPaid: 'as paid',
   reservation: {

@@ -35,7 +35,7 @@ test(
     await press('Alt+n', ...'Comes late', 'Enter')
     await expect(page.getByRole('main')).toContainText('Comes late')
 
-    await press('Alt+w')
+    await press('Alt+o')
     await expect(page.getByText(/^Changing reservation/)).toBeVisible()
     await press('F1', 'Enter')
     await expect(acts).toContainText('The reservation now costs €133.00')
@@ -44,7 +44,7 @@ test(
     await expect(counter.basket).not.toContainText('€133')
     await open()
     // The keys that follow at once are for the order, too.
-    await press('Alt+w')
+    await press('Alt+o')
     await expect(page.getByText(/^Changing reservation/)).toBeVisible()
     await press('F1', 'Enter', '5', 'Delete')
     await expect(acts).toContainText('It then costs€133.00')

@@ -104,7 +104,7 @@ export const ordersContract = {
   swap: changes('swap')
     .input(step.extend({ place, with: z.strictObject({ orderId: id, place }) }))
     .errors(refusing('NOT_ITS_TICKETS', 'LIMIT_EXCEEDED')),
-  /** Books a payment to the method it was really made by. */
+  /** Books a payment to the method it was really made by. What is due back for it follows. */
   correctPayment: changes('payment-corrected')
     .input(step.extend({ paymentId: id, method: z.enum(['cash', 'card']) }))
     .errors(refusing('TOO_LATE')),
@@ -214,13 +214,18 @@ export const ordersContract = {
     .errors(refusing('GIFT_TOO_LOW')),
   /**
    * Replaces a declined card payment with other payments; the order keeps its places throughout. If one of them is by
-   * card, that card is asked next.
+   * card, that card is asked next. The change from cash that waits beside the card is added to the last cash's `tenderedMinor`.
    */
   payInstead: changes('card-replaced')
     .input(step.extend({ paymentId: id, payments: z.array(tender).min(1).max(10) }))
     .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW')),
-  /** Records that the money due back has been paid out: all of it, or `only` the refunds that one step made due to cards. */
-  paidBack: changes('paid-back').input(step.extend({ only: id.optional() })),
+  /**
+   * Records that the money due back has been paid out: all of it, or `only` the refunds that one step made due to cards.
+   * With `to`, refunds go that way instead of their own. A charge that bought nothing always goes back to its card.
+   */
+  paidBack: changes('paid-back')
+    .input(step.extend({ only: id.optional(), to: refundMethod.optional() }))
+    .errors(refusing('GIFT_TOO_LOW')),
 
   /** Determines for certain whether a step whose answer was lost was carried out. */
   settleStep: writes('cashier')

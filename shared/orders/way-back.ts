@@ -1,4 +1,4 @@
-import type { Order, Payment } from './order'
+import type { Order, Payment, Refund } from './order'
 
 /** How money goes back. A gift card is credited. */
 type WayBack =
@@ -8,7 +8,7 @@ type WayBack =
   | { method: 'gift'; code: string }
 
 /** How money goes back the way it came. */
-export function wayBack({ method, reference }: Payment): WayBack {
+export function wayBack({ method, reference }: Payment | Refund): WayBack {
   if (method === 'gift') return { method, code: reference ?? '' }
   return { method: method === 'card' || method === 'transfer' ? method : 'cash' }
 }
@@ -43,4 +43,17 @@ export function waysBack(
   // An earlier refund by another method can leave a remainder that matches no payment.
   take({ method: 'cash' }, leftMinor)
   return parts.length > 0 ? parts : [{ to: { method: 'cash' }, amountMinor: 0 }]
+}
+
+/** The due refunds that give this payment back. As in `waysBack`, a method's refunds use up its payments in order. */
+export function dueFor(order: Pick<Order, 'payments' | 'refunds'>, payment: Payment): Refund[] {
+  const payments = order.payments.filter(own => own.method === payment.method && own.status === 'captured')
+  const refunds = order.refunds.filter(own => own.method === payment.method)
+  const beforeMinor = (all: readonly (Payment | Refund)[], one: Payment | Refund) =>
+    all.slice(0, all.indexOf(one)).reduce((sum, own) => sum + own.amountMinor, 0)
+  return refunds.filter(own => {
+    const fromMinor = beforeMinor(refunds, own) - beforeMinor(payments, payment)
+    const isWithin = fromMinor >= 0 && fromMinor + own.amountMinor <= payment.amountMinor
+    return own.status === 'due' && (payments.length === 1 || isWithin)
+  })
 }

@@ -5,9 +5,10 @@ import { returnedMinor } from '../orders/order-rules'
 
 /**
  * When a cashier needs a supervisor's approval for a step. `late`: after the time allowed for correcting a slip;
- * `comps`: when the step gives tickets away; `gives`: when it gives tickets away or returns money.
+ * `comps`: when the step gives tickets away; `gives`: when it gives tickets away or returns money; `other-way`: when
+ * money goes back by another method than it was due by.
  */
-type YesWhen = 'never' | 'always' | 'late' | 'comps' | 'gives'
+type YesWhen = 'never' | 'always' | 'late' | 'comps' | 'gives' | 'other-way'
 
 /**
  * Every step that moves money or gives something away, by its audit action, and when it needs a supervisor's approval.
@@ -37,8 +38,8 @@ const yesTo = {
   'reservation-let-go': 'gives',
   /** It adds comps, or a deposit becomes too large. */
   'reservation-changed': 'gives',
-  /** Already approved by the person who cancelled the event or reported the card's outcome. */
-  'paid-back': 'never',
+  /** The sum and its method were approved when the money became due. */
+  'paid-back': 'other-way',
 
   // These affect the cash expected in the drawer: rebooking cash as card lowers it.
   'payment-corrected': 'late',
@@ -88,10 +89,14 @@ export interface Given {
   backMinor?: number
   /** The step comes after its time limit. */
   isLate?: boolean
+  isOtherWay?: boolean
 }
 
 /** Whether `step` needs a supervisor's approval. */
-export function takesYes(step: StepName, { comps = 0, backMinor = 0, isLate = false }: Given = {}): boolean {
+export function takesYes(
+  step: StepName,
+  { comps = 0, backMinor = 0, isLate = false, isOtherWay = false }: Given = {},
+): boolean {
   switch (yesTo[step]) {
     case 'never':
       return false
@@ -99,6 +104,8 @@ export function takesYes(step: StepName, { comps = 0, backMinor = 0, isLate = fa
       return true
     case 'late':
       return isLate
+    case 'other-way':
+      return isOtherWay
     case 'comps':
       return comps > 0
     case 'gives':

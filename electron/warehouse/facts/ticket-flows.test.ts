@@ -9,8 +9,8 @@ import type { Connection } from '../../cluster/model'
 import type { OpenBasket, OpenBaskets } from '../../services/selling/baskets/open-basket'
 import { cancelledEventPlan } from '../../services/selling/changes/cancelled-events'
 import { exchangePlan } from '../../services/selling/changes/exchanges'
+import { paidBackPlan } from '../../services/selling/changes/paid-back'
 import { placeOf, refundPlan, voidPlan } from '../../services/selling/changes/refunds'
-import { paidBackPlan } from '../../services/selling/changes/reservations'
 import type { PlanStep } from '../../services/selling/changes/step-plan'
 import { factsOf } from './order-facts'
 
@@ -212,7 +212,7 @@ describe('the movements of an order', () => {
       dueMinor: -20_00,
       worth: { paidMinor: -20_00 },
     })
-    const paid = await afterStep(cancelled, 9, paidBackPlan(by))
+    const paid = await afterStep(cancelled, 9, paidBackPlan(connection, by, {}))
     expect(flowsOf(paid).slice(1)).toMatchObject([
       { quantity: -1, at: '2026-12-05T12:00:00Z', dueMinor: -20_00, worth: { paidMinor: -20_00 } },
       { quantity: 0, at: '2026-12-09T12:00:00Z', dueMinor: 20_00, worth: { paidMinor: 0 } },

@@ -1,6 +1,12 @@
 import { useEffect } from 'react'
 import type { OrderView } from '#shared/orders/find-orders'
-import { type CardRefund, dueToCardsMinor, forgetCardRefund, useCardRefunds } from '../../stores/card-refunds'
+import {
+  type CardRefund,
+  dueToCardsMinor,
+  forgetCardRefund,
+  noteCardRefund,
+  useCardRefunds,
+} from '../../stores/card-refunds'
 import { followFeed } from '../../stores/follow-feed'
 import { notify, useNotice } from '../../till/page-till'
 import { terminal } from '../../transport'
@@ -27,15 +33,19 @@ function OneRefund({ refund }: { refund: CardRefund }) {
   const { orderId, operationId, only, number, amountMinor, currency } = refund
   const more = useCardRefunds(({ refunds }) => refunds.length - 1)
   useEffect(() => {
-    // It may be confirmed on the order's page, at any till.
-    const look = ({ order }: OrderView) => void (dueToCardsMinor(order, only) === 0 && forgetCardRefund(only))
+    // It may be confirmed or corrected on the order's page, at any till.
+    const look = ({ order }: OrderView) => {
+      const dueMinor = dueToCardsMinor(order, only)
+      if (dueMinor === 0) forgetCardRefund(only)
+      else if (dueMinor !== amountMinor) noteCardRefund(order, only)
+    }
     return followFeed({
       open: (_resume, signal) => terminal.orders.view({ orderId }, { signal }),
       onSnapshot: look,
       onChange: look,
       onRefused: () => forgetCardRefund(only),
     })
-  }, [orderId, only])
+  }, [orderId, only, amountMinor])
   const { state, busy, run } = useAction(async () => {
     if (performance.now() - confirmedAt < bounceMs) return
     await terminal.orders.paidBack({ orderId, operationId, only })

@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Order, Payment, PaymentMethod } from '#shared/orders/order'
+import { dueFor } from '#shared/orders/way-back'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import type { AgoMs } from '../../settings'
 import { requireStatus } from './refunds'
@@ -12,7 +13,7 @@ interface Correction {
   correctWithinMs: number
 }
 
-/** Cash that was booked as card, or the other way round: the sum stays, the method is put right. */
+/** Cash that was booked as card, or the other way round: the sum stays, the method is put right, also of what is due back. */
 export function correctPaymentPlan(
   step: Correction & { method: Extract<PaymentMethod, 'cash' | 'card'>; voidWithinMs: number },
 ): PlanStep {
@@ -28,9 +29,11 @@ export function correctPaymentPlan(
     } = payment
     const before = { operationId, method: payment.method, roundingMinor, shift: payment.shift }
     const after = { ...kept, method, corrected: [...(payment.corrected ?? []), before] }
+    const due = dueFor(order, payment)
+    const refunds = order.refunds.map(own => (due.includes(own) ? { ...own, method } : own))
     return {
       // Somebody else may have corrected it a moment ago. Then its rounding must stay.
-      order: method === payment.method ? order : withPayment(order, payment, after),
+      order: method === payment.method ? order : withPayment({ ...order, refunds }, payment, after),
       action: 'payment-corrected',
       corrects: payment,
       isLate: method === 'card' && agoMs(order, payment.at) > voidWithinMs,
@@ -77,7 +80,9 @@ function correctable(
   { paymentId, agoMs, correctWithinMs }: Correction,
   methods: readonly PaymentMethod[],
 ): Payment {
-  requireStatus(order, 'sold')
+  // An order that has ended can be corrected until its money has gone back.
+  const ended = order.refunds.some(({ status }) => status === 'due') ? (['void', 'released'] as const) : []
+  requireStatus(order, 'sold', 'reserved', ...ended)
   const payment = order.payments.find(each => each.paymentId === paymentId && each.status === 'captured')
   if (!payment || !methods.includes(payment.method))
     throw new Refusal('NOT_FOUND', { what: 'payment', id: paymentId })

@@ -18,9 +18,10 @@ import { depositPlan } from './deposits'
 import { exchangePlan, swapPlan } from './exchanges'
 import { cancelInvoicePlan } from './invoices'
 import { notePlan } from './notes'
+import { paidBackPlan } from './paid-back'
 import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
-import { collectPlan, extendPlan, paidBackPlan, type ReleaseReason, releasePlan } from './reservations'
+import { collectPlan, extendPlan, type ReleaseReason, releasePlan } from './reservations'
 import type { PlanStep } from './step-plan'
 import type { Tender } from './tenders'
 
@@ -117,7 +118,7 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     cancelInvoice: (by, step) => change(by, step, cancelInvoicePlan(connection, by, step)),
     settlePayment: (by, step) => change(by, step, settlePaymentPlan(connection, { word: step, terminalId })),
     payInstead: (by, step) => change(by, step, payInsteadPlan(connection, { ...step, terminalId })),
-    paidBack: (by, step) => change(by, step, paidBackPlan(by, step.only)),
+    paidBack: (by, step) => change(by, step, paidBackPlan(connection, by, step)),
     reissue: (by, step) => change(by, step, reissuePlan(step)),
     settleStep: step => orders.settle(step).then(order => order && told(step)(order)),
     async recoverSteps() {

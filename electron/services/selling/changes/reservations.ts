@@ -1,7 +1,7 @@
 import type { WantedPiece } from '#shared/codes/goods-contract'
 import { Refusal } from '#shared/contract/refusals'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
-import type { Order, Refund } from '#shared/orders/order'
+import type { Order } from '#shared/orders/order'
 import { goodsMinor } from '#shared/orders/order-rules'
 import type { Connection } from '../../../cluster/model'
 import type { Uses } from '../../../terminal/uses'
@@ -91,44 +91,6 @@ export function releasePlan(connection: Connection, by: Seller, step: ReleaseRea
       ...(await withDepositsBack(connection, by, { ...order, status: 'released' }, numbers)),
       action: `reservation-${step.why}`,
       detail: { why: step.why },
-    }
-  }
-}
-
-/**
- * Records that due money was paid back: all of it, or `only` the card refunds of that step. The order's own id
- * names what cards were charged for a sale that was not made.
- */
-export function paidBackPlan(by: Seller, only?: string): PlanStep {
-  const isMeant = ({ status, method, operationId }: Refund) =>
-    status === 'due' && (!only || (operationId === only && method === 'card'))
-  return (order, numbers) => {
-    const charged = order.payments.filter(
-      ({ status }) => status === 'refund-due' && (only ?? order.orderId) === order.orderId,
-    )
-    const due = order.refunds.filter(isMeant)
-    if (charged.length + due.length === 0)
-      throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
-    const payments = order.payments.map(payment =>
-      charged.includes(payment) ? { ...payment, status: 'refunded' as const } : payment,
-    )
-    const refunds = order.refunds.map(refund =>
-      isMeant(refund)
-        ? {
-            ...refund,
-            status: 'paid' as const,
-            dueSince: refund.at,
-            receipt: numbers.receipt(),
-            at: numbers.at,
-            by: by.username,
-          }
-        : refund,
-    )
-    const amountMinor = [...charged, ...due].reduce((sum, back) => sum + back.amountMinor, 0)
-    return {
-      order: { ...order, payments, refunds },
-      action: 'paid-back',
-      detail: { amountMinor, currency: order.currency },
     }
   }
 }

@@ -11,6 +11,8 @@ export type StepPlan = Action<StepName & OrderActionName> & {
   order: Order
   /** Whether the period in which the step needs no approval has passed. */
   isLate?: boolean
+  /** Money goes back by another method than it was due by. */
+  isOtherWay?: boolean
   /** No customer is at a counter, so no cashier needs to know if the step is interrupted. */
   isUnattended?: boolean
   /** The payment that the step books to another method, as it was before. */

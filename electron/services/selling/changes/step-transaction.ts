@@ -65,7 +65,8 @@ export async function planned(
       return `${terminalId}-R${String(ledger.lastReceipt).padStart(6, '0')}`
     },
   })
-  const given = { ...givenBetween(before.order, step.order), isLate: step.isLate ?? false }
+  const { isLate = false, isOtherWay = false } = step
+  const given = { ...givenBetween(before.order, step.order), isLate, isOtherWay }
   const approval = approvalOf(by, step.action, given)
   const alone = approval.approvedBy && by.aloneBecause
   const entry = entryOf(by, step, { operationId, ...(alone ? { alone } : approval) })

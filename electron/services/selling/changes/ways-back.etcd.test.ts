@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
+import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
 import { checkFigures } from '../../../book-keeper'
 import { aProgramme, holdSeats, startGoodsHouse, stepOn } from '../../../testing/goods-house'
@@ -75,4 +76,68 @@ it('keeps a card refund due until the cashier confirms that the card terminal ha
   expect(await cardsMinor()).toBe(20_00)
   expect(await house.figures()).toMatchObject({ expectedMinor: 100_00 })
   await areFiguresRight()
+})
+
+const placesOf = ({ lines }: Order) => lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
+const firstPayment = (order: Order) => ({ ...stepOn(order), paymentId: order.payments[0]?.paymentId ?? '' })
+
+it.each(['refund', 'void'])('lets what a %s left due follow the correction of its own payment', async act => {
+  await using house = await startGoodsHouse()
+  const { manager, cashier } = house
+  const payments = [10_00, 30_00].map(amountMinor => ({ method: 'card' as const, amountMinor }))
+  const { order } = await manager.selling.commit({ ...(await holdSeats(manager, 0)), payments })
+  if (act === 'void') await manager.orders.void(stepOn(order))
+  else await manager.orders.refund({ ...stepOn(order), places: placesOf(order), amountMinor: 40_00 })
+
+  for (const method of ['cash', 'card', 'cash'] as const)
+    expect((await cashier.orders.correctPayment({ ...firstPayment(order), method })).refunds).toMatchObject([
+      { method, amountMinor: 10_00, status: 'due' },
+      { method: 'card', amountMinor: 30_00, status: 'due' },
+    ])
+  expect(await house.figures()).toMatchObject({ expectedMinor: 110_00 })
+  await cashier.orders.paidBack(stepOn(order))
+  expect(await house.figures()).toMatchObject({ expectedMinor: 100_00, heldMinor: 0 })
+  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+})
+
+it('pays due money back another way only with a supervisor', async () => {
+  await using house = await startGoodsHouse()
+  const { manager, cashier } = house
+  await manager.codes.issueGift({ operationId: newId(), code: 'ONE', amountMinor: 5_00, currency: 'EUR' })
+  const order = await soldByCard(manager, 0, 1, 2)
+  const ways = [{ method: 'cash' }, { method: 'gift', code: 'ONE' }, { method: 'transfer' }] as const
+  for (const [n, to] of ways.entries()) {
+    await manager.orders.refund({
+      ...stepOn(order),
+      places: placesOf(order).slice(n, n + 1),
+      amountMinor: 40_00,
+    })
+    await expect(cashier.orders.paidBack({ ...stepOn(order), to })).rejects.toMatchObject({
+      code: 'APPROVAL_NEEDED',
+    })
+    const { refunds } = await manager.orders.paidBack({ ...stepOn(order), to })
+    expect(refunds[n]).toMatchObject({ method: to.method, status: 'paid' })
+  }
+  expect(await manager.codes.gift({ code: 'ONE' })).toMatchObject({ balanceMinor: 45_00 })
+  expect(await house.figures()).toMatchObject({ expectedMinor: 60_00, heldMinor: 0 })
+  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+})
+
+it('corrects a deposit while its order is reserved, and gives it back the corrected way', async () => {
+  await using house = await startGoodsHouse()
+  const { manager: page } = house
+  const until = new Date(Date.now() + 2 * 86_400_000).toISOString()
+  const { order: reserved } = await page.selling.reserve({ ...(await holdSeats(page, 0)), until })
+  const order = await page.orders.deposit({
+    ...stepOn(reserved),
+    payments: [{ method: 'cash', amountMinor: 10_00, tenderedMinor: 10_00 }],
+  })
+  expect(await page.orders.correctTendered({ ...firstPayment(order), tenderedMinor: 20_00 })).toMatchObject({
+    status: 'reserved',
+    payments: [{ amountMinor: 10_00, tenderedMinor: 20_00 }],
+  })
+  await page.orders.correctPayment({ ...firstPayment(order), method: 'card' })
+  expect(await house.figures()).toMatchObject({ expectedMinor: 100_00, heldMinor: 10_00 })
+  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+  expect((await page.orders.releaseReservation(stepOn(order))).refunds).toMatchObject([{ method: 'card' }])
 })

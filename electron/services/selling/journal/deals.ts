@@ -21,7 +21,12 @@ export function dealOfStep(before: Order, after: Order, action: string): Deal | 
   const { number, currency } = before
   const known = new Set(before.payments.map(({ paymentId }) => paymentId))
   const paid = after.payments.filter(({ paymentId }) => !known.has(paymentId)).map(partOf)
-  const back = after.refunds.filter(refund => !before.refunds.includes(refund)).map(partOf)
+  const back = after.refunds
+    .filter(
+      ({ refundId, status }) =>
+        !before.refunds.some(old => old.refundId === refundId && old.status === status),
+    )
+    .map(partOf)
   if (paid.length + back.length === 0) return undefined
   return { action, number, ...ticketsOf(keptLines(before)), currency, paid, back }
 }

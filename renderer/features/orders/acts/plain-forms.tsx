@@ -1,44 +1,22 @@
 import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
-import { amountOf } from '#shared/drawers/figures'
 import { depositedMinor } from '#shared/orders/deposits'
-import type { Order, PaymentMethod } from '#shared/orders/order'
-import { beganUnpaid, capturedMinor, dueBackMinor, keptLines } from '#shared/orders/order-rules'
+import type { Order } from '#shared/orders/order'
+import { beganUnpaid, capturedMinor, keptLines } from '#shared/orders/order-rules'
 import { useSupervisor } from '../../../stores/approvals'
-import { drivesCards } from '../../../stores/card-terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { TextField } from '../../../ui/field'
-import { formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { isLate } from '../rules/acts'
 import { type ActFormProps, isPartChosen } from './act-form-props'
 import { Form } from './form'
+import { Parts } from './parts'
 import { leaveWhenDone, steps } from './steps'
 
 const minuteMs = 60_000
 const { whole } = ordersText
-
-interface Part {
-  id: string
-  method: PaymentMethod
-  amountMinor: number
-}
-
-/** The amounts to refund, by payment method. */
-function Parts({ parts, currency }: { parts: readonly Part[]; currency: string }) {
-  return (
-    <ul className="rounded-control bg-sunken px-3 py-1.5">
-      {parts.map(({ id, method, amountMinor }) => (
-        <li key={id} className="flex justify-between gap-3 py-1">
-          <span>{ordersText.methods[method]}</span>
-          <span className="figures font-semibold">{formatMoney(amountMinor, currency)}</span>
-        </li>
-      ))}
-    </ul>
-  )
-}
 
 /** Voids the whole sale: within minutes of it, or later with a supervisor's approval. */
 export function VoidForm(props: ActFormProps) {
@@ -84,46 +62,6 @@ export function VoidForm(props: ActFormProps) {
       )}
       <p className="text-ink-soft">{ordersText.voidWay}</p>
       <Parts parts={parts} currency={currency} />
-    </Form>
-  )
-}
-
-/** Pays out the money that is due back. */
-export function PaidBackForm({ view: { order }, busy, onLeave }: ActFormProps) {
-  const { orderId, currency } = order
-  const parts = [
-    ...order.payments
-      .filter(({ status }) => status === 'refund-due')
-      .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor })),
-    ...order.refunds
-      .filter(({ status }) => status === 'due')
-      .map(({ refundId, method, amountMinor }) => ({ id: refundId, method, amountMinor })),
-  ]
-  const cardMinor = amountOf(parts.filter(({ method }) => method === 'card'))
-  const confirm = () =>
-    void steps
-      .run(
-        {
-          orderId,
-          act: 'paid-back',
-          did: ordersText.did['paid-back'],
-          next: cardMinor > 0 && drivesCards() ? ordersText.toDrivenCard(cardMinor, currency) : undefined,
-        },
-        ids => terminal.orders.paidBack(ids),
-      )
-      .then(leaveWhenDone(onLeave))
-  return (
-    <Form
-      title={ordersText.acts['paid-back']}
-      confirm={ordersText.confirm['paid-back'](dueBackMinor(order), currency)}
-      {...{ busy, onLeave }}
-      onConfirm={confirm}
-    >
-      <p className="text-ink-soft">{ordersText.paidBackWay}</p>
-      <Parts parts={parts} currency={currency} />
-      {cardMinor > 0 && !drivesCards() && (
-        <Callout tone="warn" title={ordersText.toCardFirst(cardMinor, currency)} />
-      )}
     </Form>
   )
 }

@@ -1,25 +1,19 @@
 import { useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { leftForTicketsMinor } from '#shared/codes/goods'
-import type { PaymentMethod } from '#shared/orders/order'
 import { feesBorneMinor, goodsMinor, refundableMinor } from '#shared/orders/order-rules'
 import { waysBack } from '#shared/orders/way-back'
 import { useSupervisor } from '../../../stores/approvals'
-import { drivesCards } from '../../../stores/card-terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { TextField } from '../../../ui/field'
 import { amountText, basketText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
-import { useOwnKeys } from '../../../ui/use-own-keys'
-import { keyOf } from '../../selling/keys/keys'
 import { brokenTermsMinor, placesOf } from '../rules/refund'
 import type { ActFormProps } from './act-form-props'
-import { Choices, Form, Sum } from './form'
+import { Form, Sum } from './form'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
-
-type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer'>
-const ways: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
+import { useWayBack } from './use-way-back'
 
 /** Refunds the chosen tickets for at most their cost and goods at their price, by default the way they were paid. */
 export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActFormProps) {
@@ -29,8 +23,6 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const mostMinor = Math.min(refundableMinor(order, chosen), leftForTicketsMinor(order))
   const brokenMinor = brokenTermsMinor(view, chosen)
   const offeredMinor = Math.max(0, mostMinor - brokenMinor)
-  /** The way that the cashier has chosen instead of those by which the money came. */
-  const [other, setOther] = useState<{ way: Way; reference: string }>()
   const [typed, setTyped] = useState<string>()
   const [reason, setReason] = useState('')
   const ticketsMinor =
@@ -39,28 +31,12 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const forGoodsMinor = goodsMinor(order.goods?.filter((_, n) => chosenGoods.includes(n)))
   const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
   const hasGoods = chosenGoods.length > 0
-  const came = waysBack(order, amountMinor)
-  const [only] = came.length === 1 ? came : []
-  const way = other?.way ?? only?.to.method
-  const reference = other?.reference ?? (only?.to.method === 'gift' ? only.to.code : '')
-  const isDriven = way === 'card' && drivesCards()
-  const codeMissing = way === 'gift' && reference.trim() === ''
+  const back = useWayBack(waysBack(order, amountMinor), currency)
+  const { way, to } = back
   const feesMinor = feesBorneMinor(order, chosen)
-  const chooseWay = (value: Way | 'as-paid') =>
-    setOther(value === 'as-paid' || value === only?.to.method ? undefined : { way: value, reference: '' })
-  useOwnKeys({ [keyOf('card')]: () => way === 'card' || chooseWay('card') })
 
   function confirm() {
     if (ticketsMinor === undefined) return
-    const said = reference.trim()
-    const to =
-      way === undefined
-        ? undefined
-        : way === 'cash'
-          ? { method: way }
-          : way === 'gift'
-            ? { method: way, code: said }
-            : { method: way, ...(said && { reference: said }) }
     const did = ordersText.did.returned(inWords(chosen.length, chosenGoods.length))
     void steps
       .run({ orderId, act: 'refund', did }, async ids =>
@@ -86,39 +62,14 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
           ? ordersText.confirm.refund(amountMinor, currency, way)
           : ordersText.confirm.asPaid(amountMinor, currency)
       }
-      disabled={isWrong || codeMissing}
+      disabled={isWrong || back.isCodeMissing}
       busy={busy}
       supervisor={supervisor}
       onConfirm={confirm}
       onLeave={onLeave}
     >
       {brokenMinor > 0 && <Callout tone="warn" title={ordersText.termsBroken(brokenMinor, currency)} />}
-      <Choices<Way | 'as-paid'>
-        label={ordersText.method}
-        value={way ?? 'as-paid'}
-        options={[
-          ...(only
-            ? []
-            : [
-                {
-                  value: 'as-paid' as const,
-                  label: ordersText.asPaid,
-                  hint: came
-                    .map(
-                      part =>
-                        `${ordersText.methods[part.to.method]} ${formatMoney(part.amountMinor, currency)}`,
-                    )
-                    .join(', '),
-                },
-              ]),
-          ...ways.map(value => ({
-            value,
-            label: ordersText.methods[value],
-            keys: value === 'card' ? keyOf('card') : undefined,
-          })),
-        ]}
-        onValue={chooseWay}
-      />
+      {back.choices}
       {hasGoods && (
         <Sum name={basketText.goods.count(chosenGoods.length)}>{formatMoney(forGoodsMinor, currency)}</Sum>
       )}
@@ -144,17 +95,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
           onValue={setReason}
         />
       </div>
-      {way && way !== 'cash' && (
-        <TextField
-          label={way === 'gift' ? ordersText.giftCode : ordersText.optionally(ordersText.reference)}
-          hint={way === 'gift' ? ordersText.codeMissing : isDriven && ordersText.referenceByHand}
-          data-takes-scans="any-code"
-          maxLength={80}
-          size="touch"
-          value={reference}
-          onValue={typedNow => setOther({ way, reference: typedNow })}
-        />
-      )}
+      {back.referenceField}
     </Form>
   )
 }

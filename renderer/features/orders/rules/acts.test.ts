@@ -74,7 +74,7 @@ describe('what can be done with an order', () => {
 })
 
 it('has a key of its own for each thing that can be done, and none that sells at the counter', () => {
-  const orders = [anOrder(), anOrder({ status: 'reserved', payments: [] })]
+  const orders = [anOrder(), anOrder({ status: 'reserved' })]
   for (const keys of orders.map(order => acts(order).map(({ key }) => key))) {
     expect(new Set(keys).size).toBe(keys.length)
     for (const key of keys) expect(key).not.toMatch(/^F\d/)

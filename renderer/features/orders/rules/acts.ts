@@ -47,7 +47,7 @@ const keys: Record<ActName, Chord> = {
   collect: 'Alt+T',
   part: 'Alt+H',
   fewer: 'Delete',
-  more: 'Alt+W',
+  more: 'Alt+O',
   price: 'Alt+P',
   seats: 'Alt+X',
   note: 'Alt+N',
@@ -85,6 +85,8 @@ export function actsOf({
 function namesFor(order: Order): ActName[] {
   const settle = openCard(order) ? (['settle'] as const) : []
   const due = dueBackMinor(order) > 0 ? (['paid-back'] as const) : []
+  const tendered = tenderedOf(order).length > 0 ? (['tendered'] as const) : []
+  const correct = correctable(order).length > 0 ? (['correct'] as const) : []
   switch (order.status) {
     case 'reserved':
       return [
@@ -92,6 +94,8 @@ function namesFor(order: Order): ActName[] {
         'collect',
         'deposit',
         ...(order.invoice ? (['cancel-invoice'] as const) : changesOf(order)),
+        ...tendered,
+        ...correct,
       ]
     case 'paying':
       return [...settle]
@@ -102,14 +106,14 @@ function namesFor(order: Order): ActName[] {
         ...due,
         ...(isKept ? (['exchange', 'refund', 'reprint', 'void'] as const) : []),
         ...(!isKept && keptGoods(order).length > 0 ? (['refund', 'void'] as const) : []),
-        ...(tenderedOf(order).length > 0 ? (['tendered'] as const) : []),
-        ...(correctable(order).length > 0 ? (['correct'] as const) : []),
+        ...tendered,
+        ...correct,
         ...(hasSeats(order) ? (['swap'] as const) : []),
       ]
     }
     case 'released':
     case 'void':
-      return [...settle, ...due]
+      return [...settle, ...due, ...(order.refunds.some(({ status }) => status === 'due') ? correct : [])]
     case 'other':
       return []
   }

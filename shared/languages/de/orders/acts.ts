@@ -108,7 +108,7 @@ export const actsText = {
   needsYes: 'Eine Aufsicht muss zustimmen.',
   exchangeThese: tickets => `${tickets} umtauschen…`,
   actFirst: 'Diese Taste hat nichts bewirkt. Wählen Sie zuerst eine Aktion.',
-  paidBackWay: 'Auszuzahlen:',
+  countsHere: 'Es zählt für diese Kasse. Wer das Terminal einer anderen Kasse nutzt, bestätigt dort.',
   correctTo: (minor, currency, from, to) => `${formatMoney(minor, currency)}: als ${to} statt ${from} buchen`,
   which: 'Welche Zahlung',
   reallyReceived: 'Tatsächlich erhalten',

@@ -109,7 +109,7 @@ export const actsText = {
   needsYes: 'A supervisor must approve this.',
   exchangeThese: (tickets: string) => `Exchange ${tickets}…`,
   actFirst: 'That key did nothing. Choose an action first.',
-  paidBackWay: 'To give back:',
+  countsHere: 'It counts for this till. If you use another till’s terminal, confirm it at that till.',
   correctTo: (minor: number, currency: string, from: string, to: string) =>
     `${formatMoney(minor, currency)}: book as ${to}, not ${from}`,
   which: 'Which payment',

@@ -1,0 +1,78 @@
+import { countKeys } from '../drivers/counted-keys'
+import { setPin } from '../drivers/supervisor'
+import { expect, test } from '../fixtures'
+import { openCounter } from '../pages/counter-page'
+import { OrdersPage } from '../pages/orders-page'
+
+const event = 'Night Freight' // an adult is €16, a child €8
+
+for (const how of ['a correction', 'a supervisor’s PIN'])
+  test(`money that is due to a card goes back in cash after ${how}`, async ({ counter, till }) => {
+    await setPin(till, '4711')
+    const { page, lastSale, tender } = counter
+    const { acts } = new OrdersPage(page)
+    const { press } = countKeys(page)
+    await counter.openEvent(event)
+    await press('F1', 'F9')
+    await expect(tender).toContainText('into the card terminal')
+    await press('Enter')
+    await lastSale.getByRole('link').click()
+    await expect(acts).toContainText('Void')
+    await press('Alt+v', 'Enter')
+    const task = page.getByText('Refund €16.00 at the card terminal', { exact: true })
+    await expect(task).toBeVisible()
+    if (how === 'a correction') {
+      await press('Alt+w', 'Enter')
+      await expect(task).toBeHidden()
+      await expect(acts).toContainText('Pay back what is due')
+      await press('Alt+b')
+      await expect(acts.getByRole('radio', { name: 'Cash' })).toBeChecked()
+    } else {
+      await press('Alt+b')
+      await acts.getByRole('radio', { name: 'Cash' }).check()
+      await acts.locator('input[type=password]').fill('4711')
+    }
+    await press('Enter')
+    await expect(acts).toContainText('The money was paid back')
+    await expect(page.getByRole('main')).toContainText('Given back, cash')
+    await expect(task).toBeHidden()
+  })
+
+test('a deposit is corrected with the keys of any other payment', async ({ counter }) => {
+  const { page, lastSale } = counter
+  const { acts } = new OrdersPage(page)
+  const { press } = countKeys(page)
+  await counter.openEvent(event)
+  await press('F1', 'Control+Enter', ...'Tierney', 'Enter')
+  await lastSale.getByRole('link').click()
+  await expect(acts).toContainText('Take a deposit')
+  await press('Alt+a', ...'10', 'Enter')
+  await acts.getByRole('button', { name: /^Cash, exact/ }).click()
+  await expect(acts).toContainText('Correct the cash received')
+  await press('Alt+c', ...'50', 'Enter')
+  await expect(acts).toContainText(/€40\.00.*Take a deposit/)
+  await press('Alt+w', 'Enter')
+  await expect(acts).toContainText('Take a deposit')
+  await expect(acts).not.toContainText('Correct the cash received')
+})
+
+test('an exchange says that money goes back on the card only until that is confirmed', async ({ till }) => {
+  const counter = await openCounter(till, 'manager')
+  const { page, lastSale, tender } = counter
+  const { press } = countKeys(page)
+  await counter.openEvent(event)
+  await press('F1', 'F9')
+  await expect(tender).toContainText('into the card terminal')
+  await press('Enter')
+  await lastSale.getByRole('link').click()
+  await new OrdersPage(page).act(/^Exchange/).click()
+  await expect(page.getByText(/^Exchang/).first()).toBeVisible()
+  await press('F2')
+  await expect(tender).toContainText('Give back')
+  await press('Enter')
+  await expect(page.getByText('€8.00 goes back on the card')).toBeVisible()
+  await expect(page.getByText('Refund €8.00 at the card terminal', { exact: true })).toBeVisible()
+  await press('Shift+F10')
+  await expect(page.getByText('€8.00 was given back')).toBeVisible()
+  await expect(page.getByText('goes back on the card')).toBeHidden()
+})

@@ -1,0 +1,75 @@
+import { useState } from 'react'
+import type { PaymentMethod } from '#shared/orders/order'
+import type { waysBack } from '#shared/orders/way-back'
+import { drivesCards } from '../../../stores/card-terminal'
+import { TextField } from '../../../ui/field'
+import { formatMoney } from '../../../ui/text'
+import { ordersText } from '../../../ui/text/later'
+import { useOwnKeys } from '../../../ui/use-own-keys'
+import { keyOf } from '../../selling/keys/keys'
+import { Choices } from './form'
+
+type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer'>
+const ways: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
+
+/** A form's choice of how money goes back. `way` and `to` are undefined while several parts go back as they `came`. */
+export function useWayBack(came: ReturnType<typeof waysBack>, currency: string) {
+  /** The way that the cashier has chosen instead of those by which the money came. */
+  const [other, setOther] = useState<{ way: Way; reference: string }>()
+  const [only] = came.length === 1 ? came : []
+  const way = other?.way ?? only?.to.method
+  const reference = other?.reference ?? (only?.to.method === 'gift' ? only.to.code : '')
+  const isDriven = way === 'card' && drivesCards()
+  const chooseWay = (value: Way | 'as-paid') =>
+    setOther(value === 'as-paid' || value === only?.to.method ? undefined : { way: value, reference: '' })
+  useOwnKeys({ [keyOf('card')]: () => way === 'card' || chooseWay('card') })
+  const said = reference.trim()
+  const to =
+    way === undefined
+      ? undefined
+      : way === 'cash'
+        ? { method: way }
+        : way === 'gift'
+          ? { method: way, code: said }
+          : { method: way, ...(said && { reference: said }) }
+  const choices = (
+    <Choices<Way | 'as-paid'>
+      label={ordersText.method}
+      value={way ?? 'as-paid'}
+      options={[
+        ...(only
+          ? []
+          : [
+              {
+                value: 'as-paid' as const,
+                label: ordersText.asPaid,
+                hint: came
+                  .map(
+                    part =>
+                      `${ordersText.methods[part.to.method]} ${formatMoney(part.amountMinor, currency)}`,
+                  )
+                  .join(', '),
+              },
+            ]),
+        ...ways.map(value => ({
+          value,
+          label: ordersText.methods[value],
+          keys: value === 'card' ? keyOf('card') : undefined,
+        })),
+      ]}
+      onValue={chooseWay}
+    />
+  )
+  const referenceField = way && way !== 'cash' && (
+    <TextField
+      label={way === 'gift' ? ordersText.giftCode : ordersText.optionally(ordersText.reference)}
+      hint={way === 'gift' ? ordersText.codeMissing : isDriven && ordersText.referenceByHand}
+      data-takes-scans="any-code"
+      maxLength={80}
+      size="touch"
+      value={reference}
+      onValue={typedNow => setOther({ way, reference: typedNow })}
+    />
+  )
+  return { way, to, isCodeMissing: way === 'gift' && said === '', choices, referenceField }
+}

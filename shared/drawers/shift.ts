@@ -88,8 +88,8 @@ export const drawer = z.looseObject({
   number: drawerNumber,
   /** What its last shift left in it. */
   rest: cashSums,
-  /** The till that it was in last, when its last shift was closed. */
-  lastTill: id.optional(),
+  /** When its last shift was closed, and which till it had been in. */
+  closed: z.looseObject({ at: instant, lastTill: id.optional() }).optional(),
   /** Its shift, until that is closed. */
   shift: shift.optional(),
 })

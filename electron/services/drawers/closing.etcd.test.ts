@@ -208,7 +208,7 @@ it('lets no cash pass a paused tray, even where cash needs no shift', async () =
   expect((await sellFor(other.cashier, 'cash')).shift).toBeUndefined()
 })
 
-it('lets no cash pass a counted tray at its till, until that is closed empty', async () => {
+it('pays no cash out of a counted tray, even where cash needs no shift', async () => {
   await using house = await startDrawerHouse()
   const { manager } = await house.start()
   const other = await house.start()
@@ -224,16 +224,12 @@ it('lets no cash pass a counted tray at its till, until that is closed empty', a
   for (const page of [manager, other.cashier])
     await drawersWhen(page, ({ drawers }) => drawers.at(-1)?.rest.EUR === 150_00)
   await expect(refund()).rejects.toMatchObject({ code: 'NO_SHIFT' })
-  await expect(sellFor(manager, 'cash')).rejects.toMatchObject({ code: 'NO_SHIFT' })
-  expect((await sellFor(other.cashier, 'cash')).shift).toBeUndefined()
+  await other.manager.orders.refund(refundOf(await sellFor(other.cashier, 'card'), 'cash'))
+  await manager.orders.refund(refundOf(await sellFor(manager, 'cash'), 'cash'))
 
   const next = await openShift(manager, 1, 150_00)
   await refund()
-  await manager.drawers.count({ ...step(), shift: next, ...euros(135_00) })
-  const { report } = await manager.drawers.close({ ...step(), shift: next, restMinor: 0 })
-  expect(report.sections).toMatchObject([{ expectedMinor: 135_00 }])
-  await drawersWhen(manager, ({ drawers }) => drawers.at(-1)?.rest.EUR === 0)
-  expect((await sellFor(manager, 'cash')).shift).toBeUndefined()
+  expect((await closeWith(manager, next, 135_00)).report.sections).toMatchObject([{ expectedMinor: 135_00 }])
 })
 
 it('books a sale that the cluster had lost into its shift again, at whichever till it is brought back', async () => {

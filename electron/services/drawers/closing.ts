@@ -51,7 +51,12 @@ export function createClosings(options: DrawerOptions): Closings {
         const closing: Closing = { ...unsealed, hash: closingHash(unsealed), ...(note && { note }) }
         cash.series.zHash = closing.hash
         const lastTill = lastStint(shift)?.terminalId
-        cash.drawers.set(shift.drawer, { ...cash.drawer(shift.drawer), rest, lastTill, shift: undefined })
+        cash.drawers.set(shift.drawer, {
+          ...cash.drawer(shift.drawer),
+          rest,
+          closed: { at, lastTill },
+          shift: undefined,
+        })
         return {
           action: 'shift-closed',
           drawer: shift.drawer,

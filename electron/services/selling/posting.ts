@@ -1,6 +1,12 @@
 import { Refusal } from '#shared/contract/refusals'
 import { turnoverMinor } from '#shared/drawers/figures'
-import { figuresOf, handlesCash, type OrderChange, withMoneyMarked } from '#shared/drawers/posted-step'
+import {
+  figuresOf,
+  handlesCash,
+  type OrderChange,
+  paysCashOut,
+  withMoneyMarked,
+} from '#shared/drawers/posted-step'
 import type { Figures, Posting } from '#shared/drawers/posting'
 import { isSameShift, lastStint, markOf, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
@@ -35,23 +41,43 @@ export function shiftFor(
     return shift
   // A refusal compares nothing, so it would never notice that another computer has taken the old tray out.
   const isOver = shift && tillOf(state.drawers.get(drawerKey(shift.drawer))?.shift) === options.terminalId
-  const needsShift = isOver || drawerRulesOf(state).isRequired || hasWaitingTray(options)
+  const needsShift =
+    isOver ||
+    drawerRulesOf(state).isRequired ||
+    hasPausedTray(options) ||
+    paysFromCountedTray(options, change)
   if (needsShift && (change.isCashNext || handlesCash(change)))
     throw new Refusal('NO_SHIFT', { why: isOver ? 'day-over' : 'none' })
   return undefined
 }
 
+/** Whether a tray was taken out of this till today, and waits. Cash must not pass it by, even where it needs no shift. */
+function hasPausedTray({ replica: { state }, clock, terminalId }: PostingOptions): boolean {
+  return [...state.drawers.values()].some(
+    ({ shift }) =>
+      shift?.state === 'paused' &&
+      lastStint(shift)?.terminalId === terminalId &&
+      shift.day >= houseDay(state, clock.now()),
+  )
+}
+
 /**
- * Whether a tray was taken out of this till today, or was closed here with cash in it. Cash must not pass it by, even
- * where it needs no shift: the next float would book the difference to the safe.
+ * Whether cash is paid out at a till whose tray is being counted, or was closed with cash in it. Without a shift, the next
+ * float would book that sum into the safe. Cash that was taken without a shift since the closing may go back without one.
  */
-function hasWaitingTray({ replica: { state }, clock, terminalId }: PostingOptions): boolean {
-  return [...state.drawers.values()].some(({ shift, rest, lastTill }) =>
+function paysFromCountedTray(
+  { replica: { state }, terminalId }: PostingOptions,
+  change: OrderChange,
+): boolean {
+  if (!change.before || !paysCashOut(change)) return false
+  const wasTakenSince = (at: string) =>
+    change.after.payments.some(own => own.method === 'cash' && !own.shift && own.at >= at)
+  return [...state.drawers.values()].some(({ shift, rest, closed }) =>
     shift
-      ? shift.state !== 'open' &&
-        lastStint(shift)?.terminalId === terminalId &&
-        shift.day >= houseDay(state, clock.now())
-      : lastTill === terminalId && Object.values(rest).some(minor => minor > 0),
+      ? shift.state === 'counting' && lastStint(shift)?.terminalId === terminalId
+      : closed?.lastTill === terminalId &&
+        (rest[change.after.currency] ?? 0) > 0 &&
+        !wasTakenSince(closed.at),
   )
 }
 

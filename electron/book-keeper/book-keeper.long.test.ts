@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { allEnglish } from '#shared/base/house-languages'
 import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
@@ -64,9 +65,16 @@ async function trade(seed: number): Promise<Order[]> {
       const till = random.pick(tills)
       await till.caughtUp()
       if (step % 3 === 1) await handleCash(till, random)
-      const order = await (step % 3 === 0
-        ? sellSome(till, random)
-        : changeSomehow(till, random, random.pick([...orders.values()])))
+      const act = () =>
+        step % 3 === 0
+          ? sellSome(till, random)
+          : changeSomehow(till, random, random.pick([...orders.values()]))
+      const order = await act().catch(async (error: unknown) => {
+        // No cash goes out of a closed tray, so a shift is started first.
+        if (!isRefusal(error, 'NO_SHIFT')) throw error
+        await handleCash(till, random)
+        return act()
+      })
       orders.set(order.orderId, order)
     }
     await closeAll(tills, random)

@@ -321,7 +321,7 @@ test('nothing that was typed or chosen for one thing counts for the next', async
     await acts.getByRole('textbox').first().fill('10')
     await press(page, 'Enter')
     await acts.getByRole('button', { name: /^Cash, exact/ }).click()
-    await expect(acts).toContainText('Fewer tickets')
+    await expect(acts.getByRole('button', { name: /^Collect some now/ })).toBeDisabled()
     await press(page, '1', 'Alt+h')
     await expect(acts.getByRole('alert')).toContainText('The deposit is more than any part costs.')
   })

@@ -1,6 +1,8 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from '../fixtures'
+import { CounterPage } from '../pages/counter-page'
+import { OrdersPage } from '../pages/orders-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test('whoever is at a till whose nodes are damaged rebuilds them from the good one', async ({
@@ -35,6 +37,16 @@ test('a new computer restores the house from its first screen, and leads to what
   const lost = await startTill({ demo: true })
   const before = await lost.openWindow()
   await new SignInPage(before).signInAs('admin')
+  const old = new CounterPage(before)
+  await old.openEvent('Night Freight')
+  await expect(before.getByRole('region', { name: 'Cash drawer' })).toContainText('No drawer')
+  await before.keyboard.press('Alt+s')
+  await before.getByLabel('Float').fill('150')
+  await before.keyboard.press('Enter')
+  await expect(before.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
+  for (const key of ['F1', 'Enter']) await before.keyboard.press(key)
+  const known = await old.orderNumber()
+  const lostId = await old.terminalId()
   await before.getByRole('link', { name: 'Cluster' }).click()
   await before.getByRole('link', { name: 'Backups' }).click()
   await before.getByRole('button', { name: 'Back up and verify now' }).click()
@@ -48,11 +60,74 @@ test('a new computer restores the house from its first screen, and leads to what
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: /^Choose the backup of/ }).click()
   await expect(page.getByText('Nothing comes back from this computer')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('keep that one off: it brings nothing')).toBeVisible()
   await page.getByLabel('Type “restore” to confirm').fill('restore')
   await page.getByRole('button', { name: 'Restore', exact: true }).click()
   await expect(page.getByText(/^Not heard from yet/)).toBeVisible({ timeout: 90_000 })
+  await expect(page.getByText('The form “Last numbers on paper”')).toBeVisible()
   await page.getByRole('button', { name: 'Show what is left to do' }).click()
   await new SignInPage(page).signInAs('admin')
   await expect(page.getByText(/^Restored today/)).toBeVisible()
+  const open = (name: string) => page.getByRole('link', { name, exact: true }).click()
+  const giveUp = page.getByRole('button', { name: 'It will not come back' })
+  await giveUp.click()
+  await page.keyboard.press('Alt+y')
+  await expect(giveUp).toBeHidden()
+
+  const orders = new OrdersPage(page)
+  await test.step('a step on an order asks for the numbers on paper', async () => {
+    await orders.open()
+    await orders.openOrder(known)
+    await orders.act(/^Write a note/).click()
+    await expect(orders.acts.getByRole('form', { name: 'Last numbers on paper' })).toBeVisible()
+  })
+
+  await test.step('the first card sale asks for the numbers on paper', async () => {
+    await open('Counter')
+    const counter = new CounterPage(page)
+    await counter.openEvent('Night Freight')
+    for (const key of ['F1', 'F9']) await page.keyboard.press(key)
+    const form = page.getByRole('form', { name: 'Last numbers on paper' })
+    await expect(form.getByLabel('Z report')).toBeFocused()
+    await expect(form).toContainText('Add the shifts started since')
+    await expect(form).not.toContainText('Start every other till')
+    await page.keyboard.press('Escape')
+    await expect(form).toBeHidden()
+    await page.keyboard.press('Enter')
+    await expect(form.getByLabel('Z report')).toBeFocused()
+    await form.getByLabel('Order').clear()
+    await form.getByLabel('Order').press('3')
+    await page.keyboard.press('Enter')
+    await expect(form).toContainText('Go on after Order 3?')
+    await page.keyboard.press('Alt+y')
+    await expect(form).toBeHidden()
+    await page.keyboard.press('Enter')
+    expect(await counter.orderNumber()).toMatch(/-000004$/)
+  })
+
+  await test.step('a search says that the old till’s order may be lost', async () => {
+    await orders.open()
+    await orders.search.fill(`${lostId}-099999`)
+    await expect(page.getByText('may have been lost in the restore')).toBeVisible()
+  })
+
+  await test.step('the count, the Z report and the day blame the backup', async () => {
+    await open('Drawer')
+    await page.getByRole('link', { name: /^Drawer 1/ }).click()
+    await page.getByRole('button', { name: /^Count and close/ }).click()
+    await page.getByLabel('€50', { exact: true }).fill('3')
+    await page.keyboard.press('Control+Enter')
+    const note = page.getByText('This shift comes from a backup.')
+    await expect(note).toBeVisible()
+    await expect(page.getByText(known)).toBeHidden()
+    await page.getByLabel('Note', { exact: true }).fill('Closed before, on paper')
+    await page.keyboard.press('Alt+z')
+    // Above the report, and on it.
+    await expect(note).toHaveCount(2)
+    await open('Reports')
+    await open('The day')
+    await expect(page.getByText('by the figures of a backup')).toBeVisible({ timeout: 60_000 })
+    await expect(page.getByText(/^Orders, receipts and invoices that/)).toContainText(lostId)
+  })
   await page.close()
 })

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import * as cards from '#shared/cards/card-terminal'
 import { type DoneAlone, doneAlone } from '#shared/drawers/alone'
-import { lastNumbers, noNumbers, skippedZ } from '#shared/drawers/last-numbers'
+import { lastNumbers, noNumbers, skippedNumbers } from '#shared/drawers/last-numbers'
 import * as movements from '#shared/drawers/movement'
 import * as reports from '#shared/drawers/report'
 import * as settlements from '#shared/drawers/settlement'
@@ -92,7 +92,12 @@ export const aloneKey = ({ day, operationId }: Pick<DoneAlone, 'day' | 'operatio
 export const series = aggregate(
   'series',
   ['of'],
-  z.looseObject({ ...lastNumbers.shape, zHash: z.string(), skippedZ: z.array(skippedZ).optional() }),
+  z.looseObject({
+    ...lastNumbers.shape,
+    zHash: z.string(),
+    skippedZ: z.array(skippedNumbers).optional(),
+    skippedMovements: z.array(skippedNumbers).optional(),
+  }),
   {
     kept: true,
     person: 'nobody',

@@ -16,10 +16,23 @@ interface Since {
 const idOf = ({ clusterId, era }: Since) => era?.eraId ?? clusterId
 
 /** Whether a till may have given numbers that only its papers tell. A host knows those of its hosted terminals. */
-export function needsPaper(till: StoredTerminal, since: Since): boolean {
+function needsPaper(till: StoredTerminal, since: Since): boolean {
   if (till.hostedBy || since.era?.handedIn.includes(till.terminalId)) return false
   if (till.comparedWith === undefined) return till.isPaperDue === true
   return isAwaited(till, since.clusterId) && till.paperReadIn !== idOf(since)
+}
+
+/**
+ * The other tills whose journals a restored cluster lacks. None while running tills still hand in theirs.
+ * `isDue`: their last numbers have yet to be read from paper.
+ */
+export function absentTills({ replica: { state, epoch }, terminalId }: Uses<'replica' | 'terminalId'>) {
+  const era = eraIn(state)
+  if (era && (era.round || era.clusterId !== epoch)) return []
+  return [...state.terminals.values()]
+    .filter(till => till.terminalId !== terminalId && !era?.handedIn.includes(till.terminalId))
+    .map(till => ({ ...till, isDue: needsPaper(till, { era, clusterId: epoch }) }))
+    .filter(({ isDue, gap, comparedWith }) => isDue || (gap && comparedWith !== epoch))
 }
 
 async function readTills({ connection, replica }: Uses<'connection' | 'replica'>) {
@@ -38,11 +51,22 @@ async function readTills({ connection, replica }: Uses<'connection' | 'replica'>
 }
 
 /** For each other till whose numbers must be read from paper: what a transaction needs to note that they were. */
-export async function papersDue(options: Uses<'connection' | 'replica' | 'terminalId'>) {
+export async function papersDue(
+  options: Uses<'connection' | 'replica' | 'terminalId'>,
+  gap?: StoredTerminal['gap'],
+) {
   const { tills, since } = await readTills(options)
   return tills
     .filter(({ till }) => till.terminalId !== options.terminalId && needsPaper(till, since))
-    .map(({ changed }) => changed({ paperReadIn: idOf(since), isPaperDue: undefined }))
+    .map(({ changed }) => changed({ paperReadIn: idOf(since), isPaperDue: undefined, gap }))
+}
+
+/** The same for this till, if it joined after the restore and has not been told its own numbers. */
+export async function ownPaperDue(options: Uses<'connection' | 'replica' | 'terminalId'>) {
+  const { tills, since } = await readTills(options)
+  return tills
+    .filter(({ till }) => till.terminalId === options.terminalId && till.ownPaperDueIn === since.clusterId)
+    .map(({ changed }) => changed({ ownPaperDueIn: undefined }))
 }
 
 /** Ends the wait for a till, and for the terminals that it hosts. @throws Refusal as `editTill` does */

@@ -41,9 +41,11 @@ export async function enrol(
     await ensureEnrolled(connection, { ...newTerminal(known, folder, clock), v })
     return known
   }
-  for (let number = (await lastNumber(connection)) + 1; ; number++) {
+  const { lastNumber, ...afterRestore } = await readEnrolled(connection)
+  for (let number = lastNumber + 1; ; number++) {
     const terminalId = `T${String(number).padStart(2, '0')}`
-    if (!(await ensureEnrolled(connection, { ...newTerminal(terminalId, folder, clock), v }))) continue
+    const record = { ...newTerminal(terminalId, folder, clock), ...afterRestore, v }
+    if (!(await ensureEnrolled(connection, record))) continue
     await id.write(terminalId)
     return terminalId
   }
@@ -84,15 +86,19 @@ export function stayEnrolled(options: StayEnrolledOptions): () => void {
 /** So many numbers after an awaited till's are left to the tills that a restored backup does not know. */
 const leftToUnknown = 9
 
-async function lastNumber(connection: Connection): Promise<number> {
+async function readEnrolled(connection: Connection) {
   const prefix = keyspace.terminal.prefix()
   const { kvs, clusterId } = await connection.range(prefix, prefixEnd(prefix))
-  const numbers = kvs.map(({ key, value }) => {
+  const tills = kvs.map(({ key, value }) => {
     const till = keyspace.terminal.decode(value)
     const gap = till.ok && isAwaited(till.value, clusterId) ? leftToUnknown : 0
-    return Number(/^terminal:T(\d+)$/.exec(key)?.[1] ?? 0) + gap
+    const number = Number(/^terminal:T(\d+)$/.exec(key)?.[1] ?? 0) + gap
+    return { number, isAbsent: gap > 0 || (till.ok && till.value.isPaperDue) }
   })
-  return Math.max(0, ...numbers)
+  return {
+    lastNumber: Math.max(0, ...tills.map(({ number }) => number)),
+    ...(tills.some(({ isAbsent }) => isAbsent) && { ownPaperDueIn: clusterId }),
+  }
 }
 
 const newTerminal = (terminalId: string, folder: DataFolder, clock: Clock): StoredTerminal => ({

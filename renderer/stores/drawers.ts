@@ -19,7 +19,7 @@ export function followDrawers(): () => void {
 }
 
 /** A form of the drawer at the counter. `go` sends the sale or the step again that waits for the shift. */
-export type DrawerQuestion = { is: 'shift'; go?(): void; isStep?: true } | { is: 'no-sale' }
+export type DrawerQuestion = { is: 'shift'; go?(): void; isStep?: true } | { is: 'no-sale' } | { is: 'paper' }
 
 export const useDrawerQuestion = create<{ question: DrawerQuestion | undefined }>(() => ({
   question: undefined,
@@ -27,6 +27,13 @@ export const useDrawerQuestion = create<{ question: DrawerQuestion | undefined }
 
 export const askAtCounter = (question: DrawerQuestion | undefined): void =>
   useDrawerQuestion.setState({ question })
+
+/** At a till that joined after a restore, asks for the last numbers on paper. @returns whether they must come first */
+export function asksPaperFirst(): boolean {
+  const isDue = useDrawers.getState()?.asksOwnPaperOf !== undefined
+  if (isDue) askAtCounter({ is: 'paper' })
+  return isDue
+}
 
 /** Asks for the shift that a step on an order lacks. @returns whether a tray went in, so that the step can be sent again */
 export function askForShift(): Promise<boolean> {

@@ -3,11 +3,17 @@ interface Till {
   name: string
   hostedBy?: string | undefined
   comparedWith?: string | undefined
+  paperReadIn?: string | undefined
+  isPaperDue?: boolean | undefined
 }
 
 /** Whether a terminal last compared its journal with another cluster, or before this one lost data. */
 export const isAwaited = ({ comparedWith }: Till, clusterId: string): boolean =>
   comparedWith !== undefined && comparedWith !== clusterId
+
+/** Whether an admin has stopped waiting for a till, and it has not come back since. */
+export const isGivenUp = ({ comparedWith, isPaperDue, paperReadIn }: Till): boolean =>
+  comparedWith === undefined && (isPaperDue === true || paperReadIn !== undefined)
 
 /** The tills that somebody must start. A hosted terminal goes by its host, since nobody can start it alone. */
 export function awaitedTills(all: readonly Till[], clusterId: string) {

@@ -1,5 +1,7 @@
 import { z } from 'zod'
 
+const skipped = z.array(z.object({ from: z.number(), to: z.number() }))
+
 /** What a restore has left open. None of it breaks a rule of the audit, but the books are not complete. */
 export const leftOpen = z.looseObject({
   /** The names of the tills that have not compared their journals. */
@@ -7,7 +9,10 @@ export const leftOpen = z.looseObject({
   /** The order numbers of the lost sales and steps that wait for a decision. */
   sales: z.array(z.string()),
   conflicts: z.number(),
-  skippedZ: z.array(z.object({ from: z.number(), to: z.number() })),
+  /** The names of the tills that were given up. */
+  lostTills: z.array(z.string()).optional(),
+  skippedZ: skipped,
+  skippedMovements: skipped.optional(),
   /** Cash whose shift is neither open nor closed. */
   strayCash: z.array(z.object({ shift: z.number(), amountMinor: z.number(), currency: z.string() })),
 })
@@ -17,13 +22,15 @@ type Sentences = {
   tills(names: readonly string[]): string
   sales(numbers: readonly string[]): string
   conflicts(howMany: number): string
+  lostTills(names: readonly string[]): string
   skippedZ(from: number, to: number): string
+  skippedMovements(from: number, to: number): string
   strayCash(shift: number, sum: string): string
 }
 
 /** One sentence for each thing that is open, the most urgent first. */
 export function leftOpenIn(
-  { tills, sales, conflicts, skippedZ, strayCash }: LeftOpen,
+  { tills, sales, conflicts, lostTills = [], skippedZ, skippedMovements = [], strayCash }: LeftOpen,
   text: Sentences,
   money: (minor: number, currency: string) => string,
 ): string[] {
@@ -32,6 +39,8 @@ export function leftOpenIn(
     ...(sales.length > 0 ? [text.sales([...new Set(sales)])] : []),
     ...(conflicts > 0 ? [text.conflicts(conflicts)] : []),
     ...skippedZ.map(({ from, to }) => text.skippedZ(from, to)),
+    ...skippedMovements.map(({ from, to }) => text.skippedMovements(from, to)),
+    ...(lostTills.length > 0 ? [text.lostTills(lostTills)] : []),
     ...strayCash.map(own => text.strayCash(own.shift, money(own.amountMinor, own.currency))),
   ]
 }
@@ -40,5 +49,6 @@ export function leftOpenIn(
 export function standingOf(open: LeftOpen | undefined): 'waiting' | 'gaps' | undefined {
   if (!open) return undefined
   if (open.tills.length + open.sales.length + open.conflicts > 0) return 'waiting'
-  return open.skippedZ.length + open.strayCash.length > 0 ? 'gaps' : undefined
+  const gaps = [open.lostTills, open.skippedZ, open.skippedMovements, open.strayCash]
+  return gaps.some(list => list?.length) ? 'gaps' : undefined
 }

@@ -9,7 +9,7 @@ import { instant } from '../events/event'
 import { paymentMethod } from '../orders/order'
 import { doneAlone } from './alone'
 import { cause } from './causes'
-import { skippedZ } from './last-numbers'
+import { doubtedDays, skippedNumbers } from './last-numbers'
 import { madeKind, movement, needsReason, witness } from './movement'
 import { paperNumbers, somePaperNumbers } from './paper-numbers'
 import { closing, shiftReport } from './report'
@@ -43,7 +43,14 @@ const drawersState = z.looseObject({
   people,
   /** The names of the tills whose last numbers must be read from paper. Until then, no step takes a number. */
   asksPaperOf: z.array(z.string()).optional(),
-  skippedZ: z.array(skippedZ).optional(),
+  /** The same for a till that joined after the restore. Until it has answered for itself, its screens sell nothing. */
+  asksOwnPaperOf: z.array(z.string()).optional(),
+  /** The tills that were given up after a restore. `days` is known once the numbers on paper are entered. */
+  lostTills: z
+    .array(z.looseObject({ terminalId: id, name: z.string(), days: doubtedDays.optional() }))
+    .optional(),
+  skippedZ: z.array(skippedNumbers).optional(),
+  skippedMovements: z.array(skippedNumbers).optional(),
 })
 export type DrawersState = z.infer<typeof drawersState>
 

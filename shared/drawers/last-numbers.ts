@@ -14,8 +14,11 @@ export const lastNumbers = z.object({
 })
 export type LastNumbers = z.infer<typeof lastNumbers>
 
-/** Z reports that a restore has lost, and the first and last business day that they may belong to. */
-export const skippedZ = z.looseObject({ from: last, to: last, days: z.tuple([businessDay, businessDay]) })
+/** The first and the last business day that something may belong to, which a restore has lost. */
+export const doubtedDays = z.tuple([businessDay, businessDay])
+
+/** Z reports or movements that a restore has lost. */
+export const skippedNumbers = z.looseObject({ from: last, to: last, days: doubtedDays })
 
 export const noNumbers: LastNumbers = { lastShift: 0, lastMovement: 0, lastZ: 0 }
 

@@ -80,6 +80,8 @@ export const shift = shiftMark.extend({
   counts: z.array(count),
   /** Counts of its own currency that did not end the shift. A difference is negative if cash was missing. */
   spotCounts: z.array(spotCount).optional(),
+  /** It comes from a backup, and may lack what the tills of these names did later. Only a Z report stores this. */
+  restoredWithout: z.array(z.string()).optional(),
 })
 export type Shift = z.infer<typeof shift>
 

@@ -1,4 +1,4 @@
-import { awaitedTills, tillName } from '#shared/backups/awaited'
+import { awaitedTills, isGivenUp, tillName } from '#shared/backups/awaited'
 import type { LeftOpen } from '#shared/backups/left-open'
 import type { Order } from '#shared/orders/order'
 import { keyspace } from '../../keyspace'
@@ -28,13 +28,17 @@ export function noteShiftCash({ payments, refunds, currency }: Order, { restore:
 
 export function leftOpenOf({ restore, drawers }: Facts, clusterId: string): LeftOpen {
   const shifts = new Set(drawers.shifts.map(markText))
+  const skipped = (series: string) =>
+    drawers.skipped
+      .flatMap(({ of, from, to }) => (of === series ? { from, to } : []))
+      .sort((a, b) => a.from - b.from)
   return {
     tills: awaitedTills(restore.tills, clusterId).map(tillName),
     sales: restore.sales,
     conflicts: restore.conflicts,
-    skippedZ: drawers.skipped
-      .flatMap(({ of, from, to }) => (of === 'lastZ' ? { from, to } : []))
-      .sort((a, b) => a.from - b.from),
+    skippedZ: skipped('lastZ'),
+    skippedMovements: skipped('lastMovement'),
+    lostTills: restore.tills.filter(isGivenUp).map(tillName),
     strayCash: [...restore.cash.values()]
       .filter(({ shift, amountMinor }) => amountMinor !== 0 && !shifts.has(markText(shift)))
       .map(own => ({ ...own, shift: own.shift.number })),

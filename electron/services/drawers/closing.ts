@@ -6,11 +6,13 @@ import { type CashSums, lastStint, markOf, type Shift, safe } from '#shared/draw
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { put } from '../../cluster/txn'
 import { aloneKey, closingHash, closingKey, keyspace } from '../../keyspace'
+import { absentTills } from '../../terminal/absent-tills'
 import { instantOf } from '../../terminal/clock'
 import { editRecord, found } from '../../terminal/edit-record'
 import { withCardsExpected } from './card-totals'
 import { carryOut } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
+import { markedIfRestored } from './from-backup'
 import { labelsOf } from './labels'
 import type { DrawerOptions, Staff } from './options'
 import { readDays, readRecords } from './records'
@@ -31,7 +33,7 @@ export function createClosings(options: DrawerOptions): Closings {
   return {
     async close(by, { operationId, shift: mark, restMinor, note }) {
       const made = await carryOut(options, by, operationId, async (cash, revision) => {
-        const shift = await withCardsExpected(options, cash.shift(mark))
+        const shift = await withCardsExpected(options, markedIfRestored(options, cash.shift(mark)))
         requireReach(by, shift, terminalId)
         const count = shift.counts.at(-1)
         if (!count || shift.state !== 'counting') throw shiftIs(shift)
@@ -44,7 +46,7 @@ export function createClosings(options: DrawerOptions): Closings {
         const unsealed = {
           ...closed,
           ...(cardDays.length > 0 && { cardDays }),
-          lastNumbers: lastNumbersOf(cash, shift),
+          lastNumbers: lastNumbersOf(cash, shift, absentTills(options)),
           previousHash: cash.series.zHash,
           labels: labelsOf(replica.state, report),
         }
@@ -121,9 +123,15 @@ export function createClosings(options: DrawerOptions): Closings {
   }
 }
 
-/** The last numbers of the house, of the shift's tills and of the till that closes it. */
-function lastNumbersOf({ series, ledgers, now }: CashBook, { stints }: Shift): PrintedNumbers {
-  const tills = [...ledgers].filter(([id]) => [now, ...stints].some(({ terminalId }) => terminalId === id))
+/** The last numbers of the house, of the shift's tills and of the till that closes it. An absent till's are not known. */
+function lastNumbersOf(
+  { series, ledgers, now }: CashBook,
+  { stints }: Shift,
+  absent: { terminalId: string }[],
+): PrintedNumbers {
+  const tills = [...ledgers]
+    .filter(([id]) => [now, ...stints].some(({ terminalId }) => terminalId === id))
+    .filter(([id]) => !absent.some(({ terminalId }) => terminalId === id))
   return {
     house: Object.fromEntries(houseSeries.map(name => [name, series[name] ?? 0])),
     tills: Object.fromEntries(

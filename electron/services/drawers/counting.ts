@@ -17,6 +17,7 @@ import { readOrders } from '../orders'
 import { activityOf } from './activity'
 import { cardsByTill, withCardsExpected } from './card-totals'
 import { carryOut } from './carry-out'
+import { markedIfRestored } from './from-backup'
 import { labelsOf } from './labels'
 import type { DrawerOptions, Staff } from './options'
 import { mayOweMoney, readRecords, readSince } from './records'
@@ -45,7 +46,12 @@ export function createCounting(options: DrawerOptions): Counting {
     if (shift?.number !== number) throw new Refusal('SHIFT_IS', { drawer, state: 'closed' })
     const records = await readRecords(connection, shift, revision)
     const report = reportOf(shift, records)
-    const interim: Interim = { shift, report, labels: labelsOf(replica.state, report), at: instantOf(clock) }
+    const interim: Interim = {
+      shift: markedIfRestored(options, shift),
+      report,
+      labels: labelsOf(replica.state, report),
+      at: instantOf(clock),
+    }
     return { records, interim }
   }
 
@@ -173,7 +179,14 @@ export function createCounting(options: DrawerOptions): Counting {
           currency,
           shift: mark.number,
         }
-        return [currency, causesOf(difference, records, outside, givenUpAmong(lostSalesIn(replica.state)))]
+        const likely = causesOf(difference, records, outside, givenUpAmong(lostSalesIn(replica.state)))
+        // Where the books lack something, a sale or a banknote of the same sum is chance.
+        return [
+          currency,
+          shift.restoredWithout
+            ? likely.filter(({ is }) => is === 'given-up' || is === 'outside-shift')
+            : likely,
+        ]
       })
       return { ...interim, shift, is: 'counted', causes: Object.fromEntries(causes) }
     },

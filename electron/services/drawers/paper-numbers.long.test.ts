@@ -107,17 +107,55 @@ it('asks nothing with all tills on, and once after each restore without one', as
   await house.restore(backup)
   await saidSo
   await drawersWhen(page, state => state.asksPaperOf?.[0] === 'T02')
+  expect((await drawersWhen(page, () => true)).asksOwnPaperOf).toBeUndefined()
   await sellFor(page, 'cash')
   await expect(closeWith(page, shift, 25_00)).rejects.toMatchObject(needed)
   await expect(page.drawers.goOnAfter({ ...step(), numbers: { lastZ: 1 } })).rejects.toMatchObject({
     data: { why: 'lower', known: 2 },
   })
   await page.drawers.goOnAfter({ ...step(), numbers: {} })
-  expect(await page.drawers.close({ ...step(), shift })).toMatchObject({ z: 3 })
+  const closing = await page.drawers.close({ ...step(), shift })
+  expect([closing.z, closing.shift.restoredWithout]).toEqual([3, undefined])
 
   await house.restore(backup)
   await expect(openShift(page, 2, 0)).rejects.toMatchObject(needed)
   await house.start('south')
   await drawersWhen(page, state => !state.asksPaperOf)
   expect(await oneShift(page, 2)).toMatchObject({ z: 4 })
+}, 240_000)
+
+it('marks the shift of a dead till as from the backup, and asks each new till for its own numbers', async () => {
+  await using house = await startRestoringHouse()
+  const first = await house.start('first')
+  const shift = await openShift(first.page, 1, 10_00)
+  await sellFor(first.page, 'cash')
+  const backup = await backUp(house)
+  await sellFor(first.page, 'cash')
+  const onPaper = await closeWith(first.page, shift, 40_00)
+  await first.stop()
+  await house.replaceBy(backup)
+  const [{ page }, other] = [await house.start('new'), await house.start('other')]
+  await drawersWhen(page, state => state.asksOwnPaperOf?.[0] === 'T01')
+
+  await page.backups.giveUpTill({ ...step(), terminalId: 'T01' })
+  expect(await page.drawers.count({ ...step(), shift, counted: { cash: { EUR: 10_00 } } })).toMatchObject({
+    shift: { restoredWithout: ['T01'] },
+    causes: { EUR: [] },
+  })
+  await page.drawers.goOnAfter({ ...step(), numbers: { ...onPaper.lastNumbers?.house } })
+  const { lostTills, skippedMovements, today } = await drawersWhen(page, state => !state.asksOwnPaperOf)
+  expect(lostTills).toEqual([{ terminalId: 'T01', name: 'T01', days: [shift.day, today] }])
+  expect(skippedMovements).toEqual([{ from: 2, to: 2, days: [shift.day, today] }])
+  const closing = await page.drawers.close({ ...step(), shift })
+  expect(closing).toMatchObject({ z: 2, shift: { restoredWithout: ['T01'] } })
+  expect(Object.keys(closing.lastNumbers?.tills ?? {})).toEqual(['T11'])
+  expect((await oneShift(page, 1)).shift.restoredWithout).toBeUndefined()
+  expect(await auditOf(house)).toMatch(
+    /No rule is broken.*Cash movement 2 is missing.*Orders, receipts and invoices that T01 made/s,
+  )
+
+  expect((await drawersWhen(other.page, state => !state.asksPaperOf)).asksOwnPaperOf).toEqual(['T01'])
+  await other.page.drawers.goOnAfter({ ...step(), numbers: { lastOrder: 3 } })
+  await drawersWhen(other.page, state => !state.asksOwnPaperOf)
+  expect((await sellFor(other.page, 'card')).number).toBe('T12-000004')
 }, 240_000)

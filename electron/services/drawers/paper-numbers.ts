@@ -5,21 +5,23 @@ import { houseSeries, type PaperSeries, tillSeries, wrongNumbers } from '#shared
 import { coded } from '#shared/languages/coded'
 import { unchanged } from '../../cluster/txn'
 import { keyspace, noSeries, seriesKey } from '../../keyspace'
-import { eraIn } from '../../replica'
-import { needsPaper, papersDue } from '../../terminal/absent-tills'
+import { absentTills, ownPaperDue, papersDue } from '../../terminal/absent-tills'
 import type { Entry } from '../../terminal/book'
 import { editTries } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import type { DrawerOptions, Staff } from './options'
-import { skipping } from './skipping'
+import { daysInDoubt, skipping } from './skipping'
 
-/** The names of the tills whose last numbers the screens ask for. None while running tills still hand in theirs. */
-export function asksPaperOf({ replica: { state, epoch }, terminalId }: Uses<'replica' | 'terminalId'>) {
-  const era = eraIn(state)
-  if (era && (era.round || era.clusterId !== epoch)) return undefined
-  const tills = [...state.terminals.values()].filter(
-    till => till.terminalId !== terminalId && needsPaper(till, { era, clusterId: epoch }),
-  )
+/** The names of the tills whose last numbers the screens ask for. */
+export function asksPaperOf(options: Uses<'replica' | 'terminalId'>) {
+  const tills = absentTills(options).filter(({ isDue }) => isDue)
+  return tills.length > 0 ? tills.map(tillName) : undefined
+}
+
+/** The same at a till that joined after the restore. Another till's answer does not tell this one's numbers. */
+export function asksOwnPaperOf(options: Uses<'replica' | 'terminalId'>) {
+  const { state, epoch } = options.replica
+  const tills = state.terminals.get(options.terminalId)?.ownPaperDueIn === epoch ? absentTills(options) : []
   return tills.length > 0 ? tills.map(tillName) : undefined
 }
 
@@ -51,8 +53,9 @@ export function createPaperNumbers(
     goOnAfter: ({ username: actor }, { operationId, numbers }) =>
       book.inTurn(async () => {
         for (let tries = 0; tries < editTries; tries++) {
-          const due = await papersDue(options)
           const { series, known, asRead } = await readInTurn()
+          const gap = { lastShift: series.lastShift, days: await daysInDoubt(options) }
+          const due = [...(await papersDue(options, gap)), ...(await ownPaperDue(options))]
           if (await book.wasAdministered(operationId)) return
           const paper = { ...known, ...numbers }
           const isHigher = (name: PaperSeries) => paper[name] > known[name]

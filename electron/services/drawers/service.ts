@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { isGivenUp } from '#shared/backups/awaited'
 import type { ProcedureName, Service } from '#shared/contract/service'
 import type { DrawersState, ProvisionalCount } from '#shared/drawers/contract'
 import type { LastNumbers } from '#shared/drawers/last-numbers'
@@ -16,10 +17,11 @@ import type { TerminalParts } from '../../terminal/uses'
 import { createClosings } from './closing'
 import { createCounting } from './counting'
 import type { DrawerDone } from './drawer-done'
+import { markedIfRestored } from './from-backup'
 import { openGivenNumbers } from './given-numbers'
 import { createMovements, type Witnesses } from './movements'
 import type { DrawerOptions, Staff } from './options'
-import { asksPaperOf, createPaperNumbers } from './paper-numbers'
+import { asksOwnPaperOf, asksPaperOf, createPaperNumbers } from './paper-numbers'
 import { openProvisionalCounts } from './provisional'
 import { createShifts, requireReach } from './shifts'
 
@@ -118,7 +120,10 @@ function stateOf(
   provisional: ProvisionalCount[],
 ): DrawersState {
   const { state } = replica
-  const drawers = [...state.drawers.values()].sort((one, other) => one.number - other.number)
+  const drawers = [...state.drawers.values()]
+    .sort((one, other) => one.number - other.number)
+    .map(own => (own.shift ? { ...own, shift: markedIfRestored({ replica, terminalId }, own.shift) } : own))
+  const series = keptOf(state, keyspace.series).get(seriesKey)
   return {
     rules: drawerRulesOf(state),
     today: houseDay(state, clock.now()),
@@ -127,7 +132,12 @@ function stateOf(
     here: drawers.find(({ shift }) => tillOf(shift) === terminalId)?.number,
     provisional,
     asksPaperOf: asksPaperOf({ replica, terminalId }),
-    skippedZ: keptOf(state, keyspace.series).get(seriesKey)?.skippedZ,
+    asksOwnPaperOf: asksOwnPaperOf({ replica, terminalId }),
+    lostTills: [...state.terminals.values()]
+      .filter(isGivenUp)
+      .map(till => ({ terminalId: till.terminalId, name: till.name, days: till.gap?.days })),
+    skippedZ: series?.skippedZ,
+    skippedMovements: series?.skippedMovements,
     people: Object.fromEntries([...state.staff.values()].map(({ username, name }) => [username, name])),
   }
 }

@@ -13,16 +13,24 @@ type Options = Uses<'connection' | 'replica' | 'clock'>
 export async function skipping(options: Options, actor: string, series: Series, given: LastNumbers) {
   const detail = { from: highest(series), to: highest(series, given) }
   const next: Series = { ...series, ...detail.to }
-  if (next.lastZ > series.lastZ) {
-    const lost = { from: series.lastZ + 1, to: next.lastZ, days: await daysInDoubt(options) }
-    next.skippedZ = [...(series.skippedZ ?? []), lost]
+  for (const [last, list] of [
+    ['lastZ', 'skippedZ'],
+    ['lastMovement', 'skippedMovements'],
+  ] as const) {
+    if (next[last] === series[last]) continue
+    const lost = { from: series[last] + 1, to: next[last], days: await daysInDoubt(options) }
+    next[list] = [...(series[list] ?? []), lost]
   }
   const entry: Entry = { actor, action: 'drawer-numbers-skipped', subject: seriesKey, detail }
   return { write: put(seriesKey, keyspace.series.encode(next)), entry }
 }
 
-/** A lost Z report closed a shift that is open again, or one that began after the last that is known. */
-async function daysInDoubt({ connection, replica: { state }, clock }: Options): Promise<[string, string]> {
+/** What was lost belongs to a shift that is open again, or to one that began after the last that is known. */
+export async function daysInDoubt({
+  connection,
+  replica: { state },
+  clock,
+}: Options): Promise<[string, string]> {
   const today = houseDay(state, clock.now())
   const [open] = [...state.drawers.values()]
     .flatMap(({ number, shift }) => (shift && number !== safe ? shift.day : []))

@@ -41,7 +41,7 @@ export function CashVerdict(props: {
     return <Callout tone="ok" title={text.right(currency === shift.currency ? '' : currency)} />
   return (
     <Callout tone="warn" title={differenceText(minor, currency, isClosed)}>
-      {causes?.length === 0 && text.noCause}
+      {causes?.length === 0 && !shift.restoredWithout && text.noCause}
       {causes?.map((cause, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: one order can be a cause twice, and none ever moves
         <p key={at} className="pt-1">

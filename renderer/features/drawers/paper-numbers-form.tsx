@@ -8,6 +8,7 @@ import {
   wrongNumbers,
 } from '#shared/drawers/paper-numbers'
 import { useDrawers } from '../../stores/drawers'
+import { useMissing } from '../../stores/missing'
 import { useTerminal } from '../../stores/terminal'
 import { createTryIds } from '../../stores/try-ids'
 import { useSelling } from '../../stores/use-selling'
@@ -36,9 +37,10 @@ export function PaperNumbersFirst({ children, ...props }: FormProps & { children
 
 type Typed = Partial<Record<PaperSeries, string>>
 
-function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { tills: readonly string[] }) {
+export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { tills: readonly string[] }) {
   const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')
   const { answer: known, state: reading } = useAnswer(() => terminal.drawers.lastNumbers({}), useSelling().is)
+  const isAwaiting = useMissing(missing => missing.tills.length > 0)
   const [typed, setTyped] = useState<Typed>({})
   // Only these are sent, because another window of this till may sell meanwhile.
   const changed = paperSeries.options.filter(name => name in typed && Number(typed[name]) !== known?.[name])
@@ -94,7 +96,7 @@ function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { tills: r
     >
       <h2 className="text-panel">{text.title}</h2>
       <p className="text-meta text-warn group-has-[[data-doubt]>*]:hidden">
-        {text.why(tills)} {text.where}
+        {text.why(tills)} {isAwaiting ? text.startOrCorrect : text.correct} {text.where}
       </p>
       {fields(text.ofHouse, houseSeries)}
       {fields(text.ofTill(terminalId), tillSeries)}

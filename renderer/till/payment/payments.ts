@@ -4,7 +4,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { TicketType } from '#shared/events/event'
 import { stateOf } from '#shared/orders/order-states'
 import type { Basket, SaleReceipt } from '#shared/selling/contract'
-import { askAtCounter } from '../../stores/drawers'
+import { askAtCounter, asksPaperFirst } from '../../stores/drawers'
 import { inCash } from '../../stores/terminal'
 import { tillText } from '../../ui/text'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
@@ -80,7 +80,7 @@ export function createPayments(options: PaymentsOptions) {
   async function take(ask: Ask, agreedMinor?: number, approval?: string) {
     const { sale, underWay } = till.getState()
     const attempt = attemptNow(ask, agreedMinor)
-    if (!attempt || underWay > 0 || sale.step !== 'open') return
+    if (!attempt || underWay > 0 || sale.step !== 'open' || asksPaperFirst()) return
     notify(undefined)
     // Stored before the first message is sent, and before another click can see the till open.
     till.setState({ orderId: attempt.orderId, sale: advance(sale, { on: 'pay', attempt }), undo: undefined })

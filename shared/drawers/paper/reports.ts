@@ -24,7 +24,7 @@ export function zReport(closing: Closing, words: PaperWords): DrawerPaper {
   return {
     title: text.titles.z,
     number: text.numbered(z),
-    remarks: [],
+    remarks: backupRemarks(shift, writer),
     facts: [
       ...shiftFacts(shift, writer),
       ...fact(text.closed, time(closing.at)),
@@ -54,7 +54,11 @@ export function xReport(interim: Interim, words: PaperWords): DrawerPaper {
   return {
     title: text.titles.x,
     number: text.shiftNumbered(shift.number),
-    remarks: [text.remarks.x, ...(isBlind(report) ? [text.remarks.blind] : [])],
+    remarks: [
+      text.remarks.x,
+      ...(isBlind(report) ? [text.remarks.blind] : []),
+      ...backupRemarks(shift, writer),
+    ],
     facts: [...shiftFacts(shift, writer), ...fact(text.time, time(at))],
     sections: [
       ...figureSections(interim, words),
@@ -63,6 +67,9 @@ export function xReport(interim: Interim, words: PaperWords): DrawerPaper {
     signers: [],
   }
 }
+
+const backupRemarks = ({ restoredWithout }: Shift, { text }: Writer) =>
+  restoredWithout ? text.remarks.fromBackup(restoredWithout) : []
 
 const isBlind = ({ sections }: ShiftReport) =>
   sections.some(({ expectedMinor }) => expectedMinor === undefined)

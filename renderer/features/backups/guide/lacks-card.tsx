@@ -44,7 +44,8 @@ export function LacksCard(preview: RestorePreview) {
         </Callout>
         {groups.length > 0 && (
           <p className="text-ink-soft">
-            {groups.join(' ')} {text.brings[comesBack]}
+            {groups.join(' ')} {tills.some(({ isOn }) => isOn === undefined) && `${text.replaced} `}
+            {text.brings[comesBack]}
           </p>
         )}
       </div>

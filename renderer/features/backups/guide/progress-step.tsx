@@ -115,6 +115,7 @@ function Result({
         {!isOpen && text.result.sell}
         {toDecide > 0 && <p>{text.result.locked}</p>}
         {awaited.length > 0 && <p>{text.result.awaited(awaited)}</p>}
+        {awaited.length > 0 && <p className="pt-1">{text.result.paper}</p>}
       </Callout>
       {uncertainMail > 0 && (
         <Callout tone="warn" title={text.result.mail(uncertainMail)}>

@@ -6,6 +6,7 @@ import { differenceMinor } from '#shared/drawers/report'
 import { sum } from '#shared/orders/worth'
 import { Card } from '../../../ui/card'
 import { CardsVerdict, CashVerdict } from '../cash-verdict'
+import { FromBackupNote } from '../from-backup-note'
 import { PaperNumbersFirst } from '../paper-numbers-form'
 import { Figures } from '../report/figures'
 import { paperWords } from '../words'
@@ -35,6 +36,7 @@ export function Comparison({ house, result: { shift, report, causes }, onAgain, 
   return (
     <div ref={showTop} className="grid scroll-mt-20 grid-cols-2 items-start gap-3">
       <div className="grid gap-3">
+        <FromBackupNote shift={shift} />
         <CardsVerdict shift={shift} />
         {report.sections.map(section => {
           const { currency } = section

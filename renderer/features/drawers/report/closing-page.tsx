@@ -16,6 +16,7 @@ import { drawerPaperText, drawerText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { CardsVerdict, CashVerdict } from '../cash-verdict'
+import { FromBackupNote } from '../from-backup-note'
 import { ScrollingPage } from '../scrolling-page'
 import { useAnswer } from '../use-answer'
 import { dayInWords, drawerName, paperWords } from '../words'
@@ -59,6 +60,7 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
     >
       {closing ? (
         <>
+          <FromBackupNote shift={closing.shift} />
           {isManager && (
             <LaterCorrections key={`since ${corrections}`} closing={closing} today={house.today} />
           )}

@@ -4,7 +4,7 @@ import { useLocation } from 'wouter'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
-import { useDrawerQuestion } from '../../../stores/drawers'
+import { asksPaperFirst, useDrawerQuestion } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
 import { exchangeInForce } from '../../../till/exchange/exchange-store'
 import { exchanging, useAsking, useExchange } from '../../../till/page-till'
@@ -75,7 +75,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   useEffect(() => {
     const begun =
       askedForm() ?? (['collect', 'deposit'] as const).find(name => hasParts(`${name} ${orderId}`))
-    if (begun) setOpen(begun)
+    if (begun && !asksPaperFirst()) setOpen(begun)
     takeOverChange(view.order)
     return () => {
       useOpenAct.setState(now => (now.orderId === orderId ? { name: undefined } : now))
@@ -114,6 +114,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   })
 
   function choose(name: ActName) {
+    if (asksPaperFirst()) return
     steps.clear()
     setChoosing(false)
     if (forChosen.has(name) && isNoneChosen && choice.scanned) choice.toggle(ticketKey(choice.scanned))

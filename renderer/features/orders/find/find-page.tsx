@@ -1,5 +1,8 @@
 import { Inbox, ScanSearch } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { tillName } from '#shared/backups/awaited'
+import { useDrawers } from '../../../stores/drawers'
+import { useMissing } from '../../../stores/missing'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { Chip } from '../../../ui/chip'
@@ -7,7 +10,7 @@ import { dayAndTime } from '../../../ui/dates'
 import { Spinner } from '../../../ui/spinner'
 import { named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
-import { ordersText } from '../../../ui/text/later'
+import { leftOpenText, ordersText } from '../../../ui/text/later'
 import { refresh, showRecent, useFinding } from './finding'
 import { MissingOrder } from './missing-order'
 import { type ListHandle, OrderList } from './order-list'
@@ -94,6 +97,12 @@ function NotSold() {
 const scannedLength = 60
 
 function Nothing({ text }: { text: string }) {
+  const givenUp = useDrawers(house => house?.lostTills) ?? []
+  const awaited = useMissing(({ tills }) => tills)
+  const isScanned = text.length > scannedLength && !text.includes(' ')
+  const absent = [...givenUp, ...awaited].filter(
+    ({ terminalId }) => isScanned || text.toUpperCase().startsWith(`${terminalId}-`),
+  )
   if (text === '')
     return (
       <Empty icon={<Inbox size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.nothingYet}>
@@ -102,9 +111,10 @@ function Nothing({ text }: { text: string }) {
     )
   return (
     <Empty icon={<ScanSearch size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.nothing(text)}>
-      {text.length > scannedLength && !text.includes(' ')
-        ? ordersText.nothingScanned
-        : ordersText.nothingHint}
+      {isScanned && `${ordersText.nothingScanned} `}
+      {absent.length > 0
+        ? leftOpenText.lostOrder(absent.map(tillName))
+        : !isScanned && ordersText.nothingHint}
     </Empty>
   )
 }

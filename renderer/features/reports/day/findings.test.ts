@@ -65,6 +65,17 @@ it('names a difference in cash, also after it was approved', () => {
   ])
 })
 
+it('blames no cashier for a shift that comes from a backup', () => {
+  const restoredWithout = ['T01']
+  expect(found({ unclosed: [shift({ restoredWithout })] })).toMatchObject([{ is: 'reopened', of: 1 }])
+  const short = closing({ cash: 120_00 })
+  expect(found({ closings: [{ ...short, shift: { ...short.shift, restoredWithout } }] })).toMatchObject([
+    { is: 'restoredDifference', of: 7, minor: -20_00 },
+    { is: 'unapproved' },
+    { is: 'restored', of: 7 },
+  ])
+})
+
 it('names a difference in the safe on the day of its count', () => {
   const safe = { atEndMinor: 0, nowMinor: 0, differenceMinor: -50_00 }
   expect(found({ safe })).toEqual([{ is: 'safe', minor: -50_00 }])
@@ -203,6 +214,8 @@ it.each([
   { sales: ['T02-000004'] },
   { conflicts: 1 },
   { skippedZ: [{ from: 6, to: 6 }] },
+  { skippedMovements: [{ from: 2, to: 3 }] },
+  { lostTills: ['T01'] },
   { strayCash: [{ shift: 3, amountMinor: 60_00, currency: 'EUR' }] },
 ])('does not say that everything adds up after a restore has left %j', open => {
   const leftOpen = { tills: [], sales: [], conflicts: 0, skippedZ: [], strayCash: [], ...open }

@@ -15,8 +15,10 @@ import {
 export const tones = {
   unclosed: 'danger',
   disagrees: 'danger',
+  reopened: 'warn',
   card: 'warn',
   difference: 'warn',
+  restoredDifference: 'warn',
   raised: 'warn',
   safe: 'warn',
   machine: 'warn',
@@ -27,6 +29,7 @@ export const tones = {
   unapproved: 'ok',
   waiting: 'ok',
   due: 'warn',
+  restored: 'warn',
   accepted: 'ok',
   right: 'ok',
   corrected: 'ok',
@@ -69,9 +72,12 @@ export function findingsOf(day: Day): Finding[] {
 }
 
 function ofOpenShifts({ unclosed, day, isOver }: Day): Finding[] {
-  const late = unclosed.filter(shift => isOver || shift.day < day)
-  const going = unclosed.length - late.length
+  const reopened = unclosed.filter(shift => shift.restoredWithout)
+  const others = unclosed.filter(shift => !shift.restoredWithout)
+  const late = others.filter(shift => isOver || shift.day < day)
+  const going = others.length - late.length
   return [
+    ...reopened.map((shift): Finding => ({ is: 'reopened', of: shift.drawer, day: shift.day })),
     ...late.map((shift): Finding => ({ is: 'unclosed', of: shift.drawer, day: shift.day })),
     ...(going > 0 ? [{ is: 'going', of: going } as const] : []),
   ]
@@ -87,10 +93,13 @@ function ofClosings(day: Day): Finding[] {
     const before = day.movements.filter(({ at }) => approved && Date.parse(at) <= Date.parse(approved.at))
     const seenMinor = sinceClosing(closing, { ...day, movements: before }).leftMinor
     const isRaised = Math.abs(leftMinor) > Math.min(Math.abs(seenMinor), Math.abs(seenMinor - rebookedMinor))
+    const { restoredWithout } = closing.shift
+    const ifOpen = restoredWithout ? 'restoredDifference' : 'difference'
     const own = differencesOf(closing, day).map((difference): Finding => {
       const ifApproved = isRaised && difference.currency === day.currency ? 'raised' : 'accepted'
-      return { is: approved ? ifApproved : 'difference', of, ...difference }
+      return { is: approved ? ifApproved : ifOpen, of, ...difference }
     })
+    if (restoredWithout) own.push({ is: 'restored', of })
     if (correctedMinor !== 0) own.push({ is: 'corrected', of, minor: correctedMinor })
     if (rebookedMinor !== 0) own.push({ is: 'rebooked', of, minor: rebookedMinor })
     if (disagreesMinor !== 0) own.push({ is: 'disagrees', of, minor: disagreesMinor })

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { tillName } from '#shared/backups/awaited'
 import type { DrawersState } from '#shared/drawers/contract'
 import { safe } from '#shared/drawers/shift'
 import { takenIn } from '#shared/drawers/since-closing'
@@ -62,11 +63,17 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     })
   }, [page, closed.answer, day, currency, drawers.today])
   const undecided = useUndecided()
-  const skippedZ = (drawers.skippedZ ?? []).filter(({ days: [first, last] }) => first <= day && day <= last)
+  const isOfDay = ({ days }: { days?: [string, string] | undefined }) =>
+    !days || (days[0] <= day && day <= days[1])
+  const gaps = {
+    lostTills: drawers.lostTills?.filter(isOfDay).map(tillName),
+    skippedZ: drawers.skippedZ?.filter(isOfDay) ?? [],
+    skippedMovements: drawers.skippedMovements?.filter(isOfDay),
+  }
   return {
     day: shown && {
       ...shown,
-      leftOpen: { ...undecided, skippedZ, strayCash: strayCashOf(shown) },
+      leftOpen: { ...undecided, ...gaps, strayCash: strayCashOf(shown) },
       openCards: shown.isOver ? [] : paying.map(({ number }) => number),
     },
     page,

@@ -41,7 +41,7 @@ function Findings({ day, isComplete }: { day: Day; isComplete: boolean }) {
     <Callout tone={isReassuring ? 'warn' : tones[first.is]} title={said(first)}>
       <p className="print:hidden">
         {!isReassuring && text.findings[first.is].next}{' '}
-        {first.is === 'unclosed' && (
+        {(first.is === 'unclosed' || first.is === 'reopened') && (
           <Link href={drawerPath(Number(first.of))} className="text-accent underline">
             {text.toDrawers}
           </Link>

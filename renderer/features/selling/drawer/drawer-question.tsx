@@ -12,6 +12,7 @@ import { useBill, useTill } from '../../../till/page-till'
 import { drawerText } from '../../../ui/text/later'
 import { NoSaleForm } from '../../drawers/no-sale-form'
 import { OpeningForm } from '../../drawers/opening-form'
+import { PaperNumbersForm } from '../../drawers/paper-numbers-form'
 import { traysToPutIn } from '../../drawers/rules/trays'
 import { tellStart } from '../../drawers/started'
 import { useTender } from '../tender/tender-store'
@@ -31,6 +32,8 @@ export function DrawerQuestion() {
       <LeaveOnChange question={question} />
       {question.is === 'shift' ? (
         <AskShift house={house} question={question} />
+      ) : question.is === 'paper' ? (
+        <AskPaper tills={house.asksOwnPaperOf} />
       ) : (
         <NoSaleForm onLeave={leave} />
       )}
@@ -54,6 +57,14 @@ function LeaveOnChange({ question }: { question: Question }) {
     leave()
   }, [now, asked, question])
   return null
+}
+
+/** Looking for the papers takes a while, so the sale is not sent by itself afterwards. */
+function AskPaper({ tills }: { tills: string[] | undefined }) {
+  useEffect(() => {
+    if (!tills) leave()
+  }, [tills])
+  return tills && <PaperNumbersForm tills={tills} takesFocus onLeave={leave} />
 }
 
 function AskShift({ house, question }: { house: DrawersState; question: Question & { is: 'shift' } }) {

@@ -1,3 +1,4 @@
+import { asksPaperFirst } from '../../../stores/drawers'
 import { sellingNow } from '../../../stores/use-selling'
 import { currentBill, devicePayments, payments, useNotice, useTill } from '../../../till/page-till'
 import { closeTool } from '../basket/basket-tool'
@@ -9,13 +10,14 @@ import { type Panel, showPanel, useTender } from './tender-store'
 
 /* The cashier's payment actions, by key or pointer. Each reads the current stores. */
 
-/** Whether the basket can be paid now. If a price needs more tickets, a notice says so. */
+/** Whether the basket can be paid now. If a price needs more tickets, a notice says so. A new till may ask for its numbers. */
 function canTender(): boolean {
   return (
     sellingNow().is === 'possible' &&
     useTill.getState().sale.step === 'open' &&
     currentBill().itemCount > 0 &&
-    checkTerms()
+    checkTerms() &&
+    !asksPaperFirst()
   )
 }
 

@@ -11,7 +11,7 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
   },
   gaps: {
     title: 'Eine Wiederherstellung hat Lücken in den Büchern hinterlassen',
-    next: 'Legen Sie die gedruckten Z-Berichte zur Buchhaltung: Sie sind der einzige Nachweis.',
+    next: 'Legen Sie die gedruckten Z-Berichte, Belege und Rechnungen zur Buchhaltung: Sie sind der einzige Nachweis.',
   },
   tills: names =>
     `${listOf(names)} ${isOne(names.length) ? 'hat' : 'haben'} noch nicht gemeldet, was dort nach der Sicherung geschah.`,
@@ -23,6 +23,16 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
     from === to
       ? `Z-Bericht ${from} fehlt; seine Nummer wurde übersprungen.`
       : `Die Z-Berichte ${from} bis ${to} fehlen; ihre Nummern wurden übersprungen.`,
+  skippedMovements: (from, to) =>
+    from === to
+      ? `Geldbewegung ${from} fehlt; ihre Nummer wurde übersprungen.`
+      : `Die Geldbewegungen ${from} bis ${to} fehlen; ihre Nummern wurden übersprungen.`,
+  lostTills: names =>
+    `Aufträge, Belege und Rechnungen von ${listOf(names)} aus der Zeit nach der Sicherung fehlen, soweit keine andere Kasse sie zurückgebracht hat.`,
+  lostOrder: tills =>
+    `Aufträge von ${listOf(tills)} aus der Zeit nach der Sicherung können bei der Wiederherstellung verloren gegangen sein. Zeigen Sie Ticket oder Beleg der Leitung: siehe „After a restore“ im Handbuch.`,
+  shiftAdvice:
+    'Eine Differenz muss also niemandes Fehler sein. Welcher Z-Bericht gilt und wie Sie den Tresor korrigieren, steht im Handbuch unter „After a restore“.',
   strayCash: (shift, sum) =>
     `${sum} Bargeld gehören zur fehlenden Schicht ${shift} und stehen hier auf keinem Z-Bericht.`,
   giveUpAnswers: { yes: 'Ja, nicht mehr warten', no: 'Weiter warten' },
@@ -32,9 +42,12 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
 
 export const paperNumbersText: Catalogue['paperNumbersText'] = {
   title: 'Letzte Nummern auf Papier',
-  why: tills =>
-    `Eine Sicherung wurde ohne ${listOf(tills)} wiederhergestellt. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen, oder ändern Sie jede Nummer, die auf Papier höher ist.`,
-  where: 'Siehe „Letzte Nummern“ im neuesten Z-Bericht, und spätere Belege.',
+  why: tills => `Eine Sicherung wurde ohne ${listOf(tills)} wiederhergestellt.`,
+  startOrCorrect:
+    'Ein ersetzter Hauptcomputer bleibt aus. Starten Sie alle anderen Kassen, oder tragen Sie höhere Nummern ein.',
+  correct: 'Ändern Sie jede Nummer, die auf Papier höher ist.',
+  where:
+    'Siehe „Letzte Nummern“ im neuesten Z-Bericht, und spätere Belege. Zählen Sie seither begonnene Schichten dazu.',
   ofHouse: 'Im ganzen Haus',
   ofTill: terminalId => `Nur Nummern, die mit ${terminalId} beginnen`,
   series: {

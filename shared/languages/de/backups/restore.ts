@@ -93,9 +93,10 @@ export const restoreText: Catalogue['restoreText'] = {
     on: tills => `Eingeschaltet: ${listOf(tills)}.`,
     off: tills => `Ausgeschaltet: ${listOf(tills)}. Schalten Sie vorher möglichst alle ein.`,
     elsewhere: tills => `Weitere Kassen in der Sicherung: ${listOf(tills)}.`,
+    replaced: 'Ersetzt dieser Computer eine davon, bleibt sie ausgeschaltet und bringt nichts mit.',
     brings: {
-      changes: 'Jede Kasse bringt mit, was ihr Journal hat, sobald sie sich verbindet.',
-      sales: 'Jede Kasse bringt nur ihre eigenen Verkäufe mit, sobald sie sich verbindet.',
+      changes: 'Jede Kasse, die sich wieder verbindet, bringt mit, was ihr Journal hat.',
+      sales: 'Jede Kasse, die sich wieder verbindet, bringt nur ihre eigenen Verkäufe mit.',
     },
     since: 'Seit der Sicherung',
     count: 'Anzahl',
@@ -138,6 +139,8 @@ export const restoreText: Catalogue['restoreText'] = {
       'Sie können verkaufen. Nur was die offenen Änderungen betreffen, ist gesperrt, bis ein Admin entschieden hat.',
     awaited: tills =>
       `Noch nicht gemeldet: ${listOf(tills)}. Dort verkaufte Plätze können frei aussehen. Ersetzt dieser Computer den Hauptcomputer, lassen Sie den alten aus, sonst verkaufen beide dieselben Plätze. Schalten Sie jede andere Kasse ein, und laden Sie sie erneut ein, wenn dieser Computer neu ist. Ist eine ersetzt oder für immer fort, vermerken Sie das in der Liste.`,
+    paper:
+      'Bleibt eine Kasse fort, halten Sie den neuesten Z-Bericht und alle späteren Belege bereit. Das Formular „Letzte Nummern auf Papier“ fragt vor der nächsten Schicht danach, an einem neuen Computer vor dem ersten Verkauf.',
     signIn: 'Melden Sie sich als Nächstes als Admin des eingespielten Hauses an.',
     mail: messages => `${counted(messages, 'E-Mail wurde', 'E-Mails wurden')} vielleicht nicht gesendet`,
     mailMore:

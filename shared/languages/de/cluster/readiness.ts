@@ -157,7 +157,7 @@ export const readinessText: Catalogue['readinessText'] = {
       unanswered: 'Ob Verkäufe fehlen, ließ sich nicht prüfen',
     },
     tills: {
-      ready: () => 'Von keiner anderen Kasse können Verkäufe fehlen',
+      ready: () => 'Auf keine Kasse wird nach einer Wiederherstellung gewartet',
       wrong: finding => `An ${listed(finding)} verkaufte Plätze können frei erscheinen`,
       next: finding =>
         `Der Cluster hat Verkäufe verloren. Nur diese ${namesOne(finding) ? 'Kasse weiß' : 'Kassen wissen'}, was verkauft wurde. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen.`,

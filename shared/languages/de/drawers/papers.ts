@@ -8,6 +8,11 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   shiftNumbered: number => `Schicht ${number}`,
   copy: 'KOPIE',
   remarks: {
+    fromBackup: tills => [
+      'Diese Schicht stammt aus einer Sicherung.',
+      `Ihr kann fehlen, was danach an ${tills.join(', ')} geschah.`,
+      'Vielleicht hat sie schon einen Z-Bericht auf Papier, mit denselben Belegen.',
+    ],
     x: 'Zwischenstand. Die Schicht ist nicht abgeschlossen.',
     blind: 'Bargeld und Umsatz erscheinen nach der Zählung.',
     provisional: 'Ohne Cluster gezählt. Diese Zählung geht unverändert in den Z-Bericht ein.',

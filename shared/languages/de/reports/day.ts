@@ -32,6 +32,21 @@ export const dayPageText: Catalogue['dayPageText'] = {
       says: ({ of, sum, isLess }) => `Z-Bericht ${of} hat ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
       next: 'Sehen Sie die Schicht an, und fragen Sie nach. Mit der Freigabe nehmen Sie die Differenz an.',
     },
+    reopened: {
+      says: ({ of, day }) =>
+        `Die Schicht der Kassenlade ${of} vom ${day} stammt aus einer Sicherung. Späteres kann ihr fehlen, und vielleicht hat sie schon einen Z-Bericht auf Papier.`,
+      next: 'Zählen Sie, was jetzt in der Lade ist, und schließen Sie die Schicht ab.',
+    },
+    restoredDifference: {
+      says: ({ of, sum, isLess }) =>
+        `Z-Bericht ${of} hat nach dem Stand einer Sicherung ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
+      next: 'Das muss niemandes Fehler sein. Wie Sie den Tresor korrigieren, steht im Handbuch unter „After a restore“.',
+    },
+    restored: {
+      says: ({ of }) =>
+        `Die Schicht von Z-Bericht ${of} stammt aus einer Sicherung. Späteres kann ihr fehlen, und vielleicht hat sie schon einen Z-Bericht auf Papier.`,
+      next: 'Legen Sie beide Berichte zusammen ab, und buchen Sie ihre Belege nur einmal.',
+    },
     safe: {
       says: ({ sum, isLess }) => `Der Tresor wurde gezählt und hat ${sum} zu ${isLess ? 'wenig' : 'viel'}.`,
       next: 'Prüfen Sie die Bewegungen seit der letzten Zählung. Sein Z-Bericht steht unten bei den Schichten.',

@@ -12,7 +12,7 @@ export const leftOpenText = {
   },
   gaps: {
     title: 'A restore has left gaps in the books',
-    next: 'Keep the printed Z reports with the accounts: they are the only record.',
+    next: 'Keep the printed Z reports, slips, receipts and invoices with the accounts: they are the only record.',
   },
   tills: (names: readonly string[]) =>
     `${listOf(names)} ${isOne(names.length) ? 'has not reported what it' : 'have not reported what they'} did after the backup.`,
@@ -24,6 +24,16 @@ export const leftOpenText = {
     from === to
       ? `Z report ${from} is missing, and its number was skipped.`
       : `Z reports ${from} to ${to} are missing, and their numbers were skipped.`,
+  skippedMovements: (from: number, to: number) =>
+    from === to
+      ? `Cash movement ${from} is missing, and its number was skipped.`
+      : `Cash movements ${from} to ${to} are missing, and their numbers were skipped.`,
+  lostTills: (names: readonly string[]) =>
+    `Orders, receipts and invoices that ${listOf(names)} made after the backup are missing, unless another till brought them back.`,
+  lostOrder: (tills: readonly string[]) =>
+    `Orders that ${listOf(tills)} made after the backup may have been lost in the restore. Show the customer’s ticket or receipt to a manager: see “After a restore” in the manual.`,
+  shiftAdvice:
+    'So a difference need not be anybody’s mistake. “After a restore” in the manual says which Z report counts, and how to correct the safe.',
   strayCash: (shift: number, sum: string) =>
     `${sum} in cash belongs to shift ${shift}, which is missing. No Z report here has it.`,
   giveUpAnswers: { yes: 'Yes, stop waiting', no: 'Keep waiting' },
@@ -34,9 +44,11 @@ export const leftOpenText = {
 /** The question for the last numbers on paper. */
 export const paperNumbersText = {
   title: 'Last numbers on paper',
-  why: (tills: readonly string[]) =>
-    `A backup was restored without ${listOf(tills)}. Keep a main computer that was replaced switched off. Start every other till, or correct each number that is higher on paper.`,
-  where: 'The newest Z report lists them under “Last numbers”. Check later papers too.',
+  why: (tills: readonly string[]) => `A backup was restored without ${listOf(tills)}.`,
+  startOrCorrect:
+    'Keep a replaced main computer off. Start every other till, or correct each number that is higher on paper.',
+  correct: 'Correct each number that is higher on paper.',
+  where: 'See “Last numbers” on the newest Z report, and later papers. Add the shifts started since.',
   ofHouse: 'Of the whole house',
   ofTill: (terminalId: string) => `Only numbers that begin with ${terminalId}`,
   series: {

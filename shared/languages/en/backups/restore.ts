@@ -92,9 +92,10 @@ export const restoreText = {
     on: (tills: string[]) => `Switched on: ${listOf(tills)}.`,
     off: (tills: string[]) => `Switched off: ${listOf(tills)}. Switch on what you can first.`,
     elsewhere: (tills: string[]) => `Other tills in the backup: ${listOf(tills)}.`,
+    replaced: 'If this computer replaces one of them, keep that one off: it brings nothing.',
     brings: {
-      changes: 'Each till brings what its journal has as soon as it connects.',
-      sales: 'Each till brings only its own sales, as soon as it connects.',
+      changes: 'Each till that connects again brings what its journal has.',
+      sales: 'Each till that connects again brings only its own sales.',
     },
     since: 'Since the backup',
     count: 'Number',
@@ -140,6 +141,8 @@ export const restoreText = {
     locked: 'You can sell. Only what those changes touch is locked until an admin has decided.',
     awaited: (tills: string[]) =>
       `Not heard from yet: ${listOf(tills)}. Places that were sold there may look free. If this computer replaces the main computer, keep the old one off, or both will sell the same places. Switch each other till on, and invite it again if this computer is new. If one is replaced or gone for good, say so in the list.`,
+    paper:
+      'If a till stays away, have the newest Z report and all later papers at hand. The form “Last numbers on paper” asks for them before the next shift, and on a new computer before the first sale.',
     signIn: 'Next, sign in as an admin of the restored house.',
     mail: (messages: number) => `${counted(messages, 'e-mail')} may not have gone out`,
     mailMore: 'Nothing is sent twice by itself. Decide in the Outbox what to send again.',

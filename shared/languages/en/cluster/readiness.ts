@@ -160,7 +160,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
     unanswered: 'Whether sales are missing could not be checked',
   },
   tills: {
-    ready: () => 'No other till may have lost sales',
+    ready: () => 'No till is awaited after a restore',
     wrong: finding => `Places sold at ${listed(finding)} may look free`,
     next: finding =>
       `The cluster lost sales. Only ${namesOne(finding) ? 'that till knows' : 'those tills know'} what was sold. Keep a main computer that was replaced switched off. Start every other till.`,

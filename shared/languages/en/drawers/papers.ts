@@ -9,6 +9,11 @@ export const drawerPaperText = {
   shiftNumbered: (number: number) => `Shift ${number}`,
   copy: 'COPY',
   remarks: {
+    fromBackup: (tills: readonly string[]): [string, ...string[]] => [
+      'This shift comes from a backup.',
+      `It may lack what was done at ${tills.join(', ')} after the backup.`,
+      'It may already have a Z report on paper, with the same receipts.',
+    ],
     x: 'Figures so far. The shift is not closed.',
     blind: 'Cash and turnover are shown after the count.',
     provisional: 'Counted without the cluster. This count goes unchanged into the Z report.',

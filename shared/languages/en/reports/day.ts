@@ -43,6 +43,20 @@ export const dayPageText = {
       about => `The cash of Z report ${about.of} is ${shortOrOver(about)}.`,
       'View the shift and ask its cashier. Approve it to accept the difference.',
     ),
+    reopened: finding(
+      ({ of, day }) =>
+        `The shift of drawer ${of} from ${day} comes from a backup. It may lack what was done later, and may already have a Z report on paper.`,
+      'Count what is in the drawer now, and close it.',
+    ),
+    restoredDifference: finding(
+      about => `The cash of Z report ${about.of} is ${shortOrOver(about)}, by the figures of a backup.`,
+      'This need not be anybody’s mistake. “After a restore” in the manual says how to correct the safe.',
+    ),
+    restored: finding(
+      ({ of }) =>
+        `The shift of Z report ${of} comes from a backup. It may lack what was done later, and may already have a Z report on paper.`,
+      'Keep both reports together, and book their receipts only once.',
+    ),
     safe: finding(
       about => `The safe was counted, and is ${shortOrOver(about)}.`,
       'Check the movements since its last count. Its Z report stands among the shifts below.',

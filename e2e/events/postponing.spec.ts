@@ -33,4 +33,12 @@ test('a postponement marks the buyers with an address, once the house has a mail
   await expect(marked).toHaveCount(await addressed.count())
   await expect(marked.filter({ hasNotText: '@' })).toHaveCount(0)
   await page.getByRole('button', { name: 'Discard' }).click()
+
+  await page.getByRole('button', { name: 'Who has tickets' }).click()
+  const holders = page.getByRole('list', { name: 'Who has tickets' }).getByRole('listitem')
+  await expect(holders.last()).toBeVisible()
+  const lines = await holders.allInnerTexts()
+  expect(lines.findLastIndex(line => line.includes('@'))).toBeLessThan(
+    lines.findIndex(line => line.includes('Walk-up')),
+  )
 })

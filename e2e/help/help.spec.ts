@@ -24,6 +24,11 @@ test(
       await help.getByRole('button', { name: 'Back', exact: true }).click()
     await expect(help.getByRole('heading', { level: 1 })).toHaveText('The drawer')
 
+    const farDown = help.getByRole('article').getByRole('button', { name: 'The day' }).last()
+    await farDown.click()
+    await help.getByRole('button', { name: 'Back', exact: true }).click()
+    await expect(farDown).toBeInViewport()
+
     await page.keyboard.type('spot cou', { delay: 80 })
     await expect(help.getByRole('listitem').first()).toContainText('The drawer')
     await page.keyboard.press('Enter')

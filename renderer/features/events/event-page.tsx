@@ -63,6 +63,10 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
   const [firstStart] = useState(now.details.start)
   // Without edits, the form follows the live event.
   const draft = edited?.wanted ?? now
+  const isPostponed = draft.details.start !== firstStart
+  const [isAsked, setAsked] = useState(false)
+  const showsHolders = isPostponed || isAsked
+  const totals = totalsOf(house)
   const withTimesMoved = usePostponing(draft)
   const isDirty = edited !== undefined && !saysTheSame(edited.seen, edited.wanted)
   const isCancelled = event.status === 'cancelled'
@@ -75,7 +79,7 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
       standing={{
         start: now.details.start,
         claimed: claimedOf(house),
-        hasBuyers: hasBuyers(totalsOf(house)),
+        hasBuyers: hasBuyers(totals),
       }}
       notice={!isCancelled && <NewerPlanCallout {...{ event, choices }} />}
       aboutPlan={!isCancelled && <MoveLink {...{ event, choices }} />}
@@ -85,7 +89,10 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
       locked={isCancelled}
       aside={
         <div className="sticky top-0 grid grid-cols-1 gap-3">
-          {draft.details.start !== firstStart && <HoldersCard eventId={event.eventId} />}
+          {showsHolders && <HoldersCard eventId={event.eventId} isPostponed={isPostponed} />}
+          {!showsHolders && totals.sold + totals.reserved > 0 && (
+            <Button onClick={() => setAsked(true)}>{text.holders.all}</Button>
+          )}
           <SaleCard house={house} />
           {others.length > 0 && <ProductionCard {...{ event, others }} onChanged={reload} />}
         </div>

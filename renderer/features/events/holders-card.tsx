@@ -11,23 +11,41 @@ import { useLatest } from '../../ui/use-latest'
 
 const text = eventsText.holders
 
+const readAtOnce = 200
+
+const canBeReached = ({ buyer, customerPhone }: FoundOrders['rows'][number]) =>
+  Number(Boolean(customerPhone ?? buyer?.phone ?? buyer?.email))
+
+/** Adds the next orders, and among them puts those first whose buyers can be reached. */
 async function readOn(eventId: string, before?: FoundOrders): Promise<FoundOrders> {
-  const found = await terminal.orders.find({ of: { by: 'event', eventId }, after: before?.next })
-  return { ...found, rows: [...(before?.rows ?? []), ...found.rows] }
+  const more: FoundOrders['rows'] = []
+  let found = before
+  do {
+    found = await terminal.orders.find({ of: { by: 'event', eventId }, after: found?.next })
+    more.push(...found.rows)
+  } while (found.next && more.length < readAtOnce)
+  more.sort((one, other) => canBeReached(other) - canBeReached(one))
+  return { ...found, rows: [...(before?.rows ?? []), ...more] }
 }
 
-/** Who has tickets for an event that is being moved, and how to reach them. */
-export function HoldersCard({ eventId }: { eventId: string }) {
+/** Who has tickets for an event, and how to reach them. */
+export function HoldersCard({ eventId, isPostponed }: { eventId: string; isPostponed: boolean }) {
+  const title = isPostponed ? text.title : text.all
   const { answer, state, run } = useLatest(readOn)
   const hasServer = useOutbox()?.hasServer
   useEffect(() => void run(eventId), [run, eventId])
   if (answer?.rows.length === 0) return null
   return (
-    <Card title={text.title}>
+    <Card title={title}>
       <div className="grid gap-3 p-4">
-        <p className="text-warn">{hasServer === false ? text.whyAll : text.why}</p>
+        {isPostponed && <p className="text-warn">{hasServer === false ? text.whyAll : text.why}</p>}
         <FailureCallout state={state} />
-        <ul aria-label={text.title} className="grid select-text gap-2 wrap-anywhere">
+        <ul
+          aria-label={title}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+          tabIndex={0}
+          className="grid max-h-80 overflow-y-auto select-text gap-2 wrap-anywhere"
+        >
           {answer?.rows.map(({ number, buyer, customerName, customerPhone, events }) => (
             <li key={number}>
               <p dir="auto" className="text-label">
@@ -43,7 +61,7 @@ export function HoldersCard({ eventId }: { eventId: string }) {
                   .filter(Boolean)
                   .join(' · ')}
               </p>
-              {hasServer && buyer?.email && <Tag tone="ok">{text.mailed}</Tag>}
+              {isPostponed && hasServer && buyer?.email && <Tag tone="ok">{text.mailed}</Tag>}
             </li>
           ))}
         </ul>

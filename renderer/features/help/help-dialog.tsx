@@ -9,7 +9,8 @@ import { OverlayDialog } from '../../ui/overlay-dialog'
 import { appText, counterText } from '../../ui/text'
 import { helpText as text } from '../../ui/text/later'
 import './help.css'
-import { contents, type Part, pageAsHtml, partsWith, type Spot, spotAt } from './manual'
+import { contents, type Part, pageAsHtml, type Spot, spotAt } from './manual'
+import { partsWith } from './search'
 
 const bodyLook = 'h-[calc(100dvh---spacing(74))] overflow-y-auto pr-2 outline-none'
 
@@ -31,7 +32,7 @@ export function HelpDialog() {
   const [words, setWords] = useState('')
   const search = useRef<HTMLInputElement>(null)
   const found = words.trim() ? partsWith(words) : undefined
-  const open = (next: Spot) => show([...followed, next])
+  const open = (next: Spot) => show([...followed, { ...next }])
   function show(spots: Spot[]) {
     setFollowed(spots)
     setWords('')
@@ -62,15 +63,22 @@ export function HelpDialog() {
   )
 }
 
+/** How far each visit was scrolled when the reader followed a link, for *Back*. */
+const leftAt = new WeakMap<Spot, number>()
+
 function Page({ spot, onOpen }: { spot: Spot; onOpen(spot: Spot): void }) {
   const article = useRef<HTMLElement>(null)
   useEffect(() => {
-    // In newer browsers this returns a promise, which React would take for a clean-up function.
-    article.current?.querySelectorAll('h1, h2, h3, h4')[spot.place]?.scrollIntoView()
+    const top = leftAt.get(spot)
+    // In newer browsers these return a promise, which React would take for a clean-up function.
+    if (top !== undefined) article.current?.scrollTo({ top })
+    else article.current?.querySelectorAll('h1, h2, h3, h4')[spot.place]?.scrollIntoView()
   }, [spot])
-  function follow({ target }: MouseEvent) {
+  function follow({ target, currentTarget }: MouseEvent) {
     const page = (target as Element).closest<HTMLElement>('[data-page]')?.dataset.page
-    if (page) onOpen(spotAt(page))
+    if (!page) return
+    leftAt.set(spot, currentTarget.scrollTop)
+    onOpen(spotAt(page))
   }
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the links are buttons, which keys click too

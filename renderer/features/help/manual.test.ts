@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { contents, pageAsHtml, partsWith, spotAt } from './manual'
+import { contents, pageAsHtml, spotAt } from './manual'
+import { partsWith } from './search'
 
 it('has the page and the heading that each screen names', () => {
   const declarations = import.meta.glob<string>('../*/index.ts', {
@@ -23,7 +24,7 @@ it('links to its own pages only, and shows its own pictures', () => {
     'data-page="operating/health#prove-that-nothing-was-sold-twice">run the proof</button>',
   )
   expect(html).toMatch(/<img src="[^"]*day-full[^"]*"/)
-  expect(html).toContain('README names the sources')
+  expect(html).toContain('https://portal.occ.pt/en/node/12748')
   expect(pageAsHtml(contents)).not.toContain('engineers')
 })
 
@@ -51,6 +52,14 @@ it.each([
   ['booking fee', 'Set booking fee and tax'],
   ['comp', 'Prices and extras'],
   ['complimentary', 'Prices and extras'],
+  ['comps', 'Prices and extras'],
+  ['cancel a show', 'Close, remove or cancel an event'],
+  ['delete event', 'Close, remove or cancel an event'],
+  ['duplicate event', 'Copy an event'],
+  ['closing the sale', 'Close, remove or cancel an event'],
+  ['settling organizer', 'Settle with an organiser'],
+  ['concession', 'Add a price type'],
+  ['postponing', 'Postpone an event'],
   ['promo code', 'Create a voucher'],
   ['coupon', 'Create a voucher'],
   ['Ticket keys', 'Shut a till out'],

@@ -1,5 +1,4 @@
 import { Marked } from 'marked'
-import MiniSearch from 'minisearch'
 
 const docs = '../../../docs/'
 const texts = import.meta.glob<string>('../../../docs/{README,{counter,office,operating,reference}/*}.md', {
@@ -67,23 +66,7 @@ export function spotAt(address: string): Spot {
 }
 
 const pages = Object.keys(texts).map(path => path.slice(docs.length, -'.md'.length))
-const parts = pages.filter(page => page !== contents).flatMap(partsOf)
-const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', 'of'])
-/** Other houses' words for what the manual calls by one name. */
-const synonyms = new Map([
-  ['comp', 'complimentary'],
-  ['promo', 'voucher'],
-  ['coupon', 'voucher'],
-  ['privacy', 'gdpr'],
-  ['dsgvo', 'gdpr'],
-])
-const index = new MiniSearch({
-  fields: ['title', 'pageTitle', 'words'],
-  // The usual tokenizer leaves backticks on a word.
-  tokenize: words => words.split(/[^\p{L}\d]+/u).filter(Boolean),
-  processTerm: term => !fillers.has(term.toLowerCase()) && term.toLowerCase(),
-})
-index.addAll(parts.map((part, id) => ({ ...part, id })))
+export const parts = pages.filter(page => page !== contents).flatMap(partsOf)
 
 function partsOf(page: string): (Part & { words: string })[] {
   const found: ReturnType<typeof partsOf> = []
@@ -95,40 +78,4 @@ function partsOf(page: string): (Part & { words: string })[] {
     } else if (last) last.words += token.raw.replace(/\]\(.*?\)/g, ']')
   }
   return found
-}
-
-/** The parts that name a key, such as `Alt S`, or else have every word, or a word that begins so; the best first. */
-export function partsWith(words: string): Part[] {
-  const key = `\`${words
-    .trim()
-    .toLowerCase()
-    .replace(/\s*[+ ]\s*/g, '+')}\``
-  const naming =
-    /^`(f\d+|(alt|ctrl|shift)\+.+)`$/.test(key) &&
-    parts.filter(part => part.words.toLowerCase().includes(key))
-  if (naming) return naming.slice(0, 12)
-  const asked = words
-    .trim()
-    .toLowerCase()
-    .replace(/\p{L}+/gu, word => synonyms.get(word) ?? word)
-  const found = index.search(asked, {
-    prefix: true,
-    combineWith: 'AND',
-    boost: { title: 4, pageTitle: 2 },
-    boostDocument(id) {
-      const { page = '', words: text = '' } = parts[id] ?? {}
-      // The words of a screen stand in italics, alone or at the end of a path.
-      const isLabel = asked.includes(' ') && text.toLowerCase().includes(`${asked}*`)
-      // A table's row that begins with a command or a flag defines it.
-      const isDefined = text.includes(`\n| \`${asked}`)
-      // Most readers are cashiers.
-      return (page.startsWith('counter/') ? 1.5 : 1) * (isLabel || isDefined ? 5 : 1)
-    },
-  })
-  // The reference is for programmers, and must not crowd out what the staff looks for.
-  const isReference = ({ page }: Part) => Number(page.startsWith('reference/'))
-  return found
-    .flatMap(({ id }) => parts[id] ?? [])
-    .sort((one, other) => isReference(one) - isReference(other))
-    .slice(0, 12)
 }

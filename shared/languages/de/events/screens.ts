@@ -170,10 +170,11 @@ export const eventsText: Catalogue['eventsText'] = {
   },
   passes: { title: 'Gültig am', hint: 'Ein Ticket ohne gewählten Tag gilt an allen Tagen.' },
   holders: {
+    all: 'Wer Tickets hat',
     title: 'Tickets für den alten Termin',
     why: 'Sie bleiben gültig, und Nachdrucke zeigen den neuen Termin. Bitte benachrichtigen Sie alle ohne den Vermerk „Erhält E-Mail“.',
     whyAll:
-      'Sie bleiben gültig, und Nachdrucke zeigen den neuen Termin. Das Haus hat keinen Mailserver: Bitte benachrichtigen Sie alle.',
+      'Sie bleiben gültig, und Nachdrucke zeigen den neuen Termin. Das Haus hat keinen Mailserver: Bitte benachrichtigen Sie alle, die Sie erreichen können.',
     mailed: 'Erhält E-Mail',
     nameless: 'Laufkunde',
     more: 'Mehr zeigen',

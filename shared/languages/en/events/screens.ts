@@ -173,10 +173,11 @@ export const eventsText = {
 
   passes: { title: 'Valid on', hint: 'A ticket without a chosen day is valid on all days.' },
   holders: {
+    all: 'Who has tickets',
     title: 'Tickets for the old date',
     why: 'They stay valid, and reprints show the new date. Please tell everybody who is not marked “Gets an e-mail”.',
     whyAll:
-      'They stay valid, and reprints show the new date. The house has no mail server, so please tell all these people.',
+      'They stay valid, and reprints show the new date. The house has no mail server, so please tell everybody whom you can reach.',
     mailed: 'Gets an e-mail',
     nameless: 'Walk-up',
     more: 'Show more',

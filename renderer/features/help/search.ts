@@ -1,0 +1,76 @@
+import MiniSearch from 'minisearch'
+import { stemmer } from 'stemmer'
+import { type Part, parts } from './manual'
+
+const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', 'of'])
+/** Other houses' words for what the manual calls by one name. */
+const synonyms = new Map(
+  Object.entries({
+    comp: 'complimentary',
+    concession: 'student',
+    coupon: 'voucher',
+    promo: 'voucher',
+    privacy: 'gdpr',
+    dsgvo: 'gdpr',
+    show: 'event',
+    delete: 'remove',
+    duplicate: 'copy',
+    organizer: 'organiser',
+    promoter: 'organiser',
+  }).map(([theirs, ours]) => [stemmer(theirs), ours]),
+)
+
+/** The usual tokenizer leaves backticks on a word. */
+const wordsIn = (text: string) =>
+  text
+    .toLowerCase()
+    .split(/[^\p{L}\d]+/u)
+    .filter(word => word && !fillers.has(word))
+
+const index = new MiniSearch({
+  fields: ['title', 'pageTitle', 'words'],
+  tokenize: wordsIn,
+  // The whole word is for a search that is half typed, and already longer than the stem.
+  processTerm: word => [...new Set([word, stemmer(word)])],
+  searchOptions: { processTerm: stemmer },
+})
+index.addAll(parts.map((part, id) => ({ ...part, id })))
+
+/** The parts that name a key, such as `Alt S`, or else have every word in any form, or a word that begins so; the best first. */
+export function partsWith(words: string): Part[] {
+  const key = `\`${words
+    .trim()
+    .toLowerCase()
+    .replace(/\s*[+ ]\s*/g, '+')}\``
+  const naming =
+    /^`(f\d+|(alt|ctrl|shift)\+.+)`$/.test(key) &&
+    parts.filter(part => part.words.toLowerCase().includes(key))
+  if (naming) return naming.slice(0, 12)
+  const asked = words.trim().toLowerCase()
+  const queries = wordsIn(asked).map(word => {
+    const ours = synonyms.get(stemmer(word))
+    return ours ? { combineWith: 'OR' as const, prefix: false, queries: [word, ours] } : word
+  })
+  const found = index.search(
+    { combineWith: 'AND', queries },
+    {
+      prefix: true,
+      boost: { title: 4, pageTitle: 2 },
+      boostDocument(id) {
+        const { page = '', words: text = '' } = parts[id] ?? {}
+        // The words of a screen stand in italics, alone or at the end of a path.
+        const isLabel = asked.includes(' ') && text.toLowerCase().includes(`${asked}*`)
+        // A table's row that begins with a command or a flag defines it.
+        const isDefined = text.includes(`\n| \`${asked}`)
+        // Most readers are cashiers.
+        return (page.startsWith('counter/') ? 1.5 : 1) * (isLabel || isDefined ? 5 : 1)
+      },
+    },
+  )
+  // The reference is for programmers, and must not crowd out what the staff looks for.
+  const isReference = ({ page }: Part) => Number(page.startsWith('reference/'))
+  return found
+    .flatMap(({ id }) => parts[id] ?? [])
+    .sort((one, other) => isReference(one) - isReference(other))
+    .slice(0, 12)
+}

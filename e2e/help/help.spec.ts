@@ -3,6 +3,7 @@ import { appOf } from '../drivers/electron-main'
 import { inMain } from '../drivers/in-main'
 import { expect, test } from '../fixtures'
 import { journey, onlyIn } from '../hosts'
+import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
@@ -54,3 +55,43 @@ test(
     await expect(help.getByRole('heading', { level: 1 })).toHaveText('After the sale')
   },
 )
+
+test('Help gives the cursor back, follows an exchange, and its way to a gift card’s balance works', async ({
+  startTill,
+}) => {
+  const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
+  await new SignInPage(page).signInAs('admin')
+  const counter = new CounterPage(page)
+  const help = page.getByRole('dialog', { name: 'Help' })
+  const press = async (...keys: string[]) => {
+    for (const key of keys) await page.keyboard.press(key)
+  }
+  async function readHelp(heading: string) {
+    await page.getByRole('button', { name: /appearance and sign-out/ }).click()
+    await page.getByRole('menuitem', { name: 'Help' }).click()
+    await expect.soft(help.getByRole('heading', { name: heading })).toBeInViewport()
+    await press('Escape')
+    await expect(help).toBeHidden()
+  }
+  await counter.openEvent('Night Freight')
+  await press('F1', 'Alt+a', 'Alt+g', '5', '0')
+  const code = page.getByLabel('Pre-printed code')
+  await code.fill('HELP-4711')
+  await readHelp('Selling tickets')
+  await expect.soft(code).toBeFocused()
+  await code.press('Enter')
+  await counter.expectTotal('€66.00')
+  await page.getByRole('button', { name: /Cash, exact/ }).click()
+  await counter.orderNumber()
+
+  await press('Control+k')
+  await page.getByRole('dialog').getByRole('combobox').fill('help-4711')
+  await page.getByRole('option', { name: /HELP-4711.*€50.00/ }).click()
+  await page
+    .getByRole('checkbox', { name: /^Choose (?!Gift|all)/ })
+    .first()
+    .check()
+  await press('Alt+x')
+  await expect(page).toHaveURL(/#\/counter/)
+  await readHelp('Exchange tickets')
+})

@@ -43,6 +43,8 @@ export interface Screen extends Placed {
   help: ManualPage
   /** Paths below it that another page of the manual explains. */
   helpAt?: Record<string, ManualPage>
+  /** The page for a task that the screen is in the middle of. */
+  helpNow?(): ManualPage | undefined
   /** Organisers have their own screens, and no others. */
   needs: RequiredRole | 'organiser'
   Component: ComponentType

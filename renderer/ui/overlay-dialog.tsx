@@ -1,5 +1,6 @@
 import { Dialog } from '@base-ui/react/dialog'
 import type { ComponentProps, ReactNode } from 'react'
+import { fieldLeft } from './field-left'
 import { floatingLook } from './floating-look'
 import { closeOverlay } from './overlay'
 
@@ -19,7 +20,7 @@ export function OverlayDialog({ title, width, children, ...focus }: OverlayDialo
           data-own-keys
           {...focus}
           // The next key is for the screen, and not for the menu that opened this.
-          finalFocus={false}
+          finalFocus={() => fieldLeft() ?? false}
           className={`${floatingLook} ${width} -translate-x-1/2 fixed top-20 left-1/2 z-30 grid gap-4 p-5`}
         >
           <Dialog.Title className="text-title">{title}</Dialog.Title>

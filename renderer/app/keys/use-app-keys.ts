@@ -3,6 +3,7 @@ import { carryOut } from '../../features/selling/keys/commands'
 import { commandOf, isKeptFromBrowser, rowOf } from '../../features/selling/keys/keys'
 import { trainingId } from '../../transport/training-memory'
 import { chordOf } from '../../ui/chord'
+import { noteFieldLeft } from '../../ui/field-left'
 import { focusPlace } from '../../ui/focus-place'
 import { hearKeys } from '../../ui/heard-keys'
 import { beginSearch, closeOverlay, isPaletteOpen, useOverlay } from '../../ui/overlay'
@@ -67,7 +68,9 @@ export function useAppKeys(): void {
       else carryOut(command)
       return true
     })
+    window.addEventListener('focusout', noteFieldLeft)
     return () => {
+      window.removeEventListener('focusout', noteFieldLeft)
       stopHearing()
       window.removeEventListener('keydown', last)
     }

@@ -1,5 +1,6 @@
 import type { Feature } from '../../declared/feature'
 import { loadedLater } from '../../ui/loaded-later'
+import { paletteText } from '../../ui/text'
 
 export const feature: Feature = {
   pages: [
@@ -20,6 +21,14 @@ export const feature: Feature = {
       help: 'office/codes#add-an-article',
       entry: { place: 60, name: words => words.manageText.pages.articles },
       Component: loadedLater('ArticlesPage', () => import('./articles-page')),
+    },
+  ],
+  finders: [
+    {
+      place: 70,
+      heading: paletteText.giftBalance,
+      screen: '/counter',
+      find: async (...asked) => (await import('./finders')).giftCard(...asked),
     },
   ],
 }

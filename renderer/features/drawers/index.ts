@@ -9,6 +9,7 @@ export const feature: Feature = {
       place: 40,
       path: '/drawer',
       help: 'counter/drawer',
+      helpAt: { '/drawer/count': 'counter/drawer#cash-up-count-and-close' },
       name: appText.screens.drawer,
       needs: 'cashier',
       Component: loadedLater('DrawerScreen', () => import('./drawer-screen')),

@@ -23,7 +23,8 @@ export function HelpDialog() {
   const below = screens.flatMap(({ helpAt = {} }) =>
     Object.entries(helpAt).map(([path, help]) => ({ path, help })),
   )
-  const own = [...below, ...useDeclared('pages'), ...screens].find(({ path }) =>
+  const current = screens.map(({ path, help, helpNow }) => ({ path, help: helpNow?.() ?? help }))
+  const own = [...below, ...useDeclared('pages'), ...current].find(({ path }) =>
     location.startsWith(path.replace(/\/\*\??$/, '')),
   )
   const [first] = useState(() => spotAt((user && own?.help) ?? contents))

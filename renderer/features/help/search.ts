@@ -12,6 +12,9 @@ const synonyms = new Map(
     promo: 'voucher',
     privacy: 'gdpr',
     dsgvo: 'gdpr',
+    pick: 'collect',
+    return: 'refund',
+    mistake: 'undo',
     show: 'event',
     delete: 'remove',
     duplicate: 'copy',
@@ -26,6 +29,9 @@ const wordsIn = (text: string) =>
     .toLowerCase()
     .split(/[^\p{L}\d]+/u)
     .filter(word => word && !fillers.has(word))
+
+const stemsOf = (text: string) => wordsIn(text).map(stemmer).join(' ')
+const labelsIn = (text: string) => (text.match(/\*[^*]+\*/g) ?? []).map(stemsOf)
 
 const index = new MiniSearch({
   fields: ['title', 'pageTitle', 'words'],
@@ -59,7 +65,7 @@ export function partsWith(words: string): Part[] {
       boostDocument(id) {
         const { page = '', words: text = '' } = parts[id] ?? {}
         // The words of a screen stand in italics, alone or at the end of a path.
-        const isLabel = asked.includes(' ') && text.toLowerCase().includes(`${asked}*`)
+        const isLabel = queries.length > 1 && labelsIn(text).some(label => label.endsWith(stemsOf(asked)))
         // A table's row that begins with a command or a flag defines it.
         const isDefined = text.includes(`\n| \`${asked}`)
         // Most readers are cashiers.

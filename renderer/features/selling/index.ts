@@ -5,7 +5,7 @@ import { followAside } from '../../stores/aside'
 import { followBaskets } from '../../stores/baskets'
 import { followEvents } from '../../stores/events'
 import { showHouse } from '../../stores/house'
-import { useTill } from '../../till/page-till'
+import { useExchange, useTill } from '../../till/page-till'
 import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText, basketText, paletteText } from '../../ui/text'
@@ -18,6 +18,7 @@ export const feature: Feature = {
       place: 10,
       path: '/counter',
       help: 'counter/selling',
+      helpNow: () => useExchange.getState().exchange && 'counter/after-the-sale#exchange-tickets',
       name: appText.screens.counter,
       needs: 'cashier',
       Component: CounterScreen,

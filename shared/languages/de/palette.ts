@@ -23,6 +23,7 @@ export const paletteText: Catalogue['paletteText'] = {
   reservations: 'Reservierungen',
   reserved: sum => `${sum} · reserviert`,
   events: 'Veranstaltungen',
+  giftBalance: 'Guthaben der Geschenkkarte',
   mentions: 'Veranstaltungen, in deren Programm das steht',
   orders: 'Aufträge',
   customers: 'Kunden',

@@ -23,6 +23,7 @@ export const paletteText = {
   reserved: (sum: string) => `${sum} · reserved`,
   events: 'Events',
   /** Found by words of their description. */
+  giftBalance: 'Left on the gift card',
   mentions: 'Events with this in their programme',
   orders: 'Orders',
   customers: 'Customers',

@@ -107,11 +107,13 @@ export const reportsContract = {
         seen: draft,
         paidBy,
         witness: witness.optional(),
+        /** Refuses to pay more cash than the safe holds by the books. */
+        unlessShort: z.boolean().optional(),
       }),
     )
     .output(z.looseObject({}))
     .errors({
-      ...refusing('EDITED_MEANWHILE', 'REPORTS_NOT_READY', 'PAPER_NUMBERS_NEEDED'),
+      ...refusing('EDITED_MEANWHILE', 'REPORTS_NOT_READY', 'PAPER_NUMBERS_NEEDED', 'HOLDS_LESS'),
       ...refusing('WITNESS_NEEDED', 'PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET'),
     }),
   /** Answers one SELECT over the copy, within ten seconds. */

@@ -138,7 +138,7 @@ function awaitingApproval(operationId: string, { day, at, by, amountMinor, curre
 }
 
 /** @throws Refusal `HOLDS_LESS` */
-async function requireHeld(
+export async function requireHeld(
   connection: Connection,
   drawer: number,
   { amountMinor, currency }: Pick<Movement, 'amountMinor' | 'currency'>,

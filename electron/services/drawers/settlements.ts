@@ -17,7 +17,7 @@ import { chainHash } from '../../keyspace/audit-chain'
 import type { WarehouseCalls } from '../../warehouse/protocol'
 import { carryOut } from './carry-out'
 import type { CashBook } from './cash-book'
-import { movementDetail, requireWitness, type Witnesses } from './movements'
+import { movementDetail, requireHeld, requireWitness, type Witnesses } from './movements'
 import type { DrawerOptions } from './options'
 import { readRange } from './records'
 
@@ -51,7 +51,7 @@ export function createSettlements(options: SettlementOptions): Settlements {
       return { settlements, last: kv && highest(keyspace.series.read(kv)) }
     },
 
-    async settle(by, { operationId, eventIds, seen, paidBy, witness }) {
+    async settle(by, { operationId, eventIds, seen, paidBy, witness, unlessShort }) {
       const { currency } = seen
       const isInCash = paidBy === 'cash' && seen.dueMinor !== 0
       if (isInCash) await requireWitness(options, by, Math.abs(seen.dueMinor), witness)
@@ -62,6 +62,8 @@ export function createSettlements(options: SettlementOptions): Settlements {
         const draft = draftOf(closed, { eventIds, currency, now, last: cash.series }, seen)
         if (!draft || !hasNews(draft) || chainHash(draft) !== chainHash(seen))
           throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.settlement() })
+        if (unlessShort && isInCash && draft.dueMinor > 0)
+          await requireHeld(connection, safe, { amountMinor: draft.dueMinor, currency })
         const movement = isInCash ? payAtSafe(cash, draft, witness?.username) : undefined
         const { at, terminalId, version } = cash.now
         const occasion = { house: house().venueName ?? '', at, by: by.username, terminalId, version }

@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import { newId } from '#shared/base/ids'
 import type { QuotaRow } from '#shared/organisers/contract'
 import { blockedAtOnce } from '#shared/selling/block'
@@ -15,6 +14,7 @@ import { booksText, organisersText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useChecked } from '../../ui/use-form'
 import { useRead } from '../../ui/use-latest'
+import { unsavedDrafts } from '../../ui/use-unsaved'
 
 const text = organisersText.quotas
 const { headings } = booksText
@@ -62,8 +62,11 @@ export function QuotasCard({ presenter }: { presenter: string }) {
   )
 }
 
+const useUnsaved = unsavedDrafts<string>()
+
 function QuotaField({ row, onSave }: { row: QuotaRow; onSave(places: number): Promise<boolean> }) {
-  const [typed, setTyped] = useState<string>()
+  const [typed, change] = useUnsaved(`${row.eventId} ${row.ticketType}`)
+  const setTyped = (next: string | undefined) => change(() => next)
   const most = Math.min(row.places + row.free, blockedAtOnce)
   const places = typed === undefined ? row.places : (typedCount(typed) ?? Number.NaN)
   const { problems, submit } = useChecked(

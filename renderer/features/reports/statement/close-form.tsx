@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { isRefusal } from '#shared/contract/refusals'
 import type { Draft } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
@@ -8,6 +9,7 @@ import { terminal } from '../../../transport'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { CheckBox } from '../../../ui/check-box'
+import { Doubt, unlessDoubtful } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { LockedCallout } from '../../../ui/locked-callout'
 import { reportsText } from '../../../ui/text/later'
@@ -36,25 +38,32 @@ export function CloseForm({ draft, eventIds, onClosed }: CloseProps) {
   const isWitnessed = !isTransfer && Math.abs(draft.dueMinor) >= witnessFromMinor && others.length > 0
   const witness = { ...typed, username: typed.username || (others[0]?.username ?? '') }
   const figures = JSON.stringify(draft)
-  const { state, busy, run } = useAction(async () => {
+  const { state, busy, run } = useAction(async (unlessShort: boolean): Promise<void> => {
     const wish = { seen: draft, paidBy: isTransfer ? 'transfer' : 'cash' } as const
-    await terminal.reports.settle({
-      ...wish,
-      eventIds: [...eventIds],
-      operationId: ids.idFor(wish),
-      ...(isWitnessed && { witness }),
-    })
+    try {
+      await terminal.reports.settle({
+        ...wish,
+        eventIds: [...eventIds],
+        operationId: ids.idFor(wish),
+        unlessShort,
+        ...(isWitnessed && { witness }),
+      })
+    } catch (failure) {
+      if (!isRefusal(failure, 'HOLDS_LESS')) throw failure
+      return unlessDoubtful(text.safeIsShort, () => run(false))
+    }
     ids.done()
     onClosed(draft)
   })
   const isLocked = useIsLocked('settlement')
   const isChecked = checked === figures && !isLocked
-  usePageKeys({ 'Ctrl+Enter': isChecked && !busy && run })
+  usePageKeys({ 'Ctrl+Enter': isChecked && !busy && (() => run(true)) })
   if (isLocked) return <LockedCallout kind="settlement" />
   return (
     <div className="grid gap-2 border-line border-t pt-3 print:hidden">
       {isWitnessed && <ApprovalFields approvers={others} value={witness} onValue={setTyped} />}
       <FailureCallout state={state} />
+      <Doubt key={figures} />
       <div className="flex items-end justify-between gap-4">
         <div>
           <CheckBox label={text.byTransfer} checked={isTransfer} onChecked={setTransfer} />
@@ -64,7 +73,13 @@ export function CloseForm({ draft, eventIds, onClosed }: CloseProps) {
             onChecked={is => setChecked(is ? figures : '')}
           />
         </div>
-        <Button kind="primary" keys="Ctrl+Enter" disabled={!isChecked} busy={busy} onClick={() => void run()}>
+        <Button
+          kind="primary"
+          keys="Ctrl+Enter"
+          disabled={!isChecked}
+          busy={busy}
+          onClick={() => void run(true)}
+        >
           {draft.supplement > 0 ? text.closeSupplement : text.close}
         </Button>
       </div>

@@ -167,6 +167,8 @@ export const reportsText: Catalogue['reportsText'] = {
       'Einige dieser Veranstaltungen sind schon abgerechnet. Kreuzen Sie nur offene an, oder nur die einer Abrechnung.',
     changedSince: number => `Abrechnung ${number} ist abgeschlossen. Das hat sich seither geändert:`,
     unchangedSince: number => `Abrechnung ${number} ist abgeschlossen. Seither hat sich nichts geändert.`,
+    safeIsShort:
+      'Laut den Büchern liegt weniger im Tresor. Zahlen Sie wirklich bar und nicht per Überweisung?',
     byTransfer: 'Per Überweisung, nicht bar am Tresor',
     isRight: 'Diese Zahlen stimmen. Nach dem Abschluss lassen sie sich nicht mehr ändern.',
     close: 'Abrechnung abschließen',

@@ -106,9 +106,16 @@ test('a new computer restores the house from its first screen, and leads to what
   })
 
   await test.step('a search says that the old till’s order may be lost', async () => {
+    const firstNumber = await new CounterPage(page).orderNumber()
     await orders.open()
     await orders.search.fill(`${lostId}-099999`)
     await expect(page.getByText('may have been lost in the restore')).toBeVisible()
+    await page.keyboard.press('Control+k')
+    const palette = page.getByRole('dialog')
+    // The new till has skipped its own first numbers.
+    await palette.getByRole('combobox').fill(firstNumber.replace(/4$/, '3'))
+    await expect(palette).toContainText('may have been lost in the restore')
+    await page.keyboard.press('Escape')
   })
 
   await test.step('the count, the Z report and the day blame the backup', async () => {

@@ -74,6 +74,12 @@ test('Help gives the cursor back, follows an exchange, and its way to a gift car
     await expect(help).toBeHidden()
   }
   await counter.openEvent('Night Freight')
+  await readHelp('Selling tickets')
+  await press('Control+k')
+  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused()
+  await press('Escape')
+  await expect(page.getByRole('dialog')).toBeHidden()
+  await expect(page.getByRole('button', { name: /appearance and sign-out/ })).not.toBeFocused()
   await press('F1', 'Alt+a', 'Alt+g', '5', '0')
   const code = page.getByLabel('Pre-printed code')
   await code.fill('HELP-4711')

@@ -99,8 +99,8 @@ export const faults: Readonly<Record<string, Fault>> = {
     edits: [
       {
         file: 'renderer/features/selling/tender/split-panel.tsx',
-        now: 'clearDigits()\n        onPay(parts)',
-        was: 'onPay(parts)',
+        now: 'clearDigits()\n        onPay(paying.parts)',
+        was: 'onPay(paying.parts)',
       },
       {
         file: 'renderer/features/selling/desk.ts',

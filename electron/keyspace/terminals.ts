@@ -5,7 +5,7 @@ import { lostSale } from '#shared/backups/lost-sale'
 import { id, nameId } from '#shared/base/ids'
 import { answeredDeviceKind } from '#shared/cards/card-device'
 import { cardTerminalSettings } from '#shared/cards/card-terminal'
-import { doubtedDays } from '#shared/drawers/last-numbers'
+import { doubtedDays, skippedPapers } from '#shared/drawers/last-numbers'
 import { posting } from '#shared/drawers/posting'
 import { instant } from '#shared/events/event'
 import { printerSettings } from '#shared/paper/printer'
@@ -71,6 +71,7 @@ export const terminal = aggregate(
     gap: z.looseObject({ lastShift: z.number().int(), days: doubtedDays }).optional(),
     /** The restored cluster that the till joined, until it is told whether a lost till has printed under its id. */
     ownPaperDueIn: z.string().optional(),
+    skippedPapers: skippedPapers.optional(),
   }),
   {
     kept: true,

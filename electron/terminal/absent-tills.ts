@@ -62,11 +62,14 @@ export async function papersDue(
 }
 
 /** The same for this till, if it joined after the restore and has not been told its own numbers. */
-export async function ownPaperDue(options: Uses<'connection' | 'replica' | 'terminalId'>) {
+export async function ownPaperDue(
+  options: Uses<'connection' | 'replica' | 'terminalId'>,
+  skippedPapers: StoredTerminal['skippedPapers'],
+) {
   const { tills, since } = await readTills(options)
   return tills
     .filter(({ till }) => till.terminalId === options.terminalId && till.ownPaperDueIn === since.clusterId)
-    .map(({ changed }) => changed({ ownPaperDueIn: undefined }))
+    .map(({ changed }) => changed({ ownPaperDueIn: undefined, skippedPapers }))
 }
 
 /** Ends the wait for a till, and for the terminals that it hosts. @throws Refusal as `editTill` does */

@@ -13,6 +13,8 @@ export const leftOpen = z.looseObject({
   lostTills: z.array(z.string()).optional(),
   skippedZ: skipped,
   skippedMovements: skipped.optional(),
+  /** The last numbers of the orders, receipts and invoices that an earlier computer made under a till's id. */
+  skippedPapers: z.array(z.string()).optional(),
   /** Cash whose shift is neither open nor closed. */
   strayCash: z.array(z.object({ shift: z.number(), amountMinor: z.number(), currency: z.string() })),
 })
@@ -25,12 +27,22 @@ type Sentences = {
   lostTills(names: readonly string[]): string
   skippedZ(from: number, to: number): string
   skippedMovements(from: number, to: number): string
+  skippedPapers(upTo: readonly string[]): string
   strayCash(shift: number, sum: string): string
 }
 
 /** One sentence for each thing that is open, the most urgent first. */
 export function leftOpenIn(
-  { tills, sales, conflicts, lostTills = [], skippedZ, skippedMovements = [], strayCash }: LeftOpen,
+  {
+    tills,
+    sales,
+    conflicts,
+    lostTills = [],
+    skippedZ,
+    skippedMovements = [],
+    skippedPapers = [],
+    strayCash,
+  }: LeftOpen,
   text: Sentences,
   money: (minor: number, currency: string) => string,
 ): string[] {
@@ -41,6 +53,7 @@ export function leftOpenIn(
     ...skippedZ.map(({ from, to }) => text.skippedZ(from, to)),
     ...skippedMovements.map(({ from, to }) => text.skippedMovements(from, to)),
     ...(lostTills.length > 0 ? [text.lostTills(lostTills)] : []),
+    ...(skippedPapers.length > 0 ? [text.skippedPapers(skippedPapers)] : []),
     ...strayCash.map(own => text.strayCash(own.shift, money(own.amountMinor, own.currency))),
   ]
 }
@@ -49,6 +62,6 @@ export function leftOpenIn(
 export function standingOf(open: LeftOpen | undefined): 'waiting' | 'gaps' | undefined {
   if (!open) return undefined
   if (open.tills.length + open.sales.length + open.conflicts > 0) return 'waiting'
-  const gaps = [open.lostTills, open.skippedZ, open.skippedMovements, open.strayCash]
+  const gaps = [open.lostTills, open.skippedZ, open.skippedMovements, open.skippedPapers, open.strayCash]
   return gaps.some(list => list?.length) ? 'gaps' : undefined
 }

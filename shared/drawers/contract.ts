@@ -9,7 +9,7 @@ import { instant } from '../events/event'
 import { paymentMethod } from '../orders/order'
 import { doneAlone } from './alone'
 import { cause } from './causes'
-import { doubtedDays, skippedNumbers } from './last-numbers'
+import { doubtedDays, skippedNumbers, skippedPapers } from './last-numbers'
 import { madeKind, movement, needsReason, witness } from './movement'
 import { paperNumbers, somePaperNumbers } from './paper-numbers'
 import { closing, shiftReport } from './report'
@@ -49,6 +49,7 @@ const drawersState = z.looseObject({
   lostTills: z
     .array(z.looseObject({ terminalId: id, name: z.string(), days: doubtedDays.optional() }))
     .optional(),
+  skippedPapers: z.array(skippedPapers.extend({ terminalId: id, name: z.string() })).optional(),
   skippedZ: z.array(skippedNumbers).optional(),
   skippedMovements: z.array(skippedNumbers).optional(),
 })

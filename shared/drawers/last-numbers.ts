@@ -35,3 +35,6 @@ export function highest(...all: readonly LastNumbers[]): LastNumbers {
     lastSupplements: Object.fromEntries(supplemented.map(n => [n, of(own => own.lastSupplements?.[n])])),
   }
 }
+
+/** A till's last order, receipt or invoice that exists only on paper, because another computer had the till's id before. */
+export const skippedPapers = z.looseObject({ upTo: z.array(z.string()), days: doubtedDays })

@@ -38,6 +38,7 @@ export function leftOpenOf({ restore, drawers }: Facts, clusterId: string): Left
     conflicts: restore.conflicts,
     skippedZ: skipped('lastZ'),
     skippedMovements: skipped('lastMovement'),
+    skippedPapers: restore.tills.flatMap(till => till.skippedPapers?.upTo ?? []),
     lostTills: restore.tills.filter(isGivenUp).map(tillName),
     strayCash: [...restore.cash.values()]
       .filter(({ shift, amountMinor }) => amountMinor !== 0 && !shifts.has(markText(shift)))

@@ -87,6 +87,7 @@ it('gives no number again on a new computer, whose id a dead till had, and names
   const { skippedZ, today } = await drawersWhen(page, state => !state.asksPaperOf)
   expect(skippedZ).toEqual([{ from: 1, to: 1, days: [today, today] }])
   expect(await auditOf(house)).toMatch(/gaps in the books:\n {2}Z report 1 is missing/)
+  expect(await auditOf(house)).toContain('up to T12-000001, T12-R000001 and T12-I000004 were skipped')
 }, 240_000)
 
 it('asks nothing with all tills on, and once after each restore without one', async () => {

@@ -25,6 +25,10 @@ export function asksOwnPaperOf(options: Uses<'replica' | 'terminalId'>) {
   return tills.length > 0 ? tills.map(tillName) : undefined
 }
 
+const letters = { lastOrder: '', lastReceipt: 'R', lastInvoice: 'I' }
+const printed = (terminalId: string, series: keyof typeof letters, number: number) =>
+  `${terminalId}-${letters[series]}${String(number).padStart(6, '0')}`
+
 /**
  * After a restore, a person reads from paper what an absent till cannot tell. That includes this till's own numbers:
  * two new computers that restore the same backup, one after the other, get the same id.
@@ -55,10 +59,12 @@ export function createPaperNumbers(
         for (let tries = 0; tries < editTries; tries++) {
           const { series, known, asRead } = await readInTurn()
           const gap = { lastShift: series.lastShift, days: await daysInDoubt(options) }
-          const due = [...(await papersDue(options, gap)), ...(await ownPaperDue(options))]
-          if (await book.wasAdministered(operationId)) return
           const paper = { ...known, ...numbers }
           const isHigher = (name: PaperSeries) => paper[name] > known[name]
+          const upTo = tillSeries.filter(isHigher).map(name => printed(options.terminalId, name, paper[name]))
+          const onPaper = upTo.length > 0 ? { upTo, days: gap.days } : undefined
+          const due = [...(await papersDue(options, gap)), ...(await ownPaperDue(options, onPaper))]
+          if (await book.wasAdministered(operationId)) return
           const [skipsOwn, skipsHouse] = [tillSeries.some(isHigher), houseSeries.some(isHigher)]
           // Somebody else has answered. That is only worth a refusal if this answer knows more.
           if (due.length === 0 && !skipsOwn && !skipsHouse) return

@@ -136,6 +136,9 @@ function stateOf(
     lostTills: [...state.terminals.values()]
       .filter(isGivenUp)
       .map(till => ({ terminalId: till.terminalId, name: till.name, days: till.gap?.days })),
+    skippedPapers: [...state.terminals.values()].flatMap(({ terminalId, name, skippedPapers }) =>
+      skippedPapers ? { terminalId, name, ...skippedPapers } : [],
+    ),
     skippedZ: series?.skippedZ,
     skippedMovements: series?.skippedMovements,
     people: Object.fromEntries([...state.staff.values()].map(({ username, name }) => [username, name])),

@@ -2,15 +2,18 @@ import { Dialog } from '@base-ui/react/dialog'
 import { Search } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import type { Screen } from '../../declared/feature'
+import { useLostHint } from '../../features/orders/find/use-lost-hint'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
 import { Kbd } from '../../ui/kbd'
 import { closeOverlay, useOverlay } from '../../ui/overlay'
 import { paletteText } from '../../ui/text'
+import { useFocusBack } from '../../ui/use-focus-back'
 import { type Entry, useGroups } from './use-groups'
 
 /** Finds any event, order or customer, and runs any action that is possible now. It takes all keys while open. */
 export function Palette({ screens }: { screens: readonly Screen[] }) {
+  useFocusBack()
   return (
     <Dialog.Root open onOpenChange={open => open || closeOverlay()}>
       <Dialog.Portal>
@@ -18,6 +21,7 @@ export function Palette({ screens }: { screens: readonly Screen[] }) {
         <Dialog.Popup
           aria-label={paletteText.title}
           data-own-keys
+          finalFocus={false}
           className={classes(
             floatingLook,
             '-translate-x-1/2 fixed top-20 left-1/2 z-30 flex max-h-120 w-150 max-w-[calc(100vw_-_--spacing(8))] flex-col overflow-hidden',
@@ -36,6 +40,7 @@ function Content({ screens }: { screens: readonly Screen[] }) {
   const { groups, search } = useGroups(screens, text)
   const entries = groups.flatMap(own => own.entries)
   const active = entries.find(({ id }) => id === activeId) ?? entries[0]
+  const lostHint = useLostHint(text.trim())
   const listId = useId()
   const listRef = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -118,7 +123,7 @@ function Content({ screens }: { screens: readonly Screen[] }) {
           (search === 'complete' ? (
             <>
               <strong className="block text-label">{paletteText.nothing(text.trim())}</strong>
-              <span className="text-ink-faint text-meta">{paletteText.nothingHint}</span>
+              <span className="text-ink-faint text-meta">{lostHint ?? paletteText.nothingHint}</span>
             </>
           ) : (
             <span className="text-ink-faint text-meta">{paletteText.looking}</span>

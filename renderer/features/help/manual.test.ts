@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
+import { askedAs } from './asked-as'
 import { contents, pageAsHtml, spotAt } from './manual'
 import { partsWith } from './search'
 
-it('has the page and the heading that each screen names', () => {
+it('has the page and the heading that each screen and each everyday question names', () => {
   const declarations = import.meta.glob<string>('../*/index.ts', {
     eager: true,
     query: '?raw',
@@ -12,7 +13,9 @@ it('has the page and the heading that each screen names', () => {
     ...Object.values(declarations)
       .join('')
       .matchAll(/'((?:counter|office|operating)\/.+?)'/g),
-  ].map(([, page = '']) => page)
+  ]
+    .map(([, page = '']) => page)
+    .concat(Object.keys(askedAs))
   expect(named.length).toBeGreaterThan(20)
   expect(named.filter(address => !pageAsHtml(spotAt(address).page).startsWith('<h1>'))).toEqual([])
   expect(named.filter(address => address.includes('#') && spotAt(address).place === 0)).toEqual([])
@@ -52,6 +55,8 @@ it.each([
   ['booking fee', 'Set booking fee and tax'],
   ['comp', 'Prices and extras'],
   ['complimentary', 'Prices and extras'],
+  ['how do I change a seat', 'Exchange tickets'],
+  ['e-mail a ticket', 'Find the order'],
   ['comps', 'Prices and extras'],
   ['cancel a show', 'Close, remove or cancel an event'],
   ['delete event', 'Close, remove or cancel an event'],

@@ -1,6 +1,7 @@
 import MiniSearch from 'minisearch'
 import { stemmer } from 'stemmer'
-import { type Part, parts } from './manual'
+import { askedAs } from './asked-as'
+import { type Part, parts, spotAt } from './manual'
 
 const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', 'of'])
 /** Other houses' words for what the manual calls by one name. */
@@ -27,6 +28,7 @@ const synonyms = new Map(
 const wordsIn = (text: string) =>
   text
     .toLowerCase()
+    .replaceAll('e-mail', 'email')
     .split(/[^\p{L}\d]+/u)
     .filter(word => word && !fillers.has(word))
 
@@ -75,8 +77,15 @@ export function partsWith(words: string): Part[] {
   )
   // The reference is for programmers, and must not crowd out what the staff looks for.
   const isReference = ({ page }: Part) => Number(page.startsWith('reference/'))
-  return found
+  const ranked = found
     .flatMap(({ id }) => parts[id] ?? [])
     .sort((one, other) => isReference(one) - isReference(other))
-    .slice(0, 12)
+  return [...new Set([...partsAskedAs(asked), ...ranked])].slice(0, 12)
+}
+
+function partsAskedAs(words: string): Part[] {
+  return Object.entries(askedAs)
+    .filter(([, phrases]) => phrases.map(stemsOf).includes(stemsOf(words)))
+    .map(([address]) => spotAt(address))
+    .flatMap(spot => parts.filter(({ page, place }) => page === spot.page && place === spot.place))
 }

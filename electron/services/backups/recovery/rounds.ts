@@ -64,7 +64,7 @@ export function createRounds(options: RoundsOptions) {
     await writeEra(connection, reading, { ...era, outcome }, asking)
     log.warn(
       { 'event.action': 'changes-replayed', count: cameBack.size },
-      'changes have come back from the journals',
+      'the tills have compared their journals with the cluster',
     )
   }
 

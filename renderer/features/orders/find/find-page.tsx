@@ -1,8 +1,5 @@
 import { Inbox, ScanSearch } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { tillName } from '#shared/backups/awaited'
-import { useDrawers } from '../../../stores/drawers'
-import { useMissing } from '../../../stores/missing'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { Chip } from '../../../ui/chip'
@@ -10,11 +7,12 @@ import { dayAndTime } from '../../../ui/dates'
 import { Spinner } from '../../../ui/spinner'
 import { named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
-import { leftOpenText, ordersText } from '../../../ui/text/later'
+import { ordersText } from '../../../ui/text/later'
 import { refresh, showRecent, useFinding } from './finding'
 import { MissingOrder } from './missing-order'
 import { type ListHandle, OrderList } from './order-list'
 import { SearchBar } from './search-bar'
+import { useLostHint } from './use-lost-hint'
 
 /** The order search and its results; without a search text, the latest orders. */
 export function FindPage() {
@@ -97,12 +95,8 @@ function NotSold() {
 const scannedLength = 60
 
 function Nothing({ text }: { text: string }) {
-  const givenUp = useDrawers(house => house?.lostTills) ?? []
-  const awaited = useMissing(({ tills }) => tills)
   const isScanned = text.length > scannedLength && !text.includes(' ')
-  const absent = [...givenUp, ...awaited].filter(
-    ({ terminalId }) => isScanned || text.toUpperCase().startsWith(`${terminalId}-`),
-  )
+  const lostHint = useLostHint(text, isScanned)
   if (text === '')
     return (
       <Empty icon={<Inbox size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.nothingYet}>
@@ -112,9 +106,7 @@ function Nothing({ text }: { text: string }) {
   return (
     <Empty icon={<ScanSearch size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.nothing(text)}>
       {isScanned && `${ordersText.nothingScanned} `}
-      {absent.length > 0
-        ? leftOpenText.lostOrder(absent.map(tillName))
-        : !isScanned && ordersText.nothingHint}
+      {lostHint ?? (!isScanned && ordersText.nothingHint)}
     </Empty>
   )
 }

@@ -67,6 +67,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     !days || (days[0] <= day && day <= days[1])
   const gaps = {
     lostTills: drawers.lostTills?.filter(isOfDay).map(tillName),
+    skippedPapers: drawers.skippedPapers?.filter(isOfDay).flatMap(({ upTo }) => upTo),
     skippedZ: drawers.skippedZ?.filter(isOfDay) ?? [],
     skippedMovements: drawers.skippedMovements?.filter(isOfDay),
   }

@@ -27,6 +27,8 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
     from === to
       ? `Geldbewegung ${from} fehlt; ihre Nummer wurde übersprungen.`
       : `Die Geldbewegungen ${from} bis ${to} fehlen; ihre Nummern wurden übersprungen.`,
+  skippedPapers: upTo =>
+    `Die Nummern bis ${listOf(upTo)} wurden übersprungen. Ihre Aufträge, Belege und Rechnungen gibt es nur auf Papier.`,
   lostTills: names =>
     `Aufträge, Belege und Rechnungen von ${listOf(names)} aus der Zeit nach der Sicherung fehlen, soweit keine andere Kasse sie zurückgebracht hat.`,
   lostOrder: tills =>

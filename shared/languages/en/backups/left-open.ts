@@ -28,6 +28,8 @@ export const leftOpenText = {
     from === to
       ? `Cash movement ${from} is missing, and its number was skipped.`
       : `Cash movements ${from} to ${to} are missing, and their numbers were skipped.`,
+  skippedPapers: (upTo: readonly string[]) =>
+    `The numbers up to ${listOf(upTo)} were skipped. Their orders, receipts and invoices exist only on paper.`,
   lostTills: (names: readonly string[]) =>
     `Orders, receipts and invoices that ${listOf(names)} made after the backup are missing, unless another till brought them back.`,
   lostOrder: (tills: readonly string[]) =>

@@ -1,3 +1,4 @@
+import { basketEnded } from '#shared/selling/actions'
 import { allUnder } from '../../../cluster/all-under'
 import { limits } from '../../../cluster/connection/limits'
 import { ClusterFailure, type Compare, type KeyValue, type Op } from '../../../cluster/model'
@@ -100,6 +101,7 @@ export async function replay(
 
   for (const whole of changes) {
     const change = withoutForgotten(whole, forgotten)
+    if (!era.outcome) await endBasketsOf(options, change)
     while (!(await tryOrList(change)))
       if ((await connection.get(eraKey))?.modRevision !== reading.modRevision) return false
   }
@@ -158,6 +160,15 @@ async function endHoldsOn(
   const leases = new Set(writes.flatMap(({ key }) => (claim.parts(key) && keys.get(key)?.leaseId) ?? []))
   for (const leaseId of leases) await connection.leases.revoke(leaseId)
   return leases.size > 0
+}
+
+/** A basket of the backup that was recalled, handed on or freed since must not hold its places again. */
+async function endBasketsOf({ connection }: ReplayOptions, change: Change): Promise<void> {
+  for (const { subject, detail } of valuesOf(change, audit)) {
+    if (!basketEnded.safeParse(detail).success) continue
+    const leaseId = keyspace.basket.parts(subject) && (await connection.get(subject))?.leaseId
+    if (leaseId) await connection.leases.revoke(leaseId)
+  }
 }
 
 const comparedSinglyUpTo = 50

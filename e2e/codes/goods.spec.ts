@@ -44,6 +44,14 @@ test(
       await expect(page.getByText('Give back €50.00 from the drawer.')).toBeVisible()
     })
 
+    await test.step('a programme alone has a receipt', async () => {
+      await go('/counter')
+      await counter.openEvent('Night Freight')
+      await press('Alt+a', '1')
+      await button(/Cash, exact/).click()
+      await expect(page.getByRole('status', { name: 'Printing' })).toContainText('Receipt')
+    })
+
     await test.step('a basket with a programme is put aside, is reserved, takes a deposit by card, and then asks for the rest', async () => {
       await go('/counter')
       await counter.openEvent('Night Freight')

@@ -19,7 +19,7 @@ export const notification = aggregate(
 )
 export type StoredSubscription = ReturnType<typeof notification.read>
 
-/** The `eventId` of a notification that is about no event: earlier releases need one. */
+/** The `eventId` of a notification or a purchase that is about no event. */
 export const noEvent = '-'
 export const textAtMost = 500
 

@@ -3,6 +3,7 @@ import { keptLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
 import { claimTextsOf } from './claim-texts'
 import { claim, slotPart } from './inventory'
+import { noEvent } from './notifications'
 import { purchase } from './people'
 
 /** The key of a place's claim. */
@@ -24,7 +25,9 @@ export function purchasesOf(order: Order): Map<string, string> {
   const { buyer, orderId, number, status, startedAt, totalMinor, currency } = order
   if (buyer === undefined) return new Map()
   const purchases = new Map<string, string>()
-  for (const eventId of new Set(order.lines.map(line => line.eventId))) {
+  for (const eventId of order.isListedWithoutEvent
+    ? [noEvent]
+    : new Set(order.lines.map(line => line.eventId))) {
     const tickets = new Map<string, { ticketType: string; priceType: string; quantity: number }>()
     for (const line of order.lines) {
       if (line.eventId !== eventId) continue

@@ -264,6 +264,8 @@ export const order = z.looseObject({
   note: z.string().max(500).optional(),
   /** The number of the reservation from which these tickets were split off. */
   splitFrom: z.string().max(40).optional(),
+  /** It has no tickets, and is listed under its buyer all the same. Below level 5 such an order is not listed. */
+  isListedWithoutEvent: z.boolean().optional(),
   /** Its customer was erased. Only the invoice may still name them, for as long as bookkeeping needs it. */
   erasedAt: instant.optional(),
   invoice: invoice.optional(),

@@ -46,6 +46,7 @@ export interface Order extends Owner {
   status: string
   terminalId: string
   buyer: string | undefined
+  isListedWithoutEvent?: boolean | undefined
   startedAt: string
   totalMinor: number
   /** The terminal that took the money, and the total before any exchange. */

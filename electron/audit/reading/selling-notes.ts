@@ -103,6 +103,7 @@ function orderOf({ key, value, createRevision }: Read<StoredOrder>, book: Notebo
     status,
     terminalId,
     buyer,
+    isListedWithoutEvent: value.isListedWithoutEvent,
     startedAt,
     currency,
     totalMinor,

@@ -1,5 +1,5 @@
 import { coded } from '#shared/languages/coded'
-import { keyspace } from '../../keyspace'
+import { keyspace, noEvent } from '../../keyspace'
 import { type Facts, type Order, purchaseText } from '../reading/facts'
 import type { Rule } from '../rule'
 
@@ -26,7 +26,7 @@ const purchaseIndex: Rule<Facts> = {
 function* purchasesOf(order: Order): Generator<[purchaseKey: string, text: string]> {
   const { buyer, orderId, startedAt: at, lines } = order
   if (buyer === undefined) return
-  for (const eventId of new Set(lines.map(line => line.eventId))) {
+  for (const eventId of order.isListedWithoutEvent ? [noEvent] : new Set(lines.map(line => line.eventId))) {
     const tickets = new Map<string, { ticketType: string; priceType: string; quantity: number }>()
     for (const line of lines) {
       if (line.eventId !== eventId) continue

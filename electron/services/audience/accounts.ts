@@ -95,6 +95,7 @@ export function createAccounts(parts: AudienceParts, visit: Visit) {
     },
     purchases: async () => ({
       orders: (await customers.orders(me()))
+        .filter(({ lines }) => lines.length > 0)
         // A basket whose card was declined is no purchase.
         .filter(({ status, reservedUntil }) => status !== 'released' || reservedUntil)
         .map(order => shownOrder(parts, order)),

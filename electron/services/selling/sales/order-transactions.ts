@@ -49,6 +49,7 @@ export interface Sale {
   /** Who approved the sale's comps. */
   approvedBy?: string | undefined
   buyer?: string | undefined
+  isListedWithoutEvent?: boolean
   language?: string | undefined
   startedAt: string
   at: string
@@ -93,6 +94,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     startedAt,
     currency,
     ...(buyer !== undefined && { buyer }),
+    ...(sale.isListedWithoutEvent && { isListedWithoutEvent: true }),
     ...(sale.callId && { callId: sale.callId }),
     ...(sale.language && { language: sale.language }),
     ...(making.status === 'sold' && { settledAt: at }),

@@ -2,9 +2,11 @@ import type { Order } from '#shared/orders/order'
 import { owedMinor, type Priced } from '#shared/orders/order-rules'
 import { charged } from '#shared/selling/charges'
 import { compsIn } from '#shared/users/yes'
+import { levels } from '../../../keyspace'
 import { houseCharges } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
 import { houseClockMs } from '../../../terminal/house-clock'
+import { reaches } from '../../../terminal/house-level'
 import type { TerminalParts } from '../../../terminal/uses'
 import type { OpenBaskets } from '../baskets/open-basket'
 import { giftsSpent } from '../changes/gifts'
@@ -22,7 +24,7 @@ export interface SalesOptions extends TerminalParts {
 }
 
 export function saleOf(
-  { terminalId, clock }: SalesOptions,
+  { terminalId, clock, replica }: SalesOptions,
   seller: Approved,
   orderId: string,
   what: Pick<
@@ -48,6 +50,9 @@ export function saleOf(
     at: instantOf(clock),
     ...approvalOf(seller, actionOf(what.making), { comps: compsIn(what.lines) }),
     ...what,
+    // A till of 0.10.0 would not keep that entry up to date, and its audit would object to it.
+    isListedWithoutEvent:
+      what.lines.length === 0 && what.buyer !== undefined && reaches(replica.state, levels.changes),
   }
 }
 

@@ -38,6 +38,7 @@ function Quiet({ job, sale, hasPrinter }: { job: PaperJob | undefined; sale: Sal
   const isOpen = useTill(state => state.sale.step === 'open')
   const what = documentOf(sale)
   const Icon = job?.state === 'printed' ? PrinterCheck : job ? Printer : FileText
+  const name = sale.as === 'reserved' ? 'reservation' : what
   return (
     <section
       role="status"
@@ -46,15 +47,15 @@ function Quiet({ job, sale, hasPrinter }: { job: PaperJob | undefined; sale: Sal
     >
       <Icon aria-hidden className="size-4 shrink-0 text-ink-faint" />
       <p className="min-w-0 grow truncate">
-        {job ? printingText.title(job) : printingText.noJob(what, hasPrinter)}
+        {job ? printingText.title(job) : printingText.noJob(name, hasPrinter)}
       </p>
       <Button
         kind="quiet"
         size="tight"
         keys={isOpen ? keyOf('document') : undefined}
         busy={making}
-        aria-label={printingText.asDocument(what)}
-        title={printingText.asDocument(what)}
+        aria-label={printingText.asDocument(name)}
+        title={printingText.asDocument(name)}
         onClick={() => void openDocument(sale.orderId, what)}
       >
         {printingText.document}

@@ -46,7 +46,12 @@ const drawerPaperIs = {
   failed: 'ist nicht gedruckt',
 }
 
-const documentNames = { tickets: 'Tickets', receipt: 'Reservierung', invoice: 'Rechnung' }
+const documentNames = {
+  tickets: 'Tickets',
+  receipt: 'Beleg',
+  reservation: 'Reservierung',
+  invoice: 'Rechnung',
+}
 
 export const printingText: Catalogue['printingText'] = {
   label: 'Druck',

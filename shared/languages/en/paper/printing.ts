@@ -1,7 +1,7 @@
 import type { PaperJob, PrinterView } from '../../../paper/contract'
 import { count, counted, isOne, listOf } from '../format'
 
-type LastDocument = 'tickets' | 'receipt' | 'invoice'
+type LastDocument = 'tickets' | 'receipt' | 'reservation' | 'invoice'
 
 const papers = ({ tickets, gifts, receipt }: PaperJob) => {
   const pieces = [tickets && counted(tickets, 'ticket'), gifts && counted(gifts, 'gift card')].flatMap(
@@ -38,7 +38,8 @@ const drawerPaperIs: Record<PaperJob['state'], string> = {
 
 const documentNames: Record<LastDocument, string> = {
   tickets: 'Tickets',
-  receipt: 'Reservation',
+  receipt: 'Receipt',
+  reservation: 'Reservation',
   invoice: 'Invoice',
 }
 

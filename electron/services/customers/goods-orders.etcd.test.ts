@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { booksOf, step } from '../../testing/restored-trade'
+import { startRestoringHouse } from '../../testing/restoring-house'
+import { cash } from '../../testing/terminal'
+
+it('finds an order without tickets under its buyer, also after a void, and erases its note with her', async () => {
+  await using house = await startRestoringHouse()
+  const { page } = await house.start('north')
+  const [username, orderId] = [newId(), newId()]
+  await page.customers.create({ username, name: 'Wilma Zorn' })
+  const goods = [{ kind: 'gift' as const, code: 'PLASTIC-1', priceMinor: 40_00 }]
+  await page.selling.sellGoods({ orderId, goods, currency: 'EUR', buyer: username, payments: cash(40_00) })
+  const found = async () => (await page.orders.find({ of: { by: 'buyer', username } })).rows
+  expect(await found()).toMatchObject([{ orderId, status: 'sold' }])
+
+  await page.orders.setNote({ ...step(), orderId, note: 'For Mrs Zorn’s niece', seen: '' })
+  await page.orders.void({ ...step(), orderId, reason: 'The wrong sum' })
+  expect(await found()).toMatchObject([{ orderId, status: 'void' }])
+  await page.customerRecords.erase({ ...step(), username })
+  expect(JSON.stringify(await booksOf(house))).not.toContain('Zorn')
+})

@@ -209,3 +209,24 @@ it('brings back a merge of customers, a postponement and a cancellation', async 
   await expectAllBack()
   await expect(sellSeat(till, 2)).rejects.toMatchObject({ code: 'NOT_ON_SALE' })
 })
+
+it('brings back a basket that was put aside, unless it was recalled since', async () => {
+  await using house = await startRestoringHouse()
+  const { page, stop } = await house.start('north')
+  const [waiting, recalled] = [newId(), newId()]
+  for (const [slot, newBasketId] of [waiting, recalled].entries()) {
+    const sale = newSale()
+    await page.selling.hold({ ...sale, wanted: seats(slot) })
+    await page.baskets.putAside({ basketId: sale.basketId, newBasketId, customerName: 'Byrne' })
+  }
+  const backup = await house.backUp()
+  const { basketId, orderId } = newSale()
+  await page.baskets.recall({ terminalId: 'T01', basketId: recalled, newBasketId: basketId, orderId })
+  await page.selling.release({ basketId })
+  await stop()
+
+  await house.replaceBy(backup)
+  await house.start('north')
+  const { kvs } = await house.keys.range('basket:', 'basket;')
+  expect(kvs.map(({ key }) => key)).toEqual([keyspace.basket.key('T01', waiting)])
+})

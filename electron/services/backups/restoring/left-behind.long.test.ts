@@ -16,7 +16,7 @@ import { untilRecovered } from '../../../testing/restoring-house'
 import { newSale, seats } from '../../../testing/terminal'
 import { mailWrites } from '../../mail/outbox'
 
-it('names the baskets that will be lost, brings back none that was emptied, and without a mail server doubts only the e-mails that were tried', async () => {
+it('names the baskets that will be lost, and without a mail server doubts only the e-mails that were tried', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'box-office-left-behind-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   await using till = await launchApp(join(folder, 'till'), { endpoints: [] })
@@ -27,9 +27,7 @@ it('names the baskets that will be lost, brings back none that was emptied, and 
   async function putAside(customerName: string, ...slots: number[]) {
     const sale = newSale()
     await till.page.selling.hold({ ...sale, wanted: seats(...slots) })
-    const newBasketId = newId()
-    await till.page.baskets.putAside({ basketId: sale.basketId, newBasketId, customerName })
-    return { terminalId: 'T01', basketId: newBasketId }
+    await till.page.baskets.putAside({ basketId: sale.basketId, newBasketId: newId(), customerName })
   }
   const at = new Date().toISOString()
   const message = { about: newId(), kind: 'order', data: {}, queuedAt: at, changedAt: at, dueAt: at }
@@ -39,13 +37,9 @@ it('names the baskets that will be lost, brings back none that was emptied, and 
   await keys.txn({ compare: [], success })
   await vi.waitUntil(() => keys.get(keyspace.config.outbox.key()), untilRecovered)
   await putAside('Early', 0)
-  const emptied = await putAside('Emptied', 5)
   const chosen = { folder, name: 'house.db' }
   await saveSnapshot(keys, join(folder, chosen.name))
   await putAside('Byrne', 1, 2)
-  const { basketId, orderId } = newSale()
-  await till.page.baskets.recall({ ...emptied, newBasketId: basketId, orderId })
-  await till.page.selling.release({ basketId })
 
   expect.soft((await till.page.rescue.preview(chosen)).aside).toEqual([{ customerName: 'Byrne', tickets: 2 }])
   const restoreId = newId()

@@ -132,6 +132,10 @@ it('sells again within 30 seconds when a running till stays silent, and names th
     namespace: keys.namespace,
   })
   onTestFinished(async () => void (await silent.kill()))
+  // A till is awaited only once it has compared its journal, which it does just after its start.
+  await expect
+    .poll(async () => (await keys.get('terminal:T02'))?.value, untilRecovered)
+    .toContain('comparedWith')
   const backup = await house.backUp()
   await sellSeat(north, 0)
   silent.freeze()

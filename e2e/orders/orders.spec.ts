@@ -65,7 +65,7 @@ test('a slip of the hand: a sale is void right after it was made, by keys alone'
   await expect(orders.confirm).toContainText('Void, €32.00 back')
   await page.keyboard.press('Enter')
   await expect(orders.acts.getByRole('status')).toContainText(`${number} is void`)
-  await expect(orders.act(/^(Void|Refund)/)).toBeHidden()
+  await expect(orders.act(/^(Void|Refund)/)).toHaveCount(0)
   await page.keyboard.press('Escape')
   await expect(orders.list).toContainText('Void')
 })

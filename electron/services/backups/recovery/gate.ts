@@ -10,9 +10,9 @@ export interface Gate {
 /** The same connection, but its reads and transactions go through the gate, so that no service sees half a house. */
 export function gated(connection: Connection, gate: Gate): Connection {
   /** The answer itself may be the first sign of a restore. */
-  async function read<T>(ask: () => Promise<T>): Promise<T> {
+  async function read<T>(ask: () => Promise<T>, call: 'read' | 'write' = 'read'): Promise<T> {
     for (;;) {
-      await gate.pass('read')
+      await gate.pass(call)
       const answer = await ask()
       if (!gate.isClosed()) return answer
     }
@@ -25,6 +25,10 @@ export function gated(connection: Connection, gate: Gate): Connection {
       yield* connection.pages(...asked)
     },
     async txn(...asked) {
+      const [{ success, failure = [] }] = asked
+      // A write usually follows from what such a transaction reads.
+      if ([...success, ...failure].every(({ op }) => op === 'get'))
+        return read(() => connection.txn(...asked), 'write')
       await gate.pass('write')
       return connection.txn(...asked)
     },

@@ -20,6 +20,7 @@ import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgettin
 import { stamping } from '../changes/noting'
 import { listing } from './conflicts'
 import type { Reading } from './era'
+import { EraChanged, fenced } from './fence'
 import { handedChanges } from './hand-in'
 import { hasPlaces } from './places'
 import { type Verdict, verdictOn } from './verdict'
@@ -39,6 +40,16 @@ export async function replay(
   reading: Reading & { era: Era },
   onBack: (record: AuditRecord) => void,
 ): Promise<boolean> {
+  try {
+    await replayAll({ ...options, connection: fenced(options.connection, reading) }, reading, onBack)
+    return true
+  } catch (error) {
+    if (error instanceof EraChanged) return false
+    throw error
+  }
+}
+
+async function replayAll(...[options, reading, onBack]: Parameters<typeof replay>): Promise<void> {
   const { connection, clock, log } = options
   const { era } = reading
   const changes = inReplayOrder(await handedChanges(connection))
@@ -77,6 +88,7 @@ export async function replay(
         : marksOf(change, verdict, keys)
     if (verdict.is !== 'there' && !isUnfit) marks.push(...stampOfErasure(journaled))
     const txn = packed({
+      // A packed transaction may leave no room for the fence's compare.
       compare: [unchanged(eraKey, reading.modRevision), ...asRead(verdict.writes, keys, revision)],
       success: [...(await opsOf(change, verdict.writes)), ...marks, remove(handed.key(id))],
     })
@@ -102,8 +114,7 @@ export async function replay(
   for (const whole of changes) {
     const change = withoutForgotten(whole, forgotten)
     if (!era.outcome) await endBasketsOf(options, change)
-    while (!(await tryOrList(change)))
-      if ((await connection.get(eraKey))?.modRevision !== reading.modRevision) return false
+    while (!(await tryOrList(change)));
   }
   const doubles = era.outcome ? await eraseDoubles(connection, forgotten.left, forgotten.moment) : []
   for (const username of doubles) forgotten.usernames.add(username)
@@ -115,7 +126,6 @@ export async function replay(
   // A late erasure's own mark loses against a newer one, and the other tills forget only when the mark is written.
   if (era.outcome && hasErased)
     await connection.txn({ compare: [], success: [erasedMark(forgotten.moment.at)] })
-  return true
 }
 
 function stampOfErasure({ writes }: Change): Op[] {

@@ -1,0 +1,61 @@
+import { expect, it, onTestFinished } from 'vitest'
+import type { Connection } from '../../../cluster/model'
+import { readKeys } from '../../../cluster/read-keys'
+import { put } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import { createReplica } from '../../../replica'
+import { quietLog as log } from '../../../testing/log'
+import { booksOf, sellSeat } from '../../../testing/restored-trade'
+import { startRestoringHouse } from '../../../testing/restoring-house'
+import { openChangeJournal } from '../changes/journal'
+import { nextEra, readEra, writeEra } from './era'
+import { gated } from './gate'
+import { handIn, lackedBy } from './hand-in'
+import { replay } from './replay'
+
+it('writes nothing into a cluster that was restored again between two changes', async () => {
+  await using house = await startRestoringHouse()
+  const { keys, clock } = house
+  const till = await house.start('north')
+  const backup = await house.backUp()
+  const ofBackup = await booksOf(house)
+  for (const slot of [0, 1]) await sellSeat(till, slot)
+  const sold = await booksOf(house)
+  await till.stop()
+  await house.replaceBy(backup)
+  const restored = await readEra(keys)
+  const era = await nextEra(keys, restored.era ?? expect.unreachable(), restored)
+  await writeEra(keys, restored, era)
+  const reading = { ...(await readEra(keys)), era }
+  const journal = openChangeJournal(till.dataDir, 'command', log)
+  await handIn(keys, reading, (await lackedBy(keys, era, journal)).changes)
+  const replica = createReplica({ connection: keys, log, now: clock.now })
+  onTestFinished(() => replica.close())
+
+  let restoring: Promise<unknown> | undefined
+  const txn: Connection['txn'] = async (...asked) => {
+    await restoring
+    return keys.txn(...asked)
+  }
+  const connection = Object.create(keys, { txn: { value: txn } })
+  const isDone = await replay({ connection, replica, clock, log }, reading, ({ action }) => {
+    if (action === 'sale') restoring ??= house.replaceBy(backup).then(() => readEra(keys))
+  })
+  expect([isDone, await booksOf(house)]).toEqual([false, ofBackup])
+  await house.start('north')
+  expect(await booksOf(house)).toEqual(sold)
+})
+
+it('reads many keys again if the gate has shut while they were read', async () => {
+  await using house = await startRestoringHouse()
+  const key = keyspace.recovered.key('late')
+  let passes = 0
+  const connection = gated(house.keys, {
+    isClosed: () => passes === 1,
+    async pass() {
+      if (++passes === 2)
+        await house.keys.txn({ compare: [], success: [put(key, keyspace.recovered.encode({}))] })
+    },
+  })
+  expect([...(await readKeys(connection, [key])).keys()]).toEqual([key])
+})

@@ -62,6 +62,21 @@ describe('an order is found', () => {
     expect(await numbersFor('0')).toEqual([])
   })
 
+  it('by a number in its note that no order has, as after a restore', async () => {
+    const { orderId, number } = await sellStanding(south)
+    const other = await sellStanding(south)
+    const write = (note: string, seen: string) =>
+      north.selling.setNote(north.seller, { operationId: newId(), orderId, note, seen })
+    const note = `Was T07-000003, receipt t7-r4; see ${other.number}`
+    await write(note, '')
+    for (const typed of ['T07-000003', 't7 3', 'T07-R000004'])
+      expect(await numbersFor(typed)).toEqual([number])
+    expect(await numbersFor('T07-000004')).toEqual([])
+    expect(await numbersFor(other.number)).toEqual([other.number])
+    await write('', note)
+    expect(await numbersFor('T07-000003')).toEqual([])
+  })
+
   it('by the name and the telephone number of its reservation, as people type them', async () => {
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(0) })

@@ -7,7 +7,7 @@ import { claimKey, keyspace, prefixEnd, type StoredOrder } from '../../keyspace'
 import { lostSalesIn, withEventsNow } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { createKeptNames } from './kept-names'
-import { type Reading, readingsOf, terminalForm } from './readings'
+import { mentions, type Reading, readingsOf, terminalForm } from './readings'
 import { orderRow } from './rows'
 import { type SeatsFound, seatsNamed } from './seats'
 import { type Made, type NumberKind, numberText, ordersMadeBefore, recordThatGave, trailEnds } from './trail'
@@ -58,6 +58,14 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
       .map(orderKey => ({ orderKey, matched: 'buyer' }))
   }
 
+  /** An order that a restore has lost is entered again, with its old number in the note. */
+  const byNumberOrNote = async (reading: Reading & { by: 'number' }): Promise<Candidate[]> => {
+    const numbered = await byNumber(options, reading)
+    if (numbered.length > 0 || !reading.terminal) return numbered
+    const noted = await keptNames.noted(note => mentions(note, reading))
+    return noted.map(orderKey => ({ orderKey, matched: 'number' }))
+  }
+
   const byText = async (
     text: string,
   ): Promise<{ candidates: Candidate[]; notSold: SeatsFound['notSold'] }> => {
@@ -71,7 +79,7 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
           case 'id':
             return [{ orderKey: keyspace.order.key(reading.orderId), matched: 'code' }]
           case 'number':
-            return byNumber(options, reading)
+            return byNumberOrNote(reading)
           case 'seat': {
             const seats = seatsNamed(replica.state, reading, clock.now())
             notSold.push(...seats.notSold.slice(0, 3))

@@ -10,8 +10,8 @@ const recordsAtMost = 5_000
 const readAtOnce = 32
 
 /**
- * The names on reservations and invoices, paid or not, of people without a customer record. Few records of a trail are
- * of this kind. Each trail is read once; after that, only its new records are read.
+ * The names on reservations and invoices, paid or not, of people without a customer record, and the notes on orders.
+ * Few records of a trail are of this kind. Each trail is read once; after that, only its new records are read.
  */
 export interface KeptNames {
   /**
@@ -19,23 +19,26 @@ export interface KeptNames {
    * @param others keys of known reservations and invoices, however long ago they were made
    */
   find(text: string, others: readonly string[]): Promise<string[]>
+  /** The orders whose note fits. */
+  noted(fits: (note: string) => boolean): Promise<string[]>
 }
 
 export function createKeptNames({ connection }: { connection: Connection }): KeptNames {
   /** The searchable name, by order key. Only an erasure changes it. */
   const names = new Map<string, string>()
+  const notes = new Map<string, string>()
   /** The last record of each terminal that was looked at. */
   const seen = new Map<string, number>()
   let lastErasure: number | undefined
   let turn: Promise<unknown> = Promise.resolve()
 
   const learn = async (orderKeys: readonly string[]) => {
-    const unknown = orderKeys.filter(key => !names.has(key))
-    for (let from = 0; from < unknown.length; from += readAtOnce) {
-      const some = unknown.slice(from, from + readAtOnce)
+    for (let from = 0; from < orderKeys.length; from += readAtOnce) {
+      const some = orderKeys.slice(from, from + readAtOnce)
       for (const kv of await Promise.all(some.map(key => connection.get(key)))) {
         const order = kv && keyspace.order.decode(kv.value)
         if (!kv || !order?.ok || order.value.status === 'abandoned') continue
+        notes.set(kv.key, order.value.note ?? '')
         names.set(kv.key, searchText(nameOn(order.value) ?? '', { phone: order.value.customerPhone }))
       }
     }
@@ -48,6 +51,7 @@ export function createKeptNames({ connection }: { connection: Connection }): Kep
     ])
     if (erased?.modRevision !== lastErasure) {
       names.clear()
+      notes.clear()
       seen.clear()
       lastErasure = erased?.modRevision
     }
@@ -62,18 +66,24 @@ export function createKeptNames({ connection }: { connection: Connection }): Kep
     )
   }
 
+  function caughtUp() {
+    turn = turn.catch(() => {}).then(readOn)
+    return turn
+  }
+
   return {
     async find(text, others) {
-      const fits = seeker(text)
-      const read = turn.catch(() => {}).then(readOn)
-      turn = read
-      await read
-      await learn(others)
-      // Ids begin with the time at which they were drawn.
-      return [...names]
-        .flatMap(([key, name]) => (fits(name) ? [key] : []))
-        .sort()
-        .reverse()
+      await caughtUp()
+      await learn(others.filter(key => !names.has(key)))
+      return newestFitting(names, seeker(text))
     },
+    noted: fits => caughtUp().then(() => newestFitting(notes, fits)),
   }
 }
+
+/** Ids begin with the time at which they were drawn. */
+const newestFitting = (texts: ReadonlyMap<string, string>, fits: (text: string) => boolean) =>
+  [...texts]
+    .flatMap(([key, text]) => (fits(text) ? [key] : []))
+    .sort()
+    .reverse()

@@ -44,6 +44,18 @@ export function readingsOf(text: string): Reading[] {
   return readings
 }
 
+/** Whether a text has this number, with its till, in any spelling. */
+export const mentions = (text: string, { kind, n, terminal = '' }: Reading & { by: 'number' }): boolean =>
+  (text.match(/[a-z]+\d+[-–][ri]?\d+/gi) ?? [])
+    .flatMap(readingsOf)
+    .some(
+      own =>
+        own.by === 'number' &&
+        own.kind === kind &&
+        own.n === n &&
+        terminalForm(own.terminal ?? '') === terminalForm(terminal),
+    )
+
 /** A numeric row needs a separator before the seat: `123` is not row 12. */
 function isSeat([, rowWord, row = '', between = '']: RegExpExecArray): boolean {
   return /\D/.test(row) || between !== '' || rowWord !== undefined

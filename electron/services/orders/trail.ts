@@ -122,12 +122,12 @@ export async function* ordersMadeBefore(
   }
 }
 
-const keeping: ReadonlySet<string> = new Set<ActionName>(['reservation', 'invoice-issued'])
+const keeping: ReadonlySet<string> = new Set<ActionName>(['reservation', 'invoice-issued', 'note-set'])
 const mayKeep = new RegExp(`"action":"(${[...keeping].join('|')})"`)
 /** How many records are read at once where most of them are passed over. */
 const lookedThroughAtOnce = 1_000
 
-/** The order keys of the reservations and invoices in a terminal's records `from` to `last`. */
+/** The order keys of the reservations, invoices and notes in a terminal's records `from` to `last`. */
 export async function ordersKeptBetween(
   connection: Connection,
   terminalId: string,

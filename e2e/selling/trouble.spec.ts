@@ -51,7 +51,7 @@ test('a seat that went to another till a moment before: which, who has it, and o
   await north.empty()
 })
 
-test('a hold that ran out is held again with one key; of a seat that went meanwhile it is told, and the rest is held', async ({
+test('a hold that was ended is held again with one key; of a seat that went meanwhile it is told, and the rest is held', async ({
   counter,
   till,
 }) => {
@@ -76,7 +76,7 @@ test('a hold that ran out is held again with one key; of a seat that went meanwh
   await expect(counter.tender).toContainText('€5.00')
   await endHold()
   await expect(counter.notice).toContainText('Give the €5.00 cash back.')
-  await expect(counter.notice).toContainText('The time to pay ran out: the places are on sale again.')
+  await expect(counter.notice).toContainText('This basket was emptied')
   await expect(counter.basket).toContainText('Nothing chosen yet')
   await counter.page.keyboard.press('Enter')
   await expect.poll(() => counter.seatsHeld()).toEqual([`Row Q, seat ${one}`, `Row Q, seat ${two}`])

@@ -54,7 +54,10 @@ function followBasket({ useTill, places, quoting, devicePayments, currentBasket,
       if (waiting && isFree(useTill.getState())) devicePayments.takeUp(waiting)
       const { till, ended } = afterFeed(useTill.getState(), now, before)
       useTill.setState(till)
-      if (ended) notify(holdEndedNotice(ended.lines, ended.lines.every(isCancelled)))
+      if (ended)
+        notify(
+          holdEndedNotice(ended.lines, ended.lines.every(isCancelled), ended.deadlineAt - performance.now()),
+        )
       void quoting.renew()
     }),
     useTill.subscribe((now, before) => {

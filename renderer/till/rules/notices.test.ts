@@ -53,6 +53,11 @@ describe('noticeOf', () => {
 })
 
 describe('holdEndedNotice', () => {
+  it('blames the time only if it has run out', () => {
+    expect(holdEndedNotice(lines, false, 200).what).toContain('time to pay ran out')
+    expect(holdEndedNotice(lines, false, 60_000).what).toContain('by a restore')
+  })
+
   it('offers to hold again, but not what was cancelled', () => {
     expect(holdEndedNotice(lines, false).remedy).toMatchObject({ does: 'hold-again', lines })
     expect(holdEndedNotice(lines, true)).toMatchObject({ what: 'Winter Suites was cancelled.' })

@@ -223,9 +223,11 @@ function elsewhereOffers(elsewhere: readonly Elsewhere[]) {
 }
 
 /** The notice for a hold that ended by itself. `cancelled`: because its event was cancelled. */
-export function holdEndedNotice(lines: readonly TicketLine[], cancelled: boolean): Notice {
+export function holdEndedNotice(lines: readonly TicketLine[], cancelled: boolean, leftMs = 0): Notice {
   if (cancelled) return { tone: 'warn', ...tillText.cancelledMeanwhile(lines[0]?.eventName ?? '') }
-  return withHoldAgain({ tone: 'warn', ...tillText.holdEnded }, lines)
+  // The page hears of a deadline a little late.
+  const what = leftMs > 5_000 ? tillText.endedEarly : tillText.holdEnded.what
+  return withHoldAgain({ tone: 'warn', ...tillText.holdEnded, what }, lines)
 }
 
 /** The notice for a basket that the cashier released. */

@@ -186,11 +186,12 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
       })
   }
 
-  // A supervisor at another till, an expired lease or a cancelled event can change a basket. When the replica shows
-  // such a change, the basket is checked in its turn.
+  // A supervisor at another till, an expired lease, a cancelled event or a restore can change a basket. When the replica
+  // shows such a change, the basket is checked in its turn.
   const stopWatching = replica.onChange(touched => {
     if (touched.edited.size > 0 && open.size > 0) onChange()
-    if (!touched.baskets.has(terminalId)) return
+    // A long recovery refuses the first look, so its end asks for another.
+    if (!touched.kinds.has(keyspace.era.name) && !touched.baskets.has(terminalId)) return
     for (const [key, { value, modRevision }] of replica.state.baskets)
       if (value.terminalId === terminalId && over.has(value.basketId))
         removeLate(options, key, value, modRevision)
@@ -201,7 +202,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
 
   function isBehind(basket: OpenBasket): boolean {
     const shown = replica.state.baskets.get(basket.key)
-    return shown ? shown.modRevision > basket.modRevision : replica.state.revision > basket.modRevision
+    return shown?.modRevision !== basket.modRevision && replica.state.revision > basket.modRevision
   }
 
   function lookAgain(basket: OpenBasket) {
@@ -221,7 +222,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
   return baskets
 }
 
-/** Removes an ended basket that reappeared because a late message was carried out. */
+/** Removes an ended basket that reappeared through a late message or a restore. */
 function removeLate(
   { connection, log }: OpenBasketsOptions,
   key: string,

@@ -54,6 +54,7 @@ export const tillText: Catalogue['tillText'] = {
     what: `${eventName} wurde abgesagt.`,
     next: 'Die Plätze wurden aus dem Warenkorb genommen. Bieten Sie etwas anderes an.',
   }),
+  endedEarly: 'Dieser Warenkorb wurde von jemand anderem oder durch eine Wiederherstellung geleert.',
   holdEnded: {
     what: 'Die Zeit ist abgelaufen: Die Plätze sind wieder im Verkauf.',
     next: 'Halten Sie sie erneut, oder wählen Sie andere.',

@@ -58,6 +58,7 @@ export const tillText = {
     what: `${eventName} was cancelled.`,
     next: 'Its places were taken out of the basket. Offer another event.',
   }),
+  endedEarly: 'This basket was emptied by a colleague or by a restore.',
   holdEnded: {
     what: 'The time to pay ran out: the places are on sale again.',
     next: 'Hold them again, or choose others.',

@@ -13,6 +13,7 @@ const offices: Feature = {
       place: 60,
       path: '/manage',
       help: 'office/events',
+      helpAt: { '/manage/events/dates': 'office/events#create-several-dates' },
       name: manage,
       needs: 'manager',
       Component: loadedLater('ManageScreen', load),

@@ -42,6 +42,11 @@ export function beginSearch(text: string): void {
   useOverlay.setState({ open: 'palette', text, onlyFinds: true, isEntered: false })
 }
 
+/** Hands the palette's text over to *Help*. */
+export function searchManual(): void {
+  useOverlay.setState({ open: 'help', isEntered: false })
+}
+
 export function closeOverlay(): void {
   useOverlay.setState({ open: undefined })
 }

@@ -6,7 +6,7 @@ import { useLostHint } from '../../features/orders/find/use-lost-hint'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
 import { Kbd } from '../../ui/kbd'
-import { closeOverlay, useOverlay } from '../../ui/overlay'
+import { closeOverlay, searchManual, useOverlay } from '../../ui/overlay'
 import { paletteText } from '../../ui/text'
 import { useFocusBack } from '../../ui/use-focus-back'
 import { type Entry, useGroups } from './use-groups'
@@ -32,6 +32,12 @@ export function Palette({ screens }: { screens: readonly Screen[] }) {
       </Dialog.Portal>
     </Dialog.Root>
   )
+}
+
+function askManual() {
+  closeOverlay()
+  // Runs after the focus has returned to where it was.
+  setTimeout(searchManual)
 }
 
 function Content({ screens }: { screens: readonly Screen[] }) {
@@ -61,7 +67,8 @@ function Content({ screens }: { screens: readonly Screen[] }) {
       const at = active ? entries.indexOf(active) : -1
       setActiveId(entries[(at + by + entries.length) % entries.length]?.id)
     } else if (event.key === 'Enter') {
-      if (search === 'old' && activeId === undefined) useOverlay.setState({ isEntered: true })
+      if (event.shiftKey) askManual()
+      else if (search === 'old' && activeId === undefined) useOverlay.setState({ isEntered: true })
       else active?.run()
     } else if (event.key.toLowerCase() === 'k' && (event.ctrlKey || event.metaKey)) closeOverlay()
     else return
@@ -139,6 +146,14 @@ function Content({ screens }: { screens: readonly Screen[] }) {
         <span className="w-2" />
         <Kbd>Esc</Kbd>
         {paletteText.close}
+        <button
+          type="button"
+          className="ml-auto flex items-center gap-1.5 hover:text-ink"
+          onClick={askManual}
+        >
+          <Kbd>Shift+Enter</Kbd>
+          {paletteText.manual}
+        </button>
       </p>
     </>
   )

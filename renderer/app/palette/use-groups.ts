@@ -94,7 +94,9 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
       { id: 'training', title: appText.menu.training, run: () => toggleOverlay('training') },
       { id: 'notifications', title: appText.notifications.title, run: () => toggleOverlay('notifications') },
     )
-  if (!onlyFinds) places.push({ id: 'help', title: appText.help, run: () => toggleOverlay('help') })
+  // Only the whole word, so that a name which begins like it finds nothing else.
+  if (!onlyFinds || answersTo(appText.help, text))
+    places.push({ id: 'help', title: appText.help, run: () => toggleOverlay('help') })
   for (const page of onlyFinds || text.trim() === '' ? [] : pages) {
     const screen = screens.find(({ path }) => page.path.startsWith(`${path}/`))
     if (!screen || !page.entry) continue

@@ -5,12 +5,13 @@ import { useDeclared } from '../../declared/features'
 import { useUser } from '../../stores/session'
 import { Button } from '../../ui/button'
 import { TextField } from '../../ui/field'
+import { useOverlay } from '../../ui/overlay'
 import { OverlayDialog } from '../../ui/overlay-dialog'
 import { appText, counterText } from '../../ui/text'
 import { helpText as text } from '../../ui/text/later'
 import './help.css'
 import { contents, type Part, pageAsHtml, type Spot, spotAt } from './manual'
-import { partsWith } from './search'
+import { excerptOf, partsWith } from './search'
 
 const bodyLook = 'h-[calc(100dvh---spacing(74))] overflow-y-auto pr-2 outline-none'
 
@@ -28,15 +29,18 @@ export function HelpDialog() {
     location.startsWith(path.replace(/\/\*\??$/, '')),
   )
   const [first] = useState(() => spotAt((user && own?.help) ?? contents))
-  const [followed, setFollowed] = useState<Spot[]>([])
-  const spot = followed.at(-1) ?? first
-  const [words, setWords] = useState('')
+  /** Each visit, with the search that led to it. */
+  const [followed, setFollowed] = useState<(Spot & { asked: string })[]>([])
+  const last = followed.at(-1)
+  const spot = last ?? first
+  const [words, setWords] = useState(useOverlay.getState().text)
   const search = useRef<HTMLInputElement>(null)
+  const body = useRef<HTMLDivElement>(null)
   const found = words.trim() ? partsWith(words) : undefined
-  const open = (next: Spot) => show([...followed, { ...next }])
-  function show(spots: Spot[]) {
-    setFollowed(spots)
-    setWords('')
+  const open = (next: Spot) => show([...followed, { ...next, asked: words }])
+  function show(visits: typeof followed, asked = '') {
+    setFollowed(visits)
+    setWords(asked)
     search.current?.focus()
   }
   return (
@@ -49,11 +53,18 @@ export function HelpDialog() {
         autoComplete="off"
         value={words}
         onValue={setWords}
-        onKeyDown={({ key }) => key === 'Enter' && found?.[0] && open(found[0])}
+        onKeyDown={({ key }) => {
+          if (key === 'Enter' && found?.[0]) open(found[0])
+          // The browser then scrolls what has the focus.
+          if (/^(Page|Arrow)(Up|Down)$/.test(key))
+            body.current?.querySelector<HTMLElement>('article, button')?.focus()
+        }}
       />
-      {found ? <Found parts={found} onOpen={open} /> : <Page spot={spot} onOpen={open} />}
+      <div ref={body} className="min-w-0">
+        {found ? <Found parts={found} asked={words} onOpen={open} /> : <Page spot={spot} onOpen={open} />}
+      </div>
       <div className="flex items-center gap-2">
-        <Button disabled={followed.length === 0} onClick={() => show(followed.slice(0, -1))}>
+        <Button disabled={!last} onClick={() => show(followed.slice(0, -1), last?.asked)}>
           {text.back}
         </Button>
         <Button onClick={() => open(spotAt(contents))}>{text.contents}</Button>
@@ -97,7 +108,7 @@ function Page({ spot, onOpen }: { spot: Spot; onOpen(spot: Spot): void }) {
   )
 }
 
-function Found({ parts, onOpen }: { parts: Part[]; onOpen(spot: Spot): void }) {
+function Found({ parts, asked, onOpen }: { parts: Part[]; asked: string; onOpen(spot: Spot): void }) {
   if (parts.length === 0) return <p className={`${bodyLook} text-ink-soft`}>{text.nothing}</p>
   return (
     <ul lang="en" className={bodyLook}>
@@ -105,11 +116,12 @@ function Found({ parts, onOpen }: { parts: Part[]; onOpen(spot: Spot): void }) {
         <li key={`${part.page} ${part.place}`}>
           <button
             type="button"
-            className="flex w-full justify-between gap-4 rounded-control px-2.5 py-2 text-left -outline-offset-2 hover:bg-hover"
+            className="flex w-full flex-wrap justify-between gap-x-4 rounded-control px-2.5 py-2 text-left -outline-offset-2 hover:bg-hover"
             onClick={() => onOpen(part)}
           >
-            {part.title}
+            <span className="font-semibold">{part.title}</span>
             {part.place > 0 && <span className="text-ink-faint">{part.pageTitle}</span>}
+            <span className="w-full truncate text-ink-soft text-meta">{excerptOf(part, asked)}</span>
           </button>
         </li>
       ))}

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { askedAs } from './asked-as'
 import { contents, pageAsHtml, spotAt } from './manual'
-import { partsWith } from './search'
+import { excerptOf, partsWith } from './search'
 
 it('has the page and the heading that each screen and each everyday question names', () => {
   const declarations = import.meta.glob<string>('../*/index.ts', {
@@ -79,4 +79,14 @@ it.each([
       .slice(0, 2)
       .map(part => part.title),
   ).toContain(title)
+})
+
+it.each([
+  ['floats', 'Type the float, and press Enter.'],
+  ['spot count', 'Spot count: Alt+K'],
+  ['nowhere', 'Open the drawer.'],
+])('shows what a part says of “%s”', (asked, excerpt) => {
+  const words =
+    '![A float]\n\n1. Open [the drawer]. Type the *float*,\n   and press `Enter`.\n\n| action | key |\n|---|---|\n| *Spot count* | `Alt+K` |\n'
+  expect(excerptOf({ page: '', place: 0, pageTitle: '', title: '', words }, asked)).toBe(excerpt)
 })

@@ -49,6 +49,8 @@ export interface Part {
   place: number
   pageTitle: string
   title: string
+  /** Its Markdown, without the addresses of links. */
+  words: string
 }
 
 /** A page, scrolled to one of its headings. */
@@ -68,8 +70,8 @@ export function spotAt(address: string): Spot {
 const pages = Object.keys(texts).map(path => path.slice(docs.length, -'.md'.length))
 export const parts = pages.filter(page => page !== contents).flatMap(partsOf)
 
-function partsOf(page: string): (Part & { words: string })[] {
-  const found: ReturnType<typeof partsOf> = []
+function partsOf(page: string): Part[] {
+  const found: Part[] = []
   for (const token of new Marked().lexer(textOf(page))) {
     const last = found.at(-1)
     if (token.type === 'heading') {

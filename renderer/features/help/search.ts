@@ -89,3 +89,20 @@ function partsAskedAs(words: string): Part[] {
     .map(([address]) => spotAt(address))
     .flatMap(spot => parts.filter(({ page, place }) => page === spot.page && place === spot.place))
 }
+
+/** The part's first sentence, or row of a table, that has the most of the words. */
+export function excerptOf({ words }: Part, asked: string): string {
+  const stems = wordsIn(asked).map(stemmer)
+  const hits = (sentence: string) => stems.filter(stem => ` ${stemsOf(sentence)}`.includes(` ${stem}`)).length
+  return words
+    .replace(/!\[.*?\]|^\|.*\n\|-.*|[*`[\]]/gm, '')
+    .split(/\n\n|^ *(?:\||-|\d+\.) |(?<=\.)\s/m)
+    .map(piece =>
+      piece
+        .replace(/\|\s*$/, '')
+        .replaceAll(' | ', ': ')
+        .replace(/\s+/g, ' ')
+        .trim(),
+    )
+    .reduce((best, sentence) => (!best || hits(sentence) > hits(best) ? sentence : best), '')
+}

@@ -4,6 +4,7 @@ export const paletteText: Catalogue['paletteText'] = {
   title: 'Suchen oder ausführen',
   field: 'Veranstaltung, Auftrag oder Kunden suchen oder etwas ausführen',
   placeholder: 'Suchen oder ausführen…',
+  manual: 'Im Handbuch suchen',
   results: 'Ergebnisse',
   actions: 'Aktionen',
   drawer: {

@@ -3,6 +3,7 @@ export const paletteText = {
   title: 'Find or do',
   field: 'Find an event, an order or a customer, or do something',
   placeholder: 'Find or do…',
+  manual: 'Search the manual',
   results: 'Results',
   actions: 'Actions',
   drawer: {

@@ -43,8 +43,24 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   await page.getByLabel('Amount').fill('300')
   await page.getByLabel('Number of the bag').fill('B-17')
   await page.keyboard.press('Enter')
-  await expect.poll(heldMinor, { timeout: 15_000 }).toBe(before - 300_00)
+  await expect(page.getByRole('cell', { name: /B-17/ }).first()).toBeVisible()
+  expect(await heldMinor()).toBe(before - 300_00)
   await expectAccessible(page)
+
+  await page.getByText('Live', { exact: true }).click()
+  await page.evaluate(() => {
+    window.print = () => document.body.setAttribute('data-printed', document.body.innerText)
+  })
+  for (const amount of ['10', '20']) {
+    await page.getByLabel('Amount').fill(amount)
+    await page.getByLabel('Number of the bag').fill(`C-${amount}`)
+    await page.keyboard.press('Enter')
+    await expect(safe.getByRole('status')).toContainText(`€${amount}.00`)
+  }
+  await page.keyboard.press('Alt+p')
+  await expect(page.locator('body')).toHaveAttribute('data-printed', /C-20/)
+  expect(await heldMinor()).toBe(before - 330_00)
+  await page.getByText('Live', { exact: true }).click()
 
   await page.getByRole('link', { name: 'Booking lines of this day' }).click()
   await page.getByRole('button', { name: 'Change', exact: true }).click()

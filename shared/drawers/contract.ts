@@ -217,6 +217,8 @@ export const drawersContract = {
         /** The safe's Z reports that were made on these days, whenever their shifts began. */
         safeCounts: z.array(z.object({ day: businessDay, closing })).optional(),
         movements: z.array(movement),
+        /** Reports have all these movements from this revision on. */
+        movedAtRevision: z.number().optional(),
         cardDays: z.array(cardDay).optional(),
         alone: z.array(doneAlone).optional(),
       }),

@@ -18,6 +18,22 @@ export const printedNumbers = z.looseObject({
 })
 export type PrintedNumbers = z.infer<typeof printedNumbers>
 
+const letters: Partial<Record<PaperSeries, string>> = { lastOrder: '', lastReceipt: 'R', lastInvoice: 'I' }
+
+/** What a till's papers print before the digits, such as `T11-R`. */
+const prefixOf = (terminalId: string, series: PaperSeries) =>
+  series in letters ? `${terminalId}-${letters[series]}` : ''
+
+export const printedNumber = (terminalId: string, series: (typeof tillSeries)[number], number: number) =>
+  prefixOf(terminalId, series) + String(number).padStart(6, '0')
+
+/** Reads the digits, or the whole number as it is printed. Another till's or another series' number is `NaN`. */
+export function typedNumber(terminalId: string, series: PaperSeries, typed: string): number {
+  const [prefix, whole] = [prefixOf(terminalId, series), typed.trim().toUpperCase()]
+  const digits = whole.startsWith(prefix) ? whole.slice(prefix.length) : whole
+  return /^\d+$/.test(digits) ? Number(digits) : Number.NaN
+}
+
 /** `above-shifts`: each Z report closes a shift, so there are never more of them. */
 export const wrongNumber = z.looseObject({
   series: paperSeries,

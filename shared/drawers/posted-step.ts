@@ -124,9 +124,6 @@ export const handlesCash = (change: OrderChange): boolean =>
   waitingCash(change.after) > waitingCash(change.before) ||
   moneyMoved(change).some(own => own.method === 'cash')
 
-export const paysCashOut = (change: OrderChange): boolean =>
-  moneyMoved(change).some(own => own.method === 'cash' && own.way === 'out')
-
 /** Whether cash was handed over beside a card earlier, and this step takes no other payment. */
 export const settlesWaitingCash = ({ before, after }: OrderChange): boolean =>
   waitingCash(before) > 0 && after.payments.length === before?.payments.length

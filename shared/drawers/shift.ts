@@ -90,8 +90,8 @@ export const drawer = z.looseObject({
   number: drawerNumber,
   /** What its last shift left in it. */
   rest: cashSums,
-  /** When its last shift was closed, and which till it had been in. */
-  closed: z.looseObject({ at: instant, lastTill: id.optional() }).optional(),
+  /** The till that it was in when its last shift was closed. */
+  lastTill: id.optional(),
   /** Its shift, until that is closed. */
   shift: shift.optional(),
 })

@@ -15,6 +15,8 @@ type Heading = keyof Catalogue['booksText']['headings']
 export interface ReportColumn {
   heading: Heading
   kind: ReportColumnKind
+  /** Its explanation, where that is not the usual one of its heading. */
+  means?: keyof Catalogue['booksText']['meanings']
   /** Identifies rows for other programs and for links, and is not shown. */
   isId?: boolean
   /** The column's total is meaningful, and is shown below the rows. */
@@ -116,7 +118,7 @@ export const reports = {
   'by-hour': {
     weekday: { heading: 'weekday', kind: 'weekday' },
     hour: { heading: 'hour', kind: 'hour' },
-    tickets: sum('tickets', 'count'),
+    tickets: { ...sum('tickets', 'count'), means: 'ticketsOfSales' },
     gross: sum('taken', 'money'),
   },
   load: {
@@ -128,13 +130,13 @@ export const reports = {
   },
   corrections: {
     what: text('what'),
-    tickets: { heading: 'tickets', kind: 'count' },
+    tickets: { heading: 'tickets', kind: 'count', means: 'ticketsOfRow' },
     amount: { heading: 'amount', kind: 'money' },
   },
   orders: {
     orderId: id('orderId'),
     number: text('order'),
-    at: { heading: 'sold', kind: 'instant' },
+    at: { heading: 'sold', kind: 'instant', means: 'soldAt' },
     seller: text('seller'),
     till: text('till'),
     ...taken,
@@ -143,7 +145,7 @@ export const reports = {
     event: text('event'),
     step: text('howItEnded'),
     baskets: sum('baskets', 'count'),
-    tickets: sum('tickets', 'count'),
+    tickets: { ...sum('tickets', 'count'), means: 'ticketsOfRow' },
     worth: sum('worth', 'money'),
   },
   occupancy: {
@@ -277,4 +279,10 @@ export function valueInWords(value: ReportValue, { values, blockedFor }: Catalog
   return isListOfBlocks
     ? blocks.map(([, places, kind = '']) => `${places} ${blockedFor[kind]}`).join(', ')
     : text
+}
+
+/** Undefined if the column's heading needs no explanation. */
+export function meaningOfColumn({ heading, means }: ReportColumn, { meanings }: Catalogue['booksText']) {
+  const explained: Partial<Record<string, string>> = meanings
+  return explained[means ?? heading]
 }

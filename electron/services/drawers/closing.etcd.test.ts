@@ -208,7 +208,7 @@ it('lets no cash pass a paused tray, even where cash needs no shift', async () =
   expect((await sellFor(other.cashier, 'cash')).shift).toBeUndefined()
 })
 
-it('pays no cash out of a counted tray, even where cash needs no shift', async () => {
+it('moves no cash into or out of a counted tray, even where cash needs no shift', async () => {
   await using house = await startDrawerHouse()
   const { manager } = await house.start()
   const other = await house.start()
@@ -225,7 +225,7 @@ it('pays no cash out of a counted tray, even where cash needs no shift', async (
     await drawersWhen(page, ({ drawers }) => drawers.at(-1)?.rest.EUR === 150_00)
   await expect(refund()).rejects.toMatchObject({ code: 'NO_SHIFT' })
   await other.manager.orders.refund(refundOf(await sellFor(other.cashier, 'card'), 'cash'))
-  await manager.orders.refund(refundOf(await sellFor(manager, 'cash'), 'cash'))
+  await expect(sellFor(manager, 'cash')).rejects.toMatchObject({ code: 'NO_SHIFT' })
 
   const next = await openShift(manager, 1, 150_00)
   await refund()

@@ -52,11 +52,10 @@ export function createClosings(options: DrawerOptions): Closings {
         }
         const closing: Closing = { ...unsealed, hash: closingHash(unsealed), ...(note && { note }) }
         cash.series.zHash = closing.hash
-        const lastTill = lastStint(shift)?.terminalId
         cash.drawers.set(shift.drawer, {
           ...cash.drawer(shift.drawer),
           rest,
-          closed: { at, lastTill },
+          lastTill: lastStint(shift)?.terminalId,
           shift: undefined,
         })
         return {
@@ -116,6 +115,7 @@ export function createClosings(options: DrawerOptions): Closings {
         closings: closed,
         ...(safeCounts.length > 0 && { safeCounts }),
         movements: movements.map(movement.read),
+        movedAtRevision: movements.reduce((last, kv) => Math.max(last, kv.modRevision), 0),
         ...(cardDays.length > 0 && { cardDays }),
         ...(alone.length > 0 && { alone: alone.map(keyspace.alone.read) }),
       }

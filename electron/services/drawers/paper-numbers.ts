@@ -1,7 +1,13 @@
 import { tillName } from '#shared/backups/awaited'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
-import { houseSeries, type PaperSeries, tillSeries, wrongNumbers } from '#shared/drawers/paper-numbers'
+import {
+  houseSeries,
+  type PaperSeries,
+  printedNumber,
+  tillSeries,
+  wrongNumbers,
+} from '#shared/drawers/paper-numbers'
 import { coded } from '#shared/languages/coded'
 import { unchanged } from '../../cluster/txn'
 import { keyspace, noSeries, seriesKey } from '../../keyspace'
@@ -24,10 +30,6 @@ export function asksOwnPaperOf(options: Uses<'replica' | 'terminalId'>) {
   const tills = state.terminals.get(options.terminalId)?.ownPaperDueIn === epoch ? absentTills(options) : []
   return tills.length > 0 ? tills.map(tillName) : undefined
 }
-
-const letters = { lastOrder: '', lastReceipt: 'R', lastInvoice: 'I' }
-const printed = (terminalId: string, series: keyof typeof letters, number: number) =>
-  `${terminalId}-${letters[series]}${String(number).padStart(6, '0')}`
 
 /**
  * After a restore, a person reads from paper what an absent till cannot tell. That includes this till's own numbers:
@@ -61,7 +63,9 @@ export function createPaperNumbers(
           const gap = { lastShift: series.lastShift, days: await daysInDoubt(options) }
           const paper = { ...known, ...numbers }
           const isHigher = (name: PaperSeries) => paper[name] > known[name]
-          const upTo = tillSeries.filter(isHigher).map(name => printed(options.terminalId, name, paper[name]))
+          const upTo = tillSeries
+            .filter(isHigher)
+            .map(name => printedNumber(options.terminalId, name, paper[name]))
           const onPaper = upTo.length > 0 ? { upTo, days: gap.days } : undefined
           const due = [...(await papersDue(options, gap)), ...(await ownPaperDue(options, onPaper))]
           if (await book.wasAdministered(operationId)) return

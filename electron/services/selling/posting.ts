@@ -1,12 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { turnoverMinor } from '#shared/drawers/figures'
-import {
-  figuresOf,
-  handlesCash,
-  type OrderChange,
-  paysCashOut,
-  withMoneyMarked,
-} from '#shared/drawers/posted-step'
+import { figuresOf, handlesCash, type OrderChange, withMoneyMarked } from '#shared/drawers/posted-step'
 import type { Figures, Posting } from '#shared/drawers/posting'
 import { isSameShift, lastStint, markOf, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
@@ -45,7 +39,7 @@ export function shiftFor(
     isOver ||
     drawerRulesOf(state).isRequired ||
     hasPausedTray(options) ||
-    paysFromCountedTray(options, change)
+    hasCountedTray(options, change.after.currency)
   if (needsShift && (change.isCashNext || handlesCash(change)))
     throw new Refusal('NO_SHIFT', { why: isOver ? 'day-over' : 'none' })
   return undefined
@@ -62,22 +56,14 @@ function hasPausedTray({ replica: { state }, clock, terminalId }: PostingOptions
 }
 
 /**
- * Whether cash is paid out at a till whose tray is being counted, or was closed with cash in it. Without a shift, the next
- * float would book that sum into the safe. Cash that was taken without a shift since the closing may go back without one.
+ * Whether this till's tray is being counted, or was closed with cash in it. Cash that moved without a shift would change
+ * the next float, which books any difference against the safe.
  */
-function paysFromCountedTray(
-  { replica: { state }, terminalId }: PostingOptions,
-  change: OrderChange,
-): boolean {
-  if (!change.before || !paysCashOut(change)) return false
-  const wasTakenSince = (at: string) =>
-    change.after.payments.some(own => own.method === 'cash' && !own.shift && own.at >= at)
-  return [...state.drawers.values()].some(({ shift, rest, closed }) =>
+function hasCountedTray({ replica: { state }, terminalId }: PostingOptions, currency: string): boolean {
+  return [...state.drawers.values()].some(({ shift, rest, lastTill }) =>
     shift
       ? shift.state === 'counting' && lastStint(shift)?.terminalId === terminalId
-      : closed?.lastTill === terminalId &&
-        (rest[change.after.currency] ?? 0) > 0 &&
-        !wasTakenSince(closed.at),
+      : lastTill === terminalId && (rest[currency] ?? 0) > 0,
   )
 }
 

@@ -18,6 +18,7 @@ import { drawerText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useOwnKeys } from '../../ui/use-own-keys'
 import { DrawerFacts } from './drawer-facts'
+import { FromBackupNote } from './from-backup-note'
 import { type Moved, MovedNote } from './moved-note'
 import { MovementForm } from './movement-form'
 import { NoSaleForm } from './no-sale-form'
@@ -124,6 +125,7 @@ export function DrawerPage({
       ) : (
         <DrawerFacts house={house} drawer={drawer} />
       )}
+      {drawer.shift && <FromBackupNote shift={drawer.shift} />}
       {isLocked && <LockedCallout kind="drawer" />}
       <div className="flex flex-wrap gap-1.5">
         {acts.map((act, n) => (

@@ -9,7 +9,11 @@ export const feature: Feature = {
       place: 40,
       path: '/drawer',
       help: 'counter/drawer',
-      helpAt: { '/drawer/count': 'counter/drawer#cash-up-count-and-close' },
+      helpAt: {
+        '/drawer/count': 'counter/drawer#cash-up-count-and-close',
+        '/drawer/closed': 'counter/drawer#the-z-report-and-the-safe',
+        '/drawer/0': 'counter/drawer#the-z-report-and-the-safe',
+      },
       name: appText.screens.drawer,
       needs: 'cashier',
       Component: loadedLater('DrawerScreen', () => import('./drawer-screen')),

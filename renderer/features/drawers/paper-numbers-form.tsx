@@ -5,6 +5,7 @@ import {
   type PaperSeries,
   paperSeries,
   tillSeries,
+  typedNumber,
   wrongNumbers,
 } from '#shared/drawers/paper-numbers'
 import { useDrawers } from '../../stores/drawers'
@@ -42,9 +43,10 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { t
   const { answer: known, state: reading } = useAnswer(() => terminal.drawers.lastNumbers({}), useSelling().is)
   const isAwaiting = useMissing(missing => missing.tills.length > 0)
   const [typed, setTyped] = useState<Typed>({})
+  const read = (name: PaperSeries) => typedNumber(terminalId, name, typed[name] ?? '')
   // Only these are sent, because another window of this till may sell meanwhile.
-  const changed = paperSeries.options.filter(name => name in typed && Number(typed[name]) !== known?.[name])
-  const numbers = Object.fromEntries(changed.map(name => [name, Number(typed[name])]))
+  const changed = paperSeries.options.filter(name => name in typed && read(name) !== known?.[name])
+  const numbers = Object.fromEntries(changed.map(name => [name, read(name)]))
   const named = changed.map(name => `${text.series[name]} ${numbers[name]}`)
 
   const [tries] = useState(createTryIds)
@@ -52,7 +54,7 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { t
     await tries.send(terminal.drawers.goOnAfter, { numbers })
   })
   const { problems, submit } = useChecked(
-    (): Problems => (known ? problemsOf(typed, known, { ...known, ...numbers }) : {}),
+    (): Problems => (known ? problemsOf(known, { ...known, ...numbers }) : {}),
     () => known && unlessDoubtful(named.length > 0 ? text.higher(named) : text.noneHigher, run),
   )
   const root = useOwnKeys<HTMLFormElement>(
@@ -124,13 +126,12 @@ export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { t
   )
 }
 
-function problemsOf(typed: Typed, known: PaperNumbers, paper: PaperNumbers): Problems {
+function problemsOf(known: PaperNumbers, paper: PaperNumbers): Problems {
   const problems: Problems = {}
   for (const wrong of wrongNumbers(known, paper)) {
     const { what, next } = refusalText.PAPER_NUMBER_WRONG(wrong)
     problems[wrong.series] = `${what} ${next}`
   }
-  for (const [name, value] of Object.entries(typed))
-    if (!/^\d+$/.test(value.trim())) problems[name] = text.noNumber
+  for (const name of paperSeries.options) if (Number.isNaN(paper[name])) problems[name] = text.noNumber
   return problems
 }

@@ -76,6 +76,6 @@ export function explain({ code, detail }: ConnectionProblem) {
 export function meaningOf(title: string): string | undefined {
   const { headings, meanings } = booksText
   return Object.entries(meanings).find(
-    ([heading]) => headings[heading as keyof typeof meanings] === title,
+    ([heading]) => headings[heading as keyof typeof headings] === title,
   )?.[1]
 }

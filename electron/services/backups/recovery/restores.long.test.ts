@@ -54,7 +54,8 @@ it('shows every report and the day as before, after the restore of an hour-old b
     const { revision } = await house.keys.txn({ compare: [], success: [] })
     const read = async () => (await page.reports.read([{ names: [...reportNames], filter }]))[0]
     await expect.poll(async () => (await read())?.revision, untilRecovered).toBeGreaterThanOrEqual(revision)
-    return [(await read())?.reports, await page.drawers.days(filter), await page.reports.settlements({})]
+    const { movedAtRevision: _new, ...day } = await page.drawers.days(filter)
+    return [(await read())?.reports, day, await page.reports.settlements({})]
   }
   const before = await figures()
 
@@ -115,6 +116,7 @@ it('brings back the sales and the Z report of a computer that is gone, also from
   await gone.page.selling.commit({ ...basket, payments: cash(40_00) })
   const south = await house.start('south')
   await closeWith(gone.page, shift, 50_00)
+  await openShift(gone.page, 1, 10_00)
   const group = newSale()
   for (const wanted of inHundreds(2_000)) await gone.page.selling.hold({ ...group, wanted })
   await gone.page.selling.commit({ ...group, payments: cash(2_000 * smallHouse.floor.adultMinor) })
@@ -229,4 +231,25 @@ it('brings back a basket that was put aside, unless it was recalled since', asyn
   await house.start('north')
   const { kvs } = await house.keys.range('basket:', 'basket;')
   expect(kvs.map(({ key }) => key)).toEqual([keyspace.basket.key('T01', waiting)])
+})
+
+it('ends a running till’s basket that the backup lacks, and frees the backup’s basket that has ended', async () => {
+  await using house = await startRestoringHouse()
+  const { page } = await house.start('north')
+  // The recovery waits for a till that is off, and longer than a call waits for the recovery.
+  await (await house.start('south')).stop()
+  const without = await house.backUp()
+  await page.selling.hold({ ...newSale(), wanted: seats(1) })
+  const withBasket = await house.backUp()
+  async function shown() {
+    for await (const item of await page.selling.baskets({})) return item
+    return undefined
+  }
+  expect(await shown()).toMatchObject({ value: { baskets: [{ lines: [{ slot: 1 }] }] } })
+
+  await house.restore(without)
+  await expect.poll(shown).toMatchObject({ value: { baskets: [] } })
+  await page.selling.hold({ ...newSale(), wanted: seats(1) })
+  await house.restore(withBasket)
+  await expect.poll(async () => (await house.keys.range('claim:', 'claim;')).count).toBe(0)
 })

@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { Link } from 'wouter'
 import type { DrawersState } from '#shared/drawers/contract'
 import { safe } from '#shared/drawers/shift'
@@ -57,7 +57,7 @@ function ChosenDay({ opening }: { opening: Period }) {
   const day = daysOf(asked.period ?? opening, today).until
   const show = (next: string) => next <= today && ask({ ...asked, period: { from: next, until: next } })
   const [earlier, later] = [() => show(plusDays(day, -1)), () => show(plusDays(day, 1))]
-  usePageKeys({ 'Alt+PageUp': earlier, 'Alt+PageDown': later, 'Alt+P': () => window.print() })
+  usePageKeys({ 'Alt+PageUp': earlier, 'Alt+PageDown': later })
   if (!drawers) return null
   const currency = asked.currency ?? drawers.currency
   return (
@@ -84,13 +84,15 @@ function ChosenDay({ opening }: { opening: Period }) {
 }
 
 function OneDay({ of, currency, drawers }: { of: string; currency: string; drawers: DrawersState }) {
-  const { day, page, state, again } = useDay(of, currency, drawers)
+  const { day, page, state, isReading, again } = useDay(of, currency, drawers)
+  const print = usePrintWhen(!isReading)
+  usePageKeys({ 'Alt+P': print })
   return (
     <>
       <ReportHead title={text.title} about={text.about} when={dayAndYear(of, 'UTC')}>
         <CurrencyField currency={currency} currencies={[currency, ...(page?.currencies ?? [])]} />
         <Stamp page={page} isWaiting={!day && state.status !== 'failed'} onAgain={again} />
-        <Button keys="Alt+P" className="print:hidden" onClick={() => window.print()}>
+        <Button keys="Alt+P" className="print:hidden" onClick={print}>
           {text.print}
         </Button>
       </ReportHead>
@@ -118,4 +120,18 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
       </div>
     </>
   )
+}
+
+/** The paper waits for the figures, so that it has the bank bag or the approval that was just made. */
+function usePrintWhen(isReady: boolean): () => void {
+  const [isWanted, setWanted] = useState(false)
+  useEffect(() => {
+    if (!isWanted || !isReady) return
+    const drawn = requestAnimationFrame(() => {
+      setWanted(false)
+      window.print()
+    })
+    return () => cancelAnimationFrame(drawn)
+  }, [isWanted, isReady])
+  return () => setWanted(true)
 }

@@ -33,7 +33,7 @@ export function CardsCard({ day }: { day: Day }) {
       title={text.cards.title}
       columns={[
         { ...till, cell: row => <TillWithTerminal day={day} {...row} /> },
-        moneyColumn(headings.orders, currency, row => row.amountMinor - (row.laterMinor ?? 0)),
+        moneyColumn(text.cards.booked, currency, row => row.amountMinor - (row.laterMinor ?? 0)),
         moneyColumn(text.cards.machine, currency, row => row.machineMinor),
         moneyColumn(text.difference, currency, machineDifferenceOf, 'text-danger'),
       ]}

@@ -4,6 +4,7 @@ import type { DrawersState } from '#shared/drawers/contract'
 import { safe } from '#shared/drawers/shift'
 import { takenIn } from '#shared/drawers/since-closing'
 import { useBaskets } from '../../../stores/baskets'
+import { useReportingCopy } from '../../../stores/reporting-copy'
 import { useUndecided } from '../../../stores/use-undecided'
 import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
@@ -13,7 +14,7 @@ import { type Day, strayCashOf } from './figures'
 
 /**
  * Reads a day from the drawers and from the reports, and again whenever either changes.
- * @returns `day` once the reports have caught up with every Z report, so that the two can be compared
+ * @returns `day` once the reports have caught up with every Z report and movement, so that the two fit each other
  */
 export function useDay(day: string, currency: string, drawers: DrawersState) {
   const filter = { from: day, until: day, currency }
@@ -28,10 +29,17 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     async () => ({ ...(await terminal.drawers.days({ from: day, until: plusDays(day, 1) })), open }),
     `${page?.revision} ${open.map(({ number, state }) => `${number} ${state}`)}`,
   )
+  const { movedAtRevision = 0 } = closed.answer ?? {}
+  const lacksMovement = page !== undefined && page.revision < movedAtRevision
+  const copyHasIt = useReportingCopy(copy => copy.phase === 'live' && copy.revision >= movedAtRevision)
+  // Also while Live is off: the manager may have made that movement on this page.
+  useEffect(() => {
+    if (lacksMovement && copyHasIt && state.status === 'idle') again()
+  }, [lacksMovement, copyHasIt, state.status, again])
   const paying = useBaskets(state => state.paying)
   const [shown, setShown] = useState<Day>()
   useEffect(() => {
-    if (!page || !closed.answer) return
+    if (!page || !closed.answer || lacksMovement) return
     const closings = [
       ...closed.answer.closings.filter(({ shift }) => shift.day === day && shift.drawer !== safe),
       ...(closed.answer.safeCounts ?? []).flatMap(count => (count.day === day ? count.closing : [])),
@@ -61,7 +69,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       taken: takenIn(rowsOf(page, 'by-shift')),
       safe: { atEndMinor, nowMinor, differenceMinor },
     })
-  }, [page, closed.answer, day, currency, drawers.today])
+  }, [page, closed.answer, lacksMovement, day, currency, drawers.today])
   const undecided = useUndecided()
   const isOfDay = ({ days }: { days?: [string, string] | undefined }) =>
     !days || (days[0] <= day && day <= days[1])
@@ -78,6 +86,9 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       openCards: shown.isOver ? [] : paying.map(({ number }) => number),
     },
     page,
+    isReading:
+      state.status !== 'failed' &&
+      (lacksMovement || [state, closed.state].some(({ status }) => status === 'busy')),
     state: state.status === 'failed' ? state : closed.state,
     again() {
       again()

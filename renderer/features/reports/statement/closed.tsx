@@ -68,7 +68,7 @@ export function ClosedSheet({ of, first, onBack }: SheetProps) {
     <>
       <ReportHead
         title={titleOf(of)}
-        about={text.closedBy(by, dayAndYear(of.at, told.timeZone), of.revision)}
+        about={text.closedBy(by, dayAndYear(of.at, told.timeZone))}
         when={text.between(of.house, organiser)}
       >
         <Button keys="Esc" className="print:hidden" onClick={onBack}>

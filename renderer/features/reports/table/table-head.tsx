@@ -1,7 +1,7 @@
 import { ArrowDown, ArrowUp } from 'lucide-react'
-import type { TableColumn } from '#shared/reports/reports'
+import { meaningOfColumn, type TableColumn } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
-import { booksText, meaningOf } from '../../../ui/text/later'
+import { booksText } from '../../../ui/text/later'
 import { isFigure, type Order } from '../rules/table'
 
 export interface TableHeadProps {
@@ -29,7 +29,7 @@ export function TableHead({ columns, order, onOrder }: TableHeadProps) {
             >
               <button
                 type="button"
-                title={meaningOf(booksText.headings[column.heading])}
+                title={meaningOfColumn(column, booksText)}
                 onClick={() => onOrder({ key: column.key, direction: next })}
                 className={classes(
                   // Chromium omits buttons from a table head that it repeats on later printed pages.

@@ -59,7 +59,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
 
   tax: 'Steuer',
   rate: basisPoints => (basisPoints === 0 ? 'Ohne Steuer' : `Satz ${count(basisPoints / 100)} %`),
-  net: 'Netto',
+  net: 'Ohne Steuer',
   gross: 'Brutto',
 
   tickets: 'Tickets',
@@ -91,7 +91,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
     'correction-out': 'Korrektur, Entnahme',
     'from-bank': 'Von der Bank',
     'bank-bag': 'Zur Bank',
-    promoter: 'An Veranstalter',
+    promoter: 'Veranstalterabrechnung',
     float: 'Anfangsbestand einer Kassenlade',
     takings: 'Einnahmen in den Tresor',
     other: 'Sonstiges',

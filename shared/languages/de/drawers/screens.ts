@@ -194,7 +194,7 @@ export const drawerText: Catalogue['drawerText'] = {
     paidGivenUp: sum =>
       `Eine Barerstattung von ${sum} wurde nach einer Wiederherstellung aufgegeben. Fehlt sie noch in den Büchern?`,
     takenOutside: sum =>
-      `Diese Kasse hat ${sum} bar eingenommen, als keine Kassenlade eingesetzt war. Wurde das mitgezählt?`,
+      `Diese Kasse hat ${sum} bar eingenommen, als keine Kassenlade eingesetzt war. Wurde das mitgezählt, vermerken Sie es in der Notiz.`,
     paidOutside: sum =>
       `Diese Kasse hat ${sum} ausgezahlt, als keine Kassenlade eingesetzt war. Kam das Geld aus dieser Kassenlade?`,
     piece: value => `Wurden einmal ${value} verzählt oder falsch herausgegeben?`,

@@ -240,11 +240,14 @@ export const booksText: Catalogue['booksText'] = {
     blocked: 'Plätze, die das Haus nicht verkauft.',
     left: 'Plätze, die weder verkauft noch reserviert noch gesperrt sind.',
     tickets: 'Verkaufte Tickets abzüglich der zurückgegebenen.',
+    ticketsOfSales: 'Verkaufte Tickets, auch die später zurückgegebenen.',
+    ticketsOfRow: 'Wie viele Tickets das betrifft.',
+    soldAt: 'Wann der Auftrag verkauft wurde.',
     payments: 'Wie oft so bezahlt wurde, ohne Erstattungen und kostenlose Aufträge.',
     taken: 'Was bezahlt wurde, mit Gebühren und Steuer. Ein Umtausch zählt mit seiner Differenz.',
     givenBack: 'Geld, das an Kunden zurückging.',
     dueBack:
-      'Geld abgesagter Veranstaltungen, das Kunden noch bekommen. Mit der Auszahlung zählt es als erstattet.',
+      'Geld, das Kunden noch zurückbekommen, etwa nach einer Absage. Mit der Auszahlung zählt es als erstattet.',
     kept: 'Einnahmen abzüglich des Erstatteten und noch zu Erstattenden.',
     besideTickets:
       'Geld für Artikel, Geschenkkarten und Anzahlungen, ohne Erstattetes und Verrechnetes. Es steht in keiner anderen Spalte.',

@@ -69,7 +69,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     going: {
       says: ({ of }) =>
         `Der Tag läuft noch: ${counted(Number(of), 'Schicht ist', 'Schichten sind')} nicht abgeschlossen.`,
-      next: 'Eine Kassenlade wird verglichen, sobald sie gezählt ist.',
+      next: 'Eine Kassenlade wird verglichen, sobald ihre Schicht abgeschlossen ist.',
     },
     due: {
       says: ({ sum }) => `${sum} sind noch an Kunden zu erstatten.`,
@@ -151,6 +151,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
   },
   cards: {
     title: 'Kartenzahlungen nach Kasse',
+    booked: 'Gebucht',
     machine: 'Gerät',
     later: sum => `${sum} nach der Zählung, nicht verglichen`,
     none: 'Niemand hat mit Karte bezahlt.',

@@ -176,7 +176,7 @@ export const reportsText: Catalogue['reportsText'] = {
     closed: 'Abgeschlossene Abrechnungen',
     settlement: number => `Abrechnung ${number}`,
     supplement: (number, supplement) => `Abrechnung ${number}, Nachtrag ${supplement}`,
-    closedBy: (name, day, revision) => `Abgeschlossen von ${name} am ${day}, bei Revision ${revision}`,
+    closedBy: (name, day) => `Abgeschlossen von ${name} am ${day}`,
     paidInCash: movement => `Bar am Tresor bezahlt, Geldbewegung ${movement}.`,
     paidByTransfer: 'Wird per Überweisung bezahlt.',
     seal: hash => `Prüfsumme ${hash}`,

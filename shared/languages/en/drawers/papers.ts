@@ -38,7 +38,7 @@ export const drawerPaperText = {
   total: 'Total',
 
   ways: { in: 'Payments taken', out: 'Refunds paid', corrected: 'Payments rebooked' },
-  nets: 'Net by method',
+  nets: 'Balance by method',
   noticed: 'Voids and invoices',
   voids: 'Voids, paid or due back',
   invoices: 'Invoices issued',
@@ -60,7 +60,7 @@ export const drawerPaperText = {
 
   tax: 'Tax',
   rate: (basisPoints: number) => (basisPoints === 0 ? 'Without tax' : `Rate ${count(basisPoints / 100)} %`),
-  net: 'Net',
+  net: 'Before tax',
   gross: 'Gross',
 
   tickets: 'Tickets',
@@ -92,7 +92,7 @@ export const drawerPaperText = {
     'correction-out': 'Correction, out',
     'from-bank': 'From the bank',
     'bank-bag': 'Bank bag',
-    promoter: 'Paid to an organiser',
+    promoter: 'Settled with an organiser',
     float: 'Float of a drawer',
     takings: 'Takings to the safe',
     other: 'Other',

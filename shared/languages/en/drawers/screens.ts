@@ -187,7 +187,7 @@ export const drawerText = {
     paidGivenUp: (sum: string) =>
       `${sum} in cash was paid back, and given up after a restore. Do the books still lack it?`,
     takenOutside: (sum: string) =>
-      `This till took ${sum} in cash while no drawer was in it. Did you count that too?`,
+      `This till took ${sum} in cash while no drawer was in it. If you counted that too, say so in the note.`,
     paidOutside: (sum: string) =>
       `This till paid out ${sum} while no drawer was in it. Did that come from this drawer?`,
     piece: (value: string) => `Was one ${value} miscounted, or given as wrong change?`,

@@ -235,7 +235,7 @@ export const booksText = {
     from7Days: '1–7 days',
     onTheDay: 'On the day',
   },
-  /** What a heading means, wherever it appears above a figure. */
+  /** By heading, or by what a column `means`. */
   meanings: {
     sold: 'Places that were paid for or given away, and not given back.',
     reserved: 'Places that wait for payment: reservations, open invoices and open card payments.',
@@ -243,11 +243,14 @@ export const booksText = {
     blocked: 'Places that the house keeps from sale.',
     left: 'Places that are neither sold, reserved nor blocked.',
     tickets: 'Tickets sold, less those that came back.',
+    ticketsOfSales: 'Tickets sold, also those that came back later.',
+    ticketsOfRow: 'How many tickets this happened to.',
+    soldAt: 'When the order was sold.',
     payments: 'How often somebody paid this way. Refunds and free orders are not counted.',
     taken: 'What people paid, with fees and tax. An exchange counts with its difference.',
     givenBack: 'Money that has gone back to people.',
     dueBack:
-      'Money of cancelled events that people have yet to get. On the day it is paid, it moves to Given back.',
+      'Money that people have yet to get back, as after a cancelled event. On the day it is paid, it moves to Given back.',
     kept: 'Taken, less what was given back and what is due back.',
     besideTickets:
       'Money for articles, gift cards and deposits, less what was given back or used. It is in no other column.',

@@ -81,7 +81,7 @@ export const dayPageText = {
     ),
     going: finding(
       ({ of }) => `The day is not over: ${counted(Number(of), 'shift is', 'shifts are')} still to be closed.`,
-      'A drawer is compared once it is counted.',
+      'A drawer is compared once its shift is closed.',
     ),
     due: finding(({ sum }) => `${sum} is still due back to customers.`, 'The report “Due back” lists them.'),
     unapproved: finding(
@@ -158,7 +158,8 @@ export const dayPageText = {
   },
   cards: {
     title: 'Cards by till',
-    machine: 'Terminal',
+    booked: 'Booked',
+    machine: 'Card terminal',
     later: (sum: string) => `${sum} after the count, not compared`,
     none: 'Nobody paid by card.',
   },

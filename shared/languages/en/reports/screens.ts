@@ -198,8 +198,7 @@ export const reportsText = {
     closed: 'Closed settlements',
     settlement: (number: number) => `Settlement ${number}`,
     supplement: (number: number, supplement: number) => `Settlement ${number}, supplement ${supplement}`,
-    closedBy: (name: string, day: string, revision: number) =>
-      `Closed by ${name} on ${day}, at revision ${revision}`,
+    closedBy: (name: string, day: string) => `Closed by ${name} on ${day}`,
     paidInCash: (movement: number) => `Paid in cash at the safe, movement ${movement}.`,
     paidByTransfer: 'To be paid by transfer.',
     seal: (hash: string) => `Hash ${hash}`,

@@ -1,0 +1,14 @@
+import { expect, it } from 'vitest'
+import { booksText } from '../languages/en/reports/books'
+import { meaningOfColumn, reports } from './reports'
+
+it.each([
+  [reports['by-event'].tickets, 'less those that came back'],
+  [reports['by-hour'].tickets, 'also those that came back'],
+  [reports.corrections.tickets, 'this happened to'],
+  [reports.abandoned.tickets, 'this happened to'],
+  [reports.occupancy.sold, 'Places'],
+  [reports.orders.at, 'When'],
+])('explains column %# by what it holds, whichever heading it shares', (column, words) => {
+  expect(meaningOfColumn(column, booksText)).toContain(words)
+})

@@ -67,6 +67,8 @@ export const terminal = aggregate(
     paperReadIn: z.string().optional(),
     /** It was given up before that. */
     isPaperDue: z.boolean().optional(),
+    /** It was given up, and no admin has said yet that its papers are entered again. */
+    isReentryDue: z.boolean().optional(),
     /** Noted when the numbers were read: the last shift that the cluster had, and the days that may lack something. */
     gap: z.looseObject({ lastShift: z.number().int(), days: doubtedDays }).optional(),
     /** The restored cluster that the till joined, until it is told whether a lost till has printed under its id. */

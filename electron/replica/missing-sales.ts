@@ -3,6 +3,7 @@ import { givenUpAmong } from '#shared/backups/given-up'
 import type { LostSale, MissingSales } from '#shared/backups/lost-sale'
 import type { Conflict } from '#shared/backups/recovery'
 import { type Era, eraKey, keyspace } from '../keyspace'
+import { settingOf } from './house-settings'
 import { isShown, locksIn } from './locks'
 import { keptOf, type ReplicaState } from './state'
 
@@ -28,6 +29,11 @@ export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): Los
 export function missingSalesIn({ state, epoch }: { state: ReplicaState; epoch: string }): MissingSales {
   const lost = lostSalesIn(state)
   const givenUp = givenUpAmong(lost)
+  const all = [...state.terminals.values()]
+  const tills = awaitedTills(all, epoch)
+  const toReenter = all
+    .filter(({ isReentryDue, comparedWith }) => isReentryDue && comparedWith === undefined)
+    .map(({ terminalId, name }) => ({ terminalId, name }))
   return {
     sales: lost.filter(({ settled }) => !settled),
     ...(givenUp.length > 0 && { givenUp }),
@@ -35,6 +41,8 @@ export function missingSalesIn({ state, epoch }: { state: ReplicaState; epoch: s
       .filter(({ settled }) => !settled)
       .map(({ money: _forAdmins, ...told }) => told),
     locks: [...locksIn(state).values()],
-    tills: awaitedTills([...state.terminals.values()], epoch),
+    tills,
+    ...(toReenter.length > 0 && { toReenter }),
+    ...(tills.length + toReenter.length > 0 && { restoredAt: settingOf(state, 'restored')?.at }),
   }
 }

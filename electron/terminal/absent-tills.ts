@@ -84,11 +84,25 @@ export async function giveUpTill(
       .filter(({ till }) => till.hostedBy === host.terminalId)
       .map(({ changed }) => changed({ comparedWith: undefined }))
     return {
-      value: { ...host, comparedWith: undefined, isPaperDue: needsPaper(host, since) || undefined },
+      value: {
+        ...host,
+        comparedWith: undefined,
+        isPaperDue: needsPaper(host, since) || undefined,
+        isReentryDue: true,
+      },
       compare: hosted.map(({ compare }) => compare),
       also: hosted.map(({ write }) => write),
       action: 'till-given-up',
       detail: {},
     }
   })
+}
+
+/** Ends the reminder of a given-up till's papers. @throws Refusal as `editTill` does */
+export async function confirmReentry(...[options, by, step]: Parameters<typeof giveUpTill>): Promise<void> {
+  await editTill(options, by, step, till => ({
+    value: { ...till, isReentryDue: undefined },
+    action: 'papers-entered-again',
+    detail: {},
+  }))
 }

@@ -71,6 +71,10 @@ const backupsState = z.looseObject({
 export type BackupsState = z.infer<typeof backupsState>
 
 const named = z.strictObject({ name: z.string().max(200) })
+const decidesOnTill = writes('admin')
+  .input(z.strictObject({ operationId: id, terminalId: id }))
+  .output(z.looseObject({}))
+  .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE'))
 
 /** Backing up and restoring the whole cluster. */
 export const backupsContract = {
@@ -96,10 +100,9 @@ export const backupsContract = {
   /** The missing sales, and the tills that may be missing more: now and at each change. */
   missing: reads('cashier').output(eventIterator(missingSales)),
   /** Stops waiting for a till that will not come back to compare its sales. */
-  giveUpTill: writes('admin')
-    .input(z.strictObject({ operationId: id, terminalId: id }))
-    .output(z.looseObject({}))
-    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+  giveUpTill: decidesOnTill,
+  /** Says that what such a till sold was entered again from its papers. */
+  confirmReentry: decidesOnTill,
   /** Gives up all that is missing of this record's order, frees its places and lifts its locks. */
   settleLost: writes('admin')
     .input(z.strictObject({ operationId: id, terminalId: id, lostId: id }))

@@ -75,5 +75,9 @@ export const missingSales = z.looseObject({
   locks: z.array(lock),
   /** Tills that may have more lost sales: they have not yet compared their journal with the cluster. */
   tills: z.array(z.looseObject({ terminalId: id, name: z.string() })),
+  /** Tills that were given up, until their sales are entered again from paper. Absent if there are none. */
+  toReenter: z.array(z.looseObject({ terminalId: id, name: z.string() })).optional(),
+  /** When the backup was restored, while there are tills of either kind. */
+  restoredAt: z.string().optional(),
 })
 export type MissingSales = z.infer<typeof missingSales>

@@ -32,7 +32,7 @@ const finding = z.looseObject({
   figure: z.number().optional(),
   /** The nodes, terminals, events or sales concerned. */
   names: z.array(z.string()).optional(),
-  /** The printer's state, the reason why nothing can be sold, or `unknown`. */
+  /** The printer's state, the reason why nothing can be sold, `given-up` for tills, or `unknown`. */
   state: z.string().optional(),
 })
 export type ReadinessFinding = z.infer<typeof finding>

@@ -49,4 +49,5 @@ export const houseActions = {
   'till-renewal-asked': folder,
   'till-revoked': folder,
   'till-given-up': nothing,
+  'papers-entered-again': nothing,
 }

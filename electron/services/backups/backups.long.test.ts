@@ -151,10 +151,11 @@ it('backs up, restores while another till is connected, and lists what each till
   // An admin gives the till up. It comes back anyway.
   await chief.backups.giveUpTill({ operationId: newId(), terminalId: 'T03' })
   await missingWith(clerk, ({ tills }) => tills.length === 0)
+  expect(await checksOf(clerk)).toMatchObject({ tills: { is: 'mind', names: ['T03'], state: 'given-up' } })
   // The till that was off starts with its old id and reports its sales.
   await using again = await startApp({ endpoints }, { namespace, dataDir: lateDir })
   const listed = await stateWith(clerk, ({ lostSales }) => lostSales.length === 4 && lostSales)
-  await missingWith(clerk, ({ tills }) => tills.length === 0)
+  await missingWith(clerk, ({ tills, toReenter }) => tills.length === 0 && !toReenter)
   const numbers = [lost[0], lost[1], lateSale].map(order => order?.number)
   expect(listed.flatMap(({ action, number }) => (action ? [] : [number])).sort()).toEqual(numbers)
   expect(listed.find(({ action }) => action)).toMatchObject({ orderId, action: 'void', terminalId: 'T01' })

@@ -40,6 +40,7 @@ export const backupsCapability = capability({
       missing: (_, signal) => statesOf(backups.missing, signal),
       backUp: by => void backups.backUp(by.username),
       giveUpTill: settings.giveUpTill,
+      confirmReentry: settings.confirmReentry,
       async setFolder(by, input) {
         await settings.setBackupFolder(by, input)
         await backups.keepIn(input.folder ?? undefined)

@@ -1,12 +1,13 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { MissingSales } from '#shared/backups/lost-sale'
+import { keyspace } from '../../keyspace'
 import { missingSalesIn, type Replica, type Told, toldState } from '../../replica'
 
 /** Shows cashiers the lost sales, and the tills whose sales may also be missing. */
 export function tellMissing(replica: Replica): Told<MissingSales> & { close(): void } {
   const { set, ...told } = toldState(missingSalesIn(replica))
-  const close = replica.onChange(({ anew, lostSales, welcome }) => {
-    if (!anew && !lostSales && !welcome) return
+  const close = replica.onChange(({ anew, lostSales, welcome, kinds }) => {
+    if (!anew && !lostSales && !welcome && !kinds.has(keyspace.config.restored.name)) return
     const now = missingSalesIn(replica)
     if (!isDeepStrictEqual(now, told.state())) set(now)
   })

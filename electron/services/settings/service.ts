@@ -9,7 +9,7 @@ import { put, unchanged } from '../../cluster/txn'
 import { requireWritable } from '../../files/writable-folder'
 import { keyspace, levels } from '../../keyspace'
 import { houseCurrency, type ReplicaState, venueOf } from '../../replica'
-import { giveUpTill } from '../../terminal/absent-tills'
+import { confirmReentry, giveUpTill } from '../../terminal/absent-tills'
 import type { Actor } from '../../terminal/book'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { editRecord } from '../../terminal/edit-record'
@@ -21,7 +21,7 @@ import { freeToAll, keepingFreeToAll } from './free-to-all'
 import { holdLimits } from './hold-limits'
 
 /** The settings of the house. Every till follows them, so a change holds at all of them at once. */
-export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill'> {
+export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill' | 'confirmReentry'> {
   /** Raises a house that may rise by itself. @returns whether it is at that level now */
   raiseFor(by: Actor, level: keyof typeof levels): Promise<boolean>
   setSummaryFolder: Service<'summaries'>['setFolder']
@@ -84,6 +84,7 @@ export function createSettings(options: SettingsOptions): Settings {
         detail: { name },
       }))
     },
+    confirmReentry: (by, step) => confirmReentry(options, by, step),
     giveUpTill: (by, step) => giveUpTill(options, by, step),
     async read() {
       const { venueId, choice } = await chosenHouse(options)

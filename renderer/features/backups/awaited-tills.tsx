@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import type { MissingSales } from '#shared/backups/lost-sale'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
@@ -9,20 +10,51 @@ import { backupsText, leftOpenText } from '../../ui/text/later'
 import { tillName } from '../../ui/text/lost-sales'
 import { useAction } from '../../ui/use-action'
 
-const text = backupsText.awaited
 const tries = createTryIds()
 
+type Tills = Pick<MissingSales, 'tills'>
+
 /** Tills that have yet to report their sales. Each is awaited until an admin says that it will not come back. */
-export function AwaitedTills({ tills }: Pick<MissingSales, 'tills'>) {
-  const giveUp = useAction(async (terminalId: string) => {
-    const wanted = { terminalId }
-    await terminal.backups.giveUpTill({ operationId: tries.idFor(wanted), ...wanted })
+export function AwaitedTills({ tills }: Tills) {
+  const { title, about, giveUp } = backupsText.awaited
+  const words = { title, done: giveUp, doubt: leftOpenText.giveUp, answers: leftOpenText.giveUpAnswers }
+  return (
+    <TillsCard tills={tills} step="giveUpTill" words={words}>
+      {about}
+    </TillsCard>
+  )
+}
+
+/** What is left to do for tills that will not come back. */
+export function TillsToReenter({ tills }: Tills) {
+  const { reentry } = leftOpenText
+  return (
+    <TillsCard tills={tills} step="confirmReentry" words={reentry}>
+      <ol className="list-decimal pb-1 pl-5 text-ink">
+        {reentry.steps.map(step => (
+          <li key={step}>{step}</li>
+        ))}
+      </ol>
+      {reentry.manual}
+    </TillsCard>
+  )
+}
+
+interface TillsCardProps extends Tills {
+  step: 'giveUpTill' | 'confirmReentry'
+  words: Pick<typeof leftOpenText.reentry, 'title' | 'done' | 'doubt' | 'answers'>
+  children: ReactNode
+}
+
+function TillsCard({ tills, step, words, children }: TillsCardProps) {
+  const { state, run } = useAction(async (terminalId: string) => {
+    await terminal.backups[step]({ operationId: tries.idFor({ step, terminalId }), terminalId })
     tries.done()
   })
   return (
-    <Card title={text.title} className="shrink-0">
-      <p className="border-line border-b px-4 py-2 text-ink-soft">{text.about}</p>
-      <FailureCallout state={giveUp.state} />
+    <Card title={words.title} className="shrink-0">
+      <div className="border-line border-b px-4 py-2 text-ink-soft">{children}</div>
+      <FailureCallout state={state} />
       <ul>
         {tills.map(till => (
           <li
@@ -32,17 +64,14 @@ export function AwaitedTills({ tills }: Pick<MissingSales, 'tills'>) {
             <span className="text-label">{tillName(till)}</span>
             <Button
               size="small"
-              kind="quiet"
-              onClick={() =>
-                unlessDoubtful(leftOpenText.giveUp(tillName(till)), () => giveUp.run(till.terminalId))
-              }
+              onClick={() => unlessDoubtful(words.doubt(tillName(till)), () => run(till.terminalId))}
             >
-              {text.giveUp}
+              {words.done}
             </Button>
           </li>
         ))}
       </ul>
-      <Doubt answers={leftOpenText.giveUpAnswers} />
+      <Doubt answers={words.answers} />
     </Card>
   )
 }

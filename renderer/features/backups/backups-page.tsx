@@ -5,7 +5,7 @@ import { useBackups } from '../../stores/shown-states'
 import { Button } from '../../ui/button'
 import { Page } from '../../ui/page'
 import { restoreText, backupsText as text } from '../../ui/text/later'
-import { AwaitedTills } from './awaited-tills'
+import { AwaitedTills, TillsToReenter } from './awaited-tills'
 import { BackupList } from './backup-list'
 import { ByHandCard } from './by-hand-card'
 import { FolderCard } from './folder-card'
@@ -17,7 +17,7 @@ export function BackupsPage() {
   const now = useBackups()
   const [chosenName, setChosenName] = useState<string>()
   const chosen = now?.backups.find(({ name }) => name === chosenName)
-  const { tills } = useMissing()
+  const { tills, toReenter } = useMissing()
   /** A till that may not take backups needs no folder, but one that was named can be taken away. */
   const isFolderShown = !now?.isForbidden || now.nextAt !== undefined
   const close = () => setChosenName(undefined)
@@ -33,7 +33,12 @@ export function BackupsPage() {
       {now && (
         <div className="grid min-h-0 grow auto-rows-max grid-cols-[minmax(0,1fr)_--spacing(84)] items-start gap-3 overflow-y-auto">
           <div className="col-span-2 grid gap-3 empty:hidden">
-            {tills.length > 0 && <AwaitedTills tills={tills} />}
+            {/* An awaited till may still bring the sales of one that was given up. */}
+            {tills.length > 0 ? (
+              <AwaitedTills tills={tills} />
+            ) : (
+              toReenter && <TillsToReenter tills={toReenter} />
+            )}
             <ToDecide {...now} />
           </div>
           <div className="flex flex-col gap-3">

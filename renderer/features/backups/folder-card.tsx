@@ -38,6 +38,7 @@ export function FolderCard({ now: { folder, nextAt, runBy } }: { now: BackupsSta
           name="folder"
           value={typed ?? folder}
           onValue={setTyped}
+          onFocus={({ target }) => target.select()}
           hint={text.hint}
           error={isWrong ? text.wrong : undefined}
           spellCheck={false}

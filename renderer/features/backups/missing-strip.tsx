@@ -12,19 +12,19 @@ import { classes } from '../../ui/classes'
 import { dayAndTime } from '../../ui/dates'
 import { floatingLook } from '../../ui/floating-look'
 import { backupsPath } from '../../ui/paths'
-import { ordersText, missingText as text } from '../../ui/text/later'
+import { leftOpenText, ordersText, missingText as text } from '../../ui/text/later'
 import { lostPlaces, tillName } from '../../ui/text/lost-sales'
 import { useNow } from '../../ui/use-now'
 import { conflictEntry } from './to-decide/entries'
 
 /** A banner while the cluster lacks sales, or may lack some: their customers may turn up with valid tickets. */
 export function MissingStrip() {
-  const { sales, conflicts, tills } = useMissing()
+  const { sales, conflicts, tills, toReenter } = useMissing()
   const items = [...sales.map(saleItem), ...conflicts.map(conflictItem)]
   const isOnlySales = conflicts.length === 0 && sales.every(({ action }) => !action)
   const mayDecide = mayCall('admin', useUser()?.role)
   const isAwaited = tills.length > 0
-  if (items.length === 0 && !isAwaited) return null
+  if (items.length === 0 && !isAwaited && !toReenter) return null
   return (
     <section
       aria-label={text.title}
@@ -39,6 +39,9 @@ export function MissingStrip() {
           />
         )}
         {isAwaited && <Line says={text.tills(tills.map(tillName))} more={text.tillsWhy} />}
+        {toReenter && (
+          <Line says={leftOpenText.reentry.says(toReenter.map(tillName))} more={leftOpenText.reentry.next} />
+        )}
       </div>
       {items.length > 0 && <ListButton items={items} />}
       {mayDecide && (

@@ -15,7 +15,10 @@ export function missingChecks(missing: () => MissingSales): Pick<Checks, 'missin
       }
     },
     tills() {
-      const names = missing().tills.map(tillName)
+      const { tills, toReenter } = missing()
+      if (tills.length === 0 && toReenter)
+        return { is: 'mind', names: toReenter.map(tillName), state: 'given-up' }
+      const names = tills.map(tillName)
       return { is: names.length > 0 ? 'mind' : 'ready', names }
     },
   }

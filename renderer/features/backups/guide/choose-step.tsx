@@ -49,6 +49,7 @@ export function ChooseStep({ folder }: Pick<Guide, 'folder'>) {
               hint={text.hint}
               value={shown}
               onValue={setTyped}
+              onFocus={({ target }) => target.select()}
               error={isWrong ? backupsText.folder.wrong : undefined}
               spellCheck={false}
             />

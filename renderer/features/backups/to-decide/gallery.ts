@@ -103,6 +103,12 @@ const refusalOf =
   ({ refusalText }) =>
     refusalText.LOCKED_AFTER_RESTORE({ kind }).what
 
+const withLostTill: NonNullable<State['change']> = ({ answers }) =>
+  Object.assign(answers['backups.missing'], {
+    toReenter: [{ terminalId, name: 'Foyer' }],
+    restoredAt: answers['orders.view'].value.order.startedAt,
+  })
+
 export const toDecideStates: Record<string, State> = {
   'to-decide/full': { ...listing(sales, conflicts), shows: ({ toDecideText }) => toDecideText.recoverAll(2) },
   'to-decide/conflicts': { ...listing([], conflicts), shows: ({ toDecideText }) => toDecideText.closeAgain },
@@ -158,6 +164,16 @@ export const toDecideStates: Record<string, State> = {
     change: ({ answers }) =>
       Object.assign(answers['backups.missing'], { tills: [{ terminalId, name: terminalId }] }),
     shows: ({ missingText }) => missingText.tills([terminalId]),
+  },
+  'given-up/till': {
+    path: '/cluster/backups',
+    change: withLostTill,
+    shows: ({ leftOpenText }) => leftOpenText.reentry.title,
+  },
+  'given-up/order-of-backup': {
+    path: '/orders/:order',
+    change: withLostTill,
+    shows: ({ leftOpenText }) => leftOpenText.orderMayLack.title,
   },
   'locked/shift': { path: '/drawer/1', change: locking('drawer', '001'), shows: refusalOf('drawer') },
   'locked/voucher': {

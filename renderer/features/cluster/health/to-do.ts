@@ -3,7 +3,7 @@ import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth, ClusterTask, Finding } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
-import { findingSentence, findingText, healthText } from '../../../ui/text/later'
+import { findingSentence, findingText, healthText, leftOpenText } from '../../../ui/text/later'
 import { tillName } from '../../../ui/text/lost-sales'
 import { canBeDone } from '../maintenance/tasks'
 import { foundAt, remedies } from './findings'
@@ -17,6 +17,7 @@ export interface ToDo {
     | 'missing'
     | 'conflicts'
     | 'numbers'
+    | 'reentry'
     | 'not-compared'
     | 'no-backup'
     | `clock of ${string}`
@@ -77,7 +78,7 @@ function atSaving(health: ClusterHealth, phase: TerminalStatus['phase'] | undefi
 }
 
 /** A place that was sold and looks free is sold twice sooner or later. */
-function atSales({ sales, conflicts, tills }: MissingSales): ToDo[] {
+function atSales({ sales, conflicts, tills, toReenter }: MissingSales): ToDo[] {
   const { missing, notCompared } = healthText
   const items: ToDo[] = []
   if (tills.length > 0)
@@ -88,6 +89,10 @@ function atSales({ sales, conflicts, tills }: MissingSales): ToDo[] {
       isUrgent: true,
       page: 'backups',
     })
+  if (toReenter) {
+    const { says, next } = leftOpenText.reentry
+    items.push({ is: 'reentry', says: says(toReenter.map(tillName)), next, isUrgent: true, page: 'backups' })
+  }
   if (sales.length > 0)
     items.push({
       is: 'missing',

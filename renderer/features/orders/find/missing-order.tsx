@@ -1,11 +1,12 @@
+import type { Order } from '#shared/orders/order'
 import { useMissing } from '../../../stores/missing'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { dayAndTime } from '../../../ui/dates'
 import { formatMoney } from '../../../ui/text'
 import { givenUpWords } from '../../../ui/text/given-up'
-import { ordersText, missingText as text } from '../../../ui/text/later'
-import { lostPlaces } from '../../../ui/text/lost-sales'
+import { leftOpenText, ordersText, missingText as text } from '../../../ui/text/later'
+import { lostPlaces, tillName } from '../../../ui/text/lost-sales'
 
 /** Says that an order was made, although the cluster lacks it. */
 export function MissingOrder({ orderId }: { orderId: string }) {
@@ -64,6 +65,18 @@ export function MissingSteps({ orderId }: { orderId: string }) {
             .join(' · ')}
         </p>
       ))}
+    </Callout>
+  )
+}
+
+/** Warns that a till which has not reported may have taken or refunded this order's money. */
+export function MayLackSteps({ order }: { order: Order }) {
+  const { tills, toReenter = [], restoredAt } = useMissing()
+  if (!restoredAt || order.startedAt > restoredAt) return null
+  const { title, next } = leftOpenText.orderMayLack
+  return (
+    <Callout tone="warn" title={title}>
+      {next([...tills, ...toReenter].map(tillName))}
     </Callout>
   )
 }

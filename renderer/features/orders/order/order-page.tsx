@@ -17,7 +17,7 @@ import { ActsPanel } from '../acts/acts-panel'
 import { DocumentsCard } from '../documents/documents-card'
 import { MailCallout, MailCard } from '../documents/mail-card'
 import { Empty } from '../find/find-page'
-import { GivenUp, MissingOrder, MissingSteps, useGivenUp } from '../find/missing-order'
+import { GivenUp, MayLackSteps, MissingOrder, MissingSteps, useGivenUp } from '../find/missing-order'
 import { SearchBar } from '../find/search-bar'
 import { ChangedElsewhere } from './changed-elsewhere'
 import { GoodsCard } from './goods-card'
@@ -74,6 +74,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         <ChangedElsewhere view={view} />
         {isLocked ? <MissingSteps orderId={order.orderId} /> : <PaperCallout order={order} code={code} />}
         <GivenUp orderId={order.orderId} />
+        {!isLocked && <MayLackSteps order={order} />}
         <MailCallout mail={mail} />
         {order.note && (
           <p

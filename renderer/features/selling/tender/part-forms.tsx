@@ -1,5 +1,6 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
+import { useAbsentTills } from '../../../stores/use-absent-tills'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { controlLook, TextField } from '../../../ui/field'
@@ -18,6 +19,7 @@ export function GiftCode(props: {
   const { currency, onFound } = props
   const [code, setCode] = useState('')
   const [problem, setProblem] = useState<string>()
+  const mayBeLost = useAbsentTills().length > 0
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => field.current?.focus(), [])
   const { state, busy, run } = useFormAction(async () => {
@@ -29,7 +31,8 @@ export function GiftCode(props: {
       else setProblem(text.otherCurrency(gift.currency))
     } catch (failure) {
       if (!isRefusal(failure, 'NOT_FOUND') && !isRefusal(failure, 'BAD_REQUEST')) throw failure
-      setProblem(text.noSuchGift(asked.length > 40 ? `${asked.slice(0, 40)}…` : asked))
+      const unknown = text.noSuchGift(asked.length > 40 ? `${asked.slice(0, 40)}…` : asked)
+      setProblem(mayBeLost ? `${unknown} ${text.giftMayBeLost}` : unknown)
     }
   })
   const look = (event: FormEvent) => {

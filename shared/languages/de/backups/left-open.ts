@@ -32,7 +32,28 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
   lostTills: names =>
     `Aufträge, Belege und Rechnungen von ${listOf(names)} aus der Zeit nach der Sicherung fehlen, soweit keine andere Kasse sie zurückgebracht hat.`,
   lostOrder: tills =>
-    `Aufträge von ${listOf(tills)} aus der Zeit nach der Sicherung können bei der Wiederherstellung verloren gegangen sein. Zeigen Sie Ticket oder Beleg der Leitung: siehe „After a restore“ im Handbuch.`,
+    `Aufträge und Geschenkkarten von ${listOf(tills)} aus der Zeit nach der Sicherung können bei der Wiederherstellung verloren gegangen sein. Zeigen Sie Ticket oder Beleg der Leitung: siehe „After a restore“ im Handbuch.`,
+  orderMayLack: {
+    title: 'Dieser Auftrag stammt aus einer Sicherung',
+    next: tills =>
+      `Eine spätere Zahlung oder Erstattung an ${listOf(tills)} kann fehlen. Fragen Sie nach dem Beleg, bevor Sie Geld annehmen oder auszahlen.`,
+  },
+  reentry: {
+    says: tills => `An ${listOf(tills)} verkaufte Plätze können frei erscheinen`,
+    next: 'Diese Verkäufe sind noch vom Papier neu zu erfassen.',
+    title: 'Verlorenes neu erfassen',
+    steps: [
+      'Geben Sie unter Kassenlade die letzten Nummern auf Papier ein, falls die Kasse danach fragt.',
+      'Zählen und schließen Sie jede Schicht, die wieder offen ist.',
+      'Erfassen Sie in einer neuen Schicht fehlende Verkäufe, Zahlungen, Erstattungen und Geschenkkarten nach ihren Belegen.',
+      'Prüfen Sie auf dieser Seite, ob der Ordner der Sicherungen auf einem anderen Laufwerk liegt.',
+    ],
+    manual: '„After a restore“ im Handbuch erklärt jeden Schritt.',
+    done: 'Alles ist erfasst',
+    doubt: till =>
+      `Diese Erinnerung beenden? Die Kassen warnen dann nicht mehr, dass an ${till} verkaufte Plätze frei erscheinen können.`,
+    answers: { yes: 'Ja, beenden', no: 'Behalten' },
+  },
   shiftAdvice:
     'Eine Differenz muss also niemandes Fehler sein. Welcher Z-Bericht gilt und wie Sie den Tresor korrigieren, steht im Handbuch unter „After a restore“.',
   strayCash: (shift, sum) =>
@@ -61,7 +82,7 @@ export const paperNumbersText: Catalogue['paperNumbersText'] = {
     lastReceipt: 'Beleg',
     lastInvoice: 'Rechnung',
   },
-  noNumber: 'Geben Sie nur die Ziffern der Nummer ein.',
+  noNumber: 'Geben Sie nur die Ziffern der Nummer ein. Nummern anderer Kassen zählen hier nicht.',
   confirm: 'Weiter',
   answers: { yes: 'Ja, weiter', no: 'Erneut prüfen' },
   noneHigher: 'Ist keine Nummer auf Papier höher? Die Frage kommt nur einmal.',

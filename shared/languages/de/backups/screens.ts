@@ -117,7 +117,7 @@ export const backupsText: Catalogue['backupsText'] = {
   restored: {
     what: (at, taken) => `Wiederhergestellt ${at} aus der Sicherung von ${taken}`,
     aside: (path, terminalId) =>
-      `Die früheren Daten liegen an ${terminalId} in ${path}. Löschen Sie sie, wenn Sie sie nicht mehr brauchen.`,
+      `Die Daten, die ${terminalId} vor der Wiederherstellung hatte, liegen in ${path}. Löschen Sie sie, wenn Sie sie nicht mehr brauchen.`,
   },
   awaited: {
     title: 'Kassen, deren Verkäufe fehlen könnten',

@@ -160,7 +160,9 @@ export const readinessText: Catalogue['readinessText'] = {
       ready: () => 'Auf keine Kasse wird nach einer Wiederherstellung gewartet',
       wrong: finding => `An ${listed(finding)} verkaufte Plätze können frei erscheinen`,
       next: finding =>
-        `Der Cluster hat Verkäufe verloren. Nur diese ${namesOne(finding) ? 'Kasse weiß' : 'Kassen wissen'}, was verkauft wurde. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen.`,
+        finding.state === 'given-up'
+          ? 'Erfassen Sie diese Verkäufe vom Papier neu. Die Schritte stehen unter Cluster → Sicherungen.'
+          : `Der Cluster hat Verkäufe verloren. Nur diese ${namesOne(finding) ? 'Kasse weiß' : 'Kassen wissen'}, was verkauft wurde. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen.`,
       unanswered: 'Ob Verkäufe anderer Kassen fehlen, ließ sich nicht prüfen',
     },
     events: {

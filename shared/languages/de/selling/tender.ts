@@ -53,7 +53,7 @@ export const tenderText: Catalogue['tenderText'] = {
     waitingWhy: 'Simuliert: Wählen Sie, was die Karte tut.',
     approve: 'Annehmen',
     settling: 'Wird im Auftrag gespeichert',
-    saysNo: amount => `Karte abgelehnt: ${amount} sind nicht bezahlt`,
+    saysNo: amount => `Karte nicht belastet: ${amount} sind nicht bezahlt`,
     saysNoWhy: 'Die Plätze bleiben belegt. Versuchen Sie diese Karte erneut, eine andere oder Bargeld.',
     besideUnanswered: cash => `Ja bucht auch ${cash} in bar: Sie gehören in die Kassenlade.`,
     inHand: cash => `Die ${cash} in bar haben Sie schon in der Hand.`,
@@ -124,6 +124,8 @@ export const tenderText: Catalogue['tenderText'] = {
     sell: 'Verkaufen',
     thenCard: (amount, cards) => `Kartenterminal, ${cards > 1 ? 'zuerst ' : ''}${amount}`,
     otherCurrency: currency => `Diese Geschenkkarte lautet auf ${currency} und gilt hier nicht.`,
+    giftMayBeLost:
+      'Stimmt der Code, kann die Karte bei einer Wiederherstellung verloren gegangen sein: Fragen Sie die Leitung.',
     noSuchGift: code =>
       `Die Geschenkkarte „${code}“ gibt es nicht. Prüfen Sie den Code, oder wählen Sie eine andere Zahlart.`,
     notAnAmount: 'Geben Sie einen Betrag wie 20 oder 12,50 ein.',

@@ -33,7 +33,28 @@ export const leftOpenText = {
   lostTills: (names: readonly string[]) =>
     `Orders, receipts and invoices that ${listOf(names)} made after the backup are missing, unless another till brought them back.`,
   lostOrder: (tills: readonly string[]) =>
-    `Orders that ${listOf(tills)} made after the backup may have been lost in the restore. Show the customer’s ticket or receipt to a manager: see “After a restore” in the manual.`,
+    `Orders and gift cards that ${listOf(tills)} sold after the backup may have been lost in the restore. Show the customer’s ticket or receipt to a manager: see “After a restore” in the manual.`,
+  orderMayLack: {
+    title: 'This order comes from a backup',
+    next: (tills: readonly string[]) =>
+      `A later payment or refund at ${listOf(tills)} may be missing. Ask for the customer’s receipt before you take or give money.`,
+  },
+  reentry: {
+    says: (tills: readonly string[]) => `Places sold at ${listOf(tills)} may look free`,
+    next: 'Those sales have yet to be entered again from paper.',
+    title: 'Enter what was lost',
+    steps: [
+      'Under Drawer, enter the last numbers on paper, if the till asks for them.',
+      'Count and close each shift that is open again.',
+      'In a new shift, enter each sale, payment, refund and gift card that is missing, from its receipt.',
+      'Check that the folder for backups, on this page, is on another disk.',
+    ],
+    manual: '“After a restore” in the manual explains each step.',
+    done: 'Everything is entered',
+    doubt: (till: string) =>
+      `End this reminder? The counters then no longer warn that places sold at ${till} may look free.`,
+    answers: { yes: 'Yes, end it', no: 'Keep it' },
+  },
   shiftAdvice:
     'So a difference need not be anybody’s mistake. “After a restore” in the manual says which Z report counts, and how to correct the safe.',
   strayCash: (shift: number, sum: string) =>
@@ -62,7 +83,7 @@ export const paperNumbersText = {
     lastReceipt: 'Receipt',
     lastInvoice: 'Invoice',
   } satisfies Record<PaperSeries, string>,
-  noNumber: 'Type only the digits of the number.',
+  noNumber: 'Type only the digits of the number. Other tills’ numbers do not count here.',
   confirm: 'Go on',
   answers: { yes: 'Yes, go on', no: 'Check again' },
   noneHigher: 'Is no number higher on paper? You are asked only once.',

@@ -7,7 +7,7 @@ const size = (bytes: number) => `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} M
 /** What the page of the backups says. */
 export const backupsText = {
   title: 'Backups',
-  intro: 'A copy of everything: events, sales, people and settings.',
+  intro: 'A copy of everything: events, sales, customers and settings.',
   size,
 
   last: {
@@ -122,7 +122,7 @@ export const backupsText = {
   restored: {
     what: (at: string, taken: string) => `Restored ${at} from the backup of ${taken}`,
     aside: (path: string, terminalId: string) =>
-      `The previous data is kept on ${terminalId}, in ${path}. Delete it when you no longer need it.`,
+      `What ${terminalId} had before the restore is kept in ${path}. Delete it when you no longer need it.`,
   },
 
   awaited: {

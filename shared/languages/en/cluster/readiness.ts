@@ -163,7 +163,9 @@ const checks: Record<ReadinessCheck, CheckText> = {
     ready: () => 'No till is awaited after a restore',
     wrong: finding => `Places sold at ${listed(finding)} may look free`,
     next: finding =>
-      `The cluster lost sales. Only ${namesOne(finding) ? 'that till knows' : 'those tills know'} what was sold. Keep a main computer that was replaced switched off. Start every other till.`,
+      finding.state === 'given-up'
+        ? 'Enter those sales again from paper. Cluster → Backups has the steps.'
+        : `The cluster lost sales. Only ${namesOne(finding) ? 'that till knows' : 'those tills know'} what was sold. Keep a main computer that was replaced switched off. Start every other till.`,
     unanswered: 'Whether other tills lost sales could not be checked',
   },
   events: {

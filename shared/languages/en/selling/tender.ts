@@ -4,7 +4,7 @@ import { isOne, listOf } from '../format'
 
 /** The strings of the tender: ways to pay, card results, and undoing a sale. */
 export const tenderText = {
-  training: 'Training card device: no card is charged',
+  training: 'Training card terminal: no card is charged',
   ways: 'Ways to pay',
   way: {
     card: 'Card',
@@ -56,7 +56,7 @@ export const tenderText = {
     waitingWhy: 'Simulated: choose what the customer’s card does.',
     approve: 'Approve',
     settling: 'Saving it to the order',
-    saysNo: (amount: string) => `The card was declined: ${amount} is not paid`,
+    saysNo: (amount: string) => `The card was not charged: ${amount} is not paid`,
     saysNoWhy: 'The places are still kept for this customer. Try this card again, another card, or cash.',
     besideUnanswered: (cash: string) => `Yes also books ${cash} cash: see that it goes into the drawer.`,
     inHand: (cash: string) => `You already have the ${cash} cash in your hand.`,
@@ -131,6 +131,7 @@ export const tenderText = {
       cards > 1 ? `Card terminal, first ${amount}` : `Card terminal, ${amount}`,
     otherCurrency: (currency: string) => `This gift card is in ${currency}; it cannot pay here.`,
     noSuchGift: (code: string) => `There is no gift card “${code}”. Check the code, or pay another way.`,
+    giftMayBeLost: 'If the code is right, a restore may have lost the card: ask a manager.',
     notAnAmount: 'Type an amount such as 20 or 12.50.',
     refused: {
       'no-amount': 'A part must be more than zero.',

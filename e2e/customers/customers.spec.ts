@@ -24,7 +24,7 @@ test(
       await page.getByRole('link', { name: 'Counter' }).click()
       await counter.openEvent(event)
       await keyboard.press('F1')
-      await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
+      await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
       await keyboard.insertText('Otilie Brueckner')
       await keyboard.press('Enter')
       await expect(counter.basket.getByRole('region', { name: 'Already a customer?' })).toContainText(
@@ -86,7 +86,7 @@ test(
       await page.getByRole('link', { name: 'Counter' }).click()
       await counter.openEvent(event)
       await keyboard.press('F1')
-      await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
+      await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
       await keyboard.insertText('Ottilie')
       await counter.basket.getByRole('option', { name: 'Ottilie Brückner' }).click()
       await counter.tender.getByRole('button', { name: 'Reserve' }).click()

@@ -232,7 +232,7 @@ test('cash beside a card stays in hand when the card is declined, and goes back 
     await expect(tender).toContainText('Key €3.00 into the card terminal')
     await expect.soft(tender).toContainText('There is also €5.00 cash')
     await press('Alt+n')
-    await expect(tender).toContainText('The card was declined: €3.00 is not paid')
+    await expect(tender).toContainText('The card was not charged: €3.00 is not paid')
     await expect(tender).toContainText('You already have the €5.00 cash in your hand.')
   }
   await declineBesideCash()

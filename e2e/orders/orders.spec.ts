@@ -163,7 +163,7 @@ test('a buyer is made at the counter while they stand there, and their order is 
   const { page } = counter
   await counter.openEvent(event)
   await page.keyboard.press('F1')
-  await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
+  await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
   await page.keyboard.type('Zoë Quist')
   await expect(counter.basket.getByRole('option', { name: 'New customer “Zoë Quist”' })).toBeVisible()
   await page.keyboard.press('Enter')
@@ -189,7 +189,7 @@ test('a buyer is made at the counter while they stand there, and their order is 
   await page.getByRole('link', { name: 'Counter' }).click()
   await counter.openEvent(event)
   await page.keyboard.press('F1')
-  await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
+  await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
   await page.keyboard.type('qui')
   await expect(counter.basket.getByRole('option').first()).toContainText('zoe@example.com')
   await page.keyboard.press('Enter')

@@ -20,7 +20,7 @@ test('a deposit after a declined card shows its change, and its pick-up is not u
   await press('Alt+n', '5', '0', 'Enter')
   await expect(lastSale).toContainText(/Change due.*€30\.00 deposit.*Still to pay: €18\.00€20\.00/)
   await lastSale.getByRole('link').click()
-  await expect(timeline).toContainText('instead of a card that was declined')
+  await expect(timeline).toContainText('instead of a card that was not charged')
 
   await press('Alt+t', 'Enter')
   await expect(acts).toContainText('is paid')

@@ -32,7 +32,7 @@ export function deskOf(glance: Glance, books: Books, terminalId: string): Desk {
     field,
     card: /into the card terminal|card terminal asks/.test(text)
       ? 'asked'
-      : /card was declined/.test(text)
+      : /card was not charged:/.test(text)
         ? 'declined'
         : /Did the card terminal charge/.test(text)
           ? 'unanswered'

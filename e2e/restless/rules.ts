@@ -23,7 +23,7 @@ function keepsPromise(judged: Judged): string | undefined {
   const sentence = whyNot(judged)
   if (sentence && blames.test(sentence) && !isShaken)
     return `nothing is wrong with the cluster, and the screen says “${sentence}”`
-  // "The card was declined" is no excuse here: the till recorded an answer that the cashier never gave.
+  // "The card was not charged" is no excuse here: the till recorded an answer that the cashier never gave.
   const isMisheard = promised?.card === 'unanswered' && now.desk.card === 'declined'
   if (!promised || (sentence && !isMisheard)) return undefined
   // After a sale the keys return to the default zone. A cashier who did not look has not seen its prices.

@@ -49,7 +49,7 @@ test('the tasks of a cashier’s evening take no more keys and clicks than they 
     await press('F9')
     await expect(tender).toContainText('into the card terminal')
     await press('Alt+n')
-    await expect(tender).toContainText('The card was declined')
+    await expect(tender).toContainText('The card was not charged')
     await press('F9')
     await expect(tender).toContainText('into the card terminal')
     await press('Enter')

@@ -142,14 +142,14 @@ test('Esc in the form of a new customer goes back one step, and keeps the basket
   await counter.openEvent(event)
   const { page } = counter
   await page.keyboard.press('F1')
-  await page.getByRole('button', { name: 'Add a buyer' }).click()
+  await page.getByRole('button', { name: 'Add a customer' }).click()
   await page.keyboard.type('Nobody Yet')
   await page.keyboard.press('Enter')
   await expect(page.getByLabel('E-mail (optional)')).toBeFocused()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('combobox', { name: 'Name, e-mail or telephone' })).toBeFocused()
   await page.keyboard.press('Escape')
-  await expect(page.getByRole('button', { name: 'Add a buyer' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Add a customer' })).toBeVisible()
   await counter.expectTotal('€16.00')
 })
 

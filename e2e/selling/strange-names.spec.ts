@@ -37,7 +37,7 @@ test('an event and a buyer with right-to-left letters, emoji and the longest of 
   await page.getByRole('option', { name: new RegExp(nightOfStars) }).click()
   await expect(page.getByRole('heading', { level: 1 })).toContainText(nightOfStars)
   await page.keyboard.press('F1')
-  await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
+  await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
   await page.keyboard.insertText('אביגיל בן־דוד 🎻')
   await page.keyboard.press('Enter')
   await counter.basket.getByLabel('E-mail (optional)').fill('avigail@example.org')
@@ -98,7 +98,7 @@ test('ten thousand characters in any field are refused in words or cut off, and 
   })
 
   await test.step('a buyer', async () => {
-    await counter.basket.getByRole('button', { name: 'Add a buyer' }).click()
+    await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
     await page.keyboard.insertText(much)
     await expectNothingOver(counter)
     await page.keyboard.press('Escape')

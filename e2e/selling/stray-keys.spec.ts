@@ -189,7 +189,7 @@ test('one Enter too many, or one at a dialog, takes no money', async ({ startTil
   await expect(tender).toContainText('Key €9.40 into the card terminal')
   // Nor does the Enter of the next guest's keys confirm this card.
   await press(page, 'F1', '5', '0', 'Enter', 'Alt+n')
-  await expect(tender).toContainText('The card was declined')
+  await expect(tender).toContainText('The card was not charged')
   // Nor do they pay it in cash, and neither does the Enter behind a key that cannot act here.
   for (const keys of [['2', 'F1', '5', '0'], ['Control+Enter']]) {
     await press(page, ...keys)
@@ -225,7 +225,7 @@ test('the second click of a double click presses no button that the first has br
   await page.mouse.down({ clickCount: 2 })
   await page.mouse.up({ clickCount: 2 })
   await press(page, 'Alt+n')
-  await expect(tender).toContainText('The card was declined')
+  await expect(tender).toContainText('The card was not charged')
   await expect(lastSale).toBeHidden()
 })
 

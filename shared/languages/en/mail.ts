@@ -69,7 +69,7 @@ export const mailText = {
     empty: 'No e-mail is waiting.',
     more: (n: number) => `${counted(n, 'more message')} not listed`,
     order: (number: string) => `Order ${number}`,
-    kinds: { news: 'Notification', 'organiser-page': 'Organiser’s page' },
+    kinds: { news: 'Notification', 'organiser-page': 'Sales for an organiser' },
     read: 'Read',
     print: 'Print',
     back: 'Back',

@@ -89,7 +89,7 @@ export const trainingText = {
     shift: {
       title: 'Closing the drawer',
       says: '“Your shift is over. Please count your drawer.”',
-      hint: '[Alt S] opens a shift, if you have none. Under Drawer, open yours, count it with [Alt C], and close it.',
+      hint: '[Alt S] starts a shift, if you have none. Under Drawer, open yours, count it with [Alt C], and close it.',
     },
   } satisfies Record<Exercise, object>,
   misses: {

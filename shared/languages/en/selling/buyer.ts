@@ -1,8 +1,8 @@
 /** The strings of the buyer's slot in the basket. */
 export const buyerText = {
-  add: 'Add a buyer',
+  add: 'Add a customer',
   walkUp: 'No name needed for a walk-up.',
-  buyer: 'Buyer',
+  buyer: 'Customer',
   remove: (name: string) => `Sell without ${name}`,
   search: 'Name, e-mail or telephone',
   hasPassword: 'Has a password',

@@ -8,6 +8,7 @@ import { typedCount } from '../../ui/number-field'
 import { amountText, count } from '../../ui/text'
 import { codesText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
+import { typedBasisPoints } from '../settings/parts/numbers'
 
 /** A voucher's form: every value as it is typed, times as a clock in the venue shows them. */
 export interface VoucherDraft {
@@ -126,8 +127,5 @@ export function voucherFrom(draft: VoucherDraft, timeZone: string, currency: str
 
 /** `12.5` (per cent) as 1250; undefined unless it is a number from 0.01 to 100. */
 function basisPointsOf(typed: string): number | undefined {
-  const match = /^(\d{1,3})(?:[.,](\d{1,2}))?$/.exec(typed.trim())
-  if (!match) return undefined
-  const points = Number(match[1]) * 100 + Number((match[2] ?? '').padEnd(2, '0'))
-  return points >= 1 && points <= 10_000 ? points : undefined
+  return typedBasisPoints(typed) || undefined
 }

@@ -6,6 +6,7 @@ import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
 import { reportsText } from '../../../ui/text/later'
 import { PaperNumbersFirst } from '../../drawers/paper-numbers-form'
+import { typedBasisPoints } from '../../settings/parts/numbers'
 import type { Telling } from '../rules/value-text'
 import { CloseForm } from './close-form'
 import { Lines, Sums } from './figures'
@@ -24,19 +25,17 @@ export function Payout({ closed, choice, told, onClosed }: PayoutProps) {
   const [share, setShare] = useState('100')
   const [costs, setCosts] = useState('')
   const [costsFor, setCostsFor] = useState('')
-  const percent = /^(100|\d{1,2}([.,]\d{0,2})?)$/.test(share.trim())
-    ? Number(share.replace(',', '.'))
-    : undefined
+  const basisPoints = typedBasisPoints(share)
   const costsMinor = typedMinor(costs.trim() || '0', choice.currency)
   const draft = draftOf(closed, choice, {
-    shareBasisPoints: Math.round((percent ?? 0) * 100),
+    shareBasisPoints: basisPoints ?? 0,
     costsMinor: costsMinor ?? 0,
     costsFor: costsFor.trim(),
   })
   if (!draft) return <p className="text-ink-soft">{text.mixed}</p>
   const isSupplement = draft.supplement > 0
   if (!isSupplement && !hasNews(draft)) return null
-  const isReadable = (isSupplement || percent !== undefined) && costsMinor !== undefined
+  const isReadable = (isSupplement || basisPoints !== undefined) && costsMinor !== undefined
   return (
     <>
       {isSupplement && (
@@ -55,7 +54,7 @@ export function Payout({ closed, choice, told, onClosed }: PayoutProps) {
                 inputMode="decimal"
                 value={share}
                 onValue={setShare}
-                error={percent === undefined ? text.noShare : undefined}
+                error={basisPoints === undefined ? text.noShare : undefined}
               />
             )}
             <MoneyField
@@ -72,7 +71,7 @@ export function Payout({ closed, choice, told, onClosed }: PayoutProps) {
           {isReadable ? (
             <Sums of={draft} />
           ) : (
-            <p className="hidden print:block">{percent === undefined ? text.noShare : text.noAmount}</p>
+            <p className="hidden print:block">{basisPoints === undefined ? text.noShare : text.noAmount}</p>
           )}
         </div>
         {isReadable && hasNews(draft) && (

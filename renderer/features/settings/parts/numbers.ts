@@ -26,7 +26,7 @@ export function typedHours(
 
 /** `9` or `13.5` per cent in basis points; undefined outside 0 to 100. */
 export function typedBasisPoints(typed: string): number | undefined {
-  const value = decimal(typed)
+  const value = decimal(typed.replace(/%\s*$/, ''))
   return value === undefined || value > 100 ? undefined : Math.round(value * 100)
 }
 

@@ -82,7 +82,7 @@ export interface MenuEntry extends Shown {
 export interface Dialog {
   name: Overlay
   Component: ComponentType
-  /** A key opens it, so the next keys wait until its code has loaded. */
+  /** The next keys are meant for it, so they wait until its code has loaded. */
   keysWait?: true
   /** It also opens while nobody is signed in. */
   isForAnybody?: true

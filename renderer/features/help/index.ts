@@ -16,6 +16,11 @@ export const feature: Feature = {
     },
   ],
   dialogs: [
-    { name: 'help', isForAnybody: true, Component: loadedLater('HelpDialog', () => import('./help-dialog')) },
+    {
+      name: 'help',
+      isForAnybody: true,
+      keysWait: true,
+      Component: loadedLater('HelpDialog', () => import('./help-dialog')),
+    },
   ],
 }

@@ -18,7 +18,11 @@ export const feature: Feature = {
       place: 10,
       path: '/counter',
       help: 'counter/selling',
-      helpNow: () => useExchange.getState().exchange && 'counter/after-the-sale#exchange-tickets',
+      helpNow() {
+        const { exchange } = useExchange.getState()
+        if (exchange?.isReserved) return 'counter/after-the-sale#collect-or-change-a-reservation'
+        return exchange && 'counter/after-the-sale#exchange-tickets'
+      },
       name: appText.screens.counter,
       needs: 'cashier',
       Component: CounterScreen,

@@ -47,7 +47,12 @@ export function SettingsCard(props: SettingsCardProps) {
         )}
         <div className="flex min-h-12 items-center gap-2 rounded-b-card border-line border-t bg-sunken px-4">
           <p role="status" className="min-w-0 grow truncate text-ink-soft">
-            {locked ?? (saved && !isDirty ? (ofTill ? settingsText.savedHere : settingsText.saved) : '')}
+            {locked ??
+              (isDirty ? (
+                <strong className="text-warn">{settingsText.notInForce}</strong>
+              ) : (
+                saved && (ofTill ? settingsText.savedHere : settingsText.saved)
+              ))}
           </p>
           {actions}
           {locked === undefined && (

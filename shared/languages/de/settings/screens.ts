@@ -5,6 +5,7 @@ export const settingsText: Catalogue['settingsText'] = {
   title: 'Einstellungen',
   intro:
     'Einstellungen des Hauses gelten an jeder Kasse; Drucker, Kartenterminal und Tagesübersicht nur an dieser.',
+  notInForce: 'Gilt noch nicht',
   saved: 'Gespeichert. Es gilt an jeder Kasse.',
   savedHere: 'Für diese Kasse gespeichert.',
   save: 'Speichern',

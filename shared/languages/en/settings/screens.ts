@@ -6,6 +6,7 @@ export const settingsText = {
   title: 'Settings',
   intro:
     'House settings apply to every till. The printer, card terminal and daily summary are set for this till only.',
+  notInForce: 'Not in force yet',
   saved: 'Saved. Every till has it.',
   savedHere: 'Saved for this till.',
   save: 'Save',

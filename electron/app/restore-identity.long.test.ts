@@ -229,6 +229,7 @@ it('names another house, puts nothing of this one into it, and finds the way bac
     { toDecide: 0, awaited: [] },
   )
   await welcomes(second, { venueName: 'Odeon', terminalId: 'T02' })
+  await openShift(first.page, 1, 10_00)
   expect(await sellSeat(first, 5)).toMatchObject({ number: 'T01-000002' })
   expect(await audited(first)).toMatchObject({ orders: 3, violations: [] })
 })

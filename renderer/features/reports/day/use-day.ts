@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { tillName } from '#shared/backups/awaited'
 import type { DrawersState } from '#shared/drawers/contract'
 import { safe } from '#shared/drawers/shift'
@@ -37,8 +37,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     if (lacksMovement && copyHasIt && state.status === 'idle') again()
   }, [lacksMovement, copyHasIt, state.status, again])
   const paying = useBaskets(state => state.paying)
-  const [shown, setShown] = useState<Day>()
-  useEffect(() => {
+  const fitting = useMemo((): Day | undefined => {
     if (!page || !closed.answer || lacksMovement) return
     const closings = [
       ...closed.answer.closings.filter(({ shift }) => shift.day === day && shift.drawer !== safe),
@@ -47,7 +46,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     if (closings.some(({ revision }) => revision > page.revision)) return
     const isClosed = (number: number) => closings.some(({ shift }) => shift.number === number)
     const [atEndMinor = 0, nowMinor = 0, differenceMinor = 0] = rowsOf(page, 'safe')[0]?.map(Number) ?? []
-    setShown({
+    return {
       day,
       currency,
       closings,
@@ -68,8 +67,11 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       dueMinor: Number(rowsOf(page, 'owed').find(([account]) => account === 'dueBack')?.[1] ?? 0),
       taken: takenIn(rowsOf(page, 'by-shift')),
       safe: { atEndMinor, nowMinor, differenceMinor },
-    })
+    }
   }, [page, closed.answer, lacksMovement, day, currency, drawers.today])
+  // Not in an effect: the figures must be on the page when `isReading` ends, because printing waits for that.
+  const [shown, setShown] = useState(fitting)
+  if (fitting && fitting !== shown) setShown(fitting)
   const undecided = useUndecided()
   const isOfDay = ({ days }: { days?: [string, string] | undefined }) =>
     !days || (days[0] <= day && day <= days[1])

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { numberPrefix, numberText } from '../orders/numbers'
 
 /** The series that stand on paper: the house's, and those of one till. */
 export const houseSeries = ['lastZ', 'lastShift', 'lastMovement', 'lastSettlement'] as const
@@ -18,18 +19,16 @@ export const printedNumbers = z.looseObject({
 })
 export type PrintedNumbers = z.infer<typeof printedNumbers>
 
-const letters: Partial<Record<PaperSeries, string>> = { lastOrder: '', lastReceipt: 'R', lastInvoice: 'I' }
+const kinds = { lastOrder: 'order', lastReceipt: 'receipt', lastInvoice: 'invoice' } as const
+const isOfTill = (series: PaperSeries): series is keyof typeof kinds => series in kinds
 
-/** What a till's papers print before the digits, such as `T11-R`. */
-const prefixOf = (terminalId: string, series: PaperSeries) =>
-  series in letters ? `${terminalId}-${letters[series]}` : ''
-
-export const printedNumber = (terminalId: string, series: (typeof tillSeries)[number], number: number) =>
-  prefixOf(terminalId, series) + String(number).padStart(6, '0')
+export const printedNumber = (terminalId: string, series: keyof typeof kinds, number: number) =>
+  numberText(terminalId, kinds[series], number)
 
 /** Reads the digits, or the whole number as it is printed. Another till's or another series' number is `NaN`. */
 export function typedNumber(terminalId: string, series: PaperSeries, typed: string): number {
-  const [prefix, whole] = [prefixOf(terminalId, series), typed.trim().toUpperCase()]
+  const prefix = isOfTill(series) ? numberPrefix(terminalId, kinds[series]) : ''
+  const whole = typed.trim().toUpperCase()
   const digits = whole.startsWith(prefix) ? whole.slice(prefix.length) : whole
   return /^\d+$/.test(digits) ? Number(digits) : Number.NaN
 }

@@ -1,6 +1,7 @@
 import { joined } from '#shared/base/folded'
 import { scannedTicket } from '#shared/codes/ticket-code'
 import type { FindOrders, FoundOrders, OrderRow } from '#shared/orders/find-orders'
+import { type NumberKind, numberText } from '#shared/orders/numbers'
 import type { Order, Place } from '#shared/orders/order'
 import type { KeyValue } from '../../cluster/model'
 import { claimKey, keyspace, prefixEnd, type StoredOrder } from '../../keyspace'
@@ -10,7 +11,7 @@ import { createKeptNames } from './kept-names'
 import { mentions, type Reading, readingsOf, terminalForm } from './readings'
 import { orderRow } from './rows'
 import { type SeatsFound, seatsNamed } from './seats'
-import { type Made, type NumberKind, numberText, ordersMadeBefore, recordThatGave, trailEnds } from './trail'
+import { type Made, ordersMadeBefore, recordThatGave, trailEnds } from './trail'
 
 /** Looks up buyers. The customers' service provides this. */
 export interface Buyers {

@@ -1,5 +1,6 @@
 import type { Action } from '#shared/contract/actions'
 import type { Posting } from '#shared/drawers/posting'
+import { numberText } from '#shared/orders/numbers'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import type { Entry } from '../../cluster/bulk'
 import { claimsOf, keyspace, type Ledger, purchasesOf } from '../../keyspace'
@@ -23,12 +24,11 @@ export interface TillBooks {
 /** The books of a till, from its `ledger` on. Without one, it has never sold anything. */
 export function openBooks(terminalId: string, ledger?: Ledger): TillBooks {
   const state = { lastOrder: 0, lastReceipt: 0, lastAudit: 0, auditHash: chainStart, ...ledger }
-  const sixDigits = (n: number) => String(n).padStart(6, '0')
   return {
     terminalId,
     state,
-    nextOrder: () => `${terminalId}-${sixDigits(++state.lastOrder)}`,
-    nextReceipt: () => `${terminalId}-R${sixDigits(++state.lastReceipt)}`,
+    nextOrder: () => numberText(terminalId, 'order', ++state.lastOrder),
+    nextReceipt: () => numberText(terminalId, 'receipt', ++state.lastReceipt),
     record(what) {
       const numbers = numbersOf(state)
       const record = { n: ++state.lastAudit, terminalId, ...what, numbers, previousHash: state.auditHash }

@@ -1,6 +1,6 @@
 import { readCollectCode } from '#shared/audience/collect-code'
 import { inEnglish } from '#shared/languages/all'
-import type { NumberKind } from './trail'
+import type { NumberKind } from '#shared/orders/numbers'
 
 /** One way of understanding what somebody typed or scanned. `terminal` as it was typed; this one when absent. */
 export type Reading =

@@ -1,17 +1,8 @@
 import { type ActionName, isAction } from '#shared/contract/actions'
+import type { NumberKind } from '#shared/orders/numbers'
 import type { Connection } from '../../cluster/model'
 import { type AuditRecord, keyspace } from '../../keyspace'
 import { auditPart } from '../../keyspace/audit-chain'
-
-/** The kinds of number that a terminal gives. Each has its own sequence. */
-export type NumberKind = 'order' | 'receipt' | 'invoice'
-
-const letters: Record<NumberKind, string> = { order: '', receipt: 'R', invoice: 'I' }
-
-/** A number as it is written: `T03-000123`, `T03-R000123`, `T03-I000012`. */
-export function numberText(terminalId: string, kind: NumberKind, n: number): string {
-  return `${terminalId}-${letters[kind]}${String(n).padStart(6, '0')}`
-}
 
 const creations: ReadonlySet<string> = new Set<ActionName>([
   'sale',

@@ -1,6 +1,7 @@
 import type { Action } from '#shared/contract/actions'
 import type { DoneAlone } from '#shared/drawers/alone'
 import { type OrderChange, settlesWaitingCash } from '#shared/drawers/posted-step'
+import { numberText } from '#shared/orders/numbers'
 import type { Order, StepId } from '#shared/orders/order'
 import { withCashRounded } from '#shared/selling/cash'
 import { givenBetween } from '#shared/users/yes'
@@ -62,7 +63,7 @@ export async function planned(
     mark,
     receipt() {
       if (ledger === latest.ledger) ledger = { ...ledger, lastReceipt: ledger.lastReceipt + 1 }
-      return `${terminalId}-R${String(ledger.lastReceipt).padStart(6, '0')}`
+      return numberText(terminalId, 'receipt', ledger.lastReceipt)
     },
   })
   const { isLate = false, isOtherWay = false } = step

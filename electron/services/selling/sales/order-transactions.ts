@@ -1,5 +1,6 @@
 import { withPartyShares } from '#shared/events/price-terms'
 import type { Invoice } from '#shared/orders/invoice'
+import { numberText } from '#shared/orders/numbers'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { owedMinor, withShares } from '#shared/orders/order-rules'
 import { withCashRounded } from '#shared/selling/cash'
@@ -83,10 +84,10 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
   const lines = withShares(sale.lines, sale.discounts)
   const { discounts, goods } = sale
   const { fees, taxes } = charged({ currency, lines, discounts }, sale.charges)
-  const receipt = `${terminalId}-R${String(lastReceipt).padStart(6, '0')}`
+  const receipt = numberText(terminalId, 'receipt', lastReceipt)
   const order: Order = {
     orderId,
-    number: `${terminalId}-${String(next.lastOrder).padStart(6, '0')}`,
+    number: numberText(terminalId, 'order', next.lastOrder),
     status: making.status,
     terminalId,
     seller,
@@ -117,7 +118,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
   return { order: withCashRounded(order, sale.charges), ledger: withAsked(next, terminalId, order) }
 
   function invoiceOf({ invoice: { dueAt, buyer: to } }: Extract<Making, { invoice: unknown }>): Invoice {
-    const number = `${terminalId}-I${String((ledger.lastInvoice ?? 0) + 1).padStart(6, '0')}`
+    const number = numberText(terminalId, 'invoice', (ledger.lastInvoice ?? 0) + 1)
     return { number, issuedAt: at, dueAt, buyer: to }
   }
 

@@ -1,0 +1,12 @@
+/** The kinds of number that a terminal gives. Each has its own sequence. */
+export type NumberKind = 'order' | 'receipt' | 'invoice'
+
+const letters: Record<NumberKind, string> = { order: '', receipt: 'R', invoice: 'I' }
+
+/** What stands before the digits, such as `T03-R`. */
+export const numberPrefix = (terminalId: string, kind: NumberKind): string => `${terminalId}-${letters[kind]}`
+
+/** A number as it is written: `T03-000123`, `T03-R000123`, `T03-I000012`. */
+export function numberText(terminalId: string, kind: NumberKind, n: number): string {
+  return numberPrefix(terminalId, kind) + String(n).padStart(6, '0')
+}

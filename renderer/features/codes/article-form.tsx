@@ -13,9 +13,9 @@ import { MoneyField } from '../../ui/money-field'
 import { amountText, count } from '../../ui/text'
 import { codesText, settingsText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
+import { typedBasisPoints } from '../../ui/typed-numbers'
 import { useAction } from '../../ui/use-action'
 import { type Problems, useForm } from '../../ui/use-form'
-import { typedBasisPoints } from '../settings/parts/numbers'
 
 const text = codesText.articles
 const { problems: say } = settingsText

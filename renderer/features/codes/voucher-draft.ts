@@ -8,7 +8,7 @@ import { typedCount } from '../../ui/number-field'
 import { amountText, count } from '../../ui/text'
 import { codesText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
-import { typedBasisPoints } from '../settings/parts/numbers'
+import { typedBasisPoints } from '../../ui/typed-numbers'
 
 /** A voucher's form: every value as it is typed, times as a clock in the venue shows them. */
 export interface VoucherDraft {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hoursText, minutesText, typedBasisPoints, typedHours, typedMinutes } from './numbers'
+import { hoursText, minutesText, typedBasisPoints, typedHours, typedMinutes } from './typed-numbers'
 
 const day = { least: 1, most: 1_440 }
 

@@ -10,11 +10,12 @@ test('a settlement asks before it pays more cash than the safe holds, and its ow
   const reports = new ReportsPage(page)
   await reports.open()
   await reports.openReport('Organiser’s statement', 'Organiser’s statement')
-  await page.getByLabel('Tick the events').fill('Schubert')
+  await page.getByLabel('Tick the events').fill('Homeward')
   await page
-    .getByRole('checkbox', { name: /Schubert After Dark/ })
+    .getByRole('checkbox', { name: /Songs for the Homeward Boat/ })
     .first()
     .check()
+  await expect.soft(page.getByText('Songs for the Homeward Boat has not begun yet.')).toBeVisible()
   await page.getByLabel('These figures are right').check()
   for (const _press of ['first', 'again']) {
     await page.keyboard.press('Control+Enter')

@@ -7,6 +7,7 @@ import { useSession } from '../../../stores/session'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { ApprovalFields } from '../../../ui/approval-fields'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { CheckBox } from '../../../ui/check-box'
 import { Doubt, unlessDoubtful } from '../../../ui/doubt'
@@ -15,6 +16,7 @@ import { LockedCallout } from '../../../ui/locked-callout'
 import { reportsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
+import { useNow } from '../../../ui/use-now'
 import { usePageKeys } from '../../../ui/use-page-keys'
 
 const text = reportsText.statement
@@ -55,12 +57,19 @@ export function CloseForm({ draft, eventIds, onClosed }: CloseProps) {
     ids.done()
     onClosed(draft)
   })
+  const now = useNow(60_000)
+  const coming = draft.lines.find(({ starts }) => starts && Date.parse(starts) > now)
   const isLocked = useIsLocked('settlement')
   const isChecked = checked === figures && !isLocked
   usePageKeys({ 'Ctrl+Enter': isChecked && !busy && (() => run(true)) })
   if (isLocked) return <LockedCallout kind="settlement" />
   return (
     <div className="grid gap-2 border-line border-t pt-3 print:hidden">
+      {coming && draft.supplement === 0 && (
+        <Callout tone="warn" title={text.notBegun(coming.event)}>
+          {text.notBegunMore}
+        </Callout>
+      )}
       {isWitnessed && <ApprovalFields approvers={others} value={witness} onValue={setTyped} />}
       <FailureCallout state={state} />
       <Doubt key={figures} />

@@ -167,6 +167,8 @@ export const reportsText: Catalogue['reportsText'] = {
       'Einige dieser Veranstaltungen sind schon abgerechnet. Kreuzen Sie nur offene an, oder nur die einer Abrechnung.',
     changedSince: number => `Abrechnung ${number} ist abgeschlossen. Das hat sich seither geändert:`,
     unchangedSince: number => `Abrechnung ${number} ist abgeschlossen. Seither hat sich nichts geändert.`,
+    notBegun: event => `${event} hat noch nicht begonnen.`,
+    notBegunMore: 'Wenn Sie jetzt abrechnen, brauchen spätere Verkäufe und Erstattungen einen Nachtrag.',
     safeIsShort:
       'Laut den Büchern liegt weniger im Tresor. Zahlen Sie wirklich bar und nicht per Überweisung?',
     byTransfer: 'Per Überweisung, nicht bar am Tresor',

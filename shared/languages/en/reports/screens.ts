@@ -189,6 +189,8 @@ export const reportsText = {
     changedSince: (number: number) => `Settlement ${number} is closed. This has changed in its events since:`,
     unchangedSince: (number: number) =>
       `Settlement ${number} is closed. Nothing has changed in its events since.`,
+    notBegun: (event: string) => `${event} has not begun yet.`,
+    notBegunMore: 'If you settle now, later sales and refunds need a supplement.',
     safeIsShort:
       'By the books, the safe holds less than this. Do you really pay in cash, and not by transfer?',
     byTransfer: 'Paid by transfer, not in cash at the safe',

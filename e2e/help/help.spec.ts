@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test'
 import { expectAccessible } from '../drivers/accessible'
 import { appOf } from '../drivers/electron-main'
 import { inMain } from '../drivers/in-main'
@@ -71,25 +72,26 @@ test(
   },
 )
 
+async function readHelp(page: Page, heading: string) {
+  const help = page.getByRole('dialog', { name: 'Help' })
+  await page.getByRole('button', { name: /appearance and sign-out/ }).click()
+  await page.getByRole('menuitem', { name: 'Help' }).click()
+  await expect.soft(help.getByRole('heading', { name: heading, exact: true })).toBeInViewport()
+  await page.keyboard.press('Escape')
+  await expect(help).toBeHidden()
+}
+
 test('Help gives the cursor back, follows an exchange, and its way to a gift card’s balance works', async ({
   startTill,
 }) => {
   const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
   await new SignInPage(page).signInAs('admin')
   const counter = new CounterPage(page)
-  const help = page.getByRole('dialog', { name: 'Help' })
   const press = async (...keys: string[]) => {
     for (const key of keys) await page.keyboard.press(key)
   }
-  async function readHelp(heading: string) {
-    await page.getByRole('button', { name: /appearance and sign-out/ }).click()
-    await page.getByRole('menuitem', { name: 'Help' }).click()
-    await expect.soft(help.getByRole('heading', { name: heading })).toBeInViewport()
-    await press('Escape')
-    await expect(help).toBeHidden()
-  }
   await counter.openEvent('Night Freight')
-  await readHelp('Selling tickets')
+  await readHelp(page, 'Selling tickets')
   await press('Control+k')
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused()
   await press('Escape')
@@ -98,7 +100,7 @@ test('Help gives the cursor back, follows an exchange, and its way to a gift car
   await press('F1', 'Alt+a', 'Alt+g', '5', '0')
   const code = page.getByLabel('Pre-printed code')
   await code.fill('HELP-4711')
-  await readHelp('Selling tickets')
+  await readHelp(page, 'Selling tickets')
   await expect.soft(code).toBeFocused()
   await code.press('Enter')
   await counter.expectTotal('€66.00')
@@ -114,5 +116,36 @@ test('Help gives the cursor back, follows an exchange, and its way to a gift car
     .check()
   await press('Alt+x')
   await expect(page).toHaveURL(/#\/counter/)
-  await readHelp('Exchange tickets')
+  await readHelp(page, 'Exchange tickets')
+})
+
+test('after the menu and Help, Enter still takes the seat, and Help explains the open form', async ({
+  startTill,
+}) => {
+  const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
+  await new SignInPage(page).signInAs('admin')
+  const counter = new CounterPage(page)
+  const map = page.locator('[role=listbox][aria-multiselectable]')
+  await counter.openEvent('Songs for the Homeward Boat')
+  await page.keyboard.press('F1')
+  await expect(page.getByRole('button', { name: /Cash, exact/ })).toBeEnabled()
+  await page.keyboard.press('ArrowRight')
+  await expect(map).toBeFocused()
+  await readHelp(page, 'Selling tickets')
+  await expect.soft(map).toBeFocused()
+  await map.focus()
+  await page.getByRole('button', { name: /appearance and sign-out/ }).click()
+  await page.getByRole('menuitem', { name: /^Notifications/ }).click()
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Close/ })
+    .click()
+  await expect.soft(map).toBeFocused()
+
+  await page.keyboard.press('F9')
+  await expect(page.getByRole('button', { name: /^Charged/ })).toBeVisible()
+  await readHelp(page, 'Card')
+  await page.getByRole('button', { name: /^Charged/ }).click()
+  await counter.orderNumber()
+  await readHelp(page, 'Selling tickets')
 })

@@ -3,6 +3,7 @@ import type { ComponentType } from 'react'
 import type { RequiredRole } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import type { Finder } from '../ui/finder'
+import type { ManualPage } from '../ui/help-topic'
 import type { Overlay } from '../ui/overlay'
 import type { laterText } from '../ui/text/later'
 
@@ -32,9 +33,6 @@ interface Shown extends Placed {
   useIsShown?(): boolean
 }
 
-/** The page of `docs/` that *Help* opens, and after `#` the anchor of one of its headings. */
-type ManualPage = `${'counter' | 'office' | 'operating'}/${string}`
-
 /** A screen in the top navigation. */
 export interface Screen extends Placed {
   /** The path after the `#`. The screen also handles all paths below it. */
@@ -43,8 +41,6 @@ export interface Screen extends Placed {
   help: ManualPage
   /** Paths below it that another page of the manual explains. */
   helpAt?: Record<string, ManualPage>
-  /** The page for a task that the screen is in the middle of. */
-  helpNow?(): ManualPage | undefined
   /** Organisers have their own screens, and no others. */
   needs: RequiredRole | 'organiser'
   Component: ComponentType

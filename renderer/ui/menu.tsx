@@ -2,6 +2,7 @@ import { Menu } from '@base-ui/react/menu'
 import type { ReactNode } from 'react'
 import { classes } from './classes'
 import { floatingLook } from './floating-look'
+import { giveFocusBack } from './focus-back'
 
 /** An item of a `MenuPanel`; position its icon with `absolute left-2`. */
 export const menuItemLook = classes(
@@ -20,7 +21,7 @@ export function MenuPanel({ children }: { children: ReactNode }) {
     <Menu.Portal>
       <Menu.Positioner align="end" sideOffset={6} className="z-20">
         <Menu.Popup
-          finalFocus={closedBy => closedBy === 'keyboard'}
+          finalFocus={closedBy => closedBy === 'keyboard' || giveFocusBack()}
           className={classes(floatingLook, 'min-w-48 p-1')}
         >
           {children}

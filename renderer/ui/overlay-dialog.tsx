@@ -1,7 +1,7 @@
 import { Dialog } from '@base-ui/react/dialog'
 import type { ComponentProps, ReactNode } from 'react'
-import { fieldLeft } from './field-left'
 import { floatingLook } from './floating-look'
+import { giveFocusBack } from './focus-back'
 import { closeOverlay } from './overlay'
 
 interface OverlayDialogProps extends Pick<ComponentProps<typeof Dialog.Popup>, 'initialFocus'> {
@@ -19,8 +19,7 @@ export function OverlayDialog({ title, width, children, ...focus }: OverlayDialo
         <Dialog.Popup
           data-own-keys
           {...focus}
-          // The next key is for the screen, and not for the menu that opened this.
-          finalFocus={() => fieldLeft() ?? false}
+          finalFocus={giveFocusBack}
           className={`${floatingLook} ${width} -translate-x-1/2 fixed top-20 left-1/2 z-30 grid gap-4 p-5`}
         >
           <Dialog.Title className="text-title">{title}</Dialog.Title>

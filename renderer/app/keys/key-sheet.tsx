@@ -40,7 +40,9 @@ export function KeySheet() {
             <Keys key={group} group={group} />
           ))}
           <p className="break-inside-avoid pt-2 text-ink-faint text-meta">{appText.keySheet.map}</p>
-          <p className="break-inside-avoid pt-2 text-ink-faint text-meta">{appText.keySheet.scanner}</p>
+          <p className="break-inside-avoid pt-2 text-ink-faint text-meta">
+            {appText.keySheet.scanner} {appText.keySheet.help}
+          </p>
         </div>
       </div>
     </section>

@@ -3,7 +3,7 @@ import { carryOut } from '../../features/selling/keys/commands'
 import { commandOf, isKeptFromBrowser, rowOf } from '../../features/selling/keys/keys'
 import { trainingId } from '../../transport/training-memory'
 import { chordOf } from '../../ui/chord'
-import { noteFieldLeft } from '../../ui/field-left'
+import { noteFocusLeft } from '../../ui/focus-back'
 import { focusPlace } from '../../ui/focus-place'
 import { hearKeys } from '../../ui/heard-keys'
 import { beginSearch, closeOverlay, isPaletteOpen, useOverlay } from '../../ui/overlay'
@@ -68,9 +68,9 @@ export function useAppKeys(): void {
       else carryOut(command)
       return true
     })
-    window.addEventListener('focusout', noteFieldLeft)
+    window.addEventListener('focusout', noteFocusLeft)
     return () => {
-      window.removeEventListener('focusout', noteFieldLeft)
+      window.removeEventListener('focusout', noteFocusLeft)
       stopHearing()
       window.removeEventListener('keydown', last)
     }

@@ -5,15 +5,14 @@ import type { Screen } from '../../declared/feature'
 import { useLostHint } from '../../features/orders/find/use-lost-hint'
 import { classes } from '../../ui/classes'
 import { floatingLook } from '../../ui/floating-look'
+import { giveFocusBack } from '../../ui/focus-back'
 import { Kbd } from '../../ui/kbd'
 import { closeOverlay, searchManual, useOverlay } from '../../ui/overlay'
 import { paletteText } from '../../ui/text'
-import { useFocusBack } from '../../ui/use-focus-back'
 import { type Entry, useGroups } from './use-groups'
 
 /** Finds any event, order or customer, and runs any action that is possible now. It takes all keys while open. */
 export function Palette({ screens }: { screens: readonly Screen[] }) {
-  useFocusBack()
   return (
     <Dialog.Root open onOpenChange={open => open || closeOverlay()}>
       <Dialog.Portal>
@@ -21,7 +20,7 @@ export function Palette({ screens }: { screens: readonly Screen[] }) {
         <Dialog.Popup
           aria-label={paletteText.title}
           data-own-keys
-          finalFocus={false}
+          finalFocus={giveFocusBack}
           className={classes(
             floatingLook,
             '-translate-x-1/2 fixed top-20 left-1/2 z-30 flex max-h-120 w-150 max-w-[calc(100vw_-_--spacing(8))] flex-col overflow-hidden',

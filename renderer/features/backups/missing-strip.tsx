@@ -11,6 +11,7 @@ import { Button } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { dayAndTime } from '../../ui/dates'
 import { floatingLook } from '../../ui/floating-look'
+import { giveFocusBack } from '../../ui/focus-back'
 import { backupsPath } from '../../ui/paths'
 import { leftOpenText, ordersText, missingText as text } from '../../ui/text/later'
 import { lostPlaces, tillName } from '../../ui/text/lost-sales'
@@ -95,9 +96,8 @@ function ListButton({ items }: { items: readonly Item[] }) {
       <Popover.Trigger render={<Button>{text.show}</Button>} />
       <Popover.Portal>
         <Popover.Positioner align="end" sideOffset={6} className="z-20">
-          {/* The next Enter sells, and does not open the list once more. */}
           <Popover.Popup
-            finalFocus={false}
+            finalFocus={giveFocusBack}
             className={classes(floatingLook, 'max-h-[min(--spacing(120),70vh)] w-110 overflow-auto')}
           >
             <div className="border-line border-b px-4 py-3">

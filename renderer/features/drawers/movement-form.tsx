@@ -25,6 +25,7 @@ import { Button } from '../../ui/button'
 import { unlessDoubtful } from '../../ui/doubt'
 import { TextField } from '../../ui/field'
 import { FormFoot } from '../../ui/form-foot'
+import { useHelpTopic } from '../../ui/help-topic'
 import { MoneyField } from '../../ui/money-field'
 import { Select } from '../../ui/select'
 import { approvalText, counterText } from '../../ui/text'
@@ -56,6 +57,7 @@ interface MovementProps {
 
 /** Records cash that goes into or out of a drawer without a sale. The arrows choose the kind. */
 export function MovementForm(props: MovementProps) {
+  useHelpTopic('counter/drawer#move-cash')
   const { title = text.title, house, drawer, kinds, corrects, doubtOf, onLeave, onDone } = props
   const { number, shift } = drawer
   const currency = props.currency ?? shift?.currency ?? house.currency

@@ -9,6 +9,7 @@ import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { unlessDoubtful } from '../../ui/doubt'
 import { FormFoot } from '../../ui/form-foot'
+import { useHelpTopic } from '../../ui/help-topic'
 import { MoneyField } from '../../ui/money-field'
 import { Select } from '../../ui/select'
 import { amountText, counterText, formatMoney } from '../../ui/text'
@@ -36,6 +37,7 @@ interface OpeningProps {
 
 /** Puts a tray into this till: a paused one as it is, any other with its float. The arrows choose another tray. */
 export function OpeningForm(props: OpeningProps) {
+  useHelpTopic('counter/drawer#start-a-shift')
   const form = <TrayForm {...props} />
   // A paused shift has its number.
   if (props.trays[0].shift) return form

@@ -18,6 +18,7 @@ import { Button } from '../../ui/button'
 import { Doubt, unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
+import { useHelpTopic } from '../../ui/help-topic'
 import { basketText, counterText, refusalText } from '../../ui/text'
 import { paperNumbersText as text } from '../../ui/text/later'
 import { type Problems, useChecked } from '../../ui/use-form'
@@ -39,6 +40,7 @@ export function PaperNumbersFirst({ children, ...props }: FormProps & { children
 type Typed = Partial<Record<PaperSeries, string>>
 
 export function PaperNumbersForm({ tills, takesFocus, onLeave }: FormProps & { tills: readonly string[] }) {
+  useHelpTopic('counter/drawer#enter-the-last-numbers-on-paper')
   const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')
   const { answer: known, state: reading } = useAnswer(() => terminal.drawers.lastNumbers({}), useSelling().is)
   const isAwaiting = useMissing(missing => missing.tills.length > 0)

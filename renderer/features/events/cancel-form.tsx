@@ -3,6 +3,7 @@ import type { Event } from '#shared/events/event'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
+import { useHelpTopic } from '../../ui/help-topic'
 import { eventsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import type { Totals } from './totals'
@@ -17,6 +18,7 @@ export function CancelForm({
   reserved,
   onKeep,
 }: { event: Event; onKeep(): void } & Pick<Totals, 'held' | 'sold' | 'reserved'>) {
+  useHelpTopic('office/events#close-remove-or-cancel-an-event')
   const keep = useRef<HTMLButtonElement>(null)
   useEffect(() => keep.current?.focus(), [])
   const cancel = useAction(async () => void (await terminal.events.cancel({ eventId })))

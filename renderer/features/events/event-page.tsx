@@ -8,6 +8,7 @@ import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { dayAndTime } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
+import { useHelpTopic } from '../../ui/help-topic'
 import { Page } from '../../ui/page'
 import { eventsText, productionText } from '../../ui/text/later'
 import { BackLink } from '../settings/parts/back-link'
@@ -31,6 +32,7 @@ const text = eventsText
 
 /** One event, live: its form and its sales. */
 export function EventPage({ eventId }: { eventId: string }) {
+  useHelpTopic('office/events#change-an-event-or-a-production')
   const house = useHouse()
   useEffect(() => showHouse(eventId), [eventId])
   const shown = house.status === 'shown' && house.eventId === eventId ? house.house : undefined

@@ -5,6 +5,7 @@ import { useDeclared } from '../../declared/features'
 import { useUser } from '../../stores/session'
 import { Button } from '../../ui/button'
 import { TextField } from '../../ui/field'
+import { helpTopic } from '../../ui/help-topic'
 import { useOverlay } from '../../ui/overlay'
 import { OverlayDialog } from '../../ui/overlay-dialog'
 import { appText, counterText } from '../../ui/text'
@@ -24,11 +25,10 @@ export function HelpDialog() {
   const below = screens.flatMap(({ helpAt = {} }) =>
     Object.entries(helpAt).map(([path, help]) => ({ path, help })),
   )
-  const current = screens.map(({ path, help, helpNow }) => ({ path, help: helpNow?.() ?? help }))
-  const own = [...below, ...useDeclared('pages'), ...current].find(({ path }) =>
+  const own = [...below, ...useDeclared('pages'), ...screens].find(({ path }) =>
     location.startsWith(path.replace(/\/\*\??$/, '')),
   )
-  const [first] = useState(() => spotAt((user && own?.help) ?? contents))
+  const [first] = useState(() => spotAt((user && (helpTopic() ?? own?.help)) ?? contents))
   /** Each visit, with the search that led to it. */
   const [followed, setFollowed] = useState<(Spot & { asked: string })[]>([])
   const last = followed.at(-1)

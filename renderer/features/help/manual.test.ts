@@ -3,8 +3,8 @@ import { askedAs } from './asked-as'
 import { contents, pageAsHtml, spotAt } from './manual'
 import { excerptOf, partsWith } from './search'
 
-it('has the page and the heading that each screen and each everyday question names', () => {
-  const declarations = import.meta.glob<string>('../*/index.ts', {
+it('has the page and the heading that each screen, each form and each everyday question names', () => {
+  const declarations = import.meta.glob<string>(['../*/index.ts', '../**/*.tsx'], {
     eager: true,
     query: '?raw',
     import: 'default',

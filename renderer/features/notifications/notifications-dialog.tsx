@@ -8,6 +8,7 @@ import { Button } from '../../ui/button'
 import { Tag } from '../../ui/chip'
 import { dayAndTime } from '../../ui/dates'
 import { floatingLook } from '../../ui/floating-look'
+import { giveFocusBack } from '../../ui/focus-back'
 import { closeOverlay } from '../../ui/overlay'
 import { appText, commonText } from '../../ui/text'
 import { notificationsText as text } from '../../ui/text/later'
@@ -29,8 +30,7 @@ export function NotificationsDialog() {
         <Dialog.Popup
           data-own-keys
           initialFocus={closeRef}
-          // The next key is for the screen, and not for the menu that opened this.
-          finalFocus={false}
+          finalFocus={giveFocusBack}
           className={`${floatingLook} fixed top-14 left-2 z-30 flex max-h-[calc(100%_-_--spacing(18))] w-128 flex-col`}
         >
           <header className="flex h-11 shrink-0 items-center justify-between border-line border-b pr-2 pl-4">

@@ -5,7 +5,7 @@ import { followAside } from '../../stores/aside'
 import { followBaskets } from '../../stores/baskets'
 import { followEvents } from '../../stores/events'
 import { showHouse } from '../../stores/house'
-import { useExchange, useTill } from '../../till/page-till'
+import { useTill } from '../../till/page-till'
 import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText, basketText, paletteText } from '../../ui/text'
@@ -18,11 +18,6 @@ export const feature: Feature = {
       place: 10,
       path: '/counter',
       help: 'counter/selling',
-      helpNow() {
-        const { exchange } = useExchange.getState()
-        if (exchange?.isReserved) return 'counter/after-the-sale#collect-or-change-a-reservation'
-        return exchange && 'counter/after-the-sale#exchange-tickets'
-      },
       name: appText.screens.counter,
       needs: 'cashier',
       Component: CounterScreen,

@@ -25,6 +25,7 @@ export const appText: Catalogue['appText'] = {
     or: 'oder',
     map: 'Im Saalplan nimmt Umschalt mit Klick alle Plätze ab dem letzten; Umschalt mit Ziehen nimmt ein Rechteck.',
     scanner: 'Ein Scanner braucht keine Taste: Ein gescannter Code öffnet überall seinen Auftrag.',
+    help: 'Das Handbuch steht unter „Hilfe“, im Menü mit Ihrem Namen.',
   },
   scans: {
     opensNothing: code =>

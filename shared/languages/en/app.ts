@@ -24,6 +24,7 @@ export const appText = {
     or: 'or',
     map: 'On the map, Shift and a click takes all seats from the last one on; Shift and a drag takes a rectangle of seats.',
     scanner: 'A barcode scanner needs no key: a code scanned on any screen opens its order.',
+    help: 'The manual is under Help, in the menu with your name.',
   },
   scans: {
     opensNothing: (code: string) =>

@@ -1,3 +1,4 @@
+import { type ManualPage, useHelpTopic } from '../../../ui/help-topic'
 import type { FormName } from '../rules/acts'
 import type { ActFormProps } from './act-form-props'
 import { CollectForm } from './collect-form'
@@ -14,28 +15,35 @@ import { SettleForm } from './settle-form'
 import { SwapForm } from './swap-form'
 import { TenderedForm } from './tendered-form'
 
-const forms: Record<FormName, (props: ActFormProps) => React.ReactNode> = {
-  collect: CollectForm,
-  part: PartForm,
-  fewer: FewerForm,
-  price: PriceForm,
-  note: NoteForm,
-  deposit: DepositForm,
-  settle: SettleForm,
-  'paid-back': PaidBackForm,
-  reprint: ReprintForm,
-  refund: RefundForm,
-  void: VoidForm,
-  correct: CorrectForm,
-  tendered: TenderedForm,
-  swap: SwapForm,
-  extend: ExtendForm,
-  release: ReleaseForm,
-  'cancel-invoice': CancelInvoiceForm,
+const finding = 'counter/after-the-sale#find-the-order'
+const collecting = 'counter/after-the-sale#collect-or-change-a-reservation'
+const exchanging = 'counter/after-the-sale#exchange-tickets'
+const refunding = 'counter/after-the-sale#refund-or-void'
+const correcting = 'counter/after-the-sale#reprint-or-correct-a-payment'
+
+const forms: Record<FormName, [(props: ActFormProps) => React.ReactNode, ManualPage]> = {
+  collect: [CollectForm, collecting],
+  part: [PartForm, collecting],
+  fewer: [FewerForm, collecting],
+  price: [PriceForm, collecting],
+  note: [NoteForm, finding],
+  deposit: [DepositForm, collecting],
+  settle: [SettleForm, collecting],
+  'paid-back': [PaidBackForm, refunding],
+  reprint: [ReprintForm, correcting],
+  refund: [RefundForm, refunding],
+  void: [VoidForm, refunding],
+  correct: [CorrectForm, correcting],
+  tendered: [TenderedForm, correcting],
+  swap: [SwapForm, exchanging],
+  extend: [ExtendForm, collecting],
+  release: [ReleaseForm, collecting],
+  'cancel-invoice': [CancelInvoiceForm, collecting],
 }
 
 /** The form of one act: what it needs to know, what it will do, and the button that does it. */
 export function ActForm({ name, ...props }: ActFormProps & { name: keyof typeof forms }) {
-  const Form = forms[name]
+  const [Form, help] = forms[name]
+  useHelpTopic(help)
   return <Form {...props} />
 }

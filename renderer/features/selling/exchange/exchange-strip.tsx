@@ -2,11 +2,19 @@ import { ArrowLeftRight } from 'lucide-react'
 import { type Exchange, mayLeave } from '../../../till/exchange/exchange-store'
 import { useBill, useExchange } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
+import { useHelpTopic } from '../../../ui/help-topic'
 import { exchangeText } from '../../../ui/text'
 import { leaveExchange } from '.'
 
 /** The banner during an exchange: its tickets, its progress, and a button to leave. */
 export function ExchangeStrip() {
+  useHelpTopic(
+    useExchange(({ exchange }) =>
+      exchange?.isReserved
+        ? 'counter/after-the-sale#collect-or-change-a-reservation'
+        : exchange && 'counter/after-the-sale#exchange-tickets',
+    ),
+  )
   const exchange = useExchange(state => state.exchange)
   return exchange ? <Strip exchange={exchange} /> : null
 }

@@ -5,6 +5,7 @@ import type { DevicePayment } from '../../../till/payment/device-payment'
 import type { DeviceStands, Sale } from '../../../till/payment/sale'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
+import { useHelpTopic } from '../../../ui/help-topic'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { CardFrame } from './card-frame'
@@ -18,6 +19,7 @@ const text = tenderText.card
 
 /** A card payment: instructions for the device, its result, and the next steps. */
 export function CardPanel({ sale }: { sale: Sale & { step: 'device' | 'settling' } }) {
+  useHelpTopic('counter/selling#card')
   const { payment } = sale
   if (sale.step === 'settling') return <Settling payment={payment} operationId={sale.word.operationId} />
   if (sale.is === 'declined') return <Declined payment={payment} />

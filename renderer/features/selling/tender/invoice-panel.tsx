@@ -7,6 +7,7 @@ import { classes } from '../../../ui/classes'
 import { shortDay } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
+import { useHelpTopic } from '../../../ui/help-topic'
 import { countryOfTimeZone, countryOptions } from '../../../ui/invoice/countries'
 import {
   dueChoices,
@@ -26,6 +27,7 @@ const text = tenderText.invoice
 
 /** The form for selling on invoice. The places are kept, but no money is booked until the invoice is paid. */
 export function InvoicePanel(props: { bill: Bill; currency: string; isShown: boolean }) {
+  useHelpTopic('counter/selling#reservation-or-invoice')
   const { bill, currency, isShown } = props
   const isOpen = useTill(state => state.sale.step === 'open')
   const timeZone = useTimeZone()

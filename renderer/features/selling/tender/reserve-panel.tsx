@@ -7,6 +7,7 @@ import { Button } from '../../../ui/button'
 import { DateTimeField } from '../../../ui/date-time-field'
 import { dayAndTime } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
+import { useHelpTopic } from '../../../ui/help-topic'
 import { commonText, counterText, tenderText } from '../../../ui/text'
 import { isPhoneOrEmpty, PhoneField } from '../basket/buyer/phone-field'
 import { reserve } from './acts'
@@ -22,6 +23,7 @@ const nameOf = (choice: UntilChoice) =>
 
 /** The form for reserving places until a set time, to be paid on collection. */
 export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }) {
+  useHelpTopic('counter/selling#reservation-or-invoice')
   const timeZone = useTimeZone()
   const isOpen = useTill(state => state.sale.step === 'open')
   const buyer = useTill(state => state.buyer)

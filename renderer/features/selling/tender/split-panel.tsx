@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { Button, IconButton } from '../../../ui/button'
 import { unlessDoubtful } from '../../../ui/doubt'
+import { useHelpTopic } from '../../../ui/help-topic'
 import { changeDoubt } from '../../../ui/odd-change'
 import { isStrayEnter } from '../../../ui/stray-enter'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
@@ -30,6 +31,7 @@ export function SplitPanel(props: {
   spareMinor?: number
   onPay(parts: readonly Part[]): void
 }) {
+  useHelpTopic('counter/selling#gift-card-or-several-ways')
   const {
     useTender,
     totalMinor,

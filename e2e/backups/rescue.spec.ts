@@ -61,6 +61,7 @@ test('a new computer restores the house from its first screen, and leads to what
   await page.getByRole('button', { name: /^Choose the backup of/ }).click()
   await expect(page.getByText('Nothing comes back from this computer')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByText('keep that one off: it brings nothing')).toBeVisible()
+  await expect(page.getByText('Cooperage hatch')).toHaveCount(0)
   await page.getByLabel('Type “restore” to confirm').fill('restore')
   await page.getByRole('button', { name: 'Restore', exact: true }).click()
   await expect(page.getByText(/^Not heard from yet/)).toBeVisible({ timeout: 90_000 })

@@ -32,8 +32,9 @@ export async function previewOf(
     ownDir && ((await laterInChanges(house, ownDir, log)) ?? (await laterInSales(house, ownDir)))
   const journaled: Laters = inJournal || new Map()
 
+  // Nobody waits for a till that was given up, or has never run.
   const tills = (live ? marksIn(live.replica) : house).tills
-    .filter(({ terminalId, hostedBy }) => terminalId !== ownId && !hostedBy)
+    .filter(({ terminalId, hostedBy, comparedWith }) => terminalId !== ownId && !hostedBy && comparedWith)
     .map(({ terminalId, name }) => ({
       terminalId,
       name,

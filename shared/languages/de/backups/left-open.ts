@@ -11,7 +11,7 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
   },
   gaps: {
     title: 'Eine Wiederherstellung hat Lücken in den Büchern hinterlassen',
-    next: 'Legen Sie die gedruckten Z-Berichte, Belege und Rechnungen zur Buchhaltung: Sie sind der einzige Nachweis.',
+    next: 'Legen Sie die gedruckten Z-Berichte, Belege und Rechnungen zur Buchhaltung. Was daraus neu erfasst wurde, steht schon in den Zahlen: Buchen Sie es nicht doppelt.',
   },
   tills: names =>
     `${listOf(names)} ${isOne(names.length) ? 'hat' : 'haben'} noch nicht gemeldet, was dort nach der Sicherung geschah.`,
@@ -30,7 +30,7 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
   skippedPapers: upTo =>
     `Die Nummern bis ${listOf(upTo)} wurden übersprungen. Ihre Aufträge, Belege und Rechnungen gibt es nur auf Papier.`,
   lostTills: names =>
-    `Aufträge, Belege und Rechnungen von ${listOf(names)} aus der Zeit nach der Sicherung fehlen, soweit keine andere Kasse sie zurückgebracht hat.`,
+    `Aufträge, Belege und Rechnungen von ${listOf(names)} aus der Zeit nach der Sicherung fehlen, soweit keine andere Kasse sie zurückgebracht und niemand sie neu erfasst hat.`,
   lostOrder: tills =>
     `Aufträge und Geschenkkarten von ${listOf(tills)} aus der Zeit nach der Sicherung können bei der Wiederherstellung verloren gegangen sein. Zeigen Sie Ticket oder Beleg der Leitung: siehe „After a restore“ im Handbuch.`,
   orderMayLack: {
@@ -44,8 +44,10 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
     title: 'Verlorenes neu erfassen',
     steps: [
       'Geben Sie unter Kassenlade die letzten Nummern auf Papier ein, falls die Kasse danach fragt.',
-      'Zählen und schließen Sie jede Schicht, die wieder offen ist.',
-      'Erfassen Sie in einer neuen Schicht fehlende Verkäufe, Zahlungen, Erstattungen und Geschenkkarten nach ihren Belegen.',
+      'Zählen und schließen Sie jede wieder offene Lade, aber nicht den Tresor. Korrigieren Sie die Differenz an ihrem Z-Bericht.',
+      'Erfassen Sie in einer neuen Schicht fehlende Verkäufe, Reservierungen, Rechnungen, Zahlungen, Erstattungen, Geschenkkarten und Barausgaben. Bewegen Sie kein Geld.',
+      'Buchen Sie das Bargeld dieser Schicht in den Tresor, und schließen Sie sie.',
+      'Erfassen Sie am Tresor, was zur Bank ging oder von dort kam. Zählen und schließen Sie dann den Tresor.',
       'Prüfen Sie auf dieser Seite, ob der Ordner der Sicherungen auf einem anderen Laufwerk liegt.',
     ],
     manual: '„After a restore“ im Handbuch erklärt jeden Schritt.',

@@ -19,7 +19,7 @@ export const backupsText: Catalogue['backupsText'] = {
           ? `Vor ${count(Math.floor(minutes / 60))} Stunden`
           : `Vor ${count(Math.floor(minutes / (24 * 60)))} Tagen`,
     more: (taken, sizeBytes, keys, terminalId) =>
-      `Erstellt ${taken} von ${terminalId}: ${size(sizeBytes)}, ${count(keys)} Schlüssel, wiederhergestellt und geprüft, keine Fehler.`,
+      `Erstellt ${taken} von ${terminalId}: ${size(sizeBytes)}, ${count(keys)} Schlüssel, testweise wiederhergestellt, keine Fehler.`,
     next: at => `Nächste Sicherung ${at}.`,
     notHere: 'Diese Kasse sichert nicht automatisch. Wählen Sie dafür einen Ordner.',
     backUp: 'Jetzt sichern und prüfen',

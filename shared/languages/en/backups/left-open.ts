@@ -12,7 +12,7 @@ export const leftOpenText = {
   },
   gaps: {
     title: 'A restore has left gaps in the books',
-    next: 'Keep the printed Z reports, slips, receipts and invoices with the accounts: they are the only record.',
+    next: 'Keep the printed Z reports, slips, receipts and invoices with the accounts. What was entered again from them is in the figures already: do not book it twice.',
   },
   tills: (names: readonly string[]) =>
     `${listOf(names)} ${isOne(names.length) ? 'has not reported what it' : 'have not reported what they'} did after the backup.`,
@@ -31,7 +31,7 @@ export const leftOpenText = {
   skippedPapers: (upTo: readonly string[]) =>
     `The numbers up to ${listOf(upTo)} were skipped. Their orders, receipts and invoices exist only on paper.`,
   lostTills: (names: readonly string[]) =>
-    `Orders, receipts and invoices that ${listOf(names)} made after the backup are missing, unless another till brought them back.`,
+    `Orders, receipts and invoices that ${listOf(names)} made after the backup are missing, unless another till brought them back or they were entered again.`,
   lostOrder: (tills: readonly string[]) =>
     `Orders and gift cards that ${listOf(tills)} sold after the backup may have been lost in the restore. Show the customer’s ticket or receipt to a manager: see “After a restore” in the manual.`,
   orderMayLack: {
@@ -45,8 +45,10 @@ export const leftOpenText = {
     title: 'Enter what was lost',
     steps: [
       'Under Drawer, enter the last numbers on paper, if the till asks for them.',
-      'Count and close each shift that is open again.',
-      'In a new shift, enter each sale, payment, refund and gift card that is missing, from its receipt.',
+      'Count and close each drawer that is open again, but not the safe. On its Z report, book the difference with Correct.',
+      'In a new shift, enter each missing sale, reservation, invoice, payment, refund, gift card and petty cash. Move no money.',
+      'Book that shift’s cash as a drop to the safe, and close it.',
+      'At the safe, enter what went to or came from the bank. Then count and close the safe.',
       'Check that the folder for backups, on this page, is on another disk.',
     ],
     manual: '“After a restore” in the manual explains each step.',

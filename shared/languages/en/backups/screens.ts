@@ -22,7 +22,7 @@ export const backupsText = {
           ? `${count(Math.floor(minutes / 60))} hours ago`
           : `${count(Math.floor(minutes / (24 * 60)))} days ago`,
     more: (taken: string, bytes: number, keys: number, terminalId: string) =>
-      `Taken ${taken} by ${terminalId}: ${size(bytes)}, ${counted(keys, 'key')}, restored and checked, no errors.`,
+      `Taken ${taken} by ${terminalId}: ${size(bytes)}, ${counted(keys, 'key')}, restored as a test, no errors.`,
     next: (at: string) => `Next backup ${at}.`,
     notHere: 'This till takes no automatic backups. Choose a folder to start them.',
     backUp: 'Back up and verify now',

@@ -104,4 +104,13 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   await expect(page.getByRole('columnheader', { name: 'No.' })).toBeVisible()
   await reverse(/B-18/)
   await expect(safe).not.toContainText('are in the bag', { timeout: 15_000 })
+
+  const toBookings = page.getByRole('link', { name: 'Booking lines of this day' })
+  await page.keyboard.press('Alt+PageUp')
+  await expect(toBookings).not.toHaveAttribute('href', new RegExp(shift.day))
+  const ofDayBefore = await toBookings.getAttribute('href')
+  for (const name of ['Orders', 'Reports'])
+    await page.getByRole('link', { name, exact: true }).first().click()
+  await page.getByRole('link', { name: 'The day' }).click()
+  await expect(toBookings).toHaveAttribute('href', ofDayBefore ?? '')
 })

@@ -11,6 +11,7 @@ import { followFeed } from '../../stores/follow-feed'
 import { notify, useNotice } from '../../till/page-till'
 import { terminal } from '../../transport'
 import { Banner } from '../../ui/banner'
+import { useHelpTopic } from '../../ui/help-topic'
 import { KeyedButton } from '../../ui/keyed-button'
 import { formatMoney, tillText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
@@ -30,6 +31,7 @@ export function CardRefundStrip() {
 }
 
 function OneRefund({ refund }: { refund: CardRefund }) {
+  useHelpTopic('counter/after-the-sale#give-money-back-to-a-card')
   const { orderId, operationId, only, number, amountMinor, currency } = refund
   const more = useCardRefunds(({ refunds }) => refunds.length - 1)
   useEffect(() => {

@@ -46,6 +46,8 @@ it.each([
   ['take a backup', 'Take a backup, and choose where it goes'],
   ['reprint', 'Reprint, or correct a payment'],
   ['lost ticket', 'Reprint, or correct a payment'],
+  ['drawer short', 'Cash up: count and close'],
+  ['raise prices', 'Change an event or a production'],
   ['cash up', 'Cash up: count and close'],
   ['Shift+F10', 'Give money back to a card'],
   ['shift f10', 'Give money back to a card'],

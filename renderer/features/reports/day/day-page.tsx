@@ -33,6 +33,9 @@ import { Verdict } from './verdict'
 /** In this many hours after a business day begins, the page opens with the day before. */
 const morningHours = 8
 
+/** A manager who comes back from a shift or an order within an hour finds the day that she was checking. */
+let lastChosen = { day: '', untilMs: 0 }
+
 /** One business day of the whole house: whether it was right, and everything that a manager signs for. */
 export function DayPage() {
   const { day: today, hour } = useHouseMoment()
@@ -54,8 +57,13 @@ function ChosenDay({ opening }: { opening: Period }) {
   const [asked, ask] = useAsked()
   const drawers = useDrawers()
   const { day: today } = useHouseMoment()
-  const day = daysOf(asked.period ?? opening, today).until
-  const show = (next: string) => next <= today && ask({ ...asked, period: { from: next, until: next } })
+  const [kept] = useState(() => (performance.now() < lastChosen.untilMs ? lastChosen.day : undefined))
+  const day = (!asked.period && kept) || daysOf(asked.period ?? opening, today).until
+  function show(next: string) {
+    if (next > today) return
+    lastChosen = { day: next, untilMs: performance.now() + 3_600_000 }
+    ask({ ...asked, period: { from: next, until: next } })
+  }
   const [earlier, later] = [() => show(plusDays(day, -1)), () => show(plusDays(day, 1))]
   usePageKeys({ 'Alt+PageUp': earlier, 'Alt+PageDown': later })
   if (!drawers) return null
@@ -90,6 +98,7 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
   return (
     <>
       <ReportHead title={text.title} about={text.about} when={dayAndYear(of, 'UTC')}>
+        <p className="shrink-0 text-title print:hidden">{dayAndYear(of, 'UTC')}</p>
         <CurrencyField currency={currency} currencies={[currency, ...(page?.currencies ?? [])]} />
         <Stamp page={page} isWaiting={!day && state.status !== 'failed'} onAgain={again} />
         <Button keys="Alt+P" className="print:hidden" onClick={print}>

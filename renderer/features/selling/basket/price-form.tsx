@@ -7,6 +7,7 @@ import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { FormFoot } from '../../../ui/form-foot'
+import { useHelpTopic } from '../../../ui/help-topic'
 import { MoneyField } from '../../../ui/money-field'
 import { amountText, approvalText, basketText, counterText, named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
@@ -19,6 +20,7 @@ const text = basketText.price
 
 /** Another price for the chosen seat, or for all tickets: 0 is a comp. A cashier needs a supervisor's PIN for it. */
 export function PriceForm({ currency }: { currency: string }) {
+  useHelpTopic('counter/selling#prices-and-extras')
   const supervisor = useSupervisor('price-changed')
   const chosen = useDesk(({ line }) => line)
   const lines = useCurrentBasket()?.lines ?? []

@@ -5,6 +5,7 @@ import { useTimeZone } from '../../../stores/terminal'
 import { basketActs } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { timeOfDay } from '../../../ui/dates'
+import { useHelpTopic } from '../../../ui/help-topic'
 import { counterPath } from '../../../ui/paths'
 import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
@@ -15,6 +16,7 @@ import { useFoundBasket } from './found-basket'
 
 /** Baskets that were put aside at any till. Arrow keys move through them, Enter recalls one. */
 export function RecallList() {
+  useHelpTopic('counter/selling#put-a-basket-aside')
   const baskets = useAside(state => state.baskets)
   const timeZone = useTimeZone()
   const list = useRef<HTMLUListElement>(null)

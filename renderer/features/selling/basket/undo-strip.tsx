@@ -3,12 +3,14 @@ import type { ReactNode, RefObject } from 'react'
 import type { Undo } from '../../../till/after-sale/undone'
 import { undoing, useAsking } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
+import { useHelpTopic } from '../../../ui/help-topic'
 import { counterText, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { moneyBackText } from './money-back'
 
 /** Undoing the last sale: asks for confirmation, then shows the money to return. */
 export function UndoStrip({ undo }: { undo: Undo }) {
+  useHelpTopic('counter/selling#undo-a-sale')
   const asking = useAsking(undo.operationId)
   if (undo.is === 'asking') return <Ask undo={undo} />
   if (undo.is === 'sending')

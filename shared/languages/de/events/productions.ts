@@ -28,7 +28,7 @@ export const productionText: Catalogue['productionText'] = {
     overlapping: n =>
       `${counted(n, 'Termin überschneidet', 'Termine überschneiden')} sich mit einer anderen Vorstellung in diesem Saal.`,
     joins: n =>
-      `Die Produktion hat schon ${performances(n)}. Die neuen Termine kommen dazu; keiner wird doppelt angelegt.`,
+      `Dieses Stück hat schon ${performances(n)}. Alte und neue Termine bilden eine Produktion, keiner entsteht doppelt.`,
   },
   words: {
     to: 'bis',

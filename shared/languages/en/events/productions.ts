@@ -32,7 +32,7 @@ export const productionText = {
     overlapping: (n: number) =>
       `${counted(n, 'date')} ${isOne(n) ? 'overlaps' : 'overlap'} with another performance in this hall.`,
     joins: (n: number) =>
-      `The production has ${performances(n)} already. The new dates join it, and none is made twice.`,
+      `This show has ${performances(n)} already. Old and new dates form one production, and none is made twice.`,
   },
   /** A pattern that is clicked is written with these. `readPattern` must know them. */
   words: {

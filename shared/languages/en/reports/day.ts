@@ -186,7 +186,7 @@ export const dayPageText = {
     bagNumber: 'Number of the bag',
     make: 'Take it out of the safe',
     made: (sum: string) => `${sum} are in the bag.`,
-    noAmount: 'Type an amount above zero, such as 1500 or 1500.50.',
+    noAmount: 'Type an amount above zero and without a comma, such as 1500 or 1500.50.',
     tooMuch: 'The safe holds less than that.',
     noBag: 'Type its number, or a note.',
   },

@@ -13,7 +13,24 @@ const mayImport = {
   'electron/replica': ['electron/cluster', 'electron/keyspace'],
   'electron/audit': ['electron/cluster', 'electron/keyspace', 'electron/own-process'],
   'electron/warehouse': ['electron/cluster', 'electron/keyspace', 'electron/own-process', 'electron/replica'],
-  'electron/terminal': ['electron/cluster', 'electron/keyspace', 'electron/replica'],
+  'electron/keeper': [
+    'electron/cluster',
+    'electron/data-folder',
+    'electron/files',
+    'electron/installation',
+    'electron/logging',
+    'electron/own-process',
+    // It repeats its work, and tells its news, as a terminal does.
+    'electron/replica/told-state.ts',
+    'electron/terminal/clock.ts',
+    'electron/terminal/duty.ts',
+  ],
+  'electron/terminal': [
+    'electron/cluster',
+    'electron/keeper/index.ts',
+    'electron/keyspace',
+    'electron/replica',
+  ],
   'electron/capabilities': [
     'electron/cluster',
     'electron/data-folder',
@@ -21,6 +38,7 @@ const mayImport = {
     'electron/terminal',
   ],
   'electron/services': [
+    'electron/keeper/index.ts',
     'resources/demo',
     'electron/terminal',
     'electron/data-folder',
@@ -43,6 +61,7 @@ const mayImport = {
     'electron/warehouse/summary/workbook.ts',
   ],
   'electron/router': [
+    'electron/keeper/index.ts',
     'electron/capabilities',
     'electron/services',
     'electron/terminal',
@@ -63,6 +82,7 @@ const mayImport = {
     'electron/services',
   ],
   'electron/app': [
+    'electron/keeper/index.ts',
     'electron/hosting/page-files.ts',
     'electron/house-server',
     'electron/installation',
@@ -77,6 +97,7 @@ const mayImport = {
   ],
   // Hosting parses the command line, which includes the flags for reaching the cluster.
   'electron/hosting': [
+    'electron/own-process/control.ts',
     'electron/installation',
     'electron/app',
     'electron/cluster/access',
@@ -127,6 +148,8 @@ const mayImport = {
   ],
   'electron/preload.ts': [],
   'electron/cli': [
+    'electron/own-process/control.ts',
+    'electron/keeper/index.ts',
     'electron/installation',
     'electron/book-keeper',
     'electron/audit',
@@ -204,14 +227,14 @@ const floors = {
     ...['drawers', 'selling', 'signing', 'paper', 'cards'],
     ...['events', 'moves', 'demonstration', 'training', 'imports'],
     ...['reports', 'mail', 'notifications'],
-    ...['backups', 'cluster', 'tills', 'logs'],
+    ...['backups', 'cluster', 'tills', 'computers', 'logs'],
     ...['organisers', 'audience', 'api'],
   ],
   'renderer/features': [
     ...['settings', 'users', 'halls', 'codes', 'customers', 'paper', 'cards', 'signing', 'drawers'],
     ...['selling', 'orders', 'events', 'moves', 'demonstration', 'training'],
     ...['reports', 'mail', 'notifications'],
-    ...['cluster', 'backups', 'tills', 'logs'],
+    ...['computers', 'cluster', 'backups', 'tills', 'logs'],
     ...['organisers', 'audience', 'api', 'help'],
   ],
 }
@@ -319,7 +342,11 @@ module.exports = {
       severity: 'error',
       from: {
         path: '^electron/',
-        pathNot: ['^electron/(logging|hosting|packaging|testing|cli|lab)/', '^electron/main\\.ts$', test],
+        pathNot: [
+          '^electron/(logging|hosting|packaging|testing|cli|lab)/',
+          '^electron/(main|keeper/keeper)\\.ts$',
+          test,
+        ],
       },
       to: { path: '^electron/logging/', dependencyTypesNot: ['type-only'] },
     },

@@ -32,6 +32,7 @@ export default defineConfig({
           command: resolve(root, 'electron/command.ts'),
           'run-desktop': resolve(root, 'electron/installation/desktop.ts'),
           supervisor: resolve(root, 'electron/cluster/local/supervisor.ts'),
+          keeper: resolve(root, 'electron/keeper/keeper.ts'),
           warehouse: resolve(root, 'electron/warehouse/warehouse.ts'),
           prover: resolve(root, 'electron/audit/prover.ts'),
           'backup-checker': resolve(root, 'electron/audit/backup-checker.ts'),

@@ -40,6 +40,8 @@ const pictured = [
   'first-start/empty',
   'backups/failing',
   'tills/update',
+  'computers/full',
+  'repair/take-over',
 ]
 
 for (const { name, capability, shows } of states.filter(({ name }) => pictured.includes(name))) {

@@ -2,6 +2,7 @@ import { remove } from '../../electron/cluster/txn'
 import { keyspace } from '../../electron/keyspace'
 import { expectAccessible } from '../drivers/accessible'
 import { connectTo } from '../drivers/cluster'
+import { inviteOnLoopback } from '../drivers/invite'
 import { expect, test } from '../fixtures'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -25,8 +26,7 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await page.getByRole('button', { name: 'Raise the level…' }).click()
   await page.getByRole('button', { name: /^Raise to level/ }).click()
   await expect(page.getByText('the highest that this version knows')).toBeVisible()
-  await page.getByRole('button', { name: 'Create a code' }).click()
-  const code = (await page.getByRole('status', { name: 'Code' }).textContent()) ?? ''
+  const code = await inviteOnLoopback(till, page)
   await expectAccessible(page)
 
   const second = await startTill({ nodes: 1 })
@@ -49,8 +49,7 @@ test('an admin invites a till, which enters the code on its first screen and sel
   await page.getByRole('button', { name: `Give ${id} a new certificate` }).click()
   await expect(page.getByText(/certificate until/)).toBeVisible()
   // While a code is open, this computer keeps listening, however late the other till asks why it was cut off.
-  await page.getByRole('button', { name: 'Create a code' }).click()
-  const another = (await page.getByRole('status', { name: 'Code' }).textContent()) ?? ''
+  const another = await inviteOnLoopback(till, page)
   await page.getByRole('button', { name: `Shut out ${id}…` }).click()
   await expectAccessible(page)
   await page.getByRole('button', { name: `Shut out ${id}`, exact: true }).click()

@@ -16,12 +16,12 @@ const backupsKept = 2
  */
 export async function backUpBeforeUpdate(
   connection: Connection,
-  { dataDir, version, status, log }: AppOptions & { status: StatusBoard },
+  { dataDir, folder: usual, version, status, log }: AppOptions & { status: StatusBoard },
 ): Promise<void> {
   const { lastVersion } = keptIn(dataDir)
   if ((await lastVersion.read()) === version) return
   try {
-    if (await keptIn(join(dataDir, await lastTillFolder(dataDir))).terminalId.read()) {
+    if (await keptIn(join(dataDir, await lastTillFolder(dataDir, usual))).terminalId.read()) {
       status.starting(coded.start.backingUp(version))
       const folder = join(dataDir, 'updates')
       await mkdir(folder, { recursive: true, mode: 0o700 })

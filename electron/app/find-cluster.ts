@@ -1,29 +1,38 @@
 import { coded } from '#shared/languages/coded'
-import { obtainEtcd, type RestartableCluster, startLocalCluster, startRestartable } from '../cluster/local'
+import { obtainEtcd, startLocalCluster, startRestartable } from '../cluster/local'
 import { defaultCacheDir, hadHouse } from '../data-folder'
+import { followKeeper } from '../keeper'
+import type { Home } from '../terminal/home'
 import type { Running } from '../terminal/running'
 import type { StatusBoard } from '../terminal/status'
 import type { AppOptions } from './options'
 
 /** The cluster that this terminal uses. */
-export interface FoundCluster {
+export interface FoundCluster extends Home {
+  /** Those at the start. */
   endpoints: readonly string[]
-  /** The nodes, if this application runs them. */
-  nodes?: RestartableCluster
   /** Returns the name of the node at this endpoint. */
   nameOf(endpoint: string): string
 }
 
 export const loadClient = () => import('../cluster/connection')
 
-/** Returns the cluster at the given endpoints. Without endpoints, starts this computer's own cluster. */
+/** Returns the cluster of the house's computers, or that at the given endpoints. Without either, starts this computer's own cluster. */
 export async function findCluster(
-  { dataDir, endpoints, nodes: count = 3, log, onNode = () => {} }: AppOptions & { onNode?(): void },
+  options: AppOptions & { onNode?(): void },
   status: StatusBoard,
   running: Running,
 ): Promise<FoundCluster> {
+  const { dataDir, endpoints, hosts, nodes: count = 3, log, onNode = () => {} } = options
+  if (options.keeper) {
+    const keeper = running.add(
+      await followKeeper({ ...options, keeper: options.keeper, stays: options.hasWindow }),
+    )
+    onNode()
+    return { runBy: 'computers', keeper, endpoints: keeper.state().endpoints, nameOf: bare }
+  }
   if (endpoints && endpoints.length > 0)
-    return { endpoints, nameOf: endpoint => endpoint.replace(/^https?:\/\//, '') }
+    return { runBy: hosts ? 'inviting-till' : 'others', endpoints, nameOf: bare }
   status.starting(coded.start.lookingForEtcd())
   const forData = { cacheDir: defaultCacheDir(), data: dataDir, log }
   const binary = await obtainEtcd({ ...forData, onProgress: status.starting })
@@ -35,8 +44,11 @@ export async function findCluster(
   )
   running.atEnd(() => nodes.stop())
   return {
+    runBy: 'this-till',
     endpoints: nodes.endpoints,
     nodes,
     nameOf: endpoint => nodes.nodes.find(node => node.endpoint === endpoint)?.name ?? endpoint,
   }
 }
+
+const bare = (endpoint: string) => endpoint.replace(/^https?:\/\//, '')

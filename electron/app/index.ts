@@ -1,16 +1,20 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { accessInUse } from '../data-folder'
 import { type AppRouter, createRouter } from '../router'
 import { openPage, type Page } from '../router/page'
+import { running } from '../router/services'
 import type { StatusBoard } from '../terminal/status'
+import type { TillOrders } from '../terminal/till-orders'
 import { beginLife, type Life } from './life'
 import type { AppOptions } from './options'
 
 export type { ListedPrinter, SystemPrinters } from '../services/paper/system/host'
 
+export { hasJoinedWith, joinAtStart } from './join-at-start'
 export type { AppOptions } from './options'
 
 /** One terminal, running. */
-export interface App {
+export interface App extends TillOrders {
   readonly router: AppRouter
   /** @param drop closes the page's connection when the terminal restarts; the page then reconnects */
   openPage(drop?: () => void): Page
@@ -27,6 +31,8 @@ export interface App {
 
 /** Delays the shutdown, so that the page that asked for it still gets its answer. */
 const answerMs = 200
+/** A script may invite right after the start. */
+const startsWithinMs = 60_000
 
 /** Starts a terminal. Returns at once, so that a page can connect and show the progress. */
 export function createApp(options: AppOptions): App {
@@ -101,6 +107,9 @@ export function createApp(options: AppOptions): App {
       get training() {
         return life.training
       },
+      get standstill() {
+        return life.standstill
+      },
       services: () => life.services(),
       rescue: () => life.rescue(),
       end: () => wantEnd('end'),
@@ -113,6 +122,10 @@ export function createApp(options: AppOptions): App {
     },
     afterLastWindow: () => life.status.afterLastWindow(options.isWindow),
     askBeforeClosing: () => life.status.askBeforeClosing(),
+    async invite({ by, ...wanted }) {
+      await Promise.race([life.ready, pause(startsWithinMs, undefined, { ref: false })])
+      return running(life).invitations.codeFor(by, wanted)
+    },
     endWanted,
     endpoints,
     ready,
@@ -125,4 +138,4 @@ export function createApp(options: AppOptions): App {
   }
 }
 
-const unsaid = { namespace: undefined, credentials: undefined, hosts: undefined }
+const unsaid = { namespace: undefined, credentials: undefined, hosts: undefined, keeper: undefined }

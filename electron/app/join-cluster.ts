@@ -3,6 +3,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { newId } from '#shared/base/ids'
 import { coded } from '#shared/languages/coded'
+import type { ClusterAccess } from '../cluster/access/model'
 import { keptIn, lastTillFolder } from '../data-folder'
 import { createReplica } from '../replica'
 import { chooseOwnDir, onAnotherHouse, openRecovery, type Recovery } from '../services/backups'
@@ -20,6 +21,7 @@ import type { StatusBoard } from '../terminal/status'
 import { backUpBeforeUpdate } from './back-up-before-update'
 import { type FoundCluster, loadClient } from './find-cluster'
 import type { AppOptions } from './options'
+import { followVoters, untilSelling } from './shared-home'
 
 export interface TerminalOptions extends AppOptions {
   cluster: FoundCluster
@@ -39,7 +41,12 @@ export async function joinCluster(
 ): Promise<Terminal & { recovery: Recovery }> {
   const { cluster, access, clock, status, log, signal } = options
   const patience = patient(options)
-  if (!cluster.nodes) {
+  const { keeper } = cluster
+  if (keeper) {
+    status.starting(coded.start.waiting())
+    void followVoters(keeper, options)
+    await unlessAborted(untilSelling(keeper, signal), signal)
+  } else if (!cluster.nodes) {
     const { untilAdmitted } = await import('../terminal/admission')
     const { inUse, lookForInviter } = access
     await unlessAborted(untilAdmitted({ access: inUse, lookForInviter, status, log, signal }), signal)
@@ -50,7 +57,12 @@ export async function joinCluster(
   const { connect } = await loadClient()
   const way = cluster.nodes ? { ...access.inUse(), endpoints: cluster.endpoints } : access.inUse()
   const connection = running.add(connect({ ...way, seed, log }))
-  if (cluster.nodes) await unlessAborted(backUpBeforeUpdate(connection, options), signal)
+  const move = (to: ClusterAccess) => connection.moveTo({ ...to, isInOrder: to.keeper !== undefined })
+  access.onMoved(move)
+  if (keeper) move(way)
+  const computers = () => cluster.keeper?.state().house.computers ?? []
+  if (cluster.nodes || computers().some(({ isThis, role }) => isThis && role === 'voter'))
+    await unlessAborted(backUpBeforeUpdate(connection, options), signal)
   const replica = running.add(createReplica({ connection, log, now: () => clock.now() }))
 
   const ownDir = await patience.untilReached(() => chooseOwnDir(connection, options))
@@ -63,10 +75,10 @@ export async function joinCluster(
     : { folder, folderId: await keptIn(options.dataDir).folderId() }
   const terminalId = await patience.untilReached(() => enrol(connection, { ...dataFolder, id }, clock))
   const own = { connection, replica, terminalId, folder, clock, log }
-  const runsNodes = cluster.nodes !== undefined
+  await keeper?.ask('describe', { till: terminalId })
   const presence = {
     ...own,
-    runsNodes,
+    runsNodes: () => cluster.nodes !== undefined,
     version: options.version,
     life: newId(),
     lastLife,
@@ -83,7 +95,8 @@ export async function joinCluster(
     }),
   )
   running.atEnd(stayEnrolled({ ...own, folder: dataFolder }))
-  const recovery = running.add(await openRecovery({ ...own, ownDir }))
+  const isOff = (id: string) => computers().some(({ till, isOn }) => till === id && !isOn)
+  const recovery = running.add(await openRecovery({ ...own, ownDir, isOff }))
   const onRecovering = () => status.starting(coded.start.recovering())
   await unlessAborted(recovery.untilOver(onRecovering), signal)
   const guarded = withinLevel(recovery.connection, replica)

@@ -2,16 +2,18 @@ import { coded, messageIn } from '#shared/languages/coded'
 import type { Services } from '../capabilities'
 import { LocalClusterFailure, type LocalClusterReason } from '../cluster/local'
 import { cliCommand } from '../installation'
-import type { Training } from '../router'
+import type { Standstill, Training } from '../router'
 import type { Rescue } from '../services/backups/rescue'
 import type { Access } from '../services/tills/access'
 import { systemClock } from '../terminal/clock'
 import type { Computer } from '../terminal/computer'
+import type { Home } from '../terminal/home'
 import { unlessAborted } from '../terminal/patience'
 import { Running } from '../terminal/running'
 import { createStatusBoard, type StatusBoard } from '../terminal/status'
 import { findCluster, loadClient } from './find-cluster'
 import { openAccess } from './open-access'
+import { openStandstill } from './open-standstill'
 import type { AppOptions } from './options'
 import { createTraining } from './training'
 
@@ -20,6 +22,7 @@ export interface Life {
   readonly status: StatusBoard
   readonly access: Access
   readonly training: Training
+  readonly standstill: Standstill
   /** Undefined while the terminal starts. */
   services(): Services | undefined
   /** Defined only if this computer's nodes did not start and a person is there to decide what to do. */
@@ -50,7 +53,21 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
   const closing = new AbortController()
   let services: Services | undefined
   let rescue: Rescue | undefined
-  const access = running.add(openAccess(options, () => services))
+  let home: Home | undefined
+  const access = running.add(
+    openAccess(
+      options,
+      () => services,
+      () => home?.keeper,
+    ),
+  )
+  const standstill = openStandstill(options, {
+    home: () => home,
+    services: () => services,
+    status,
+    clock,
+    running,
+  })
   const training = createTraining(options)
 
   access.onMoved(onCluster)
@@ -74,6 +91,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
   // Callers that await `endpoints` get the failure, so it is ignored here.
   endpoints.then(known => onCluster({ ...access.inUse(), endpoints: known })).catch(() => {})
   const ready = cluster.then(async found => {
+    home = found
     const parts = { clock, status, access, cluster: found, signal: closing.signal }
     const { startTerminal } = await loadTerminal()
     services = await startTerminal({ ...options, ...parts }, running)
@@ -89,6 +107,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     status,
     access,
     training,
+    standstill,
     endpoints,
     ready,
     services: () => services,

@@ -2,6 +2,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { Services } from '../capabilities'
 import { fileSecrets, keptIn, readAccess, removeAccess, writeAccess } from '../data-folder'
+import type { Keeper } from '../keeper'
 import { defaultNamespace } from '../keyspace'
 import { type Access, createAccess } from '../services/tills/access'
 import type { AppOptions } from './options'
@@ -10,15 +11,21 @@ import type { AppOptions } from './options'
  * Opens the service that shows and changes which cluster the terminal uses. It works even while that cluster refuses
  * the terminal.
  */
-export function openAccess(options: AppOptions, services: () => Services | undefined): Access {
+export function openAccess(
+  options: AppOptions,
+  services: () => Services | undefined,
+  ownKeeper = (): Keeper | undefined => undefined,
+): Access {
   const { dataDir, folder = '', secrets = fileSecrets, log } = options
-  const { endpoints = [], namespace = defaultNamespace, credentials, hosts } = options
+  const { endpoints = [], namespace = defaultNamespace, credentials, hosts, keeper } = options
   const ownDir = join(dataDir, folder)
   const { clusterSeen, terminalId } = keptIn(ownDir)
   const { folderId } = keptIn(dataDir)
   return createAccess({
-    inUse: { endpoints, namespace, credentials, hosts },
+    inUse: { endpoints, namespace, credentials, hosts, keeper },
+    dataDir,
     folder,
+    ownKeeper,
     log,
     clusterId: async () => services()?.replica.epoch ?? clusterSeen.read(),
     name: `${hostname()}:${dataDir}`,

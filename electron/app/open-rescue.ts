@@ -1,14 +1,15 @@
 import { join } from 'node:path'
 import { obtainEtcd } from '../cluster/local'
-import { defaultCacheDir, lastTillFolder, putHouseAside } from '../data-folder'
+import { defaultCacheDir, lastTillFolder, putAccessAside, putHouseAside } from '../data-folder'
+import type { Keeper } from '../keeper'
 import { defaultNamespace } from '../keyspace'
-import { createRescue, type Rescue } from '../services/backups/rescue'
+import { createRescue, type Rescue, type RescueOptions } from '../services/backups/rescue'
 import { journalName, lastSalesIn } from '../services/selling/journal'
 import type { Clock } from '../terminal/clock'
 import type { AppOptions } from './options'
 
 /** Opens the recovery actions for a till whose nodes do not start. */
-export function openRescue(options: AppOptions, clock: Clock): Rescue {
+export function openRescue(options: AppOptions, clock: Clock, more: Partial<RescueOptions> = {}): Rescue {
   const { dataDir, namespace = defaultNamespace, log } = options
   return createRescue({
     dataDir,
@@ -19,5 +20,22 @@ export function openRescue(options: AppOptions, clock: Clock): Rescue {
     binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log }),
     clock,
     log,
+    ...more,
+  })
+}
+
+/** Opens the restore for a till whose house is on other computers, which do not answer. */
+export async function openRestorer(
+  options: AppOptions,
+  clock: Clock,
+  keeper: () => Keeper | undefined,
+): Promise<Rescue> {
+  const { dataDir, folder } = options
+  const defaultFolder = join(dataDir, await lastTillFolder(dataDir, folder), 'backups')
+  return openRescue(options, clock, {
+    folder,
+    defaultFolder,
+    keeper,
+    onPrepared: () => putAccessAside(dataDir),
   })
 }

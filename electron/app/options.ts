@@ -20,6 +20,8 @@ export interface AppOptions extends Partial<ClusterAccess> {
   nodes?: 1 | 3 | 5 | undefined
   /** A person is at the page, and can decide what to do if this computer's nodes do not start. */
   isAttended?: boolean | undefined
+  /** People close a window without meaning to stop the house, so the keeper outlasts such an application. */
+  hasWindow?: boolean | undefined
   /** The host's own pages are the audience's window. */
   isWindow?: boolean | undefined
   /** The built pages, for the window in the house's network. */

@@ -10,6 +10,7 @@ import { startCapabilities } from '../terminal/start'
 import { statesOf } from '../terminal/states'
 import { joinCluster, type TerminalOptions } from './join-cluster'
 import { openSites } from './open-sites'
+import { moveIn, shareHouse } from './shared-home'
 
 /** Starts the counter with all capabilities, and adds the parts that it starts to `running`. */
 export async function startTerminal(
@@ -17,17 +18,19 @@ export async function startTerminal(
   running: Running,
 ): Promise<Services> {
   const { dataDir, version, status, access, printers, restart, startAgain } = options
-  const { nodes, nameOf } = options.cluster
+  const home = options.cluster
   const terminal = await joinCluster(options, running)
   const { connection, replica, terminalId } = terminal
+  const nameOf = (endpoint: string) => home.keeper?.state().names[endpoint] ?? home.nameOf(endpoint)
   const health = running.add(watchHealth({ connection, nameOf }))
-  const runBy = nodes ? 'this-till' : access.inUse().hosts ? 'inviting-till' : 'others'
   const fillsDemo = options.demo ?? false
   const computer: Computer = {
     dataDir,
     version,
-    nodes,
-    runBy,
+    home,
+    share: by => shareHouse(by, terminal, options),
+    stepDown: code => access.rejoin(code).then(startAgain),
+    isInFoyer: options.isWindow ?? false,
     health,
     status,
     fillsDemo,
@@ -52,11 +55,14 @@ export async function startTerminal(
       options.onCluster?.({ ...access.inUse(), endpoints })
     }),
   )
-  access.onMoved(way => {
-    connection.moveTo(way)
-    services.warehouse.connectAnew()
+  // The reports do not care which node leads.
+  const wayOf = ({ endpoints, credentials } = access.inUse()) => [new Set(endpoints), credentials]
+  let way = wayOf()
+  access.onMoved(() => {
+    if (!isDeepStrictEqual(wayOf(), way)) services.warehouse.connectAnew()
+    way = wayOf()
   })
-  access.stay(() => status.keptOut())
+  access.stay({ onShutOut: () => status.keptOut(), moveIn: joined => moveIn(joined, options, running) })
   return services
 }
 

@@ -4,6 +4,7 @@ import { backupsCapability, type Recovery } from '../services/backups'
 import { cardsCapability } from '../services/cards'
 import { clusterCapability } from '../services/cluster'
 import { codesCapability } from '../services/codes'
+import { computersCapability } from '../services/computers'
 import { customersCapability } from '../services/customers'
 import { demonstrationCapability } from '../services/demonstration'
 import { drawersCapability } from '../services/drawers'
@@ -60,7 +61,7 @@ export const floors = [
     demonstrationCapability,
   ],
   [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
-  [backupsCapability, clusterCapability, tillsCapability, logsCapability],
+  [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
   [organisersCapability, leftOrdersCapability, audienceCapability, apiCapability],
 ] as const
 

@@ -19,10 +19,12 @@ import {
   readAccess,
   readRunning,
 } from '../data-folder'
+import { requireKeeper } from '../keeper'
 import { defaultNamespace } from '../keyspace'
 import type { Log } from '../logging/log'
 import { journaledCommand } from '../services/backups/recovery/of-commands'
 import { CommandFailure, type Invocation } from './command'
+import { hasStarted, houseWhen, stopSentence, withKeeper } from './computers/with-keeper'
 
 /** How long to wait for a starting application to publish its cluster's endpoints. */
 const startingMs = 60_000
@@ -65,7 +67,15 @@ export async function withCluster<T>(
     )
 
   const running = await readRunning(dataDir)
-  const saved = isOwn ? undefined : (await readAccess(dataDir))?.endpoints
+  const record = isOwn ? undefined : await readAccess(dataDir)
+  if (record?.keeper)
+    return withKeeper(dataDir, async found => {
+      const keeper = requireKeeper(found)
+      const { stop } = await houseWhen(keeper, hasStarted)
+      if (stop) throw new CommandFailure(stopSentence(stop))
+      return onCluster(keeper.state().endpoints, await accessInUse(dataDir, flags))
+    })
+  const saved = record?.endpoints
   // Use the saved access, unless the application was started with other endpoints. Then its credentials came from its
   // flags, and this command needs those flags too.
   if (saved && (!running?.endpoints || isDeepStrictEqual(running.endpoints, saved)))

@@ -34,6 +34,18 @@ export const houseCommands: Commands = {
     summary: 'rebuilds the embedded cluster from such a file',
     load: async () => (await import('./restore')).restoreCommand,
   },
+  invite: {
+    summary: 'prints a code with which another computer joins',
+    load: async () => (await import('./computers/invite')).inviteCommand,
+  },
+  computers: {
+    summary: 'lists the computers, and chooses one vote or three',
+    load: async () => (await import('./computers/computers')).computersCommand,
+  },
+  'take-over': {
+    summary: 'makes this computer the main one, when the others are gone',
+    load: async () => (await import('./computers/take-over')).takeOverCommand,
+  },
   'new-password': {
     summary: 'lets an admin in who has forgotten their password',
     load: async () => (await import('./new-password')).newPasswordCommand,
@@ -86,7 +98,7 @@ export async function runCli(
   try {
     return await dispatch(args, io, signal, commands)
   } catch (error) {
-    const failure = asFailure(error)
+    const failure = asFailure(error) ?? (await asRefused(error))
     if (!failure) throw error
     io.err(failure.message)
     return failure.exitStatus
@@ -169,4 +181,10 @@ function asFailure(error: unknown): CommandFailure | undefined {
       ? `The cluster refused: ${error.message}.`
       : `The cluster did not answer: ${error.message}.`,
   )
+}
+
+async function asRefused(error: unknown): Promise<CommandFailure | undefined> {
+  const { isRefusal } = await import('#shared/contract/refusals')
+  const { refusalInEnglish } = await import('#shared/languages/en/refusals/in-english')
+  return isRefusal(error) ? new CommandFailure(refusalInEnglish(error)) : undefined
 }

@@ -205,8 +205,9 @@ export interface Connection {
   /**
    * Switches to new endpoints or credentials of the same cluster. Calls and watches continue; calls in flight get a few
    * seconds to finish.
+   * @param access.isInOrder exactly these endpoints are asked, in this order, and open connections to them stay
    */
-  moveTo(access: Pick<ClusterAccess, 'endpoints' | 'credentials'>): void
+  moveTo(access: Pick<ClusterAccess, 'endpoints' | 'credentials'> & { isInOrder?: boolean }): void
 
   get(key: string, options?: CallOptions & { revision?: number | undefined }): Promise<KeyValue | undefined>
   /** A possibly stale read from any member, for features that must work without a quorum. */

@@ -18,6 +18,8 @@ const accessRecord = z.looseObject({
   username: z.string().optional(),
   /** Every address at which the inviting computer has been found. Undefined if no till invited this one. */
   hosts: z.array(z.string()).optional(),
+  /** The subfolder of this computer's keeper, where the house's computers are the cluster. */
+  keeper: z.string().optional(),
   /** The key and the password, as JSON. */
   secrets: z.looseObject({ keptBy: z.enum(['system', 'file']), sealed: z.string() }),
 })
@@ -26,6 +28,7 @@ const accessRecord = z.looseObject({
 export type AccessRecord = z.infer<typeof accessRecord>
 
 const pathIn = (dataDir: string) => join(dataDir, 'access.json')
+const asideIn = (dataDir: string) => join(dataDir, 'access-before-restore.json')
 
 /** @throws AccessFailure when there is a file that cannot be understood */
 export async function readAccess(dataDir: string): Promise<AccessRecord | undefined> {
@@ -45,11 +48,11 @@ export async function readAccess(dataDir: string): Promise<AccessRecord | undefi
  */
 export async function writeAccess(
   dataDir: string,
-  { endpoints, namespace, hosts, credentials = {} }: ClusterAccess,
+  { endpoints, namespace, hosts, keeper, credentials = {} }: ClusterAccess,
   folder: string,
   keyring: SecretKeeper,
 ): Promise<void> {
-  const secrets = hosts ? fileSecrets : keyring
+  const secrets = hosts || keeper ? fileSecrets : keyring
   const { key, password, ...open } = credentials
   const sealed = await secrets.seal(JSON.stringify({ key, password }))
   const record = {
@@ -57,6 +60,7 @@ export async function writeAccess(
     endpoints,
     namespace,
     hosts,
+    keeper,
     folder,
     ...open,
     secrets: { keptBy: await secrets.keptBy(), sealed },
@@ -70,9 +74,16 @@ export function removeAccess(dataDir: string): Promise<void> {
 
 /** Like `removeAccess`, but keeps the file under another name. @returns its path */
 export async function putAccessAside(dataDir: string): Promise<string> {
-  const aside = join(dataDir, 'access-before-restore.json')
-  await rename(pathIn(dataDir), aside)
-  return aside
+  await rename(pathIn(dataDir), asideIn(dataDir))
+  return asideIn(dataDir)
+}
+
+/** The access of an invited till that `putAccessAside` has kept. */
+export async function accessBeforeRestore(dataDir: string) {
+  const record = await readJsonFile(asideIn(dataDir), accessRecord)
+  if (!record?.hosts) return undefined
+  const credentials = await credentialsOf(dataDir, record, fileSecrets)
+  return { ...record, credentials, forget: () => rm(asideIn(dataDir)) }
 }
 
 /** How a terminal reaches its cluster, and which subfolder of the data folder has its files for that cluster. */
@@ -92,13 +103,13 @@ export async function accessInUse(
 ): Promise<AccessInUse> {
   const record = await readAccess(dataDir)
   if (!record || given.endpoints.length > 0) return { ...given, folder: record?.folder ?? '' }
-  const { endpoints, namespace, hosts, folder } = record
+  const { endpoints, namespace, hosts, keeper, folder } = record
   const saved = await credentialsOf(dataDir, record, secrets)
   // Up to 0.10.0, an invited till's key went into the keyring too.
   if (hosts && record.secrets.keptBy === 'system')
     await writeAccess(dataDir, { endpoints, namespace, hosts, credentials: saved }, folder, secrets)
   const credentials = { ...saved, ...given.credentials }
-  return { endpoints, namespace: given.namespace ?? namespace, hosts, folder, credentials }
+  return { endpoints, namespace: given.namespace ?? namespace, hosts, keeper, folder, credentials }
 }
 
 async function credentialsOf(

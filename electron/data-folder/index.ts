@@ -7,6 +7,7 @@ import { type RunRecord, readRunning, removeRunRecord, writeRunRecord } from './
 
 export {
   type AccessInUse,
+  accessBeforeRestore,
   accessInUse,
   putAccessAside,
   readAccess,
@@ -26,7 +27,7 @@ export { clusterFolder, hostedFolders, lastTillFolder } from './till-folder'
 export interface OwnedFolder {
   /** Writes this process's addresses to `run.json`, where later starts look for them. */
   publish(
-    where: Pick<RunRecord, 'address' | 'endpoints' | 'namespace' | 'isWindow' | 'isEnding'>,
+    where: Pick<RunRecord, 'address' | 'control' | 'endpoints' | 'namespace' | 'isWindow' | 'isEnding'>,
   ): Promise<void>
   release(): Promise<void>
 }

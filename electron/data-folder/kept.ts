@@ -50,6 +50,16 @@ export function keptIn(dataDir: string) {
     lastLife: orNothing(keptValue(join(dataDir, 'life.json'), 'life', id)),
     /** The version of the application that last ran this folder's own cluster. */
     lastVersion: orNothing(keptValue(join(dataDir, 'version.json'), 'version', z.string())),
+    /** A hash of the code with which `--join` last joined a house. */
+    joinedWith: orNothing(keptValue(join(dataDir, 'joined.json'), 'code', z.string())),
+    /** Who may take over or restore at this till while no cluster answers. */
+    managers: orNothing(
+      keptValue(
+        join(dataDir, 'managers.json'),
+        'managers',
+        z.array(z.object({ username: z.string(), passwordHash: z.string() })),
+      ),
+    ),
     /** The folder or address in which this till looks for a newer version. */
     updateSource: orNothing(keptValue(join(dataDir, 'update-source.json'), 'source', z.string().optional())),
     /** The key that signs this terminal's tickets, as base64 of PKCS #8. It never leaves this folder. */

@@ -16,6 +16,8 @@ const runRecord = z.looseObject({
   isEnding: z.boolean().optional(),
   /** Where a browser finds the application, with its token. The desktop host has none. */
   address: z.string().optional(),
+  /** Where the process takes orders from others of this data folder, with its token. */
+  control: z.string().optional(),
   /** The cluster's client endpoints; missing until they are known. */
   endpoints: z.array(z.string()).optional(),
   /** The prefix of the application's keys in the cluster, if one was given. */

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path'
+import { readCode } from '#shared/tills/invitation-code'
 import { version } from '../../package.json'
 import { accessHelp, accessOptions, givenAccess } from '../cluster/access/given'
 import type { ClusterAccess } from '../cluster/access/model'
@@ -18,6 +19,8 @@ export interface Flags {
   port: number
   /** The cluster access details that were given at this start. */
   cluster: ClusterAccess
+  /** The code of an invitation. */
+  join?: string | undefined
   demo: boolean
   /** How many nodes the embedded cluster has. */
   nodes: 1 | 3 | 5
@@ -28,6 +31,7 @@ export const USAGE = `${startCommand()} [flags]
   --window           the audience's window on the full screen, for a machine in the foyer
   --data-dir DIR     where this terminal keeps its data
   --port N           the port on 127.0.0.1; by default the last one, or a free one
+  --join CODE        joins the house that made this code; later starts need no flag
   --demo             fills an empty cluster with the demonstration house
   --nodes N          nodes of the embedded cluster: 1, 3 or 5; 3 unless told
   --version          prints the version
@@ -52,13 +56,15 @@ export function parseFlags(args: readonly string[], others: 'refused' | 'ignored
   const { values, positionals } = readOptions(others === 'refused' ? args : args.filter(isOurs), OPTIONS)
   if (others === 'refused' && positionals.length > 0)
     throw new FlagFailure(`Unexpected argument '${positionals[0]}'.`)
+  const cluster = givenAccess(values)
   const dataDir = values['data-dir']
   return {
     headless: values.headless === true,
     window: values.window === true,
     dataDir: typeof dataDir === 'string' ? resolve(dataDir) : defaultDataDir(),
     port: portOf(String(values.port)),
-    cluster: givenAccess(values),
+    cluster,
+    ...(typeof values.join === 'string' && { join: codeIn(values.join, cluster) }),
     demo: values.demo === true,
     nodes: nodesOf(String(values.nodes)),
   }
@@ -70,6 +76,7 @@ const OPTIONS = {
   'data-dir': { type: 'string' },
   port: { type: 'string', default: '0' },
   ...accessOptions,
+  join: { type: 'string' },
   demo: { type: 'boolean', default: false },
   nodes: { type: 'string', default: '3' },
 } as const
@@ -99,4 +106,14 @@ function nodesOf(text: string): Flags['nodes'] {
   const nodes = Number(text)
   if (nodes === 1 || nodes === 3 || nodes === 5) return nodes
   throw new FlagFailure(`--nodes takes 1, 3 or 5, not "${text}".`)
+}
+
+function codeIn(text: string, { endpoints }: ClusterAccess): string {
+  if (endpoints.length > 0)
+    throw new FlagFailure('--join and --endpoints each name a cluster: give only one.')
+  const read = readCode(text)
+  if ('invitation' in read) return text
+  const problem =
+    'wrongGroup' in read ? `group ${read.wrongGroup} has a mistake` : 'it needs eight groups of five'
+  throw new FlagFailure(`--join takes the code of an invitation: ${problem}.`)
 }

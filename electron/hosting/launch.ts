@@ -1,4 +1,5 @@
-import { type App, createApp, type SystemPrinters } from '../app'
+import { Refusal } from '#shared/contract/refusals'
+import { type App, createApp, hasJoinedWith, joinAtStart, type SystemPrinters } from '../app'
 import type { ClusterAccess } from '../cluster/access/model'
 import {
   accessInUse,
@@ -9,6 +10,7 @@ import {
 } from '../data-folder'
 import { openLog } from '../logging'
 import type { Log } from '../logging/log'
+import { serveOrders } from '../own-process/control'
 import type { Flags } from './flags'
 import type { PageFiles } from './page-files'
 
@@ -59,6 +61,10 @@ export async function launch(
       )
     if (record === 'ended') continue
     refuseOtherPages(record, flags)
+    if (flags.join && !(await hasJoinedWith(flags.dataDir, flags.join)))
+      throw new Error(
+        `Process ${record.pid} is using ${flags.dataDir}: end it, then start with --join again.`,
+      )
     return { outcome: 'running', record }
   }
 }
@@ -73,14 +79,14 @@ export function refuseOtherPages({ pid, isWindow = false }: RunRecord, { dataDir
 
 async function launchIn(
   folder: OwnedFolder,
-  { dataDir, cluster, demo, nodes, headless, window: isWindow }: Flags,
+  { dataDir, cluster, join, demo, nodes, headless, window: isWindow }: Flags,
   host: RunRecord['host'],
   version: string,
   secrets?: SecretKeeper,
   printers?: SystemPrinters,
 ): Promise<Launch> {
   if (isWindow) await folder.publish({ isWindow })
-  const access = await accessInUse(dataDir, cluster, secrets)
+  let access = await accessInUse(dataDir, cluster, secrets)
   const { log, close: closeLog } = await openLog({
     dataDir,
     service: { name: 'ticketcd-box-office', version },
@@ -88,7 +94,18 @@ async function launchIn(
   })
   log.info({ 'event.action': 'host-started', 'file.path': dataDir }, `started as ${host} host`)
   crashWithLog(log, closeLog)
+  if (join) {
+    await joinAtStart(join, { dataDir, ...access, secrets, version, log }).catch(async (error: unknown) => {
+      await Promise.all([folder.release(), closeLog()])
+      throw error
+    })
+    access = await accessInUse(dataDir, cluster, secrets)
+  }
   let app: App | undefined
+  const commands = await serveOrders<Pick<App, 'invite'>>({
+    invite: wanted => app?.invite(wanted) ?? Promise.reject(new Refusal('STARTING', {})),
+  })
+  await folder.publish({ control: commands.address })
   return {
     outcome: 'owned',
     log,
@@ -102,7 +119,7 @@ async function launchIn(
           )
         })
       }
-      const pages = { files, isWindow, isAttended: !headless && !isWindow }
+      const pages = { files, isWindow, hasWindow: !headless, isAttended: !headless && !isWindow }
       app = createApp({
         dataDir,
         ...access,
@@ -120,6 +137,7 @@ async function launchIn(
     // On a full disk, a later start just is not warned.
     sayEnding: () => folder.publish({ isEnding: true }).catch(() => {}),
     async close() {
+      commands.close()
       await app?.close()
       await folder.release()
       await closeLog()

@@ -35,3 +35,8 @@ export const restartStatus = 75
 
 /** The exit status of a desktop application that can draw no window. Whoever started it runs the browser host instead. */
 export const noWindowStatus = 69
+
+/** Whether this script lies in one of our packages or installers, and so will still be there after a restart of the computer. */
+export const isInstalled = (): boolean =>
+  [runtimeFolder, desktopFolder].includes(basename(dirname(process.execPath))) ||
+  import.meta.dirname.includes('app.asar')

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { apiKey } from '#shared/api/api-keys'
 import { audienceRules } from '#shared/audience/audience'
 import { restoredCluster, verifiedBackup } from '#shared/backups/backups'
+import { stick } from '#shared/backups/stick'
 import { houseLanguages } from '#shared/base/house-languages'
 import { id } from '#shared/base/ids'
 import { currency } from '#shared/base/money'
@@ -211,6 +212,12 @@ export const config = {
     comesBack: 'newest',
   }),
   backup: setting('backup', verifiedBackup, { secrets: [], training: 'none', comesBack: 'newest' }),
+  stick: setting('stick', stick, {
+    secrets: ['stickKey'],
+    training: 'none',
+    comesBack: 'newest',
+    since: '0.11.0',
+  }),
   /** Written after a restore, since the cluster itself has forgotten what came after the backup. */
   restored: setting('restored', restoredCluster, { secrets: [], training: 'none', comesBack: 'never' }),
   /** Present while `populate` runs or is interrupted: how many batches of this run are known to be stored. */

@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import { type Base, type Implemented, signedInAs } from './base'
 import { type RouterOptions, running } from './services'
+import { isUnlocked } from './standstill'
 
 export const accessRoutes = (base: Base, options: RouterOptions): Implemented<'access'> => {
   /**
@@ -8,7 +9,9 @@ export const accessRoutes = (base: Base, options: RouterOptions): Implemented<'a
    * cluster. The computer's owner could do the same with command-line flags.
    */
   const access = base.access.use(({ context, next }) => {
-    const isOpen = options.status.current.phase === 'kept-out' || running(options).welcome().empty
+    const stop = options.standstill.house().stop?.is
+    const isKeptOut = options.status.current.phase === 'kept-out' || stop === 'shut-out' || stop === 'clone'
+    const isOpen = isKeptOut || isUnlocked(context, options) || running(options).welcome().empty
     if (!isOpen) signedInAs(context, 'admin')
     return next()
   })

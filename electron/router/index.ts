@@ -8,10 +8,11 @@ import { withCapabilities } from './pass-on'
 import { rescueRoutes } from './rescue'
 import { type RouterOptions, running } from './services'
 import { sessionRoutes } from './session'
+import { standstillRoutes } from './standstill'
 import { systemRoutes } from './system'
 import { trainingRoutes } from './training'
 
-export type { Practice, Training } from './services'
+export type { Practice, Standstill, Training } from './services'
 
 /** Everything a page may ask, implemented. */
 export function createRouter(options: RouterOptions): AppRouter {
@@ -22,6 +23,7 @@ export function createRouter(options: RouterOptions): AppRouter {
     session: sessionRoutes(base, options),
     access: accessRoutes(base, options),
     rescue: rescueRoutes(base, options),
+    standstill: standstillRoutes(base, options),
     training: trainingRoutes(base, options),
     audience: audienceRoutes(base, options),
   }

@@ -4,7 +4,9 @@ import type { SessionUser } from '#shared/users/session-contract'
 import type { Restorer } from '../services/backups/rescue'
 import type { StatusBoard } from '../terminal/status'
 import { type Base, type Implemented, signedInAs } from './base'
+import type { Page } from './page'
 import { type RouterOptions, running } from './services'
+import { isUnlocked } from './standstill'
 
 export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'rescue'> => {
   /** The last restore. It outlasts the terminal, whose `ended` status it keeps if that had to start again. */
@@ -22,8 +24,9 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
     return {}
   }
   /** Where nobody can sign in, anybody at the till may restore. */
-  const restorer = (context: { user: SessionUser | undefined }): Restorer => {
+  const restorer = async (context: Page & { user: SessionUser | undefined }): Promise<Restorer> => {
     if (options.rescue()) return rescue()
+    if (isUnlocked(context, options)) return options.standstill.restorer()
     const { backups, welcome } = running(options)
     return backups.restorerFor(welcome().empty ? undefined : signedInAs(context, 'admin').username)
   }
@@ -37,7 +40,9 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
 
   return base.rescue.router({
     nodes: base.rescue.nodes.handler(async () => ({ nodes: await rescue().nodes() })),
-    backups: base.rescue.backups.handler(({ input, context }) => restorer(context).backups(input.folder)),
+    backups: base.rescue.backups.handler(async ({ input, context }) =>
+      (await restorer(context)).backups(input.folder),
+    ),
     startAgain: base.rescue.startAgain.handler(startAgain),
     beginAnew: base.rescue.beginAnew.handler(async () => {
       await rescue().beginAnew()
@@ -47,12 +52,19 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
       await rescue().rebuild()
       return startAgain()
     }),
-    preview: base.rescue.preview.handler(({ input, context }) => restorer(context).preview(input)),
+    decrypt: base.rescue.decrypt.handler(async ({ input, context }) =>
+      (await restorer(context)).decrypt(input, input.key),
+    ),
+    preview: base.rescue.preview.handler(async ({ input, context }) =>
+      (await restorer(context)).preview(input),
+    ),
     restore: base.rescue.restore.handler(async ({ input: { restoreId, ...chosen }, context }) => {
-      const ended = options.rescue() && options.status
-      await restorer(context).restore(chosen, restoreId)
+      const needsOwnNodes = options.rescue() || (isUnlocked(context, options) && !options.standstill.keeper())
+      const ended = needsOwnNodes ? options.status : undefined
+      await (await restorer(context)).restore(chosen, restoreId)
       begun = { restoreId, ended }
-      return ended ? startAgain() : {}
+      if (ended) options.startAgain()
+      return {}
     }),
     progress: base.rescue.progress.handler(({ input }) => progressOf(input.restoreId)),
   })

@@ -1,10 +1,12 @@
+import type { House } from '#shared/computers/house'
 import { Refusal } from '#shared/contract/refusals'
 import type { Prepared } from '#shared/training/contract'
 import type { Sheet } from '#shared/training/sheet'
 import type { Services, TrainingServices } from '../capabilities'
+import type { Keeper } from '../keeper'
 import type { Log } from '../logging/log'
 import type { Told } from '../replica'
-import type { Rescue } from '../services/backups/rescue'
+import type { Rescue, Restorer } from '../services/backups/rescue'
 import type { Access } from '../services/tills/access'
 import type { StatusBoard } from '../terminal/status'
 
@@ -23,7 +25,18 @@ export interface Training {
   leave(closed: AbortSignal): void
 }
 
+/** What works while the house's other computers do not answer, and nobody can sign in. */
+export interface Standstill {
+  keeper(): Keeper | undefined
+  house(): House
+  /** @throws Refusal `COMPUTERS_REFUSED`, `SIGN_IN_PAUSED` */
+  checkManager(given: { username: string; password: string }): Promise<void>
+  takeOver(by: string): Promise<void>
+  restorer(): Promise<Restorer>
+}
+
 export interface RouterOptions {
+  readonly standstill: Standstill
   readonly training: Training
   readonly status: StatusBoard
   readonly access: Access

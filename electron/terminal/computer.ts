@@ -1,15 +1,19 @@
-import type { RunBy } from '#shared/cluster/run-by'
 import type { HealthWatch } from '../cluster/health'
-import type { RestartableCluster } from '../cluster/local'
+import type { Keeper } from '../keeper'
+import type { Home } from './home'
 import type { StatusBoard } from './status'
 
 /** What the application hands to the counter, and to no training or hosted terminal. */
 export interface Computer {
   dataDir: string
   version: string
-  /** The nodes, if this application runs them. */
-  nodes: RestartableCluster | undefined
-  runBy: RunBy
+  home: Home
+  /** Makes the house's computers the cluster, beginning with this one, which runs the nodes. */
+  share(by: string): Promise<Keeper>
+  /** Leaves this computer's nodes for the same house on another computer, and starts the terminal again. */
+  stepDown(code: string): Promise<void>
+  /** Its pages are the audience's window. */
+  isInFoyer: boolean
   health: HealthWatch
   status: StatusBoard
   /** An empty cluster is to be filled with the demonstration house. */

@@ -31,7 +31,7 @@ interface KeepPresenceOptions extends Uses<'connection' | 'terminalId' | 'clock'
   /** The id of the previous run. */
   lastLife: Kept<string>
   /** This application runs the nodes. */
-  runsNodes?: boolean
+  runsNodes?(): boolean
   version?: string
   onBeat(beat: Beat): void
 }
@@ -43,7 +43,14 @@ interface KeepPresenceOptions extends Uses<'connection' | 'terminalId' | 'clock'
 export async function keepPresence(options: KeepPresenceOptions): Promise<Presence> {
   const { connection, terminalId, folder, runsNodes, life = newId(), lastLife, clock, log, onBeat } = options
   const key = keyspace.presence.key(terminalId)
-  const who = { terminalId, folder, runsNodes, version: options.version, level: releaseLevel, notifies: true }
+  const who = () => ({
+    terminalId,
+    folder,
+    runsNodes: runsNodes?.(),
+    version: options.version,
+    level: releaseLevel,
+    notifies: true,
+  })
   const lives = { now: life, last: await lastLife.read() }
   let closed = false
   let beat = 0
@@ -60,7 +67,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
       },
     })
     try {
-      const claim = { ...who, leaseId: kept.leaseId }
+      const claim = { ...who(), leaseId: kept.leaseId }
       revision = await claimPresence(connection, claim, lives, clock)
     } catch (error) {
       // Stop renewing the lease, or a presence key whose answer was lost would stay for ever.
@@ -75,7 +82,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
     try {
       if (!lease) await stand()
       else {
-        const sign = { ...who, life, clock: instantOf(clock), beat: ++beat }
+        const sign = { ...who(), life, clock: instantOf(clock), beat: ++beat }
         const value = keyspace.presence.encode(sign)
         const { leaseId } = lease
         const result = await connection.txn({

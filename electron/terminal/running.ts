@@ -12,6 +12,11 @@ export class Running {
     this.stops.push(stop)
   }
 
+  /** For a part that starts late, and that the earlier ones need until they are closed. */
+  atLast(stop: () => void | Promise<void>): void {
+    this.stops.unshift(stop)
+  }
+
   async close(): Promise<void> {
     for (const stop of this.stops.splice(0).reverse()) await stop()
   }

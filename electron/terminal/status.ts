@@ -234,5 +234,6 @@ function nodesAtAfter(
   presences: ReplicaState['presences'],
 ): TerminalStatus['nodesAt'] {
   for (const [terminalId, { runsNodes }] of presences) if (runsNodes) return { terminalId, isClosed: false }
-  return before && { ...before, isClosed: true }
+  // A till that goes on without its nodes has handed them to its keeper.
+  return before && !presences.has(before.terminalId) ? { ...before, isClosed: true } : undefined
 }

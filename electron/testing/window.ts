@@ -1,4 +1,5 @@
 import { once } from 'node:events'
+import type { Socket } from 'node:net'
 import { createORPCClient } from '@orpc/client'
 import { RPCLink } from '@orpc/client/websocket'
 import { WebSocket } from 'ws'
@@ -10,12 +11,15 @@ export interface Window {
   close(): Promise<void>
 }
 
-/** Connects to a browser host by the address it would open in a browser. */
-export async function openWindow(address: string): Promise<Window> {
+/**
+ * Connects to a browser host by the address it would open in a browser.
+ * @param line an open connection, where the host is on another computer
+ */
+export async function openWindow(address: string, line?: Socket): Promise<Window> {
   const { origin, searchParams } = new URL(address)
   const rpc = new URL('/rpc', origin.replace(/^http/, 'ws'))
   rpc.search = searchParams.toString()
-  const socket = new WebSocket(rpc, { origin })
+  const socket = new WebSocket(rpc, { origin, ...(line && { createConnection: () => line }) })
   socket.binaryType = 'arraybuffer'
   // Not `once`: it would reject when the connection fails, with nobody waiting for it.
   const ended = new Promise<void>(resolve => socket.once('close', () => resolve()))

@@ -1,7 +1,10 @@
 import { CSPProvider } from '@base-ui/react/csp-provider'
 import { Router } from 'wouter'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import { Features } from '../declared/features'
+import { useStandstill } from '../features/computers/standstill/use-standstill'
 import { SignInScreen } from '../features/users/sign-in/sign-in-screen'
+import { useComputers } from '../stores/computers'
 import { useRestoreGuide } from '../stores/restore-guide'
 import { useSession } from '../stores/session'
 import { useTerminal } from '../stores/terminal'
@@ -44,6 +47,18 @@ const RestoreGuide = loadedLater(
   Nothing,
 )
 
+const StopScreen = loadedLater(
+  'StopScreen',
+  () => import('../features/computers/standstill/stop-notice'),
+  Nothing,
+)
+
+const RepairScreen = loadedLater(
+  'RepairScreen',
+  () => import('../features/computers/standstill/repair-screen'),
+  Nothing,
+)
+
 const ClosingQuestion = loadedLater('ClosingQuestion', () => import('./closing/closing-question'), Nothing)
 
 /** A page in a training shows nothing before its mark has loaded. */
@@ -74,11 +89,12 @@ function Gate() {
   const status = useTerminal(state => state.status)
   const welcome = useTerminal(state => state.welcome)
   const { guide } = useRestoreGuide()
+  const isRepairing = useComputers(({ house, repair }) => repair !== null && house?.stop !== undefined)
 
   if (isForeign) return <WrongAddress why="foreignKey" />
   const question = status?.closing && <ClosingQuestion tills={status.closing} />
   if (guide && session.status !== 'unknown') return question || <RestoreGuide {...guide} />
-  if (session.status === 'signed-in' && welcome)
+  if (session.status === 'signed-in' && welcome && !isRepairing)
     return (
       <>
         <Shell key={session.user.username} user={session.user} />
@@ -89,7 +105,7 @@ function Gate() {
   if (question) return question
   return (
     <>
-      <BeforeSignIn />
+      {isRepairing ? <RepairScreen /> : <BeforeSignIn />}
       <OverlayForAnybody />
     </>
   )
@@ -103,13 +119,25 @@ function BeforeSignIn() {
   if (!welcome || session.status === 'unknown') {
     if (connecting && !status) return <Connecting />
     if (status?.notStarted !== undefined) return <RescueScreen why={status.notStarted} />
-    if (status?.phase !== 'kept-out') return <StartingScreen />
-    return <KeptOutScreen status={status} />
+    return <NotStarted status={status} />
   }
   return (
     <div className="flex h-full flex-col">
       <Banners />
       {welcome.empty ? <FirstStartScreen /> : <SignInScreen />}
+    </div>
+  )
+}
+
+function NotStarted({ status }: { status: TerminalStatus | undefined }) {
+  const standstill = useStandstill()
+  const isShared = useComputers(({ house }) => house?.isShared && house.stop !== undefined)
+  if (status?.phase !== 'kept-out' || isShared)
+    return standstill ? <StopScreen {...standstill} /> : <StartingScreen />
+  return (
+    <div className="flex h-full flex-col">
+      {standstill && <Banners />}
+      <KeptOutScreen status={status} />
     </div>
   )
 }

@@ -2,26 +2,38 @@ import { useEffect, useState } from 'react'
 import type { DiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { majorityOf } from '#shared/cluster/quorum'
+import { useStandstill } from '../features/computers/standstill/use-standstill'
+import { useComputers } from '../stores/computers'
 import { useTerminal, useTimeZone } from '../stores/terminal'
 import { terminal } from '../transport'
 import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { clockTime } from '../ui/dates'
 import { FailureCallout } from '../ui/failure-callout'
+import { loadedLater, Nothing } from '../ui/loaded-later'
 import { appText, listOf } from '../ui/text'
 import { useAction } from '../ui/use-action'
 import { answering, useClusterState } from './cluster-state'
 
+const StopBanner = loadedLater(
+  'StopBanner',
+  () => import('../features/computers/standstill/stop-notice'),
+  Nothing,
+)
+
 /** Shows the worst current problem under the top bar, if there is one. The other problems follow from it. */
 export function Banners() {
   const state = useClusterState()
+  const standstill = useStandstill()
+  const isStarting = useComputers(({ house }) => house?.stop?.is === 'starting')
+  if (standstill && state.is !== 'disconnected') return <StopBanner {...standstill} />
   switch (state.is) {
     case 'disconnected':
       return <Disconnected since={state.since} />
     case 'kept-out':
       return <ShutOut since={state.status.since} />
     case 'no-quorum':
-      return <NoQuorum status={state.status} />
+      return !isStarting && <NoQuorum status={state.status} />
     case 'full':
     case 'corrupt':
     case 'refused':
@@ -94,7 +106,7 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
     return (
       <Banner tone="danger" title={runner.isClosed ? text.closed(runner.terminalId) : text.title(up, all)}>
         {text.since(clockTime(status.since, timeZone))}{' '}
-        {runner.isClosed ? text.startAgain(runner.terminalId) : text.runsAt(runner.terminalId)} {text.promise}
+        {runner.isClosed ? text.startAgain(runner.terminalId) : text.runsAt(runner.terminalId)} {text.resumes}
       </Banner>
     )
   const missing = status.nodes
@@ -110,7 +122,7 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
         </>
       )}
       {isShort && all > 0 && `${text.needed(majorityOf(all))} `}
-      {text.promise}
+      {up > 0 && text.promise}
     </Banner>
   )
 }

@@ -1,6 +1,7 @@
 import { Popover } from '@base-ui/react/popover'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { warningsOf } from '../features/cluster/alerts/warnings'
+import { useComputers } from '../stores/computers'
 import { useTimeZone } from '../stores/terminal'
 import { Dot, Tag } from '../ui/chip'
 import { clockTime } from '../ui/dates'
@@ -27,6 +28,8 @@ export function NodesPanel({ state }: { state: ClusterState }) {
 function KnownNodes({ status }: { status: TerminalStatus }) {
   const text = appText.nodes
   const timeZone = useTimeZone()
+  // Such a house reaches each node at a local port, which tells a person nothing.
+  const isShared = useComputers(({ house }) => house?.isShared)
   const warnings = warningsOf(status)
   const nodes = [...status.nodes].sort((a, b) => a.name.localeCompare(b.name))
   return (
@@ -40,9 +43,10 @@ function KnownNodes({ status }: { status: TerminalStatus }) {
                 {node.name}
                 {node.leader && <Tag tone="accent">{text.leader}</Tag>}
               </p>
-              <p className="truncate text-ink-faint text-meta" title={node.problem}>
-                {node.endpoint}
-                {node.version && ` · etcd ${node.version}`}
+              <p className="truncate text-ink-faint text-meta">
+                {[!isShared && node.endpoint, node.version && `etcd ${node.version}`]
+                  .filter(Boolean)
+                  .join(' · ')}
               </p>
             </div>
             <Tag tone={node.answers ? 'ok' : 'danger'}>{node.answers ? text.answers : text.silent}</Tag>

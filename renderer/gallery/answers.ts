@@ -1,5 +1,6 @@
 import { usualAudienceRules } from '#shared/audience/audience'
 import type { ReportQuestion } from '#shared/reports/contract'
+import { houseOf, leader } from '../features/computers/example-houses'
 import recorded from './recorded.json?raw'
 import { type Recording, recordedAt } from './recording'
 import type { State } from './state'
@@ -33,6 +34,7 @@ export function answersIn(state: State): Record<string, unknown> {
     ...answers,
     'events.programme': answers['events.feed'],
     'reports.settlements': { settlements: [] },
+    'standstill.house': houseOf('one', [{ ...leader, name: 'T01' }]),
     'mail.server': { server: null },
     'mail.ofOrder': { hasServer: true, messages: [], count: 0 },
     'audienceDesk.rules': usualAudienceRules,

@@ -1,6 +1,7 @@
 import type { Role } from '#shared/users/roles'
 import { startConnection, terminal, useConnection } from '../transport'
 import { trainingId } from '../transport/training-memory'
+import { followComputers } from './computers'
 import { followStates } from './follow-states'
 import { resumeSession, sessionStands, useSession } from './session'
 import { followStatus, refreshWelcomeUntilKnown, useTerminal } from './terminal'
@@ -11,6 +12,7 @@ type FeedsFor = (role: Role) => (() => void)[]
 /** Opens the connection and keeps every store fed, for the life of the page. */
 export function startStores(feedsFor: FeedsFor): void {
   followStatus()
+  if (!trainingId) followComputers()
   followForUser(feedsFor)
   followWelcome()
   startConnection(async client => {

@@ -63,4 +63,6 @@ export const restoredCluster = z.looseObject({
   restoreId: id.optional(),
   /** Each till automatically recovers those of its sales that the restored cluster lacks. */
   recovers: z.boolean().optional(),
+  /** No backup was restored: a computer went on with its own copy of the data. */
+  isTakeOver: z.boolean().optional(),
 })

@@ -10,6 +10,7 @@ import { backupFolder, backupProblem, restoredCluster, verifiedBackup } from './
 import { review } from './lost-order'
 import { lostSale, missingSales } from './lost-sale'
 import { conflict, recoveryOutcome } from './recovery'
+import { stick } from './stick'
 
 /** The result of restoring a backup into a separate cluster and auditing it there. */
 const found = z.looseObject({
@@ -58,6 +59,7 @@ const backupsState = z.looseObject({
   problem: z.looseObject({ reason: backupProblem, detail: message, at: instant }).optional(),
   /** The cluster's last verified backup, whichever till took it. */
   lastVerified: verifiedBackup.optional(),
+  stick: stick.optional(),
   /** A till restores only the cluster that it runs itself. */
   runBy,
   restored: restoredCluster.optional(),
@@ -82,6 +84,11 @@ export const backupsContract = {
   state: reads('admin').output(eventIterator(backupsState)),
   /** Returns once the backup has begun; `state` reports its progress. */
   backUp: writes('admin').output(z.looseObject({})),
+  /** Takes a backup, and writes it encrypted to another disk. Returns when that may be unplugged. */
+  toStick: writes('admin')
+    .input(z.strictObject({ folder: backupFolder }))
+    .output(z.looseObject({}))
+    .errors(refusing('RESCUE_FAILED')),
   /** `null` selects the default folder. */
   setFolder: writes('admin')
     .input(z.strictObject({ operationId: id, folder: backupFolder.nullable() }))

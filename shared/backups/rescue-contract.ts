@@ -22,7 +22,7 @@ export type NodeCopy = z.infer<typeof nodeCopy>
 
 /**
  * Recovery for a till whose own nodes do not start. Nobody can sign in then, so anyone at the till may call these, but
- * only then. The four calls of a restore also serve a house without staff, and an admin of a running house.
+ * only then. The calls of a restore also serve a house without staff, and an admin of a running house.
  * Nothing is ever deleted: the old data is put aside.
  */
 export const rescueContract = {
@@ -41,6 +41,11 @@ export const rescueContract = {
   beginAnew: writes('anyone').output(done).errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY')),
   /** Rebuilds all nodes from the most up-to-date whole node, and starts again. */
   rebuild: writes('anyone').output(done).errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY')),
+  /** Copies a stick's backup into this till's own backup folder, where it can be restored. */
+  decrypt: writes('anyone')
+    .input(chosen.extend({ key: z.string().max(100) }))
+    .output(chosen.loose())
+    .errors(refusing('RESCUE_FAILED', 'NOT_OWN_CLUSTER')),
   /** Tries a backup out, and says what it lacks and how much of that will come back. It changes nothing. */
   preview: reads('anyone')
     .input(chosen)

@@ -19,6 +19,7 @@ export const clusterActions = {
   'cluster-remove-member': task,
   'cluster-restored': named.extend({ revision: number, takenAt: text, aside: text.nullable() }),
   /** Also holds the results of the backup's check. */
+  'stick-written': z.looseObject({ folder: text }),
   'backup-made': z.looseObject({ name: text, folder: text, bytes: number }),
   'conflict-settled': z.object({ topic: text }),
   'lost-sale-settled': z.object({ number: text }),

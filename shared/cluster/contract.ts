@@ -195,7 +195,16 @@ const clusterHealth = z.looseObject({
   /** Free space on the nodes' disk, if this application runs them. */
   diskFreeBytes: z.number().optional(),
   /** The last verified backup, whichever till took it. */
-  lastBackup: z.looseObject({ takenAt: z.iso.datetime(), bytes: z.number(), keys: z.number() }).optional(),
+  lastBackup: z
+    .looseObject({
+      takenAt: z.iso.datetime(),
+      bytes: z.number(),
+      keys: z.number(),
+      oldestAt: z.string().optional(),
+    })
+    .optional(),
+  /** When a backup was last written to a stick. */
+  stickAt: z.string().optional(),
   /** The time of the next automatic backup, if this till takes them. */
   nextBackupAt: z.iso.datetime().optional(),
   /** This till's last backup failed, or its folder is gone. */

@@ -1,6 +1,7 @@
 import type { z } from 'zod'
 import { apiActions } from '../api/actions'
 import { clusterActions } from '../cluster/actions'
+import { computersActions } from '../computers/actions'
 import { customerActions } from '../customers/actions'
 import { drawerActions } from '../drawers/actions'
 import { eventActions } from '../events/actions'
@@ -24,6 +25,7 @@ export const actions = {
   ...houseActions,
   ...drawerActions,
   ...clusterActions,
+  ...computersActions,
   ...apiActions,
 }
 

@@ -3,6 +3,7 @@ import { audienceRefusals } from '../audience/refusals'
 import { callRefusals } from '../base/refusals'
 import { clusterRefusals } from '../cluster/refusals'
 import { codeRefusals } from '../codes/refusals'
+import { computersRefusals } from '../computers/refusals'
 import { customerRefusals } from '../customers/refusals'
 import { drawerRefusals } from '../drawers/refusals'
 import { eventRefusals } from '../events/refusals'
@@ -24,6 +25,7 @@ export const refusals = {
   ...audienceRefusals,
   ...callRefusals,
   ...clusterRefusals,
+  ...computersRefusals,
   ...codeRefusals,
   ...drawerRefusals,
   ...eventRefusals,

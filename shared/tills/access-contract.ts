@@ -25,6 +25,8 @@ const knownAccess = z.looseObject({
   endpoints: z.array(z.string()),
   namespace: z.string(),
   username: z.string().optional(),
+  /** The house's own computers are the cluster. They find each other, so the endpoints mean nothing to a person. */
+  isShared: z.literal(true).optional(),
 })
 
 const accessState = z.looseObject({
@@ -58,14 +60,14 @@ export const accessContract = {
     .input(about)
     .output(z.looseObject({ nodes: z.array(nodeTest) })),
   /** Saves the settings for the next start, but only if they pass the test: a till that cannot start sells nothing. */
-  save: writes('anyone').input(about).output(saved),
+  save: writes('anyone').input(about).output(saved).errors(refusing('COMPUTERS_REFUSED')),
   /** Like `save`, with settings fetched from the till that made this invitation code. */
   join: writes('anyone')
     .input(z.strictObject({ code: z.string().max(200) }))
     .output(saved)
-    .errors(refusing('INVITATION_UNUSABLE')),
+    .errors(refusing('INVITATION_UNUSABLE', 'COMPUTERS_REFUSED')),
   /** The next start uses the cluster of this computer. */
-  forget: writes('anyone').output(z.looseObject({})),
+  forget: writes('anyone').output(z.looseObject({})).errors(refusing('COMPUTERS_REFUSED')),
   /**
    * Connects to the inviting computer at its new address, `host`. The till recognises it by its certificate authority.
    */

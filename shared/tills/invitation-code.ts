@@ -9,6 +9,9 @@ export interface Invitation {
   fingerprint: string
 }
 
+/** How long a code is valid. */
+export const invitationOpenMs = 30 * 60_000
+
 /** Crockford's base 32: no letter can be mistaken for a digit or for another letter. */
 const alphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 const groupCount = 8

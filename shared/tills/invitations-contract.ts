@@ -37,7 +37,7 @@ const invitationsState = z.looseObject({
   tills: z.array(sellingTill),
   /** The house's level, the highest that this release knows, and the running tills that know less than that. */
   level: z.looseObject({ house: z.number(), release: z.number(), olderTills: z.array(z.string()) }),
-  /** Where others could reach this computer; absent where it does not run the nodes, and so cannot invite. */
+  /** Where others could reach this computer; absent where it cannot invite. */
   addresses: z.array(z.string()).optional(),
   /** The command that starts another till on this computer; absent where it does not run the nodes. */
   anotherTill: z.string().optional(),
@@ -52,11 +52,19 @@ export type InvitationsState = z.infer<typeof invitationsState>
 export const invitationsContract = {
   /** The tills and the invitation, now and at each change. */
   state: reads('admin').output(eventIterator(invitationsState)),
-  /** Opens an invitation for one till, replacing any open one. */
+  /**
+   * Opens an invitation for one till, replacing any open one. With `keepsData`, its computer may become the copy or get a
+   * vote. The first such invitation takes some seconds, because this computer's nodes shrink to one.
+   */
   invite: writes('admin')
-    .input(z.strictObject({ address: z.ipv4().refine(address => address !== '0.0.0.0') }))
+    .input(
+      z.strictObject({
+        address: z.ipv4().refine(address => address !== '0.0.0.0'),
+        keepsData: z.boolean().optional(),
+      }),
+    )
     .output(z.looseObject({}))
-    .errors(refusing('ADDRESS_UNUSABLE', 'NOT_FOUND')),
+    .errors(refusing('ADDRESS_UNUSABLE', 'NOT_OWN_CLUSTER', 'CLUSTER_BUSY', 'COMPUTERS_REFUSED')),
   withdraw: writes('admin').input(z.strictObject({})).output(z.looseObject({})),
   /** The till gets a new certificate while it sells, and the one it has is refused from then on. */
   renew: writes('admin')

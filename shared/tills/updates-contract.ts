@@ -11,9 +11,17 @@ export const updateSource = z
 
 /**
  * Why the till could not look (`unreachable`, `no-release`), or did not install: baskets are open, a show begins within
- * three hours, the archive differs from its checksum, or it could not be unpacked and started.
+ * three hours, another voter is away, the archive differs from its checksum, or it could not be unpacked and started.
  */
-const updateProblem = z.enum(['unreachable', 'no-release', 'baskets', 'show', 'damaged', 'failed'])
+const updateProblem = z.enum([
+  'unreachable',
+  'no-release',
+  'baskets',
+  'show',
+  'majority',
+  'damaged',
+  'failed',
+])
 export type UpdateProblem = z.infer<typeof updateProblem>
 
 const updatesState = z.looseObject({

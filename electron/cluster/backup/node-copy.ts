@@ -1,53 +1,92 @@
-import { cp, mkdir, readdir, stat } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { readOrDrawCluster, withoutNotes } from '../local/cluster-file'
-import type { ClusterFile } from '../local/cluster-shape'
-import { nodeDataPath } from '../local/node-arguments'
+import { appendFile, copyFile, cp, mkdtemp, readdir, rm, stat } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { sha256Of } from '../../files/sha256'
+import type { Log } from '../../logging/log'
+import { readWebSide } from '../connection/web-side'
+import { databasePath, nodeDataPath } from '../local/node-arguments'
+import { nodeStderrPath } from '../local/node-log'
+import type { EtcdBinary } from '../local/obtain/binary'
+import { drawPorts, loopback } from '../local/ports'
+import { identify } from '../local/processes'
+import { supervise } from '../local/supervision'
+import { commitLog } from './commit-log'
 import { fileFailure } from './failure'
 import { requireRoom } from './room'
-import { saveSnapshot } from './snapshot-file'
-import { type ThrowAwayOptions, withThrowAway } from './throw-away'
 
-/**
- * Writes one node's data to a snapshot while the data folder's cluster is down. A copy of the data starts, with enough
- * empty nodes for a majority, and replays its log. So no entry is lost, even one that the node did not know to be
- * confirmed. The node's own data is not changed.
- * @returns the revision that the node had reached
- * @throws BackupFailure `full`…, LocalClusterFailure where the data does not start, ClusterFailure
- */
-export async function snapshotNode(
-  dataDir: string,
-  node: string,
-  path: string,
-  options: ThrowAwayOptions,
-): Promise<number> {
-  const from = nodeDataPath(join(dataDir, 'etcd', node))
-  return withThrowAway(
-    options,
-    async (_cluster, folder) => {
-      const home = join(folder, node)
-      try {
-        await requireRoom(tmpdir(), await folderBytes(from))
-        await mkdir(home, { recursive: true, mode: 0o700 })
-        await cp(from, nodeDataPath(home), { recursive: true })
-      } catch (error) {
-        throw fileFailure(from, error)
-      }
-    },
-    async connection => {
-      const { revision } = await connection.range('', '\0', { countOnly: true })
-      await saveSnapshot(connection, path)
-      return revision
-    },
-    { cluster: voters(await readOrDrawCluster(dataDir, 1)), node },
-  )
+const appliesWithinMs = 120_000
+
+interface Options {
+  binary: EtcdBinary
+  log: Log
 }
 
-/** The nodes that the data knows. A node that was added later and does not vote yet is left out. */
-function voters(cluster: ClusterFile): ClusterFile {
-  const noted = cluster.nodes.filter(({ memberId }) => memberId !== undefined)
-  return withoutNotes({ ...cluster, nodes: noted.length > 0 ? noted : cluster.nodes })
+/**
+ * Writes a stopped node's data to a snapshot, with every entry of its log. The node's own data is not changed.
+ * @param dataPath the node's `data-dir`
+ * @throws BackupFailure `full`…, or an Error where the data does not start
+ */
+export async function snapshotNode(dataPath: string, path: string, options: Options): Promise<void> {
+  const home = await mkdtemp(join(dirname(path), 'node-'))
+  try {
+    await requireRoom(home, await folderBytes(dataPath))
+    await cp(dataPath, nodeDataPath(home), { recursive: true, filter: name => !name.endsWith('.tmp') })
+    await applyLog(home, await commitLog(nodeDataPath(home)), options)
+    await snapshotDatabase(nodeDataPath(home), path)
+  } catch (error) {
+    throw fileFailure(dataPath, error)
+  } finally {
+    await rm(home, { recursive: true, force: true, maxRetries: 20 })
+  }
+}
+
+/** Like `snapshotNode`, but without the entries that the node had not applied. */
+export async function snapshotDatabase(dataPath: string, path: string): Promise<void> {
+  await copyFile(databasePath(dataPath), path)
+  await appendFile(path, Buffer.from(await sha256Of(path), 'hex'))
+}
+
+/** Runs the node alone until its database has the entry at `index`. Without a leader, it serves only its metrics. */
+async function applyLog(home: string, index: number, { binary, log }: Options): Promise<void> {
+  const [client, peer, metrics = ''] = (await drawPorts(3)).map(port => `http://${loopback}:${port}`)
+  const owner = await identify(process.pid)
+  if (!owner) throw new Error('This process does not find itself among the running ones.')
+  const flags = {
+    'data-dir': nodeDataPath(home),
+    'listen-client-urls': client,
+    'advertise-client-urls': client,
+    'listen-peer-urls': peer,
+    'listen-metrics-urls': metrics,
+    'enable-grpc-gateway': false,
+    'quota-backend-bytes': -1,
+    // It must not ask the other members for their votes.
+    'election-timeout': 50_000,
+    'initial-election-tick-advance': false,
+    // What it has applied is in the file at once.
+    'backend-batch-limit': 1,
+  }
+  const node = {
+    name: 'copy',
+    command: binary.path,
+    arguments: Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`),
+    dataPath: nodeDataPath(home),
+    stderrPath: nodeStderrPath(home),
+  }
+  let hasExited = false
+  const supervision = supervise(log, ({ type }) => {
+    hasExited ||= type !== 'started'
+  })
+  supervision.begin({ owner, recordPath: join(home, 'processes.json'), nodes: [node] })
+  try {
+    for (const giveUpAt = performance.now() + appliesWithinMs; !hasExited && performance.now() < giveUpAt; ) {
+      const text = await readWebSide(metrics, '/metrics', undefined, 2_000).catch(() => '')
+      if (Number(/^etcd_server_proposals_applied_total (\S+)/m.exec(text)?.[1]) >= index) return
+      await pause(50)
+    }
+    throw new Error('The node does not apply its log.')
+  } finally {
+    await supervision.end()
+  }
 }
 
 async function folderBytes(folder: string): Promise<number> {

@@ -40,6 +40,8 @@ const plan = z.object({
 })
 type Plan = z.infer<typeof plan>
 
+const debt = plan.pick({ v: true, token: true, owed: true })
+
 /** The number of nodes for a data folder that has no cluster. */
 const nodesOfNew = 3
 
@@ -109,7 +111,7 @@ export async function startReplaced<T extends { stop(): Promise<void> }>(
   log: Log,
   start: (undone?: Message) => Promise<T>,
 ): Promise<T> {
-  const planned = await readPlan(planPath(dataDir))
+  const planned = await read(planPath(dataDir), plan)
   if (!planned || !isDeepStrictEqual(planned.by, await identify(process.pid))) {
     const isUndone = await undoReplacement(dataDir, log)
     return start(isUndone ? coded.backup.closedEarly() : undefined)
@@ -147,7 +149,7 @@ async function replace(dataDir: string, { ready, aside, token }: Plan): Promise<
  * @throws LocalClusterFailure `in-use`, `data-folder`
  */
 export async function undoReplacement(dataDir: string, log: Log): Promise<boolean> {
-  const planned = await readPlan(planPath(dataDir))
+  const planned = await read(planPath(dataDir), plan)
   const current = currentPath(dataDir)
   try {
     if (planned) {
@@ -191,16 +193,20 @@ async function removeReady(dataDir: string): Promise<boolean> {
  */
 export async function settleOwed(dataDir: string, tell: (owed: unknown) => Promise<unknown>): Promise<void> {
   const path = untoldPath(dataDir)
-  const untold = await readPlan(path)
+  const untold = await read(path, debt)
   if (!untold) return
   await tell(untold.owed)
   // Another restore may have finished meanwhile.
-  if ((await readPlan(path))?.token === untold.token) await rm(path, { force: true })
+  if ((await read(path, debt))?.token === untold.token) await rm(path, { force: true })
 }
 
-async function readPlan(path: string): Promise<Plan | undefined> {
+/** Leaves data for `settleOwed`, after a cluster with this token was made in another way. */
+export const owe = (dataDir: string, token: string, owed: unknown): Promise<void> =>
+  writeWhole(untoldPath(dataDir), JSON.stringify({ v: 1, token, owed }))
+
+async function read<T>(path: string, shape: z.ZodType<T>): Promise<T | undefined> {
   try {
-    return existsSync(path) ? plan.parse(JSON.parse(await readFile(path, 'utf8'))) : undefined
+    return existsSync(path) ? shape.parse(JSON.parse(await readFile(path, 'utf8'))) : undefined
   } catch (error) {
     throw dataFolderFailure(path, error)
   }

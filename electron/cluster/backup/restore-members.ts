@@ -87,3 +87,9 @@ export async function restoreMembers(
     })
   }
 }
+
+/** The revision of a snapshot's last change. @throws BackupFailure `no-tool`, or an Error for a damaged file */
+export async function revisionOf(snapshot: string, binary: EtcdBinary): Promise<number> {
+  const told = ['snapshot', 'status', snapshot, '--write-out=json']
+  return JSON.parse(await runTool(await findRestoreTool(binary), told, { timeoutMs: patienceMs })).revision
+}

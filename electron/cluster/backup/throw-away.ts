@@ -6,7 +6,7 @@ import type { Log } from '../../logging/log'
 import type { Credentials } from '../access/model'
 import { type ConnectOptions, connect } from '../connection'
 import { type EtcdBinary, startLocalCluster } from '../local'
-import { readOrDrawCluster, writeCluster } from '../local/cluster-file'
+import { readOrDrawCluster } from '../local/cluster-file'
 import type { ClusterFile } from '../local/cluster-shape'
 import { identify } from '../local/processes'
 import { ClusterFailure, type Connection } from '../model'
@@ -51,36 +51,23 @@ async function enter(copy: ConnectOptions, credentials: Credentials | undefined)
   throw new BackupFailure('not-root', coded.backup.needsRoot())
 }
 
-/** A stopped cluster, and the node whose data is wanted. */
-export interface StandIn {
-  cluster: ClusterFile
-  node: string
-}
-
 /**
  * Runs a temporary one-node cluster on the data that `fill` writes, and deletes it after `work`.
  * @param fill gets the cluster's description, and the parent folder of the nodes' folders
- * @param standIn use this cluster's addresses, which the node's data contains, and enough nodes for a majority
  * @throws LocalClusterFailure, ClusterFailure, BackupFailure, and whatever `fill` and `work` throw
  */
 export async function withThrowAway<T>(
   { binary, namespace, credentials, log }: ThrowAwayOptions,
   fill: (cluster: ClusterFile, folder: string) => Promise<void>,
   work: (connection: Connection) => Promise<T>,
-  standIn?: StandIn,
 ): Promise<T> {
   await sweep()
   const dataDir = await temporaryFolder()
   try {
-    if (standIn) await writeCluster(dataDir, standIn.cluster)
     await fill(await readOrDrawCluster(dataDir, 1), join(dataDir, 'etcd'))
-    const goOnWith = standIn && { goOnWith: standIn.node }
-    const cluster = await startLocalCluster({ dataDir, nodes: 1, binary, log, ...goOnWith })
+    const cluster = await startLocalCluster({ dataDir, nodes: 1, binary, log })
     try {
-      // Ask the wanted node only: a node that copies it may be behind.
-      const [wanted] = cluster.nodes.filter(({ name }) => name === standIn?.node)
-      const endpoints = wanted ? [wanted.endpoint] : cluster.endpoints
-      const copy = { endpoints, namespace, seed: 'backup', log }
+      const copy = { endpoints: cluster.endpoints, namespace, seed: 'backup', log }
       const connection = await enter(copy, credentials)
       try {
         return await work(connection)

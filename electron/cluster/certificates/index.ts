@@ -44,6 +44,17 @@ export function makeNodeCertificate(
   return make({ name: hosts[0], validity, authority, usage: [digitalSignature], extensions })
 }
 
+/** Makes a certificate that nobody vouches for. Whoever trusts it knows its fingerprint, and ignores its dates. */
+export function makeOwnCertificate(): Promise<KeyPair> {
+  const validity = { until: new Date('2199-01-01') }
+  return make({
+    name: 'TickETCD Box Office',
+    validity,
+    usage: [digitalSignature],
+    extensions: [isFor(serverAuth, clientAuth)],
+  })
+}
+
 /** Makes a till's client certificate. @param username the till's etcd user when no password is given */
 export function makeTillCertificate(
   authority: KeyPair,

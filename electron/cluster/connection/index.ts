@@ -72,8 +72,9 @@ export function connect(options: ConnectOptions): Connection {
 
     moveTo(access) {
       credentials = access.credentials
-      follow = followMembers(access.endpoints)
-      hosts.use(inOrderOf(options.seed, access.endpoints), true)
+      follow = access.isInOrder ? () => undefined : followMembers(access.endpoints)
+      if (access.isInOrder) hosts.use(access.endpoints)
+      else hosts.use(inOrderOf(options.seed, access.endpoints), true)
     },
 
     async get(key, { revision, deadlineMs = deadlines.read } = {}) {

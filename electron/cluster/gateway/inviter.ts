@@ -10,6 +10,10 @@ export const inviterQuestion = z.strictObject({
   publicKey: z.string().max(2_000).optional(),
   /** Long poll: answer when the till has something to do, or after `keptBackMs`. */
   wait: z.boolean().optional(),
+  /** The till wants to become one of the computers of a shared house. */
+  wantsCode: z.boolean().optional(),
+  /** The house was restored at the till that asks. The inviter must stop selling, and join with this code. */
+  goesOnWith: z.string().max(200).optional(),
 })
 export type InviterQuestion = z.infer<typeof inviterQuestion>
 
@@ -27,6 +31,9 @@ const inviterAnswer = whereabouts.extend({
   isDue: z.boolean(),
   /** The certificate for the key in the question. */
   certificate: z.string().optional(),
+  /** Whether the house's computers are the cluster. Absent up to 0.10.0, which refuses the two questions with codes. */
+  isShared: z.boolean().optional(),
+  code: z.string().optional(),
 })
 export type InviterAnswer = z.infer<typeof inviterAnswer>
 
@@ -75,7 +82,7 @@ async function ask(
     minVersion: 'TLSv1.3',
     // No name check: the authority certifies only one server, whose name may change.
     checkServerIdentity: () => undefined,
-    timeout: answersWithinMs + (question.wait ? keptBackMs : 0),
+    timeout: answersWithinMs + (question.wait || question.goesOnWith ? keptBackMs : 0),
   })
   asked.once('timeout', () => asked.destroy(new Error(`${at.host} does not answer`)))
   asked.end(JSON.stringify(question))

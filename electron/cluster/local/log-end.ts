@@ -24,7 +24,7 @@ export interface LogEnd {
 }
 
 /** A log segment's name is its number and the index of its first entry (etcd, server/storage/wal/util.go). */
-const segmentName = /^[\da-f]{16}-([\da-f]{16})\.wal$/
+export const segmentName = /^[\da-f]{16}-([\da-f]{16})\.wal$/
 
 export const logFolder = (dataPath: string): string => join(dataPath, 'member', 'wal')
 
@@ -47,7 +47,9 @@ export function readLogEnd(dataPath: string): LogEnd | undefined {
   const file = openSync(join(folder, name), 'r')
   try {
     const last = lastRecords(file)
-    const [member, entry, snapshot] = [last.get(metadata), last.get(entries), last.get(snapshots)]
+    const [member, entry, snapshot] = (['metadata', 'entry', 'snapshot'] as const).map(type =>
+      last.get(recordTypes[type]),
+    )
     if (!member) return undefined
     const end = entry
       ? { term: Number(entry.numbers[2]), index: Number(entry.numbers[3]) }
@@ -65,9 +67,7 @@ export function readLogEnd(dataPath: string): LogEnd | undefined {
 }
 
 /** Record types (etcd, server/storage/wal/wal.go). */
-const metadata = 1
-const entries = 2
-const snapshots = 5
+export const recordTypes = { metadata: 1, entry: 2, state: 3, checksum: 4, snapshot: 5 }
 
 interface LogRecord {
   /** Where in the segment it begins. */
@@ -124,7 +124,7 @@ function contentNumbers(head: Buffer): (bigint | undefined)[] {
 }
 
 /** The leading numeric fields of a message, by field number, and the content of its first other field. */
-function numbersIn(bytes: Buffer): { numbers: (bigint | undefined)[]; text: Buffer } {
+export function numbersIn(bytes: Buffer): { numbers: (bigint | undefined)[]; text: Buffer } {
   const numbers: (bigint | undefined)[] = []
   let at = 0
   const next = (): bigint => {

@@ -147,7 +147,7 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
 
     const path = join(dataDir, 'all.db')
     const options = { binary, namespace: 'house/', log }
-    await snapshotNode(dataDir, 'node-1', path, options)
+    await snapshotNode(dataOf('node-1'), path, options)
     expect(await withRestored(path, options, sales)).toBe(30)
   })
 

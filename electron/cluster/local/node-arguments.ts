@@ -13,7 +13,7 @@ const quotaBytes = 4 * 1024 ** 3
  * processors, overloaded fourfold and with 48 concurrent writers, saw no change of leader.
  */
 const heartbeatMs = 100
-const electionMs = 500
+const localElectionMs = 500
 
 export const clientUrl = (node: ClusterNode): string => `http://${loopback}:${node.clientPort}`
 export const peerUrl = (node: ClusterNode): string => `http://${loopback}:${node.peerPort}`
@@ -38,7 +38,8 @@ export function nodeArguments(
     version,
     as,
     unknown = [],
-  }: { folder: string; version: string; as: StartsAs; unknown?: readonly string[] },
+    electionMs = localElectionMs,
+  }: { folder: string; version: string; as: StartsAs; unknown?: readonly string[]; electionMs?: number },
 ): string[] {
   return [
     ['name', node.name],
@@ -51,12 +52,12 @@ export function nodeArguments(
     ['initial-cluster-token', cluster.token],
     // Only founders may create a cluster. Otherwise nodes that lost their data could form a new, empty one.
     ['initial-cluster-state', as === 'founder' ? 'new' : 'existing'],
-    ...settings(folder, version, unknown).filter(([name]) => !unknown.includes(name)),
+    ...settings(folder, version, unknown, electionMs).filter(([name]) => !unknown.includes(name)),
   ].map(([flag, value]) => `--${flag}=${value}`)
 }
 
 /** The flags without which a node still finds its data and its peers. */
-function settings(folder: string, version: string, unknown: readonly string[]): Flag[] {
+function settings(folder: string, version: string, unknown: readonly string[], electionMs: number): Flag[] {
   return [
     ['heartbeat-interval', String(heartbeatMs)],
     ['election-timeout', String(electionMs)],

@@ -21,7 +21,7 @@ import { identify, kill } from './processes'
 import { startWatch } from './start-watch'
 import { supervise } from './supervision'
 import type { NodeEvent } from './supervisor-protocol'
-import { goingOnWith, type Starting, whoStarts } from './who-starts'
+import { type Starting, whoStarts } from './who-starts'
 
 export interface LocalClusterOptions {
   dataDir: string
@@ -33,8 +33,6 @@ export interface LocalClusterOptions {
   log: Log
   /** This data folder has had a house, so a node without data has lost its data. */
   usedBefore?: boolean
-  /** The node whose data a person has chosen to continue with. The other nodes copy it. */
-  goOnWith?: string
   /** Called whenever a node starts or ends. */
   onNode?(event: NodeEvent): void
 }
@@ -208,13 +206,11 @@ async function prepare(
   cluster: ClusterFile,
   folder: string,
   recordPath: string,
-  { log, usedBefore = false, goOnWith }: LocalClusterOptions,
+  { log, usedBefore = false }: LocalClusterOptions,
 ): Promise<Starting[]> {
   await endLeftovers(recordPath, log)
   await refuseTakenPorts(portsOf(cluster))
-  return goOnWith === undefined
-    ? whoStarts(findNodes(cluster, folder), usedBefore)
-    : goingOnWith(goOnWith, cluster.nodes)
+  return whoStarts(findNodes(cluster, folder), usedBefore)
 }
 
 /** Keeps a node's folder for inspection, until another folder of that name is put aside. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { LocalClusterFailure } from './failure'
-import { dataOf, goingOnWith, whoStarts } from './who-starts'
+import { dataOf, whoStarts } from './who-starts'
 
 /** A node by its number: what was noted of it, and where its log ends. Undefined: never noted, no log. */
 function found(n: number, reached: number | undefined, index: number | undefined, memberId = `m${n}`) {
@@ -65,16 +65,6 @@ describe('which nodes start', () => {
   it('does not count one that came to the cluster and has no vote yet', () => {
     const nodes = [found(1, 500, 501), found(2, undefined, undefined), found(3, undefined, 40)]
     expect(starting(nodes)).toEqual(['node-1 member', 'node-3 spare'])
-  })
-
-  it('goes on with one node and as many empty ones as it needs', () => {
-    const nodes = [1, 2, 3, 4, 5].map(n => found(n, 500, 500).node)
-    expect(goingOnWith('node-4', nodes).map(({ node, as }) => `${node.name} ${as}`)).toEqual([
-      'node-4 member',
-      'node-1 newcomer',
-      'node-2 newcomer',
-    ])
-    expect(goingOnWith('node-1', nodes.slice(0, 1))).toHaveLength(1)
   })
 })
 

@@ -78,19 +78,6 @@ export function whoStarts(found: readonly FoundNode[], usedBefore: boolean): Sta
   return [...whole].sort(furthestFirst).map(({ node }, n) => ({ node, as: 'member', isSpare: n >= needed }))
 }
 
-/**
- * Used when a person has chosen to continue with one node's data. That node starts with just enough empty nodes for a
- * majority. They can elect no other node, so its whole log survives, even entries it did not know to be confirmed.
- */
-export function goingOnWith(name: string, nodes: readonly ClusterNode[]): Starting[] {
-  const [own, others] = [nodes.filter(node => node.name === name), nodes.filter(node => node.name !== name)]
-  const beside = others.slice(0, Math.floor(nodes.length / 2))
-  return [
-    ...own.map(node => ({ node, as: 'member' as const })),
-    ...beside.map(node => ({ node, as: 'newcomer' as const })),
-  ]
-}
-
 const dataWords: Record<NodeData, (node: string) => Message> = {
   whole: coded.cluster.intact,
   none: coded.cluster.noData,

@@ -1,4 +1,5 @@
 import { type Command, CommandFailure, type Invocation } from '../../cli/command'
+import { mayMakeNetworks } from '../../testing/second-computer'
 import { countOf } from '../bench/flags'
 import { runCampaign } from './campaign'
 import { runFull } from './full'
@@ -11,7 +12,7 @@ import { reportLines } from './report'
 /** `cli campaign`: sells under faults, and checks the history. */
 export const campaignCommand: Command = {
   usage:
-    '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--beside COMMIT | --restore] [--mutant NAME] [--full]',
+    '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--beside COMMIT | --restore | --computers] [--mutant NAME] [--full]',
   help: `Terminals, each a process of its own, sell at random on real etcd nodes through a network that loses, cuts and
 delays, while nodes and terminals are killed and frozen, the store is compacted, filled and taken apart. An observer
 reads every revision; what was told is checked against it, and against the audit at the end. It uses clusters of its own.
@@ -23,6 +24,8 @@ reads every revision; what was told is checked against it, and against the audit
   --beside COMMIT  every second terminal runs the release of that commit
   --restore        restores an older backup twice instead, while the tills also serve the API, send e-mail and
                    erase customers
+  --computers      runs the built application on three computers instead, which are network namespaces (root on Linux),
+                   and lets them and their cables fail; --purchases N fills the house first
   --mutant NAME    lets a wrong engine loose until it is caught, after the right one under the same faults;
                    \`list\` names them, \`all\` takes each in turn
   --full           20 seeds from --seed on (1), each on 3 and on 5 nodes: 40 runs of 250 orders by 8 terminals, 10,000
@@ -38,6 +41,8 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
     beside: { type: 'string' },
     mutant: { type: 'string' },
     restore: { type: 'boolean' },
+    computers: { type: 'boolean' },
+    purchases: { type: 'string' },
     full: { type: 'boolean' },
   },
 
@@ -47,6 +52,8 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
       throw new CommandFailure(`campaign takes flags only, not "${positionals[0]}".`, 2)
     if (values.restore && (values.beside || values.mutant || values.full))
       throw new CommandFailure('--restore does not go with --beside, --mutant or --full.', 2)
+    if (values.computers) return onComputers(invocation)
+    if (values.purchases) throw new CommandFailure('--purchases goes only with --computers.', 2)
     const mutant = mutantOf(values.mutant)
     if (mutant === 'list') {
       for (const [name, { breaks }] of Object.entries(mutants)) io.out(`${name.padEnd(26)}${breaks}`)
@@ -72,6 +79,27 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
     else for (const line of reportLines(result)) io.out(line)
     return result.ok ? 0 : 1
   },
+}
+
+async function onComputers({ values, flags, io, signal }: Invocation): Promise<number> {
+  const other = ['nodes', 'terminals', 'beside', 'mutant', 'restore', 'full'].find(name => values[name])
+  if (other) throw new CommandFailure(`--computers does not go with --${other}.`, 2)
+  if (!mayMakeNetworks()) throw new CommandFailure('--computers needs root on Linux, and the program ip.')
+  const { runOnComputers } = await import('./computers')
+  const result = await runOnComputers({
+    seed: countOf(values, 'seed', Math.floor(Math.random() * 1_000_000), 0),
+    orders: countOf(values, 'orders', 300),
+    purchases: countOf(values, 'purchases', 0, 0),
+    signal,
+    onProgress: sentence => io.err(sentence),
+  })
+  const { seed, orders, faults, lost, duplicated, seconds } = result
+  const say = flags.json ? io.err : io.out
+  for (const [name, each] of Object.entries(seconds))
+    say(`${name.padEnd(40)}${each.toSorted((a, b) => a - b).join(', ')} s`)
+  say(`Seed ${seed}: ${orders} orders under ${faults} faults, ${lost} lost, ${duplicated} doubled.`)
+  if (flags.json) io.out(JSON.stringify(result))
+  return result.ok ? 0 : 1
 }
 
 async function huntMutants(

@@ -1,5 +1,6 @@
+import { generations } from './generations'
 import type { Model } from './model'
 import { nodes } from './nodes'
 import { selling } from './selling'
 
-export const models: readonly Model[] = [selling, nodes]
+export const models: readonly Model[] = [selling, nodes, generations]

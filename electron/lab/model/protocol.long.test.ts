@@ -20,8 +20,8 @@ describe.each(models)('$title', model => {
     expect(row.violation).toBeDefined()
   })
 
-  it.each(model.limits ?? [])('loses a sale, as the docs admit, when $title', ({ title, worldOf }) => {
-    expect(search(worldOf(keepsAll)).violation?.wrong).toMatch(/^a lost sale/)
+  it.each(model.limits ?? [])('goes wrong, as the docs admit, when $title', ({ title, worldOf }) => {
+    expect(search(worldOf(keepsAll)).violation?.wrong).toMatch(/^a (lost sale|split house)/)
     expect(document).toContain(title)
   })
 

@@ -10,24 +10,21 @@ import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import type { EtcdBinary, RestartableCluster } from '../../cluster/local'
 import type { Op } from '../../cluster/model'
 import { untilAnswered } from '../../cluster/until-answered'
+import { requireKeeper } from '../../keeper'
 import { keyspace } from '../../keyspace'
 import { settingOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
+import type { Home } from '../../terminal/home'
 import type { TerminalParts } from '../../terminal/uses'
 import { isBy, listBackups, nameOf, removeBackup, type Taker, writeNote } from './folder'
 import { lastVerified } from './last-verified'
 import { ownerIdOf, ownerStays } from './owner-id'
 import { asTheyAre, restoredStep, tellRestored } from './restored-step'
+import { restoreAt } from './restoring/at-keeper'
 import { marksIn } from './restoring/identity'
 import { outdated } from './rotation'
 import { saveBackupAside } from './saver-process'
 import { whileAnswering } from './while-answering'
-
-/** The cluster that this terminal runs itself, in its data folder. */
-export interface OwnCluster {
-  dataDir: string
-  cluster: Pick<RestartableCluster, 'restart' | 'undone'>
-}
 
 /** A backup that has just been tried out. */
 export interface ToRestore {
@@ -40,6 +37,8 @@ export interface ToRestore {
 }
 
 export interface ActsOptions extends TerminalParts {
+  dataDir: string
+  home: Omit<Home, 'nodes'> & { readonly nodes?: Pick<RestartableCluster, 'restart' | 'undone'> | undefined }
   /** An etcd that can open this backup. */
   binary(backup: string): Promise<EtcdBinary>
   /** The timeout for each operation on the backup folder. */
@@ -63,7 +62,7 @@ type Found = NonNullable<Backup['found']>
  * ClusterFailure.
  */
 export function createActs(options: ActsOptions) {
-  const { connection, replica, book, terminalId, clock, log, binary } = options
+  const { connection, replica, book, terminalId, clock, log, binary, dataDir, home } = options
   const { patienceMs = 15_000, checkWithinMs = 20 * 60_000 } = options
 
   async function save({ folder, signal, onStep }: Way): Promise<Backup & Taker> {
@@ -72,7 +71,10 @@ export function createActs(options: ActsOptions) {
     // Whole seconds, as in the file name.
     const at = Math.floor(clock.now() / 1_000) * 1_000
     const name = nameOf(at, taker)
-    const toSave = { folder, name, taker, access: connection.access, patienceMs }
+    // A computer with a node backs up that one, which spares the network.
+    const own = home.keeper?.state().ownEndpoint
+    const access = { ...connection.access, ...(own && { endpoints: [own] }) }
+    const toSave = { folder, name, taker, access, patienceMs }
     const onProgress = (share: number) => onStep('saving', share)
     const bytes = await saveBackupAside(toSave, { log, signal, onProgress })
     return { name, ...taker, takenAt: new Date(at).toISOString(), bytes }
@@ -112,8 +114,8 @@ export function createActs(options: ActsOptions) {
   return {
     tryOut,
 
-    /** Takes a backup, verifies it, and deletes outdated backups. */
-    async backUp(way: Way, dayOf: (at: number) => number): Promise<void> {
+    /** Takes a backup, verifies it, and deletes outdated backups. @returns its path */
+    async backUp(way: Way, dayOf: (at: number) => number): Promise<string> {
       const { by, folder } = way
       const backup = await save(way)
       const { name } = backup
@@ -133,6 +135,7 @@ export function createActs(options: ActsOptions) {
             detail: { name, folder, bytes, ...found },
           },
         })
+        return join(folder, name)
       } finally {
         // Rotate even if verification failed, or unverified backups would fill the disk.
         await whileAnswering(folder, patienceMs, () => rotate(folder, backup, dayOf))
@@ -144,11 +147,7 @@ export function createActs(options: ActsOptions) {
      * @returns `prepared` for another house's backup. This terminal must never see that house, so the caller starts it
      * again, which replaces the cluster.
      */
-    async restore(
-      way: Way,
-      { dataDir, cluster }: OwnCluster,
-      wanted: ToRestore,
-    ): Promise<'replaced' | 'prepared'> {
+    async restore(way: Way, wanted: ToRestore): Promise<'replaced' | 'prepared'> {
       const { signal, onStep } = way
       const { folder, backup, checked, by, restoreId } = wanted
       const { takenAt, name } = backup
@@ -184,6 +183,16 @@ export function createActs(options: ActsOptions) {
           ...ownerStays(replica, backup),
         ])
       }
+      const { nodes: cluster, keeper } = home
+      if (!cluster) {
+        onStep('replacing')
+        await restoreAt(requireKeeper(keeper), {
+          path: join(folder, name),
+          owed: owed(undefined),
+          seen: replica.state.revision,
+        })
+        return isForeign ? 'prepared' : 'replaced'
+      }
       onStep('preparing')
       await prepareReplacement(join(folder, name), {
         dataDir,
@@ -206,7 +215,7 @@ export function createActs(options: ActsOptions) {
     },
 
     /** Records the restore in the restored cluster, even if the restoring process was killed before it could. */
-    finishRestore: (dataDir: string, signal: AbortSignal): Promise<void> =>
+    finishRestore: (signal: AbortSignal): Promise<void> =>
       untilAnswered(() => tellRestored(dataDir, book, terminalId), { signal }),
   }
 }

@@ -1,8 +1,9 @@
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { z } from 'zod'
 import type { Backup } from '#shared/backups/contract'
 import type { BackupFile } from '#shared/backups/restoring'
+import { encryptedSuffix } from '#shared/backups/stick'
 import { instant } from '#shared/events/event'
 import { fileFailure } from '../../cluster/backup/failure'
 import { draftSuffix } from '../../cluster/backup/snapshot-file'
@@ -71,7 +72,7 @@ export async function backupFileIn(folder: string, name: string): Promise<Backup
   return {
     name,
     takenAt: file.mtime.toISOString(),
-    ...readName(name),
+    ...readName(basename(name, encryptedSuffix)),
     bytes: file.size,
     ...(found && { found }),
   }

@@ -11,6 +11,7 @@ import type { Recovery } from './recovery'
 import { createBackups } from './service'
 
 export { openRecovery, type Recovery } from './recovery'
+export { restoredStep } from './restored-step'
 export { chooseOwnDir, onAnotherHouse } from './restoring/identity'
 export type { Backups } from './service'
 
@@ -18,16 +19,17 @@ export const backupsCapability = capability({
   start(
     terminal: Terminal & { computer: Computer; settings: Settings; recovery: Recovery; welcome(): Welcome },
   ) {
-    const { dataDir, nodes, runBy, health, startAgain } = terminal.computer
+    const { dataDir, home, isInFoyer, health, startAgain } = terminal.computer
     const backups = createBackups({
       ...terminal,
-      runBy,
+      dataDir,
+      home,
+      isInFoyer,
       health,
       startAgain,
-      own: nodes && { dataDir, cluster: nodes },
       house: terminal.welcome,
       // The backups of a computer's own nodes lie together, so that the way back from another house is in the list.
-      defaultFolder: join(nodes ? dataDir : terminal.ownDir, 'backups'),
+      defaultFolder: join(home.nodes ? dataDir : terminal.ownDir, 'backups'),
       binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log: terminal.log }),
     })
     return { backups: terminal.running.add(backups) }

@@ -11,16 +11,21 @@ import { snapshotNode } from '../../cluster/backup/node-copy'
 import { prepareReplacement } from '../../cluster/backup/replace-cluster'
 import { temporaryFolder } from '../../cluster/backup/throw-away'
 import { type EtcdBinary, nodeCopies } from '../../cluster/local'
+import { nodeDataPath } from '../../cluster/local/node-arguments'
+import type { Keeper } from '../../keeper'
 import type { Log } from '../../logging/log'
 import { type Clock, instantOf } from '../../terminal/clock'
 import { restoredStep } from './restored-step'
+import { restoreAt } from './restoring/at-keeper'
 import { backupsAt, type Chosen, checkingOnce, findBackup, type Offered, orRefused } from './restoring/files'
 import { previewOf } from './restoring/preview'
+import { decryptInto } from './stick/encrypted-file'
 
 /** The steps of a guided restore. All throw the refusal `RESCUE_FAILED`. */
 export interface Restorer {
   /** The backups at a path, the newest first; by default, in the till's backup folder. */
   backups(path: string | undefined): Promise<Offered>
+  decrypt(chosen: Chosen, key: string): Promise<{ folder: string; name: string }>
   preview(chosen: Chosen): Promise<RestorePreview>
   /** Makes all nodes anew from a backup. @throws Refusal `CLUSTER_BUSY`, `NOT_FOUND` */
   restore(chosen: Chosen, restoreId: string | undefined): Promise<void>
@@ -47,8 +52,14 @@ export interface SaleMade {
 
 type Source = Pick<Backup, 'name' | 'takenAt'> & { path: string; revision: number }
 
-export function createRescue(options: {
+export interface RescueOptions {
   dataDir: string
+  /** The subfolder that the till's access names. */
+  folder?: string | undefined
+  /** Where the house's computers are the cluster, the keeper restores at once. */
+  keeper?(): Keeper | undefined
+  /** Called when the next start would run the restored house on this computer's own nodes. */
+  onPrepared?(): Promise<unknown>
   defaultFolder: string
   namespace: string
   /** The last sales of this till, the newest at the end. */
@@ -58,7 +69,9 @@ export function createRescue(options: {
   binary(data: string): Promise<EtcdBinary>
   clock: Clock
   log: Log
-}): Rescue {
+}
+
+export function createRescue(options: RescueOptions): Rescue {
   const { dataDir, defaultFolder, namespace, lastSales, binary, clock, log } = options
   const closing = new AbortController()
   let isBusy = false
@@ -85,7 +98,10 @@ export function createRescue(options: {
   /** @returns whether the node's data is good enough to start with. */
   const copyNode = async (name: string, path: string): Promise<boolean> => {
     try {
-      await snapshotNode(dataDir, name, path, { binary: await binary(dataDir), namespace, log })
+      await snapshotNode(nodeDataPath(join(dataDir, 'etcd', name)), path, {
+        binary: await binary(dataDir),
+        log,
+      })
       return true
     } catch (error) {
       log.warn(
@@ -98,15 +114,19 @@ export function createRescue(options: {
 
   /** Prepares the data that replaces the nodes at the terminal's next start. */
   const prepare = async ({ path, name, takenAt, revision }: Source, restoreId?: string): Promise<void> => {
+    const owed = (aside?: string) =>
+      restoredStep({ at: instantOf(clock), takenAt, aside, restoreId, recovers: true }, { name, revision })
+    const keeper = options.keeper?.()
+    if (keeper) return restoreAt(keeper, { path, owed: owed() })
     await prepareReplacement(path, {
       dataDir,
       binary: await binary(path),
       revision,
       at: new Date(clock.now()),
       log,
-      owed: aside =>
-        restoredStep({ at: instantOf(clock), takenAt, aside, restoreId, recovers: true }, { name, revision }),
+      owed,
     })
+    await options.onPrepared?.()
   }
 
   return {
@@ -123,6 +143,8 @@ export function createRescue(options: {
       }),
 
     backups: path => told(() => backupsAt(path, defaultFolder)),
+
+    decrypt: ({ folder, name }, key) => told(() => decryptInto(defaultFolder, join(folder, name), key)),
 
     preview: chosen => told(async () => previewOf(await checkChosen(chosen), options)),
 

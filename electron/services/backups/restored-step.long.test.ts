@@ -48,7 +48,8 @@ async function valuesUnder(prefix: string): Promise<unknown[]> {
 it('tells the cluster that it was restored at the next start, where the application was killed before it could', async () => {
   await keptIn(dataDir).terminalId.write('T01')
   const till = await startTerminal({ connection: () => keys }, { namespace, dataDir })
-  const acts = createActs({ ...till, terminalId: till.id, clock: systemClock, log, binary })
+  const home = { runBy: 'this-till' as const, nodes: { restart: () => cluster.restart() } }
+  const acts = createActs({ ...till, dataDir, home, terminalId: till.id, clock: systemClock, log, binary })
   const folder = join(dataDir, 'backups')
   const way = { by: 'chief', folder, signal: new AbortController().signal, onStep: () => {} }
   const at = new Date().toISOString()
@@ -75,12 +76,12 @@ it('tells the cluster that it was restored at the next start, where the applicat
 
   const checked = await acts.tryOut(join(folder, backup.name), way.signal)
   await new Promise<void>((killed, reject) => {
-    const restart = async () => {
+    home.nodes.restart = async () => {
       await cluster.restart()
       killed()
       await new Promise(() => {})
     }
-    acts.restore(way, { dataDir, cluster: { restart } }, { ...way, backup, checked }).catch(reject)
+    acts.restore(way, { ...way, backup, checked }).catch(reject)
   })
   expect(await valuesUnder('config:restored')).toEqual([])
   till.crash()

@@ -24,7 +24,7 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog as log } from '../../testing/log'
 import { demandSignIn, root, startSecuredNode } from '../../testing/secured-node'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../testing/terminal'
-import type { OwnCluster } from './acts'
+import type { ActsOptions } from './acts'
 import { type Backups, createBackups } from './service'
 
 const house = houseForEachTest({ ownNode: true })
@@ -47,15 +47,20 @@ afterEach(async () => {
   rmSync(home, { recursive: true, force: true })
 })
 
-async function start(own?: OwnCluster, at?: TestTerminal, checkWithinMs = 60_000): Promise<void> {
+async function start(
+  nodes?: ActsOptions['home']['nodes'],
+  at?: TestTerminal,
+  checkWithinMs = 60_000,
+): Promise<void> {
   const till = at ?? (await house.start())
   backups = createBackups({
     ...till,
     terminalId: till.id,
     log,
-    own,
+    dataDir: home,
+    isInFoyer: false,
     startAgain() {},
-    runBy: own ? 'this-till' : 'others',
+    home: { nodes, runBy: nodes ? 'this-till' : 'others' },
     health: { mayMaintain: true, onChange: () => () => {} },
     defaultFolder: join(home, 'own'),
     binary,
@@ -128,8 +133,8 @@ it('tells a cluster that was restored by hand of the last good backup, which it 
 it('says at its start that a restore came to nothing, and goes on saying so while backups are taken', async () => {
   const undone = 'The application was closed before it was finished.'
   await start({
-    dataDir: home,
-    cluster: { undone, restart: () => Promise.reject(new Error('not asked for')) },
+    undone,
+    restart: () => Promise.reject(new Error('not asked for')),
   })
   const told = { problem: { reason: 'undone', detail: undone } }
   expect(backups.state()).toMatchObject(told)

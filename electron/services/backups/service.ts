@@ -1,13 +1,14 @@
 import { stat } from 'node:fs/promises'
+import { join } from 'node:path'
 import { bulkhead } from 'cockatiel'
 import { isOfAnotherHouse } from '#shared/backups/backups'
 import type { Backup, BackupsState, BackupTask } from '#shared/backups/contract'
 import type { MissingSales } from '#shared/backups/lost-sale'
 import type { RestoreProgress } from '#shared/backups/restoring'
 import { businessDays } from '#shared/base/business-day'
-import type { RunBy } from '#shared/cluster/run-by'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
+import { coded } from '#shared/languages/coded'
 import { BackupFailure } from '../../cluster/backup/failure'
 import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
 import type { HealthWatch } from '../../cluster/health'
@@ -15,7 +16,7 @@ import { conflictsIn, eraIn, lostSalesIn, settingOf, type Told, toldState } from
 import { instantOf } from '../../terminal/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
 import { type Duty, duty } from '../../terminal/duty'
-import { type ActsOptions, createActs, type OwnCluster, type ToRestore, type Way } from './acts'
+import { type ActsOptions, createActs, type ToRestore, type Way } from './acts'
 import { restoreCommands } from './commands'
 import { listBackups } from './folder'
 import { requireAnswer } from './folder-answers'
@@ -30,9 +31,14 @@ import { backupsAt, checkingOnce, findBackup, orRefused } from './restoring/file
 import { outcomeOf } from './restoring/outcome'
 import { previewOf } from './restoring/preview'
 import { dueAt } from './rotation'
+import { decryptInto } from './stick/encrypted-file'
+import { writeToStick } from './stick/write'
 
 /** Backs up and restores the whole cluster. Backups are automatic if this till is responsible for them. */
-export interface Backups extends Told<BackupsState>, LostSales, Service<'backups', 'commands' | 'restore'> {
+export interface Backups
+  extends Told<BackupsState>,
+    LostSales,
+    Service<'backups', 'commands' | 'restore' | 'toStick'> {
   /** The lost sales, shown to every cashier. */
   readonly missing: Told<MissingSales>
   /** Takes the backups that are due. */
@@ -59,16 +65,15 @@ export function createBackups(
   options: ActsOptions & {
     /** The backup folder, unless an admin names another. */
     defaultFolder: string
-    /** Absent where the cluster runs elsewhere. */
-    own: OwnCluster | undefined
+    /** A computer that strangers can carry away keeps no backups unasked. */
+    isInFoyer: boolean
     /** Ends this terminal, and starts it again with its nodes. */
     startAgain(): void
-    runBy: RunBy
     health: Pick<HealthWatch, 'mayMaintain' | 'onChange'>
     house(): { timeZone: string; businessDayStartsAt?: string | undefined }
   },
 ): Backups {
-  const { connection, replica, terminalId, clock, log, defaultFolder, own, runBy, health, house } = options
+  const { connection, replica, terminalId, clock, log, defaultFolder, home, health, house } = options
   const acts = createActs(options)
   const missing = tellMissing(replica)
   const closing = new AbortController()
@@ -78,8 +83,8 @@ export function createBackups(
   let backups: Backup[] = []
   let task: BackupTask | undefined
   let problem: BackupsState['problem']
-  if (own?.cluster.undone !== undefined)
-    problem = { reason: 'undone', detail: own.cluster.undone, at: instantOf(clock) }
+  if (home.nodes?.undone !== undefined)
+    problem = { reason: 'undone', detail: home.nodes.undone, at: instantOf(clock) }
   let review: BackupsState['review']
   /** How the last restore stands until its backup is in place. */
   let restoring: RestoreProgress | undefined = problem && { is: 'failed', ...problem }
@@ -91,9 +96,10 @@ export function createBackups(
     return businessDays(timeZone, businessDayStartsAt)(at).day
   }
   const isForeign = (backup: Backup) => isOfAnotherHouse(backup, knownOwnerId(replica))
-  /** A till schedules backups only if it runs the cluster, or an admin named a folder for it. */
+  const hasNode = () => (home.nodes ?? home.keeper?.state().ownEndpoint) !== undefined
+  const backsUpUnasked = () => hasNode() || (home.runBy !== 'others' && !options.isInFoyer)
   const nextAt = () => {
-    if (!own && wanted === undefined) return undefined
+    if (!backsUpUnasked() && wanted === undefined) return undefined
     // Ignore backups that a wrong clock dated in the future: they would delay the next backup until then.
     const isPast = ({ takenAt }: Backup) => Date.parse(takenAt) <= clock.now()
     const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && isPast(one))
@@ -107,12 +113,13 @@ export function createBackups(
       folder: folder(),
       ownerId: knownOwnerId(replica),
       backups,
-      runBy,
+      runBy: home.runBy,
       isForbidden: !health.mayMaintain,
       task,
       problem,
       nextAt: next === undefined ? undefined : new Date(next).toISOString(),
       lastVerified: settingOf(replica.state, 'backup'),
+      stick: settingOf(replica.state, 'stick'),
       restored: settingOf(replica.state, 'restored'),
       lostSales: lostSalesIn(replica.state),
       review,
@@ -162,9 +169,11 @@ export function createBackups(
   })
   const stopListening = replica.onChange(touched => {
     if (touched.welcome || touched.lostSales || touched.anew) tell()
+    // A command may have told the keeper to take over.
+    if (touched.anew && home.keeper) finishRestore()
   })
   const stopWatching = health.onChange(() => {
-    if (told.state().isForbidden === health.mayMaintain) tell()
+    if (told.state().isForbidden === health.mayMaintain || told.state().runBy !== home.runBy) tell()
   })
 
   /** Runs tasks one at a time, and remembers why the last one failed. */
@@ -193,7 +202,16 @@ export function createBackups(
       if (problem?.reason === 'silent') tell()
       else await look().catch(tell)
     })
-  const backUp = (by: string) => inTurn('backup', by, way => acts.backUp(way, dayOf))
+  const backUp = (by: string) => inTurn('backup', by, async way => void (await acts.backUp(way, dayOf)))
+  /** @returns its path */
+  async function freshBackup(by: string): Promise<string> {
+    let path: string | undefined
+    await inTurn('backup', by, async way => {
+      path = await acts.backUp(way, dayOf)
+    })
+    if (!path) throw new BackupFailure('failed', problem?.detail ?? coded.backup.missing(folder()))
+    return path
+  }
 
   const schedule = duty(options, {
     name: 'backup-schedule',
@@ -207,15 +225,15 @@ export function createBackups(
     },
   })
   /** Runs in the background: a restored cluster may still lack a quorum, or space. */
-  const finishRestore = ({ dataDir }: OwnCluster) =>
-    void acts.finishRestore(dataDir, closing.signal).catch((error: unknown) => {
+  const finishRestore = () =>
+    void acts.finishRestore(closing.signal).catch((error: unknown) => {
       if (!closing.signal.aborted)
         log.error(
           { 'event.action': 'restore-unfinished', err: error },
           'could not finish a restore; the next start will',
         )
     })
-  if (own) finishRestore(own)
+  if (home.nodes || home.keeper) finishRestore()
   look().catch(fail)
 
   const find = (name: string): Backup => {
@@ -224,13 +242,12 @@ export function createBackups(
     return backup
   }
 
-  const ownCluster = (): OwnCluster => {
-    if (!own) throw new Refusal('NOT_OWN_CLUSTER', { runBy })
-    return own
+  const expectOwn = () => {
+    if (!home.nodes && !home.keeper) throw new Refusal('NOT_OWN_CLUSTER', { runBy: home.runBy })
   }
   const check = checkingOnce(path => acts.tryOut(path, closing.signal))
 
-  async function beginRestore(nodes: OwnCluster, wanted: Omit<ToRestore, 'checked'>): Promise<void> {
+  async function beginRestore(wanted: Omit<ToRestore, 'checked'>): Promise<void> {
     const { by: username = terminalId, folder, backup } = wanted
     const endTurn = await takeTurn(options, {
       terminalId,
@@ -242,9 +259,9 @@ export function createBackups(
     void inTurn('restore', username, async way => {
       way.onStep('checking')
       const checked = await check({ folder, name: backup.name })
-      if ((await acts.restore(way, nodes, { ...wanted, checked })) === 'prepared') return options.startAgain()
+      if ((await acts.restore(way, { ...wanted, checked })) === 'prepared') return options.startAgain()
       restoring = undefined
-      finishRestore(nodes)
+      finishRestore()
     }).finally(endTurn)
   }
 
@@ -255,6 +272,8 @@ export function createBackups(
     schedule,
     recovering,
     backUp,
+    toStick: ({ username: by }, { folder }) =>
+      orRefused(log, () => writeToStick(options, { by, folder }, () => freshBackup(by))),
     async keepIn(next) {
       wanted = next
       problem = undefined
@@ -262,26 +281,31 @@ export function createBackups(
       await look().catch(fail)
     },
     async commands({ name }) {
-      if (runBy === 'inviting-till') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
+      const { runBy } = home
+      if (runBy === 'inviting-till' || runBy === 'computers') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
       const { found } = find(name)
       const revisions = { revision: found?.revision ?? 0, seen: replica.state.revision }
       const skip = revisionsToSkip(new Date(clock.now()), revisions)
       return restoreCommands(name, await connection.care.members(), skip)
     },
-    restore: async ({ username: by }, { name }) =>
-      beginRestore(ownCluster(), { by, folder: folder(), backup: find(name) }),
+    async restore({ username: by }, { name }) {
+      expectOwn()
+      await beginRestore({ by, folder: folder(), backup: find(name) })
+    },
     restorerFor(by) {
-      const nodes = ownCluster()
+      expectOwn()
       return {
         backups: typed => orRefused(log, () => backupsAt(typed, folder())),
+        decrypt: ({ folder, name }, key) =>
+          orRefused(log, () => decryptInto(defaultFolder, join(folder, name), key)),
         preview: chosen =>
           orRefused(log, async () => {
-            const preview = await previewOf(await check(chosen), { ...nodes, log }, options)
+            const preview = await previewOf(await check(chosen), { dataDir: options.dataDir, log }, options)
             return by === undefined ? { ...preview, replaces: undefined } : preview
           }),
         async restore(chosen, restoreId) {
           const backup = await orRefused(log, () => findBackup(chosen))
-          await beginRestore(nodes, { by, folder: chosen.folder, backup, restoreId })
+          await beginRestore({ by, folder: chosen.folder, backup, restoreId })
         },
       }
     },

@@ -11,16 +11,17 @@ import { type Checked, checkReadiness } from './readiness/all-checks'
 import { lookAtComputer } from './readiness/computer'
 import { createClusterPanel } from './service'
 
+export { longestPause } from './longest-pause'
+
 export const clusterCapability = capability({
   start(terminal: Terminal & Checked & { computer: Computer; backups: Backups }) {
     const { connection, replica, ownDir, running, backups, log } = terminal
-    const { dataDir, nodes, runBy, health, status } = terminal.computer
+    const { dataDir, home, health, status } = terminal.computer
     const kept = keptIn(ownDir)
     const cluster = createClusterPanel({
       ...terminal,
       health,
-      local: nodes,
-      runBy,
+      home,
       dataDir,
       fillings: kept.fillings,
       diary: kept.diary,
@@ -37,7 +38,8 @@ export const clusterCapability = capability({
       proof: running.add(createProof({ access: () => connection.access, kept: kept.proof, log })),
     }
   },
-  duties({ cluster: { clearLeftovers }, computer: { nodes }, clock, log }) {
+  duties({ cluster: { clearLeftovers }, computer, clock, log }) {
+    const { nodes } = computer.home
     return nodes ? [keepWhole({ clearLeftovers, isNeeded: () => nodes.leftOut.length > 0, clock, log })] : []
   },
   routes(terminal): Routes<'cluster' | 'proof' | 'readiness' | 'keyspace'> {

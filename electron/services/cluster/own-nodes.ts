@@ -16,7 +16,8 @@ type WithOwnNodes = TaskOf<'stop' | 'start' | 'drill' | 'replace' | 'resize'>
  * @throws Refusal `QUORUM_AT_RISK`, `NOT_FOUND`
  */
 export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): Work {
-  const { connection, health, local, drillMs = 10_000 } = options
+  const { connection, health, drillMs = 10_000 } = options
+  const local = options.home.nodes
   const { care } = connection
 
   const nodesHere = (): LocalCluster => {

@@ -36,6 +36,7 @@ export interface ClusterPanelOptions
   closedTill(): string | undefined
   backups(): {
     lastVerified?: ClusterHealth['lastBackup']
+    stick?: { last?: { at: string } | undefined } | undefined
     nextAt?: string | undefined
     problem?: { reason: string } | undefined
   }
@@ -47,7 +48,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const { health, confirmations, clock, log } = options
   const changes = new Changes()
   const history = new History()
-  const spaceOf = watchSpace({ ...options, dataDir: options.local && options.dataDir })
+  const spaceOf = watchSpace({ ...options, dataDir: options.home.nodes && options.dataDir })
   const diary = new Diary(options)
   let task: TaskState | undefined
 
@@ -75,7 +76,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       history.note(nodes, at, clock.monotonic())
     }
     const { last, lately } = confirmations
-    const { lastVerified, nextAt, problem } = options.backups()
+    const { lastVerified, nextAt, problem, stick } = options.backups()
     return {
       at,
       nodes,
@@ -85,9 +86,10 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       ...(last && { lastWrite: { ...last, at: new Date(last.at).toISOString() } }),
       ...(lately && { confirmation: lately }),
       openBaskets: options.openBaskets(),
-      runBy: options.runBy,
+      runBy: options.home.runBy,
       task,
       lastBackup: lastVerified,
+      stickAt: stick?.last?.at,
       nextBackupAt: nextAt,
       backupsFail: problem !== undefined && problem.reason !== 'undone',
       mayMaintain: health.mayMaintain,

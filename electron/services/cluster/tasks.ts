@@ -58,7 +58,8 @@ export function createTasks(options: TaskOptions): Tasks {
   return {
     callOff: () => callOff(),
     async clearLeftovers() {
-      const { local, connection } = options
+      const { connection } = options
+      const local = options.home.nodes
       if (!local || (local.leftOut.length === 0 && !(await hasStrays(local, connection.care)))) return
       const turn = { terminalId, username: terminalId, task: 'replace', since: instantOf(clock) }
       const endTurn = await takeTurn(options, turn)

@@ -7,9 +7,7 @@ import type { Connection } from '../../cluster/model'
 export interface WorkOptions {
   connection: Connection
   health: HealthWatch
-  /** The nodes, where this application runs them. */
-  local: LocalCluster | undefined
-  runBy: RunBy
+  home: { readonly runBy: RunBy; readonly nodes?: LocalCluster | undefined }
   /** How long a node is down in a drill. */
   drillMs?: number
 }

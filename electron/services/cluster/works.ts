@@ -11,9 +11,9 @@ import type { Work, WorkOptions } from './work'
  */
 export async function workOf(task: ClusterTask, options: WorkOptions): Promise<Work> {
   if (isUpkeep(task)) return upkeep(task, options)
-  const { runBy } = options
-  // An inviting till's nodes listen only on its own computer, and that till keeps the list of them.
-  if (runBy === 'inviting-till') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
+  const { runBy } = options.home
+  // The inviting till, or the keepers, have the list of these nodes.
+  if (runBy === 'inviting-till' || runBy === 'computers') throw new Refusal('NOT_OWN_CLUSTER', { runBy })
   switch (task.task) {
     case 'add-member':
       return addMember(task, options)

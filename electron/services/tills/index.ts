@@ -4,20 +4,25 @@ import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
+import { callFormerInviter } from './former-inviter'
 import { createInvitations } from './invitations'
 import { createUpdates } from './updates'
+import { restartStops } from './updates/restart-stops'
 
-export { ownAddresses } from './invitations/own-addresses'
+export type { Invitations } from './invitations'
+export { addressNear, ownAddresses } from './invitations/own-addresses'
 
 /** `access/` also works while the cluster keeps the till out, so the application opens it before any capability. */
 export const tillsCapability = capability({
   async start(terminal: Terminal & { computer: Computer }) {
-    const { dataDir, version, nodes, status, restart } = terminal.computer
+    const { dataDir, version, home, share, stepDown, status, restart } = terminal.computer
     const kept = keptIn(dataDir)
     const invitations = createInvitations({
       ...terminal,
       namespace: terminal.connection.namespace,
-      nodes: nodes && (() => nodes.endpoints),
+      home,
+      share,
+      stepDown,
       dataDir,
       store: kept.invited,
     })
@@ -28,13 +33,13 @@ export const tillsCapability = capability({
         version,
         source: kept.updateSource,
         versionsDir: isPacked() ? versionsDir : undefined,
-        runsNodes: nodes !== undefined,
+        restartStops: () => restartStops(home.nodes !== undefined, home.keeper?.state().house),
         restart,
         onNewer: status.newerVersion,
       }),
     }
   },
-  duties: ({ updates }) => [updates],
+  duties: terminal => [terminal.updates, terminal.invitations.following, callFormerInviter(terminal)],
   routes: ({ invitations, updates }): Routes<'invitations' | 'updates'> => ({
     invitations: { ...invitations, state: (_, signal) => statesOf(invitations, signal) },
     updates: { ...updates, state: (_, signal) => statesOf(updates, signal) },

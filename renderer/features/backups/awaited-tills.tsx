@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { MissingSales } from '#shared/backups/lost-sale'
+import { useComputers } from '../../stores/computers'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
@@ -16,11 +17,12 @@ type Tills = Pick<MissingSales, 'tills'>
 
 /** Tills that have yet to report their sales. Each is awaited until an admin says that it will not come back. */
 export function AwaitedTills({ tills }: Tills) {
-  const { title, about, giveUp } = backupsText.awaited
+  const isShared = useComputers(({ house }) => house?.isShared)
+  const { title, about, aboutShared, giveUp } = backupsText.awaited
   const words = { title, done: giveUp, doubt: leftOpenText.giveUp, answers: leftOpenText.giveUpAnswers }
   return (
     <TillsCard tills={tills} step="giveUpTill" words={words}>
-      {about}
+      {isShared ? aboutShared : about}
     </TillsCard>
   )
 }

@@ -10,6 +10,7 @@ import { BackupList } from './backup-list'
 import { ByHandCard } from './by-hand-card'
 import { FolderCard } from './folder-card'
 import { LastBackup } from './last-backup'
+import { StickCard } from './stick-card'
 import { ToDecide } from './to-decide/to-decide'
 
 /** Shows whether the house could recover from a disaster, and offers the restore. */
@@ -21,7 +22,7 @@ export function BackupsPage() {
   /** A till that may not take backups needs no folder, but one that was named can be taken away. */
   const isFolderShown = !now?.isForbidden || now.nextAt !== undefined
   const close = () => setChosenName(undefined)
-  const isGuided = now?.runBy === 'this-till'
+  const isGuided = now?.runBy === 'this-till' || now?.runBy === 'computers'
   const choose = (name: string) =>
     isGuided ? setRestoreGuide({ folder: now.folder, name }) : setChosenName(name)
   return (
@@ -53,7 +54,12 @@ export function BackupsPage() {
           {chosen && !now.task ? (
             <ByHandCard key={chosen.name} backup={chosen} onClose={close} />
           ) : (
-            isFolderShown && <FolderCard now={now} />
+            isFolderShown && (
+              <div className="grid gap-3">
+                {!now.isForbidden && <StickCard stick={now.stick} />}
+                <FolderCard now={now} />
+              </div>
+            )
           )}
         </div>
       )}

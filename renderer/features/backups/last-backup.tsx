@@ -61,7 +61,18 @@ export function LastBackup({ now }: { now: BackupsState }) {
           </Callout>
         )}
         {restored && !task && !problem && isStillTold(restored.at, time) && (
-          <Callout tone="ok" title={backupsText.restored.what(when(restored.at), when(restored.takenAt))}>
+          <Callout
+            tone="ok"
+            title={
+              restored.isTakeOver
+                ? backupsText.restored.takenOver(
+                    when(restored.at),
+                    restored.terminalId,
+                    when(restored.takenAt),
+                  )
+                : backupsText.restored.what(when(restored.at), when(restored.takenAt))
+            }
+          >
             {restored.aside && (
               <span className="break-words">
                 {backupsText.restored.aside(restored.aside, restored.terminalId)}

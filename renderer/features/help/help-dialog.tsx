@@ -2,6 +2,7 @@ import { Dialog } from '@base-ui/react/dialog'
 import { type MouseEvent, useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { useDeclared } from '../../declared/features'
+import { useComputers } from '../../stores/computers'
 import { useUser } from '../../stores/session'
 import { Button } from '../../ui/button'
 import { TextField } from '../../ui/field'
@@ -28,7 +29,14 @@ export function HelpDialog() {
   const own = [...below, ...useDeclared('pages'), ...screens].find(({ path }) =>
     location.startsWith(path.replace(/\/\*\??$/, '')),
   )
-  const [first] = useState(() => spotAt((user && (helpTopic() ?? own?.help)) ?? contents))
+  const isStopped = useComputers(({ house }) => house?.stop !== undefined)
+  const [first] = useState(() =>
+    spotAt(
+      isStopped
+        ? 'operating/computers#when-selling-is-stopped'
+        : ((user && (helpTopic() ?? own?.help)) ?? contents),
+    ),
+  )
   /** Each visit, with the search that led to it. */
   const [followed, setFollowed] = useState<(Spot & { asked: string })[]>([])
   const last = followed.at(-1)

@@ -14,7 +14,8 @@ import { useNow } from '../../ui/use-now'
 
 const text = tillsText.invite
 
-const invite = async (address: string) => void (await terminal.invitations.invite({ address }))
+const invite = async (address: string, keepsData: boolean) =>
+  void (await terminal.invitations.invite({ address, keepsData }))
 const withdraw = async () => void (await terminal.invitations.withdraw({}))
 
 /** Creates the invitation code for one more till, and shows it until it is used. */
@@ -43,6 +44,7 @@ export function InviteCard({ state }: { state: InvitationsState }) {
 
 function InviteForm({ addresses }: { addresses: readonly string[] }) {
   const [chosen, setChosen] = useState<string>()
+  const [keepsData, setKeepsData] = useState(false)
   const { state, busy, run } = useAction(invite)
   // The chosen network may disappear while the form is open.
   const address = addresses.find(each => each === chosen) ?? addresses[0]
@@ -50,6 +52,21 @@ function InviteForm({ addresses }: { addresses: readonly string[] }) {
   return (
     <>
       <p className="text-ink-soft">{text.intro}</p>
+      <fieldset disabled={busy}>
+        <legend className="text-label">{text.stays}</legend>
+        {[true, false].map(answer => (
+          <label key={String(answer)} className="flex min-h-8 items-center gap-2">
+            <input
+              type="radio"
+              name="keepsData"
+              checked={keepsData === answer}
+              onChange={() => setKeepsData(answer)}
+              className="size-4 shrink-0 accent-accent-fill"
+            />
+            {answer ? text.keepsData : text.onlySells}
+          </label>
+        ))}
+      </fieldset>
       {addresses.length > 1 && (
         <Select
           label={text.address}
@@ -59,7 +76,7 @@ function InviteForm({ addresses }: { addresses: readonly string[] }) {
         />
       )}
       <FailureCallout state={state} />
-      <Button kind="primary" busy={busy} onClick={() => void run(address)}>
+      <Button kind="primary" busy={busy} onClick={() => void run(address, keepsData)}>
         {text.submit}
       </Button>
     </>

@@ -1,6 +1,7 @@
 import { KeyRound, Pencil } from 'lucide-react'
 import { useState } from 'react'
 import type { SellingTill } from '#shared/tills/invitations-contract'
+import { useComputers } from '../../stores/computers'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button, IconButton } from '../../ui/button'
@@ -45,9 +46,7 @@ export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses
             <span className="block truncate text-ink-soft text-meta">{about.join(' · ')}</span>
           )}
         </span>
-        <Tag tone={running ? 'ok' : 'neutral'}>
-          {running ? text.running : terminalId ? text.stopped : text.waiting}
-        </Tag>
+        <Presence till={till} />
         {invited && (
           <Button
             size="small"
@@ -87,4 +86,15 @@ export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses
       {terminalId && open === 'rename' && <RenameForm {...{ terminalId, name }} onEnd={end} />}
     </li>
   )
+}
+
+/** The cluster says which tills run, so during a standstill its last word is out of date. */
+function Presence({ till: { terminalId, hostedBy, running, isOwn } }: { till: SellingTill }) {
+  const house = useComputers(state => state.house)
+  if (!running) return <Tag>{terminalId ? text.stopped : text.waiting}</Tag>
+  if (isOwn || !house?.stop) return <Tag tone="ok">{text.running}</Tag>
+  const isSilent = house.computers.some(
+    ({ till, role, isOn }) => till === (hostedBy ?? terminalId) && role !== 'till' && !isOn,
+  )
+  return isSilent ? <Tag tone="danger">{text.silent}</Tag> : <Tag>{text.unknown}</Tag>
 }

@@ -1,7 +1,9 @@
+import { useComputers } from '../../stores/computers'
 import { useInvitations, useUpdates } from '../../stores/shown-states'
 import { Card } from '../../ui/card'
 import { Page } from '../../ui/page'
 import { tillsText as text } from '../../ui/text/later'
+import { VotesQuestion } from '../computers/votes-question'
 import { AnotherTillCard } from './another-till-card'
 import { InviteCard } from './invite-card'
 import { LevelCard } from './level-card'
@@ -12,8 +14,10 @@ import { UpdatesCard } from './updates-card'
 export function TillsPage() {
   const now = useInvitations()
   const updates = useUpdates()
+  const asksForVotes = useComputers(({ house }) => house?.asksForVotes && house.canSell)
   return (
     <Page title={text.title} intro={text.intro}>
+      {asksForVotes && <VotesQuestion />}
       {now && (
         <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(90)] items-start gap-2.5">
           <Card title={text.list} className="max-h-full min-h-0">

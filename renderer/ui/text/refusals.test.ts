@@ -92,6 +92,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   STORAGE_FULL: {},
   CLUSTER_REFUSED: { why: 'not-allowed' },
   CLUSTER_BUSY: { other: { username: 'ines', terminalId: 'T02', task: 'resize' } },
+  COMPUTERS_REFUSED: { reason: 'needed', detail: 'Office' },
   NODE_SILENT: { node: 'node-2' },
   NODE_EXISTS: { node: 'node-2', peerUrl: 'http://10.0.0.7:2380' },
   FOLDER_UNWRITABLE: { folder: '/media/stick' },

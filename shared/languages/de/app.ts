@@ -117,6 +117,7 @@ export const appText: Catalogue['appText'] = {
     since: at => `Seit ${at}.`,
     missing: 'Ohne Antwort:',
     needed: needed => (isOne(needed) ? 'Einer ist nötig.' : `${count(needed)} sind nötig.`),
+    resumes: 'Dann geht es von selbst weiter.',
     promise: 'Kein Verkauf geht verloren, und es geht von selbst weiter.',
     closed: terminalId => `Verkauf gestoppt: ${terminalId} wurde beendet`,
     startAgain: terminalId =>
@@ -156,9 +157,8 @@ export const appText: Catalogue['appText'] = {
       `Seit ${since}. Es ist schreibgeschützt oder defekt. Starten Sie den Computer neu, und lassen Sie es prüfen.`,
   },
   recovering: {
-    title: 'Einen Moment: Eine Sicherung wurde wiederhergestellt',
-    body: since =>
-      `Seit ${since}. Was nach der Sicherung geschah, wird zurückgeholt. Es geht von selbst weiter.`,
+    title: 'Einen Moment: Die Kassen gleichen sich ab',
+    body: since => `Seit ${since}. Die letzten Änderungen werden zurückgeholt. Es geht von selbst weiter.`,
   },
   stale: {
     title: 'Die Anzeige kann veraltet sein',

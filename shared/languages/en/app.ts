@@ -54,7 +54,7 @@ export const appText = {
     refused: 'not allowed',
     'disk-full': 'disk full',
     'disk-failed': 'disk fails',
-    recovering: 'restoring',
+    recovering: 'recovering',
     stale: 'catching up',
   } satisfies Record<TerminalStatus['phase'], string>,
   chip: {
@@ -127,6 +127,7 @@ export const appText = {
     missing: 'Missing:',
     needed: (needed: number) =>
       `${isOne(needed) ? 'One is' : `${numerals[needed] ?? count(needed)} are`} needed.`,
+    resumes: 'Selling then resumes by itself.',
     promise: 'Nothing sold is lost, and selling resumes by itself.',
     closed: (terminalId: string) => `Selling is stopped: ${terminalId} was closed`,
     startAgain: (terminalId: string) =>
@@ -166,9 +167,9 @@ export const appText = {
       `Since ${since}. It is read-only or damaged. Restart the computer, and have its disk checked.`,
   },
   recovering: {
-    title: 'One moment: a backup was restored',
+    title: 'One moment: the house is recovering',
     body: (since: string) =>
-      `Since ${since}. What was done after the backup is coming back. Selling resumes by itself.`,
+      `Since ${since}. The tills are bringing back the latest changes. Selling resumes by itself.`,
   },
   stale: {
     title: 'What you see may be out of date',

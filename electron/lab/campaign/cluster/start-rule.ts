@@ -1,5 +1,6 @@
 import { LocalClusterFailure } from '../../../cluster/local'
-import { type FoundNode, goingOnWith, type Starting, whoStarts } from '../../../cluster/local/who-starts'
+import type { ClusterNode } from '../../../cluster/local/cluster-shape'
+import { type FoundNode, type Starting, whoStarts } from '../../../cluster/local/who-starts'
 
 /** A node to start; `flags` are extra etcd flags that a mutant's rule adds. */
 export interface Beginning extends Starting {
@@ -13,7 +14,20 @@ export interface StartRule {
   goingOnWith(...decided: Parameters<typeof goingOnWith>): Beginning[]
 }
 
-/** The embedded cluster's real rule. */
+/**
+ * The node starts with just enough empty ones for a majority, which can elect no other. So its whole log survives, as in the
+ * product's rescue, and the cluster keeps its revisions for the checker.
+ */
+function goingOnWith(name: string, nodes: readonly ClusterNode[]): Starting[] {
+  const [own, others] = [nodes.filter(node => node.name === name), nodes.filter(node => node.name !== name)]
+  const beside = others.slice(0, Math.floor(nodes.length / 2))
+  return [
+    ...own.map(node => ({ node, as: 'member' as const })),
+    ...beside.map(node => ({ node, as: 'newcomer' as const })),
+  ]
+}
+
+/** The embedded cluster's real rule for who starts. */
 export const theRule: StartRule = { whoStarts, goingOnWith }
 
 /** @returns no nodes if a person has to decide */

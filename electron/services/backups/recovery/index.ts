@@ -32,7 +32,7 @@ const callsWaitMs = 5_000
 const lookAgainMs = 200
 
 export async function openRecovery(
-  options: ReplayOptions & { terminalId: string; ownDir: string },
+  options: ReplayOptions & { terminalId: string; ownDir: string; isOff?(till: string): boolean },
 ): Promise<Recovery> {
   const { connection, replica, terminalId, ownDir, log } = options
   const journal = openChangeJournal(ownDir, 'till', log)

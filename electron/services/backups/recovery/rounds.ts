@@ -17,6 +17,8 @@ const waitsAtMostMs = 20_000
 interface RoundsOptions extends ReplayOptions {
   terminalId: string
   journal: ChangeJournal
+  /** Whether a till's computer is known to be off, so that nobody need wait for it. */
+  isOff?(till: string): boolean
   /** What this process last knew of the cluster before it went back; undefined if it has started since. */
   before(): { watched: number; running: readonly string[] } | undefined
 }
@@ -51,7 +53,9 @@ export function createRounds(options: RoundsOptions) {
       ...(round?.expected ?? []),
       ...mayRun.flatMap(till => (till.hostedBy ? [] : till.terminalId)),
     ]
-    return waitedMs < waitsAtMostMs && awaited.some(till => !handedIn.includes(till))
+    return (
+      waitedMs < waitsAtMostMs && awaited.some(till => !handedIn.includes(till) && !options.isOff?.(till))
+    )
   }
 
   async function finish(reading: Reading & { era: Era }): Promise<void> {

@@ -1,6 +1,7 @@
 import { readdir, stat } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import type { BackupFile } from '#shared/backups/restoring'
+import { encryptedSuffix } from '#shared/backups/stick'
 import { Refusal } from '#shared/contract/refusals'
 import { messageIn } from '#shared/languages/coded'
 import { fileFailure } from '../../../cluster/backup/failure'
@@ -19,7 +20,7 @@ export type Offered = {
 }
 
 /**
- * What can be restored from a path that somebody typed: that file, or the folder's files that end in `.db`.
+ * What can be restored from a path that somebody typed: that file, or the folder's files that end in `.db` or `.db.age`.
  * @param usual the till's backup folder, which does not exist before its first backup
  * @throws BackupFailure
  */
@@ -34,7 +35,7 @@ export async function backupsAt(typed: string | undefined, usual: string): Promi
   })
   const backups: BackupFile[] = []
   for (const name of names) {
-    const file = name.endsWith('.db') && (await backupFileIn(path, name))
+    const file = basename(name, encryptedSuffix).endsWith('.db') && (await backupFileIn(path, name))
     if (file) backups.push(file)
   }
   return { folder: path, backups: backups.sort(newestFirst) }

@@ -16,16 +16,16 @@ import { type Laters, laterInChanges, laterInHouse, laterInSales, tally } from '
  */
 export async function previewOf(
   { house, orders, violations }: CheckedBackup,
-  { dataDir, log }: { dataDir: string; log: Log },
+  { dataDir, folder: usual, log }: { dataDir: string; folder?: string | undefined; log: Log },
   running?: Uses<'connection' | 'replica'>,
 ): Promise<RestorePreview> {
   const isForeign = running
     ? isAnotherHouse(house, marksIn(running.replica))
-    : (await belongsTo(house, join(dataDir, await lastTillFolder(dataDir)), log)) === false
+    : (await belongsTo(house, join(dataDir, await lastTillFolder(dataDir, usual)), log)) === false
   const live = isForeign ? undefined : running
   const inHouse = live && (await laterInHouse(house, live.connection).catch(unlessSilent))
 
-  const folder = await tillFolderFor(house, { dataDir, log })
+  const folder = await tillFolderFor(house, { dataDir, folder: usual, log })
   const ownDir = folder === undefined ? undefined : join(dataDir, folder)
   const ownId = ownDir && (await keptIn(ownDir).terminalId.read())
   const inJournal =

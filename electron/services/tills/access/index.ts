@@ -7,6 +7,7 @@ import { readCode } from '#shared/tills/invitation-code'
 import type { ClusterAccess } from '../../../cluster/access/model'
 import { isAdmitted, testConnection } from '../../../cluster/connection-test'
 import { clusterFolder } from '../../../data-folder'
+import { expectFreeToLeave, type Joined, joinHouse, type Keeper } from '../../../keeper'
 import type { Log } from '../../../logging/log'
 import { acceptInvitation } from './accept-invitation'
 import { completed } from './kept-credentials'
@@ -14,7 +15,7 @@ import { isKnownTo, type KnownTill } from './known-folder'
 import { refreshed, stayLetIn } from './stay-let-in'
 
 /** The non-secret details of a saved cluster. */
-interface SavedAccess extends Pick<ClusterAccess, 'endpoints' | 'namespace'> {
+interface SavedAccess extends Pick<ClusterAccess, 'endpoints' | 'namespace' | 'keeper'> {
   /** The subfolder of the data folder that holds the terminal's state for that cluster. */
   folder: string
   username?: string | undefined
@@ -39,6 +40,8 @@ export type Access = ReturnType<typeof createAccess>
 export function createAccess(options: {
   /** How to reach the cluster in use. No endpoints: the embedded cluster, which starts and stops with the terminal. */
   inUse: Reached
+  dataDir: string
+  ownKeeper(): Keeper | undefined
   /** The folder that holds the terminal's state for the cluster in use. */
   folder: string
   /** The id of the cluster in use, if this terminal knows it. */
@@ -55,16 +58,23 @@ export function createAccess(options: {
   log: Log
 }) {
   const { folder, clusterId, name, folderId, till, ownCode, store, log } = options
-  const isOwn = options.inUse.endpoints.length === 0
+  const isOwn = () => inUse.endpoints.length === 0
+  const house = () => options.ownKeeper()?.state().house
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const closing = new AbortController()
   let inUse = options.inUse
   const listeners = new Set<(access: Reached) => void>()
 
-  const known = ({ endpoints, namespace = inUse.namespace, username }: Omit<SavedAccess, 'folder'>) => ({
+  const known = ({
+    endpoints,
+    namespace = inUse.namespace,
+    username,
+    keeper,
+  }: Omit<SavedAccess, 'folder'>) => ({
     endpoints: [...endpoints],
     namespace,
     ...(username !== undefined && { username }),
+    ...(keeper !== undefined && { isShared: true as const }),
   })
   /** @param isEdit fill in missing credentials from the ones in use, if these nodes may receive them */
   const wanted = (access: WantedAccess | undefined, isEdit = false): Reached => {
@@ -80,7 +90,7 @@ export function createAccess(options: {
     const isSameInviter = hosts && inUse.hosts && credentials?.authority === inUse.credentials?.authority
     if (namespace === inUse.namespace) {
       if (id === here || isSameInviter) return folder
-      const known = isOwn ? undefined : await till()
+      const known = isOwn() ? undefined : await till()
       if (known && (await isKnownTo(given, known, log))) return folder
     }
     return clusterFolder(id, namespace)
@@ -88,11 +98,12 @@ export function createAccess(options: {
 
   /** Saves the access if a node admits this terminal and no node rules it out. */
   const save = async (given: Reached): Promise<Saved> => {
+    expectFreeToLeave(house())
     const nodes = await testConnection(given)
     const id = nodes.find(({ problem }) => !problem)?.clusterId
     if (id === undefined || !isAdmitted(nodes)) return { saved: false, nodes }
     const here = await clusterId()
-    if (isOwn && id === here) {
+    if (isOwn() && id === here) {
       const problem = { code: 'own-cluster', detail: '' } as const
       return { saved: false, nodes: nodes.map(node => ({ ...node, problem })) }
     }
@@ -119,6 +130,18 @@ export function createAccess(options: {
     for (const listener of listeners) listener(next)
   }
 
+  /** @returns undefined if no keeper made the code */
+  async function joinComputers(code: string) {
+    const read = readCode(code)
+    if (!('invitation' in read)) return undefined
+    const joined = await joinHouse(read.invitation, { ...options, keeper: inUse.keeper, house: house() })
+    if (joined && joined.keeper === inUse.keeper)
+      await options.ownKeeper()?.ask('lookAt', read.invitation.address)
+    return joined
+  }
+  const joinInviter = async (code: string) =>
+    acceptInvitation(code, { folder: name, folderId: await folderId() })
+
   return {
     /** How the cluster in use is reached now. */
     inUse: () => inUse,
@@ -126,7 +149,7 @@ export function createAccess(options: {
     async state(): Promise<AccessState> {
       const next = await store.read()
       return {
-        ...(!isOwn && { now: known({ ...inUse, username: inUse.credentials?.username }) }),
+        ...(!isOwn() && { now: known({ ...inUse, username: inUse.credentials?.username }) }),
         ...(next && { next: known(next) }),
         ...(inUse.hosts && { isInvited: true }),
         secretsKeptBy: await store.secretsKeptBy(),
@@ -143,7 +166,35 @@ export function createAccess(options: {
     async join(code: string): Promise<Saved> {
       if (isDeepStrictEqual(readCode(code), readCode(ownCode() ?? '')))
         throw new Refusal('INVITATION_UNUSABLE', { reason: 'own' })
-      return save(await acceptInvitation(code, { folder: name, folderId: await folderId() }))
+      const joined = await joinComputers(code)
+      if (!joined) return save(await joinInviter(code))
+      await queue.execute(() =>
+        store.write(joined, joined.isSameTill ? folder : clusterFolder(joined.houseId)),
+      )
+      return { saved: true, nodes: [] }
+    },
+
+    /** Like `join`, for this till's own house on another computer. The terminal must start again. */
+    async rejoin(code: string): Promise<void> {
+      const next = (await joinComputers(code)) ?? (await joinInviter(code))
+      await queue.execute(() => store.write(next, folder))
+      inUse = next
+    },
+
+    /** Saves that the cluster in use is now reached through a keeper, and switches to it once `start` has started it. */
+    async share<T>({ endpoints, namespace, keeper }: Joined, start: () => Promise<T>): Promise<T> {
+      const next = { endpoints, namespace, keeper, hosts: undefined, credentials: undefined }
+      await queue.execute(() => store.write(next, folder))
+      const started = await start()
+      await use(next)
+      return started
+    },
+
+    /** The keeper remembers the voters, so they are not saved here. */
+    followVoters(endpoints: readonly string[]): void {
+      if (isDeepStrictEqual(endpoints, inUse.endpoints)) return
+      inUse = { ...inUse, endpoints }
+      for (const listener of listeners) listener(inUse)
     },
 
     /**
@@ -168,12 +219,18 @@ export function createAccess(options: {
     onMoved: (listener: (access: Reached) => void) => void listeners.add(listener),
 
     /** Keeps an invited till's access valid while the terminal runs. */
-    stay(onShutOut: () => void) {
+    stay({ onShutOut, moveIn }: { onShutOut(): void; moveIn(joined: Joined): Promise<unknown> }) {
       const { signal } = closing
-      if (inUse.hosts) void stayLetIn({ access: () => inUse, use, onShutOut, signal, log })
+      const moveOver = async (code: string) => {
+        const joined = await joinComputers(code)
+        if (!joined) throw new Error('No keeper answers at the address in the code.')
+        await moveIn(joined)
+      }
+      if (inUse.hosts) void stayLetIn({ access: () => inUse, use, onShutOut, moveOver, signal, log })
     },
 
     async forget(): Promise<void> {
+      expectFreeToLeave(house())
       await queue.execute(() => store.remove())
       log.info({ 'event.action': 'access-forgotten' }, 'the next start uses this computer’s own cluster')
     },

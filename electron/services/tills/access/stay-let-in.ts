@@ -19,9 +19,11 @@ export async function refreshed<T extends ClusterAccess>(
   access: T,
   question: InviterQuestion,
   signal: AbortSignal,
+  onShared = () => {},
 ): Promise<T | undefined> {
   const said = await askInviter(access, question, signal)
   if (!said) return undefined
+  if (said.isShared) onShared()
   const { endpoints } = said
   const hosts = [...new Set([...said.hosts, ...(access.hosts ?? [])])].slice(0, hostsKept)
   const there = { ...access, endpoints, hosts }
@@ -42,6 +44,8 @@ export async function stayLetIn(options: {
   /** Switches to this access. */
   use(access: ClusterAccess): Promise<void>
   onShutOut(): void
+  /** Joins the house's computers with this code, which ends the need for the inviter. */
+  moveOver(code: string): Promise<void>
   signal: AbortSignal
   log: Log
 }): Promise<void> {
@@ -49,9 +53,14 @@ export async function stayLetIn(options: {
   for (let wait = true; !signal.aborted; ) {
     try {
       const known = access()
-      const next = await refreshed(known, { wait }, signal)
+      let isShared = false
+      const next = await refreshed(known, { wait }, signal, () => {
+        isShared = true
+      })
       if (!next) return onShutOut()
       if (next !== known) await use(next)
+      const offer = isShared ? await askInviter(next, { wantsCode: true }, signal) : undefined
+      if (offer?.code) return await options.moveOver(offer.code)
       wait = true
     } catch (error) {
       if (signal.aborted) return

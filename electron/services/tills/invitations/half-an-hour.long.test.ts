@@ -42,9 +42,11 @@ beforeEach(async () => {
   }
   const { replica, book } = await house.start('T01')
   const { namespace, cluster } = house
-  const nodes = () => cluster.endpoints
+  const unasked = () => Promise.reject(new Error('not asked for'))
   invitations = createInvitations({
-    nodes,
+    home: { runBy: 'this-till', nodes: cluster },
+    share: unasked,
+    stepDown: unasked,
     dataDir: 'till',
     store,
     namespace,

@@ -6,6 +6,9 @@ import { openGateway } from '../../../cluster/gateway'
 import type { InvitedRecord } from '../../../cluster/gateway/invited-record'
 import { releaseLevel } from '../../../keyspace'
 import { houseLevel, type Told, toldState } from '../../../replica'
+import type { Computer } from '../../../terminal/computer'
+import { type Duty, duty } from '../../../terminal/duty'
+import type { Home } from '../../../terminal/home'
 import { olderTills } from '../../../terminal/house-level'
 import type { Kept } from '../../../terminal/kept'
 import type { Uses } from '../../../terminal/uses'
@@ -22,24 +25,39 @@ import { vouching } from './vouching'
 export interface Invitations
   extends Told<InvitationsState>,
     Service<'invitations', 'invite' | 'withdraw' | 'renew' | 'revoke'> {
+  /** Invites for a program. @returns the code */
+  codeFor(by: string, wanted: Wanted): Promise<string>
+  /** Follows the keeper, once the computer has one. */
+  readonly following: Duty
   close(): Promise<void>
+}
+
+interface Wanted {
+  address: string
+  keepsData?: boolean | undefined
 }
 
 /** A till that is cut off asks why. Keep listening this long to answer it. */
 const farewellMs = 2_000
 
-interface InvitationsOptions extends Uses<'terminalId' | 'replica' | 'book' | 'clock' | 'log'> {
-  /** The nodes' endpoints, where this application runs them. */
-  nodes: (() => readonly string[]) | undefined
+interface InvitationsOptions
+  extends Uses<'terminalId' | 'replica' | 'book' | 'clock' | 'log'>,
+    Pick<Computer, 'share' | 'stepDown'> {
+  home: Omit<Home, 'nodes'> & { readonly nodes?: { endpoints: readonly string[] } | undefined }
   /** This terminal's data folder. */
   dataDir: string
   store: Kept<InvitedRecord>
   namespace: string
 }
 
-/** Lets tills on other computers use this computer's nodes. Listens only where a till was invited. */
+/**
+ * Lets tills on other computers use this computer's nodes. Listens only where a till was invited. Where the house's computers
+ * are the cluster, the keeper invites, and only tills of release 0.10.0 stay here.
+ */
 export function createInvitations(options: InvitationsOptions): Invitations {
-  const { nodes, dataDir, store, namespace, terminalId, replica, clock, log } = options
+  const { home, dataDir, store, namespace, terminalId, replica, clock, log } = options
+  const nodes = () => home.nodes?.endpoints ?? home.keeper?.state().endpoints.toSorted() ?? []
+  const canInvite = () => (home.nodes ?? home.keeper) !== undefined
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const inTurn = <T>(work: () => Promise<T>): Promise<T> => queue.execute(work)
   const vouch = vouching(clock)
@@ -68,11 +86,9 @@ export function createInvitations(options: InvitationsOptions): Invitations {
       release: releaseLevel,
       olderTills: olderTills(replica.state.presences),
     },
-    ...(nodes && {
-      addresses: ownAddresses(),
-      anotherTill: anotherTill(dataDir, { endpoints: nodes(), namespace }),
-    }),
-    ...inviting.state(),
+    ...(canInvite() && { addresses: ownAddresses() }),
+    ...(home.nodes && { anotherTill: anotherTill(dataDir, { endpoints: nodes(), namespace }) }),
+    ...(home.keeper?.state().inviting ?? inviting.state()),
   })
   const { set, ...told } = toldState(look())
   const tell = () => {
@@ -93,7 +109,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
   const listening = createListening({
     async open(address) {
       const record = invited.record()
-      if (!nodes || !record) throw new Error('nobody was invited')
+      if (!record) throw new Error('nobody was invited')
       return openGateway({
         address,
         ports: record.ports.slice(1),
@@ -102,7 +118,16 @@ export function createInvitations(options: InvitationsOptions): Invitations {
         authority: record.authority.certificate,
         mayEnter: shown => invited.tillWith(shown) !== undefined,
         onEnter: answers.retireBefore,
-        inviterAnswer: (shown, question) => answers.status(address, shown, question),
+        async inviterAnswer(shown, question) {
+          const answer = await answers.status(address, shown, question)
+          if (!answer) return undefined
+          const { keeper } = home
+          if (question.goesOnWith && !keeper) await options.stepDown(question.goesOnWith)
+          const code = question.wantsCode
+            ? await keeper?.ask('invite', { address, keepsData: false, isShown: false })
+            : undefined
+          return { ...answer, isShared: keeper !== undefined, code }
+        },
       })
     },
     invitedTo() {
@@ -117,7 +142,7 @@ export function createInvitations(options: InvitationsOptions): Invitations {
   })
 
   const started = inTurn(async () => {
-    if (nodes) await invited.read()
+    if (canInvite()) await invited.read()
     await listening.listen()
   })
   started.catch((error: unknown) => {
@@ -130,16 +155,53 @@ export function createInvitations(options: InvitationsOptions): Invitations {
     if (presences.size > 0 || welcome || anew) tell()
   })
 
+  const invite = (by: string, { address, keepsData = false }: Wanted, isShown: boolean) =>
+    inTurn(async () => {
+      if (!canInvite()) throw new Refusal('NOT_OWN_CLUSTER', { runBy: home.runBy })
+      if (!isOwnAddress(address)) throw new Refusal('ADDRESS_UNUSABLE', { address })
+      await started
+      if (!keepsData && !home.keeper) return inviting.invite(by, address)
+      if (isShown) await inviting.end()
+      const code = await (home.keeper ?? (await options.share(by))).ask('invite', {
+        address,
+        keepsData,
+        isShown,
+      })
+      note(by, { action: 'till-invited', detail: { address } })
+      tell()
+      return code
+    })
+
+  /** A till that has become one of the house's computers must not get in with its old certificate. */
+  async function forgetMoved(): Promise<void> {
+    const moved = home.keeper?.state().house.computers.map(({ till }) => till) ?? []
+    for (const till of told.state().tills) {
+      if (!till.invited || !till.terminalId || !moved.includes(till.terminalId)) continue
+      await invited.remove(till.invited.id)
+      listening.listenIn(farewellMs)
+    }
+  }
+
   return {
     ...told,
-    invite: ({ username }, { address }) =>
-      inTurn(async () => {
-        if (!nodes) throw new Refusal('NOT_FOUND', { what: 'node of this application', id: 'node-1' })
-        await started
-        await inviting.invite(username, address)
-      }),
+    following: duty(options, {
+      name: 'invitations',
+      does: 'follow the invitations of the keeper',
+      everyMs: 1_000,
+      async work() {
+        if (!home.keeper) return
+        tell()
+        await inTurn(forgetMoved)
+      },
+    }),
+    invite: async ({ username }, wanted) => void (await invite(username, wanted, true)),
+    codeFor: (by, wanted) => invite(by, wanted, false),
 
-    withdraw: () => inTurn(() => inviting.end()),
+    withdraw: () =>
+      inTurn(async () => {
+        await inviting.end()
+        await home.keeper?.ask('withdraw')
+      }),
 
     renew: ({ username }, { id }) =>
       inTurn(async () => {

@@ -47,8 +47,8 @@ export function createInviting(options: {
       ...(ended && { ended }),
     }),
 
-    /** Opens an invitation, replacing any open one. @throws Refusal `ADDRESS_UNUSABLE` */
-    async invite(by: string, address: string): Promise<void> {
+    /** Opens an invitation, replacing any open one. @returns its code @throws Refusal `ADDRESS_UNUSABLE` */
+    async invite(by: string, address: string): Promise<string> {
       await end()
       const record = invited.record() ?? (await firstRecord())
       const invitation: OpenInvitation = await openInvitation({
@@ -73,6 +73,7 @@ export function createInviting(options: {
       open = invitation
       note(by, { action: 'till-invited', detail: { address } })
       await onChange()
+      return invitation.code
     },
 
     end,

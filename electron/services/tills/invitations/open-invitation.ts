@@ -1,14 +1,12 @@
 import { randomBytes, X509Certificate } from 'node:crypto'
 import { Refusal } from '#shared/contract/refusals'
-import { codeOf } from '#shared/tills/invitation-code'
+import { codeOf, invitationOpenMs } from '#shared/tills/invitation-code'
 import { type ArrivalEnd, openArrival } from '../../../cluster/gateway/arrival'
 import type { InvitedRecord } from '../../../cluster/gateway/invited-record'
 import { type Clock, instantOf } from '../../../terminal/clock'
 import { whereabouts } from './own-addresses'
 import type { NewTill } from './tills'
 import type { Vouching } from './vouching'
-
-const openMs = 30 * 60_000
 
 /** An invitation that waits for its till. */
 export interface OpenInvitation {
@@ -38,7 +36,7 @@ export async function openInvitation(options: {
   const { authority, ports } = record
   const [port = 0] = ports
   const secret = randomBytes(4).toString('hex')
-  const until = clock.now() + openMs
+  const until = clock.now() + invitationOpenMs
   const close = await openArrival({
     address,
     port,
@@ -60,7 +58,7 @@ export async function openInvitation(options: {
   }).catch((error: unknown) => {
     throw new Refusal('ADDRESS_UNUSABLE', { address }, { cause: error })
   })
-  const stopClock = clock.after(openMs, () => onEnd('over'))
+  const stopClock = clock.after(invitationOpenMs, () => onEnd('over'))
   const { fingerprint256 } = new X509Certificate(authority.certificate)
   const fingerprint = fingerprint256.replaceAll(':', '').slice(0, 20).toLowerCase()
   return {

@@ -14,6 +14,13 @@ export function ownAddresses(): string[] {
 export const isOwnAddress = (address: string): boolean =>
   address.startsWith('127.') || ownAddresses().includes(address)
 
+/** This computer's address in the network of another one; by default its first. Without a network, loopback. */
+export function addressNear(other: string | undefined): string {
+  const own = other?.startsWith('127.') ? [] : ownAddresses()
+  const network = other?.replace(/\d+$/, '')
+  return own.find(address => network && address.startsWith(network)) ?? own[0] ?? '127.0.0.1'
+}
+
 /** This computer's names, which a router, the system or multicast DNS may resolve for others. */
 function ownNames(): string[] {
   const name = hostname()

@@ -9,6 +9,7 @@ import type { Kept } from '../../../terminal/kept'
 import type { Uses } from '../../../terminal/uses'
 import { installUpdate, type Update } from './install'
 import { whyNotNow } from './quiet-time'
+import type { restartStops } from './restart-stops'
 import { readRelease } from './source'
 
 export interface Updates extends Told<UpdatesState>, Service<'updates', 'lookIn' | 'install'>, Duty {}
@@ -18,14 +19,14 @@ interface UpdatesOptions extends Uses<'replica' | 'terminalId' | 'clock' | 'log'
   source: Kept<string | undefined>
   /** Where updates are unpacked; undefined where this till cannot install one. */
   versionsDir: (() => string) | undefined
-  runsNodes: boolean
+  restartStops(): ReturnType<typeof restartStops>
   onNewer(version: string | undefined): void
   restart(): void
 }
 
 /** Looks for a newer version at the start and every hour. It installs one only when an admin asks. */
 export async function createUpdates(options: UpdatesOptions): Promise<Updates> {
-  const { version, versionsDir, replica, terminalId, runsNodes, clock, log } = options
+  const { version, versionsDir, replica, terminalId, clock, log } = options
   let source = await options.source.read()
   let update: Update | undefined
   const { set, ...told } = toldState<UpdatesState>({ version, source })
@@ -66,7 +67,12 @@ export async function createUpdates(options: UpdatesOptions): Promise<Updates> {
       if (!update || !versionsDir || told.state().isInstalling) return
       const folder = versionsDir()
       set({ ...told.state(), isInstalling: true, problem: undefined })
-      const obstacle = () => whyNotNow(replica.state, runsNodes ? undefined : terminalId, clock.now())
+      const obstacle = () => {
+        const stops = options.restartStops()
+        return stops === 'majority'
+          ? stops
+          : whyNotNow(replica.state, stops === 'all' ? undefined : terminalId, clock.now())
+      }
       const problem = await installUpdate(update, folder, obstacle).catch((error: unknown) => {
         log.warn({ 'event.action': 'update-failed', err: error }, 'could not install an update')
         return 'failed' as const

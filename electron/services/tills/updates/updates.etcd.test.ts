@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import type { House } from '#shared/computers/house'
 import { keptIn } from '../../../data-folder'
 import { thisPlatform } from '../../../installation/release'
 import { noLog } from '../../../logging'
@@ -14,6 +15,7 @@ import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { held } from '../../../testing/terminal'
 import { createUpdates } from '.'
+import { restartStops } from './restart-stops'
 import { readRelease } from './source'
 
 const house = houseForEachTest()
@@ -21,7 +23,10 @@ const listOf = (version: string, name = 'new.tar') =>
   JSON.stringify({ version, archives: { [thisPlatform]: { name, sha256: 'of another file' } } })
 
 /** A till of version 0.9.0, so many minutes before the show, that looks in a folder with this list. */
-async function looking(list: string, { minutes = 600, runsNodes = false } = {}) {
+async function looking(
+  list: string,
+  { minutes = 600, runsNodes = false, computers = undefined as House | undefined } = {},
+) {
   const folder = await mkdtemp(join(tmpdir(), 'ticketcd-updates-'))
   await writeFile(join(folder, 'latest.json'), list)
   await writeFile(join(folder, 'new.tar'), 'half a download')
@@ -29,7 +34,7 @@ async function looking(list: string, { minutes = 600, runsNodes = false } = {}) 
   const showMs = Date.parse(replica.state.houses.get(smallHouse.eventId)?.event?.value.start ?? '')
   const updates = await createUpdates({
     replica,
-    runsNodes,
+    restartStops: () => restartStops(runsNodes, computers),
     terminalId: 'T01',
     version: '0.9.0',
     clock: { ...systemClock, now: () => showMs - minutes * 60_000 },
@@ -86,6 +91,22 @@ it.each([
   [false, 'damaged'],
 ])('waits for another till’s basket only if it runs the nodes (%s)', async (runsNodes, problem) => {
   const { updates, replica } = await looking(listOf('1.0.0'), { runsNodes })
+  await held(await house.start('T02'), 0)
+  await expect.poll(() => replica.state.baskets.size).toBe(1)
+  await updates.install({})
+  expect(updates.state().problem).toBe(problem)
+})
+
+it.each([
+  [1, 'damaged'],
+  [0, 'majority'],
+])('restarts one of three voters beside open baskets, while %i may fail: %s', async (mayFail, problem) => {
+  const computers = {
+    way: 'three',
+    mayFail,
+    computers: [{ isThis: true, role: 'voter', node: 'leads' }],
+  } as House
+  const { updates, replica } = await looking(listOf('1.0.0'), { computers })
   await held(await house.start('T02'), 0)
   await expect.poll(() => replica.state.baskets.size).toBe(1)
   await updates.install({})

@@ -1,5 +1,4 @@
 import { type FormEvent, useEffect, useState } from 'react'
-import { backupFolder } from '#shared/backups/backups'
 import type { BackupFile } from '#shared/backups/restoring'
 import { type Guide, setRestoreGuide } from '../../../stores/restore-guide'
 import { terminal } from '../../../transport'
@@ -11,6 +10,7 @@ import { Table } from '../../../ui/table'
 import { backupsText, restoreText } from '../../../ui/text/later'
 import { useLatest } from '../../../ui/use-latest'
 import { Found } from '../backup-list'
+import { typedPath } from '../typed-path'
 import { Frame } from './frame'
 import { useWhen } from './use-when'
 
@@ -27,10 +27,9 @@ export function ChooseStep({ folder }: Pick<Guide, 'folder'>) {
   const shown = typed ?? answer?.folder ?? ''
   function submit(event: FormEvent) {
     event.preventDefault()
-    // Windows copies a path with quotes.
-    const path = backupFolder.safeParse(shown.trim().replace(/^"(.*)"$/, '$1'))
-    setIsWrong(!path.success)
-    if (path.success) void run(path.data)
+    const path = typedPath(shown)
+    setIsWrong(!path)
+    if (path) void run(path)
   }
   return (
     <Frame stage="choose">

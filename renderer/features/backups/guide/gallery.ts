@@ -45,6 +45,10 @@ export const guideStates: Record<string, State> = {
     },
     shows: () => chosen.name,
   },
+  'restore/encrypted': {
+    ...at({ ...chosen, name: 'T01.db.age' }),
+    shows: ({ backupsText }) => backupsText.stick.isEncrypted,
+  },
   'restore/full': { ...previewing({}), shows: ({ restoreText }) => restoreText.lacks.outlooks.all.what },
   'restore/baskets-aside': {
     ...previewing({

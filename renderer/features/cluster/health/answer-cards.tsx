@@ -8,11 +8,13 @@ import {
   Server,
 } from 'lucide-react'
 import type { ClusterHealth } from '#shared/cluster/contract'
+import { useComputers } from '../../../stores/computers'
 import { useTerminal, useTimeZone } from '../../../stores/terminal'
 import { classes } from '../../../ui/classes'
 import { healthText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { type Answer, canSell, howLongConfirmed, howLongSpace, lastBackup, whatMayFail } from './answers'
+import { inComputers } from './house-answers'
 
 const grounds: Record<Answer['tone'], string> = {
   neutral: 'border-line bg-surface',
@@ -36,14 +38,20 @@ export function AnswerCards({ health }: { health: ClusterHealth }) {
   const nodesAt = useTerminal(state => state.status?.nodesAt?.terminalId)
   const now = useNow(1_000)
   const timeZone = useTimeZone()
-  const sells = canSell(health, phase, now)
+  const house = useComputers(state => state.house)
+  const ofNodes = {
+    sells: canSell(health, phase, now),
+    mayFail: whatMayFail(health, nodesAt),
+    backup: lastBackup(health, now, timeZone),
+  }
+  const { sells, mayFail, backup } = inComputers(ofNodes, house, timeZone)
   return (
     <section aria-label={healthText.answers} className="grid shrink-0 grid-cols-5 gap-2.5">
       <AnswerCard answer={sells} Icon={sells.tone === 'danger' ? CircleX : CircleCheck} isFirst />
-      <AnswerCard answer={whatMayFail(health, nodesAt)} Icon={Server} />
+      <AnswerCard answer={mayFail} Icon={Server} />
       <AnswerCard answer={howLongConfirmed(health)} Icon={Clock3} />
       <AnswerCard answer={howLongSpace(health, phase)} Icon={HardDrive} />
-      <AnswerCard answer={lastBackup(health, now, timeZone)} Icon={ArchiveRestore} />
+      <AnswerCard answer={backup} Icon={ArchiveRestore} />
     </section>
   )
 }

@@ -111,6 +111,14 @@ describe('what is to be done', () => {
     expect(toDo(health(), 'selling', nothing)).toEqual([])
   })
 
+  it('asks for a stick when no backup has left the building for a week', () => {
+    const ago = (days: number) => new Date(Date.parse(health().at) - days * 86_400_000).toISOString()
+    const lastBackup = { takenAt: ago(0), bytes: 1, keys: 1, oldestAt: ago(30) }
+    const due = (stickAt?: string) =>
+      toDo(health({ lastBackup, stickAt }), 'selling', nothing).map(({ is }) => is)
+    expect([due(), due(ago(8)), due(ago(6))]).toEqual([['stick'], ['stick'], []])
+  })
+
   it('is one press where the till runs the nodes itself', () => {
     const nodes = [node('a'), silent('b'), silent('c')]
     expect(toDo(health({ nodes }), 'no-quorum', nothing)).toMatchObject([

@@ -148,7 +148,7 @@ export function howLongSpace(
 }
 
 export function lastBackup(
-  { lastBackup, nextBackupAt, backupsFail }: ClusterHealth,
+  { lastBackup, nextBackupAt, backupsFail, stickAt }: ClusterHealth,
   now: number,
   timeZone: string,
 ): Answer {
@@ -162,11 +162,15 @@ export function lastBackup(
           tone: 'neutral',
         }
       : { question, value: text.none, evidence: `${text.noneWhy}.`, tone: 'warn' }
-  const { takenAt, bytes, keys } = lastBackup
+  const { takenAt, bytes } = lastBackup
   return {
     question,
     value: agoText(takenAt, now),
-    evidence: text.evidence(sentenceStart(dayAndTime(takenAt, now, timeZone)), bytes, keys),
+    evidence: text.evidence(
+      sentenceStart(dayAndTime(takenAt, now, timeZone)),
+      bytes,
+      stickAt && dayAndTime(stickAt, now, timeZone),
+    ),
     tone: backupsFail || now - Date.parse(takenAt) > oldBackupMs ? 'warn' : 'ok',
   }
 }

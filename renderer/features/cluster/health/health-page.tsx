@@ -1,11 +1,13 @@
 import { useEffect, useState } from 'react'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import { followCluster, useCluster } from '../../../stores/cluster'
+import { useComputers } from '../../../stores/computers'
 import { useTerminal } from '../../../stores/terminal'
 import { Chip } from '../../../ui/chip'
 import { Page } from '../../../ui/page'
 import { healthText as text } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
+import { ComputersCard } from '../../computers/computers-card'
 import { ReadyButton } from '../readiness/ready-button'
 import { AnswerCards } from './answer-cards'
 import { agoText, computersOf } from './answers'
@@ -36,6 +38,8 @@ export function HealthPage() {
 
 function Health({ health }: { health: ClusterHealth }) {
   const history = useCluster(state => state.history)
+  const house = useComputers(state => state.house)
+  const computers = house && house.way !== 'others' && <ComputersCard house={house} />
   const [isAdvanced, setIsAdvanced] = useState(false)
   return (
     <>
@@ -43,9 +47,11 @@ function Health({ health }: { health: ClusterHealth }) {
       <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(75)] gap-2.5">
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
         <section aria-label={text.nodes} tabIndex={0} className="min-h-0 overflow-auto">
-          <div className="grid justify-items-stretch gap-2.5">
+          <div className="grid grid-cols-1 gap-2.5">
+            {house?.isShared && computers}
             <DrillCard health={health} />
             <ToDoCard health={health} />
+            {!house?.isShared && computers}
             <div className="grid grid-cols-[repeat(auto-fill,minmax(--spacing(56),1fr))] items-start gap-2.5">
               {health.nodes.map(node => (
                 <NodeCard

@@ -1,4 +1,5 @@
 import type { ClusterNode, NodePoint } from '#shared/cluster/contract'
+import { useComputers } from '../../../stores/computers'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, Tag, type Tone } from '../../../ui/chip'
 import { clockTime } from '../../../ui/dates'
@@ -33,7 +34,9 @@ export function NodeCard({ node, points, isAdvanced }: NodeCardProps) {
   const { tone, state } = stateOf(node)
   const host = endpoint === undefined ? computer : new URL(endpoint).hostname
   const isHere = host === '127.0.0.1' || host === 'localhost'
-  const details = [isHere ? text.thisComputer : host, version && `etcd ${version}`]
+  // Such a house reaches every node at a local port, so neither the address nor its errors tell anything.
+  const isShared = useComputers(({ house }) => house?.isShared)
+  const details = [isShared ? undefined : isHere ? text.thisComputer : host, version && `etcd ${version}`]
   return (
     <article
       aria-label={name}
@@ -47,7 +50,11 @@ export function NodeCard({ node, points, isAdvanced }: NodeCardProps) {
         <Tag tone={tone}>{state}</Tag>
       </header>
       <p className="truncate text-ink-faint text-meta">{details.filter(Boolean).join(' · ')}</p>
-      {node.answers ? <Measured node={node} points={points} /> : <Silent {...{ node, isAdvanced }} />}
+      {node.answers ? (
+        <Measured node={node} points={points} />
+      ) : (
+        <Silent node={node} isAdvanced={isAdvanced && !isShared} />
+      )}
       {isAdvanced && <RaftFigures node={node} />}
     </article>
   )

@@ -1,9 +1,10 @@
 import type { MissingSales } from '#shared/backups/lost-sale'
+import { stickDueMs } from '#shared/backups/stick'
 import { isDiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth, ClusterTask, Finding } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
-import { findingSentence, findingText, healthText, leftOpenText } from '../../../ui/text/later'
+import { computersText, findingSentence, findingText, healthText, leftOpenText } from '../../../ui/text/later'
 import { tillName } from '../../../ui/text/lost-sales'
 import { canBeDone } from '../maintenance/tasks'
 import { foundAt, remedies } from './findings'
@@ -20,6 +21,7 @@ export interface ToDo {
     | 'reentry'
     | 'not-compared'
     | 'no-backup'
+    | 'stick'
     | `clock of ${string}`
   says: string
   next: string
@@ -47,6 +49,7 @@ export function toDo(
     ...atSaving(health, phase),
     ...atSales(missing),
     ...atBackups(health),
+    ...atStick(health),
   ]
 }
 
@@ -121,6 +124,14 @@ function atBackups({ lastBackup, nextBackupAt, backupsFail, mayMaintain }: Clust
   return [mayMaintain ? { ...item, next, page: 'backups' } : { ...item, next: healthText.onlyRoot }]
 }
 
+/** Without any stick, the week counts from the oldest backup. */
+function atStick({ at, stickAt, lastBackup, mayMaintain }: ClusterHealth): ToDo[] {
+  const isDue = Date.parse(at) - Date.parse(stickAt ?? lastBackup?.oldestAt ?? at) > stickDueMs
+  return isDue && mayMaintain
+    ? [{ is: 'stick', ...healthText.backup.stickDue, isUrgent: false, page: 'backups' }]
+    : []
+}
+
 function whatHelps(
   is: Finding['is'],
   node: string,
@@ -129,7 +140,8 @@ function whatHelps(
   const { next } = findingText[is]
   const { helps, isSafe } = remedies[is] ?? {}
   if (helps && runBy === 'inviting-till' && !canBeDone(helps, runBy)) return { next: healthText.atInviter }
-  if (!helps || (helps === 'start' && runBy === 'others')) return { next }
+  if (helps === 'replace' && runBy === 'computers') return { next: computersText.maintenance }
+  if (!helps || (helps === 'start' && !canBeDone(helps, runBy))) return { next }
   if (!mayMaintain) return { next: `${next} ${healthText.onlyRoot}` }
   if (!isSafe) return { next, page: 'maintenance' }
   return helps === 'start'

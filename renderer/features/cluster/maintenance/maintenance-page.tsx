@@ -5,7 +5,7 @@ import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { Dot, Tag } from '../../../ui/chip'
 import { Page } from '../../../ui/page'
-import { healthText, maintenanceText as text } from '../../../ui/text/later'
+import { computersText, healthText, maintenanceText as text } from '../../../ui/text/later'
 import { EventsCard } from '../health/events-card'
 import { TaskCallout } from './task-callout'
 import { TaskRow } from './task-row'
@@ -35,9 +35,11 @@ function Maintenance({ health }: { health: ClusterHealth }) {
               {text.closedWhy}
             </Callout>
           )}
-          {runBy === 'inviting-till' && (
+          {(runBy === 'inviting-till' || runBy === 'computers') && (
             <Card title={text.groups.nodes}>
-              <p className="px-4 py-2.5">{text.atInviter}</p>
+              <p className="px-4 py-2.5">
+                {runBy === 'computers' ? computersText.maintenance : text.atInviter}
+              </p>
             </Card>
           )}
           {task && <TaskCallout task={task} />}

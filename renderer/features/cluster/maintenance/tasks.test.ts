@@ -4,6 +4,7 @@ import { canBeDone, groups } from './tasks'
 it.each([
   ['this-till', ['resize', 'replace', 'stop', 'start']],
   ['inviting-till', []],
+  ['computers', []],
   ['others', ['add-member', 'remove-member']],
 ] as const)('offers for nodes run by %s: %j', (runBy, offered) => {
   expect(groups.nodes.filter(task => canBeDone(task, runBy))).toEqual(offered)

@@ -15,9 +15,11 @@ interface InUseCardProps {
 
 /** The cluster this till uses now, and the one it will use. */
 export function InUseCard({ access: { now, next }, busy, onKeep, onForget, onStartAgain }: InUseCardProps) {
-  const addresses = (of: { endpoints: string[] }) => of.endpoints.join(', ')
+  const addresses = (of: NonNullable<AccessState['now']>) =>
+    of.isShared ? text.shared : of.endpoints.join(', ')
   const isSame =
-    JSON.stringify([now?.endpoints, now?.namespace]) === JSON.stringify([next?.endpoints, next?.namespace])
+    JSON.stringify([now && addresses(now), now?.namespace]) ===
+    JSON.stringify([next && addresses(next), next?.namespace])
   return (
     <Card title={text.title} className="shrink-0">
       <div className="flex items-center gap-3 px-4 py-3">

@@ -9,17 +9,18 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { JoinForm } from '../../../ui/join-form'
 import { explain, keptOutText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
+import { AddressForm } from '../../computers/standstill/address-form'
 import { EditAccess } from './edit-access'
-import { InviterForm } from './inviter-form'
 
 /** Shown when no node lets this till in: the problem, and what the person at the till can do. */
 export function KeptOutScreen({ status }: { status: TerminalStatus }) {
   const timeZone = useTimeZone()
   const { state, answer: access } = useRead(() => terminal.access.state())
+  const isShared = access?.now?.isShared === true
 
   return (
-    <main className="grid h-full place-content-center-safe overflow-y-auto p-8">
-      <div className="grid w-240 grid-cols-2 gap-4">
+    <main className="grid h-full content-center-safe overflow-y-auto p-8">
+      <div className="mx-auto grid w-full max-w-240 grid-cols-2 gap-4">
         <header className="col-span-2 mb-2">
           <Brand />
           <h1 className="mt-6 font-bold text-[28px] leading-9 tracking-[-0.02em]">{text.title}</h1>
@@ -35,8 +36,8 @@ export function KeptOutScreen({ status }: { status: TerminalStatus }) {
         </div>
         <div className="grid content-start gap-4">
           <FailureCallout state={state} />
-          {access?.isInvited && <InviterForm />}
-          {access?.now && !access.isInvited && <EditAccess access={access} now={access.now} />}
+          {(access?.isInvited || isShared) && <AddressForm isShared={isShared} />}
+          {access?.now && !access.isInvited && !isShared && <EditAccess access={access} now={access.now} />}
         </div>
       </div>
     </main>

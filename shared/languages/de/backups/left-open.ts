@@ -6,7 +6,7 @@ const firstOf = (all: readonly string[]) =>
 
 export const leftOpenText: Catalogue['leftOpenText'] = {
   waiting: {
-    title: 'Die Bücher sind seit der Wiederherstellung unvollständig',
+    title: 'Die Bücher sind seit der Wiederherstellung oder Übernahme unvollständig',
     next: 'Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen. Über den Rest entscheidet ein Admin unter Cluster → Sicherungen.',
   },
   gaps: {
@@ -67,7 +67,7 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
 
 export const paperNumbersText: Catalogue['paperNumbersText'] = {
   title: 'Letzte Nummern auf Papier',
-  why: tills => `Eine Sicherung wurde ohne ${listOf(tills)} wiederhergestellt.`,
+  why: tills => `Das Haus hat ohne ${listOf(tills)} weitergemacht.`,
   startOrCorrect:
     'Ein ersetzter Hauptcomputer bleibt aus. Starten Sie alle anderen Kassen, oder tragen Sie höhere Nummern ein.',
   correct: 'Ändern Sie jede Nummer, die auf Papier höher ist.',
@@ -90,7 +90,7 @@ export const paperNumbersText: Catalogue['paperNumbersText'] = {
   noneHigher: 'Ist keine Nummer auf Papier höher? Die Frage kommt nur einmal.',
   higher: numbers => `Nach ${listOf(numbers)} weiterzählen? Das lässt sich nicht zurücknehmen.`,
   due: {
-    says: 'Seit der Wiederherstellung fehlen die letzten Nummern auf Papier',
+    says: 'Noch fehlen die letzten Nummern auf Papier',
     next: 'Geben Sie sie unter Kassenlade ein. Bis dahin wird keine Schicht geöffnet oder abgeschlossen.',
   },
 }

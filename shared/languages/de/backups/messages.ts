@@ -19,6 +19,9 @@ export const backup: Catalogue['messages']['backup'] = {
   damaged: path => `${path} ist beschädigt. Nutzen Sie eine andere Sicherung.`,
   needsRoot:
     'Der Cluster in dieser Sicherung hat Benutzer, und nur „root“ darf alles lesen. Melden Sie sich mit dem Passwort an, das root bei der Sicherung hatte.',
+  noStick: path =>
+    `${path} liegt auf der Festplatte dieses Computers. Stecken Sie den Stick ein, und geben Sie seinen Pfad an.`,
+  wrongKey: () => 'Dieser Schlüssel öffnet die Sicherung nicht. Prüfen Sie seine dreißig Ziffern.',
   tooSlow: path => `${path} lässt sich nicht rechtzeitig lesen.`,
   allNodesDamaged:
     'Die Daten jedes Knotens auf diesem Computer sind beschädigt. Spielen Sie eine Sicherung ein.',

@@ -14,8 +14,7 @@ export const missingText: Catalogue['missingText'] = {
   locked: 'Seit der Wiederherstellung gesperrt',
   shiftLocked: 'Diese Schicht ist seit der Wiederherstellung gesperrt. Rufen Sie einen Admin.',
   tills: names => `An ${listOf(names)} verkaufte Plätze können frei erscheinen`,
-  tillsWhy:
-    'Seit der Wiederherstellung können Verkäufe von dort fehlen. Fragen Sie vor dem Verkauf einen Admin.',
+  tillsWhy: 'Die letzten Verkäufe von dort können fehlen. Fragen Sie vor dem Verkauf einen Admin.',
   show: 'Anzeigen',
   decide: 'Entscheiden',
 }

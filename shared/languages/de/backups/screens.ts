@@ -89,6 +89,22 @@ export const backupsText: Catalogue['backupsText'] = {
     restoreOf: taken => `Sicherung von ${taken} einspielen`,
     empty: 'In diesem Ordner liegt noch keine Sicherung.',
   },
+  stick: {
+    title: 'Außer Haus',
+    about:
+      'Ein Brand trifft alle Computer. Nehmen Sie jede Woche eine verschlüsselte Sicherung auf einem USB-Stick mit.',
+    last: at => `Der letzte Stick wurde ${at} beschrieben.`,
+    field: 'Pfad des Sticks',
+    hint: 'Etwa E:\\ oder /media/anna/STICK',
+    write: 'Auf den Stick schreiben',
+    written: 'Fertig. Werfen Sie den Stick aus, und nehmen Sie ihn mit.',
+    key: 'Schlüssel Ihrer Sticks',
+    keepKey:
+      'Schreiben Sie ihn auf, und verwahren Sie ihn außer Haus, getrennt vom Stick. Ohne ihn lässt sich kein Stick öffnen.',
+    isEncrypted: 'Diese Sicherung ist verschlüsselt',
+    whereKey: 'Die dreißig Ziffern, die die Seite Sicherungen beim Beschreiben des Sticks gezeigt hat.',
+    open: 'Sicherung öffnen',
+  },
   folder: {
     title: 'Wo und wann',
     field: 'Ordner',
@@ -98,7 +114,7 @@ export const backupsText: Catalogue['backupsText'] = {
     named: 'Diese Kasse sichert den Cluster stündlich und am Ende jedes Geschäftstags.',
     none: 'Ein anderer Computer betreibt den Cluster. Wählen Sie einen Ordner, dann sichert diese Kasse ihn stündlich.',
     restoredThere:
-      'Sicherungen spielen Sie an der Kasse ein, die diese eingeladen hat: Sie betreibt den Cluster.',
+      'Sicherungen spielen Sie an der Kasse ein, die diese eingeladen hat. Ist jener Computer defekt oder weg, bietet diese Kasse es an, solange der Verkauf steht.',
     kept: 'Aufbewahrt: die letzten 24, dann 14 Tage lang eine pro Tag und 8 Wochen lang eine pro Woche.',
     elsewhere:
       'Nutzen Sie möglichst ein anderes Laufwerk: Eine Sicherung auf diesem Computer geht mit ihm verloren.',
@@ -116,6 +132,7 @@ export const backupsText: Catalogue['backupsText'] = {
   },
   restored: {
     what: (at, taken) => `Wiederhergestellt ${at} aus der Sicherung von ${taken}`,
+    takenOver: (at, terminalId, until) => `${terminalId} hat ${at} übernommen, mit allem bis ${until}`,
     aside: (path, terminalId) =>
       `Die Daten, die ${terminalId} vor der Wiederherstellung hatte, liegen in ${path}. Löschen Sie sie, wenn Sie sie nicht mehr brauchen.`,
   },
@@ -123,6 +140,8 @@ export const backupsText: Catalogue['backupsText'] = {
     title: 'Kassen, deren Verkäufe fehlen könnten',
     about:
       'Der Cluster hat Verkäufe verloren, und diese Kassen haben ihre noch nicht abgeglichen: Plätze können frei erscheinen. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben, sonst verkauft er dieselben Plätze: Drücken Sie „Sie kommt nicht wieder“. Starten Sie die anderen Kassen; jede listet hier auf, was fehlt.',
+    aboutShared:
+      'Das Haus hat ohne diese Kassen weitergemacht: Dort verkaufte Plätze können frei erscheinen. Verbinden Sie jede mit dem Netzwerk, und schalten Sie sie ein, während der Hauptcomputer läuft: Sie tritt wieder bei und bringt ihre Verkäufe mit.',
     giveUp: 'Sie kommt nicht wieder',
   },
 }

@@ -8,7 +8,7 @@ const again = (where: string) => `Sehen Sie unter ${where} nach, und ${repeat}`
 export const toDecideText: Catalogue['toDecideText'] = {
   title: 'Noch zu entscheiden',
   about: n =>
-    `Dies geschah nach der Sicherung und ist nicht zurückgekommen: ${counted(n, 'Eintrag', 'Einträge')}.`,
+    `Dies geschah vor der Wiederherstellung oder Übernahme und ist nicht zurückgekommen: ${counted(n, 'Eintrag', 'Einträge')}.`,
   nothing: 'Es ist nichts mehr zu entscheiden.',
   looking: 'Es wird geprüft, was zurückkommen kann…',
   facts: {

@@ -40,15 +40,15 @@ export const healthText: Catalogue['healthText'] = {
     unconfirmed: `Die Knoten bestätigen nicht rechtzeitig. ${safe}`,
     noQuorum: (answering, all, needed) =>
       isOne(all)
-        ? `Der einzige Knoten antwortet nicht. ${safe}`
-        : `${count(answering)} von ${nodes(all)} ${isOne(answering) ? 'antwortet' : 'antworten'}; ${needed} sind nötig. ${safe}`,
+        ? 'Der einzige Knoten antwortet nicht.'
+        : `${count(answering)} von ${nodes(all)} ${isOne(answering) ? 'antwortet' : 'antworten'}; ${needed} sind nötig.${answering > 0 ? ` ${safe}` : ''}`,
     notReached:
       'Kein Knoten, dessen Adresse diese Kasse kennt, bestätigt Verkäufe. Andere Kassen verkaufen vielleicht noch: Ergänzen Sie die Knoten unter Zugang.',
     'kept-out': 'Diese Kasse wurde ausgesperrt. Andere Kassen verkaufen vielleicht noch.',
     full: `Der Cluster ist voll. ${safe}`,
     corrupt: `Die Daten eines Knotens sind beschädigt. ${safe}`,
     refused: `Der Cluster lässt diese Kasse nicht speichern. ${safe}`,
-    recovering: 'Was nach der Sicherung geschah, wird zurückgeholt. Es geht von selbst weiter.',
+    recovering: 'Die Kassen holen die letzten Änderungen zurück. Es geht von selbst weiter.',
     electing: 'Die Knoten wählen einen Leitknoten; Verkäufe warten darauf.',
     unknown: 'Der erste Schreibtest läuft.',
   },
@@ -99,8 +99,12 @@ export const healthText: Catalogue['healthText'] = {
     next: 'Sichern Sie jetzt. Sie können weiter verkaufen.',
     soon: 'Noch keine',
     soonWhy: at => `Die erste entsteht automatisch um ${at}.`,
-    evidence: (at, size, keys) =>
-      `${at}, ${bytes(size)}. Testweise wiederhergestellt: Alle ${count(keys)} Werte stimmen.`,
+    evidence: (at, size, onStick) =>
+      `${at}, ${bytes(size)}, geprüft. ${onStick ? `Zuletzt außer Haus: ${onStick}.` : 'Keine liegt außer Haus.'}`,
+    stickDue: {
+      says: 'Seit einer Woche hat keine Sicherung das Haus verlassen',
+      next: 'Ein Brand würde alles vernichten. Schreiben Sie eine Sicherung auf einen Stick, und nehmen Sie ihn mit.',
+    },
   },
   toDo: 'Jetzt zu tun',
   startNext: 'Sobald er wieder läuft, kopiert er das Verpasste von den anderen. Kein Verkauf geht verloren.',

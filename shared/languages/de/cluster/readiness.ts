@@ -49,7 +49,7 @@ const stoppedStates: Record<string, { says: string; next: string }> = {
     next: healthText.ownDisk['disk-failed'].next,
   },
   recovering: {
-    says: 'Kurz kein Verkauf möglich: Eine Sicherung wurde wiederhergestellt',
+    says: 'Kurz kein Verkauf möglich: Die Kassen gleichen sich ab',
     next: healthText.canSell.recovering,
   },
   refused: {

@@ -76,7 +76,7 @@ export const callSentences: Sentences<typeof callRefusals> = {
   NO_QUORUM: ({ isRecovering }) =>
     isRecovering
       ? says(
-          'Eine Sicherung wurde wiederhergestellt, und die Kassen holen zurück, was seitdem geschah.',
+          'Die Kassen holen nach einer Wiederherstellung oder Übernahme die letzten Änderungen zurück.',
           'Nichts wurde geändert. Versuchen Sie es in einer halben Minute noch einmal.',
         )
       : says(

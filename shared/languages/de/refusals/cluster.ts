@@ -38,7 +38,9 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
   NOT_OWN_CLUSTER: ({ runBy }) =>
     says(
       'Diese Kasse betreibt den Cluster nicht.',
-      `${unchanged} Tun Sie das an der Kasse, die ${runBy === 'inviting-till' ? 'diese eingeladen hat' : 'ihn betreibt, oder an den Computern seiner Knoten'}.`,
+      runBy === 'computers'
+        ? `${unchanged} Die Computer des Hauses betreiben ihn gemeinsam: Ändern Sie sie unter Cluster → Zustand.`
+        : `${unchanged} Tun Sie das an der Kasse, die ${runBy === 'inviting-till' ? 'diese eingeladen hat' : 'ihn betreibt, oder an den Computern seiner Knoten'}.`,
     ),
   NOT_BROUGHT_BACK: () =>
     says(

@@ -4,6 +4,7 @@ import { audienceSentences } from './audience'
 import { callSentences } from './base'
 import { clusterSentences } from './cluster'
 import { codeSentences } from './codes'
+import { computersSentences } from './computers'
 import { peopleSentences } from './customers'
 import { drawerSentences } from './drawers'
 import { eventSentences } from './events'
@@ -20,6 +21,7 @@ export const refusalText: Sentences<typeof refusals> = {
   ...callSentences,
   ...clusterSentences,
   ...codeSentences,
+  ...computersSentences,
   ...drawerSentences,
   ...eventSentences,
   ...hallSentences,

@@ -9,6 +9,7 @@ export const accessText: Catalogue['accessText'] = {
   inUse: {
     title: 'In Gebrauch',
     own: 'Der eigene Cluster dieses Computers',
+    shared: 'Die Computer des Hauses',
     as: username => `angemeldet als ${username}`,
     same: 'Er gilt auch nach einem Neustart.',
     next: addresses => `Nach einem Neustart: ${addresses}.`,

@@ -4,7 +4,7 @@ import { count } from '../format'
 export const joinText: Catalogue['joinText'] = {
   title: 'Laufenden Kassen beitreten',
   code: 'Einladungscode',
-  hint: 'Ein Admin erstellt ihn an der ersten Kasse unter Cluster → Kassen.',
+  hint: 'Ein Admin erstellt ihn unter Cluster → Kassen, an einem Computer mit den Daten.',
   submit: 'Beitreten',
   joined: 'Diese Kasse ist beigetreten.',
   restart: 'Starten Sie sie neu, um mit den anderen zu verkaufen.',

@@ -2,7 +2,7 @@ import type { Catalogue } from '../..'
 
 export const keptOutText: Catalogue['keptOutText'] = {
   title: 'Diese Kasse erreicht ihren Cluster nicht',
-  since: at => `Seit ${at}. Sie versucht es weiter und fährt von selbst fort. Ihre Verkäufe sind sicher.`,
+  since: at => `Seit ${at}. Sie versucht es weiter und fährt von selbst fort.`,
   nodes: 'Was nicht stimmt',
   code: 'Mit neuem Code verbinden',
   inviter: {

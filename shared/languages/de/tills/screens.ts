@@ -10,6 +10,8 @@ export const tillsText: Catalogue['tillsText'] = {
   running: 'läuft',
   version: (version = '0.3.0 oder älter') => `Version ${version}`,
   stopped: 'läuft nicht',
+  unknown: 'unbekannt',
+  silent: 'antwortet nicht',
   waiting: 'eingeladen, noch nicht gestartet',
   invited: when => `eingeladen ${when}`,
   renewing: 'erhält ein neues Zertifikat, sobald sie läuft',
@@ -60,9 +62,12 @@ export const tillsText: Catalogue['tillsText'] = {
     title: 'Kasse einladen',
     intro:
       'Eine Kasse auf einem anderen Computer im Netzwerk kann verschlüsselt über diese verkaufen. Sie braucht einen Code, der für eine Kasse und eine halbe Stunde gilt.',
+    stays: 'Bleibt dieser Computer im Haus, am Kabel? Dann hält er eine Kopie von allem.',
+    keepsData: 'Ja, der neue Computer hält eine Kopie',
+    onlySells: 'Nein, er verkauft nur',
     address: 'Adresse dieses Computers',
     submit: 'Code erstellen',
-    elsewhere: 'Kassen laden Sie am Computer mit den Knoten ein: Öffnen Sie diese Seite dort.',
+    elsewhere: 'Kassen laden Sie an einem Computer ein, der die Daten hält: Öffnen Sie diese Seite dort.',
     noNetwork:
       'Dieser Computer hat kein Netzwerk. Verbinden Sie ihn zuerst mit dem Netzwerk der anderen Kassen.',
     code: 'Code',

@@ -32,7 +32,7 @@ export const start: Catalogue['messages']['start'] = {
     'Dieser Benutzer hat keinen persönlichen Ordner: Setzen Sie HOME, oder nennen Sie Ordner in TICKETCD_DATA_DIR und TICKETCD_CACHE_DIR.',
   writtenByNewer: path =>
     `${path} stammt von einer neueren Version dieses Programms. Installieren Sie diese oder eine spätere. Löschen oder verschieben Sie nichts im Datenordner: Er ist nicht beschädigt.`,
-  recovering: 'Was seit der Sicherung geschah, wird zurückgeholt',
+  recovering: 'Die letzten Änderungen werden zurückgeholt',
   houseIsNewer:
     'Dieses Haus braucht eine neuere Version des Programms. Installieren Sie die Version der anderen Kassen. Lassen Sie den Datenordner, wie er ist.',
   runsTwice: (till, folder) =>

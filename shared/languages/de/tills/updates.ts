@@ -19,6 +19,10 @@ export const updatesText: Catalogue['updatesText'] = {
       what: 'Dort liegt keine lesbare Datei „latest.json“',
       next: 'Kopieren Sie sie mit den Paketen dorthin.',
     },
+    majority: {
+      what: 'Nicht installiert: Der Verkauf würde stillstehen',
+      next: 'Warten Sie, bis die beiden anderen Computer mit Stimme laufen.',
+    },
     baskets: {
       what: 'Nicht installiert: Warenkörbe sind offen',
       next: 'Versuchen Sie es, wenn niemand verkauft und nichts geparkt ist.',

@@ -7,7 +7,7 @@ const firstOf = (all: readonly string[]) =>
 /** What a restore has left open, for the day, the audit and the health page. */
 export const leftOpenText = {
   waiting: {
-    title: 'The books are not complete since the restore',
+    title: 'The books are not complete since the restore or take-over',
     next: 'Keep a main computer that was replaced switched off. Start every other till. An admin decides about the rest under Cluster → Backups.',
   },
   gaps: {
@@ -69,7 +69,7 @@ export const leftOpenText = {
 /** The question for the last numbers on paper. */
 export const paperNumbersText = {
   title: 'Last numbers on paper',
-  why: (tills: readonly string[]) => `A backup was restored without ${listOf(tills)}.`,
+  why: (tills: readonly string[]) => `The house went on without ${listOf(tills)}.`,
   startOrCorrect:
     'Keep a replaced main computer off. Start every other till, or correct each number that is higher on paper.',
   correct: 'Correct each number that is higher on paper.',
@@ -91,7 +91,7 @@ export const paperNumbersText = {
   noneHigher: 'Is no number higher on paper? You are asked only once.',
   higher: (numbers: readonly string[]) => `Go on after ${listOf(numbers)}? This cannot be undone.`,
   due: {
-    says: 'The last numbers on paper have not been entered since the restore',
+    says: 'The last numbers on paper have not been entered yet',
     next: 'Enter them under Drawer. Until then no shift opens or closes.',
   },
 }

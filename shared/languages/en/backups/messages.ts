@@ -18,6 +18,8 @@ export const backup = {
   damaged: (path: string) => `${path} is damaged. Use another backup.`,
   needsRoot:
     'The cluster in this backup has users, and only its user “root” may read all of it. Sign in with the name and password that root had when the backup was taken.',
+  noStick: (path: string) => `${path} is on this computer’s own disk. Plug the stick in, and enter its path.`,
+  wrongKey: () => 'This key does not open the backup. Check its thirty digits.',
   tooSlow: (path: string) => `${path} cannot be read in time.`,
   allNodesDamaged: 'The data of every node on this computer is damaged. Restore a backup instead.',
 }

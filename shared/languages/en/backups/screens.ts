@@ -94,6 +94,21 @@ export const backupsText = {
     empty: 'There is no backup in this folder yet.',
   },
 
+  stick: {
+    title: 'Outside the building',
+    about: 'One fire takes all computers. Once a week, take an encrypted backup home on a USB stick.',
+    last: (at: string) => `The last stick was written ${at}.`,
+    field: 'Path of the stick',
+    hint: 'Such as E:\\ or /media/anna/STICK',
+    write: 'Write to the stick',
+    written: 'Written. Eject the stick, and take it home.',
+    key: 'Key of your sticks',
+    keepKey:
+      'Write it down, and keep it outside the building, apart from the stick. Without it, nobody can restore from a stick.',
+    isEncrypted: 'This backup is encrypted',
+    whereKey: 'The thirty digits that the page Backups showed when the stick was written.',
+    open: 'Open the backup',
+  },
   folder: {
     title: 'Where and when',
     field: 'Folder',
@@ -102,7 +117,8 @@ export const backupsText = {
     own: 'This till runs the cluster, so it backs it up every hour and at the end of each business day.',
     named: 'This till backs up the cluster every hour and at the end of each business day.',
     none: 'Another computer runs the cluster. Choose a folder, and this till backs it up every hour.',
-    restoredThere: 'To restore a backup, go to the till that invited this one: it runs the cluster.',
+    restoredThere:
+      'To restore a backup, go to the till that invited this one. If that computer is broken or gone, this till offers the restore while selling is stopped.',
     kept: 'Kept: the last 24, then one per day for 14 days, and one per week for 8 weeks.',
     elsewhere: 'Use another disk if you can: a backup on this computer is lost with it.',
     save: 'Save',
@@ -121,6 +137,8 @@ export const backupsText = {
 
   restored: {
     what: (at: string, taken: string) => `Restored ${at} from the backup of ${taken}`,
+    takenOver: (at: string, terminalId: string, until: string) =>
+      `${terminalId} took over ${at}, with everything until ${until}`,
     aside: (path: string, terminalId: string) =>
       `What ${terminalId} had before the restore is kept in ${path}. Delete it when you no longer need it.`,
   },
@@ -129,6 +147,8 @@ export const backupsText = {
     title: 'Tills that may have lost sales',
     about:
       'The cluster lost sales, and these tills have not compared what they sold: their places may look free. Keep a main computer that was replaced switched off, or it will sell the same places: press “It will not come back”. Start the others, and each lists here what is missing.',
+    aboutShared:
+      'The house went on without these tills, so places that they sold may look free. Connect each to the network, and switch it on while the main computer runs: it joins again, and brings back what it sold.',
     giveUp: 'It will not come back',
   },
 }

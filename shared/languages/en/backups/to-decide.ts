@@ -9,7 +9,7 @@ const again = (where: string) => `Check it under ${where}, and make the change a
 export const toDecideText = {
   title: 'Left to decide',
   about: (n: number) =>
-    `This was done after the backup, and has not come back: ${counted(n, 'entry', 'entries')}.`,
+    `This was done before the restore or take-over, and has not come back: ${counted(n, 'entry', 'entries')}.`,
   nothing: 'Nothing is left to decide.',
   looking: 'Checking what can come back…',
   facts: {

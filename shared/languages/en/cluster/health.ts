@@ -35,15 +35,15 @@ export const healthText = {
     unconfirmed: 'The nodes do not confirm in time. Everything sold so far is safe.',
     noQuorum: (answering: number, all: number, needed: number) =>
       isOne(all)
-        ? 'The only node does not answer. Everything sold so far is safe.'
-        : `${count(answering)} of ${nodes(all)} ${isOne(answering) ? 'answers' : 'answer'}; ${needed} are needed. Everything sold so far is safe.`,
+        ? 'The only node does not answer.'
+        : `${count(answering)} of ${nodes(all)} ${isOne(answering) ? 'answers' : 'answer'}; ${needed} are needed.${answering > 0 ? ' Everything sold so far is safe.' : ''}`,
     notReached:
       'No node that this till knows the address of confirms a sale. Other tills may still sell: add the other nodes under Access.',
     'kept-out': 'This till was shut out of its cluster. Other tills may still sell.',
     full: 'The cluster is full. Everything sold so far is safe.',
     corrupt: 'A node’s data is damaged. Everything sold so far is safe on the others.',
     refused: 'The cluster does not let this till save. Everything sold so far is safe.',
-    recovering: 'What was done after the backup is coming back. Selling resumes by itself.',
+    recovering: 'The tills are bringing back the latest changes. Selling resumes by itself.',
     electing: 'The nodes are choosing a leader; sales wait for it.',
     unknown: 'The first test write is in progress.',
   },
@@ -93,8 +93,12 @@ export const healthText = {
     next: 'Take one now. You can keep selling.',
     soon: 'Not yet',
     soonWhy: (at: string) => `The first one is taken automatically at ${at}.`,
-    evidence: (at: string, size: number, keys: number) =>
-      `${at}, ${bytes(size)}. Restored as a test: all ${count(keys)} values are correct.`,
+    evidence: (at: string, size: number, onStick: string | undefined) =>
+      `${at}, ${bytes(size)}, verified. ${onStick ? `Last one for outside: ${onStick}.` : 'None has left the building.'}`,
+    stickDue: {
+      says: 'No backup has left the building for a week',
+      next: 'One fire would take everything. Write a backup to a stick, and take it home.',
+    },
   },
 
   toDo: 'To do now',

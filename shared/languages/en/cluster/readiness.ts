@@ -58,7 +58,7 @@ const stoppedStates: Record<string, { says: string; next: string }> = {
     next: healthText.ownDisk['disk-failed'].next,
   },
   recovering: {
-    says: 'Nothing can be sold for a moment: a backup was restored',
+    says: 'Nothing can be sold for a moment: the house is recovering',
     next: healthText.canSell.recovering,
   },
   refused: {

@@ -31,7 +31,7 @@ export const callSentences: Sentences<typeof callRefusals> = {
   NO_QUORUM: ({ isRecovering }) =>
     isRecovering
       ? {
-          what: 'A backup was restored, and the tills are bringing back what was done since.',
+          what: 'The tills are bringing back the latest changes, after a restore or a take-over.',
           next: 'Nothing was changed. Try again in half a minute.',
         }
       : {

@@ -57,7 +57,9 @@ export const clusterSentences: Sentences<typeof clusterRefusals> = {
     next:
       runBy === 'inviting-till'
         ? 'Nothing was changed. Do this on the till that invited this one.'
-        : 'Nothing was changed. Do this at the till that runs it, or on the computers of its nodes.',
+        : runBy === 'computers'
+          ? 'Nothing was changed. The house’s computers run it together: change them under Cluster → Health.'
+          : 'Nothing was changed. Do this at the till that runs it, or on the computers of its nodes.',
   }),
   NOT_BROUGHT_BACK: () => ({
     what: 'This cannot be recovered as things are now.',

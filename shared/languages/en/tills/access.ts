@@ -9,6 +9,7 @@ export const accessText = {
   inUse: {
     title: 'In use',
     own: 'This computer’s own cluster',
+    shared: 'The computers of the house',
     as: (username: string) => `signed in as ${username}`,
     same: 'It is also used after a restart.',
     next: (addresses: string) => `After a restart: ${addresses}.`,

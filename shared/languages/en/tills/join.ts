@@ -3,7 +3,7 @@ import { count, isOne } from '../format'
 export const joinText = {
   title: 'Join tills that are already selling',
   code: 'Invitation code',
-  hint: 'An admin creates it on the first till, under Cluster → Tills.',
+  hint: 'An admin creates it at a computer that keeps the data, under Cluster → Tills.',
   submit: 'Join',
   joined: 'This till has joined.',
   restart: 'Restart it to sell with the others.',

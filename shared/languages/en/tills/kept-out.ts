@@ -1,6 +1,6 @@
 export const keptOutText = {
   title: 'This till cannot reach its cluster',
-  since: (at: string) => `Since ${at}. It keeps trying and continues by itself. What it sold is safe.`,
+  since: (at: string) => `Since ${at}. It keeps trying and continues by itself.`,
   nodes: 'What is wrong',
   code: 'Connect with a new code',
 

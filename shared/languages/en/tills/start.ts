@@ -30,7 +30,7 @@ export const start = {
     'This user has no home folder: set HOME, or name folders in TICKETCD_DATA_DIR and TICKETCD_CACHE_DIR.',
   writtenByNewer: (path: string) =>
     `${path} was written by a newer version of this application. Install that version or a later one. Do not delete or move anything in the data folder: it is not damaged.`,
-  recovering: 'Bringing back what was done since the backup',
+  recovering: 'Bringing back the latest changes',
   houseIsNewer:
     'This house needs a newer version of the application. Install the version that its other tills have. Keep the data folder as it is.',
   runsTwice: (till: string, folder: string) =>

@@ -17,6 +17,10 @@ export const updatesText = {
       what: 'There is no readable latest.json there',
       next: 'Copy it there together with the packages.',
     },
+    majority: {
+      what: 'Not installed: selling would stop',
+      next: 'Wait until the other two computers with a vote are running.',
+    },
     baskets: {
       what: 'Not installed: baskets are open',
       next: 'Try again when nobody is selling and nothing is put aside.',

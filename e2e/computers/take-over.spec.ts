@@ -1,0 +1,99 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import type { Page } from '@playwright/test'
+import { expectAccessible } from '../drivers/accessible'
+import { inviteOnLoopback } from '../drivers/invite'
+import type { Till } from '../drivers/till'
+import { expect, test } from '../fixtures'
+import { CounterPage } from '../pages/counter-page'
+import { demoPassword, SignInPage } from '../pages/sign-in-page'
+
+const patiently = { timeout: 60_000 }
+
+const open = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).first().click()
+
+/** Ends the till, and the background process that would keep its node running. */
+async function cutPower(till: Till): Promise<void> {
+  const folder = join(till.dataDir, 'computers')
+  const runs = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+    path => basename(path) === 'run.json',
+  )
+  const pids: number[] = runs.map(path => JSON.parse(readFileSync(join(folder, path), 'utf8')).pid)
+  for (const pid of pids) process.kill(pid, 'SIGKILL')
+  await till.kill()
+}
+
+async function sellOne(page: Page): Promise<string> {
+  const counter = new CounterPage(page)
+  await open(page, 'Counter')
+  await counter.openEvent('The Big Céilí')
+  await page.keyboard.press('F1')
+  await page.keyboard.press('Enter')
+  return counter.orderNumber()
+}
+
+test('a second computer keeps a copy, and a manager takes over there when the main one dies', async ({
+  startTill,
+}) => {
+  test.setTimeout(300_000)
+  const main = await startTill({ demo: true, nodes: 1 })
+  const office = await main.openWindow()
+  await new SignInPage(office).signInAs('admin')
+  await open(office, 'Cluster')
+  await expect(office.getByText(/^All data is on one computer/)).toBeVisible()
+  await open(office, 'Invite a computer')
+  await office.getByRole('button', { name: 'Rename T01' }).click()
+  await office.getByRole('textbox', { name: 'Name' }).fill('Office')
+  await office.keyboard.press('Enter')
+  await expect(office.getByText('Office', { exact: true })).toBeVisible()
+  const code = await inviteOnLoopback(main, office, { keepsData: true })
+
+  const page = await (await startTill({ nodes: 1 })).openWindow()
+  await page.getByLabel('Invitation code').fill(code)
+  await page.keyboard.press('Enter')
+  await new SignInPage(page).signInAs('admin')
+  const soldAtOffice = await sellOne(office)
+  await open(page, 'Cluster')
+  const officeTile = page.getByRole('listitem', { name: 'Office' })
+  const ownTile = page.getByRole('listitem').filter({ hasText: '· this one' })
+
+  await test.step('the picture shows both, and a drill at the copy shows the pause', async () => {
+    await expect(page.getByText(/^Office is the main computer/)).toBeVisible(patiently)
+    await expect(officeTile).toContainText('Its node leads')
+    await ownTile.getByRole('button').click()
+    await page.getByRole('button', { name: 'Practise a failure' }).click()
+    await expectAccessible(page)
+    await page.getByRole('button', { name: 'Stop it now' }).click()
+    await expect(page.getByText(/is back. The longest pause in selling was/)).toBeVisible(patiently)
+    await expect(ownTile).toContainText('Has everything')
+  })
+
+  await test.step('the copy names the dead computer, and promises nothing', async () => {
+    await cutPower(main)
+    await expect(page.getByRole('alert').filter({ hasText: 'Switch on Office.' })).toBeVisible(patiently)
+    await expect(officeTile).toContainText('Does not answer')
+    await expect(page.locator('body')).not.toContainText(/is safe|UNAVAILABLE/)
+  })
+
+  await test.step('only a manager takes over', async () => {
+    await page.getByRole('button', { name: 'Office is broken or gone…' }).click()
+    const unlock = async (username: string, password: string) => {
+      await page.getByLabel('Username').fill(username)
+      await page.getByLabel('Password').fill(password)
+      await page.keyboard.press('Enter')
+    }
+    await unlock('nora', demoPassword.cashier)
+    await expect(page.getByText('No manager or admin has this name and password.')).toBeVisible()
+    await unlock('aoife', demoPassword.manager)
+    await page.getByRole('button', { name: 'Office is off: go on here' }).click()
+    await expect(ownTile).toContainText('Its node leads', patiently)
+    await expect(page.getByText(/^A test write was confirmed/)).toBeVisible(patiently)
+  })
+
+  await open(page, 'Backups')
+  await expect(page.getByText(/^T\d\d took over today/)).toBeVisible()
+  expect(await sellOne(page)).not.toMatch(/^T01/)
+  await page.keyboard.press('Control+k')
+  await page.keyboard.type(soldAtOffice)
+  await expect(page.getByRole('option').filter({ hasText: soldAtOffice })).toBeVisible()
+})

@@ -1,0 +1,59 @@
+import { resizeCluster } from '../cluster/local'
+import { followKeeper, foundHouse, type Joined, type Keeper } from '../keeper'
+import type { Access } from '../services/tills/access'
+import type { Terminal } from '../terminal/capability'
+import { instantOf } from '../terminal/clock'
+import { takeTurn } from '../terminal/cluster-turn'
+import type { Running } from '../terminal/running'
+import { statesOf } from '../terminal/states'
+import type { FoundCluster } from './find-cluster'
+import type { AppOptions } from './options'
+
+type Options = AppOptions & { cluster: FoundCluster; access: Access; signal: AbortSignal }
+
+/** The first computer's node is back long before this. */
+const sellsWithinMs = 30_000
+
+export async function untilSelling(keeper: Keeper, signal: AbortSignal): Promise<void> {
+  for await (const { house } of statesOf(keeper, signal)) if (house.canSell) return
+}
+
+/** Keeps the till's endpoints those of the voters, with the leader's first. */
+export async function followVoters(keeper: Keeper, { access, signal }: Options): Promise<void> {
+  for await (const { endpoints } of statesOf(keeper, signal)) access.followVoters(endpoints)
+}
+
+/** Makes a till that sells one of its house's computers. Its pages, sessions and baskets stay. */
+export async function moveIn(joined: Joined, options: Options, running: Running): Promise<Keeper> {
+  const { cluster, access } = options
+  const keeper = await access.share(joined, async () => {
+    const keeper = await followKeeper({ ...options, keeper: joined.keeper, stays: options.hasWindow })
+    // It ends after the terminal, which needs it to sign off.
+    running.atLast(keeper.close)
+    const { nodes } = cluster
+    Object.assign(cluster, { keeper, nodes: undefined, runBy: 'computers' } satisfies Partial<FoundCluster>)
+    await nodes?.stop()
+    await untilSelling(keeper, AbortSignal.timeout(sellsWithinMs))
+    return keeper
+  })
+  void followVoters(keeper, options)
+  return keeper
+}
+
+/** Shrinks this computer's nodes to one, and hands that to a keeper. @throws Refusal `CLUSTER_BUSY` */
+export async function shareHouse(username: string, terminal: Terminal, options: Options): Promise<Keeper> {
+  const { connection, replica, terminalId, clock, running } = terminal
+  const { nodes } = options.cluster
+  if (!nodes) throw new Error('Only the computer that runs the nodes can share them.')
+  const endTurn = await takeTurn(terminal, { terminalId, username, task: 'resize', since: instantOf(clock) })
+  const isSilent = (name: string) => nodes.nodes.some(node => node.name === name && node.pid === undefined)
+  try {
+    await resizeCluster(nodes, connection.care, 1, () => {}, isSilent)
+    // Without one more write, the node that is left would not know after its restart that it is alone.
+    await connection.confirm()
+    const till = { till: terminalId, name: replica.state.terminals.get(terminalId)?.name }
+    return await moveIn(await foundHouse(options.dataDir, connection.namespace, till), options, running)
+  } finally {
+    await endTurn().catch(() => {})
+  }
+}

@@ -1,0 +1,121 @@
+import { join } from 'node:path'
+import type { House } from '#shared/computers/house'
+import { ClusterFailure, type Connection } from '../../cluster/model'
+import { keptIn, lastTillFolder, readAccess } from '../../data-folder'
+import { type Keeper, refused } from '../../keeper'
+import { keyspace } from '../../keyspace'
+import { houseOf, type Tills } from '../../services/computers/house'
+import { withCluster } from '../cluster-access'
+import { type Command, CommandFailure, type Invocation } from '../command'
+import { commandActor, commandBook, trailId } from '../trail'
+import { ownFolder } from './own-folder'
+import { hasStarted, houseWhen, stopSentence, withKeeper } from './with-keeper'
+
+/** Enough to copy some gigabytes twice. */
+const changesWithinMs = 10 * 60_000
+
+export const computersCommand: Command = {
+  usage: '[--votes 1|3] [--sell-here]',
+  help: `Lists the house's computers, and says whether it can sell and how many computers may fail.
+
+  --votes 3          gives three computers a vote each: two of them must then be on whenever anybody sells
+  --votes 1          goes back to one main computer and a copy. If this computer votes, it is the main one
+  --sell-here        answers the question after a power cut: nobody has taken over at the silent computer
+
+It ends when the change is done. With --json the last line is {"canSell","mayFail","computers":[{"till","role","isOn"}],"ok"}.`,
+  options: { votes: { type: 'string' }, 'sell-here': { type: 'boolean' } },
+
+  async run(invocation) {
+    const { flags, values, io } = invocation
+    const votes = votesIn(values.votes)
+    const house = await withKeeper(ownFolder('computers', invocation), async keeper => {
+      if (!keeper && votes === 3) throw refused('too-few')
+      if (keeper) await houseWhen(keeper, hasStarted)
+      if (keeper && values['sell-here']) await sellHere(keeper)
+      if (keeper && votes) await setVotes(keeper, votes, invocation)
+      return look(keeper, invocation)
+    })
+    const { canSell, mayFail } = house
+    const computers = house.computers.map(({ till = null, role, isOn }) => ({ till, role, isOn }))
+    for (const line of linesOf(house)) (flags.json ? io.err : io.out)(line)
+    if (flags.json) io.out(JSON.stringify({ canSell, mayFail, computers, ok: true }))
+    return 0
+  },
+}
+
+function votesIn(given: string | boolean | undefined): 1 | 3 | undefined {
+  if (given === undefined) return undefined
+  if (given === '1' || given === '3') return given === '1' ? 1 : 3
+  throw new CommandFailure(`--votes takes 1 or 3, not "${given}".`, 2)
+}
+
+async function sellHere(keeper: Keeper): Promise<void> {
+  await keeper.ask('sellHere')
+  const { stop } = await houseWhen(keeper, house => hasStarted(house) && house.stop?.is !== 'asking')
+  if (stop) throw new CommandFailure(stopSentence(stop))
+}
+
+async function setVotes(keeper: Keeper, votes: 1 | 3, invocation: Invocation): Promise<void> {
+  // A script gets here right after the third computer's start.
+  await houseWhen(
+    keeper,
+    ({ computers }) => computers.filter(one => one.keepsData && one.isOn).length >= votes,
+    5_000,
+  )
+  await keeper.ask('setVotes', { votes })
+  invocation.io.err('The computers change their votes. Selling goes on.')
+  const isDone = ({ computers, isChanging }: House) =>
+    !isChanging &&
+    computers.some(({ node }) => node === 'leads') &&
+    computers.filter(({ role }) => role === 'voter').length === votes
+  if (!isDone(await houseWhen(keeper, isDone, changesWithinMs)))
+    throw new CommandFailure('The change is not done yet. It goes on by itself while the computers are on.')
+  const entry = {
+    actor: commandActor().username,
+    action: 'votes-chosen',
+    subject: keyspace.terminal.key(trailId),
+    detail: { votes },
+  } as const
+  await withCluster(invocation, connection =>
+    commandBook(connection).administer({ compare: [], success: [], entry }),
+  )
+}
+
+async function look(keeper: Keeper | undefined, invocation: Invocation): Promise<House> {
+  const { dataDir } = invocation.flags
+  const saved = await readAccess(dataDir)
+  const tills = keeper?.state().house.stop
+    ? undefined
+    : await withCluster(invocation, readTills).catch((error: unknown) => {
+        if (!keeper && !(error instanceof ClusterFailure)) throw error
+        return undefined
+      })
+  return houseOf(keeper?.state().house, tills, {
+    runBy: saved ? (saved.hosts ? 'inviting-till' : 'others') : 'this-till',
+    canSell: tills !== undefined,
+    isSilent: tills === undefined,
+    inviter: saved?.hosts?.[0],
+    own: await keptIn(join(dataDir, await lastTillFolder(dataDir, saved?.folder))).terminalId.read(),
+  })
+}
+
+async function readTills(connection: Connection): Promise<Tills> {
+  const tills: Tills = { terminals: new Map(), presences: new Map() }
+  for await (const { kvs } of connection.pages(keyspace.terminal.prefix()))
+    for (const till of kvs.map(kv => keyspace.terminal.read(kv))) tills.terminals.set(till.terminalId, till)
+  for await (const { kvs } of connection.pages(keyspace.presence.prefix()))
+    for (const sign of kvs.map(kv => keyspace.presence.read(kv))) tills.presences.set(sign.terminalId, sign)
+  return tills
+}
+
+function linesOf({ computers, canSell, mayFail, stop }: House): string[] {
+  const width = Math.max(0, ...computers.map(({ name }) => name.length))
+  const rows = computers.map(({ name, role, isOn, node, problem }) =>
+    [name.padEnd(width), role.padEnd(5), isOn ? 'on ' : 'off', node, problem].filter(Boolean).join('  '),
+  )
+  if (!canSell) return [...rows, `Selling is stopped. ${stop ? stopSentence(stop) : 'No node answers.'}`]
+  return [
+    ...rows,
+    `The house can sell. ${mayFail > 0 ? 'Any one computer may fail.' : 'It stops if a voter that is on fails.'}`,
+  ]
+}

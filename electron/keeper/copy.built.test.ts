@@ -1,0 +1,94 @@
+import { existsSync, readdirSync } from 'node:fs'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { ensureBuilt } from '../testing/built'
+import { admin } from '../testing/computers/computer'
+import { keysAt, lackedAt, openHouseAt, Site, untilCopy } from '../testing/computers/site'
+import { until } from '../testing/computers/until'
+import { mayMakeNetworks } from '../testing/second-computer'
+
+const patiently = { timeout: 90_000 }
+
+describe.skipIf(!mayMakeNetworks())(
+  'a main computer and a copy (needs network namespaces)',
+  { timeout: 400_000 },
+  () => {
+    beforeAll(ensureBuilt)
+
+    it('joins through a one-way firewall, takes over, and gets back what the old computer sold alone', async () => {
+      using site = new Site()
+      const office = await openHouseAt(site.add('office'))
+      expect(office.plug.packetsSent()).toBe(0)
+      office.plug.barCalls()
+      const [foyer, code] = [site.add('foyer'), await office.invite('--keeps-data')]
+      await foyer.switchOn('--join', code)
+      await foyer.sell()
+      await expect(site.add('bar').switchOn('--join', code)).rejects.toThrow(/code/)
+      await untilCopy(foyer)
+      expect(await foyer.command('computers')).toEqual({
+        canSell: true,
+        mayFail: 0,
+        computers: [
+          { till: 'T01', role: 'voter', isOn: true },
+          { till: 'T02', role: 'copy', isOn: true },
+        ],
+        ok: true,
+      })
+      await expect(foyer.command('take-over')).rejects.toThrow(/T01 \(office\)/)
+
+      await foyer.shutDown()
+      const soldAlone = await office.sell(1)
+      await office.shutDown()
+      await foyer.switchOn('--join', code)
+      const { stop } = await foyer.sees('that it may take over', ({ heir }) => heir?.isThis)
+      expect(stop).toEqual({ is: 'switch-on', names: ['T01 (office)'], needed: 1 })
+      const { standstill } = await foyer.page()
+      await expect(standstill.takeOver()).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
+      await expect(standstill.unlock({ ...admin, password: 'a guess' })).rejects.toMatchObject({
+        data: { reason: 'password' },
+      })
+      await standstill.unlock(admin)
+      await standstill.takeOver()
+      await foyer.sell(2)
+      expect(await lackedAt(foyer, office)).toEqual([soldAlone])
+
+      // A month later, the old main computer is switched on alone.
+      await foyer.shutDown()
+      await office.stayOffFor(30 * 24)
+      await office.switchOn()
+      await office.sees('a question', ({ stop }) => stop?.is === 'asking')
+      await expect(office.trySale()).rejects.toMatchObject({ code: 'STARTING' })
+      await foyer.switchOn()
+      await untilCopy(office)
+      await office.sell()
+      await expect.poll(() => lackedAt(foyer, office), patiently).toEqual([])
+      expect(readdirSync(office.dataDir)).toContainEqual(expect.stringMatching(/^etcd-until-/))
+      expect(await office.command('audit')).toMatchObject({ ok: true, orders: 5 })
+    })
+
+    it('names the seat that was sold twice when the main computer had only lost its cable', async () => {
+      using site = new Site()
+      const office = await openHouseAt(site.add('office'))
+      const foyer = await site.join('foyer', office)
+      await untilCopy(foyer)
+      office.plug.cut()
+      // The power fails at each step of the take-over.
+      for (const made of ['next/snapshot.db', 'next/node', undefined]) {
+        foyer.command('take-over').catch(() => {})
+        const isThere = async () => made && existsSync(await foyer.inKeepersFolder(made))
+        const isDone = async () => (await foyer.generation())?.number === 2
+        await until(`it has made ${made}`, async () => (await isThere()) || isDone(), 5)
+        foyer.cutPower()
+        await foyer.switchOn()
+      }
+      await foyer.sell(1)
+      const twice = await office.sell(1)
+      await office.sell(2)
+      office.plug.mend()
+      await untilCopy(foyer)
+      await office.sell()
+      await expect.poll(() => lackedAt(foyer, office), patiently).toEqual([twice])
+      expect(JSON.stringify(await keysAt(foyer, 'lost:'))).toContain(twice)
+      expect(await keysAt(foyer, 'config:restored')).toMatchObject([{ isTakeOver: true }])
+    })
+  },
+)

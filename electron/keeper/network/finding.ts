@@ -1,0 +1,45 @@
+import { lookup } from 'node:dns/promises'
+import type { Parts } from '../parts'
+import { entryOf, idsIn } from '../rules/roll'
+import { openBeacon } from './beacon'
+import type { Links } from './links'
+
+/** Looks for the computers that this one has no link to. */
+export function findOthers({ identity, memory, log }: Parts, links: Links) {
+  const calling = new Set<string>()
+  let sendBeacon: (() => void) | undefined
+  const missing = () =>
+    links.belongs(identity.id)
+      ? idsIn(memory.now.roll).filter(id => id !== identity.id && !links.all.has(id))
+      : []
+
+  async function call(id: string, address: string | undefined): Promise<void> {
+    const key = `${id} ${address}`
+    if (!address || calling.has(key) || links.all.has(id) || !links.belongs(id)) return
+    calling.add(key)
+    await links.call(id, address).finally(() => calling.delete(key))
+  }
+
+  return {
+    missing,
+    /** Tries where each was last, where the others see it, and where its beacon comes from. */
+    byAddress(): void {
+      const { roll, lastHeard } = memory.now
+      if (roll.isOnNetwork) sendBeacon ??= openBeacon({ id: identity.id, runId: links.runId, log }, call)
+      sendBeacon?.()
+      for (const id of missing()) {
+        void call(id, lastHeard[id]?.address)
+        for (const { word } of links.all.values()) void call(id, word?.reaches[id])
+      }
+    },
+    /** One name at a time, because a lookup takes one of the few threads that also write files. */
+    async byName(): Promise<void> {
+      const { roll } = memory.now
+      for (const id of roll.isOnNetwork ? missing() : []) {
+        const { host } = entryOf(roll, id)
+        for (const name of [host, `${host.split('.')[0]}.local`])
+          await call(id, (await lookup(name, 4).catch(() => undefined))?.address)
+      }
+    },
+  }
+}

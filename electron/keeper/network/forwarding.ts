@@ -1,0 +1,44 @@
+import { createServer, type Server } from 'node:net'
+import type { Parts } from '../parts'
+import { entryOf } from '../rules/roll'
+import type { Links } from './links'
+
+/**
+ * Makes the other computers' nodes appear on this one's loopback, so that etcd never learns an address that can change. A
+ * port is open only while its link is, so a call to a silent computer fails at once.
+ * @returns a function that opens and closes the ports
+ */
+export function forwarding({ memory, log }: Parts, links: Links): () => void {
+  const servers = new Map<number, Server>()
+  const taken = new Set<number>()
+
+  function open(port: number, id: string, side: 'client' | 'peer'): void {
+    const server = createServer({ noDelay: true }, socket => {
+      const link = links.all.get(id)
+      if (link) link.carry(socket, side)
+      else socket.destroy()
+    })
+    servers.set(port, server)
+    server.listen({ port, host: '127.0.0.1', exclusive: true }).on('error', err => {
+      servers.delete(port)
+      // Another till on this machine may forward the port already, and then it serves both.
+      if (!taken.has(port))
+        log.warn({ 'event.action': 'port-not-forwarded', err }, `another program has port ${port}`)
+      taken.add(port)
+    })
+  }
+
+  return () => {
+    const { roll } = memory.now
+    const wanted = new Set<number>()
+    for (const [id, { isLocal, word }] of links.all) {
+      if (isLocal || word?.roll.generation.token !== roll.generation.token) continue
+      for (const side of ['client', 'peer'] as const) {
+        const port = entryOf(roll, id).ports[side]
+        wanted.add(port)
+        if (!servers.has(port)) open(port, id, side)
+      }
+    }
+    for (const [port, server] of servers) if (!wanted.has(port) && servers.delete(port)) server.close()
+  }
+}

@@ -1,0 +1,15 @@
+import type { House } from '#shared/computers/house'
+import type { InvitationsState } from '#shared/tills/invitations-contract'
+
+/** What a keeper tells the processes that follow it, at each change. */
+export interface News {
+  version: string
+  house: House
+  /** The voters' nodes on this computer's loopback, the leader's first. */
+  endpoints: string[]
+  /** The computers' names, by their endpoints. */
+  names: Record<string, string>
+  /** This computer's node, while it has everything. */
+  ownEndpoint?: string | undefined
+  inviting: Pick<InvitationsState, 'invitation' | 'ended'>
+}

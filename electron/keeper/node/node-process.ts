@@ -1,0 +1,85 @@
+import { mkdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { connect } from '../../cluster/connection'
+import type { EtcdBinary } from '../../cluster/local'
+import type { ClusterNode } from '../../cluster/local/cluster-shape'
+import { unknownSettings } from '../../cluster/local/fit-etcd'
+import { endLeftovers } from '../../cluster/local/leftovers'
+import { clientUrl, nodeArguments, nodeDataPath } from '../../cluster/local/node-arguments'
+import { nodeStderrPath } from '../../cluster/local/node-log'
+import { refuseTakenPorts } from '../../cluster/local/ports'
+import { identify } from '../../cluster/local/processes'
+import { supervise } from '../../cluster/local/supervision'
+import type { Parts } from '../parts'
+import { entryOf, membersIn, type Roll } from '../rules/roll'
+import { nameIn } from '../rules/view'
+
+/** etcd's default, which holds on a Wi-Fi that loses packets. */
+const electionMs = 1_000
+
+export function nodeAt(roll: Roll, id: string, name = id): ClusterNode {
+  const { client, peer } = entryOf(roll, id).ports
+  return { name, clientPort: client, peerPort: peer }
+}
+
+/** Ends the node that a killed keeper has left. */
+export const endLeftNode = ({ folder, log }: Parts) => endLeftovers(join(folder, 'processes.json'), log)
+
+export type NodeProcess = Awaited<ReturnType<typeof startNode>>
+
+/** Starts this computer's node once, in `home`. It ends with the keeper. @throws LocalClusterFailure */
+export async function startNode(
+  { identity, folder, log }: Parts,
+  roll: Roll,
+  home: string,
+  binary: EtcdBinary,
+) {
+  // etcd reads its list of members like the query of a URL.
+  const own = nodeAt(roll, identity.id, nameIn(roll, identity.id).replaceAll(/[=,&;%+]/g, ' '))
+  const nodes = membersIn(roll).map(({ computer }) =>
+    computer === identity.id ? own : nodeAt(roll, computer),
+  )
+  const cluster = { v: 1, token: roll.generation.token, nodes } as const
+  const owner = await identify(process.pid)
+  if (!owner) throw new Error('This process does not find itself among the running ones.')
+  await mkdir(home, { recursive: true, mode: 0o700 })
+  await refuseTakenPorts([own.clientPort, own.peerPort])
+  const unknown = await unknownSettings(binary, cluster, log)
+  const plan = {
+    name: own.name,
+    command: binary.path,
+    arguments: nodeArguments(cluster, own, {
+      folder: home,
+      version: binary.version,
+      as: 'member',
+      unknown,
+      electionMs,
+    }),
+    dataPath: nodeDataPath(home),
+    stderrPath: nodeStderrPath(home),
+  }
+  let hasExited = false
+  const supervision = supervise(log, ({ type }) => {
+    if (type === 'started') return
+    // Only the keeper may start it again, after it has looked at the data.
+    hasExited = true
+    kill()
+  })
+  const kill = () => supervision.stop(own.name)
+  supervision.begin({ owner, recordPath: join(folder, 'processes.json'), nodes: [plan] })
+  const endpoints = [clientUrl(own)]
+  const connection = connect({ endpoints, namespace: roll.namespace, seed: identity.id, log })
+  connection.moveTo({ endpoints, isInOrder: true })
+  log.info({ 'event.action': 'node-started', 'file.path': home }, 'started this computer’s node')
+  return {
+    /** To this node alone. */
+    connection,
+    hasExited: () => hasExited,
+    kill,
+    /** A leader first hands the leadership on. */
+    async end(): Promise<void> {
+      connection.close()
+      await supervision.end()
+    },
+  }
+}

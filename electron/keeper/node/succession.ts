@@ -1,0 +1,146 @@
+import { randomUUID } from 'node:crypto'
+import { mkdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { snapshotDatabase, snapshotNode } from '../../cluster/backup/node-copy'
+import { owe } from '../../cluster/backup/replace-cluster'
+import { restoreMembers, revisionOf } from '../../cluster/backup/restore-members'
+import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
+import type { EtcdBinary } from '../../cluster/local'
+import { readLogEnd } from '../../cluster/local/log-end'
+import { nodeDataPath } from '../../cluster/local/node-arguments'
+import { silenceMs } from '../network/link'
+import type { Parts } from '../parts'
+import { refused } from '../refuse'
+import { anyLeaderIn, heirIn } from '../rules/heir'
+import { type Generation, generationOf, majorityIn, merged, votersIn, withKeepsData } from '../rules/roll'
+import { nameIn } from '../rules/view'
+import { nodeOf } from '../rules/word'
+import { moveIn, nodeFolder } from './node-folders'
+import { nodeAt } from './node-process'
+import type { OwnNode } from './own-node'
+
+/** Voters that are a majority get this long to elect a leader before anybody may take over. */
+const electsWithinMs = 15_000
+const leadsWithinMs = 120_000
+
+/** `owed` is for the till, which records it in the new cluster. `seen` is the highest revision that the till knows. */
+export interface Occasion {
+  owed: unknown
+  seen?: number | undefined
+}
+
+export type Succession = ReturnType<typeof succession>
+
+/** Begins the house's next generation on this computer. Until the roll is on the disk, nothing has changed. */
+export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node: OwnNode) {
+  const { identity, memory, dataDir, folder, sight, log } = parts
+  const draft = join(folder, 'next')
+  const clear = () => rm(draft, { recursive: true, force: true })
+  let isBusy = false
+  let isReplacing = false
+
+  async function within(ms: number, isSo: () => boolean): Promise<boolean> {
+    for (const giveUpAt = performance.now() + ms; !isSo() && performance.now() < giveUpAt; ) await pause(50)
+    return isSo()
+  }
+
+  function expectHeir(): void {
+    const seen = sight()
+    const [leader, heir] = [anyLeaderIn(seen), heirIn(seen)]
+    if (leader) throw refused('sells', nameIn(seen.roll, leader))
+    if (!heir) throw refused('no-data', nameIn(seen.roll, identity.id))
+    if (heir !== identity.id) throw refused('further', nameIn(seen.roll, heir))
+  }
+
+  function mayElect(): boolean {
+    const seen = sight()
+    const able = votersIn(seen.roll).filter(id =>
+      ['waiting', 'stopped', 'follows'].includes(nodeOf(seen, id)?.state ?? ''),
+    )
+    return !anyLeaderIn(seen) && able.length >= majorityIn(seen.roll)
+  }
+
+  /** Makes a cluster of one from a snapshot. @returns the step that makes it the house's */
+  async function prepare(snapshot: string, { seen, owed }: Occasion, wish?: Generation['wish']) {
+    const binary = await parts.etcd()
+    const token = randomUUID()
+    const own = nodeAt(memory.now.roll, identity.id, 'node')
+    const skip = revisionsToSkip(new Date(), { revision: await revisionOf(snapshot, binary), seen })
+    await restoreMembers(snapshot, { v: 1, token, nodes: [own] }, draft, { binary, skip })
+    const made = join(draft, own.name)
+    const memberId = readLogEnd(nodeDataPath(made))?.memberId
+    if (!memberId) throw new Error(`${made} has no log.`)
+    return async () => {
+      await moveIn(folder, made, nodeFolder(folder, token, memberId))
+      const begun = { number: memory.now.roll.generation.number + 1, at: new Date().toISOString(), token }
+      const generation = generationOf(begun, { computer: identity.id, memberId }, wish)
+      await memory.commit(({ roll }) => ({
+        roll: merged(roll, { ...withKeepsData(roll, identity.id, true), generation }),
+      }))
+      await owe(dataDir, token, owed)
+      log.warn({ 'event.action': 'generation-begun' }, `began generation ${begun.number} of the house`)
+    }
+  }
+
+  async function alone(work: () => Promise<void>): Promise<void> {
+    if (isBusy) throw refused('busy')
+    isBusy = true
+    try {
+      await clear()
+      await mkdir(draft, { mode: 0o700 })
+      await work()
+      const isOver = () => anyLeaderIn(sight()) !== undefined || node.report()?.state === 'failing'
+      await node.look()
+      await within(leadsWithinMs, isOver)
+      const leader = anyLeaderIn(sight())
+      if (!leader) throw new Error(node.report()?.problem ?? 'The node does not start.')
+      // Somebody else has taken over at the same time, and was later.
+      if (leader !== identity.id) throw refused('sells', nameIn(memory.now.roll, leader))
+    } finally {
+      isReplacing = false
+      await clear().finally(() => {
+        isBusy = false
+      })
+    }
+  }
+
+  return {
+    isUnderWay: () => isReplacing,
+
+    takeOver: (occasion: Occasion) =>
+      alone(async () => {
+        // A keeper that has just started has heard nobody yet, and a leader that has just died is not yet missed.
+        await pause(Math.max(0, silenceMs - performance.now()))
+        await within(2 * silenceMs, () => heirIn(sight()) === identity.id)
+        await within(electsWithinMs, () => !mayElect())
+        expectHeir()
+        isReplacing = true
+        const { token } = memory.now.roll.generation
+        await node.whileStopped(async home => {
+          if (!home) throw refused('no-data', nameIn(memory.now.roll, identity.id))
+          const [data, snapshot] = [nodeDataPath(home), join(draft, 'snapshot.db')]
+          await snapshotNode(data, snapshot, { binary: await parts.etcd(), log }).catch((err: unknown) => {
+            log.warn(
+              { 'event.action': 'log-unreadable', err },
+              'goes on without the end of the log; the journals have it',
+            )
+            return snapshotDatabase(data, snapshot)
+          })
+          const begin = await prepare(snapshot, occasion)
+          const { roll } = memory.now
+          const rival = roll.generation.token === token ? anyLeaderIn(sight()) : roll.generation.wish.main
+          if (rival) throw refused('sells', nameIn(roll, rival))
+          await begin()
+        })
+      }),
+
+    /** A house with three votes gets them back as soon as three computers are on. */
+    restore: ({ path, ...occasion }: Occasion & { path: string }) =>
+      alone(async () => {
+        const begin = await prepare(path, occasion, memory.now.roll.generation.wish)
+        isReplacing = true
+        await node.whileStopped(begin)
+      }),
+  }
+}

@@ -1,0 +1,60 @@
+import { dataKeepersIn, membersIn, votersIn } from './roll'
+import { isServing, nodeOf, type Sight } from './word'
+
+/** One change of the members. `wait`: a change is due, and this computer's node is not ready for it. */
+export interface Step {
+  is: 'add' | 'promote' | 'remove' | 'hand-over' | 'wait'
+  computer: string
+}
+
+/**
+ * The next step from the members that etcd has to those that the house wishes. The leader never removes itself, and etcd
+ * allows one copy at a time.
+ */
+export function nextStep(sight: Sight, leader: string): Step | undefined {
+  const { roll } = sight
+  const voters = votersIn(roll)
+  const copy = membersIn(roll).find(({ votes }) => !votes)?.computer
+  const wanted = wantedIn(sight, leader, copy)
+  const whenReady = (is: Step['is'], computer: string): Step => ({
+    is: isServing(sight, computer) ? is : 'wait',
+    computer,
+  })
+
+  // A dead voter goes before its successor comes: a fourth member would raise the majority.
+  const gone = membersIn(roll).find(
+    ({ computer }) =>
+      computer !== leader && (roll.struck.includes(computer) || nodeOf(sight, computer)?.state === 'lost'),
+  )
+  if (gone) return { is: 'remove', computer: gone.computer }
+
+  const surplus = voters.filter(id => id !== leader && !wanted.voters.includes(id))
+  const silent = surplus.find(id => !isServing(sight, id))
+  if (silent) return { is: 'remove', computer: silent }
+
+  const [lacking] = wanted.voters.filter(id => !voters.includes(id))
+  if (lacking && lacking === copy) return whenReady('promote', copy)
+  if (lacking) return copy ? { is: 'remove', computer: copy } : { is: 'add', computer: lacking }
+
+  if (!wanted.voters.includes(leader))
+    return whenReady(
+      'hand-over',
+      wanted.voters.find(id => isServing(sight, id)) ?? wanted.voters[0] ?? leader,
+    )
+  if (surplus[0]) return { is: 'remove', computer: surplus[0] }
+  if (copy && copy !== wanted.copy) return { is: 'remove', computer: copy }
+  return wanted.copy && !copy ? { is: 'add', computer: wanted.copy } : undefined
+}
+
+/** A member stays one while its computer is off. Only a computer that is on gets a node or a vote. */
+function wantedIn({ roll, words }: Sight, leader: string, copy: string | undefined) {
+  const { votes, main } = roll.generation.wish
+  const keepers = dataKeepersIn(roll)
+  const voting = votersIn(roll).filter(id => keepers.includes(id))
+  const copyFirst = [...keepers.filter(id => id === copy), ...keepers.filter(id => id !== copy)]
+  const able = [...new Set([...voting, ...copyFirst.filter(id => words.has(id))])]
+  // Two votes are worse than one, so a house leaves one vote only when it can reach three.
+  if (votes === 3 && (able.length >= 3 || voting.length > 1)) return { voters: able.slice(0, 3) }
+  const one = able.includes(main) && words.has(main) ? main : leader
+  return { voters: [one], copy: copyFirst.find(id => id !== one && (id === copy || words.has(id))) }
+}

@@ -1,0 +1,135 @@
+import { z } from 'zod'
+
+const port = z.number().int().min(1).max(65_535)
+
+/** Of two editions of one fact, the higher counts. */
+const edited = z.looseObject({ edition: z.number().int() })
+
+/** What a computer says about itself. */
+const entry = edited.extend({
+  host: z.string(),
+  till: z.string().optional(),
+  name: z.string().optional(),
+  version: z.string().optional(),
+  /** The minor version of the newest etcd that it has. */
+  etcd: z.string().optional(),
+  /** It keeps these for life. Only `door` is open to the network. */
+  ports: z.object({ door: port, client: port, peer: port }),
+  /** How many computers had joined before it. */
+  rank: z.number().int(),
+})
+export type Entry = z.infer<typeof entry>
+
+const member = z.looseObject({
+  computer: z.string(),
+  memberId: z.string().regex(/^[\da-f]+$/),
+  votes: z.boolean(),
+  /** The log's index when it was added. A node that has come this far has the house's data. */
+  since: z.number(),
+})
+export type Member = z.infer<typeof member>
+
+/** One cluster of the house. A take-over or a restore begins the next. */
+const generation = z.looseObject({
+  number: z.number().int(),
+  at: z.string(),
+  token: z.uuid(),
+  /** What people have chosen. `main` counts only with one vote. */
+  wish: edited.extend({ votes: z.literal([1, 3]), main: z.string(), isChosen: z.boolean() }),
+  /** What etcd has agreed on. The edition is the log's index. */
+  members: edited.extend({ list: z.array(member) }),
+})
+export type Generation = z.infer<typeof generation>
+
+/** The computers of a house, by the fingerprints of their keys. Each has the roll on disk, and tells it to the others. */
+export const roll = z.looseObject({
+  houseId: z.string(),
+  namespace: z.string(),
+  /** False while all were invited on loopback: then nothing listens to the network, or broadcasts. */
+  isOnNetwork: z.boolean(),
+  computers: z.record(z.string(), entry),
+  keepsData: z.record(z.string(), edited.extend({ is: z.boolean() })),
+  /** Those that were shut out, for good. */
+  struck: z.array(z.string()),
+  generation,
+})
+export type Roll = z.infer<typeof roll>
+
+/** All computers end up with the same roll, in whatever order they hear each other. */
+export const merged = (own: Roll, heard: Roll): Roll => ({
+  ...heard,
+  ...own,
+  isOnNetwork: own.isOnNetwork || heard.isOnNetwork,
+  computers: newestOfEach(own.computers, heard.computers),
+  keepsData: newestOfEach(own.keepsData, heard.keepsData),
+  struck: [...new Set([...own.struck, ...heard.struck])].sort(),
+  generation: laterGeneration(own.generation, heard.generation),
+})
+
+function laterGeneration(one: Generation, other: Generation): Generation {
+  if (one.token === other.token)
+    return { ...one, wish: newer(one.wish, other.wish), members: newer(one.members, other.members) }
+  if (one.number !== other.number) return one.number > other.number ? one : other
+  return one.at + one.token > other.at + other.token ? one : other
+}
+
+function newer<Fact extends { edition: number }>(one: Fact, other: Fact): Fact {
+  if (one.edition !== other.edition) return one.edition > other.edition ? one : other
+  const textOf = (fact: Fact) => JSON.stringify(fact, Object.keys(fact).sort())
+  return textOf(one) >= textOf(other) ? one : other
+}
+
+function newestOfEach<Fact extends { edition: number }>(
+  own: Record<string, Fact>,
+  heard: Record<string, Fact>,
+) {
+  const newest = Object.entries(heard).map(([id, fact]) => [id, newer(own[id] ?? fact, fact)] as const)
+  return { ...own, ...Object.fromEntries(newest) }
+}
+
+/** The computers that belong to the house, in the order in which they joined. */
+export const idsIn = ({ computers, struck }: Roll): string[] =>
+  Object.entries(computers)
+    .filter(([id]) => !struck.includes(id))
+    .sort(([a, one], [b, other]) => one.rank - other.rank || a.localeCompare(b))
+    .map(([id]) => id)
+
+export const dataKeepersIn = (roll: Roll): string[] => idsIn(roll).filter(id => roll.keepsData[id]?.is)
+
+export const membersIn = (roll: Roll): Member[] => roll.generation.members.list
+
+export const memberOf = (roll: Roll, id: string): Member | undefined =>
+  membersIn(roll).find(({ computer }) => computer === id)
+
+export const votersIn = (roll: Roll): string[] =>
+  membersIn(roll).flatMap(({ computer, votes }) => (votes ? computer : []))
+
+export const majorityIn = (roll: Roll): number => Math.floor(votersIn(roll).length / 2) + 1
+
+/** Nothing ever leaves the roll, so every id that it names has an entry. */
+export function entryOf({ computers }: Roll, id: string): Entry {
+  const found = computers[id]
+  if (!found) throw new Error(`The roll has no computer ${id}.`)
+  return found
+}
+
+export const urlOf = (roll: Roll, id: string, side: 'client' | 'peer'): string =>
+  `http://127.0.0.1:${entryOf(roll, id).ports[side]}`
+
+export const withKeepsData = (roll: Roll, id: string, is: boolean): Roll => ({
+  ...roll,
+  keepsData: { ...roll.keepsData, [id]: { edition: (roll.keepsData[id]?.edition ?? 0) + 1, is } },
+})
+
+export const withStruck = (roll: Roll, id: string): Roll => merged(roll, { ...roll, struck: [id] })
+
+/** The generation that begins with one computer's node. */
+export const generationOf = (
+  begun: Pick<Generation, 'number' | 'at' | 'token'>,
+  { computer, memberId }: Pick<Member, 'computer' | 'memberId'>,
+  { votes, isChosen }: Pick<Generation['wish'], 'votes' | 'isChosen'> = { votes: 1, isChosen: false },
+): Generation => ({
+  ...begun,
+  wish: { edition: 0, votes, isChosen, main: computer },
+  members: { edition: 0, list: [{ computer, memberId, votes: true, since: 0 }] },
+})

@@ -1,0 +1,90 @@
+import type { Keeps, Model, Scenario } from './model'
+import type { Step, World } from './search'
+
+const rules = {
+  person: 'A person takes over, after seeing that the main computer is off',
+  raise: 'A take-over raises the generation',
+  stepDown: 'A computer that hears of a later generation becomes its copy',
+  ask: 'A main computer that starts alone asks whether somebody has taken over',
+  journal: 'The journal of the old main computer brings back what it sold alone',
+}
+
+const names = ['Office', 'Foyer'] as const
+type Name = (typeof names)[number]
+const otherThan = (name: Name) => (name === 'Office' ? 'Foyer' : 'Office')
+
+interface Computer {
+  isOn: boolean
+  sells: boolean
+  generation: number
+  /** Whom it takes for the main computer. */
+  main: Name
+  /** Sales, a bit each: those in its node, and those that its till has confirmed. */
+  data: number
+  journal: number
+}
+
+interface State extends Record<Name, Computer> {
+  /** Where people last took over. */
+  main: Name
+  left: { sales: number; powerCuts: number; takeOvers: number }
+  wrong?: string
+}
+
+type Rules = Keeps<keyof typeof rules>
+
+/** The cable is out whenever the two do not take the step of meeting. */
+function* stepsOf(name: Name, state: State, keeps: Rules, isTrusted: boolean): Generator<Step<State>> {
+  const [own, other, { left }] = [state[name], state[otherThan(name)], state]
+  const step = (does: string, change: Partial<Computer>, more?: Partial<State>) => ({
+    says: `${name} ${does}`,
+    after: { ...state, [name]: { ...own, ...change }, ...more },
+  })
+  const spent = (what: keyof State['left']) => ({ left: { ...left, [what]: left[what] - 1 } })
+  if (!own.isOn) return yield step('is switched on', { isOn: true })
+  if (left.powerCuts > 0) yield step('is switched off', { isOn: false, sells: false }, spent('powerCuts'))
+  if (own.main === name && !own.sells && (state.main === name || isTrusted || !keeps('ask')))
+    yield step('starts its node alone', { sells: true })
+  if (own.sells && left.sales > 0) {
+    const sale = 1 << left.sales
+    const split = state.main !== name && { wrong: `a split house: ${name} sells after the take-over` }
+    yield step(
+      'sells',
+      { data: own.data | sale, journal: own.journal | sale },
+      { ...spent('sales'), ...split },
+    )
+  }
+  if (own.main !== name && left.takeOvers > 0 && (!other.isOn || !keeps('person'))) {
+    const generation = own.generation + Number(keeps('raise'))
+    yield step('takes over', { generation, main: name, sells: true }, { ...spent('takeOvers'), main: name })
+  }
+  if (other.isOn && own.main === name && (own.generation >= other.generation || !keeps('stepDown'))) {
+    const data = own.data | (keeps('journal') ? own.journal | other.journal : 0)
+    const lost = (own.journal | other.journal) & ~data ? { wrong: 'a lost sale' } : {}
+    const copy = { ...other, generation: own.generation, main: name, sells: false, data }
+    yield step('meets the other, and leads', { data, sells: true }, { [otherThan(name)]: copy, ...lost })
+  }
+}
+
+function scenario(title: string, needs: string[], isTrusted: boolean): Scenario {
+  const worldOf = (keeps: Rules, more = 0): World<State> => {
+    const copy = { isOn: true, sells: false, generation: 1, main: 'Office', data: 0, journal: 0 } as const
+    const left = { sales: 3 + more, powerCuts: 3 + more, takeOvers: 2 + more }
+    return {
+      first: { Office: { ...copy, sells: true }, Foyer: copy, main: 'Office', left },
+      stepsFrom: state => names.flatMap(name => [...stepsOf(name, state, keeps, isTrusted)]),
+      whatIsWrong: ({ wrong }) => wrong,
+      nameOf: state => JSON.stringify(state),
+    }
+  }
+  return { title, needs, worldOf }
+}
+
+/** How a house goes on from one main computer to the next. */
+export const generations: Model = {
+  title: 'The generations',
+  rules,
+  scenarios: [scenario('two computers fail in turn', Object.keys(rules), false)],
+  walks: [],
+  limits: [scenario('the old main computer starts alone and unasked', [], true)],
+}

@@ -1,0 +1,57 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
+import type { House } from '#shared/computers/house'
+import { Refusal } from '#shared/contract/refusals'
+import { requireKeeper } from '../keeper'
+import type { Base, Implemented } from './base'
+import type { Page } from './page'
+import type { RouterOptions } from './services'
+
+const unlockedForMs = 15 * 60_000
+/** The house is put together from the keeper, the replica and the status, each of which may not exist yet. */
+const lookEveryMs = 300
+
+const managerAt = ({ session: { unlocked } }: Page) =>
+  unlocked && performance.now() < unlocked.until ? unlocked.username : undefined
+
+/** Whether selling is stopped, and a manager has given her password on this page. */
+export const isUnlocked = (page: Page, { standstill }: RouterOptions): boolean =>
+  managerAt(page) !== undefined && standstill.house().stop !== undefined
+
+export function standstillRoutes(base: Base, options: RouterOptions): Implemented<'standstill'> {
+  const keeper = () => requireKeeper(options.standstill.keeper())
+  return base.standstill.router({
+    house: base.standstill.house.handler(async function* ({ signal }) {
+      for (
+        let told: House | undefined;
+        !signal?.aborted;
+        await pause(lookEveryMs, undefined, { ref: false })
+      ) {
+        const house = options.standstill.house()
+        if (!isDeepStrictEqual(house, told)) yield house
+        told = house
+      }
+    }),
+    sellHere: base.standstill.sellHere.handler(async () => {
+      await keeper().ask('sellHere')
+      return {}
+    }),
+    lookAt: base.standstill.lookAt.handler(async ({ input }) => {
+      await keeper().ask('lookAt', input.host)
+      return {}
+    }),
+    unlock: base.standstill.unlock.handler(async ({ input, context }) => {
+      // A till that is never stopped by another computer remembers no manager.
+      if (!options.standstill.house().stop) keeper()
+      await options.standstill.checkManager(input)
+      context.session.unlocked = { username: input.username, until: performance.now() + unlockedForMs }
+      return {}
+    }),
+    takeOver: base.standstill.takeOver.handler(async ({ context }) => {
+      const by = managerAt(context)
+      if (by === undefined) throw new Refusal('NOT_SIGNED_IN', {})
+      await options.standstill.takeOver(by)
+      return {}
+    }),
+  })
+}

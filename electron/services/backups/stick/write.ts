@@ -1,0 +1,46 @@
+import { randomInt } from 'node:crypto'
+import { stat } from 'node:fs/promises'
+import { coded } from '#shared/languages/coded'
+import { BackupFailure, fileFailure } from '../../../cluster/backup/failure'
+import type { Connection } from '../../../cluster/model'
+import { absent, put } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import { instantOf } from '../../../terminal/clock'
+import type { Uses } from '../../../terminal/uses'
+import { requireAnswer } from '../folder-answers'
+import { encryptInto } from './encrypted-file'
+
+const setting = keyspace.config.stick
+const subject = setting.key()
+
+/**
+ * Writes an encrypted backup to a stick, and tells every till when that was.
+ * @param backUp takes a backup, and gives its path
+ * @throws BackupFailure
+ */
+export async function writeToStick(
+  { connection, book, clock, dataDir }: Uses<'connection' | 'book' | 'clock'> & { dataDir: string },
+  { by, folder }: { by: string; folder: string },
+  backUp: () => Promise<string>,
+): Promise<void> {
+  await requireAnswer(folder)
+  const { dev } = await stat(folder).catch(error => Promise.reject(fileFailure(folder, error)))
+  // The folder of a stick that is not plugged in may still be there.
+  if (dev === (await stat(dataDir)).dev) throw new BackupFailure('missing', coded.backup.noStick(folder))
+  const stickKey = await keyOfHouse(connection)
+  await encryptInto(folder, await backUp(), stickKey)
+  await book.administer({
+    compare: [],
+    success: [put(subject, setting.encode({ stickKey, last: { at: instantOf(clock), folder } }))],
+    entry: { actor: by, action: 'stick-written', subject, detail: { folder } },
+  })
+}
+
+/** The key is stored before the first backup for a stick, so a house that is restored from one keeps it. */
+async function keyOfHouse(connection: Connection): Promise<string> {
+  const known = await connection.get(subject)
+  if (known) return setting.read(known).stickKey
+  const stickKey = Array.from({ length: 6 }, () => String(randomInt(100_000)).padStart(5, '0')).join('-')
+  await connection.txn({ compare: [absent(subject)], success: [put(subject, setting.encode({ stickKey }))] })
+  return keyOfHouse(connection)
+}

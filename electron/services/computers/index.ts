@@ -1,0 +1,33 @@
+import { keptIn } from '../../data-folder'
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Computer } from '../../terminal/computer'
+import { duty } from '../../terminal/duty'
+import type { Routes } from '../../terminal/routes'
+import type { Invitations } from '../tills'
+import { rememberingManagers } from './managers'
+import { createComputers } from './service'
+
+/** The rest of this folder also works while no cluster answers, so the application opens it before any capability. */
+export const computersCapability = capability({
+  start: (terminal: Terminal & { computer: Computer; invitations: Invitations }) => ({
+    computers: createComputers(terminal, terminal.computer.home),
+  }),
+  duties(terminal) {
+    const { terminalId: till, replica, computer } = terminal
+    const rememberManagers = rememberingManagers(terminal, keptIn(computer.dataDir).managers)
+    return [
+      duty(terminal, {
+        name: 'standstill-notes',
+        does: 'note what this computer must know when the others are silent',
+        everyMs: 2_000,
+        atOnce: true,
+        async work() {
+          const { keeper, runBy } = computer.home
+          await keeper?.ask('describe', { till, name: replica.state.terminals.get(till)?.name ?? till })
+          if (keeper || runBy === 'inviting-till') await rememberManagers()
+        },
+      }),
+    ]
+  },
+  routes: ({ computers }): Routes<'computers'> => ({ computers }),
+})

@@ -1,0 +1,101 @@
+import { newId } from '#shared/base/ids'
+import type { HouseComputer } from '#shared/computers/house'
+import type { Action } from '#shared/contract/actions'
+import type { Service } from '#shared/contract/service'
+import { untilAnswered } from '../../cluster/until-answered'
+import { refused, requireKeeper } from '../../keeper'
+import { keyspace } from '../../keyspace'
+import type { Terminal } from '../../terminal/capability'
+import { instantOf } from '../../terminal/clock'
+import { takeTurn } from '../../terminal/cluster-turn'
+import type { Home } from '../../terminal/home'
+import { recordLater } from '../../terminal/record-later'
+import { statesOf } from '../../terminal/states'
+import { longestPause } from '../cluster'
+import { revokeTicketKey } from '../codes'
+import { addressNear, type Invitations } from '../tills'
+
+const drillsWithinMs = 60_000
+
+/** Passes an admin's decisions on to the keeper, and records them in the audit trail. */
+export function createComputers(
+  terminal: Terminal & { invitations: Invitations },
+  home: Home,
+): Service<'computers', 'setVotes' | 'setKeepsData' | 'replace' | 'reportStolen' | 'drill'> {
+  const { connection, replica, terminalId, invitations, clock, signal } = terminal
+  const keeper = () => requireKeeper(home.keeper)
+  const record = ({ username }: { username: string }, done: Action) =>
+    recordLater(terminal, { actor: username, subject: keyspace.terminal.key(terminalId), ...done })
+
+  function known(id: string): HouseComputer {
+    const computer = keeper()
+      .state()
+      .house.computers.find(one => one.id === id)
+    if (!computer) throw refused('unknown')
+    return computer
+  }
+
+  async function untilServing(id: string, wanted: boolean): Promise<void> {
+    for await (const _ of statesOf(keeper(), AbortSignal.timeout(drillsWithinMs)))
+      if (['leads', 'follows'].includes(known(id).node ?? '') === wanted) return
+    throw refused('silent', known(id).name)
+  }
+
+  return {
+    async setVotes(by, wish) {
+      await keeper().ask('setVotes', wish)
+      record(by, { action: 'votes-chosen', detail: { votes: wish.votes } })
+    },
+
+    async setKeepsData(by, { id, keepsData }) {
+      await keeper().ask('setKeepsData', { id, keepsData })
+      record(by, { action: 'computer-changed', detail: { name: known(id).name, keepsData } })
+    },
+
+    async replace(by, { id }) {
+      const { name, keepsData, address } = known(id)
+      await keeper().ask('strike', { id, isStolen: false })
+      record(by, { action: 'computer-replaced', detail: { name } })
+      await invitations.invite(by, { address: addressNear(address), keepsData })
+    },
+
+    async reportStolen(by, { id }) {
+      const { name, till } = known(id)
+      await keeper().ask('strike', { id, isStolen: true })
+      record(by, { action: 'computer-stolen', detail: { name } })
+      for (const { terminalId, hostedBy = terminalId, ticketKeys = [] } of [
+        ...replica.state.terminals.values(),
+      ])
+        for (const { publicKey } of hostedBy === till ? ticketKeys : []) {
+          const step = { operationId: newId(), terminalId, publicKey, reason: 'stolen' }
+          // The stolen computer may have been the leader.
+          await untilAnswered(() => revokeTicketKey(terminal, by, step), { signal })
+        }
+    },
+
+    async drill(by, { id }) {
+      const endTurn = await takeTurn(terminal, {
+        terminalId,
+        username: by.username,
+        task: 'drill',
+        since: instantOf(clock),
+      })
+      const over = new AbortController()
+      const measured = longestPause(connection, over.signal)
+      try {
+        await keeper().ask('drill', id)
+        await untilServing(id, false)
+        await untilServing(id, true)
+      } finally {
+        over.abort()
+        await endTurn()
+      }
+      const pauseMs = Math.round(await measured)
+      record(by, {
+        action: 'cluster-drill',
+        detail: { task: 'drill', node: known(id).name, outcome: 'done', pauseMs },
+      })
+      return { pauseMs }
+    },
+  }
+}

@@ -1,0 +1,20 @@
+import { type Keeper, requireKeeper } from '../../keeper'
+import { type Clock, instantOf } from '../../terminal/clock'
+import { restoredStep } from '../backups'
+
+/**
+ * Makes this computer the main one. For the tills it is a restore: their journals bring back what its node lacked.
+ * @param seen the highest revision that this till knows
+ * @throws Refusal `COMPUTERS_REFUSED`
+ */
+export async function takeOver(
+  of: Keeper | undefined,
+  { by, seen, clock }: { by: string; seen?: number | undefined; clock: Clock },
+): Promise<void> {
+  const keeper = requireKeeper(of)
+  const { heir, computers } = keeper.state().house
+  const at = instantOf(clock)
+  const restored = { at, by, takenAt: heir?.until ?? at, recovers: true, isTakeOver: true }
+  const name = computers.find(({ isThis }) => isThis)?.name ?? by
+  await keeper.ask('takeOver', { seen, owed: restoredStep(restored, { name, revision: seen ?? 0 }) })
+}

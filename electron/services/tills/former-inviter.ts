@@ -1,0 +1,37 @@
+import { join } from 'node:path'
+import { askInviter } from '../../cluster/gateway/inviter'
+import { accessBeforeRestore, lastTillFolder } from '../../data-folder'
+import type { Terminal } from '../../terminal/capability'
+import type { Computer } from '../../terminal/computer'
+import { type Duty, duty } from '../../terminal/duty'
+import type { Invitations } from './invitations'
+import { addressNear } from './invitations/own-addresses'
+
+/**
+ * After a restore on an invited till, the computer that had the house may come back and sell the same places. This till
+ * looks out for it, and gives it a code, with which it leaves its own data and joins.
+ */
+export function callFormerInviter(
+  terminal: Terminal & { computer: Computer; invitations: Invitations },
+): Duty {
+  const { computer, invitations, ownDir, terminalId } = terminal
+  return duty(terminal, {
+    name: 'former-inviter',
+    does: 'tell the computer that had the house that it goes on here',
+    everyMs: 2_000,
+    atOnce: true,
+    async work(signal) {
+      const former = await accessBeforeRestore(computer.dataDir)
+      const isSameHouse =
+        former && join(computer.dataDir, await lastTillFolder(computer.dataDir, former.folder)) === ownDir
+      if (!former?.hosts || !isSameHouse || !invitations.state().addresses) return Number.POSITIVE_INFINITY
+      const found = await askInviter(former, {}, signal).catch(() => undefined)
+      // Release 0.10.0 does not say whether it is shared, and takes no code.
+      if (found?.isShared !== false) return
+      const address = addressNear(new URL(found.endpoints[0] ?? '').hostname)
+      const goesOnWith = await invitations.codeFor(terminalId, { address, keepsData: false })
+      if (await askInviter(former, { goesOnWith }, signal)) await former.forget()
+      return
+    },
+  })
+}

@@ -1,0 +1,171 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFile, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { text } from 'node:stream/consumers'
+import { newId } from '#shared/base/ids'
+import type { House } from '#shared/computers/house'
+import type { TerminalClient } from '#shared/contract/index'
+import { readAccess } from '../../data-folder'
+import { byItself } from '../../keeper/at-boot'
+import { readRecord } from '../../keeper/record'
+import { inBuild } from '../built'
+import { smallHouse } from '../house'
+import { cash, seats, standing } from '../terminal'
+import { openWindow } from '../window'
+import type { Plug } from './network'
+import { until } from './until'
+
+export const admin = { username: 'ines', password: 'a long password' }
+
+/** A computer with a name, a disk and a cable of its own, which runs the built application without a screen. */
+export class Computer {
+  /** The orders that its till has confirmed. */
+  readonly sold: { orderId: string; at: number }[] = []
+  /** The release that is installed. */
+  script = inBuild('main', 'command.js')
+  #running: { child: ChildProcess; url: string; page?: Promise<TerminalClient> | undefined } | undefined
+
+  constructor(
+    readonly name: string,
+    readonly dataDir: string,
+    readonly plug: Plug,
+  ) {}
+
+  get isOn(): boolean {
+    return this.#running !== undefined
+  }
+
+  #spawn = (words: string[]) => this.#run(this.script, ...words, '--data-dir', this.dataDir)
+
+  #run(...words: string[]) {
+    const named = ['unshare', '--uts', 'sh', '-c', 'hostname "$0" && exec "$@"', this.name]
+    return spawn('ip', ['netns', 'exec', this.plug.name, ...named, process.execPath, ...words])
+  }
+
+  /** @returns its `--json` line. @throws what it has said, unless it exits with 0 */
+  async command<Line>(...words: string[]): Promise<Line> {
+    const child = this.#spawn([...words, '--json'])
+    const [out, said, [code]] = await Promise.all([
+      text(child.stdout),
+      text(child.stderr),
+      once(child, 'exit'),
+    ])
+    if (code !== 0)
+      throw new Error(`${this.name}: ${words[0]} exits with ${code}. ${said}${out.slice(-2_000)}`)
+    return JSON.parse(out.trim().split('\n').at(-1) ?? '')
+  }
+
+  async invite(...flags: string[]): Promise<string> {
+    return (await this.command<{ code: string }>('invite', ...flags)).code
+  }
+
+  async switchOn(...flags: string[]): Promise<void> {
+    this.plug.mend()
+    const child = this.#spawn(['--headless', ...flags])
+    const said = text(child.stderr)
+    const { value } = await createInterface({ input: child.stdout })[Symbol.asyncIterator]().next()
+    if (!value) throw new Error(`${this.name} does not start. ${await said}`)
+    this.#running = { child, url: JSON.parse(value).url }
+  }
+
+  async shutDown(): Promise<void> {
+    const child = this.#running?.child
+    this.#running = undefined
+    if (child?.kill('SIGTERM')) await once(child, 'exit')
+    this.cutPower()
+  }
+
+  cutPower(): void {
+    this.#running = undefined
+    this.plug.cut()
+    this.plug.killAll()
+  }
+
+  /** Its page, which connects again when the till has restarted. */
+  async page(): Promise<TerminalClient> {
+    const running = this.#running
+    if (!running) throw new Error(`${this.name} is off.`)
+    const forget = () => {
+      running.page = undefined
+    }
+    running.page ??= this.plug
+      .connect(new URL(running.url).port)
+      .then(async socket => (await openWindow(running.url, socket.once('close', forget))).terminal)
+    running.page.catch(forget)
+    return running.page
+  }
+
+  async asAdmin<T>(act: (page: TerminalClient) => Promise<T>): Promise<T> {
+    const page = await this.page()
+    return act(page).catch(async (error: { code?: string }) => {
+      if (error.code !== 'NOT_SIGNED_IN') throw error
+      await page.session.signIn(admin)
+      return act(page)
+    })
+  }
+
+  /** What its screens are told about the house. */
+  async house(): Promise<House> {
+    for await (const house of await (await this.page()).standstill.house()) return house
+    throw new Error('The feed has ended.')
+  }
+
+  sees(what: string, isSo: (house: House) => unknown): Promise<House> {
+    return until(`${this.name} sees ${what}`, async () => {
+      const house = await this.house()
+      if (!isSo(house)) throw new Error(JSON.stringify(house).replace(/"[\da-f]{64}"/g, '…'))
+      return house
+    })
+  }
+
+  async id(): Promise<string> {
+    return (await this.house()).computers.find(({ isThis }) => isThis)?.id ?? ''
+  }
+
+  /** One try to sell a standing place, or this seat. */
+  async trySale(orderId = newId(), seat?: number): Promise<string> {
+    const expectedMinor = smallHouse[seat === undefined ? 'floor' : 'hall'].adultMinor
+    const wanted = seat === undefined ? standing(1) : seats(seat)
+    await this.asAdmin(page =>
+      page.selling.sellAtOnce({ orderId, wanted, expectedMinor, payments: cash(expectedMinor) }),
+    )
+    this.sold.push({ orderId, at: performance.now() })
+    return orderId
+  }
+
+  /** Repeats one sale until it is made, as a page does. */
+  sell(seat?: number): Promise<string> {
+    const orderId = newId()
+    return until(`${this.name} sells`, () => this.trySale(orderId, seat))
+  }
+
+  async inKeepersFolder(name: string): Promise<string> {
+    return join(this.dataDir, (await readAccess(this.dataDir))?.keeper ?? '', name)
+  }
+
+  /** The generation, as its disk has it. */
+  async generation() {
+    return (await readRecord(await this.inKeepersFolder('')))?.roll.generation
+  }
+
+  /** Starts what the system starts before anybody logs in. */
+  async boot(): Promise<void> {
+    this.plug.mend()
+    const { keeper = '' } = (await readAccess(this.dataDir)) ?? {}
+    this.#run(inBuild('main', 'keeper.js'), this.dataDir, keeper, byItself)
+  }
+
+  async wipeNode(): Promise<void> {
+    await rm(await this.inKeepersFolder('etcd'), { recursive: true })
+  }
+
+  /** Makes a computer that is off believe that it has been off for this long. */
+  async stayOffFor(hours: number): Promise<void> {
+    const path = await this.inKeepersFolder('house.json')
+    const record = JSON.parse(await readFile(path, 'utf8'))
+    record.lastRun.at -= hours * 3_600_000
+    await writeFile(path, JSON.stringify(record))
+  }
+}

@@ -1,0 +1,45 @@
+import { type FormEvent, useState } from 'react'
+import { setRestoreGuide } from '../../../stores/restore-guide'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { TextField } from '../../../ui/field'
+import { backupsText, restoreText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { Frame } from './frame'
+
+const text = backupsText.stick
+
+/** Asks for the key of a backup from a stick. */
+export function KeyStep({ folder, name }: { folder: string; name: string }) {
+  const [key, setKey] = useState('')
+  const open = useAction(async () => setRestoreGuide(await terminal.rescue.decrypt({ folder, name, key })))
+  function submit(event: FormEvent) {
+    event.preventDefault()
+    void open.run()
+  }
+  return (
+    <Frame stage="choose">
+      <Card title={text.isEncrypted}>
+        <form onSubmit={submit} noValidate autoComplete="off" className="grid gap-3 p-4">
+          <TextField
+            autoFocus
+            label={text.key}
+            hint={text.whereKey}
+            maxLength={100}
+            value={key}
+            onValue={setKey}
+          />
+          <FailureCallout state={open.state} />
+          <div className="flex gap-2">
+            <Button type="submit" kind="primary" busy={open.busy}>
+              {text.open}
+            </Button>
+            <Button onClick={() => setRestoreGuide({ folder })}>{restoreText.another}</Button>
+          </div>
+        </form>
+      </Card>
+    </Frame>
+  )
+}

@@ -1,0 +1,72 @@
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import type { House, HouseComputer } from '#shared/computers/house'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { FailureCallout } from '../../ui/failure-callout'
+import { computersText, tillsText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { type Act, actsFor } from './way'
+
+const text = computersText
+
+const showWhole = (node: HTMLElement | null) => void node?.scrollIntoView({ block: 'nearest' })
+
+/** The details of the chosen computer, and its acts. Each says what it does before it is done. */
+export function ComputerActs({ house, computer }: { house: House; computer: HouseComputer }) {
+  const { id, name, address, version, problem, isThis } = computer
+  const [, navigate] = useLocation()
+  const [asked, setAsked] = useState<Act>()
+  const [pauseMs, setPauseMs] = useState<number>()
+  const { computers } = terminal
+  const calls: Record<Act, () => Promise<unknown>> = {
+    drill: async () => setPauseMs((await computers.drill({ id })).pauseMs),
+    main: () => computers.setVotes({ votes: 1, main: id }),
+    keep: () => computers.setKeepsData({ id, keepsData: true }),
+    release: () => computers.setKeepsData({ id, keepsData: false }),
+    replace: () => computers.replace({ id }).then(() => navigate('/cluster/tills')),
+    stolen: () => computers.reportStolen({ id }),
+  }
+  const { state, busy, run } = useAction(async (act: Act) => void (await calls[act]()))
+  function ask(act: Act) {
+    setAsked(act)
+    setPauseMs(undefined)
+    unlessDoubtful(text.acts[act].asks(name), () => run(act))
+  }
+  return (
+    <section aria-label={name} className="grid gap-2 px-4 py-3">
+      <p className="text-ink-soft">
+        <strong className="mr-2 text-ink text-label">{name}</strong>
+        {[address, version && tillsText.version(version), isThis && text.elsewhere]
+          .filter(Boolean)
+          .join(' · ')}
+      </p>
+      {problem && (
+        <Callout tone="danger" title={text.node.failing}>
+          {problem}
+        </Callout>
+      )}
+      <div className="flex flex-wrap gap-1.5">
+        {actsFor(house, computer).map(act => (
+          <Button
+            key={act}
+            size="small"
+            kind={act === 'stolen' ? 'danger' : 'plain'}
+            disabled={busy}
+            onClick={() => ask(act)}
+          >
+            {text.acts[act].name}
+          </Button>
+        ))}
+      </div>
+      <Doubt answers={{ yes: asked ? text.acts[asked].yes : '', no: text.cancel }} />
+      <div key={`${asked} ${state.status}`} ref={showWhole}>
+        <FailureCallout state={state} />
+        {busy && asked === 'drill' && <Callout tone="warn" title={text.drilling} />}
+        {pauseMs !== undefined && <Callout tone="ok" title={text.drilled(name, pauseMs)} />}
+      </div>
+    </section>
+  )
+}

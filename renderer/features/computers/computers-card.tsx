@@ -1,0 +1,60 @@
+import { useState } from 'react'
+import { Link } from 'wouter'
+import type { House } from '#shared/computers/house'
+import { Card } from '../../ui/card'
+import { computersText } from '../../ui/text/later'
+import { ComputerActs } from './computer-acts'
+import { Picture } from './picture/picture'
+import { VotesQuestion } from './votes-question'
+import { hasThree, namesOf, saferSentence, waySentence } from './way'
+
+const text = computersText
+
+/** Which way the house runs, the picture of its computers, and what an admin can do with each. */
+export function ComputersCard({ house }: { house: House }) {
+  const { computers, isShared, canSell, asksForVotes } = house
+  const [chosenId, setChosenId] = useState<string>()
+  const [isAsked, setIsAsked] = useState(false)
+  const chosen = computers.find(({ id }) => id === chosenId)
+  const older = namesOf(computers.filter(({ isThroughFirst }) => isShared && isThroughFirst))
+  const choose = (id: string) => setChosenId(id === chosenId ? undefined : id)
+  const step = hasThree(house) ? (
+    <button
+      type="button"
+      aria-expanded={isAsked}
+      className="text-accent underline"
+      onClick={() => setIsAsked(!isAsked)}
+    >
+      {text.votes.change}
+    </button>
+  ) : (
+    <Link href="/cluster/tills" className="text-accent underline">
+      {text.invite}
+    </Link>
+  )
+  return (
+    <>
+      {canSell && (asksForVotes || isAsked) && <VotesQuestion onAnswered={() => setIsAsked(false)} />}
+      <Card className="overflow-hidden">
+        <div className="px-4 py-2.5">
+          <h2 className="sr-only">{text.title}</h2>
+          <p className="text-label">{waySentence(house)}</p>
+          <p className="text-ink-soft">
+            {saferSentence(house)} {canSell && !asksForVotes && step}
+          </p>
+          {older.length > 0 && <p className="text-warn">{text.throughFirst(older)}</p>}
+        </div>
+        {computers.length > 1 && (
+          <>
+            <Picture {...{ house, chosenId }} onChoose={isShared ? choose : undefined} />
+            {chosen ? (
+              <ComputerActs key={chosen.id} house={house} computer={chosen} />
+            ) : (
+              isShared && canSell && <p className="px-4 py-2 text-ink-soft text-meta">{text.choose}</p>
+            )}
+          </>
+        )}
+      </Card>
+    </>
+  )
+}

@@ -1,0 +1,55 @@
+import type { HouseComputer } from '#shared/computers/house'
+
+/** A computer with a node, or one whose node is due. */
+export const holdsData = ({ role, node }: HouseComputer): boolean => role !== 'till' || node !== undefined
+
+/** One direction is enough, since a connection carries both. */
+export const areLinked = (one: HouseComputer, other: HouseComputer): boolean =>
+  one.isOn && other.isOn && (one.reaches.includes(other.id) || other.reaches.includes(one.id))
+
+/** A line of the picture, in a box of 100 by 100. `feeds`: the leader sends its changes along it. */
+export interface Wire {
+  id: string
+  path: string
+  state: 'feeds' | 'up' | 'down'
+}
+
+const middleOf = (computer: HouseComputer, row: readonly HouseComputer[]) =>
+  ((row.indexOf(computer) + 0.5) * 100) / row.length
+
+/** An arch over each pair of a row. One that feeds begins at the leader. */
+export const archesOver = (row: readonly HouseComputer[]): Wire[] =>
+  row.flatMap((one, at) =>
+    row.slice(at + 1).map((other, between): Wire => {
+      const [from, to] = other.node === 'leads' ? [other, one] : [one, other]
+      const [start, end, top] = [
+        middleOf(from, row),
+        middleOf(to, row),
+        between > 0 || row.length === 2 ? -24 : 30,
+      ]
+      const feeds = from.node === 'leads' && (to.node === 'follows' || to.node === 'copying')
+      return {
+        id: `${one.id} ${other.id}`,
+        path: `M${start} 100C${start} ${top} ${end} ${top} ${end} 100`,
+        state: !areLinked(one, other) ? 'down' : feeds ? 'feeds' : 'up',
+      }
+    }),
+  )
+
+/** A line from each till that is on, up to each computer with data. */
+export const wiresBetween = (holders: readonly HouseComputer[], tills: readonly HouseComputer[]): Wire[] =>
+  tills
+    .filter(({ isOn }) => isOn)
+    .flatMap(till =>
+      holders
+        .filter(holder => !till.isThroughFirst || holders.length === 1 || areLinked(holder, till))
+
+        .map((holder): Wire => {
+          const [start, end] = [middleOf(holder, holders), middleOf(till, tills)]
+          return {
+            id: `${holder.id} ${till.id}`,
+            path: `M${start} 0C${start} 70 ${end} 30 ${end} 100`,
+            state: areLinked(holder, till) ? 'up' : 'down',
+          }
+        }),
+    )

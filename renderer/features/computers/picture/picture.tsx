@@ -1,0 +1,75 @@
+import type { House, HouseComputer } from '#shared/computers/house'
+import { archesOver, holdsData, type Wire, wiresBetween } from './links'
+import { Tile } from './tile'
+
+interface PictureProps {
+  house: House
+  chosenId?: string | undefined
+  /** Without it, the picture is only looked at. */
+  onChoose?: ((id: string) => void) | undefined
+}
+
+/** The computers with the data in one row, the other tills below them, and the links between them. */
+export function Picture({ house, chosenId, onChoose }: PictureProps) {
+  const holders = house.computers.filter(holdsData)
+  const tills = house.computers.filter(computer => !holdsData(computer))
+  const row = (computers: HouseComputer[]) => (
+    <ul className="grid auto-cols-[minmax(--spacing(32),1fr)] grid-flow-col">
+      {computers.map(computer => (
+        <li key={computer.id} aria-label={computer.name} className="flex justify-center px-1.5">
+          <Tile {...{ house, computer, onChoose }} isChosen={computer.id === chosenId} />
+        </li>
+      ))}
+    </ul>
+  )
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+    <div tabIndex={0} className="overflow-x-auto bg-sunken">
+      <div className="min-w-min px-1.5 py-3">
+        {holders.length > 1 && <Wires wires={archesOver(holders)} />}
+        {row(holders)}
+        {tills.length > 0 && (
+          <>
+            <Wires wires={wiresBetween(holders, tills)} />
+            {row(tills)}
+          </>
+        )}
+      </div>
+    </div>
+  )
+}
+
+const strokes: Record<Wire['state'], string> = {
+  feeds: 'stroke-accent-line',
+  up: 'stroke-line-strong',
+  down: 'stroke-danger-fill opacity-60 [stroke-dasharray:3_7]',
+}
+
+/** The tiles say in words which link is missing. */
+function Wires({ wires }: { wires: Wire[] }) {
+  return (
+    <svg
+      aria-hidden
+      viewBox="0 0 100 100"
+      preserveAspectRatio="none"
+      fill="none"
+      strokeLinecap="round"
+      className="block h-10 w-full"
+    >
+      {wires.map(({ id, path, state }) => (
+        <g key={id}>
+          <path d={path} vectorEffect="non-scaling-stroke" strokeWidth={2} className={strokes[state]} />
+          {state === 'feeds' && (
+            <path
+              d={path}
+              vectorEffect="non-scaling-stroke"
+              strokeWidth={5}
+              strokeDasharray="0 32"
+              className="stroke-accent-fill motion-safe:animate-flow"
+            />
+          )}
+        </g>
+      ))}
+    </svg>
+  )
+}

@@ -1,0 +1,84 @@
+import { useEffect } from 'react'
+import { setRepair, useComputers } from '../../../stores/computers'
+import { setRestoreGuide } from '../../../stores/restore-guide'
+import { useTimeZone } from '../../../stores/terminal'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { JoinForm } from '../../../ui/join-form'
+import { toggleOverlay } from '../../../ui/overlay'
+import { appText } from '../../../ui/text'
+import { keptOutText, standstillText } from '../../../ui/text/later'
+import { AddressForm } from './address-form'
+import { needsCode, stopWords } from './stop-words'
+import { TakeOverCard } from './take-over-card'
+import { UnlockForm } from './unlock-form'
+
+const text = standstillText
+
+/** The till forgets a manager's password after this time. */
+const unlockedMs = 15 * 60_000
+
+/** The ways out of a standstill. It fills the window, since the session and the till may end on the way. */
+export function RepairScreen() {
+  const { house, repair } = useComputers()
+  const timeZone = useTimeZone()
+  const isUnlocked = repair === 'unlocked'
+  useEffect(() => {
+    if (!isUnlocked) return
+    const timer = setTimeout(() => setRepair('locked'), unlockedMs)
+    return () => clearTimeout(timer)
+  }, [isUnlocked])
+  if (!house?.stop) return null
+  const { stop } = house
+  const address = house.computers.find(({ isThis }) => isThis)?.address
+  const code = (
+    <Card title={keptOutText.code}>
+      <JoinForm startsAgain />
+    </Card>
+  )
+  return (
+    <main className="h-full overflow-y-auto p-6">
+      <div className="mx-auto grid w-full max-w-240 grid-cols-2 items-start gap-4">
+        <header className="col-span-2 flex items-start gap-2">
+          <div className="grow">
+            <h1 className="font-bold text-[28px] leading-9 tracking-[-0.02em]">{text.title}</h1>
+            <p role="status" className="text-ink-soft">
+              {stopWords({ house, stop }, timeZone).says}
+            </p>
+          </div>
+          <Button kind="quiet" onClick={() => toggleOverlay('help')}>
+            {appText.help}
+          </Button>
+          <Button onClick={() => setRepair(null)}>{text.back}</Button>
+        </header>
+        {needsCode(stop) ? (
+          code
+        ) : (
+          <>
+            <div className="grid gap-4">
+              {!isUnlocked && <UnlockForm />}
+              {isUnlocked && house.isShared && <TakeOverCard {...{ house, stop }} />}
+              {isUnlocked && <RestoreCard />}
+            </div>
+            <div className="grid gap-4">
+              {(house.isShared || isUnlocked) && <AddressForm isShared={house.isShared} />}
+              {address && <p className="px-4 text-ink-soft">{text.ownAddress(address)}</p>}
+              {isUnlocked && code}
+            </div>
+          </>
+        )}
+      </div>
+    </main>
+  )
+}
+
+function RestoreCard() {
+  return (
+    <Card title={text.restore.title}>
+      <div className="grid justify-items-start gap-3 p-4">
+        <p className="text-ink-soft">{text.restore.about}</p>
+        <Button onClick={() => setRestoreGuide({})}>{text.restore.go}</Button>
+      </div>
+    </Card>
+  )
+}

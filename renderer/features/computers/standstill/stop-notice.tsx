@@ -1,0 +1,93 @@
+import { useState } from 'react'
+import { setRepair } from '../../../stores/computers'
+import { useTimeZone } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { Banner } from '../../../ui/banner'
+import { Brand } from '../../../ui/brand'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { JoinForm } from '../../../ui/join-form'
+import { keptOutText, standstillText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { Picture } from '../picture/picture'
+import { isPassing, needsCode, stopWords } from './stop-words'
+import type { Standstill } from './use-standstill'
+
+const text = standstillText
+
+/** The stop, above the sign-in and above every screen of the staff. */
+export function StopBanner({ house, stop }: Standstill) {
+  const { says, more, link } = stopWords({ house, stop }, useTimeZone())
+  return (
+    <Banner tone={isPassing(stop) ? 'warn' : 'danger'} title={says}>
+      <p>
+        {text.stopped} {more} {link && <RepairLink words={link} />}
+      </p>
+      {stop.is === 'asking' && <Answers names={stop.names} />}
+    </Banner>
+  )
+}
+
+/** The stop, at a till that cannot start because of it. */
+export function StopScreen({ house, stop }: Standstill) {
+  const { says, more, link } = stopWords({ house, stop }, useTimeZone())
+  return (
+    <main className="grid h-full content-center-safe overflow-y-auto p-8">
+      <div className="mx-auto grid w-full max-w-190 grid-cols-1 gap-4">
+        <Brand />
+        <div role="status">
+          <h1 className="font-bold text-[28px] leading-9 tracking-[-0.02em]">{says}</h1>
+          <p className="mt-1 text-ink-soft">{more}</p>
+        </div>
+        {stop.is === 'asking' && <Answers names={stop.names} />}
+        {needsCode(stop) ? (
+          <Card title={keptOutText.code}>
+            <JoinForm startsAgain />
+          </Card>
+        ) : (
+          <>
+            {house.computers.length > 1 && (
+              <Card className="overflow-hidden">
+                <Picture house={house} />
+              </Card>
+            )}
+            <p>{link && <RepairLink words={link} />}</p>
+          </>
+        )}
+      </div>
+    </main>
+  )
+}
+
+function RepairLink({ words }: { words: string }) {
+  return (
+    <button
+      type="button"
+      className="text-left text-ink text-meta underline"
+      onClick={() => setRepair('locked')}
+    >
+      {words}
+    </button>
+  )
+}
+
+const sellHere = async () => void (await terminal.standstill.sellHere())
+
+/** The two answers to whether anybody has gone on elsewhere. Waiting changes nothing, so it can be taken back. */
+function Answers({ names }: { names: string[] }) {
+  const [waits, setWaits] = useState(false)
+  const { state, busy, run } = useAction(sellHere)
+  return (
+    <div className="mt-1.5 flex flex-wrap items-center gap-2">
+      {waits && <p className="text-ink text-label">{text.switchOn(names)}</p>}
+      <Button onClick={() => setWaits(!waits)}>{waits ? text.askAgain : text.wait(names)}</Button>
+      {!waits && (
+        <Button kind="danger" busy={busy} onClick={() => void run()}>
+          {text.sellHere}
+        </Button>
+      )}
+      <FailureCallout state={state} />
+    </div>
+  )
+}

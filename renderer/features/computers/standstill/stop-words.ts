@@ -1,0 +1,44 @@
+import type { Stop } from '#shared/computers/house'
+import { dayAndTime } from '../../../ui/dates'
+import { standstillText } from '../../../ui/text/later'
+import type { Standstill } from './use-standstill'
+
+const text = standstillText
+
+/** What a stop says, what it adds, and the words of the link to its repair. */
+export function stopWords(
+  { house, stop }: Standstill,
+  timeZone: string,
+): { says: string; more?: string; link?: string } {
+  switch (stop.is) {
+    case 'starting':
+      return { says: text.starting, link: text.stuck }
+    case 'switch-on': {
+      const { names, needed } = stop
+      return {
+        says: needed < names.length ? text.switchOnSome(names, needed) : text.switchOn(names),
+        more: house.way === 'one' ? `${text.onlyCopy} ${text.ifOn}` : text.ifOn,
+        link: text.broken(names),
+      }
+    }
+    case 'asking':
+      return {
+        says: text.asking(stop.names, stop.since && dayAndTime(stop.since, Date.now(), timeZone)),
+        more: text.askingWhy,
+        link: text.broken(stop.names),
+      }
+    case 'damaged':
+      return { says: text.damaged(stop.names), more: text.damagedNext, link: text.broken(stop.names) }
+    case 'taking-over':
+      return { says: text.takingOver }
+    case 'shut-out':
+    case 'clone':
+      return { says: text[stop.is], more: text.needsCode, link: text.enterCode }
+  }
+}
+
+/** This computer no longer belongs to the house, so anybody may give it a code. */
+export const needsCode = ({ is }: Stop): boolean => is === 'shut-out' || is === 'clone'
+
+/** The stop ends without anybody's help. */
+export const isPassing = ({ is }: Stop): boolean => is === 'starting' || is === 'taking-over'

@@ -1,0 +1,73 @@
+import type { House } from '#shared/computers/house'
+import { isRefusal } from '#shared/contract/refusals'
+import { setRepair } from '../../../stores/computers'
+import { useTimeZone } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { dayAndTime } from '../../../ui/dates'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { Spinner } from '../../../ui/spinner'
+import { standstillText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { namesOf, votersOf } from '../way'
+import type { Standstill } from './use-standstill'
+
+const text = standstillText.takeOver
+
+async function takeOver(): Promise<void> {
+  try {
+    await terminal.standstill.takeOver()
+    setRepair(null)
+  } catch (failure) {
+    // The till has forgotten the password, as it does with a new connection.
+    if (isRefusal(failure, 'FORBIDDEN') || isRefusal(failure, 'NOT_SIGNED_IN')) setRepair('locked')
+    throw failure
+  }
+}
+
+/** The decision to go on at this computer, or the name of the computer where it can be made. */
+export function TakeOverCard({ house, stop }: Standstill) {
+  const { heir } = house
+  const { state, busy, run } = useAction(takeOver)
+  return (
+    <Card title={text.title}>
+      <div className="grid gap-3 p-4">
+        {busy || stop.is === 'taking-over' ? (
+          <p className="flex items-center gap-2">
+            <Spinner />
+            {standstillText.takingOver}
+          </p>
+        ) : heir?.isThis ? (
+          <Decision house={house} onGo={() => void run()} />
+        ) : (
+          <p>{heir ? text.there(heir.name) : text.nobody}</p>
+        )}
+        <FailureCallout state={state} />
+      </div>
+    </Card>
+  )
+}
+
+function Decision({ house, onGo }: { house: House; onGo(): void }) {
+  const timeZone = useTimeZone()
+  const until = house.heir?.until
+  const silent = namesOf(votersOf(house).filter(({ isOn }) => !isOn))
+  const isAnySilent = silent.length > 0
+  return (
+    <>
+      {isAnySilent && (
+        <Callout tone="warn" title={text.look(silent)}>
+          {text.twice(silent)}
+        </Callout>
+      )}
+      <p>
+        {text.has(until && dayAndTime(until, Date.now(), timeZone))} {isAnySilent && text.missing(silent)}
+      </p>
+      <Button kind="danger" size="touch" onClick={onGo}>
+        <span className="line-clamp-2 whitespace-normal">{isAnySilent ? text.go(silent) : text.goOn}</span>
+      </Button>
+    </>
+  )
+}

@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest'
+import type { House } from '#shared/computers/house'
+import { copy, follower, houseOf, leader, onlyTill } from './example-houses'
+import { archesOver } from './picture/links'
+import { stopWords } from './standstill/stop-words'
+import { actsFor, saferSentence, waySentence } from './way'
+
+const off = { isOn: false }
+
+it.each([
+  [houseOf('one', [leader, onlyTill]), /on one computer, Weighroom.*a second computer/],
+  [houseOf('copy', [leader, copy, onlyTill]), /takes over at Foyer.*without a screen is enough/],
+  [houseOf('copy', [leader, copy, { role: 'till' }]), /three computers a vote each/],
+  [houseOf('three', [leader, follower, follower]), /any one of them may fail.*outside the building/],
+  [houseOf('three', [leader, follower, off]), /none to spare. Switch on Studio/],
+])('says the way of house %#, and its next step', (house, words) => {
+  expect(`${waySentence(house)} ${saferSentence(house)}`).toMatch(words)
+})
+
+it('offers no drill that would stop selling, and no computer shuts itself out', () => {
+  const acts = (house: House) => house.computers.map(computer => actsFor(house, computer).join(' '))
+  expect(acts(houseOf('copy', [leader, copy, onlyTill]))).toEqual([
+    '',
+    'drill main release replace stolen',
+    'keep replace stolen',
+  ])
+  expect(acts(houseOf('three', [leader, follower, off]))).toEqual([
+    'main release',
+    'main release replace stolen',
+    'release replace stolen',
+  ])
+})
+
+it('draws the links to a silent computer as broken, whatever it last said', () => {
+  const { computers } = houseOf('three', [follower, leader, off])
+  expect(archesOver(computers).map(({ state }) => state)).toEqual(['feeds', 'down', 'down'])
+})
+
+it.each([
+  [1, 'Switch on Foyer or Office. One is enough.'],
+  [2, 'Switch on Foyer and Office. Selling then starts by itself.'],
+])('names the computers to switch on when %i of two must be', (needed, says) => {
+  const stop = { is: 'switch-on' as const, names: ['Foyer', 'Office'], needed }
+  expect(stopWords({ house: houseOf('three', []), stop }, 'UTC').says).toBe(says)
+})

@@ -1,0 +1,29 @@
+import { create } from 'zustand'
+import type { House } from '#shared/computers/house'
+import { terminal } from '../transport'
+import { followStates } from './follow-states'
+
+/** The page that repairs a standstill is open, before or after a manager's password. */
+type Repair = 'locked' | 'unlocked' | null
+
+// For this tab, since a change of language reloads the page.
+const storageName = 'ticketcd.repair'
+
+/** The house's computers, known also while nobody is signed in and before the till has started. */
+export const useComputers = create<{ house?: House; repair: Repair }>(() => ({
+  repair: JSON.parse(sessionStorage.getItem(storageName) ?? 'null'),
+}))
+
+export function setRepair(repair: Repair): void {
+  sessionStorage.setItem(storageName, JSON.stringify(repair))
+  useComputers.setState({ repair })
+}
+
+export const followComputers = (): (() => void) =>
+  followStates(
+    signal => terminal.standstill.house(undefined, { signal }),
+    house => {
+      useComputers.setState({ house })
+      if (!house.stop && useComputers.getState().repair) setRepair(null)
+    },
+  )

@@ -1,0 +1,108 @@
+import type { Catalogue } from '../..'
+import { counted, duration, isOne, listOf } from '../format'
+
+export const computersText: Catalogue['computersText'] = {
+  title: 'Die Computer',
+  way: {
+    one: main =>
+      `Alle Daten liegen auf einem Computer, ${main}: Fällt er aus, stehen alle Kassen, bis eine Sicherung eingespielt ist.`,
+    copy: (main, copy) =>
+      `${main} ist der Hauptcomputer und muss laufen: Fällt er aus, übernimmt die Leitung an ${copy}, wo eine Kopie liegt.`,
+    three: 'Drei Computer haben je eine Stimme: Einer davon darf ausfallen, und nichts geht verloren.',
+    short: 'Das Haus verkauft, solange zwei Computer mit Stimme laufen, und jetzt ist keiner entbehrlich.',
+  },
+  safer: {
+    second: 'Sicherer: Laden Sie einen zweiten Computer ein, der eine Kopie hält.',
+    third: 'Sicherer: Laden Sie einen dritten Computer ein. Ein kleiner ohne Bildschirm genügt.',
+    votes: 'Sicherer: Geben Sie drei Computern je eine Stimme.',
+    switchOn: names => `Schalten Sie ${listOf(names)} ein, oder ersetzen Sie, was defekt ist.`,
+    fire: 'Ein Brand trifft alle drei: Bewahren Sie eine Sicherung außer Haus auf.',
+    changing: 'Die Computer wechseln gerade ihre Rollen. Lassen Sie sie eingeschaltet.',
+  },
+  invite: 'Computer einladen',
+  throughFirst: names =>
+    `Aktualisieren Sie ${listOf(names)}: Bis dahin ${isOne(names.length) ? 'verkauft diese Kasse' : 'verkaufen diese Kassen'} nur, solange der erste Computer läuft.`,
+  mayFail: {
+    not: till => `Nicht ${till}`,
+    none: 'Kein Computer',
+    one: main => `Nur ${main} hat die Daten. Ohne ihn stehen alle Kassen.`,
+    copy: main => `Jeder Computer außer ${main}, dem Hauptcomputer.`,
+    three: (on, all) => `Computer mit Stimme: ${on} von ${all} in Betrieb. Zwei sind nötig.`,
+  },
+  backupThere: names => `Sie liegt vielleicht nur auf ${listOf(names)}.`,
+  roles: {
+    main: 'Hauptcomputer',
+    voter: 'hat eine Stimme',
+    copy: 'Kopie',
+    till: 'Kasse',
+    spare: 'Kasse, als Reserve',
+  },
+  isThis: 'dieser',
+  node: {
+    leads: 'Sein Knoten führt',
+    follows: 'Hat alles',
+    copying: 'Kopiert die Daten',
+    waiting: 'Wartet auf die anderen',
+    asking: 'Wartet auf eine Entscheidung',
+    stopped: 'Sein Knoten ist gestoppt',
+    lost: 'Muss alles neu kopieren',
+    failing: 'Sein Knoten startet nicht',
+  },
+  behind: n => `${counted(n, 'Änderung', 'Änderungen')} im Rückstand`,
+  on: 'Läuft',
+  silent: 'Antwortet nicht',
+  heard: when => `Zuletzt gehört ${when}`,
+  noLink: names => `Keine Verbindung zu ${listOf(names)}`,
+  choose: 'Wählen Sie einen Computer, um einen Ausfall zu üben oder ihn zu ersetzen.',
+  elsewhere: 'Um diesen Computer zu ersetzen, öffnen Sie diese Seite an einem anderen.',
+  acts: {
+    drill: {
+      name: 'Ausfall üben',
+      asks: name =>
+        `Der Knoten von ${name} stoppt für zehn Sekunden. Kunden warten vielleicht einige Sekunden.`,
+      yes: 'Jetzt stoppen',
+    },
+    main: {
+      name: 'Zum Hauptcomputer machen',
+      asks: name => `${name} erhält die einzige Stimme und muss dann immer laufen, wenn jemand verkauft.`,
+      yes: 'Stimme übertragen',
+    },
+    keep: {
+      name: 'Daten halten lassen',
+      asks: name => `Bleibt ${name} im Haus, am Kabel? Dann darf dort eine Kopie von allem liegen.`,
+      yes: 'Ja, er bleibt',
+    },
+    release: {
+      name: 'Daten nicht mehr halten',
+      asks: name => `${name} verkauft weiter, kann aber für keinen anderen Computer mehr einspringen.`,
+      yes: 'Nur als Kasse nutzen',
+    },
+    replace: {
+      name: 'Computer ersetzen',
+      asks: name =>
+        `${name} wird sofort ausgesperrt, und Sie erhalten einen Code für den neuen Computer. Verkauftes bleibt verkauft.`,
+      yes: 'Ersetzen',
+    },
+    stolen: {
+      name: 'Dieser Computer wurde gestohlen',
+      asks: name =>
+        `${name} wird sofort ausgesperrt, und seine Ticketschlüssel werden widerrufen. Der Dieb hat trotzdem alle Daten, auch die Ihrer Kunden, sofern die Festplatte nicht verschlüsselt war. Ändern Sie alle Passwörter, und verschlüsseln Sie die Festplatten aller Computer.`,
+      yes: 'Aussperren',
+    },
+  },
+  drilling: 'Die Übung läuft. Beobachten Sie das Bild.',
+  drilled: (name, pauseMs) =>
+    `${name} ist zurück. Die längste Pause im Verkauf dauerte ${duration(pauseMs)}.`,
+  cancel: 'Abbrechen',
+  votes: {
+    change: 'Betriebsart ändern…',
+    title: 'Drei Computer halten die Daten',
+    question: 'Laufen immer zwei davon, wenn jemand verkauft?',
+    about:
+      'Wenn ja, darf einer ausfallen, aber keiner verkauft allein. Wenn nicht, verkauft der Hauptcomputer auch allein und muss laufen.',
+    yes: 'Ja: je eine Stimme',
+    no: 'Nein: ein Hauptcomputer',
+  },
+  maintenance:
+    'Jeder Computer betreibt seinen eigenen Knoten. Unter Cluster → Zustand üben Sie einen Ausfall oder ersetzen einen Computer.',
+}

@@ -20,6 +20,8 @@ const houseRecord = z.looseObject({
   ledAt: z.string().optional(),
   /** The name of the embedded node that it takes over from its application. */
   adopts: z.string().optional(),
+  /** The record of a take-over or restore, until it is left for the till. */
+  owes: z.unknown().optional(),
 })
 export type HouseRecord = z.infer<typeof houseRecord>
 

@@ -77,7 +77,7 @@ describe.skipIf(!mayMakeNetworks())(
 
     it('end up as one house when two people take over at once', async () => {
       await Promise.all(all().map(one => one.sell()))
-      office.cutPower()
+      await office.shutDown()
       bar.plug.cut()
       await Promise.all([foyer, bar].map(one => one.command('take-over').then(() => one.sell())))
       bar.plug.mend()

@@ -1,5 +1,6 @@
 import { bulkhead } from 'cockatiel'
 import type { NodeState } from '#shared/computers/house'
+import { owe } from '../../cluster/backup/replace-cluster'
 import type { EtcdBinary } from '../../cluster/local'
 import { messageOf } from '../../cluster/local/failure'
 import { readLogEnd } from '../../cluster/local/log-end'
@@ -119,7 +120,11 @@ export function tendNode(
   }
 
   async function look(): Promise<void> {
-    const { roll } = memory.now
+    const { roll, owes } = memory.now
+    if (owes) {
+      await owe(parts.dataDir, roll.generation.token, owes)
+      await memory.commit(() => ({ owes: undefined }))
+    }
     const member = parts.isBarred() ? undefined : memberOf(roll, identity.id)
     const home = member && nodeFolder(folder, roll.generation.token, member.memberId)
     if (node?.home !== home) {

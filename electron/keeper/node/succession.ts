@@ -3,7 +3,6 @@ import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { snapshotDatabase, snapshotNode } from '../../cluster/backup/node-copy'
-import { owe } from '../../cluster/backup/replace-cluster'
 import { restoreMembers, revisionOf } from '../../cluster/backup/restore-members'
 import { revisionsToSkip } from '../../cluster/backup/revisions-to-skip'
 import type { EtcdBinary } from '../../cluster/local'
@@ -34,7 +33,7 @@ export type Succession = ReturnType<typeof succession>
 
 /** Begins the house's next generation on this computer. Until the roll is on the disk, nothing has changed. */
 export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node: OwnNode) {
-  const { identity, memory, dataDir, folder, sight, log } = parts
+  const { identity, memory, folder, sight, log } = parts
   const draft = join(folder, 'next')
   const clear = () => rm(draft, { recursive: true, force: true })
   let isBusy = false
@@ -77,8 +76,8 @@ export function succession(parts: Parts & { etcd(): Promise<EtcdBinary> }, node:
       const generation = generationOf(begun, { computer: identity.id, memberId }, wish)
       await memory.commit(({ roll }) => ({
         roll: merged(roll, { ...withKeepsData(roll, identity.id, true), generation }),
+        owes: owed,
       }))
-      await owe(dataDir, token, owed)
       log.warn({ 'event.action': 'generation-begun' }, `began generation ${begun.number} of the house`)
     }
   }

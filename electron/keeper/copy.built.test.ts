@@ -56,7 +56,7 @@ describe.skipIf(!mayMakeNetworks())(
       await office.stayOffFor(30 * 24)
       await office.switchOn()
       await office.sees('a question', ({ stop }) => stop?.is === 'asking')
-      await expect(office.trySale()).rejects.toMatchObject({ code: 'STARTING' })
+      await expect(office.beginSale()).rejects.toMatchObject({ code: 'STARTING' })
       await foyer.switchOn()
       await untilCopy(office)
       await office.sell()

@@ -5,6 +5,7 @@ import { ensureBuilt } from '../testing/built'
 import type { Computer } from '../testing/computers/computer'
 import { keysAt, lackedAt, openHouseAt, Site, untilCopy, untilThree } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
+import { makeDisk } from '../testing/hanging-disk'
 import { mayMakeNetworks } from '../testing/second-computer'
 
 // Each test goes on with the house that the one before has left, because building one takes long.
@@ -70,7 +71,7 @@ describe.skipIf(!mayMakeNetworks())(
         'whom to switch on',
         ({ stop }) => stop?.is === 'switch-on' && stop.names.join() === 'T01 (office)',
       )
-      await expect(bar.trySale()).rejects.toMatchObject({ code: 'STARTING' })
+      await expect(bar.beginSale()).rejects.toMatchObject({ code: 'STARTING' })
       await office.switchOn()
       await untilThree(office)
     })
@@ -132,5 +133,23 @@ describe.skipIf(!mayMakeNetworks())(
       for (const one of [foyer, bar]) one.cutPower()
       expect(await office.command('audit')).toMatchObject({ ok: true })
     })
+  },
+)
+
+it.skipIf(!mayMakeNetworks())(
+  'two computers sell on while the leader’s disk hangs (needs network namespaces)',
+  { timeout: 400_000 },
+  async () => {
+    await using disk = makeDisk()
+    using site = new Site()
+    const office = await openHouseAt(site.add('office', disk.path))
+    const others = await Promise.all(['foyer', 'bar'].map(name => site.join(name, office)))
+    await office.command('computers', '--votes', '3')
+    await disk.whileFrozen(async () => {
+      for (const one of [...others, ...others]) await one.sell()
+    })
+    await untilThree(office)
+    await office.sell()
+    expect(await lackedAt(office, ...others)).toEqual([])
   },
 )

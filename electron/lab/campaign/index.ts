@@ -93,11 +93,16 @@ async function onComputers({ values, flags, io, signal }: Invocation): Promise<n
     signal,
     onProgress: sentence => io.err(sentence),
   })
-  const { seed, orders, faults, lost, duplicated, seconds } = result
+  const { seed, orders, faults, lost, duplicated, seconds, saleMs, megabytes } = result
   const say = flags.json ? io.err : io.out
   for (const [name, each] of Object.entries(seconds))
     say(`${name.padEnd(40)}${each.toSorted((a, b) => a - b).join(', ')} s`)
-  say(`Seed ${seed}: ${orders} orders under ${faults} faults, ${lost} lost, ${duplicated} doubled.`)
+  say(
+    `A sale takes ${saleMs.direct.toFixed(1)} ms directly, and ${saleMs.forwarded.toFixed(1)} ms through the keepers.`,
+  )
+  say(
+    `Seed ${seed}, ${megabytes} MB: ${orders} orders under ${faults} faults, ${lost} lost, ${duplicated} doubled.`,
+  )
   if (flags.json) io.out(JSON.stringify(result))
   return result.ok ? 0 : 1
 }

@@ -22,7 +22,7 @@ export const admin = { username: 'ines', password: 'a long password' }
 /** A computer with a name, a disk and a cable of its own, which runs the built application without a screen. */
 export class Computer {
   /** The orders that its till has confirmed. */
-  readonly sold: { orderId: string; at: number }[] = []
+  readonly sold: string[] = []
   /** The release that is installed. */
   script = inBuild('main', 'command.js')
   #running: { child: ChildProcess; url: string; page?: Promise<TerminalClient> | undefined } | undefined
@@ -124,22 +124,26 @@ export class Computer {
     return (await this.house()).computers.find(({ isThis }) => isThis)?.id ?? ''
   }
 
-  /** One try to sell a standing place, or this seat. */
-  async trySale(orderId = newId(), seat?: number): Promise<string> {
+  /** Begins the sale of a standing place, or of this seat. @returns one try, which is repeated as a page repeats it */
+  beginSale(seat?: number): () => Promise<string> {
     const expectedMinor = smallHouse[seat === undefined ? 'floor' : 'hall'].adultMinor
-    const wanted = seat === undefined ? standing(1) : seats(seat)
-    await this.asAdmin(page =>
-      page.selling.sellAtOnce({ orderId, wanted, expectedMinor, payments: cash(expectedMinor) }),
-    )
-    this.sold.push({ orderId, at: performance.now() })
-    return orderId
+    const sale = {
+      wanted: seat === undefined ? standing(1) : seats(seat),
+      expectedMinor,
+      payments: cash(expectedMinor),
+    }
+    let orderId = newId()
+    return async () => {
+      await this.asAdmin(page => page.selling.sellAtOnce({ ...sale, orderId })).catch(error => {
+        if (error.code === 'ORDER_ABANDONED') orderId = newId()
+        throw error
+      })
+      this.sold.push(orderId)
+      return orderId
+    }
   }
 
-  /** Repeats one sale until it is made, as a page does. */
-  sell(seat?: number): Promise<string> {
-    const orderId = newId()
-    return until(`${this.name} sells`, () => this.trySale(orderId, seat))
-  }
+  sell = (seat?: number): Promise<string> => until(`${this.name} sells`, this.beginSale(seat))
 
   async inKeepersFolder(name: string): Promise<string> {
     return join(this.dataDir, (await readAccess(this.dataDir))?.keeper ?? '', name)

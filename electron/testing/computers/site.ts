@@ -19,8 +19,8 @@ export class Site implements Disposable {
   readonly folder = mkdtempSync(join(tmpdir(), 'box-office-site-'))
   readonly #network = new Network()
 
-  add(name: string): Computer {
-    return new Computer(name, join(this.folder, name), this.#network.plug())
+  add(name: string, disk = this.folder): Computer {
+    return new Computer(name, join(disk, name), this.#network.plug())
   }
 
   /** A new computer that has joined with a code, and has sold. */
@@ -67,7 +67,7 @@ export async function keysAt<Value>(computer: Computer, prefix: string): Promise
 
 /** The orders that these computers have confirmed, and that the first one's house lacks. */
 export async function lackedAt(...computers: [Computer, ...Computer[]]): Promise<string[]> {
-  const sold = computers.flatMap(({ sold }) => sold.map(({ orderId }) => orderId))
+  const sold = computers.flatMap(({ sold }) => sold)
   const stored = new Set(
     (await keysAt<{ orderId: string }>(computers[0], 'order:')).map(({ orderId }) => orderId),
   )

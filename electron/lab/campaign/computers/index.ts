@@ -1,6 +1,8 @@
+import { stat } from 'node:fs/promises'
 import { loadavg } from 'node:os'
+import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { newId } from '#shared/base/ids'
+import { nodeDataPath } from '../../../cluster/local/node-arguments'
 import { type Random, seededRandom } from '../../../services/demonstration/house/random'
 import { ensureBuilt } from '../../../testing/built'
 import type { Computer } from '../../../testing/computers/computer'
@@ -33,6 +35,9 @@ export async function runOnComputers({ seed, orders, purchases, signal, onProgre
       `--events=${Math.ceil(purchases / 100)}`,
       `--seed=${seed}`,
     )
+  const megabytes = Math.round(
+    (await stat(join(nodeDataPath(join(office.dataDir, 'etcd', 'node-1')), 'member/snap/db'))).size / 1e6,
+  )
   const audit = () => office.command<{ orders: number }>('audit')
   const before = (await audit()).orders - office.sold.length
 
@@ -68,6 +73,7 @@ export async function runOnComputers({ seed, orders, purchases, signal, onProgre
     over.abort()
   }
   for (const finish of await Promise.all(cashiers)) await finish()
+  const saleMs = await salesInTurns(await calmStage(all, random))
   const lost = (await lackedAt(...all)).length
   // The audit throws if a place is sold twice.
   const duplicated = (await audit()).orders - before - (sold() - lost)
@@ -78,16 +84,18 @@ export async function runOnComputers({ seed, orders, purchases, signal, onProgre
     lost,
     duplicated,
     seconds,
+    saleMs,
+    megabytes,
     ok: lost === 0 && duplicated === 0,
   }
 }
 
 /** @returns how to finish the sale that was under way at the end, so that no outcome stays unknown */
 async function keepSelling(computer: Computer, over: AbortSignal) {
-  let orderId = newId()
+  let trySale = computer.beginSale()
   for (; !over.aborted; await pause(betweenSalesMs))
-    if (await computer.trySale(orderId).catch(() => false)) orderId = newId()
-  return () => until(`${computer.name} finishes its sale`, () => computer.trySale(orderId))
+    if (await trySale().catch(() => false)) trySale = computer.beginSale()
+  return () => until(`${computer.name} finishes its sale`, trySale)
 }
 
 function calmStage(all: Computer[], random: Random): Promise<Stage> {
@@ -100,4 +108,13 @@ function calmStage(all: Computer[], random: Random): Promise<Stage> {
     const follower = random.shuffled(all).find(one => one !== leader)
     return leader && follower && { all, leader, follower, random }
   })
+}
+
+/** The median time of a sale at the leader's own node, and at the same node through two keepers. */
+async function salesInTurns({ leader, follower }: Stage) {
+  const pairs: number[][] = []
+  const timed = async (one: Computer, at = performance.now()) => one.sell().then(() => performance.now() - at)
+  while (pairs.length < 201) pairs.push([await timed(leader), await timed(follower)])
+  const medianOf = (side: number) => pairs.map(pair => pair[side] ?? 0).sort((a, b) => a - b)[100] ?? 0
+  return { direct: medianOf(0), forwarded: medianOf(1) }
 }

@@ -27,7 +27,6 @@ test('a backup leaves the building encrypted, and a new computer restores it wit
       await expect(office.getByText(answer)).toBeVisible(patiently)
     }
     const key = await office.getByText(/^(\d{5}-){5}\d{5}$/).innerText()
-    await office.screenshot({ path: '/tmp/stick1.png' })
     await office.getByRole('link', { name: 'Health' }).click()
     await expect(office.getByText(/Last one for outside: today/)).toBeVisible()
     await burnt.kill()
@@ -47,7 +46,6 @@ test('a backup leaves the building encrypted, and a new computer restores it wit
     ] as const) {
       writeFileSync(file, bytes)
       await page.getByLabel('Key of your sticks').fill(typed)
-      await page.screenshot({ path: '/tmp/stick2.png' })
       await page.keyboard.press('Enter')
       await expect(page.getByText(answer)).toBeVisible(patiently)
     }

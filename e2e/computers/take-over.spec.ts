@@ -12,14 +12,17 @@ const patiently = { timeout: 60_000 }
 
 const open = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).first().click()
 
-/** Ends the till, and the background process that would keep its node running. */
-async function cutPower(till: Till): Promise<void> {
+/** The background processes that run a till's node. */
+function keepersOf(till: Till): number[] {
   const folder = join(till.dataDir, 'computers')
   const runs = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
     path => basename(path) === 'run.json',
   )
-  const pids: number[] = runs.map(path => JSON.parse(readFileSync(join(folder, path), 'utf8')).pid)
-  for (const pid of pids) process.kill(pid, 'SIGKILL')
+  return runs.map(path => JSON.parse(readFileSync(join(folder, path), 'utf8')).pid)
+}
+
+async function cutPower(till: Till): Promise<void> {
+  for (const pid of keepersOf(till)) process.kill(pid, 'SIGKILL')
   await till.kill()
 }
 
@@ -48,7 +51,8 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
   await expect(office.getByText('Office', { exact: true })).toBeVisible()
   const code = await inviteOnLoopback(main, office, { keepsData: true })
 
-  const page = await (await startTill({ nodes: 1 })).openWindow()
+  const copy = await startTill({ nodes: 1 })
+  const page = await copy.openWindow()
   await page.getByLabel('Invitation code').fill(code)
   await page.keyboard.press('Enter')
   await new SignInPage(page).signInAs('admin')
@@ -96,4 +100,11 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
   await page.keyboard.press('Control+k')
   await page.keyboard.type(soldAtOffice)
   await expect(page.getByRole('option').filter({ hasText: soldAtOffice })).toBeVisible()
+
+  await test.step('closing the desktop application leaves the node running', async () => {
+    await copy.stop()
+    if (test.info().project.name === 'desktop') expect(keepersOf(copy)).toHaveLength(1)
+    for (const pid of keepersOf(copy)) process.kill(pid, 'SIGTERM')
+    await expect.poll(() => keepersOf(copy)).toEqual([])
+  })
 })

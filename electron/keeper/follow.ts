@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process'
+import { spawnApart } from '../own-process/spawn-apart'
 import type { Socket } from 'node:net'
 import { join, resolve } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -109,16 +109,7 @@ async function hear(address: string, onNews: (news: News) => void) {
 }
 
 function startKeeper({ dataDir, keeper }: FollowOptions) {
-  const child = spawn(
-    process.execPath,
-    [...childCommand('keeper', import.meta.dirname), resolve(dataDir), keeper],
-    {
-      stdio: ['ignore', 'ignore', 'pipe'],
-      env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
-      detached: true,
-      windowsHide: true,
-    },
-  )
+  const child = spawnApart([...childCommand('keeper', import.meta.dirname), resolve(dataDir), keeper])
   let complaint = ''
   const stderr = child.stderr as Socket
   stderr.unref().on('data', text => {

@@ -52,7 +52,7 @@ export function ChooseStep({ folder }: Pick<Guide, 'folder'>) {
               error={isWrong ? backupsText.folder.wrong : undefined}
               spellCheck={false}
             />
-            <Button type="submit" className="mt-5.5" busy={state.status === 'busy'}>
+            <Button type="submit" className="mt-5.5" busy={answer !== undefined && state.status === 'busy'}>
               {text.look}
             </Button>
           </form>

@@ -1,0 +1,21 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { closeSync, openSync, readdirSync } from 'node:fs'
+import { devNull } from 'node:os'
+
+/** Starts a script that may outlast this process. Only its stderr leads here. */
+export function spawnApart(args: string[]): ChildProcess {
+  // On Linux a child inherits Chromium's files and sockets, and would keep them open for days.
+  const open = process.platform === 'linux' ? readdirSync('/proc/self/fd').map(Number) : []
+  const nothing = openSync(devNull, 'r')
+  const covered = Array.from({ length: Math.max(0, ...open) + 1 }, (_, fd) => (open.includes(fd) ? nothing : 'ignore'))
+  try {
+    return spawn(process.execPath, args, {
+      stdio: ['ignore', 'ignore', 'pipe', ...covered.slice(3)],
+      env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+      detached: true,
+      windowsHide: true,
+    })
+  } finally {
+    closeSync(nothing)
+  }
+}

@@ -21,8 +21,9 @@ export async function startTerminal(
   const home = options.cluster
   const terminal = await joinCluster(options, running)
   const { connection, replica, terminalId } = terminal
-  const nameOf = (endpoint: string) => home.keeper?.state().names[endpoint] ?? home.nameOf(endpoint)
-  const health = running.add(watchHealth({ connection, nameOf }))
+  const health = running.add(
+    watchHealth({ connection, nameOf: home.nameOf, computers: () => home.keeper?.state().names }),
+  )
   const fillsDemo = options.demo ?? false
   const computer: Computer = {
     dataDir,

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { ensureBuilt } from '../testing/built'
-import { admin, type Computer } from '../testing/computers/computer'
+import { admin, Computer } from '../testing/computers/computer'
 import { lackedAt, openHouseAt, Site, untilCopy } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
 import { copyOldPackage, hasOldPackage } from '../testing/packages/old-package'
@@ -107,5 +107,21 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
       'T03 (next)',
     ])
     expect(await lackedAt(next, office, foyer)).toEqual([])
+  })
+
+  it('sell nothing once they are shut out, also on the main computer’s own machine', async () => {
+    using site = new Site()
+    const office = await openHouseAt(site.add('office'))
+    const beside = new Computer('office', join(site.folder, 'beside'), office.plug)
+    await beside.switchOn('--join', await office.invite('--keeps-data'))
+    await beside.sell()
+    const id = await beside.id()
+    await office.asAdmin(page => page.computers.reportStolen({ id }))
+    await beside.sees('that it is shut out', ({ stop }) => stop?.is === 'shut-out')
+    beside
+      .beginSale()()
+      .catch(() => {})
+    await office.sees('only itself', ({ computers }) => computers.length === 1)
+    expect(await office.command('audit')).toMatchObject({ orders: 2 })
   })
 })

@@ -23,7 +23,7 @@ import { succession } from './node/succession'
 import type { Folders, Parts } from './parts'
 import { identityIn, readRecord, remember } from './record'
 import { type Entry, entryOf, urlOf, votersIn } from './rules/roll'
-import { houseIn } from './rules/view'
+import { houseIn, nameIn } from './rules/view'
 import { isServing, leaderIn, type Said, type Sight } from './rules/word'
 
 /** How long a keeper that has just started does not yet call the others silent. */
@@ -105,10 +105,13 @@ export async function runKeeper(options: Folders & { version: string; log: Log; 
     return {
       version,
       house: isEarly ? { ...house, stop: { is: 'starting' }, heir: undefined } : house,
-      endpoints: votersIn(roll)
+      // A barred till gets only its own stopped node, because another till on its machine may offer the others.
+      endpoints: (barring() ? [me] : votersIn(roll))
         .sort((a, b) => rankOf(b) - rankOf(a))
         .map(id => urlOf(roll, id, 'client')),
-      names: Object.fromEntries(house.computers.map(({ id, name }) => [urlOf(roll, id, 'client'), name])),
+      names: Object.fromEntries(
+        Object.keys(roll.computers).map(id => [urlOf(roll, id, 'client'), nameIn(roll, id)]),
+      ),
       ownEndpoint: isServing(seen, me) ? urlOf(roll, me, 'client') : undefined,
       inviting: invitations.state(),
     }

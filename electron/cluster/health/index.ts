@@ -1,6 +1,6 @@
 import type { Connection } from '../model'
 import type { Node } from './node'
-import { NodeBook } from './nodes'
+import { type Naming, NodeBook } from './nodes'
 import { type Quorum, watchQuorum } from './quorum'
 
 export type { Pace } from './pace'
@@ -25,13 +25,8 @@ const looksApartMs = 500
 /** How often to read the member list and the members' metrics (160 KB each). */
 const moreEveryMs = { seldom: 30_000, closely: 10_000 }
 
-/** @param options.nameOf what to call a node that never said its name */
-export function watchHealth(options: {
-  connection: Connection
-  nameOf(endpoint: string): string
-}): HealthWatch {
-  const { connection, nameOf } = options
-  const book = new NodeBook(connection, nameOf)
+export function watchHealth({ connection, ...naming }: Naming & { connection: Connection }): HealthWatch {
+  const book = new NodeBook(connection, naming)
   const listeners = new Set<() => void>()
   let quorum: Quorum = 'there'
   let nodes: readonly Node[] = []

@@ -11,10 +11,17 @@ interface Measured {
 
 type Asked = Pick<Connection, 'members' | 'care' | 'endpoints'>
 
+export interface Naming {
+  /** What to call a node whose own name was never heard. */
+  nameOf(endpoint: string): string
+  /** Where each computer runs one node behind a forwarded port: the computers' names, by endpoint. Only voters are listed then. */
+  computers?(): Record<string, string> | undefined
+}
+
 /** Combines each node's own reports with the cluster's member list. */
 export class NodeBook {
   #connection: Asked
-  #nameOf: (endpoint: string) => string
+  #naming: Naming
   #members: readonly Member[] = []
   #statuses: readonly MemberStatus[] = []
   /** The alarms, for a user who may not read them from a status. Undefined until a node has listed them. */
@@ -26,10 +33,9 @@ export class NodeBook {
   #ids = new Map<string, string>()
   #since = new Map<string, { answers: boolean; at: number }>()
 
-  /** @param nameOf what to call a node whose own name was never heard */
-  constructor(connection: Asked, nameOf: (endpoint: string) => string) {
+  constructor(connection: Asked, naming: Naming) {
     this.#connection = connection
-    this.#nameOf = nameOf
+    this.#naming = naming
   }
 
   /** Asks each node how it is. */
@@ -77,13 +83,14 @@ export class NodeBook {
   }
 
   get all(): Node[] {
+    const computers = this.#naming.computers?.()
     const asked = this.#statuses.map(status => {
       const { endpoint } = status
       const member = this.#memberAt(endpoint)
       return {
         endpoint,
-        name: member?.name || this.#nameOf(endpoint),
-        computer: member && computerOf(member),
+        name: computers?.[endpoint] ?? (member?.name || this.#naming.nameOf(endpoint)),
+        computer: computers?.[endpoint] ?? (member && computerOf(member)),
         memberId: member?.memberId ?? this.#ids.get(endpoint),
         votes: !((status.answers && status.learner) ?? member?.learner),
         status: this.#completed(status),
@@ -105,7 +112,7 @@ export class NodeBook {
         since: 0,
         pace: undefined,
       }))
-    return [...asked, ...others]
+    return [...asked, ...(computers ? [] : others)]
       .map(node => ({ ...node, findings: this.#findings.of(node, performance.now()) }))
       .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   }

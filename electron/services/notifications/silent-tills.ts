@@ -16,6 +16,8 @@ export function followSilentTills({
 }: Uses<'replica' | 'clock' | 'terminalId'>) {
   const lastBeats = new Map<string, { since: string; heardMs: number }>()
   const gone = new Map<string, Trouble>()
+  const isShutOut = (terminalId: string) =>
+    replica.state.terminals.get(terminalId)?.ticketKeys?.every(({ revokedAt }) => revokedAt)
 
   const hear = (terminalId: string) => {
     const beat = replica.state.presences.get(terminalId)
@@ -37,6 +39,7 @@ export function followSilentTills({
       if (anew) lastBeats.clear()
       for (const terminalId of presences) hear(terminalId)
     },
-    troubles: (): Trouble[] => [...gone.values()],
+    troubles: (): Trouble[] =>
+      [...gone].flatMap(([terminalId, trouble]) => (isShutOut(terminalId) ? [] : trouble)),
   }
 }

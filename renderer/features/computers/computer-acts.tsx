@@ -8,7 +8,7 @@ import { Doubt, unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { computersText, tillsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
-import { type Act, actsFor } from './way'
+import { type Act, actsFor, isNeeded } from './way'
 
 const text = computersText
 
@@ -33,13 +33,18 @@ export function ComputerActs({ house, computer }: { house: House; computer: Hous
   function ask(act: Act) {
     setAsked(act)
     setPauseMs(undefined)
-    unlessDoubtful(text.acts[act].asks(name), () => run(act))
+    const warning = act === 'stolen' && isNeeded(house, computer) ? `${text.stopsSelling} ` : ''
+    unlessDoubtful(warning + text.acts[act].asks(name), () => run(act))
   }
   return (
     <section aria-label={name} className="grid gap-2 px-4 py-3">
       <p className="text-ink-soft">
         <strong className="mr-2 text-ink text-label">{name}</strong>
-        {[address, version && tillsText.version(version), isThis && text.elsewhere]
+        {[
+          address,
+          version && tillsText.version(version),
+          isNeeded(house, computer) ? text.needed : isThis && text.elsewhere,
+        ]
           .filter(Boolean)
           .join(' · ')}
       </p>

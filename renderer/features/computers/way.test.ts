@@ -13,6 +13,7 @@ it.each([
   [houseOf('copy', [leader, copy, { role: 'till' }]), /three computers a vote each/],
   [houseOf('three', [leader, follower, follower]), /any one of them may fail.*outside the building/],
   [houseOf('three', [leader, follower, off]), /none to spare. Switch on Studio/],
+  [{ ...houseOf('three', [leader, off, off]), canSell: false }, /^The house sells only while/],
 ])('says the way of house %#, and its next step', (house, words) => {
   expect(`${waySentence(house)} ${saferSentence(house)}`).toMatch(words)
 })
@@ -25,8 +26,8 @@ it('offers no drill that would stop selling, and no computer shuts itself out', 
     'keep replace stolen',
   ])
   expect(acts(houseOf('three', [leader, follower, off]))).toEqual([
-    'main release',
-    'main release replace stolen',
+    'main',
+    'main stolen',
     'release replace stolen',
   ])
 })

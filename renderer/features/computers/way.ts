@@ -12,10 +12,11 @@ export const votersOf = ({ computers }: House): HouseComputer[] =>
 export const hasThree = ({ computers }: House): boolean =>
   computers.filter(({ keepsData }) => keepsData).length >= 3
 
-const isWorking = ({ node }: HouseComputer): boolean => node === 'leads' || node === 'follows'
+export const isWorking = ({ node }: HouseComputer): boolean => node === 'leads' || node === 'follows'
 
 /** Which way the house runs, and what may fail. */
 export function waySentence(house: House): string {
+  if (house.way === 'three' && !house.canSell) return text.way.stopped
   if (house.way === 'three') return house.mayFail > 0 ? text.way.three : text.way.short
   const [main = ''] = namesOf(votersOf(house))
   const copy = house.computers.find(({ role }) => role === 'copy')
@@ -24,6 +25,8 @@ export function waySentence(house: House): string {
 
 /** The one next step that would make the house safer. */
 export function saferSentence(house: House): string {
+  // The strip above every screen says what ends a stop.
+  if (house.stop) return ''
   const silent = house.computers.filter(({ role, isOn }) => role !== 'till' && !isOn)
   if (silent.length > 0) return text.safer.switchOn(namesOf(silent))
   if (house.isChanging) return text.safer.changing
@@ -32,19 +35,24 @@ export function saferSentence(house: House): string {
   return house.way === 'three' ? text.safer.fire : text.safer.votes
 }
 
+/** Whether selling stops without this computer. */
+export const isNeeded = (house: House, computer: HouseComputer): boolean =>
+  computer.role === 'voter' && isWorking(computer) && house.mayFail === 0
+
 export type Act = keyof typeof text.acts
 
-/** What an admin can do with a computer now, without stopping the house. */
+/** What an admin can do with a computer now. Only shutting out a thief may stop the house. */
 export function actsFor(house: House, computer: HouseComputer): Act[] {
   if (!house.isShared || !house.canSell || computer.isThroughFirst) return []
   const { role, keepsData, isOn, isThis } = computer
   const isMain = role === 'voter' && votersOf(house).length === 1
+  const isSpare = !isNeeded(house, computer)
   const offered: Record<Act, boolean> = {
-    drill: isWorking(computer) && (role !== 'voter' || house.mayFail > 0),
+    drill: isWorking(computer) && isSpare,
     main: keepsData && isOn && !isMain,
     keep: !keepsData,
-    release: keepsData && !isMain,
-    replace: !isThis && !isMain,
+    release: keepsData && isSpare,
+    replace: !isThis && isSpare,
     stolen: !isThis && !isMain,
   }
   return (Object.keys(offered) as Act[]).filter(act => offered[act])

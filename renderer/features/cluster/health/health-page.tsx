@@ -23,7 +23,11 @@ export function HealthPage() {
   return (
     <Page
       title={text.title}
-      intro={health && text.intro(health.nodes.length, computersOf(health))}
+      intro={
+        health && health.runBy !== 'computers'
+          ? text.intro(health.nodes.length, computersOf(health))
+          : undefined
+      }
       actions={
         <>
           {health && <Measured at={health.at} />}
@@ -41,6 +45,8 @@ function Health({ health }: { health: ClusterHealth }) {
   const house = useComputers(state => state.house)
   const computers = house && house.way !== 'others' && <ComputersCard house={house} />
   const [isAdvanced, setIsAdvanced] = useState(false)
+  // The picture of the computers says the same in plain words.
+  const nodes = house?.isShared && !isAdvanced ? [] : health.nodes
   return (
     <>
       <AnswerCards health={health} />
@@ -53,7 +59,7 @@ function Health({ health }: { health: ClusterHealth }) {
             <ToDoCard health={health} />
             {!house?.isShared && computers}
             <div className="grid grid-cols-[repeat(auto-fill,minmax(--spacing(56),1fr))] items-start gap-2.5">
-              {health.nodes.map(node => (
+              {nodes.map(node => (
                 <NodeCard
                   key={node.endpoint ?? node.name}
                   {...{ node, isAdvanced, points: history.get(node.name) ?? [] }}

@@ -37,7 +37,7 @@ function spareOf(house: House): Omit<Answer, 'question'> {
   const [main = ''] = namesOf(voters)
   const evidence =
     house.way === 'three'
-      ? text.three(voters.filter(({ isOn }) => isOn).length, voters.length)
+      ? text.three(voters.filter(({ isOn, node }) => isOn && node !== 'stopped').length, voters.length)
       : text[house.way === 'one' ? 'one' : 'copy'](main)
   const { nothingMore, computers } = healthText.mayFail
   if (!house.canSell) return { value: nothingMore, evidence, tone: 'danger' }

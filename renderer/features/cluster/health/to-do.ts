@@ -61,7 +61,8 @@ function atDisk({ diskFreeBytes }: ClusterHealth, phase: TerminalStatus['phase']
 }
 
 function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefined): ToDo[] {
-  const found = foundAt(health.nodes)
+  // The card of the computers knows better why one is silent.
+  const found = foundAt(health.nodes).filter(({ is }) => is !== 'silent' || health.runBy !== 'computers')
   // A write finds the cluster full before the nodes report it.
   if (phase === 'full' && found[0]?.is !== 'full')
     found.unshift({ is: 'full', names: [], says: findingSentence({ is: 'full' }, []) })

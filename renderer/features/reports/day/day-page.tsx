@@ -98,7 +98,6 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
   return (
     <>
       <ReportHead title={text.title} about={text.about} when={dayAndYear(of, 'UTC')}>
-        <p className="shrink-0 text-title print:hidden">{dayAndYear(of, 'UTC')}</p>
         <CurrencyField currency={currency} currencies={[currency, ...(page?.currencies ?? [])]} />
         <Stamp page={page} isWaiting={!day && state.status !== 'failed'} onAgain={again} />
         <Button keys="Alt+P" className="print:hidden" onClick={print}>

@@ -9,6 +9,7 @@ export const computersText: Catalogue['computersText'] = {
     copy: (main, copy) =>
       `${main} ist der Hauptcomputer und muss laufen: Fällt er aus, übernimmt die Leitung an ${copy}, wo eine Kopie liegt.`,
     three: 'Drei Computer haben je eine Stimme: Einer davon darf ausfallen, und nichts geht verloren.',
+    stopped: 'Das Haus verkauft nur, solange zwei Computer mit Stimme zusammenarbeiten.',
     short: 'Das Haus verkauft, solange zwei Computer mit Stimme laufen, und jetzt ist keiner entbehrlich.',
   },
   safer: {
@@ -43,7 +44,7 @@ export const computersText: Catalogue['computersText'] = {
     follows: 'Hat alles',
     copying: 'Kopiert die Daten',
     waiting: 'Wartet auf die anderen',
-    asking: 'Wartet auf eine Entscheidung',
+    asking: 'Wartet auf einen fehlenden Computer',
     stopped: 'Sein Knoten ist gestoppt',
     lost: 'Muss alles neu kopieren',
     failing: 'Sein Knoten startet nicht',
@@ -55,6 +56,8 @@ export const computersText: Catalogue['computersText'] = {
   noLink: names => `Keine Verbindung zu ${listOf(names)}`,
   choose: 'Wählen Sie einen Computer, um einen Ausfall zu üben oder ihn zu ersetzen.',
   elsewhere: 'Um diesen Computer zu ersetzen, öffnen Sie diese Seite an einem anderen.',
+  needed: 'Ohne ihn stünde der Verkauf still; er lässt sich jetzt weder stoppen noch ersetzen.',
+  stopsSelling: 'Der Verkauf steht still, bis der dritte Computer läuft oder die Leitung übernimmt.',
   acts: {
     drill: {
       name: 'Ausfall üben',

@@ -11,6 +11,7 @@ export const computersText = {
     copy: (main: string, copy: string) =>
       `${main} is the main computer and must be on: if it dies, a manager takes over at ${copy}, which keeps a copy.`,
     three: 'Three computers have a vote each: any one of them may fail, and nothing is lost.',
+    stopped: 'The house sells only while two computers with a vote work together.',
     short: 'The house sells while two computers with a vote are on, and now it has none to spare.',
   },
   safer: {
@@ -45,7 +46,7 @@ export const computersText = {
     follows: 'Has everything',
     copying: 'Is copying the data',
     waiting: 'Waits for the others',
-    asking: 'Waits for a person’s answer',
+    asking: 'Waits for a silent computer',
     stopped: 'Its node is stopped',
     lost: 'Must copy everything again',
     failing: 'Its node does not start',
@@ -57,6 +58,8 @@ export const computersText = {
   noLink: (names: Names) => `No link to ${listOf(names)}`,
   choose: 'Choose a computer to practise a failure, or to replace it.',
   elsewhere: 'To replace this computer, open this page at another one.',
+  needed: 'Selling would stop without it, so it cannot be stopped or replaced now.',
+  stopsSelling: 'Selling stops until the third computer is on, or a manager takes over.',
   acts: {
     drill: {
       name: 'Practise a failure',

@@ -92,7 +92,7 @@ test('a new computer restores the house from its first screen, and leads to what
     const form = page.getByRole('form', { name: 'Last numbers on paper' })
     await expect(form.getByLabel('Z report')).toBeFocused()
     await expect(form).toContainText('Add the shifts started since')
-    await expect(form).not.toContainText('Start every other till')
+    await expect(form).not.toContainText('which tills to start')
     await page.keyboard.press('Escape')
     await expect(form).toBeHidden()
     await page.keyboard.press('Enter')

@@ -44,6 +44,7 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
   await new SignInPage(office).signInAs('admin')
   await open(office, 'Cluster')
   await expect(office.getByText(/^All data is on one computer/)).toBeVisible()
+  await expect(office.getByText('Cooperage hatch')).toHaveCount(0)
   await open(office, 'Invite a computer')
   await office.getByRole('button', { name: 'Rename T01' }).click()
   await office.getByRole('textbox', { name: 'Name' }).fill('Office')
@@ -64,6 +65,8 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
   await test.step('the picture shows both, and a drill at the copy shows the pause', async () => {
     await expect(page.getByText(/^Office is the main computer/)).toBeVisible(patiently)
     await expect(officeTile).toContainText('Its node leads')
+    await page.getByRole('button', { name: 'Advanced' }).click()
+    await expect(page.locator('body')).not.toContainText('does not know its address')
     await ownTile.getByRole('button').click()
     await page.getByRole('button', { name: 'Practise a failure' }).click()
     await expectAccessible(page)

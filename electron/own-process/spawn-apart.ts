@@ -7,7 +7,9 @@ export function spawnApart(args: string[]): ChildProcess {
   // On Linux a child inherits Chromium's files and sockets, and would keep them open for days.
   const open = process.platform === 'linux' ? readdirSync('/proc/self/fd').map(Number) : []
   const nothing = openSync(devNull, 'r')
-  const covered = Array.from({ length: Math.max(0, ...open) + 1 }, (_, fd) => (open.includes(fd) ? nothing : 'ignore'))
+  const covered = Array.from({ length: Math.max(0, ...open) + 1 }, (_, fd) =>
+    open.includes(fd) ? nothing : 'ignore',
+  )
   try {
     return spawn(process.execPath, args, {
       stdio: ['ignore', 'ignore', 'pipe', ...covered.slice(3)],

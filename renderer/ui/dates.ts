@@ -57,10 +57,15 @@ export function dayName(instant: string | number, now: number, timeZone: string)
   return shortDay(instant, timeZone)
 }
 
-/** `today 19:30`, `tomorrow 11:00`, `Sun 22 Nov 18:00` */
-export function dayAndTime(instant: string | number, now: number, timeZone: string): string {
+/** `today 19:30`, `tomorrow 11:00`, `Sun 22 Nov 18:00`. `clockTime` adds the seconds. */
+export function dayAndTime(
+  instant: string | number,
+  now: number,
+  timeZone: string,
+  time = timeOfDay,
+): string {
   const days = daysBetween(now, instant, timeZone)
   const day =
     days === 0 || days === 1 ? dayName(instant, now, timeZone).toLowerCase() : shortDay(instant, timeZone)
-  return `${day} ${timeOfDay(instant, timeZone)}`
+  return `${day} ${time(instant, timeZone)}`
 }

@@ -53,7 +53,10 @@ function tillsOf(
   at: Whereabouts,
   first: string | undefined,
 ): HouseComputer[] {
-  const counters = [...terminals.values()].filter(({ hostedBy }) => !hostedBy)
+  // A till without a journal was given up, or is only a part of the demonstration's past.
+  const counters = [...terminals.values()].filter(
+    ({ terminalId, hostedBy, comparedWith }) => !hostedBy && (comparedWith || presences.has(terminalId)),
+  )
   // Without a node, the last signs of life say nothing about now.
   const isOn = (till: string) => till === at.own || (!at.isSilent && presences.has(till))
   const others = counters.map(({ terminalId }) => terminalId).filter(till => till !== first && isOn(till))

@@ -4,7 +4,7 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { dayAndTime } from '../../ui/dates'
+import { clockTime, dayAndTime } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
 import { worded } from '../../ui/text'
@@ -68,7 +68,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
                 ? backupsText.restored.takenOver(
                     when(restored.at),
                     restored.terminalId,
-                    when(restored.takenAt),
+                    dayAndTime(restored.takenAt, time, timeZone, clockTime),
                   )
                 : backupsText.restored.what(when(restored.at), when(restored.takenAt))
             }

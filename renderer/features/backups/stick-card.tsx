@@ -47,11 +47,11 @@ export function StickCard({ stick }: Pick<BackupsState, 'stick'>) {
         <FailureCallout state={write.state} />
         {outcome === 'written' && <Callout tone="ok" title={text.written} />}
         {stick && (
-          <details open={outcome === 'written'}>
-            <summary className="text-accent">{text.key}</summary>
+          <div>
+            <h3 className="text-label">{text.key}</h3>
             <p className="figures select-text py-1 text-label">{stick.stickKey}</p>
             <p className="text-ink-soft">{text.keepKey}</p>
-          </details>
+          </div>
         )}
       </form>
     </Card>

@@ -55,6 +55,8 @@ export interface Notice {
   isView?: boolean
   /** The basket is not what the cashier asked for, so the next Enter does not sell it. */
   stopsEnter?: boolean
+  /** It says that selling is stopped, and so ends with the stop. */
+  isOfStop?: boolean
 }
 
 /** The notice for tickets that were asked for, and did not come into the basket. */
@@ -102,6 +104,7 @@ export function noticeOf({
 }: Failed): Notice {
   const tone = isRefusal(failure) && everyday.has(failure.code) ? 'warn' : 'danger'
   const notice: Notice = { tone, ...failureSentence(failure) }
+  if (isRefusal(failure, 'NO_QUORUM')) return { ...notice, isOfStop: true }
   if (isRefusal(failure, 'PRICE_CHANGED')) {
     const { actualMinor, currency } = failure.data
     return {

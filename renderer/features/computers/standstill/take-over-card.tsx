@@ -6,7 +6,7 @@ import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { dayAndTime } from '../../../ui/dates'
+import { clockTime, dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Spinner } from '../../../ui/spinner'
 import { standstillText } from '../../../ui/text/later'
@@ -63,7 +63,8 @@ function Decision({ house, onGo }: { house: House; onGo(): void }) {
         </Callout>
       )}
       <p>
-        {text.has(until && dayAndTime(until, Date.now(), timeZone))} {isAnySilent && text.missing(silent)}
+        {text.has(until && dayAndTime(until, Date.now(), timeZone, clockTime))}{' '}
+        {isAnySilent && text.missing(silent)}
       </p>
       <Button kind="danger" size="touch" onClick={onGo}>
         <span className="line-clamp-2 whitespace-normal">{isAnySilent ? text.go(silent) : text.goOn}</span>

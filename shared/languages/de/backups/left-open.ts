@@ -7,7 +7,7 @@ const firstOf = (all: readonly string[]) =>
 export const leftOpenText: Catalogue['leftOpenText'] = {
   waiting: {
     title: 'Die Bücher sind seit der Wiederherstellung oder Übernahme unvollständig',
-    next: 'Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen. Über den Rest entscheidet ein Admin unter Cluster → Sicherungen.',
+    next: 'Unter Cluster → Sicherungen sieht ein Admin, welche Kassen zu starten sind, und entscheidet über den Rest.',
   },
   gaps: {
     title: 'Eine Wiederherstellung hat Lücken in den Büchern hinterlassen',
@@ -69,7 +69,7 @@ export const paperNumbersText: Catalogue['paperNumbersText'] = {
   title: 'Letzte Nummern auf Papier',
   why: tills => `Das Haus hat ohne ${listOf(tills)} weitergemacht.`,
   startOrCorrect:
-    'Ein ersetzter Hauptcomputer bleibt aus. Starten Sie alle anderen Kassen, oder tragen Sie höhere Nummern ein.',
+    'Fragen Sie einen Admin, welche Kassen zu starten sind, oder tragen Sie höhere Nummern ein.',
   correct: 'Ändern Sie jede Nummer, die auf Papier höher ist.',
   where:
     'Siehe „Letzte Nummern“ im neuesten Z-Bericht, und spätere Belege. Zählen Sie seither begonnene Schichten dazu.',

@@ -14,7 +14,8 @@ export const missingText: Catalogue['missingText'] = {
   locked: 'Seit der Wiederherstellung gesperrt',
   shiftLocked: 'Diese Schicht ist seit der Wiederherstellung gesperrt. Rufen Sie einen Admin.',
   tills: names => `An ${listOf(names)} verkaufte Plätze können frei erscheinen`,
-  tillsWhy: 'Die letzten Verkäufe von dort können fehlen. Fragen Sie vor dem Verkauf einen Admin.',
+  tillsWhy:
+    'Letzte Verkäufe können fehlen. Verkaufen Sie weiter, aber keine Plätze von den letzten Belegen dort.',
   show: 'Anzeigen',
   decide: 'Entscheiden',
 }

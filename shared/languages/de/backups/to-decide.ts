@@ -53,7 +53,7 @@ export const toDecideText: Catalogue['toDecideText'] = {
   },
   remedy: {
     taken: `Machen Sie den Platz frei, etwa durch einen Umtausch für den anderen Kunden. ${comesBack}`,
-    till: `Gibt es diese Kasse nicht mehr, oder ist sie ein ersetzter Hauptcomputer, lassen Sie sie aus und drücken Sie „Sie kommt nicht wieder“. Sonst starten Sie sie. ${comesBack}`,
+    till: `Starten Sie diese Kasse, oder drücken Sie „Sie kommt nicht wieder“, wie es oben auf dieser Seite steht. ${comesBack}`,
     level: `Aktualisieren Sie alle Kassen, und schalten Sie es unter Cluster → Kassen ein. ${comesBack}`,
   },
   pressRecover: 'Drücken Sie „Zurückholen“. Alles kommt mit seinen Nummern zurück, und es fließt kein Geld.',

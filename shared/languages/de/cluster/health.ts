@@ -150,7 +150,7 @@ export const healthText: Catalogue['healthText'] = {
   },
   notCompared: {
     says: tills => `An ${listOf(tills)} verkaufte Plätze können frei erscheinen`,
-    next: 'Der Cluster hat Verkäufe verloren. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie die anderen Kassen: Nur sie wissen, was sie verkauft haben.',
+    next: 'Die letzten Verkäufe von dort können fehlen. Die Seite Sicherungen sagt, wie sie zurückkommen.',
   },
   didNotHelp: 'Das hat nicht geholfen.',
   atInviter:

@@ -162,7 +162,7 @@ export const readinessText: Catalogue['readinessText'] = {
       next: finding =>
         finding.state === 'given-up'
           ? 'Erfassen Sie diese Verkäufe vom Papier neu. Die Schritte stehen unter Cluster → Sicherungen.'
-          : `Der Cluster hat Verkäufe verloren. Nur diese ${namesOne(finding) ? 'Kasse weiß' : 'Kassen wissen'}, was verkauft wurde. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben. Starten Sie alle anderen Kassen.`,
+          : `Verkäufe können fehlen. Nur diese ${namesOne(finding) ? 'Kasse weiß' : 'Kassen wissen'}, was verkauft wurde. Cluster → Sicherungen sagt, wie sie zurückkommen.`,
       unanswered: 'Ob Verkäufe anderer Kassen fehlen, ließ sich nicht prüfen',
     },
     events: {

@@ -8,7 +8,7 @@ const firstOf = (all: readonly string[]) =>
 export const leftOpenText = {
   waiting: {
     title: 'The books are not complete since the restore or take-over',
-    next: 'Keep a main computer that was replaced switched off. Start every other till. An admin decides about the rest under Cluster → Backups.',
+    next: 'Under Cluster → Backups, an admin sees which tills to start, and decides about the rest.',
   },
   gaps: {
     title: 'A restore has left gaps in the books',
@@ -70,8 +70,7 @@ export const leftOpenText = {
 export const paperNumbersText = {
   title: 'Last numbers on paper',
   why: (tills: readonly string[]) => `The house went on without ${listOf(tills)}.`,
-  startOrCorrect:
-    'Keep a replaced main computer off. Start every other till, or correct each number that is higher on paper.',
+  startOrCorrect: 'Ask an admin which tills to start, or correct each number that is higher on paper.',
   correct: 'Correct each number that is higher on paper.',
   where: 'See “Last numbers” on the newest Z report, and later papers. Add the shifts started since.',
   ofHouse: 'Of the whole house',

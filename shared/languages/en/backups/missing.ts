@@ -14,7 +14,7 @@ export const missingText = {
   locked: 'Locked since the restore',
   shiftLocked: 'This shift is locked since the restore. Call an admin.',
   tills: (names: readonly string[]) => `Places sold at ${listOf(names)} may look free`,
-  tillsWhy: 'The last sales made there may be missing. Ask an admin before you sell.',
+  tillsWhy: 'Its last sales may be missing. Sell on, but not the seats on its last receipts.',
   show: 'Show them',
   decide: 'Decide',
 }

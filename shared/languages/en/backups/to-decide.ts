@@ -54,7 +54,7 @@ export const toDecideText = {
   } as Record<Obstacle['why'], (it: string) => string>,
   remedy: {
     taken: `Free the place, for example by exchanging the other customer’s ticket. ${comesBack}`,
-    till: `If that till is gone for good, or is a main computer that was replaced, keep it off and press “It will not come back”. Otherwise start it. ${comesBack}`,
+    till: `Start that till or press “It will not come back”, as the top of this page advises. ${comesBack}`,
     level: `Update all tills, and switch it on under Cluster → Tills. ${comesBack}`,
   },
   pressRecover: 'Press Recover. It comes back with its numbers, and no money moves.',

@@ -143,7 +143,7 @@ export const healthText = {
   },
   notCompared: {
     says: (tills: readonly string[]) => `Places sold at ${listOf(tills)} may look free`,
-    next: 'The cluster lost sales. Keep a main computer that was replaced switched off. Start the other tills: only there is known what they had sold.',
+    next: 'The last sales made there may be missing. The page Backups says how they come back.',
   },
   didNotHelp: 'That did not help.',
   atInviter: 'The nodes run on the till that invited this one: see to it there, under Cluster → Health.',

@@ -165,7 +165,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
     next: finding =>
       finding.state === 'given-up'
         ? 'Enter those sales again from paper. Cluster → Backups has the steps.'
-        : `The cluster lost sales. Only ${namesOne(finding) ? 'that till knows' : 'those tills know'} what was sold. Keep a main computer that was replaced switched off. Start every other till.`,
+        : `Sales may be missing. Only ${namesOne(finding) ? 'that till knows' : 'those tills know'} what was sold. Cluster → Backups says how they come back.`,
     unanswered: 'Whether other tills lost sales could not be checked',
   },
   events: {

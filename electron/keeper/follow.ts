@@ -2,7 +2,7 @@ import type { Socket } from 'node:net'
 import { join, resolve } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { isRefusal } from '#shared/contract/refusals'
-import { version } from '../../package.json'
+import manifest from '../../package.json' with { type: 'json' }
 import { dataFolderFailure, readRunning } from '../data-folder'
 import { isNewer } from '../installation/versions'
 import type { Log } from '../logging/log'
@@ -86,7 +86,7 @@ async function reach(options: FollowOptions, onNews: (news: News) => void) {
     if (!running && started?.status() !== null) started = startKeeper(options)
     const line = running?.control && (await hear(running.control, onNews).catch(() => undefined))
     if (!line) continue
-    if (!isNewer(version, line.lastNews().version)) {
+    if (!isNewer(manifest.version, line.lastNews().version)) {
       if (options.stays) await line.ask('stay').catch(() => {})
       return line
     }

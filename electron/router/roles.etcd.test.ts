@@ -74,7 +74,8 @@ it('needs no sign-in only for the programme, the till’s state, signing in, and
     session: 'signIn resume standing setUp setUpDemo',
     training: 'join leave',
     access: 'state test save join forget findInviter startAgain',
-    rescue: 'nodes backups startAgain beginAnew rebuild preview restore progress',
+    rescue: 'nodes backups startAgain beginAnew rebuild decrypt preview restore progress',
+    standstill: 'house sellHere lookAt unlock takeOver',
   })
 })
 
@@ -87,6 +88,8 @@ it.each([
   const chosen = { folder: '/mnt/backups', name: 'house.db' }
   await expect(rescue?.backups({})).rejects.toMatchObject({ code })
   await expect(rescue?.preview(chosen)).rejects.toMatchObject({ code })
+  await expect(rescue?.decrypt({ ...chosen, key: '' })).rejects.toMatchObject({ code })
+  await expect(pages.get(who)?.standstill.takeOver()).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
   await expect(rescue?.restore(chosen)).rejects.toMatchObject({ code })
   await expect(rescue?.progress({ restoreId: 'none' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
 })

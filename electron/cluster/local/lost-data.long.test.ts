@@ -84,6 +84,8 @@ async function cutPower(cluster: LocalCluster): Promise<void> {
 async function leaveOneBehind(): Promise<void> {
   const cluster = await start()
   await sell(cluster, 0, 20)
+  // A node that was behind starts after the others.
+  await expect.poll(() => nodeOf(cluster, 'node-3').pid).toBeDefined()
   nodeOf(cluster, 'node-3').signal('SIGSTOP')
   await sell(cluster, 20, 30)
   await cutPower(cluster)

@@ -50,8 +50,8 @@ describe('a campaign', () => {
     timeout: 2 * shortMs,
   }, async () => {
     const result = await runCampaign({ ...restoreRun, seed, orders: 90, nodes: 3, terminals: 3 })
-    console.log(reportLines(result).join('\n'))
-    expect(result).toMatchObject({ violations: [], voidBecause: [], ok: true })
+    // The message keeps the report also when a second try passes.
+    expect(result, reportLines(result).join('\n')).toMatchObject({ violations: [], voidBecause: [], ok: true })
   })
 
   it('catches an engine that sells a seat twice', { timeout: shortMs }, async () => {

@@ -1,6 +1,7 @@
 import type { RunBy } from '#shared/cluster/run-by'
 import type { House, HouseComputer } from '#shared/computers/house'
 import { computerName } from '#shared/computers/name'
+import { levels } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
 
 export type Tills = Pick<ReplicaState, 'terminals' | 'presences'>
@@ -21,8 +22,11 @@ export interface Whereabouts {
 /** @param shared what this computer's keeper says, if it has one */
 export function houseOf(shared: House | undefined, tills: Tills | undefined, at: Whereabouts): House {
   if (shared) {
-    const isApart = ({ till, isOn }: HouseComputer) =>
-      isOn && !shared.computers.some(known => known.till === till)
+    // A till of this release that the keeper does not list was shut out, and its sign of life is about to end.
+    const isApart = ({ id, isOn }: HouseComputer) =>
+      isOn &&
+      (tills?.presences.get(id)?.level ?? 0) < levels.changes &&
+      !shared.computers.some(({ till }) => till === id)
     const apart = tills && shared.canSell ? tillsOf(tills, at, undefined).filter(isApart) : []
     return {
       ...shared,

@@ -34,7 +34,7 @@ export const vitestReport = name => ({
     atSecondTry: report.testResults
       .flatMap(file => file.assertionResults)
       .filter(test => test.status === 'passed' && test.failureMessages?.length > 0)
-      .map(test => test.fullName),
+      .map(test => `${test.fullName}\n${indent(test.failureMessages[0].slice(0, 2_000))}`),
     times: report.testResults.map(file => ({
       path: file.name,
       seconds: (file.endTime - file.startTime) / 1000,

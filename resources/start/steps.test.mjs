@@ -108,5 +108,5 @@ it('names the tests that passed only at their second try', () => {
     { fullName: 'shaky', status: 'passed', failureMessages: ['timed out'] },
   ]
   const report = { ...vitest(2, 0), testResults: [{ assertionResults }] }
-  expect(vitestReport('any').read(report).atSecondTry).toEqual(['shaky'])
+  expect(vitestReport('any').read(report).atSecondTry).toEqual(['shaky\n    timed out'])
 })

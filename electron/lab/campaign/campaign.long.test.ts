@@ -51,7 +51,11 @@ describe('a campaign', () => {
   }, async () => {
     const result = await runCampaign({ ...restoreRun, seed, orders: 90, nodes: 3, terminals: 3 })
     // The message keeps the report also when a second try passes.
-    expect(result, reportLines(result).join('\n')).toMatchObject({ violations: [], voidBecause: [], ok: true })
+    expect(result, reportLines(result).join('\n')).toMatchObject({
+      violations: [],
+      voidBecause: [],
+      ok: true,
+    })
   })
 
   it('catches an engine that sells a seat twice', { timeout: shortMs }, async () => {

@@ -87,10 +87,15 @@ export async function runRestores(
   await cluster.backUp()
   tell('backup taken')
   await first.ask('revokeKey', former.key.keyId)
+  const isSettled = grows(() => stored(stage, 'settlement').length)
+  // While its performance sells, a settlement gets through only by luck.
+  await Promise.all(tills.map(till => till.ask('stop', undefined)))
+  await first.ask('settle', undefined)
+  await Promise.all(tills.map(till => till.ask('sell', undefined)))
   await sell(stage, {
     'an erasure': grows(() => erasedIn(world).length),
     'an e-mail': grows(() => recipients.length),
-    'a settlement': grows(() => stored(stage, 'settlement').length),
+    'a settlement': isSettled,
     'a Z report': grows(() => stored(stage, 'closing').length),
   })
   shop.goOnWithRevoked(former)

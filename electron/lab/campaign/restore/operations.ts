@@ -11,6 +11,24 @@ import { manager } from '../till/window'
 /** So many customers always stay. One of as many oldest is erased, because the backup has those. */
 export const fewCustomers = 3
 
+/** @throws Refusal while the reports are not ready, or if one of the performances sells meanwhile */
+export async function settle(
+  { drawers, settlements, warehouse }: Pick<Services, 'drawers' | 'settlements' | 'warehouse'>,
+  eventIds: string[],
+  currency: string,
+): Promise<void> {
+  const { today } = drawers.state.state()
+  const { settlements: closed, last } = await settlements.settlements({})
+  const [page] = await warehouse.read([
+    { names: ['statement'], filter: { from: today, until: today, currency } },
+  ])
+  const now = page?.reports.flatMap(({ rows }) => rows.map(lineOf)) ?? []
+  const terms = { shareBasisPoints: 50_00, costsMinor: 0, costsFor: '' }
+  const seen = draftOf(closed, { eventIds, currency, now, last }, terms)
+  if (seen && hasNews(seen))
+    await settlements.settle(manager, { operationId: newId(), eventIds, seen, paidBy: 'transfer' })
+}
+
 /** The operations of every campaign, and those that need a whole application. */
 export const operationsOf = ({
   connection,
@@ -53,18 +71,9 @@ export const operationsOf = ({
     async run(window) {
       const { currency, lines } = aSale(window).order
       const eventIds = lines.slice(0, 1).map(({ eventId }) => eventId)
-      const { today } = drawers.state.state()
-      await window.recorder.attempt('settle a performance', { does: 'nothing-checked' }, async () => {
-        const { settlements: closed, last } = await settlements.settlements({})
-        const [page] = await warehouse.read([
-          { names: ['statement'], filter: { from: today, until: today, currency } },
-        ])
-        const now = page?.reports.flatMap(({ rows }) => rows.map(lineOf)) ?? []
-        const terms = { shareBasisPoints: 50_00, costsMinor: 0, costsFor: '' }
-        const seen = draftOf(closed, { eventIds, currency, now, last }, terms)
-        if (seen && hasNews(seen))
-          await settlements.settle(manager, { operationId: newId(), eventIds, seen, paidBy: 'transfer' })
-      })
+      await window.recorder.attempt('settle a performance', { does: 'nothing-checked' }, () =>
+        settle({ drawers, settlements, warehouse }, eventIds, currency),
+      )
     },
   },
   {

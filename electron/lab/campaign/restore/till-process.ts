@@ -5,26 +5,41 @@ import type { Services } from '../../../capabilities'
 import { seededRandom } from '../../../services/demonstration/house/random'
 import { quietLog } from '../../../testing/log'
 import { serveTasks } from '../../bench/processes'
+import { house } from '../house'
 import { patiently } from '../patiently'
 import { openRecorder } from '../till/recorder'
 import { runWindow } from '../till/run-window'
 import type { StartInput } from '../till/terminal-process'
-import { manager } from '../till/window'
-import { operationsOf } from './operations'
+import { manager, type Window } from '../till/window'
+import { operationsOf, settle } from './operations'
 
 /* A till of a run with restores: the whole application, with the campaign's cashiers instead of pages. */
 
 export type TillInput = Omit<StartInput, 'holdTtlMs' | 'clockAheadMs' | 'operations'>
 
+const reportsWithinMs = 120_000
+
 let life: Life | undefined
 let given: TillInput
-let working = true
+let windows: Window[] | undefined
+let working = false
 let work: Promise<void>[] = []
 
 function services(): Services {
   const started = life?.services()
   if (!started) throw new Error('The till does not run')
   return started
+}
+
+function openWindows(): Window[] {
+  const { id, seed } = given
+  const seller = { username: `seller-${id}`, name: `Seller ${id}`, approvedBy: `seller-${id}` }
+  const terminal = { ...services(), id, seller }
+  const recorder = openRecorder(given.recordPath)
+  return Array.from({ length: given.windows }, (_, n) => {
+    const own = { random: seededRandom(seed, id, given.life, n), held: [], unsettled: [], sold: [] }
+    return { terminal, clock: terminal.clock, recorder, ...own }
+  })
 }
 
 const tasks = {
@@ -59,16 +74,12 @@ const tasks = {
     services().apiKeys.create(manager, { keyId: newId(), name, task: 'sell', perMinute: 60_000 }),
   revokeKey: (keyId: string) => patiently(async () => services().apiKeys.revoke(manager, { keyId })),
 
+  settle: () => patiently(() => settle(services(), [house.eventId], 'EUR'), reportsWithinMs),
+
   async sell(): Promise<void> {
-    const { id, seed, windows, thinkMs } = given
-    const seller = { username: `seller-${id}`, name: `Seller ${id}`, approvedBy: `seller-${id}` }
-    const terminal = { ...services(), id, seller }
-    const recorder = openRecorder(given.recordPath)
-    work = Array.from({ length: windows }, (_, n) => {
-      const own = { random: seededRandom(seed, id, given.life, n), held: [], unsettled: [], sold: [] }
-      const window = { terminal, clock: terminal.clock, recorder, ...own }
-      return runWindow(window, operationsOf(terminal), thinkMs, () => working)
-    })
+    windows ??= openWindows()
+    working = true
+    work = windows.map(window => runWindow(window, operationsOf(services()), given.thinkMs, () => working))
   },
 
   /** Stops the windows, which settle and release what is open. */

@@ -50,7 +50,7 @@ export function createJournalMemory() {
   /** The highest number for each prefix, such as `T01-R`. */
   const lastNumbers = new Map<string, number>()
   let lastMark: TrailMark | undefined
-  /** The sale that was made last, while nothing was begun after it. */
+  /** The sale that was made last, until the next customer is served. */
   let latest: string | undefined
 
   const end = <B extends Begun>(begun: Map<string, B>, id: string, line: Line & { untold?: boolean }) => {
@@ -88,6 +88,7 @@ export function createJournalMemory() {
       switch (line.t) {
         case 'ahead':
           keepNewest(ahead.add(line.orderId), mostAhead)
+          latest = undefined
           break
         case 'none-ahead':
           ahead.clear()

@@ -157,6 +157,17 @@ describe('what an earlier life was in the middle of', () => {
     await first.close()
   })
 
+  it('is not the last sale, once the next customer has chosen a ticket', async () => {
+    const first = await openJournal(path, quietLog)
+    await first.begin({ orderId: 'a', at: '' })
+    await first.ended('a', order('a'))
+    first.writeAhead('b')
+    const second = await openJournal(path, quietLog)
+    expect([...second.untold.keys()]).toEqual([])
+    await second.close()
+    await first.close()
+  })
+
   it('is not told of an order that waits for a card: the cashier is asked about that', async () => {
     const first = await openJournal(path, quietLog)
     await first.begin({ orderId: 'a', at: '', deal })

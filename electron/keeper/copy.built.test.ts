@@ -1,10 +1,12 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
 import { ensureBuilt } from '../testing/built'
 import { admin } from '../testing/computers/computer'
+import { mayMakeNetworks } from '../testing/computers/network'
 import { keysAt, lackedAt, openHouseAt, Site, untilCopy } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
-import { mayMakeNetworks } from '../testing/second-computer'
+import { smallHouse } from '../testing/house'
 
 const patiently = { timeout: 90_000 }
 
@@ -14,14 +16,14 @@ describe.skipIf(!mayMakeNetworks())(
   () => {
     beforeAll(ensureBuilt)
 
-    it('joins through a one-way firewall, takes over, and gets back what the old computer sold alone', async () => {
+    it('joins through a one-way firewall, takes over, and gets back what the old computer did alone', async () => {
       using site = new Site()
       const office = await openHouseAt(site.add('office'))
       expect(office.plug.packetsSent()).toBe(0)
       office.plug.barCalls()
       const [foyer, code] = [site.add('foyer'), await office.invite('--keeps-data')]
       await foyer.switchOn('--join', code)
-      await foyer.sell()
+      const orderId = await foyer.sell(3)
       await expect(site.add('bar').switchOn('--join', code)).rejects.toThrow(/code/)
       await untilCopy(foyer)
       expect(await foyer.command('computers')).toEqual({
@@ -37,6 +39,12 @@ describe.skipIf(!mayMakeNetworks())(
 
       await foyer.shutDown()
       const soldAlone = await office.sell(1)
+      const {
+        eventId,
+        hall: { areaId, adultMinor: amountMinor },
+      } = smallHouse
+      const refund = { operationId: newId(), orderId, places: [{ eventId, areaId, slot: 3 }], amountMinor }
+      await office.asAdmin(page => page.orders.refund({ ...refund, to: { method: 'cash' } }))
       await office.shutDown()
       await foyer.switchOn('--join', code)
       const { stop } = await foyer.sees('that it may take over', ({ heir }) => heir?.isThis)
@@ -61,8 +69,10 @@ describe.skipIf(!mayMakeNetworks())(
       await untilCopy(office)
       await office.sell()
       await expect.poll(() => lackedAt(foyer, office), patiently).toEqual([])
+      // Its refund has come back too, so that seat is free.
+      await foyer.sell(3)
       expect(readdirSync(office.dataDir)).toContainEqual(expect.stringMatching(/^etcd-until-/))
-      expect(await office.command('audit')).toMatchObject({ ok: true, orders: 5 })
+      expect(await office.command('audit')).toMatchObject({ ok: true, orders: 6 })
     })
 
     it('names the seat that was sold twice when the main computer had only lost its cable', async () => {

@@ -2,10 +2,10 @@ import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { ensureBuilt } from '../testing/built'
 import { admin, Computer } from '../testing/computers/computer'
+import { mayMakeNetworks } from '../testing/computers/network'
 import { lackedAt, openHouseAt, Site, untilCopy } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
 import { copyOldPackage, hasOldPackage } from '../testing/packages/old-package'
-import { mayMakeNetworks } from '../testing/second-computer'
 
 async function shownCode(at: Computer): Promise<string> {
   for await (const { invitation } of await (await at.page()).invitations.state())

@@ -3,10 +3,10 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { ensureBuilt } from '../testing/built'
 import type { Computer } from '../testing/computers/computer'
+import { mayMakeNetworks } from '../testing/computers/network'
 import { keysAt, lackedAt, openHouseAt, Site, untilCopy, untilThree } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
 import { makeDisk } from '../testing/hanging-disk'
-import { mayMakeNetworks } from '../testing/second-computer'
 
 // Each test goes on with the house that the one before has left, because building one takes long.
 describe.skipIf(!mayMakeNetworks())(

@@ -4,16 +4,14 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { AppOptions } from '../app'
 
-type Options = Pick<AppOptions, 'dataDir' | 'namespace' | 'endpoints' | 'credentials'>
+type Options = Pick<AppOptions, 'dataDir' | 'namespace' | 'endpoints'>
 
-/**
- * The whole application in a process of its own, with one page.
- * @param within the command that runs it, where it is to run somewhere else
- */
-export async function startAppProcess(options: Options, within: readonly string[] = []) {
+/** The whole application in a process of its own, with one page. */
+export async function startAppProcess(options: Options) {
   const script = join(import.meta.dirname, 'app-process.ts')
-  const [command = '', ...rest] = [...within, process.execPath, '--import', 'tsx', script]
-  const child = spawn(command, [...rest, JSON.stringify(options)], { stdio: ['pipe', 'pipe', 'inherit'] })
+  const child = spawn(process.execPath, ['--import', 'tsx', script, JSON.stringify(options)], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
   const next = async () =>
     JSON.parse((await lines.next()).value ?? '{}') as { value?: unknown; problem?: string }

@@ -1,5 +1,5 @@
 import { type Command, CommandFailure, type Invocation } from '../../cli/command'
-import { mayMakeNetworks } from '../../testing/second-computer'
+import { mayMakeNetworks } from '../../testing/computers/network'
 import { countOf } from '../bench/flags'
 import { runCampaign } from './campaign'
 import { runFull } from './full'

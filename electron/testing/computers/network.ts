@@ -1,9 +1,25 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import type { Socket } from 'node:net'
 
 const ip = (words: string, ...more: string[]) =>
   execFileSync('ip', [...words.split(' '), ...more], { encoding: 'utf8', stdio: 'pipe' })
+
+/** Whether this process may create network namespaces, which needs root on Linux. */
+export function mayMakeNetworks(): boolean {
+  const name = `ticketcd-try-${process.pid}`
+  try {
+    ip(`netns add ${name}`)
+    ip(`netns delete ${name}`)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Programs in a namespace read this folder's files instead of those in /etc. */
+const etcOf = (name: string) => `/etc/netns/${name}`
 
 /** A switch. It and each computer are network namespaces, so no packet reaches this machine's own network. */
 export class Network implements Disposable {
@@ -27,7 +43,10 @@ export class Network implements Disposable {
 
   [Symbol.dispose](): void {
     for (const plug of this.#plugs) plug.killAll()
-    for (const { name } of [...this.#plugs, this]) ip(`netns delete ${name}`)
+    for (const { name } of [...this.#plugs, this]) {
+      ip(`netns delete ${name}`)
+      rmSync(etcOf(name), { recursive: true, force: true })
+    }
   }
 }
 
@@ -56,6 +75,12 @@ export class Plug {
     this.address = address
     ip(`-n ${this.name} address flush dev lan`)
     ip(`-n ${this.name} address add ${address}/24 broadcast + dev lan`)
+  }
+
+  /** Programs that start here from now on find `host` at this address. */
+  resolve(host: string, address: string): void {
+    mkdirSync(etcOf(this.name), { recursive: true })
+    writeFileSync(`${etcOf(this.name)}/hosts`, `127.0.0.1 localhost\n${address} ${host}\n`)
   }
 
   packetsSent = (): number =>

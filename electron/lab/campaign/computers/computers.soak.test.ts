@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mayMakeNetworks } from '../../../testing/second-computer'
+import { mayMakeNetworks } from '../../../testing/computers/network'
 import { runOnComputers } from '.'
 
 it.skipIf(!mayMakeNetworks())(

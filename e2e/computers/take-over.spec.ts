@@ -90,11 +90,20 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
       await page.keyboard.press('Enter')
     }
     await unlock('nora', demoPassword.cashier)
-    await expect(page.getByText('No manager or admin has this name and password.')).toBeVisible()
+    await expect(page.getByText('No manager or admin has this username and password.')).toBeVisible()
     await unlock('aoife', demoPassword.manager)
     await page.getByRole('button', { name: 'Office is off: go on here' }).click()
     await expect(ownTile).toContainText('Its node leads', patiently)
     await expect(page.getByText(/^A test write was confirmed/)).toBeVisible(patiently)
+  })
+
+  await test.step('the dead computer is shut out in one step', async () => {
+    await officeTile.getByRole('button').click()
+    await page.getByRole('button', { name: 'This computer was stolen' }).click()
+    await page.getByRole('button', { name: 'Shut it out' }).click()
+    await expect(page.getByText('Office is shut out.')).toBeVisible()
+    await open(page, 'Tills')
+    await expect(page.getByRole('listitem').filter({ hasText: /^T01/ })).toContainText('shut out')
   })
 
   await open(page, 'Backups')

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { claimDataFolder, keptIn } from '../data-folder'
+import { encryptInto } from '../services/backups/stick/encrypted-file'
 import { houseForEachTest } from '../testing/house-for-each-test'
 import { cash, newSale, seats, type TestTerminal } from '../testing/terminal'
 import { answerOf, documentedKeys } from './testing'
@@ -96,6 +97,19 @@ it('touches nothing when the file is damaged or none, or the application is runn
     err: [expect.stringContaining('The application is running')],
   })
   await claim.folder.release()
+})
+
+it('restores a stick’s backup only with its key, typed with or without the dashes', async () => {
+  const { said } = await backUp()
+  await encryptInto(folder, file, '12345-67890')
+  const fromStick = (...key: string[]) => answer('restore', `${file}.age`, '--data-dir', dataDir, ...key)
+  expect(await fromStick()).toMatchObject({ status: 2, err: [expect.stringContaining('--stick-key')] })
+  expect(await fromStick('--stick-key', '12345-67891')).toMatchObject({
+    status: 1,
+    err: [expect.stringContaining('key')],
+  })
+  expect(existsSync(dataDir)).toBe(false)
+  expect(await fromStick('--stick-key', '1234567890')).toMatchObject({ status: 0, said })
 })
 
 it('restores no cluster that somebody else runs', async () => {

@@ -5,6 +5,7 @@ import { put } from '../cluster/txn'
 import { keyspace, type User } from '../keyspace'
 import { createNotifier } from '../services/notifications/notifier'
 import { createNotifications } from '../services/notifications/service'
+import type { SilentTillsOptions } from '../services/notifications/silent-tills'
 import type { Printing } from '../services/notifications/troubles'
 import { type Clock, systemClock } from '../terminal/clock'
 import type { Duty } from '../terminal/duty'
@@ -15,7 +16,7 @@ import { cash, newSale, seats, type TestTerminal } from './terminal'
 
 const noPrinter = { state: 'none', paperLow: false } as const
 
-interface NotifierWish {
+interface NotifierWish extends Pick<SilentTillsOptions, 'shutOut'> {
   connection?: Connection
   paper?: Printing
   /** Default: it looks only when the test says so. */
@@ -63,6 +64,7 @@ export function notifyingHouse() {
     const { paper = { desk: { current: { printer: noPrinter, jobs: [] } }, look: async () => noPrinter } } =
       wish
     const notifier = createNotifier({
+      ...wish,
       connection,
       replica: till.replica,
       terminalId: till.id,

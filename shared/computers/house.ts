@@ -87,6 +87,8 @@ export const house = z.object({
   /** Three computers keep data, and nobody has said yet whether two of them are always on. */
   asksForVotes: z.boolean(),
   computers: z.array(computer),
+  /** Those that were replaced or reported stolen, and have not joined again. */
+  shutOut: z.array(computer.pick({ id: true, name: true, till: true })).optional(),
   stop: stop.optional(),
   /** While no computer leads: the one that can take over, and `until` when it has everything. */
   heir: z.object({ name: z.string(), isThis: z.boolean(), until: z.string().optional() }).optional(),

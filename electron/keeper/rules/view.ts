@@ -32,6 +32,9 @@ export function houseIn(sight: Sight, lastHeard: LastHeard, ownStop?: Stop): Hou
       (nextStep(sight, leader) !== undefined || computers.some(({ node }) => node === 'copying')),
     asksForVotes: !isChosen && dataKeepersIn(roll).length >= 3,
     computers,
+    shutOut: roll.struck
+      .map(id => ({ id, name: nameIn(roll, id), till: entryOf(roll, id).till }))
+      .filter(({ till }) => !till || !computers.some(other => other.till === till)),
     ...(!canSell && { stop: ownStop ?? stopIn(sight) }),
     ...(heir && {
       heir: { name: nameIn(roll, heir), isThis: heir === sight.me, until: nodeOf(sight, heir)?.ledAt },

@@ -57,7 +57,7 @@ it('tells in the morning what happened in the evening: an end, a node that died,
   await cutPower()
   expect(told(morning)).toEqual([
     '08:17 node-back node-2',
-    '08:17 till-started 600 min',
+    '08:17 till-started',
     '22:17 till-cut-off',
     '22:16 node-silent node-2',
     '22:15 till-started 10 min',

@@ -72,7 +72,10 @@ export class Diary {
     const since = [...this.#events].reverse()
     this.#events = before?.events ?? []
     if (before && !before.isClosed) this.#add({ is: 'till-cut-off', at: before.aliveAt })
-    const offMs = before && Math.max(0, Date.parse(this.#startedAt) - Date.parse(before.aliveAt))
+    // After a power cut, nobody knows to the second how long the till was off.
+    const offMs = before?.isClosed
+      ? Math.max(0, Date.parse(this.#startedAt) - Date.parse(before.aliveAt))
+      : undefined
     this.#add({ is: 'till-started', at: this.#startedAt, ...(offMs !== undefined && { lastedMs: offMs }) })
     for (const event of since) this.#add(event)
   }

@@ -1,4 +1,5 @@
 import { capability, type Terminal } from '../../terminal/capability'
+import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
 import type { Mail } from '../mail'
 import type { Paper } from '../paper'
@@ -29,9 +30,11 @@ export const notificationsCapability = capability({
 
 /** Finds what people are to be told. A training tells nobody. */
 export const notifierCapability = capability({
-  start(terminal: Terminal & { paper: Paper; mail: Mail }) {
+  start(terminal: Terminal & { computer: Computer; paper: Paper; mail: Mail }) {
     terminal.mail.addWriter(newsWriter(terminal))
     return {}
   },
-  duties: terminal => [createNotifier(terminal)],
+  duties: terminal => [
+    createNotifier({ ...terminal, shutOut: () => terminal.computer.home.keeper?.state().house.shutOut }),
+  ],
 })

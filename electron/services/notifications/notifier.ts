@@ -6,7 +6,7 @@ import type { Uses } from '../../terminal/uses'
 import { followEvents } from './announcements'
 import { createDeliver } from './deliver'
 import { followOpenOrders } from './open-orders'
-import { followSilentTills } from './silent-tills'
+import { followSilentTills, type SilentTillsOptions } from './silent-tills'
 import { followSubscribers } from './subscribers'
 import { followTroubles, houseTroubles, type Printing, paperTroubles } from './troubles'
 
@@ -16,7 +16,7 @@ const roundEveryMs = 10_000
 const afterChangeMs = 500
 const atOnce = Number.NEGATIVE_INFINITY
 
-interface NotifierOptions extends Uses<'connection' | 'replica' | 'clock' | 'terminalId' | 'log'> {
+interface NotifierOptions extends SilentTillsOptions, Uses<'connection' | 'log'> {
   paper: Printing
 }
 

@@ -254,3 +254,15 @@ it.each(triggers.map(trigger => [trigger.title, trigger] as const))(
     expect(await told()).toEqual({ inbox: hears.map(username => `${username} ${kind}`), mails: mailed })
   },
 )
+
+it('tells nobody that a replaced computer is off line', async () => {
+  const { before, cause } = triggers.find(({ kind }) => kind === 'till-offline') ?? expect.fail()
+  const notifier = notifierOf(tills.north, { shutOut: () => [{ id: 'bar', name: 'Bar', till: 'T03' }] })
+  await before()
+  await look(notifier)
+  await cause()
+  await look(notifier)
+  pass(11 * minuteMs)
+  await look(notifier)
+  expect(await told()).toEqual({ inbox: [], mails: [] })
+})

@@ -1,3 +1,4 @@
+import type { House } from '#shared/computers/house'
 import type { Touched } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import type { Trouble } from './troubles'
@@ -5,19 +6,23 @@ import type { Trouble } from './troubles'
 /** A till that is closed ends its presence at once. That of a till that falls silent outlasts its last beat by more. */
 const silentForMs = 7_000
 
+export interface SilentTillsOptions extends Uses<'replica' | 'clock' | 'terminalId'> {
+  shutOut?(): House['shutOut']
+}
+
 /**
  * Notices the tills that went without being closed. Every till does this, because the one on duty may be the one that
  * goes. They all saw the same last beat, so they derive the same id.
  */
-export function followSilentTills({
-  replica,
-  clock,
-  terminalId: own,
-}: Uses<'replica' | 'clock' | 'terminalId'>) {
+export function followSilentTills({ replica, clock, terminalId: own, shutOut }: SilentTillsOptions) {
   const lastBeats = new Map<string, { since: string; heardMs: number }>()
   const gone = new Map<string, Trouble>()
-  const isShutOut = (terminalId: string) =>
-    replica.state.terminals.get(terminalId)?.ticketKeys?.every(({ revokedAt }) => revokedAt)
+  function isShutOut(terminalId: string) {
+    const { hostedBy = terminalId, ticketKeys } = replica.state.terminals.get(terminalId) ?? {}
+    return (
+      shutOut?.()?.some(({ till }) => till === hostedBy) || ticketKeys?.every(({ revokedAt }) => revokedAt)
+    )
+  }
 
   const hear = (terminalId: string) => {
     const beat = replica.state.presences.get(terminalId)

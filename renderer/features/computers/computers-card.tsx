@@ -16,6 +16,7 @@ export function ComputersCard({ house }: { house: House }) {
   const [chosenId, setChosenId] = useState<string>()
   const [isAsked, setIsAsked] = useState(false)
   const chosen = computers.find(({ id }) => id === chosenId)
+  const shutOut = house.shutOut?.find(({ id }) => id === chosenId)
   const older = namesOf(computers.filter(({ isThroughFirst }) => isShared && isThroughFirst))
   const choose = (id: string) => setChosenId(id === chosenId ? undefined : id)
   const step = hasThree(house) ? (
@@ -42,6 +43,11 @@ export function ComputersCard({ house }: { house: House }) {
           <p className="text-ink-soft">
             {saferSentence(house)} {canSell && !asksForVotes && step}
           </p>
+          {shutOut && (
+            <p role="status" className="text-label text-ok">
+              {text.shutOut(shutOut.name)}
+            </p>
+          )}
           {older.length > 0 && <p className="text-warn">{text.throughFirst(older)}</p>}
         </div>
         {computers.length > 1 && (

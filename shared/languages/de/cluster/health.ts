@@ -206,6 +206,6 @@ export const healthText: Catalogue['healthText'] = {
     mended: ({ node = '', lastedMs }) => `${node} ist${lasted(lastedMs)} wieder in Ordnung`,
     'till-started': ({ lastedMs }) => `Diese Kasse wurde${lasted(lastedMs)} gestartet`,
     'till-closed': () => 'Diese Kasse wurde beendet',
-    'till-cut-off': () => 'Diese Kasse fiel aus: Stromausfall oder Absturz',
+    'till-cut-off': () => 'In der Minute danach fiel diese Kasse aus: Stromausfall oder Absturz',
   },
 }

@@ -93,6 +93,7 @@ export const computersText: Catalogue['computersText'] = {
       yes: 'Aussperren',
     },
   },
+  shutOut: name => `${name} ist ausgesperrt.`,
   drilling: 'Die Übung läuft. Beobachten Sie das Bild.',
   drilled: (name, pauseMs) =>
     `${name} ist zurück. Die längste Pause im Verkauf dauerte ${duration(pauseMs)}.`,

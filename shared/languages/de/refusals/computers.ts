@@ -42,7 +42,7 @@ const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
   },
   busy: { what: 'Eine Übernahme oder Wiederherstellung läuft.', next: 'Warten Sie das Ende ab.' },
   password: {
-    what: 'Name und Passwort gehören zu niemandem aus Leitung oder Administration.',
+    what: 'Benutzername und Passwort gehören zu niemandem aus Leitung oder Administration.',
     next: 'Prüfen Sie beides, und versuchen Sie es erneut.',
   },
   failed: { what: 'Das hat nicht geklappt.', next: detail },

@@ -11,6 +11,7 @@ export const tillsText: Catalogue['tillsText'] = {
   version: (version = '0.3.0 oder älter') => `Version ${version}`,
   stopped: 'läuft nicht',
   unknown: 'unbekannt',
+  shutOut: 'ausgesperrt',
   silent: 'antwortet nicht',
   waiting: 'eingeladen, noch nicht gestartet',
   invited: when => `eingeladen ${when}`,

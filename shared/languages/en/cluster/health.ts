@@ -212,6 +212,7 @@ export const healthText = {
     mended: ({ node = '', lastedMs }) => `${node} is well again${lasted(lastedMs)}`,
     'till-started': ({ lastedMs }) => `This till started${lasted(lastedMs)}`,
     'till-closed': () => 'This till was closed',
-    'till-cut-off': () => 'This till stopped without being closed: a power cut or a crash',
+    'till-cut-off': () =>
+      'Within the next minute, this till stopped without being closed: a power cut or a crash',
   } satisfies Record<ClusterEvent['is'], (event: ClusterEvent) => string>,
 }

@@ -95,6 +95,7 @@ export const computersText = {
       yes: 'Shut it out',
     },
   },
+  shutOut: (name: string) => `${name} is shut out.`,
   drilling: 'The drill is running. Watch the picture.',
   drilled: (name: string, pauseMs: number) =>
     `${name} is back. The longest pause in selling was ${duration(pauseMs)}.`,

@@ -26,7 +26,10 @@ const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
     next: 'Update this computer first.',
   },
   busy: { what: 'A take-over or a restore is under way.', next: 'Wait until it is finished.' },
-  password: { what: 'No manager or admin has this name and password.', next: 'Check both, and try again.' },
+  password: {
+    what: 'No manager or admin has this username and password.',
+    next: 'Check both, and try again.',
+  },
   failed: { what: 'This did not work.', next: detail },
 })
 

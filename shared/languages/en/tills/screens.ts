@@ -8,6 +8,7 @@ export const tillsText = {
   version: (version = '0.3.0 or older') => `version ${version}`,
   stopped: 'not running',
   unknown: 'not known',
+  shutOut: 'shut out',
   silent: 'does not answer',
   waiting: 'invited, not started yet',
   invited: (when: string) => `invited ${when}`,

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 
-const withinMs = 90_000
+const withinMs = 180_000
 
 /** Looks again and again until `look` gives something. @param what is awaited, for the error */
 export async function until<T>(

@@ -1,8 +1,12 @@
-import { Etcd3 } from 'etcd3'
-import type { CallOptions } from './client'
+import { Etcd3, type IRangeRequest } from 'etcd3'
+import { type CallOptions, decodedBy } from './client'
 
-/** etcd3's client, with a call that it gets wrong. */
+/** etcd3's client, with the calls that it gets wrong or makes slow. */
 export class CallClient extends Etcd3 {
+  range<T>(request: IRangeRequest, options: CallOptions, read: (bytes: Buffer) => T): Promise<T> {
+    return this.pool.exec('KV', 'range', request, { ...options, interceptors: decodedBy(read) })
+  }
+
   /** In place of `maintenance.hashKV`, which names a method that grpc-js does not have. */
   hashKeysAt(revision: number, options: CallOptions): Promise<unknown> {
     return this.pool.exec('Maintenance', 'HashKV', { revision }, options)

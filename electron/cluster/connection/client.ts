@@ -39,6 +39,17 @@ const signInAgain: Interceptor = (options, nextCall) => {
   return call as ReturnType<Interceptor>
 }
 
+const ofEachCall = [requireLeader, signInAgain]
+
+/** The interceptors of a call whose answer `read` decodes, instead of etcd3. grpc-js defines the method anew for each call. */
+export const decodedBy = (read: (bytes: Buffer) => unknown): Interceptor[] => [
+  ...ofEachCall,
+  (options, nextCall) => {
+    options.method_definition.responseDeserialize = read
+    return nextCall(options) as ReturnType<Interceptor>
+  },
+]
+
 /** Options that keep etcd3 from retrying a call, hiding its error, or working on after it. */
 export function clientOptions(endpoint: string, credentials: Credentials = {}): IOptions {
   const { username, password } = credentials
@@ -51,7 +62,7 @@ export function clientOptions(endpoint: string, credentials: Credentials = {}): 
     defaultCallOptions: call =>
       call.isStream
         ? { interceptors: [requireLeader] }
-        : { interceptors: [requireLeader, signInAgain], deadline: Date.now() + limits.deadlineMs.read },
+        : { interceptors: ofEachCall, deadline: Date.now() + limits.deadlineMs.read },
     grpcOptions: {
       'grpc.keepalive_time_ms': limits.keepaliveTimeMs,
       'grpc.keepalive_timeout_ms': limits.keepaliveTimeoutMs,

@@ -1,4 +1,3 @@
-import type { IResponseHeader } from 'etcd3'
 import type { Log } from '../../logging/log'
 
 /** Remembers which cluster answers, and notifies listeners when its id changes. */
@@ -6,16 +5,16 @@ export function clusterIdentity(log: Log) {
   const listeners = new Set<(clusterId: string) => void>()
   let known: string | undefined
   return {
-    /** To be called with the header of every answer. */
-    saw({ cluster_id }: IResponseHeader): void {
+    /** To be called for every answer. */
+    saw(clusterId: string): void {
       const before = known
-      known = cluster_id
-      if (before === undefined || before === cluster_id) return
+      known = clusterId
+      if (before === undefined || before === clusterId) return
       log.warn(
-        { 'event.action': 'etcd-cluster-changed', 'etcd.cluster_id': cluster_id },
+        { 'event.action': 'etcd-cluster-changed', 'etcd.cluster_id': clusterId },
         'Another cluster answers',
       )
-      for (const listener of [...listeners]) listener(cluster_id)
+      for (const listener of [...listeners]) listener(clusterId)
     },
     onChanged(listener: (clusterId: string) => void): () => void {
       listeners.add(listener)

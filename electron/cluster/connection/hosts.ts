@@ -6,9 +6,9 @@ import type { CallOptions } from './client'
 import type { Host } from './host'
 import { limits } from './limits'
 
-interface Answer {
-  header: IResponseHeader
-}
+type Answer = { header: IResponseHeader } | { clusterId: string }
+
+const clusterOf = (answer: Answer) => ('header' in answer ? answer.header.cluster_id : answer.clusterId)
 
 /** One message to one member. */
 export type Send<T extends Answer> = (host: Host, options: CallOptions) => Promise<T>
@@ -21,15 +21,12 @@ export class Hosts {
   #hosts: readonly Host[] = []
   #retired = new Set<Host>()
   #make: (endpoint: string, onUsable: () => void) => Host
-  #onAnswer: (header: IResponseHeader) => void
+  #onAnswer: (clusterId: string) => void
   #waiting = new Set<() => void>()
   #closed = false
 
-  /** @param onAnswer called with the header of every answer. */
-  constructor(
-    make: (endpoint: string, onUsable: () => void) => Host,
-    onAnswer: (header: IResponseHeader) => void,
-  ) {
+  /** @param onAnswer called with the cluster's id in every answer. */
+  constructor(make: (endpoint: string, onUsable: () => void) => Host, onAnswer: (clusterId: string) => void) {
     this.#make = make
     this.#onAnswer = onAnswer
   }
@@ -98,7 +95,7 @@ export class Hosts {
     const answer = await Promise.any(answers).catch(({ errors: [first] }: AggregateError) => {
       throw classify(first, 'read').failure
     })
-    this.#onAnswer(answer.header)
+    this.#onAnswer(clusterOf(answer))
     return answer
   }
 
@@ -139,7 +136,7 @@ export class Hosts {
         if (failure.kind !== 'unavailable') throw failure
         continue
       }
-      this.#onAnswer(answer.header)
+      this.#onAnswer(clusterOf(answer))
       return answer
     }
     throw new ClusterFailure('unavailable', 'The connection is closed', 'closed', { cause: failure })

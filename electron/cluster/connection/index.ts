@@ -3,6 +3,7 @@ import type { Log } from '../../logging/log'
 import type { ClusterAccess } from '../access/model'
 import { ClusterFailure, type Connection, needsMending, type RangeOptions, type RangeResult } from '../model'
 import { shapeOf } from '../txn'
+import { answerReaders } from './answers'
 import { careOf } from './care'
 import { classify } from './classify'
 import { clusterIdentity } from './cluster-identity'
@@ -57,8 +58,9 @@ export function connect(options: ConnectOptions): Connection {
     return host.calls.kv.range(request, { deadline: Date.now() + deadlines.probe })
   }
 
+  const readers = answerReaders(namespace)
   async function range(request: IRangeRequest, deadlineMs: number): Promise<RangeResult> {
-    return wire.range(await hosts.read((host, call) => host.calls.kv.range(request, call), deadlineMs))
+    return hosts.read((host, call) => host.calls.range(request, call, readers.range), deadlineMs)
   }
 
   return {

@@ -1,5 +1,5 @@
 import { Etcd3, type ISnapshotResponse, type IWatchRequest } from 'etcd3'
-import { type WatchMessage, watchMessageReader } from './watch-message'
+import { answerReaders, type WatchMessage } from './answers'
 
 /** A grpc-js watch stream that emits our own message type. */
 export interface RawWatch {
@@ -34,7 +34,7 @@ export class StreamClient extends Etcd3 {
       return client.makeBidiStreamRequest(
         '/etcdserverpb.Watch/Watch',
         watch.requestSerialize,
-        watchMessageReader(namespace),
+        answerReaders(namespace).watch,
         metadata,
       )
     })

@@ -1,9 +1,9 @@
 import { ClusterFailure, type WatchRequest, type WatchStream } from '../model'
+import type { WatchMessage } from './answers'
 import { classify } from './classify'
 import type { Host } from './host'
 import { limits } from './limits'
 import type { RawWatch, StreamClient } from './stream-client'
-import type { WatchMessage } from './watch-message'
 import { wholeRevisions } from './whole-revisions'
 import type { Wire } from './wire'
 

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import fc from 'fast-check'
 import protobuf from 'protobufjs'
 import { expect, it } from 'vitest'
-import { watchMessageReader } from './watch-message'
+import { answerReaders } from './answers'
 
 const proto = join(dirname(createRequire(import.meta.url).resolve('etcd3')), '..', 'proto', 'rpc.proto')
 const WatchResponse = protobuf.loadSync(proto).lookupType('etcdserverpb.WatchResponse')
@@ -48,7 +48,7 @@ const asRead = ({ key, lease, ...rest }: Kv & { lease: string }) => ({
 })
 
 it('reads what etcd writes, whatever it says, and skips what a till does not need', () => {
-  const read = watchMessageReader(namespace)
+  const read = answerReaders(namespace).watch
   fc.assert(
     fc.property(response, said => {
       const bytes = written({ ...said, events: said.events.map(inBytes) })
@@ -72,5 +72,23 @@ it('reads what etcd writes, whatever it says, and skips what a till does not nee
 
 it('says so when a message is torn', () => {
   const bytes = written({ header: { clusterId: 1 }, events: [{ kv: { key: Buffer.from('venue/a') } }] })
-  expect(() => watchMessageReader(namespace)(bytes.subarray(0, bytes.length - 2))).toThrow()
+  expect(() => answerReaders(namespace).watch(bytes.subarray(0, bytes.length - 2))).toThrow()
+})
+
+it('reads the answer to a range', () => {
+  const RangeResponse = protobuf.loadSync(proto).lookupType('etcdserverpb.RangeResponse')
+  const answer = fc.record({
+    header: fc.record({ clusterId, revision }),
+    kvs: fc.array(kv),
+    more: fc.boolean(),
+    count: revision,
+  })
+  fc.assert(
+    fc.property(answer, ({ header, kvs, ...rest }) => {
+      const bytes = RangeResponse.encode(
+        RangeResponse.fromObject({ header, kvs: kvs.map(kvInBytes), ...rest }),
+      ).finish()
+      expect(answerReaders(namespace).range(bytes)).toEqual({ ...header, ...rest, kvs: kvs.map(asRead) })
+    }),
+  )
 })

@@ -1,5 +1,5 @@
 import protobuf from 'protobufjs/minimal.js'
-import type { Change, KeyValue } from '../model'
+import type { Change, KeyValue, RangeResult } from '../model'
 
 /** etcd's WatchResponse in the types of model.ts. */
 export interface WatchMessage {
@@ -16,11 +16,11 @@ export interface WatchMessage {
 }
 
 /**
- * Decodes WatchResponses and strips `namespace` from their keys. etcd3's decoder fills in every field and formats each
- * number as decimal text, which is too costly for a till that reads every sale of all other tills. Field numbers: etcd
- * 3.5 `api/etcdserverpb/rpc.proto`, `api/mvccpb/kv.proto`.
+ * Decodes the answers to watches and ranges, and strips `namespace` from their keys. etcd3's decoder fills in every
+ * field and formats each number as decimal text, which is too costly for a till that reads every sold place. Field
+ * numbers: etcd 3.5 `api/etcdserverpb/rpc.proto`, `api/mvccpb/kv.proto`.
  */
-export function watchMessageReader(namespace: string): (bytes: Uint8Array) => WatchMessage {
+export function answerReaders(namespace: string) {
   let lastClusterId: protobuf.Long | undefined
   let lastClusterText = ''
 
@@ -34,7 +34,7 @@ export function watchMessageReader(namespace: string): (bytes: Uint8Array) => Wa
     return lastClusterText
   }
 
-  function header(reader: protobuf.Reader, message: WatchMessage): void {
+  function header(reader: protobuf.Reader, message: WatchMessage | RangeResult): void {
     const end = endOfMessage(reader)
     while (reader.pos < end) {
       const tag = reader.uint32()
@@ -85,7 +85,22 @@ export function watchMessageReader(namespace: string): (bytes: Uint8Array) => Wa
     return former ? { ...read, former } : read
   }
 
-  return bytes => {
+  function range(bytes: Uint8Array): RangeResult {
+    const reader = protobuf.Reader.create(bytes)
+    const kvs: KeyValue[] = []
+    const result: RangeResult = { clusterId: '', revision: 0, kvs, count: 0, more: false }
+    while (reader.pos < reader.len) {
+      const tag = reader.uint32()
+      if (tag >>> 3 === 1) header(reader, result)
+      else if (tag >>> 3 === 2) kvs.push(keyValue(reader))
+      else if (tag >>> 3 === 3) result.more = reader.bool()
+      else if (tag >>> 3 === 4) result.count = number(reader)
+      else reader.skipType(tag & 7)
+    }
+    return result
+  }
+
+  function watch(bytes: Uint8Array): WatchMessage {
     const reader = protobuf.Reader.create(bytes)
     const message: WatchMessage = {
       clusterId: '',
@@ -110,6 +125,8 @@ export function watchMessageReader(namespace: string): (bytes: Uint8Array) => Wa
     }
     return message
   }
+
+  return { range, watch }
 }
 
 const endOfMessage = (reader: protobuf.Reader) => reader.uint32() + reader.pos
@@ -120,4 +137,7 @@ function leaseId(reader: protobuf.Reader): string | undefined {
 }
 
 /** Revisions and versions stay far below 2^53. */
-const number = (reader: protobuf.Reader) => Number(reader.int64())
+function number(reader: protobuf.Reader): number {
+  const { high, low } = reader.int64() as protobuf.Long
+  return high * 2 ** 32 + (low >>> 0)
+}

@@ -3,7 +3,7 @@ import { type CallOptions, decodedBy } from './client'
 
 /** etcd3's client, with the calls that it gets wrong or makes slow. */
 export class CallClient extends Etcd3 {
-  range<T>(request: IRangeRequest, options: CallOptions, read: (bytes: Buffer) => T): Promise<T> {
+  readRange<T>(request: IRangeRequest, options: CallOptions, read: (bytes: Buffer) => T): Promise<T> {
     return this.pool.exec('KV', 'range', request, { ...options, interceptors: decodedBy(read) })
   }
 

@@ -60,7 +60,7 @@ export function connect(options: ConnectOptions): Connection {
 
   const readers = answerReaders(namespace)
   async function range(request: IRangeRequest, deadlineMs: number): Promise<RangeResult> {
-    return hosts.read((host, call) => host.calls.range(request, call, readers.range), deadlineMs)
+    return hosts.read((host, call) => host.calls.readRange(request, call, readers.range), deadlineMs)
   }
 
   return {

@@ -71,11 +71,14 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
     await page.getByRole('button', { name: 'Practise a failure' }).click()
     await expectAccessible(page)
     await page.getByRole('button', { name: 'Stop it now' }).click()
-    await expect(page.getByText(/is back. The longest pause in selling was/)).toBeVisible(patiently)
+    await expect(page.getByText(/the longest pause in selling was/)).toBeVisible(patiently)
     await expect(ownTile).toContainText('Has everything')
   })
 
   await test.step('the copy names the dead computer, and promises nothing', async () => {
+    await new CounterPage(office).openEvent('The Salt Road')
+    await office.keyboard.press('F1')
+    await expect(office.getByText(/^Row \w+, seat/).first()).toBeVisible()
     await cutPower(main)
     await expect(page.getByRole('alert').filter({ hasText: 'Switch on Office.' })).toBeVisible(patiently)
     await expect(officeTile).toContainText('Does not answer')
@@ -109,6 +112,18 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
   await open(page, 'Backups')
   await expect(page.getByText(/^T\d\d took over today/)).toBeVisible()
   expect(await sellOne(page)).not.toMatch(/^T01/)
+
+  await test.step('the dead till’s customer pays for the same basket here', async () => {
+    await page.keyboard.press('Control+ArrowUp')
+    await expect(page.getByRole('button', { name: 'Recall the basket of Office: Fergal Dunne' })).toBeFocused(
+      patiently,
+    )
+    await page.keyboard.press('Enter')
+    await expect(page.getByText(/^Row \w+, seat/).first()).toBeVisible()
+    await page.keyboard.press('Enter')
+    await expect.poll(() => new CounterPage(page).orderNumber()).toMatch(/-000002$/)
+  })
+
   await page.keyboard.press('Control+k')
   await page.keyboard.type(soldAtOffice)
   await expect(page.getByRole('option').filter({ hasText: soldAtOffice })).toBeVisible()

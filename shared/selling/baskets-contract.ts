@@ -54,7 +54,7 @@ export const entered = z.object({
 
 /** What happens to a basket between its first place and its sale. */
 export const basketsContract = {
-  /** Baskets that were put aside, at any terminal, live. */
+  /** Baskets that were put aside at any terminal, and those of dead tills, live. */
   aside: reads('cashier').input(z.strictObject({ resume })).output(feedOf(standing, standing)),
 
   /**

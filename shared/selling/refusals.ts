@@ -12,6 +12,8 @@ export const sellingRefusals = {
       left: z.number(),
       /** By area, where several sell it. */
       where: z.array(placesLeft).optional(),
+      /** Further places that other tills hold, and may let go. */
+      inBaskets: z.number().optional(),
       /** The shortage is of wheelchair places. */
       wheelchairPlaces: z.boolean().optional(),
     }),

@@ -116,6 +116,6 @@ function linesOf({ computers, canSell, mayFail, stop }: House): string[] {
   if (!canSell) return [...rows, `Selling is stopped. ${stop ? stopSentence(stop) : 'No node answers.'}`]
   return [
     ...rows,
-    `The house can sell. ${mayFail > 0 ? 'Any one computer may fail.' : 'It stops if a voter that is on fails.'}`,
+    `The house can sell. ${mayFail > 0 ? 'Any one computer may fail.' : 'No computer with a vote may fail now.'}`,
   ]
 }

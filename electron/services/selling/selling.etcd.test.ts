@@ -117,6 +117,18 @@ describe('a sale', () => {
     expect(written.some(kv => kv.key.startsWith('basket:'))).toBe(false)
   })
 
+  it('says how many of the last places lie in other tills’ baskets', async () => {
+    await openSmallHouse(house.keys, 5)
+    await using north = await start('T01')
+    await using south = await start('T02')
+    const hold = (till: TestTerminal, count: number) =>
+      till.selling.hold(till.seller, { ...newSale(), wanted: standing(count) })
+    await hold(north, 2)
+    await hold(south, 3)
+    await south.caughtUp()
+    expect(await refusedWith('SOLD_OUT', hold(south, 1))).toMatchObject({ left: 0, inBaskets: 2 })
+  })
+
   it('at once takes free numbers at random, down to the last, and says what is left when too few are', async () => {
     await openSmallHouse(house.keys, 30)
     await using north = await start('T01')

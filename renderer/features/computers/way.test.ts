@@ -13,6 +13,10 @@ it.each([
   [houseOf('copy', [leader, copy, { role: 'till' }]), /three computers a vote each/],
   [houseOf('three', [leader, follower, follower]), /any one of them may fail.*outside the building/],
   [houseOf('three', [leader, follower, off]), /none to spare. Switch on Studio/],
+  [
+    houseOf('copy', [leader, { ...copy, ...off }, { role: 'till' }]),
+    /Switch on Foyer.*Studio then takes its place/,
+  ],
   [{ ...houseOf('three', [leader, off, off]), canSell: false }, /^The house sells only while/],
 ])('says the way of house %#, and its next step', (house, words) => {
   expect(`${waySentence(house)} ${saferSentence(house)}`).toMatch(words)

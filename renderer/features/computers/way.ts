@@ -28,6 +28,8 @@ export function saferSentence(house: House): string {
   // The strip above every screen says what ends a stop.
   if (house.stop) return ''
   const silent = house.computers.filter(({ role, isOn }) => role !== 'till' && !isOn)
+  const spare = house.computers.find(({ role, keepsData, isOn }) => role === 'till' && keepsData && isOn)
+  if (silent[0] && spare) return text.safer.spare(silent[0].name, spare.name)
   if (silent.length > 0) return text.safer.switchOn(namesOf(silent))
   if (house.isChanging) return text.safer.changing
   if (house.way === 'one') return text.safer.second

@@ -2,31 +2,38 @@ import { goodsMinor } from '#shared/orders/order-rules'
 import type { StandingBasket, StandingBaskets } from '#shared/selling/baskets-contract'
 import { basketSums } from '#shared/selling/charges'
 import type { StoredBasket } from '../../../keyspace'
-import { Feed, houseCharges, type Replica, type ReplicaState } from '../../../replica'
+import { Feed, houseCharges, type ReplicaState } from '../../../replica'
+import type { Uses } from '../../../terminal/uses'
+import { waitsAs } from './waiting'
 
-/** The baskets that were put aside at any terminal, according to the replica. */
+/** The baskets that wait to be recalled, according to the replica. */
 export interface AsideFeed {
   readonly aside: Feed<StandingBaskets, StandingBaskets>
   close(): void
 }
 
-export function createAsideFeed(replica: Replica): AsideFeed {
+export function createAsideFeed(till: Uses<'replica' | 'terminalId'>): AsideFeed {
+  const { replica } = till
   const aside: AsideFeed['aside'] = new Feed(() => ({
     epoch: replica.epoch,
     revision: replica.state.revision,
-    value: basketsAside(replica.state),
+    value: basketsAside(till),
   }))
   const close = replica.onChange((touched, revision) => {
-    if (touched.baskets.size > 0 && aside.readerCount > 0)
-      aside.publish(revision, basketsAside(replica.state))
+    const isTouched =
+      touched.baskets.size > 0 || (touched.presences.size > 0 && replica.state.baskets.size > 0)
+    if (isTouched && aside.readerCount > 0) aside.publish(revision, basketsAside(till))
   })
   return { aside, close }
 }
 
-function basketsAside(state: ReplicaState): StandingBaskets {
+function basketsAside(till: Uses<'replica' | 'terminalId'>): StandingBaskets {
+  const { state } = till.replica
   const baskets = [...state.baskets.values()]
-    .filter(({ value }) => value.aside)
-    .map(({ value }) => standing(state, value))
+    .flatMap(({ value }) => {
+      const customerName = waitsAs(till, value)
+      return customerName === undefined ? [] : { ...standing(state, value), customerName }
+    })
     .sort((a, b) => (a.openUntil < b.openUntil ? -1 : 1))
   return { baskets }
 }
@@ -47,7 +54,6 @@ function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
     sellerName,
     openedAt,
     openUntil,
-    ...(aside && { customerName: aside.customerName }),
     extensions: basket.extensions ?? 0,
     places: [...places.values()],
     ...(goods && { goodsCount: goods.length }),

@@ -14,7 +14,7 @@ import { createSpread } from '../places/best'
 import { holdOneOf } from '../places/best-transaction'
 import { choose } from '../places/choose'
 import { readBack, takenPlaces } from '../places/conflicts'
-import { isPictureWhole } from '../places/sold-out'
+import { isPictureWhole, withOthersBaskets } from '../places/sold-out'
 import type { Seller } from '../seller'
 import { blankBaskets } from './blank-basket'
 import type { HoldLeases } from './hold-lease'
@@ -139,7 +139,8 @@ export function createHolding(options: HoldingOptions): Holding {
       return await tryHold(basket, wish, avoid)
     } catch (error) {
       const isLast = attempt >= conflictTries
-      if (!isRefusal(error, 'SOLD_OUT') || isLast || (await isPictureWhole(options, wish.wanted))) throw error
+      if (!isRefusal(error, 'SOLD_OUT') || isLast || (await isPictureWhole(options, wish.wanted)))
+        throw withOthersBaskets(options, wish.wanted, error)
       return false
     }
   }

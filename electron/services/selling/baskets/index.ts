@@ -18,7 +18,7 @@ export function createBaskets(options: MovesOptions & { log: Log; holdTtlMs: () 
     ...createExtending({ ...options, moves }),
     ...createPassingOn({ ...options, moves }),
     ...createSupervision({ ...options, moves }),
-    ...createAsideFeed(options.replica),
+    ...createAsideFeed(options),
     takeLeftovers: () => takeLeftovers(options),
   }
 }

@@ -6,12 +6,13 @@ import type { Seller } from '../seller'
 import { oneMore } from './extending'
 import type { Moves } from './moving'
 import type { OpenBasket } from './open-basket'
+import { waitsAs } from './waiting'
 
 /** What a cashier does with a basket that is not to be sold here and now. The page draws `newBasketId`. */
 export interface PassingOn {
   /** Keeps the basket for somebody who comes back, for `forMs` or as long as the house allows. */
   putAside(seller: Seller, input: Input<'baskets', 'putAside'>): Promise<OpenBasket>
-  /** Takes a basket that was put aside, here or at any other terminal, to be sold here. */
+  /** Takes a basket that waits, here or at any other terminal, to be sold here. */
   recall(
     seller: Seller,
     input: { terminalId: string; basketId: string; newBasketId: string; orderId: string },
@@ -42,7 +43,8 @@ export function createPassingOn(options: {
 
     async recall(seller, { terminalId: from, basketId, newBasketId, orderId }) {
       const basket = await moves.move({ terminalId: from, basketId }, newBasketId, stored => {
-        if (!stored.aside) throw new Refusal('NOT_FOUND', { what: 'basket put aside', id: basketId })
+        if (waitsAs(options, stored) === undefined)
+          throw new Refusal('NOT_FOUND', { what: 'basket put aside', id: basketId })
         return {
           how: 'recalled' as const,
           by: seller,

@@ -1,8 +1,11 @@
+import { isRefusal, Refusal } from '#shared/contract/refusals'
+import type { Place } from '#shared/orders/order'
 import type { Wanted } from '#shared/selling/contract'
 import type { Connection } from '../../../cluster/model'
 import { keyspace } from '../../../keyspace'
-import type { Replica } from '../../../replica'
+import { placeAt, type Replica } from '../../../replica'
 import type { Clock } from '../../../terminal/clock'
+import type { Uses } from '../../../terminal/uses'
 
 /** How long the replica gets to catch up with the cluster's count. */
 const catchUpMs = 250
@@ -50,4 +53,45 @@ function nextChange(replica: Replica, clock: Clock): { happened: Promise<void>; 
     }
   })
   return { happened, stop }
+}
+
+/** A test for whether a place suits the sold-out wish; undefined if the wish has several kinds of ticket. */
+export function placesWanted(
+  { state }: Replica,
+  wanted: readonly Wanted[],
+  { data: { wheelchairPlaces = false } }: Refusal<'SOLD_OUT'>,
+): ((place: Place) => boolean) | undefined {
+  const [first] = wanted
+  const isOneKind = wanted.every(
+    want => want.pick !== 'slot' && want.eventId === first?.eventId && want.ticketType === first.ticketType,
+  )
+  const house = first && isOneKind ? state.houses.get(first.eventId) : undefined
+  const sells = house?.ticketTypes.get(first?.ticketType ?? '')?.value.sells
+  if (!first || !house || !sells) return undefined
+  return place => {
+    const found = place.eventId === first.eventId ? placeAt(state, house, place) : undefined
+    if (!found) return false
+    if (sells.by === 'area') return place.areaId === sells.areaId
+    const isForWheelchairs = found.kind === 'wheelchair'
+    return (
+      found.zone !== undefined && sells.zones.includes(found.zone) && isForWheelchairs === wheelchairPlaces
+    )
+  }
+}
+
+/** Adds to a `SOLD_OUT` how many suitable places lie in other tills' baskets. Any other error stays as it is. */
+export function withOthersBaskets(
+  { replica, terminalId }: Uses<'replica' | 'terminalId'>,
+  wanted: readonly Wanted[],
+  error: unknown,
+): unknown {
+  if (!isRefusal(error, 'SOLD_OUT')) return error
+  const isWanted = placesWanted(replica, wanted, error)
+  const { eventId = '' } = wanted[0] ?? {}
+  const inBaskets = [...(replica.state.houses.get(eventId)?.areas ?? [])].flatMap(([areaId, { claims }]) =>
+    [...claims.holders].filter(
+      ([slot, till]) => till !== terminalId && isWanted?.({ eventId, areaId, slot }),
+    ),
+  ).length
+  return inBaskets > 0 ? new Refusal('SOLD_OUT', { ...error.data, inBaskets }) : error
 }

@@ -13,7 +13,7 @@ import { dealOfSale } from '../journal/deals'
 import { createSpread } from '../places/best'
 import { choose } from '../places/choose'
 import { takenPlaces } from '../places/conflicts'
-import { isPictureWhole } from '../places/sold-out'
+import { isPictureWhole, withOthersBaskets } from '../places/sold-out'
 import type { Approved } from '../seller'
 import type { OrderMaker } from './make-order'
 import { type Making, sellAtOnceTxn } from './order-transactions'
@@ -103,7 +103,8 @@ async function unlessSoldOut(
       return await tryIt()
     } catch (error) {
       const isLast = attempt >= soldOutTries
-      if (!isRefusal(error, 'SOLD_OUT') || isLast || (await isPictureWhole(options, wanted))) throw error
+      if (!isRefusal(error, 'SOLD_OUT') || isLast || (await isPictureWhole(options, wanted)))
+        throw withOthersBaskets(options, wanted, error)
     }
   }
 }

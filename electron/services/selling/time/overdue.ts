@@ -1,13 +1,14 @@
 import { isRefusal, type Refusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
-import type { Order, Place } from '#shared/orders/order'
+import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { OverduePlace, Released, Wanted } from '#shared/selling/contract'
 import { keyspace } from '../../../keyspace'
-import { locksIn, placeAt, type Replica } from '../../../replica'
+import { locksIn } from '../../../replica'
 import { slowestClockMs } from '../../../terminal/house-clock'
 import type { Uses } from '../../../terminal/uses'
 import type { OrderChanges } from '../changes'
+import { placesWanted } from '../places/sold-out'
 import type { Seller } from '../seller'
 
 /** A reservation whose time is over. It can still be picked up: its places are kept until a till needs them. */
@@ -136,30 +137,6 @@ export function createOverdue(options: OverdueOptions): Overdue {
         }
       }
     },
-  }
-}
-
-/** A test for whether a place suits the sold-out wish; undefined if the wish has several kinds of ticket. */
-function placesWanted(
-  { state }: Replica,
-  wanted: readonly Wanted[],
-  { data: { wheelchairPlaces = false } }: Refusal<'SOLD_OUT'>,
-): ((place: Place) => boolean) | undefined {
-  const [first] = wanted
-  const isOneKind = wanted.every(
-    want => want.pick !== 'slot' && want.eventId === first?.eventId && want.ticketType === first.ticketType,
-  )
-  const house = first && isOneKind ? state.houses.get(first.eventId) : undefined
-  const sells = house?.ticketTypes.get(first?.ticketType ?? '')?.value.sells
-  if (!first || !house || !sells) return undefined
-  return place => {
-    const found = place.eventId === first.eventId ? placeAt(state, house, place) : undefined
-    if (!found) return false
-    if (sells.by === 'area') return place.areaId === sells.areaId
-    const isForWheelchairs = found.kind === 'wheelchair'
-    return (
-      found.zone !== undefined && sells.zones.includes(found.zone) && isForWheelchairs === wheelchairPlaces
-    )
   }
 }
 

@@ -75,7 +75,7 @@ export const proofText: Catalogue['proofText'] = {
       holds: ({ counts }) =>
         counts.baskets === 0
           ? 'Kein Warenkorb ist offen'
-          : `${counted(counts.baskets, 'offener Warenkorb', 'offene Warenkörbe')}, bei Ausfall der Kasse automatisch freigegeben`,
+          : `${counted(counts.baskets, 'offener Warenkorb', 'offene Warenkörbe')}, nur für begrenzte Zeit gehalten`,
       wrong: found => `${counted(found, 'Warenkorb würde', 'Warenkörbe würden')} Plätze für immer halten`,
       next: 'Starten Sie die Kasse neu, die der Schlüssel nennt: Sie gibt ihre Plätze dann frei.',
     },

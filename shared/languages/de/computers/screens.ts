@@ -17,6 +17,8 @@ export const computersText: Catalogue['computersText'] = {
     third: 'Sicherer: Laden Sie einen dritten Computer ein. Ein kleiner ohne Bildschirm genügt.',
     votes: 'Sicherer: Geben Sie drei Computern je eine Stimme.',
     switchOn: names => `Schalten Sie ${listOf(names)} ein, oder ersetzen Sie, was defekt ist.`,
+    spare: (silent, spare) =>
+      `Schalten Sie ${silent} ein. Oder wählen Sie dort unten „Daten nicht mehr halten“: Dann rückt ${spare} nach.`,
     fire: 'Ein Brand trifft alle drei: Bewahren Sie eine Sicherung außer Haus auf.',
     changing: 'Die Computer wechseln gerade ihre Rollen. Lassen Sie sie eingeschaltet.',
   },
@@ -77,7 +79,8 @@ export const computersText: Catalogue['computersText'] = {
     },
     release: {
       name: 'Daten nicht mehr halten',
-      asks: name => `${name} verkauft weiter, kann aber für keinen anderen Computer mehr einspringen.`,
+      asks: name =>
+        `${name} bleibt eine Kasse, kann aber für keinen anderen Computer mehr einspringen. Ein Computer in Reserve rückt nach.`,
       yes: 'Nur als Kasse nutzen',
     },
     replace: {
@@ -96,7 +99,7 @@ export const computersText: Catalogue['computersText'] = {
   shutOut: name => `${name} ist ausgesperrt.`,
   drilling: 'Die Übung läuft. Beobachten Sie das Bild.',
   drilled: (name, pauseMs) =>
-    `${name} ist zurück. Die längste Pause im Verkauf dauerte ${duration(pauseMs)}.`,
+    `Bei der Übung mit ${name} dauerte die längste Pause im Verkauf ${duration(pauseMs)}.`,
   cancel: 'Abbrechen',
   votes: {
     change: 'Betriebsart ändern…',

@@ -26,10 +26,14 @@ const basketEnds = {
 export const sellingSentences: Sentences<typeof sellingRefusals> = {
   SEAT_TAKEN: ({ taken }) =>
     says(takenText(taken), 'Für Sie wurde nichts gehalten. Wählen Sie andere Plätze.'),
-  SOLD_OUT: ({ areaName, left, where = [], wheelchairPlaces }) =>
+  SOLD_OUT: ({ areaName, left, where = [], wheelchairPlaces, inBaskets }) =>
     says(
       `${areaName} ${remainderText(left, wheelchairPlaces)}.${where.length > 1 ? ` ${leftText(where)}` : ''}`,
-      left === 0 ? offerOther : 'Wählen Sie weniger.',
+      inBaskets
+        ? `Andere Kassen haben noch ${count(inBaskets)} im Warenkorb. Vielleicht wird gleich etwas frei.`
+        : left === 0
+          ? offerOther
+          : 'Wählen Sie weniger.',
     ),
   NOT_ON_SALE: ({ name, reason }) => says(`${name} ${notOnSale[reason]}.`, `${unsold} ${offerOther}`),
   PRICE_CHANGED: ({ expectedMinor, actualMinor, currency }) =>

@@ -52,7 +52,7 @@ const topics: Record<ProofTopic, TopicText> = {
     holds: ({ counts }) =>
       counts.baskets === 0
         ? 'No basket is open'
-        : `${counted(counts.baskets, 'open basket')}, released automatically if the till fails`,
+        : `${counted(counts.baskets, 'open basket')}, held only for a limited time`,
     wrong: found => `${counted(found, 'basket')} would hold places forever`,
     next: 'Restart the till that the key names: it then releases what it held.',
   },

@@ -19,6 +19,8 @@ export const computersText = {
     third: 'Safer: invite a third computer. A small one without a screen is enough.',
     votes: 'Safer: give three computers a vote each.',
     switchOn: (names: Names) => `Switch on ${listOf(names)}, or replace what is broken.`,
+    spare: (silent: string, spare: string) =>
+      `Switch on ${silent}. Or choose it below and press “Stop keeping the data”: ${spare} then takes its place.`,
     fire: 'One fire takes all three, so keep a backup outside the building.',
     changing: 'The computers are changing their roles. Leave them on.',
   },
@@ -79,7 +81,8 @@ export const computersText = {
     },
     release: {
       name: 'Stop keeping the data',
-      asks: (name: string) => `${name} goes on selling, but can no longer stand in for another computer.`,
+      asks: (name: string) =>
+        `${name} stays a till, but can no longer stand in for another computer. A computer in reserve takes its place.`,
       yes: 'Make it only a till',
     },
     replace: {
@@ -98,7 +101,7 @@ export const computersText = {
   shutOut: (name: string) => `${name} is shut out.`,
   drilling: 'The drill is running. Watch the picture.',
   drilled: (name: string, pauseMs: number) =>
-    `${name} is back. The longest pause in selling was ${duration(pauseMs)}.`,
+    `During the drill at ${name}, the longest pause in selling was ${duration(pauseMs)}.`,
   cancel: 'Cancel',
   votes: {
     change: 'Change the way…',

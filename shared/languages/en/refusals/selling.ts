@@ -34,9 +34,13 @@ export const sellingSentences: Sentences<typeof sellingRefusals> = {
     what: takenText(taken),
     next: 'No places were held for you. Choose other places.',
   }),
-  SOLD_OUT: ({ areaName, left, where = [], wheelchairPlaces }) => ({
+  SOLD_OUT: ({ areaName, left, where = [], wheelchairPlaces, inBaskets }) => ({
     what: `${areaName} ${remainderText(left, wheelchairPlaces)}.${where.length > 1 ? ` ${leftText(where)}` : ''}`,
-    next: left === 0 ? 'Offer another ticket or another event.' : 'Choose fewer.',
+    next: inBaskets
+      ? `Baskets at other tills hold ${count(inBaskets)} more, which may come free.`
+      : left === 0
+        ? 'Offer another ticket or another event.'
+        : 'Choose fewer.',
   }),
   NOT_ON_SALE: ({ name, reason }) => ({
     what: `${name} ${reasonNotOnSale[reason]}.`,

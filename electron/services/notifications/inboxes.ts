@@ -34,10 +34,11 @@ export function createInboxes({
   replica,
   clock,
 }: Uses<'connection' | 'replica' | 'clock'>): Inboxes {
-  const followers = new Set<{ usernames: string[]; wake(): void }>()
-  const close = replica.onChange(({ anew, inboxes }) => {
-    if (!anew && inboxes.size === 0) return
-    for (const { usernames, wake } of followers) if (anew || usernames.some(one => inboxes.has(one))) wake()
+  const followers = new Set<{ usernames: string[]; offLine: string[]; wake(): void }>()
+  const close = replica.onChange(({ anew, inboxes, presences }) => {
+    if (!anew && inboxes.size + presences.size === 0) return
+    for (const { usernames, offLine, wake } of followers)
+      if (anew || usernames.some(one => inboxes.has(one)) || offLine.some(till => presences.has(till))) wake()
   })
 
   /** The newest first. */
@@ -49,9 +50,9 @@ export function createInboxes({
     return found.sort((a, b) => b.kv.createRevision - a.kv.createRevision)
   }
 
-  const inboxOf = async (usernames: readonly string[], language: Language | undefined): Promise<Inbox> => {
+  const inboxOf = (all: readonly Entry[], language: Language | undefined): Inbox => {
     // Two records may have heard the same before they were merged.
-    const byId = new Map((await entriesOf(usernames)).map(entry => [entry.notificationId, entry]))
+    const byId = new Map(all.map(entry => [entry.notificationId, entry]))
     const entries = [...byId.values()].slice(0, shownAtMost)
     const wording = language && wordingIn(replica.state, language)
     const shown = ({ notificationId, value: { at, text, read, eventId, ...value } }: Entry): Notification => {
@@ -70,17 +71,28 @@ export function createInboxes({
     return { notifications: entries.map(shown) }
   }
 
-  return {
-    list: async (username, language) => inboxOf(await linkedUsernames(connection, username), language),
+  const inboxes: Inboxes = {
+    list: async (username, language) =>
+      inboxOf(await entriesOf(await linkedUsernames(connection, username)), language),
     async *follow(username, signal, language) {
       const changes = toldState(0)
-      const follower = { usernames: [username], wake: () => changes.set(changes.state() + 1) }
+      const follower = {
+        usernames: [username],
+        offLine: [] as string[],
+        wake: () => changes.set(changes.state() + 1),
+      }
       followers.add(follower)
       try {
         while (!signal?.aborted) {
           const seen = changes.state()
           follower.usernames = await linkedUsernames(connection, username)
-          yield await inboxOf(follower.usernames, language)
+          const entries = await entriesOf(follower.usernames)
+          const offLine = entries.flatMap(unreadOffLine)
+          follower.offLine = offLine.map(({ till }) => till)
+          // A till that is back is no news any more. If this write fails, its next sign of life tries again.
+          const back = offLine.flatMap(({ till, id }) => (replica.state.presences.has(till) ? id : []))
+          if (back.length > 0) await inboxes.markRead(username, back).catch(() => {})
+          yield inboxOf(entries, language)
           await changes.changed(seen, signal)
         }
       } finally {
@@ -101,6 +113,7 @@ export function createInboxes({
     },
     close,
   }
+  return inboxes
 }
 
 type Entry = ReturnType<typeof entryOf>[number]
@@ -109,4 +122,9 @@ function entryOf(kv: KeyValue) {
   const decoded = keyspace.inbox.decode(kv.value)
   const [, notificationId = ''] = keyspace.inbox.parts(kv.key) ?? []
   return decoded.ok ? [{ kv, notificationId, ...decoded }] : []
+}
+
+function unreadOffLine({ notificationId: id, value }: Entry) {
+  const news = value.read ? undefined : newsShape.safeParse(value.news).data
+  return news?.is === 'till-offline' ? [{ id, till: news.terminalId }] : []
 }

@@ -48,6 +48,8 @@ interface Trigger {
 
 const outOfPaper = { state: 'out-of-paper', paperLow: true } as const
 const presence = keyspace.presence.key('T03')
+const beat = () =>
+  put(presence, keyspace.presence.encode({ terminalId: 'T03', folder: 'x', clock: fromNow(0), beat: 1 }))
 
 const triggers: Trigger[] = [
   {
@@ -187,11 +189,6 @@ const triggers: Trigger[] = [
     hears: staff,
     mailed: ['admin', 'manager'],
     async before() {
-      const beat = () =>
-        put(
-          presence,
-          keyspace.presence.encode({ terminalId: 'T03', folder: 'x', clock: fromNow(0), beat: 1 }),
-        )
       await write(beat())
       await write(remove(presence))
       await write(beat())
@@ -255,14 +252,27 @@ it.each(triggers.map(trigger => [trigger.title, trigger] as const))(
   },
 )
 
-it('tells nobody that a replaced computer is off line', async () => {
+async function fallSilent(notifier = notifierOf(tills.north)) {
   const { before, cause } = triggers.find(({ kind }) => kind === 'till-offline') ?? expect.fail()
-  const notifier = notifierOf(tills.north, { shutOut: () => [{ id: 'bar', name: 'Bar', till: 'T03' }] })
-  await before()
-  await look(notifier)
-  await cause()
-  await look(notifier)
-  pass(11 * minuteMs)
-  await look(notifier)
+  for (const step of [before, cause, () => pass(11 * minuteMs)]) {
+    await step()
+    await look(notifier)
+  }
+}
+
+it('tells nobody that a replaced computer is off line', async () => {
+  await fallSilent(notifierOf(tills.north, { shutOut: () => [{ id: 'bar', name: 'Bar', till: 'T03' }] }))
   expect(await told()).toEqual({ inbox: [], mails: [] })
+})
+
+it('takes the notice off the screen when the till is back', async () => {
+  await fallSilent()
+  const seen: (boolean | undefined)[] = []
+  for await (const {
+    notifications: [notice],
+  } of serviceOf().follow('cashier', AbortSignal.timeout(30_000))) {
+    if (seen.push(notice?.isRead) === 1) await write(beat())
+    if (notice?.isRead) break
+  }
+  expect([seen[0], seen.at(-1)]).toEqual([false, true])
 })

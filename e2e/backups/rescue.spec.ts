@@ -79,7 +79,7 @@ test('a new computer restores the house from its first screen, and leads to what
   await test.step('a step on an order asks for the numbers on paper', async () => {
     await orders.open()
     await orders.openOrder(known)
-    await expect(page.getByText('This order comes from a backup')).toBeVisible()
+    await expect(page.getByText('This order may be incomplete')).toBeVisible()
     await orders.act(/^Write a note/).click()
     await expect(orders.acts.getByRole('form', { name: 'Last numbers on paper' })).toBeVisible()
   })
@@ -111,12 +111,12 @@ test('a new computer restores the house from its first screen, and leads to what
     const firstNumber = await new CounterPage(page).orderNumber()
     await orders.open()
     await orders.search.fill(`${lostId}-099999`)
-    await expect(page.getByText('may have been lost in the restore')).toBeVisible()
+    await expect(page.getByText('may be missing since the restore')).toBeVisible()
     await page.keyboard.press('Control+k')
     const palette = page.getByRole('dialog')
     // The new till has skipped its own first numbers.
     await palette.getByRole('combobox').fill(firstNumber.replace(/4$/, '3'))
-    await expect(palette).toContainText('may have been lost in the restore')
+    await expect(palette).toContainText('may be missing since the restore')
     await page.keyboard.press('Escape')
   })
 
@@ -126,7 +126,7 @@ test('a new computer restores the house from its first screen, and leads to what
     await page.getByRole('button', { name: /^Count and close/ }).click()
     await page.getByLabel('€50', { exact: true }).fill('3')
     await page.keyboard.press('Control+Enter')
-    const note = page.getByText('This shift comes from a backup.')
+    const note = page.getByText('This shift may be incomplete.')
     await expect(note).toBeVisible()
     await expect(page.getByText(known)).toBeHidden()
     await page.getByLabel('Note', { exact: true }).fill('Closed before, on paper')
@@ -135,8 +135,8 @@ test('a new computer restores the house from its first screen, and leads to what
     await expect(note).toHaveCount(2)
     await open('Reports')
     await open('The day')
-    await expect(page.getByText('by the figures of a backup')).toBeVisible({ timeout: 60_000 })
-    await expect(page.getByText(/^Orders, receipts and invoices that/)).toContainText(lostId)
+    await expect(page.getByText('by figures that may be incomplete')).toBeVisible({ timeout: 60_000 })
+    await expect(page.getByText(/^The last orders, receipts and invoices of/)).toContainText(lostId)
   })
 
   await test.step('the counter warns until an admin has entered what was lost', async () => {

@@ -105,7 +105,7 @@ test('what a restore has locked says so at the counter, until an admin decides f
     await counter.clickSeat(String(second))
     await expect(notice).toContainText('kept for T09-000001')
     await expect(page.getByRole('button', { name: 'Release for all' })).toBeHidden()
-    const isMissing = page.getByText('Order T09-000001 is missing since the restore.')
+    const isMissing = page.getByText('Order T09-000001 is missing since the restore or take-over.')
     await scan(page, 'T09-000001')
     await expect(isMissing).toBeVisible()
     await go('Counter')

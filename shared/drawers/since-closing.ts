@@ -44,10 +44,13 @@ export function sinceClosing(closing: Closing, { currency, taken, movements }: B
   const ordered = taken.filter(own => own.shift === shift.number)
   const apart = merged([...reported, ...ordered], ['amountMinor'], ({ method }) => method)
   /** How much more the orders have than the report. Booking a payment to another method leaves it at 0. */
-  const disagreesMinor = amountOf(apart)
+  const moreMinor = amountOf(apart)
+  const moreCashMinor = amountOf(apart.filter(({ method }) => method === 'cash'))
+  /** What a till that was absent at the closing has brought back since. Its cash was in the drawer, and was counted. */
+  const recoveredMinor = shift.restoredWithout ? moreMinor : 0
+  const disagreesMinor = moreMinor - recoveredMinor
   /** Cash that was booked to cards later; negative for the other way. */
-  const rebookedMinor =
-    disagreesMinor === 0 ? 0 - amountOf(apart.filter(({ method }) => method === 'cash')) : 0
+  const rebookedMinor = moreMinor === 0 ? 0 - moreCashMinor : 0
   const corrections = movements.filter(
     own => own.corrects?.number === shift.number && own.currency === currency,
   )
@@ -56,8 +59,9 @@ export function sinceClosing(closing: Closing, { currency, taken, movements }: B
   const countedMinor = section ? differenceMinor(shift, section) : 0
   return {
     disagreesMinor,
+    recoveredMinor,
     rebookedMinor,
     correctedMinor,
-    leftMinor: countedMinor + rebookedMinor + correctedMinor,
+    leftMinor: countedMinor - (disagreesMinor === 0 ? moreCashMinor : 0) + correctedMinor,
   }
 }

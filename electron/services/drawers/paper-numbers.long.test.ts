@@ -152,7 +152,7 @@ it('marks the shift of a dead till as from the backup, and asks each new till fo
   expect(Object.keys(closing.lastNumbers?.tills ?? {})).toEqual(['T11'])
   expect((await oneShift(page, 1)).shift.restoredWithout).toBeUndefined()
   expect(await auditOf(house)).toMatch(
-    /No rule is broken.*Cash movement 2 is missing.*Orders, receipts and invoices that T01 made/s,
+    /No rule is broken.*Cash movement 2 is missing.*The last orders, receipts and invoices of T01/s,
   )
 
   expect((await drawersWhen(other.page, state => !state.asksPaperOf)).asksOwnPaperOf).toEqual(['T01'])

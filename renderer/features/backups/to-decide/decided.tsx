@@ -44,8 +44,12 @@ export function Decided({
           <Line
             key={`${terminalId} ${lostId}`}
             name={<OrderLink {...sale} />}
-            notes={[action && ordersText.what[action], sale.customerName, how(settled)]}
-            sum={sale.totalMinor > 0 && formatMoney(sale.totalMinor, sale.currency)}
+            notes={[
+              action && ordersText.what[action],
+              sale.totalMinor > 0 && formatMoney(sale.totalMinor, sale.currency),
+              sale.customerName,
+              how(settled),
+            ]}
           />
         ))}
         {conflicts.map(conflict => (

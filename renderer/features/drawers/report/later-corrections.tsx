@@ -12,14 +12,15 @@ export function LaterCorrections({ closing, today }: { closing: Closing; today: 
   const { currency } = closing.shift
   const { answer, state } = useSinceClosing(closing, today)
   if (!answer) return <FailureCallout state={state} />
-  const { rebookedMinor, correctedMinor, leftMinor } = answer
-  if (rebookedMinor === 0 && correctedMinor === 0) return null
+  const { recoveredMinor, rebookedMinor, correctedMinor, leftMinor } = answer
+  if (recoveredMinor === 0 && rebookedMinor === 0 && correctedMinor === 0) return null
   const sum = (minor: number) => formatMoney(Math.abs(minor), currency)
   return (
     <Callout
       tone={leftMinor === 0 ? 'ok' : 'warn'}
       title={leftMinor === 0 ? text.settled : text.left(sum(leftMinor), leftMinor < 0)}
     >
+      {recoveredMinor !== 0 && <p>{text.recovered(sum(recoveredMinor), recoveredMinor < 0)}</p>}
       {rebookedMinor !== 0 && <p>{text.rebooked(sum(rebookedMinor), rebookedMinor > 0)}</p>}
       {correctedMinor !== 0 && <p>{text.corrected(sum(correctedMinor), correctedMinor > 0)}</p>}
       <p>{text.atClosing}</p>

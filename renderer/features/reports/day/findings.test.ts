@@ -76,6 +76,24 @@ it('blames no cashier for a shift that comes from a backup', () => {
   ])
 })
 
+it('explains a difference by what an absent till has brought back since the closing', () => {
+  const over = closing({ cash: 198_00, approved })
+  const closings = [{ ...over, shift: { ...over.shift, restoredWithout: ['T02'] } }]
+  const back = { closings, taken: [inCash, byCard, taken('cash', 58_00), taken('gift', 5_00)] }
+  expect(found(back)).toEqual([{ is: 'right' }, { is: 'recovered', of: 7, minor: 63_00 }])
+  expect(totalsOf(day(back)).differenceMinor).toBe(0)
+  // Somebody had corrected it before the till came back.
+  const movements = [
+    { kind: 'correction-out', amountMinor: 58_00, currency: 'EUR', corrects: shift() },
+  ] as never
+  expect(totalsOf(day({ ...back, movements })).differenceMinor).toBe(-58_00)
+})
+
+it('counts an incomplete shift among those that are still to be closed', () => {
+  const unclosed = [shift({ restoredWithout: ['T01'] }), shift({ drawer: 4 })]
+  expect(found({ unclosed, isOver: false })).toContainEqual({ is: 'going', of: 2 })
+})
+
 it('names a difference in the safe on the day of its count', () => {
   const safe = { atEndMinor: 0, nowMinor: 0, differenceMinor: -50_00 }
   expect(found({ safe })).toEqual([{ is: 'safe', minor: -50_00 }])

@@ -32,6 +32,7 @@ export const tones = {
   restored: 'warn',
   accepted: 'ok',
   right: 'ok',
+  recovered: 'ok',
   corrected: 'ok',
   safeCorrected: 'ok',
   rebooked: 'ok',
@@ -49,6 +50,7 @@ export interface Finding {
   day?: string
 }
 
+const explanations: Finding['is'][] = ['recovered', 'rebooked', 'corrected', 'safeCorrected']
 const urgency = Object.keys(tones)
 
 /** Whether a day was right. The first finding is the answer, unless a restore has left something open. */
@@ -61,7 +63,7 @@ export function findingsOf(day: Day): Finding[] {
   if (alone) found.push({ is: 'alone', of: alone })
   if (day.dueMinor) found.push({ is: 'due', minor: day.dueMinor })
   for (const of of day.openCards ?? []) found.push({ is: 'card', of })
-  const isSettled = found.every(({ is }) => is === 'rebooked' || is === 'corrected' || is === 'safeCorrected')
+  const isSettled = found.every(({ is }) => explanations.includes(is))
   if (isSettled && !standingOf(day.leftOpen))
     found.push({
       is: day.taken.length + day.closings.length + day.movements.length === 0 ? 'empty' : 'right',
@@ -79,7 +81,7 @@ function ofOpenShifts({ unclosed, day, isOver }: Day): Finding[] {
   return [
     ...reopened.map((shift): Finding => ({ is: 'reopened', of: shift.drawer, day: shift.day })),
     ...late.map((shift): Finding => ({ is: 'unclosed', of: shift.drawer, day: shift.day })),
-    ...(going > 0 ? [{ is: 'going', of: going } as const] : []),
+    ...(going > 0 ? [{ is: 'going', of: going + reopened.length } as const] : []),
   ]
 }
 
@@ -88,18 +90,22 @@ function ofClosings(day: Day): Finding[] {
     // The safe has findings of its own.
     if (closing.shift.drawer === safe) return []
     const { z: of, approved } = closing
-    const { correctedMinor, rebookedMinor, disagreesMinor, leftMinor } = sinceClosing(closing, day)
+    const { correctedMinor, rebookedMinor, recoveredMinor, disagreesMinor, leftMinor } = sinceClosing(
+      closing,
+      day,
+    )
     // The manager has not seen corrections made after the approval. Rebookings have no time here, so any may be later.
     const before = day.movements.filter(({ at }) => approved && Date.parse(at) <= Date.parse(approved.at))
     const seenMinor = sinceClosing(closing, { ...day, movements: before }).leftMinor
     const isRaised = Math.abs(leftMinor) > Math.min(Math.abs(seenMinor), Math.abs(seenMinor - rebookedMinor))
     const { restoredWithout } = closing.shift
-    const ifOpen = restoredWithout ? 'restoredDifference' : 'difference'
+    const ifOpen = restoredWithout && recoveredMinor === 0 ? 'restoredDifference' : 'difference'
     const own = differencesOf(closing, day).map((difference): Finding => {
       const ifApproved = isRaised && difference.currency === day.currency ? 'raised' : 'accepted'
       return { is: approved ? ifApproved : ifOpen, of, ...difference }
     })
-    if (restoredWithout) own.push({ is: 'restored', of })
+    if (recoveredMinor !== 0) own.push({ is: 'recovered', of, minor: recoveredMinor })
+    else if (restoredWithout) own.push({ is: 'restored', of })
     if (correctedMinor !== 0) own.push({ is: 'corrected', of, minor: correctedMinor })
     if (rebookedMinor !== 0) own.push({ is: 'rebooked', of, minor: rebookedMinor })
     if (disagreesMinor !== 0) own.push({ is: 'disagrees', of, minor: disagreesMinor })

@@ -14,7 +14,7 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
     next: 'Legen Sie die gedruckten Z-Berichte, Belege und Rechnungen zur Buchhaltung. Was daraus neu erfasst wurde, steht schon in den Zahlen: Buchen Sie es nicht doppelt.',
   },
   tills: names =>
-    `${listOf(names)} ${isOne(names.length) ? 'hat' : 'haben'} noch nicht gemeldet, was dort nach der Sicherung geschah.`,
+    `${listOf(names)} ${isOne(names.length) ? 'hat' : 'haben'} noch nicht gemeldet, was dort zuletzt geschah.`,
   sales: numbers =>
     `${firstOf(numbers)} ${isOne(numbers.length) ? 'wartet' : 'warten'} auf eine Entscheidung.`,
   conflicts: howMany =>
@@ -30,11 +30,11 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
   skippedPapers: upTo =>
     `Die Nummern bis ${listOf(upTo)} wurden übersprungen. Ihre Aufträge, Belege und Rechnungen gibt es nur auf Papier.`,
   lostTills: names =>
-    `Aufträge, Belege und Rechnungen von ${listOf(names)} aus der Zeit nach der Sicherung fehlen, soweit keine andere Kasse sie zurückgebracht und niemand sie neu erfasst hat.`,
+    `Die letzten Aufträge, Belege und Rechnungen von ${listOf(names)} fehlen, soweit keine andere Kasse sie zurückgebracht und niemand sie neu erfasst hat.`,
   lostOrder: tills =>
-    `Aufträge und Geschenkkarten von ${listOf(tills)} aus der Zeit nach der Sicherung können bei der Wiederherstellung verloren gegangen sein. Zeigen Sie Ticket oder Beleg der Leitung: siehe „After a restore“ im Handbuch.`,
+    `Die letzten Aufträge und Geschenkkarten von ${listOf(tills)} können seit der Wiederherstellung oder Übernahme fehlen. Zeigen Sie Ticket oder Beleg der Leitung: siehe „After a restore“ im Handbuch.`,
   orderMayLack: {
-    title: 'Dieser Auftrag stammt aus einer Sicherung',
+    title: 'Dieser Auftrag kann unvollständig sein',
     next: tills =>
       `Eine spätere Zahlung oder Erstattung an ${listOf(tills)} kann fehlen. Fragen Sie nach dem Beleg, bevor Sie Geld annehmen oder auszahlen.`,
   },
@@ -57,7 +57,7 @@ export const leftOpenText: Catalogue['leftOpenText'] = {
     answers: { yes: 'Ja, beenden', no: 'Behalten' },
   },
   shiftAdvice:
-    'Eine Differenz muss also niemandes Fehler sein. Welcher Z-Bericht gilt und wie Sie den Tresor korrigieren, steht im Handbuch unter „After a restore“.',
+    'Eine Differenz muss also niemandes Fehler sein. Korrigieren Sie den Tresor nur, wenn jene Kasse nicht zurückkommt. Wie das geht und welcher Z-Bericht gilt, steht im Handbuch unter „After a restore“.',
   strayCash: (shift, sum) =>
     `${sum} Bargeld gehören zur fehlenden Schicht ${shift} und stehen hier auf keinem Z-Bericht.`,
   giveUpAnswers: { yes: 'Ja, nicht mehr warten', no: 'Weiter warten' },

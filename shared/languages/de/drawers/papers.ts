@@ -9,8 +9,8 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   copy: 'KOPIE',
   remarks: {
     fromBackup: tills => [
-      'Diese Schicht stammt aus einer Sicherung.',
-      `Ihr kann fehlen, was danach an ${tills.join(', ')} geschah.`,
+      'Diese Schicht kann unvollständig sein.',
+      `Ihr kann fehlen, was vor einer Wiederherstellung oder Übernahme an ${tills.join(', ')} geschah.`,
       'Vielleicht hat sie schon einen Z-Bericht auf Papier, mit denselben Belegen.',
     ],
     x: 'Zwischenstand. Die Schicht ist nicht abgeschlossen.',

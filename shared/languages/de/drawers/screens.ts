@@ -172,6 +172,8 @@ export const drawerText: Catalogue['drawerText'] = {
     recall: 'Holen',
   },
   since: {
+    recovered: (sum, isLess) =>
+      `Eine Kasse hat ${isLess ? 'Erstattungen' : 'Einnahmen'} von ${sum} nachgemeldet. Sie sind gebucht und brauchen keine Korrektur.`,
     atClosing: 'Darunter steht, was beim Abschluss festgestellt wurde.',
     settled: 'Seit dem Abschluss korrigiert: Es bleibt keine Differenz',
     left: (sum, isShort) => `Seit dem Abschluss korrigiert: jetzt ${sum} ${isShort ? 'zu wenig' : 'zu viel'}`,

@@ -64,12 +64,13 @@ export const callSentences: Sentences<typeof callRefusals> = {
     says(
       {
         order:
-          'Dieser Auftrag ist gesperrt: Seit der Wiederherstellung fehlt eine Zahlung, Erstattung oder andere Änderung.',
-        gift: 'Diese Geschenkkarte ist gesperrt: Ihr Guthaben kann seit der Wiederherstellung falsch sein.',
-        voucher: 'Dieser Gutschein ist gesperrt: Seit der Wiederherstellung fehlt eine Einlösung.',
+          'Dieser Auftrag ist gesperrt: Seit der Wiederherstellung oder Übernahme fehlt eine Zahlung, Erstattung oder andere Änderung.',
+        gift: 'Diese Geschenkkarte ist gesperrt: Ihr Guthaben kann seit der Wiederherstellung oder Übernahme falsch sein.',
+        voucher:
+          'Dieser Gutschein ist gesperrt: Seit der Wiederherstellung oder Übernahme fehlt eine Einlösung.',
         drawer:
-          'Diese Schicht ist gesperrt: Seit der Wiederherstellung fehlt eine Bargeldbewegung oder ihr Z-Bericht.',
-        settlement: 'Abrechnungen sind gesperrt: Seit der Wiederherstellung fehlt eine.',
+          'Diese Schicht ist gesperrt: Seit der Wiederherstellung oder Übernahme fehlt eine Bargeldbewegung oder ihr Z-Bericht.',
+        settlement: 'Abrechnungen sind gesperrt: Seit der Wiederherstellung oder Übernahme fehlt eine.',
       }[kind],
       `${kind === 'gift' || kind === 'voucher' ? 'Fahren Sie ohne diesen Code fort.' : 'Nehmen Sie dafür kein Geld an, und zahlen Sie keines aus.'} Ein Admin hebt die Sperre unter Cluster → Sicherungen auf.`,
     ),

@@ -32,7 +32,7 @@ export const drawerSentences: Sentences<typeof drawerRefusals> = {
     ),
   PAPER_NUMBERS_NEEDED: () =>
     says(
-      'Seit der Wiederherstellung kann die nächste Nummer schon gedruckt sein.',
+      'Seit der Wiederherstellung oder Übernahme kann die nächste Nummer schon gedruckt sein.',
       'Geben Sie die letzten Nummern unter Kassenlade ein, und versuchen Sie es erneut.',
     ),
   PAPER_NUMBER_WRONG: ({ why, known }) =>

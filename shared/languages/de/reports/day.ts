@@ -34,17 +34,22 @@ export const dayPageText: Catalogue['dayPageText'] = {
     },
     reopened: {
       says: ({ of, day }) =>
-        `Die Schicht der Kassenlade ${of} vom ${day} stammt aus einer Sicherung. Späteres kann ihr fehlen, und vielleicht hat sie schon einen Z-Bericht auf Papier.`,
-      next: 'Zählen Sie, was jetzt in der Lade ist, und schließen Sie die Schicht ab.',
+        `Die Schicht der Kassenlade ${of} vom ${day} kann seit der Wiederherstellung oder Übernahme unvollständig sein. Vielleicht hat sie schon einen Z-Bericht auf Papier.`,
+      next: 'Starten Sie zuerst ihre Kasse, falls das geht. Sonst zählen Sie, was jetzt in der Lade ist, und schließen Sie die Schicht ab.',
     },
     restoredDifference: {
       says: ({ of, sum, isLess }) =>
-        `Z-Bericht ${of} hat nach dem Stand einer Sicherung ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
-      next: 'Das muss niemandes Fehler sein. Wie Sie den Tresor korrigieren, steht im Handbuch unter „After a restore“.',
+        `Z-Bericht ${of} hat nach vielleicht unvollständigen Zahlen ${sum} zu ${isLess ? 'wenig' : 'viel'} Bargeld.`,
+      next: 'Das muss niemandes Fehler sein. Korrigieren Sie den Tresor nur, wenn die Kasse nicht zurückkommt: siehe „After a restore“ im Handbuch.',
+    },
+    recovered: {
+      says: ({ of, sum, isLess }) =>
+        `Nach dem Abschluss von Z-Bericht ${of} hat eine Kasse ${isLess ? 'Erstattungen' : 'Einnahmen'} von ${sum} nachgemeldet.`,
+      next: 'Sie stehen in den Zahlen des Tages und brauchen keine Korrektur.',
     },
     restored: {
       says: ({ of }) =>
-        `Die Schicht von Z-Bericht ${of} stammt aus einer Sicherung. Späteres kann ihr fehlen, und vielleicht hat sie schon einen Z-Bericht auf Papier.`,
+        `Die Schicht von Z-Bericht ${of} kann seit der Wiederherstellung oder Übernahme unvollständig sein. Vielleicht hat sie schon einen Z-Bericht auf Papier.`,
       next: 'Legen Sie beide Berichte zusammen ab, und buchen Sie ihre Belege nur einmal.',
     },
     safe: {

@@ -15,7 +15,7 @@ export const leftOpenText = {
     next: 'Keep the printed Z reports, slips, receipts and invoices with the accounts. What was entered again from them is in the figures already: do not book it twice.',
   },
   tills: (names: readonly string[]) =>
-    `${listOf(names)} ${isOne(names.length) ? 'has not reported what it' : 'have not reported what they'} did after the backup.`,
+    `${listOf(names)} ${isOne(names.length) ? 'has not reported what it' : 'have not reported what they'} did last.`,
   sales: (numbers: readonly string[]) =>
     `${isOne(numbers.length) ? 'Order' : 'Orders'} ${firstOf(numbers)} ${isOne(numbers.length) ? 'waits' : 'wait'} for a decision.`,
   conflicts: (howMany: number) =>
@@ -31,11 +31,11 @@ export const leftOpenText = {
   skippedPapers: (upTo: readonly string[]) =>
     `The numbers up to ${listOf(upTo)} were skipped. Their orders, receipts and invoices exist only on paper.`,
   lostTills: (names: readonly string[]) =>
-    `Orders, receipts and invoices that ${listOf(names)} made after the backup are missing, unless another till brought them back or they were entered again.`,
+    `The last orders, receipts and invoices of ${listOf(names)} are missing, unless another till brought them back or they were entered again.`,
   lostOrder: (tills: readonly string[]) =>
-    `Orders and gift cards that ${listOf(tills)} sold after the backup may have been lost in the restore. Show the customer’s ticket or receipt to a manager: see “After a restore” in the manual.`,
+    `The last orders and gift cards of ${listOf(tills)} may be missing since the restore or take-over. Show the customer’s ticket or receipt to a manager: see “After a restore” in the manual.`,
   orderMayLack: {
-    title: 'This order comes from a backup',
+    title: 'This order may be incomplete',
     next: (tills: readonly string[]) =>
       `A later payment or refund at ${listOf(tills)} may be missing. Ask for the customer’s receipt before you take or give money.`,
   },
@@ -58,7 +58,7 @@ export const leftOpenText = {
     answers: { yes: 'Yes, end it', no: 'Keep it' },
   },
   shiftAdvice:
-    'So a difference need not be anybody’s mistake. “After a restore” in the manual says which Z report counts, and how to correct the safe.',
+    'So a difference need not be anybody’s mistake. Correct the safe only if that till will not come back. “After a restore” in the manual says how, and which Z report counts.',
   strayCash: (shift: number, sum: string) =>
     `${sum} in cash belongs to shift ${shift}, which is missing. No Z report here has it.`,
   giveUpAnswers: { yes: 'Yes, stop waiting', no: 'Keep waiting' },

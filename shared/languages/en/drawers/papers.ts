@@ -10,8 +10,8 @@ export const drawerPaperText = {
   copy: 'COPY',
   remarks: {
     fromBackup: (tills: readonly string[]): [string, ...string[]] => [
-      'This shift comes from a backup.',
-      `It may lack what was done at ${tills.join(', ')} after the backup.`,
+      'This shift may be incomplete.',
+      `It may lack what was done at ${tills.join(', ')} before a restore or take-over.`,
       'It may already have a Z report on paper, with the same receipts.',
     ],
     x: 'Figures so far. The shift is not closed.',

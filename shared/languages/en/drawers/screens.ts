@@ -163,6 +163,8 @@ export const drawerText = {
     recall: 'Recall',
   },
   since: {
+    recovered: (sum: string, isLess: boolean) =>
+      `A till has brought back ${isLess ? 'refunds' : 'takings'} of ${sum}. They are in the books, and need no correction.`,
     atClosing: 'Below is what was found at the closing.',
     settled: 'Corrected since the closing: no difference is left',
     left: (sum: string, isShort: boolean) =>

@@ -20,11 +20,13 @@ export const callSentences: Sentences<typeof callRefusals> = {
   }),
   LOCKED_AFTER_RESTORE: ({ kind }) => ({
     what: {
-      order: 'This order is locked: a payment, refund or other change is missing since the restore.',
-      gift: 'This gift card is locked: its balance may be wrong since the restore.',
-      voucher: 'This voucher is locked: a use of it is missing since the restore.',
-      drawer: 'This shift is locked: cash that moved, or its Z report, is missing since the restore.',
-      settlement: 'Settlements are locked: one that was made is missing since the restore.',
+      order:
+        'This order is locked: a payment, refund or other change is missing since the restore or take-over.',
+      gift: 'This gift card is locked: its balance may be wrong since the restore or take-over.',
+      voucher: 'This voucher is locked: a use of it is missing since the restore or take-over.',
+      drawer:
+        'This shift is locked: cash that moved, or its Z report, is missing since the restore or take-over.',
+      settlement: 'Settlements are locked: one that was made is missing since the restore or take-over.',
     }[kind],
     next: `${kind === 'gift' || kind === 'voucher' ? 'Go on without it.' : 'Take and pay out no money for it.'} An admin unlocks it under Cluster → Backups.`,
   }),

@@ -25,7 +25,7 @@ export const drawerSentences: Sentences<typeof drawerRefusals> = {
       : 'Check the amount.',
   }),
   PAPER_NUMBERS_NEEDED: () => ({
-    what: 'Since the restore, the next number may already be on paper.',
+    what: 'Since the restore or take-over, the next number may already be on paper.',
     next: 'Enter the last numbers under Drawer, then try again.',
   }),
   PAPER_NUMBER_WRONG: ({ why, known }) => ({

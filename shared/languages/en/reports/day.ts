@@ -45,16 +45,22 @@ export const dayPageText = {
     ),
     reopened: finding(
       ({ of, day }) =>
-        `The shift of drawer ${of} from ${day} comes from a backup. It may lack what was done later, and may already have a Z report on paper.`,
-      'Count what is in the drawer now, and close it.',
+        `The shift of drawer ${of} from ${day} may be incomplete since the restore or take-over. It may already have a Z report on paper.`,
+      'If its till can come back, start that first. Otherwise count what is in the drawer now, and close it.',
     ),
     restoredDifference: finding(
-      about => `The cash of Z report ${about.of} is ${shortOrOver(about)}, by the figures of a backup.`,
-      'This need not be anybody’s mistake. “After a restore” in the manual says how to correct the safe.',
+      about =>
+        `The cash of Z report ${about.of} is ${shortOrOver(about)}, by figures that may be incomplete.`,
+      'This need not be anybody’s mistake. Correct the safe only if the till will not come back: see “After a restore” in the manual.',
+    ),
+    recovered: finding(
+      ({ of, sum, isLess }) =>
+        `After Z report ${of} was closed, a till brought back ${isLess ? 'refunds' : 'takings'} of ${sum}.`,
+      'They are in the day’s figures, and need no correction.',
     ),
     restored: finding(
       ({ of }) =>
-        `The shift of Z report ${of} comes from a backup. It may lack what was done later, and may already have a Z report on paper.`,
+        `The shift of Z report ${of} may be incomplete since the restore or take-over. It may already have a Z report on paper.`,
       'Keep both reports together, and book their receipts only once.',
     ),
     safe: finding(

@@ -275,4 +275,5 @@ it('takes the notice off the screen when the till is back', async () => {
     if (notice?.isRead) break
   }
   expect([seen[0], seen.at(-1)]).toEqual([false, true])
+  await write(remove(presence))
 })

@@ -60,9 +60,10 @@ export function ClosingPage({ house, mark: shift }: { house: DrawersState; mark:
     >
       {closing ? (
         <>
-          <FromBackupNote shift={closing.shift} />
-          {isManager && (
+          {isManager ? (
             <LaterCorrections key={`since ${corrections}`} closing={closing} today={house.today} />
+          ) : (
+            <FromBackupNote shift={closing.shift} />
           )}
           {closing.report.sections.map(section => (
             <CashVerdict key={section.currency} shift={closing.shift} section={section} isClosed />

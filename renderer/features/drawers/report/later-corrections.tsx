@@ -1,17 +1,30 @@
 import type { Closing } from '#shared/drawers/report'
+import type { sinceClosing } from '#shared/drawers/since-closing'
 import { Callout } from '../../../ui/banner'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { formatMoney } from '../../../ui/text'
 import { drawerText } from '../../../ui/text/later'
+import { FromBackupNote } from '../from-backup-note'
 import { useSinceClosing } from './use-since-closing'
 
 const text = drawerText.since
 
 /** What has been corrected since a Z report was sealed, so that no manager corrects the same difference again. */
 export function LaterCorrections({ closing, today }: { closing: Closing; today: string }) {
-  const { currency } = closing.shift
   const { answer, state } = useSinceClosing(closing, today)
-  if (!answer) return <FailureCallout state={state} />
+  return (
+    <>
+      {!answer?.recoveredMinor && <FromBackupNote shift={closing.shift} />}
+      {answer ? (
+        <Changes answer={answer} currency={closing.shift.currency} />
+      ) : (
+        <FailureCallout state={state} />
+      )}
+    </>
+  )
+}
+
+function Changes({ answer, currency }: { answer: ReturnType<typeof sinceClosing>; currency: string }) {
   const { recoveredMinor, rebookedMinor, correctedMinor, leftMinor } = answer
   if (recoveredMinor === 0 && rebookedMinor === 0 && correctedMinor === 0) return null
   const sum = (minor: number) => formatMoney(Math.abs(minor), currency)

@@ -27,7 +27,7 @@ interface Row {
   closing?: Closing
 }
 
-/** A shift, the money without one, or the total. */
+/** A shift, what came back after its closing, the money without one, or the total. */
 interface Line {
   key: string
   name: ReactNode
@@ -89,6 +89,12 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
       status: status(row),
     }
   }
+  const recoveredAfter = (closing: Closing): Line[] => {
+    const { recoveredMinor: takenMinor } = sinceClosing(closing, day)
+    return takenMinor === 0
+      ? []
+      : [{ key: `after ${closing.z}`, name: text.recovered(closing.z), takenMinor }]
+  }
   const columns: Column<Line>[] = [
     { id: 'shift', title: text.shift, cell: line => line.name },
     moneyColumn(text.taken, currency, line => line.takenMinor),
@@ -97,7 +103,7 @@ export function ShiftsCard(props: { day: Day; people: Record<string, string>; on
     { id: 'status', title: text.status, align: 'end', cell: line => line.status },
   ]
   const shifts = [
-    ...closings.map(closing => lineOf({ shift: closing.shift, closing })),
+    ...closings.flatMap(closing => [lineOf({ shift: closing.shift, closing }), ...recoveredAfter(closing)]),
     ...unclosed.map(shift => lineOf({ shift })),
   ]
   const outside = withoutShift(day)

@@ -175,8 +175,8 @@ export const drawerText: Catalogue['drawerText'] = {
     recovered: (sum, isLess) =>
       `Eine Kasse hat ${isLess ? 'Erstattungen' : 'Einnahmen'} von ${sum} nachgemeldet. Sie sind gebucht und brauchen keine Korrektur.`,
     atClosing: 'Darunter steht, was beim Abschluss festgestellt wurde.',
-    settled: 'Seit dem Abschluss korrigiert: Es bleibt keine Differenz',
-    left: (sum, isShort) => `Seit dem Abschluss korrigiert: jetzt ${sum} ${isShort ? 'zu wenig' : 'zu viel'}`,
+    settled: 'Seit dem Abschluss: Es bleibt keine Differenz',
+    left: (sum, isShort) => `Seit dem Abschluss: jetzt ${sum} ${isShort ? 'zu wenig' : 'zu viel'}`,
     rebooked: (sum, isToCard) =>
       `${sum} wurden von ${isToCard ? 'bar auf Karte' : 'Karte auf bar'} umgebucht.`,
     corrected: (sum, isIn) =>

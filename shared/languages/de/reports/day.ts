@@ -147,6 +147,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     recounted: sums => `Gezählt ${sums.join(', dann ')}`,
     changed: (what, figures) => `${what}: ${figures.join(', dann ')}`,
     without: 'Ohne Schicht',
+    recovered: z => `Nachgemeldet zu Z ${z}`,
     spotCounted: difference => `Zwischenzählung, Differenz ${difference}`,
     voids: (n, sum) => `${counted(n, 'Storno', 'Stornos')}, ${sum}`,
     openings: n => `${counted(n, 'Öffnung', 'Öffnungen')} ohne Verkauf`,

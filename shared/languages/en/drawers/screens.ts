@@ -166,9 +166,8 @@ export const drawerText = {
     recovered: (sum: string, isLess: boolean) =>
       `A till has brought back ${isLess ? 'refunds' : 'takings'} of ${sum}. They are in the books, and need no correction.`,
     atClosing: 'Below is what was found at the closing.',
-    settled: 'Corrected since the closing: no difference is left',
-    left: (sum: string, isShort: boolean) =>
-      `Corrected since the closing: now ${sum} ${isShort ? 'short' : 'over'}`,
+    settled: 'Since the closing: no difference is left',
+    left: (sum: string, isShort: boolean) => `Since the closing: now ${sum} ${isShort ? 'short' : 'over'}`,
     rebooked: (sum: string, isToCard: boolean) =>
       `${sum} was booked from ${isToCard ? 'cash to card' : 'card to cash'}.`,
     corrected: (sum: string, isIn: boolean) =>

@@ -155,6 +155,7 @@ export const dayPageText = {
     recounted: (sums: string[]) => `Counted ${sums.join(', then ')}`,
     changed: (what: string, figures: string[]) => `${what}: ${figures.join(', then ')}`,
     without: 'Without a shift',
+    recovered: (z: number) => `Brought back after Z ${z}`,
     spotCounted: (difference: string) => `Spot count, difference ${difference}`,
     voids: (n: number, sum: string) => `${counted(n, 'void')}, ${sum}`,
     openings: (n: number) => `${counted(n, 'opening')} without a sale`,

@@ -7,6 +7,7 @@ import { keyspace, noEvent } from '../../keyspace'
 import { toldState } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { linkedUsernames } from './linked'
+import { isShutOut, type KnowsShutOut } from './shut-out'
 import { wordingIn } from './wording'
 
 /** How many notifications a person sees. */
@@ -26,6 +27,8 @@ export interface Inboxes {
   ): AsyncGenerator<Inbox, void, void>
   /** @param notificationIds default: all. Unknown ids are ignored. */
   markRead(username: string, notificationIds?: readonly string[]): Promise<void>
+  /** Only the computer knows which others are shut out, and a training has none. */
+  askForShutOut(shutOut: NonNullable<KnowsShutOut['shutOut']>): void
   close(): void
 }
 
@@ -34,11 +37,13 @@ export function createInboxes({
   replica,
   clock,
 }: Uses<'connection' | 'replica' | 'clock'>): Inboxes {
+  const known: KnowsShutOut = { replica }
+  const isSettled = (till: string) => replica.state.presences.has(till) || isShutOut(known, till)
   const followers = new Set<{ usernames: string[]; offLine: string[]; wake(): void }>()
   const close = replica.onChange(({ anew, inboxes, presences }) => {
     if (!anew && inboxes.size + presences.size === 0) return
     for (const { usernames, offLine, wake } of followers)
-      if (anew || usernames.some(one => inboxes.has(one)) || offLine.some(till => presences.has(till))) wake()
+      if (anew || usernames.some(one => inboxes.has(one)) || offLine.some(isSettled)) wake()
   })
 
   /** The newest first. */
@@ -89,8 +94,8 @@ export function createInboxes({
           const entries = await entriesOf(follower.usernames)
           const offLine = entries.flatMap(unreadOffLine)
           follower.offLine = offLine.map(({ till }) => till)
-          // A till that is back is no news any more. If this write fails, its next sign of life tries again.
-          const back = offLine.flatMap(({ till, id }) => (replica.state.presences.has(till) ? id : []))
+          // A till that is back or shut out is no news any more. If this write fails, the next sign of life tries again.
+          const back = offLine.flatMap(({ till, id }) => (isSettled(till) ? id : []))
           if (back.length > 0) await inboxes.markRead(username, back).catch(() => {})
           yield inboxOf(entries, language)
           await changes.changed(seen, signal)
@@ -110,6 +115,9 @@ export function createInboxes({
         },
       )
       while (writes.length > 0) await connection.txn({ compare: [], success: writes.splice(0, maxOps - 1) })
+    },
+    askForShutOut(shutOut) {
+      known.shutOut = shutOut
     },
     close,
   }

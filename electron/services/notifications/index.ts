@@ -5,7 +5,7 @@ import type { Mail } from '../mail'
 import type { Paper } from '../paper'
 import { newsWriter } from './letter'
 import { createNotifier } from './notifier'
-import { createNotifications } from './service'
+import { createNotifications, type Notifications } from './service'
 
 export type { Notifications } from './service'
 
@@ -28,13 +28,14 @@ export const notificationsCapability = capability({
   }),
 })
 
+const shutOutAt = (computer: Computer) => () => computer.home.keeper?.state().house.shutOut
+
 /** Finds what people are to be told. A training tells nobody. */
 export const notifierCapability = capability({
-  start(terminal: Terminal & { computer: Computer; paper: Paper; mail: Mail }) {
+  start(terminal: Terminal & { computer: Computer; paper: Paper; mail: Mail; notifications: Notifications }) {
+    terminal.notifications.askForShutOut(shutOutAt(terminal.computer))
     terminal.mail.addWriter(newsWriter(terminal))
     return {}
   },
-  duties: terminal => [
-    createNotifier({ ...terminal, shutOut: () => terminal.computer.home.keeper?.state().house.shutOut }),
-  ],
+  duties: terminal => [createNotifier({ ...terminal, shutOut: shutOutAt(terminal.computer) })],
 })

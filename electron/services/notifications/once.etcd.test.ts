@@ -252,6 +252,8 @@ it.each(triggers.map(trigger => [trigger.title, trigger] as const))(
   },
 )
 
+const replaced = { shutOut: () => [{ id: 'bar', name: 'Bar', till: 'T03' }] }
+
 async function fallSilent(notifier = notifierOf(tills.north)) {
   const { before, cause } = triggers.find(({ kind }) => kind === 'till-offline') ?? expect.fail()
   for (const step of [before, cause, () => pass(11 * minuteMs)]) {
@@ -261,7 +263,7 @@ async function fallSilent(notifier = notifierOf(tills.north)) {
 }
 
 it('tells nobody that a replaced computer is off line', async () => {
-  await fallSilent(notifierOf(tills.north, { shutOut: () => [{ id: 'bar', name: 'Bar', till: 'T03' }] }))
+  await fallSilent(notifierOf(tills.north, replaced))
   expect(await told()).toEqual({ inbox: [], mails: [] })
 })
 
@@ -276,4 +278,12 @@ it('takes the notice off the screen when the till is back', async () => {
   }
   expect([seen[0], seen.at(-1)]).toEqual([false, true])
   await write(remove(presence))
+})
+
+it('takes the notice off the screen when the computer is replaced', async () => {
+  await fallSilent()
+  const service = serviceOf()
+  service.askForShutOut(replaced.shutOut)
+  for await (const _ of service.follow('cashier', undefined)) break
+  expect(await service.list('cashier')).toMatchObject({ notifications: [{ isRead: true }] })
 })

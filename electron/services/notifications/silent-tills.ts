@@ -1,28 +1,21 @@
-import type { House } from '#shared/computers/house'
 import type { Touched } from '../../replica'
 import type { Uses } from '../../terminal/uses'
+import { isShutOut, type KnowsShutOut } from './shut-out'
 import type { Trouble } from './troubles'
 
 /** A till that is closed ends its presence at once. That of a till that falls silent outlasts its last beat by more. */
 const silentForMs = 7_000
 
-export interface SilentTillsOptions extends Uses<'replica' | 'clock' | 'terminalId'> {
-  shutOut?(): House['shutOut']
-}
+export type SilentTillsOptions = KnowsShutOut & Uses<'clock' | 'terminalId'>
 
 /**
  * Notices the tills that went without being closed. Every till does this, because the one on duty may be the one that
  * goes. They all saw the same last beat, so they derive the same id.
  */
-export function followSilentTills({ replica, clock, terminalId: own, shutOut }: SilentTillsOptions) {
+export function followSilentTills(options: SilentTillsOptions) {
+  const { replica, clock, terminalId: own } = options
   const lastBeats = new Map<string, { since: string; heardMs: number }>()
   const gone = new Map<string, Trouble>()
-  function isShutOut(terminalId: string) {
-    const { hostedBy = terminalId, ticketKeys } = replica.state.terminals.get(terminalId) ?? {}
-    return (
-      shutOut?.()?.some(({ till }) => till === hostedBy) || ticketKeys?.every(({ revokedAt }) => revokedAt)
-    )
-  }
 
   const hear = (terminalId: string) => {
     const beat = replica.state.presences.get(terminalId)
@@ -45,6 +38,6 @@ export function followSilentTills({ replica, clock, terminalId: own, shutOut }: 
       for (const terminalId of presences) hear(terminalId)
     },
     troubles: (): Trouble[] =>
-      [...gone].flatMap(([terminalId, trouble]) => (isShutOut(terminalId) ? [] : trouble)),
+      [...gone].flatMap(([terminalId, trouble]) => (isShutOut(options, terminalId) ? [] : trouble)),
   }
 }

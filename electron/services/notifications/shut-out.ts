@@ -1,0 +1,12 @@
+import type { House } from '#shared/computers/house'
+import type { Uses } from '../../terminal/uses'
+
+export interface KnowsShutOut extends Uses<'replica'> {
+  shutOut?(): House['shutOut']
+}
+
+/** Nobody waits for a till whose computer was replaced, or whose ticket keys were revoked. */
+export function isShutOut({ replica, shutOut }: KnowsShutOut, terminalId: string) {
+  const { hostedBy = terminalId, ticketKeys } = replica.state.terminals.get(terminalId) ?? {}
+  return shutOut?.()?.some(({ till }) => till === hostedBy) || ticketKeys?.every(({ revokedAt }) => revokedAt)
+}

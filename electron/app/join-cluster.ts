@@ -63,6 +63,11 @@ export async function joinCluster(
   const computers = () => cluster.keeper?.state().house.computers ?? []
   if (cluster.nodes || computers().some(({ isThis, role }) => isThis && role === 'voter'))
     await unlessAborted(backUpBeforeUpdate(connection, options), signal)
+  // A computer that gets a vote later has not been updated by that.
+  else if (keeper)
+    await keptIn(options.dataDir)
+      .lastVersion.write(options.version)
+      .catch(() => {})
   const replica = running.add(createReplica({ connection, log, now: () => clock.now() }))
 
   const ownDir = await patience.untilReached(() => chooseOwnDir(connection, options))

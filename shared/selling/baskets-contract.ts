@@ -27,6 +27,8 @@ const standingBasket = z.looseObject({
   openedAt: z.string(),
   openUntil: z.string(),
   customerName: z.string().optional(),
+  /** Nobody put it aside: its till died. So it has only its places. */
+  isOfDeadTill: z.boolean().optional(),
   extensions: z.number(),
   places: z.array(placesOf),
   /** How many articles and gift cards were put aside with it. */

@@ -15,7 +15,7 @@ it.each([
   [houseOf('three', [leader, follower, off]), /none to spare. Switch on Studio/],
   [
     houseOf('copy', [leader, { ...copy, ...off }, { role: 'till' }]),
-    /Switch on Foyer.*Studio then takes its place/,
+    /only there.*Switch on Foyer.*Studio then takes its place/,
   ],
   [{ ...houseOf('three', [leader, off, off]), canSell: false }, /^The house sells only while/],
 ])('says the way of house %#, and its next step', (house, words) => {

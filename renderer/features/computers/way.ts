@@ -20,7 +20,7 @@ export function waySentence(house: House): string {
   if (house.way === 'three') return house.mayFail > 0 ? text.way.three : text.way.short
   const [main = ''] = namesOf(votersOf(house))
   const copy = house.computers.find(({ role }) => role === 'copy')
-  return copy ? text.way.copy(main, copy.name) : text.way.one(main)
+  return copy ? text.way[copy.isOn ? 'copy' : 'copyOff'](main, copy.name) : text.way.one(main)
 }
 
 /** The one next step that would make the house safer. */

@@ -6,5 +6,5 @@ export const startingText: Catalogue['startingText'] = {
   preparing: 'Der Cluster dieser Kasse wird vorbereitet.',
   reading: 'Das Angebot wird geladen.',
   elapsed: seconds => (seconds < 2 ? '' : `${count(seconds)} s`),
-  slow: 'Das dauert länger als sonst. Der erste Start lädt vielleicht etcd herunter; spätere Starts dauern Sekunden.',
+  slow: 'Das dauert länger als sonst. Lassen Sie den Computer an. Erster Start, Update oder Übernahme können Minuten dauern.',
 }

@@ -5,5 +5,5 @@ export const startingText = {
   preparing: 'Preparing this till’s cluster.',
   reading: 'Loading what is on sale.',
   elapsed: (seconds: number) => (seconds < 2 ? '' : `${count(seconds)} s`),
-  slow: 'This is taking longer than usual. The first start may need to download etcd; later starts take seconds.',
+  slow: 'This is taking longer than usual. Leave the computer on. A first start, an update or a take-over can take minutes.',
 }

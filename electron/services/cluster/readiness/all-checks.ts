@@ -1,5 +1,6 @@
 import { missingSalesIn } from '../../../replica'
 import type { Terminal } from '../../../terminal/capability'
+import type { Computer } from '../../../terminal/computer'
 import { tryDisk } from '../../../terminal/own-disk'
 import type { StatusBoard } from '../../../terminal/status'
 import type { Warehouse } from '../../../warehouse'
@@ -22,7 +23,7 @@ export interface Checked {
 
 /** Runs every check that must pass before the doors open. */
 export function checkReadiness(
-  terminal: Terminal & Checked & { cluster: ClusterPanel },
+  terminal: Terminal & Checked & { cluster: ClusterPanel; computer: Computer },
   status: StatusBoard,
 ) {
   const { connection, replica, terminalId, paper, warehouse, cluster, ownDir, clock } = terminal
@@ -33,6 +34,7 @@ export function checkReadiness(
         connection,
         status: () => status.current,
         health: cluster.state,
+        computers: terminal.computer.home.keeper?.state().house.computers,
         lookAtDisk: () => diskFault.then(status.disk),
         clock,
       }),

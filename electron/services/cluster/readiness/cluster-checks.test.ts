@@ -9,8 +9,8 @@ const node = (name: string, more: Partial<ClusterNode>): ClusterNode => ({
   findings: [],
   ...more,
 })
-const checksOf = (health: Partial<ClusterHealth>) =>
-  clusterChecks({ health: () => health } as Parameters<typeof clusterChecks>[0])
+const checksOf = (health: Partial<ClusterHealth>, more = {}) =>
+  clusterChecks({ health: () => health, ...more } as Parameters<typeof clusterChecks>[0])
 
 it('names the nodes whose disk is slow by etcd’s own alerts, for a write or for a batch', () => {
   const nodes = [
@@ -48,4 +48,13 @@ it('holds nothing against a cluster that does not tell this till’s user how it
     { is: 'ready', state: 'unknown' },
     { is: 'ready', state: 'unknown' },
   ])
+})
+
+it('warns of a copy that is off, and not of a mere till', () => {
+  const computers = ['copy', 'till'].map(role => ({ name: `a ${role}`, role, isOn: false }))
+  expect(checksOf({ nodes: [] }, { computers }).nodes()).toEqual({
+    is: 'mind',
+    names: ['a copy'],
+    state: 'copy',
+  })
 })

@@ -2,6 +2,7 @@ import { oldBackupMs } from '#shared/backups/backups'
 import { isDiskPhase, stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
+import type { HouseComputer } from '#shared/computers/house'
 import { troubleAt } from '../../../cluster/health/findings'
 import type { Connection } from '../../../cluster/model'
 import type { Clock } from '../../../terminal/clock'
@@ -17,6 +18,8 @@ export function clusterChecks(options: {
   connection: Pick<Connection, 'range'>
   status(): TerminalStatus
   health(): ClusterHealth
+  /** Only where the house's computers are the cluster. */
+  computers?: readonly Pick<HouseComputer, 'name' | 'role' | 'isOn'>[] | undefined
   /** Brings the status up to date with this till's own disk. */
   lookAtDisk?(): Promise<void>
   clock: Clock
@@ -37,6 +40,8 @@ export function clusterChecks(options: {
       const unasked = nodes.filter(({ endpoint }) => endpoint === undefined)
       const silent = nodes.filter(({ answers, endpoint }) => !answers && endpoint !== undefined)
       if (silent.length === 0 && unasked.length > 0) return { ...about(unasked), state: 'no-address' }
+      const copies = options.computers?.filter(({ role, isOn }) => role === 'copy' && !isOn) ?? []
+      if (silent.length === 0 && copies.length > 0) return { ...about(copies), state: 'copy' }
       return { ...about(silent), figure: nodes.length }
     },
     /** Applies the thresholds of etcd's own alerts to the last five minutes. */

@@ -54,6 +54,7 @@ function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
     sellerName,
     openedAt,
     openUntil,
+    ...(!aside && { isOfDeadTill: true }),
     extensions: basket.extensions ?? 0,
     places: [...places.values()],
     ...(goods && { goodsCount: goods.length }),

@@ -52,6 +52,9 @@ export function RecallList() {
         </p>
       )}
       {isEmpty && <p className="px-4 py-2 text-ink-faint">{basketText.recallNone}</p>}
+      {baskets.some(({ isOfDeadTill }) => isOfDeadTill) && (
+        <p className="bg-warn-soft px-4 py-2 text-meta text-warn">{basketText.ofDeadTill}</p>
+      )}
       <ul ref={list} className="grid">
         {baskets.map(
           ({

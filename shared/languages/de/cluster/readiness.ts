@@ -87,7 +87,9 @@ export const readinessText: Catalogue['readinessText'] = {
       next: ({ state }) =>
         state === 'no-address'
           ? 'Ein Admin ergänzt sie unter Cluster → Zugang. Bis dahin hängt diese Kasse von den anderen Knoten ab.'
-          : 'Schalten Sie seinen Computer ein, oder lassen Sie einen Admin unter Cluster → Zustand nachsehen: Der nächste Ausfall kann den Verkauf stoppen.',
+          : state === 'copy'
+            ? 'Schalten Sie ihn ein. Bis dahin liegen neue Verkäufe nur auf dem Hauptcomputer.'
+            : 'Schalten Sie seinen Computer ein, oder lassen Sie einen Admin unter Cluster → Zustand nachsehen: Der nächste Ausfall kann den Verkauf stoppen.',
       unanswered: 'Der Zustand der Knoten ist unbekannt',
     },
     disks: {

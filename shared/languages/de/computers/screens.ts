@@ -8,6 +8,8 @@ export const computersText: Catalogue['computersText'] = {
       `Alle Daten liegen auf einem Computer, ${main}: Fällt er aus, stehen alle Kassen, bis eine Sicherung eingespielt ist.`,
     copy: (main, copy) =>
       `${main} ist der Hauptcomputer und muss laufen: Fällt er aus, übernimmt die Leitung an ${copy}, wo eine Kopie liegt.`,
+    copyOff: (main, copy) =>
+      `${main} ist der Hauptcomputer, und neue Verkäufe liegen nur dort: Die Kopie, ${copy}, antwortet nicht.`,
     three: 'Drei Computer haben je eine Stimme: Einer davon darf ausfallen, und nichts geht verloren.',
     stopped: 'Das Haus verkauft nur, solange zwei Computer mit Stimme zusammenarbeiten.',
     short: 'Das Haus verkauft, solange zwei Computer mit Stimme laufen, und jetzt ist keiner entbehrlich.',

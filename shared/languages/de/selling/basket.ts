@@ -64,6 +64,8 @@ export const basketText: Catalogue['basketText'] = {
   nameTooLong: most => `Höchstens ${most} Zeichen.`,
   recallTitle: 'Geparkt',
   lessVoucher: 'vor Rabatt',
+  ofDeadTill:
+    'Der Warenkorb einer ausgefallenen Kasse hat nur seine Tickets. Geben Sie Kunde, Artikel und Gutscheine neu ein.',
   recallNone: 'Nichts ist geparkt.',
   recallOne: name => `Warenkorb von ${name} holen`,
   at: (terminalId, until) => `${terminalId} · bis ${until}`,

@@ -88,7 +88,9 @@ const checks: Record<ReadinessCheck, CheckText> = {
     next: ({ state }) =>
       state === 'no-address'
         ? 'An admin adds it under Cluster → Access. Until then, this till depends on the other nodes.'
-        : 'Switch its computer on, or let an admin look under Cluster → Health: the next failure may stop selling.',
+        : state === 'copy'
+          ? 'Switch it on. Until then, new sales are only on the main computer.'
+          : 'Switch its computer on, or let an admin look under Cluster → Health: the next failure may stop selling.',
     unanswered: 'The nodes’ state is not known',
   },
   disks: {

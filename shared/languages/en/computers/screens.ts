@@ -10,6 +10,8 @@ export const computersText = {
       `All data is on one computer, ${main}: if it fails, every till stops until a backup is restored.`,
     copy: (main: string, copy: string) =>
       `${main} is the main computer and must be on: if it dies, a manager takes over at ${copy}, which keeps a copy.`,
+    copyOff: (main: string, copy: string) =>
+      `${main} is the main computer, and new sales are only there: its copy, ${copy}, does not answer.`,
     three: 'Three computers have a vote each: any one of them may fail, and nothing is lost.',
     stopped: 'The house sells only while two computers with a vote work together.',
     short: 'The house sells while two computers with a vote are on, and now it has none to spare.',

@@ -71,6 +71,8 @@ export const basketText = {
 
   recallTitle: 'Put aside',
   lessVoucher: 'less its voucher',
+  ofDeadTill:
+    'The basket of a till that has failed has only its tickets. Enter its customer, articles and vouchers again.',
   recallNone: 'Nothing is put aside.',
   recallOne: (name: string) => `Recall the basket of ${name}`,
   at: (terminalId: string, until: string) => `${terminalId} · until ${until}`,

@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { bulkhead } from 'cockatiel'
 import { Refusal } from '#shared/contract/refusals'
@@ -13,6 +14,9 @@ import { acceptInvitation } from './accept-invitation'
 import { completed } from './kept-credentials'
 import { isKnownTo, type KnownTill } from './known-folder'
 import { refreshed, stayLetIn } from './stay-let-in'
+
+/** A code works only once, so a busy computer that misses the connection test's deadline tries again. */
+const afterCode = { tries: 5, apartMs: 500 }
 
 /** The non-secret details of a saved cluster. */
 interface SavedAccess extends Pick<ClusterAccess, 'endpoints' | 'namespace' | 'keeper'> {
@@ -141,6 +145,15 @@ export function createAccess(options: {
   }
   const joinInviter = async (code: string) =>
     acceptInvitation(code, { folder: name, folderId: await folderId() })
+  const savePatiently = async (granted: Reached): Promise<Saved> => {
+    for (let tries = 1; ; tries++) {
+      const result = await save(granted)
+      if (result.saved || tries === afterCode.tries) return result
+      const problems = result.nodes.map(({ problem }) => problem?.code)
+      log.warn({ 'event.action': 'join-unanswered', problems }, 'the inviting house does not answer yet')
+      await pause(afterCode.apartMs)
+    }
+  }
 
   return {
     /** How the cluster in use is reached now. */
@@ -167,7 +180,7 @@ export function createAccess(options: {
       if (isDeepStrictEqual(readCode(code), readCode(ownCode() ?? '')))
         throw new Refusal('INVITATION_UNUSABLE', { reason: 'own' })
       const joined = await joinComputers(code)
-      if (!joined) return save(await joinInviter(code))
+      if (!joined) return savePatiently(await joinInviter(code))
       await queue.execute(() =>
         store.write(joined, joined.isSameTill ? folder : clusterFolder(joined.houseId)),
       )

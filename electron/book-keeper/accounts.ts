@@ -106,6 +106,7 @@ function* soldLines(order: Order, { starts }: House, dayOf: DayOf): Generator<Li
 const outside: Partial<Record<Movement['kind'], Account>> = {
   float: 'cash',
   takings: 'cash',
+  'no-shift': 'cash',
   'petty-cash': 'pettyCash',
   'from-bank': 'transit',
   'bank-bag': 'transit',

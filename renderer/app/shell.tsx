@@ -33,9 +33,12 @@ export function Shell({ user }: { user: SessionUser }) {
         {appText.skipToScreen}
       </button>
       <Slot name="top" />
-      <TopBar user={user} screens={screens} />
-      <Banners />
-      <Slot name="strips" />
+      {/* A strip may lie over the top bar, but not over what stands above that. */}
+      <div className="relative shrink-0">
+        <TopBar user={user} screens={screens} />
+        <Banners />
+        <Slot name="strips" />
+      </div>
       <div className="flex min-h-0 grow print:block">
         {trainingId && <ExerciseColumn />}
         <main ref={screenRef} tabIndex={-1} className="min-w-0 grow outline-none">

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import type { LostSale } from '../backups/lost-sale'
 import { sum } from '../orders/worth'
 import { amountOf, turnoverMinor } from './figures'
+import { type LooseCash, looseCash } from './loose-cash'
 import { movedInto } from './movement'
 import { piecesOf } from './pieces'
 import type { Posted, ShiftRecords } from './report'
@@ -13,7 +14,7 @@ export const cause = z.discriminatedUnion('is', [
   /** This cash moved in the shift, for a sale or step that was given up after a restore. The books lack it. */
   z.looseObject({ is: z.literal('given-up'), ...ofOrder, amountMinor: z.number() }),
   /** The till took this much cash on that day, or paid it out, while no drawer was in it. */
-  z.looseObject({ is: z.literal('outside-shift'), amountMinor: z.number() }),
+  looseCash.loose().extend({ is: z.literal('outside-shift') }),
   /** Cash is missing: perhaps this cash sale was paid by card, or not at all. */
   z.looseObject({ is: z.literal('cash-sale'), ...ofOrder }),
   /** There is too much: perhaps this card sale was paid in cash. */
@@ -36,12 +37,12 @@ const ordersAtMost = 3
 
 /**
  * The likely causes of a difference in a shift's cash. Of several orders, the latest come first.
- * @param outside what the shift's tills posted on its day without a shift
+ * @param loose of the shift's tills, on its day
  */
 export function causesOf(
   { differenceMinor, currency, shift }: { differenceMinor: number; currency: string; shift: number },
   { posted, movements }: ShiftRecords,
-  outside: readonly Posted[],
+  loose: readonly LooseCash[],
   givenUp: readonly LostSale[] = [],
 ): Cause[] {
   if (differenceMinor === 0) return []
@@ -69,19 +70,11 @@ export function causesOf(
       posting.heldMinor === -differenceMinor &&
       heldFor(orderId, posted) >= valueMinor,
   )
-  const outsideMinor = amountOf(
-    // A payment that is booked to another method moves no cash.
-    outside.flatMap(({ posting, action }) =>
-      posting.currency === currency && action !== 'payment-corrected'
-        ? posting.money.filter(({ method }) => method === 'cash')
-        : [],
-    ),
-  )
   return [
     ...unbooked,
-    ...(outsideMinor * differenceMinor > 0
-      ? [{ is: 'outside-shift' as const, amountMinor: outsideMinor }]
-      : []),
+    ...loose
+      .filter(own => own.currency === currency && own.amountMinor * differenceMinor > 0)
+      .map((own): Cause => ({ is: 'outside-shift', ...own })),
     ...movements
       .filter(own => own.currency === currency && movedInto(shift, own) === -differenceMinor)
       .map(

@@ -10,6 +10,7 @@ import { paymentMethod } from '../orders/order'
 import { doneAlone } from './alone'
 import { cause } from './causes'
 import { doubtedDays, skippedNumbers, skippedPapers } from './last-numbers'
+import { looseCash } from './loose-cash'
 import { madeKind, movement, needsReason, witness } from './movement'
 import { paperNumbers, somePaperNumbers } from './paper-numbers'
 import { closing, shiftReport } from './report'
@@ -39,6 +40,8 @@ const drawersState = z.looseObject({
   drawers: z.array(drawer),
   /** The number of the tray that is in this till. */
   here: drawerNumber.optional(),
+  /** The tills that have a tray in them, and do not run. */
+  offTills: z.array(id).optional(),
   provisional: z.array(provisionalCount),
   people,
   /** The names of the tills whose last numbers must be read from paper. Until then, no step takes a number. */
@@ -175,6 +178,8 @@ export const drawersContract = {
     .input(z.strictObject({ operationId: id, day: businessDay, number: z.number().int().min(1) }))
     .output(done)
     .errors(mayFail),
+  /** Books all loose cash of one of the shift's tills to its drawer, unless the sum is another by now. */
+  takeIn: writes('cashier').input(step.extend(looseCash.shape)).output(done).errors(mayFail),
   /** For a tray. */
   activity: reads('cashier').input(ofShift).output(activity).errors(mayFail),
   /** Records a count that does not end the shift, and tells its difference. */

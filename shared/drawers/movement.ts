@@ -27,8 +27,9 @@ export const madeKind = z.enum(Object.keys(movementWays) as MadeKind[])
 /**
  * The till adds two kinds by itself: `float`, where a shift opens with more or less than the rest in its tray, and
  * `takings`, which a closed shift hands over. Both lie outside the tray's shift, so they name only the safe's.
+ * `no-shift` books cash to a drawer that its till took or paid out while no drawer was in it.
  */
-export const movementKind = z.enum([...madeKind.options, 'float', 'takings', 'other'])
+export const movementKind = z.enum([...madeKind.options, 'float', 'takings', 'no-shift', 'other'])
 export type MovementKind = z.infer<typeof movementKind>
 
 /** Cash that goes into or out of a drawer without a sale. Movements are numbered through the whole house. */
@@ -45,6 +46,8 @@ export const movement = z.looseObject({
   corrects: shiftMark.optional(),
   /** The number of the movement that this one takes back. It has that one's kind, and its ends the other way round. */
   reverses: z.number().int().optional(),
+  /** For `no-shift`: the till that took the cash. */
+  takenAt: id.optional(),
   reason: z.string().max(300),
   at: instant,
   by: nameId,

@@ -38,6 +38,8 @@ const count = counted.loose().extend({
   cardsExpected: z.record(id, z.number().int()).optional(),
   /** This shift's part of `cardsExpected`. */
   cardsOfShift: z.record(id, z.number().int()).optional(),
+  /** For a machine that has served at a second till: that till's cards, which are part of `cardsExpected`. */
+  cardsElsewhere: z.record(id, z.looseObject({ till: id, amountMinor: z.number().int() })).optional(),
 })
 export type Count = z.infer<typeof count>
 
@@ -122,6 +124,11 @@ export const markOf = ({ number, drawer, day }: ShiftMark): ShiftMark => ({ numb
 /** The till that a shift's tray is in. */
 export const tillOf = (of: Shift | undefined): string | undefined =>
   of?.stints.find(({ to }) => to === undefined)?.terminalId
+
+/** The tills that a shift's tray has been in. */
+export const tillsOf = ({ stints }: Shift): string[] => [
+  ...new Set(stints.flatMap(own => (own.isCorrection ? [] : own.terminalId))),
+]
 
 /** The stint at the till that a shift's tray is in, or was in last. */
 export const lastStint = (of: Shift | undefined): Stint | undefined =>

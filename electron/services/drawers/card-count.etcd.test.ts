@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
-import { closeWith, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
 import { holdSeats } from '../../testing/goods-house'
 import { cash } from '../../testing/terminal'
 
@@ -107,4 +107,26 @@ it('leaves out a rebooked part that was paid after the count, though its order i
   await manager.orders.correctPayment(rebooking({ ...order, payments: order.payments.slice(1) }, 'card'))
   const closing = await manager.drawers.close({ ...step(), shift })
   expect(closing.shift.counts).toMatchObject([{ cardsExpected: { T01: 0 } }])
+})
+
+it('expects the cards of both tills of a terminal that was carried over from a dead till', async () => {
+  await using house = await startDrawerHouse()
+  const [old, { cashier }] = [await house.start(), await house.start()]
+  await openShift(old.cashier, 2, 0)
+  await sellFor(old.cashier, 'card', 2)
+  const shift = await openShift(cashier, 1, 0)
+  await sellFor(cashier, 'card')
+  async function compared(amountMinor: number) {
+    const counted = { cash: { EUR: 0 }, cardMachines: [{ terminalId: 'T02', amountMinor }] }
+    const result = await cashier.drawers.count({ ...step(), shift, counted })
+    return result.is === 'counted' && result.shift.counts.at(-1)
+  }
+  expect(await compared(45_00)).toMatchObject({ cardsExpected: { T02: 15_00 } })
+  await house.stop(old)
+  expect(await drawersWhen(cashier, now => now.offTills?.length)).toMatchObject({ offTills: ['T01'] })
+  expect(await compared(45_00)).toMatchObject({
+    cardsExpected: { T02: 45_00 },
+    cardsElsewhere: { T02: { till: 'T01', amountMinor: 30_00 } },
+  })
+  expect(await compared(44_00)).toMatchObject({ cardsExpected: { T02: 15_00 } })
 })

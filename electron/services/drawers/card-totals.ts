@@ -1,11 +1,12 @@
 import { amountOf } from '#shared/drawers/figures'
-import type { Shift } from '#shared/drawers/shift'
+import type { Count, Shift } from '#shared/drawers/shift'
 import type { Uses } from '../../terminal/uses'
 import { readSince } from './records'
 
 type Reading = Uses<'connection' | 'replica'>
 
 type CardSums = Record<'dayMinor' | 'shiftMinor', number>
+const noCards: CardSums = { dayMinor: 0, shiftMinor: 0 }
 
 /** What each till took by card on the shift's day, and in the shift. A correction counts where and when the payment was taken. */
 export async function cardsByTill(
@@ -28,7 +29,7 @@ export async function cardsByTill(
   )
   const sums = new Map<string, CardSums>()
   function add(till: string, part: keyof CardSums, minor: number) {
-    const own = sums.get(till) ?? { dayMinor: 0, shiftMinor: 0 }
+    const own = sums.get(till) ?? noCards
     sums.set(till, { ...own, [part]: own[part] + minor })
   }
   for (const own of recovered)
@@ -49,9 +50,26 @@ export async function withCardsExpected(reading: Reading, shift: Shift): Promise
   const count = shift.counts.at(-1)
   if (!count?.cardMachines?.length) return shift
   const cards = await cardsByTill(reading, shift, count.at)
-  const { cardMachines } = count
-  const byTill = (part: keyof CardSums) =>
-    Object.fromEntries(cardMachines.map(({ terminalId }) => [terminalId, cards.get(terminalId)?.[part] ?? 0]))
-  const compared = { ...count, cardsExpected: byTill('dayMinor'), cardsOfShift: byTill('shiftMinor') }
-  return { ...shift, counts: shift.counts.with(-1, compared) }
+  const compared: Record<'cardsExpected' | 'cardsOfShift', Record<string, number>> = {
+    cardsExpected: {},
+    cardsOfShift: {},
+  }
+  let cardsElsewhere: Count['cardsElsewhere']
+  const isOff = (till: string) => !reading.replica.state.presences.has(till)
+  for (const { terminalId, amountMinor } of count.cardMachines) {
+    const own = cards.get(terminalId) ?? noCards
+    // A dead till's machine is carried to another till. Its total then has the cards of both, to the cent.
+    const [till, other = noCards] =
+      [...cards].find(
+        ([till, { dayMinor }]) =>
+          till !== terminalId &&
+          dayMinor !== 0 &&
+          dayMinor === amountMinor - own.dayMinor &&
+          (isOff(till) || isOff(terminalId) || count.cardsElsewhere?.[terminalId]?.till === till),
+      ) ?? []
+    if (till) cardsElsewhere = { ...cardsElsewhere, [terminalId]: { till, amountMinor: other.dayMinor } }
+    compared.cardsExpected[terminalId] = own.dayMinor + other.dayMinor
+    compared.cardsOfShift[terminalId] = own.shiftMinor + other.shiftMinor
+  }
+  return { ...shift, counts: shift.counts.with(-1, { ...count, ...compared, cardsElsewhere }) }
 }

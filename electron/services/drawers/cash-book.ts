@@ -16,7 +16,7 @@ export interface Occasion {
 
 type Moved = Pick<
   Movement,
-  'kind' | 'drawer' | 'currency' | 'amountMinor' | 'reason' | 'corrects' | 'reverses' | 'witness'
+  'kind' | 'drawer' | 'currency' | 'amountMinor' | 'reason' | 'corrects' | 'reverses' | 'witness' | 'takenAt'
 >
 
 /**

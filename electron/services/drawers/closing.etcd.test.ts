@@ -23,7 +23,7 @@ const refundOf = ({ orderId, lines }: Order, method: 'cash' | 'card') => ({
   to: { method },
 })
 
-it('names the cash that a till took before its drawer was put in, when there is too much', async () => {
+it('names the cash that a till took before its drawer was put in, and books it to the drawer once', async () => {
   await using house = await startDrawerHouse()
   const { manager, cashier } = await house.start()
   const { rules } = await drawersWhen(manager, () => true)
@@ -40,6 +40,15 @@ it('names the cash that a till took before its drawer was put in, when there is 
   expect(await manager.drawers.count({ ...step(), shift, ...euros(112_00) })).toMatchObject({
     causes: { EUR: [] },
   })
+
+  const loose = { shift, till: 'T01', currency: 'EUR', amountMinor: 30_00 }
+  const isRefused = { code: 'EDITED_MEANWHILE' }
+  await expect(cashier.drawers.takeIn({ ...step(), ...loose, amountMinor: -3_00 })).rejects.toMatchObject(
+    isRefused,
+  )
+  await cashier.drawers.takeIn({ ...step(), ...loose })
+  await expect(cashier.drawers.takeIn({ ...step(), ...loose })).rejects.toMatchObject(isRefused)
+  expect((await closeWith(cashier, shift, 145_00)).report.sections).toMatchObject([{ expectedMinor: 145_00 }])
 })
 
 it('counts blind, names the sale that explains a difference, and takes its correction in the office', async () => {

@@ -5,7 +5,7 @@ import type { Input, Service } from '#shared/contract/service'
 import { causesOf } from '#shared/drawers/causes'
 import type { CountResult, Interim, ToCount } from '#shared/drawers/contract'
 import { blinded, differenceMinor, reportOf } from '#shared/drawers/report'
-import { type Count, markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
+import { type Count, markOf, type Shift, safe, tillOf, tillsOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { dueBackMinor, openCard } from '#shared/orders/order-rules'
 import { mayCall } from '#shared/users/roles'
@@ -19,8 +19,9 @@ import { cardsByTill, withCardsExpected } from './card-totals'
 import { carryOut } from './carry-out'
 import { markedIfRestored } from './from-backup'
 import { labelsOf } from './labels'
+import { readLooseCash, readPostedOutside } from './loose-cash'
 import type { DrawerOptions, Staff } from './options'
-import { mayOweMoney, readRecords, readSince } from './records'
+import { mayOweMoney, readRecords } from './records'
 import { requireReach } from './shifts'
 
 export interface Counting
@@ -54,12 +55,6 @@ export function createCounting(options: DrawerOptions): Counting {
     }
     return { records, interim }
   }
-
-  /** What the shift's tills posted on its day while no tray was in them. */
-  const postedOutside = async (shift: Shift) =>
-    (await readSince(connection, tillsOf(shift), shift.day)).filter(
-      ({ posting }) => !posting.shift && posting.day === shift.day,
-    )
 
   /** The day's last shift at a till counts its card machine, unless the till drives the machine. */
   async function machinesOf(shift: Shift): Promise<string[]> {
@@ -141,7 +136,9 @@ export function createCounting(options: DrawerOptions): Counting {
     async toCount({ shift: mark }) {
       const { records, interim } = await added(mark)
       const { shift, report } = interim
-      const outside = (await postedOutside(shift)).filter(mayOweMoney).map(({ orderId }) => orderId)
+      const outside = (await readPostedOutside(connection, shift))
+        .filter(mayOweMoney)
+        .map(({ orderId }) => orderId)
       const openRefunds = await openRefundsOf([...records.mayOwe, ...outside])
       const withCash = report.sections.filter(
         own => own.currency === shift.currency || own.expectedMinor !== 0,
@@ -171,7 +168,7 @@ export function createCounting(options: DrawerOptions): Counting {
     async compare(mark) {
       const { records, interim } = await added(mark)
       const shift = await withCardsExpected(options, interim.shift)
-      const outside = await postedOutside(shift)
+      const loose = await readLooseCash(connection, shift)
       const causes = interim.report.sections.map(section => {
         const { currency } = section
         const difference = {
@@ -179,7 +176,7 @@ export function createCounting(options: DrawerOptions): Counting {
           currency,
           shift: mark.number,
         }
-        const likely = causesOf(difference, records, outside, givenUpAmong(lostSalesIn(replica.state)))
+        const likely = causesOf(difference, records, loose, givenUpAmong(lostSalesIn(replica.state)))
         // Where the books lack something, a sale or a banknote of the same sum is chance.
         return [
           currency,
@@ -192,8 +189,3 @@ export function createCounting(options: DrawerOptions): Counting {
     },
   }
 }
-
-/** The tills that a shift's tray has been in. */
-const tillsOf = ({ stints }: Shift) => [
-  ...new Set(stints.flatMap(own => (own.isCorrection ? [] : own.terminalId))),
-]

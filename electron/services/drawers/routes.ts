@@ -13,6 +13,7 @@ export const drawerRoutes = ({
   drawers: {
     ...drawers,
     reverse: onceSwitchedOn(settings, drawers.reverse),
+    takeIn: onceSwitchedOn(settings, drawers.takeIn),
     spotCount: onceSwitchedOn(settings, drawers.spotCount),
     setRules(by, rules) {
       const { seen, wanted } = rules

@@ -19,6 +19,7 @@ import { createCounting } from './counting'
 import type { DrawerDone } from './drawer-done'
 import { markedIfRestored } from './from-backup'
 import { openGivenNumbers } from './given-numbers'
+import { createLooseCash } from './loose-cash'
 import { createMovements, type Witnesses } from './movements'
 import type { DrawerOptions, Staff } from './options'
 import { asksOwnPaperOf, asksPaperOf, createPaperNumbers } from './paper-numbers'
@@ -64,12 +65,13 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
   // Heartbeats bring the change of the business day.
   const stopListening = replica.onChange(({ anew, drawers, welcome, presences, kinds }) => {
     const isOfNumbers = [keyspace.series, keyspace.terminal, keyspace.era].some(({ name }) => kinds.has(name))
-    if (anew || drawers || welcome || isOfNumbers || presences.has(terminalId)) onChange()
+    if (anew || drawers || welcome || isOfNumbers || presences.size > 0) onChange()
   })
 
   return {
     ...createShifts(options),
     ...createMovements({ ...options, witnesses }),
+    ...createLooseCash(options),
     ...closings,
     ...createPaperNumbers(options),
     interim: counting.interim,
@@ -130,6 +132,9 @@ function stateOf(
     currency: houseCurrency(state),
     drawers,
     here: drawers.find(({ shift }) => tillOf(shift) === terminalId)?.number,
+    offTills: drawers
+      .flatMap(({ shift }) => tillOf(shift) ?? [])
+      .filter(till => till !== terminalId && !state.presences.has(till)),
     provisional,
     asksPaperOf: asksPaperOf({ replica, terminalId }),
     asksOwnPaperOf: asksOwnPaperOf({ replica, terminalId }),

@@ -15,6 +15,7 @@ import type { MomentOf } from './occasions'
 const beyondShifts: Record<MovementKind, Account> = {
   float: 'cash',
   takings: 'cash',
+  'no-shift': 'cash',
   'change-in': 'cash',
   drop: 'cash',
   'petty-cash': 'pettyCash',

@@ -67,7 +67,7 @@ const transfers: Transfer[] = [
     what: "'giftsIssued'",
   },
   {
-    from: 'movements',
+    from: 'movements WHERE from_account <> to_account',
     debit: 'to_account',
     credit: 'from_account',
     amount: 'amount_minor',

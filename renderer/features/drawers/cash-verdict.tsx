@@ -15,8 +15,15 @@ const differenceText = (minor: number, currency: string, isClosed = false) =>
 
 /** Names each card terminal whose total differs from what its till took by card. */
 export function CardsVerdict({ shift, isClosed }: { shift: Shift; isClosed?: boolean }) {
-  const { cardMachines = [], cardsExpected = {} } = shift.counts.at(-1) ?? {}
+  const { cardMachines = [], cardsExpected = {}, cardsElsewhere } = shift.counts.at(-1) ?? {}
   return cardMachines.map(({ terminalId, amountMinor }) => {
+    const also = cardsElsewhere?.[terminalId]
+    if (also)
+      return (
+        <Callout key={terminalId} tone="ok" title={drawerPaperText.cardMachine(terminalId)}>
+          {text.alsoServedAt(also.till, formatMoney(also.amountMinor, shift.currency))}
+        </Callout>
+      )
     const minor = amountMinor - (cardsExpected[terminalId] ?? amountMinor)
     const sum = differenceText(minor, shift.currency, isClosed)
     return (

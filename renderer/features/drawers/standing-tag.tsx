@@ -17,6 +17,7 @@ const tones: Record<Standing, Tone> = {
 export function StandingTag({ drawer, house }: { drawer: Drawer; house: DrawersState }) {
   const standing = standingOf(drawer, house)
   const till = standing === 'open' ? tillOf(drawer.shift) : undefined
+  if (till && house.offTills?.includes(till)) return <Tag tone="warn">{text.inOffTill(till)}</Tag>
   const place = till && (house.here === drawer.number ? text.inThisTill : text.inTill(till))
   return <Tag tone={tones[standing]}>{place ?? text.standings[standing]}</Tag>
 }

@@ -11,11 +11,14 @@ import { PaperNumbersFirst } from '../paper-numbers-form'
 import { Figures } from '../report/figures'
 import { paperWords } from '../words'
 import { CloseForm } from './close-form'
+import { TakeIn } from './take-in'
 
 interface ComparisonProps {
   house: DrawersState
   result: Extract<CountResult, { is: 'counted' }>
   onAgain(): void
+  /** The books have changed, so the same count must be compared anew. */
+  onBooked(): void
   /** Stands below the form. */
   children: ReactNode
 }
@@ -24,7 +27,8 @@ interface ComparisonProps {
 const showTop = (element: HTMLElement | null) => void element?.scrollIntoView()
 
 /** What the drawer should hold, beside what was counted, and what may explain a difference. */
-export function Comparison({ house, result: { shift, report, causes }, onAgain, children }: ComparisonProps) {
+export function Comparison({ house, result, onAgain, onBooked, children }: ComparisonProps) {
+  const { shift, report, causes } = result
   const words = paperWords(house)
   const count = shift.counts.at(-1)
   const redeemed = sum(report.sections.map(({ vouchers }) => vouchers))
@@ -44,6 +48,12 @@ export function Comparison({ house, result: { shift, report, causes }, onAgain, 
           return (
             <div key={currency} className="grid gap-3">
               <CashVerdict shift={shift} section={section} causes={causes[currency] ?? []} />
+              {causes[currency]?.map(
+                own =>
+                  own.is === 'outside-shift' && (
+                    <TakeIn key={own.till} shift={shift} cash={own} onDone={onBooked} />
+                  ),
+              )}
               {cash && <Figures {...cash} />}
             </div>
           )

@@ -109,7 +109,12 @@ export function CountPage({ house, shift }: { house: DrawersState; shift: Shift 
       ) : provisional ? (
         <ProvisionalNote count={provisional} />
       ) : result?.is === 'counted' ? (
-        <Comparison house={house} result={result} onAgain={countAgain}>
+        <Comparison
+          house={house}
+          result={result}
+          onAgain={countAgain}
+          onBooked={() => draft.sent && void run(draft.sent)}
+        >
           {stillOpen}
           {drivesCards() && shift.stints.some(stint => stint.terminalId === here) && (
             <CardTerminalDay hint={cardTerminalText.day.first} />

@@ -47,7 +47,7 @@ export function Correction(props: {
           <MovementForm
             house={house}
             drawer={drawerAt(house, safe)}
-            kinds={['correction-in', 'correction-out']}
+            kinds={leftMinor > 0 ? ['correction-out', 'correction-in'] : ['correction-in', 'correction-out']}
             corrects={markOf(closing.shift)}
             currency={currency}
             doubtOf={doubtOf}

@@ -75,6 +75,8 @@ export interface Cards {
   machineMinor?: number
   /** The part of `amountMinor` that came after the count, and so is not in `machineMinor`. */
   laterMinor?: number
+  /** The machine had this much more, which a second till took with it. */
+  elsewhereMinor?: number | undefined
 }
 
 /** How much more a machine had than the orders up to its count. */
@@ -90,15 +92,17 @@ export function cardsByTill({ taken, closings, cardDays = [], cardPayments = [],
   const counts = closings
     .flatMap(({ shift }) => (shift.currency === currency ? shift.counts.slice(-1) : []))
     .sort((one, other) => Date.parse(one.at) - Date.parse(other.at))
-  for (const { at, cardMachines = [] } of counts)
-    for (const { terminalId, amountMinor: machineMinor } of cardMachines) {
+  for (const { at, cardMachines = [], cardsElsewhere } of counts)
+    for (const { terminalId, amountMinor } of cardMachines) {
+      const elsewhereMinor = cardsElsewhere?.[terminalId]?.amountMinor
+      const machineMinor = amountMinor - (elsewhereMinor ?? 0)
       const known = tills.get(terminalId) ?? { terminalId, till: terminalId, amountMinor: 0 }
       const later = cardPayments.filter(
         own => own.terminalId === terminalId && Date.parse(own.at) > Date.parse(at),
       )
       // The machine may have had at the count what the till was told only afterwards.
       const laterMinor = machineMinor === known.amountMinor ? 0 : amountOf(later)
-      tills.set(terminalId, { ...known, machineMinor, laterMinor })
+      tills.set(terminalId, { ...known, machineMinor, laterMinor, elsewhereMinor })
     }
   for (const { terminalId, totalMinor } of cardDays) {
     const known = tills.get(terminalId) ?? { terminalId, till: terminalId, amountMinor: 0 }

@@ -247,3 +247,19 @@ it('finds cash whose shift is neither open nor closed', () => {
     { shift: 3, amountMinor: 60_00, currency: 'EUR' },
   ])
 })
+
+it('does not call cash uncounted that a drawer has taken in', () => {
+  const movements = [
+    { takenAt: 'T01', currency: 'EUR', amountMinor: 9_00, to: shift() },
+  ] as unknown as Day['movements']
+  const withLoose = (minor: number) =>
+    found({ movements, taken: [inCash, byCard, taken('cash', minor, { shift: undefined })] })
+  expect(withLoose(9_00)).toEqual([{ is: 'right' }])
+  expect(withLoose(12_00)).toEqual([{ is: 'uncounted', minor: 3_00 }])
+})
+
+it('finds no difference at a card terminal that has served at two tills', () => {
+  const own = closing({ approved, machine: 55_00 })
+  for (const count of own.shift.counts) count.cardsElsewhere = { T01: { till: 'T02', amountMinor: 30_00 } }
+  expect(found({ closings: [own] })).toEqual([{ is: 'right' }, { is: 'carried', of: 'Foyer', minor: 30_00 }])
+})

@@ -1,5 +1,6 @@
 import { standingOf } from '#shared/backups/left-open'
 import { amountOf } from '#shared/drawers/figures'
+import { takenIn } from '#shared/drawers/loose-cash'
 import { safe } from '#shared/drawers/shift'
 import { sinceClosing } from '#shared/drawers/since-closing'
 import {
@@ -37,6 +38,7 @@ export const tones = {
   safeCorrected: 'ok',
   rebooked: 'ok',
   afterCount: 'ok',
+  carried: 'ok',
   empty: 'ok',
 } as const
 
@@ -68,8 +70,10 @@ export function findingsOf(day: Day): Finding[] {
     found.push({
       is: day.taken.length + day.closings.length + day.movements.length === 0 ? 'empty' : 'right',
     })
-  for (const { till, laterMinor } of cardsByTill(day))
+  for (const { till, laterMinor, elsewhereMinor } of cardsByTill(day)) {
     if (laterMinor) found.push({ is: 'afterCount', of: till, minor: laterMinor })
+    if (elsewhereMinor) found.push({ is: 'carried', of: till, minor: elsewhereMinor })
+  }
   return found.sort((one, other) => urgency.indexOf(one.is) - urgency.indexOf(other.is))
 }
 
@@ -128,6 +132,8 @@ const ofMachines = (day: Day): Finding[] =>
 
 function ofLooseCash(day: Day): Finding[] {
   const cash = withoutShift(day).filter(({ method }) => method === 'cash')
-  const minor = amountOf(cash)
-  return cash.length > 0 ? [{ is: minor === 0 ? 'balanced' : 'uncounted', minor }] : []
+  const counted = takenIn(day.movements).filter(({ currency }) => currency === day.currency)
+  const minor = amountOf(cash) - amountOf(counted)
+  if (minor !== 0) return [{ is: 'uncounted', minor }]
+  return cash.length > 0 && counted.length === 0 ? [{ is: 'balanced', minor }] : []
 }

@@ -93,6 +93,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
     'bank-bag': 'Zur Bank',
     promoter: 'Veranstalterabrechnung',
     float: 'Anfangsbestand einer Kassenlade',
+    'no-shift': 'Bargeld ohne Schicht',
     takings: 'Einnahmen in den Tresor',
     other: 'Sonstiges',
   },

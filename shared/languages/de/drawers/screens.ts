@@ -15,6 +15,7 @@ export const drawerText: Catalogue['drawerText'] = {
     closed: 'Abgeschlossen',
   },
   inThisTill: 'In dieser Kasse',
+  inOffTill: till => `In ${till} (aus)`,
   inTill: till => `In ${till}`,
   acts: {
     open: 'Schicht beginnen',
@@ -196,9 +197,12 @@ export const drawerText: Catalogue['drawerText'] = {
     paidGivenUp: sum =>
       `Eine Barerstattung von ${sum} wurde nach einer Wiederherstellung aufgegeben. Fehlt sie noch in den Büchern?`,
     takenOutside: sum =>
-      `Diese Kasse hat ${sum} bar eingenommen, als keine Kassenlade eingesetzt war. Wurde das mitgezählt, vermerken Sie es in der Notiz.`,
+      `Diese Kasse hat ${sum} bar eingenommen, als keine Kassenlade eingesetzt war. Haben Sie das mitgezählt?`,
     paidOutside: sum =>
       `Diese Kasse hat ${sum} ausgezahlt, als keine Kassenlade eingesetzt war. Kam das Geld aus dieser Kassenlade?`,
+    takeIn: (sum, isPaidOut) => `Ja: ${sum} ${isPaidOut ? 'kamen aus' : 'liegen in'} dieser Kassenlade`,
+    alsoServedAt: (till, sum) =>
+      `Die Summe stimmt, wenn es auch an ${till} stand: Dort wurden ${sum} mit Karte bezahlt.`,
     piece: value => `Wurden einmal ${value} verzählt oder falsch herausgegeben?`,
     movement: (number, reason) =>
       `Wurde das Geld der Bewegung ${number}${reason && ` („${reason}“)`} wirklich bewegt?`,

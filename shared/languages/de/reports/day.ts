@@ -120,6 +120,11 @@ export const dayPageText: Catalogue['dayPageText'] = {
         `Im Saldo wurden ${sum} aus Z-Bericht ${of} später von ${isLess ? 'Karte auf bar' : 'bar auf Karte'} umgebucht.`,
       next: '',
     },
+    carried: {
+      says: ({ of, sum }) =>
+        `Die Summe des Kartenterminals an ${of} enthielt ${sum}, genau die Kartenzahlungen einer zweiten Kasse.`,
+      next: 'Das stimmt, wenn das Terminal von einer Kasse zur anderen getragen wurde.',
+    },
     afterCount: {
       says: ({ of, sum, isLess }) =>
         `Nach der Zählung des Kartenterminals an ${of} wurden dort per Saldo ${sum} ${isLess ? 'auf Karten erstattet' : 'mit Karte bezahlt'}.`,

@@ -94,6 +94,7 @@ export const drawerPaperText = {
     'bank-bag': 'Bank bag',
     promoter: 'Settled with an organiser',
     float: 'Float of a drawer',
+    'no-shift': 'Cash without a shift',
     takings: 'Takings to the safe',
     other: 'Other',
   } satisfies Record<MovementKind, string>,

@@ -15,6 +15,7 @@ export const drawerText = {
     closed: 'Closed',
   },
   inThisTill: 'In this till',
+  inOffTill: (till: string) => `In ${till} (off)`,
   inTill: (till: string) => `In ${till}`,
   acts: {
     open: 'Start shift',
@@ -188,9 +189,13 @@ export const drawerText = {
     paidGivenUp: (sum: string) =>
       `${sum} in cash was paid back, and given up after a restore. Do the books still lack it?`,
     takenOutside: (sum: string) =>
-      `This till took ${sum} in cash while no drawer was in it. If you counted that too, say so in the note.`,
+      `This till took ${sum} in cash while no drawer was in it. Did you count that too?`,
     paidOutside: (sum: string) =>
       `This till paid out ${sum} while no drawer was in it. Did that come from this drawer?`,
+    takeIn: (sum: string, isPaidOut: boolean) =>
+      `Yes: ${sum} ${isPaidOut ? 'came from' : 'is in'} this drawer`,
+    alsoServedAt: (till: string, sum: string) =>
+      `Its total is right if it also served at ${till}, which took ${sum} by card.`,
     piece: (value: string) => `Was one ${value} miscounted, or given as wrong change?`,
     movement: (number: number, reason: string) =>
       `Was the cash of movement ${number}${reason && `, “${reason}”,`} really moved?`,

@@ -124,6 +124,11 @@ export const dayPageText = {
         `On balance, ${sum} of Z report ${of} was later booked from ${isLess ? 'card to cash' : 'cash to card'}.`,
       '',
     ),
+    carried: finding(
+      ({ of, sum }) =>
+        `The total of the card terminal at ${of} included ${sum}, exactly what a second till took by card.`,
+      'That is right if the terminal was carried from one till to the other.',
+    ),
     afterCount: finding(
       ({ of, sum, isLess }) =>
         `After the card terminal at ${of} was counted, ${sum} was ${isLess ? 'paid back to cards' : 'taken by card'} there, on balance.`,

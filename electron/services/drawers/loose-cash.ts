@@ -1,0 +1,41 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import { looseCashOf } from '#shared/drawers/loose-cash'
+import { type Shift, tillsOf } from '#shared/drawers/shift'
+import { coded } from '#shared/languages/coded'
+import type { Connection } from '../../cluster/model'
+import { keyspace } from '../../keyspace'
+import { carryOut } from './carry-out'
+import { movementDetail } from './movements'
+import type { DrawerOptions, Staff } from './options'
+import { readDays, readSince } from './records'
+import { requireReach } from './shifts'
+
+/** What the shift's tills posted on its day while no tray was in them. */
+export const readPostedOutside = async (connection: Connection, shift: Shift) =>
+  (await readSince(connection, tillsOf(shift), shift.day)).filter(
+    ({ posting }) => !posting.shift && posting.day === shift.day,
+  )
+
+/** The cash of those postings that no drawer has taken in yet. */
+export async function readLooseCash(connection: Connection, shift: Shift, revision?: number) {
+  const moved = await readDays(connection, keyspace.movement, [shift.day, shift.day], revision)
+  return looseCashOf(await readPostedOutside(connection, shift), moved.map(keyspace.movement.read))
+}
+
+export const createLooseCash = (options: DrawerOptions): Service<'drawers', 'takeIn', Staff> => ({
+  takeIn: (by, { operationId, shift: mark, till, currency, amountMinor }) =>
+    carryOut(options, by, operationId, async (cash, revision) => {
+      const shift = cash.shift(mark)
+      requireReach(by, shift, options.terminalId)
+      const loose = await readLooseCash(options.connection, shift, revision)
+      if (loose.find(own => own.till === till && own.currency === currency)?.amountMinor !== amountMinor)
+        throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.drawers() })
+      const { drawer, day } = shift
+      const movement = cash.move(
+        { kind: 'no-shift', drawer, currency, amountMinor: Math.abs(amountMinor), reason: '', takenAt: till },
+        { [amountMinor > 0 ? 'to' : 'from']: shift, day },
+      )
+      return { action: 'cash-moved', drawer, detail: movementDetail(movement), result: undefined }
+    }),
+})

@@ -64,23 +64,6 @@ export const states: Record<string, State> = {
     change: inUse,
     shows: ({ drawerText }) => drawerText.counting.how,
   },
-  'drawer/loose-cash': {
-    path: '/drawer/count/:shift',
-    change(recording) {
-      const result = inUse(recording)['drawers.count']
-      if (result.is !== 'counted') return
-      const { currency, counts } = result.shift
-      result.causes[currency] = [{ is: 'outside-shift', till: 'T01', currency, amountMinor: 30_00 }]
-      for (const count of counts) {
-        count.cash[currency] = (result.report.sections[0]?.expectedMinor ?? 0) + 30_00
-        count.cardMachines = [{ terminalId: 'T01', amountMinor: 45_00 }]
-        count.cardsExpected = { T01: 45_00 }
-        count.cardsElsewhere = { T01: { till: 'T02', amountMinor: 18_00 } }
-      }
-    },
-    keys: ['1', 'Control+Enter'],
-    shows: ({ drawerPaperText }) => drawerPaperText.cards.expected,
-  },
   'drawer/refund-due': {
     path: '/drawer/count/:shift',
     change: recording =>

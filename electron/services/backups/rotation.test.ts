@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { businessDays } from '#shared/base/business-day'
-import { dueAt, outdated } from './rotation'
+import { dueAfterTakeOver, dueAt, outdated } from './rotation'
 
 const time = businessDays('Europe/Lisbon', '04:00')
 const dayOf = (at: number) => time(at).day
@@ -56,4 +56,10 @@ it('is due each hour, and when the business day is over, but not while the till 
   const late = Date.parse('2026-11-21T03:30:00Z')
   const due = dueAt(now, late, dayOf)
   expect(new Date(due).toISOString()).toMatch(/^2026-11-21T04:0[56]/)
+})
+
+it('is due two minutes after a take-over, once', () => {
+  expect(dueAfterTakeOver(now - hour, now - 1, now)).toBe(now + 120_000)
+  expect(dueAfterTakeOver(now + hour, undefined, now)).toBe(now + hour + 120_000)
+  expect(dueAfterTakeOver(now - hour, now + 120_000, now)).toBe(Number.POSITIVE_INFINITY)
 })

@@ -49,6 +49,17 @@ export function dueAt(startedAt: number, lastAt: number | undefined, dayOf: DayO
   return Math.max(soonest, dayOf(next) === dayOf(lastAt) ? next : dayEnd(lastAt, next, dayOf) + settledMs)
 }
 
+/** The tills have brought back their last sales by then. */
+const recoveredMs = 2 * 60_000
+
+/** After a take-over, one computer has the only data, and the last backups may be lost with the other. */
+export const dueAfterTakeOver = (
+  startedAt: number,
+  lastAt: number | undefined,
+  takenOverAt: number,
+): number =>
+  (lastAt ?? 0) < takenOverAt ? Math.max(startedAt, takenOverAt) + recoveredMs : Number.POSITIVE_INFINITY
+
 /** The first minute after `from` that belongs to the next day, at most `until`. */
 function dayEnd(from: number, until: number, dayOf: DayOf): number {
   let [before, after] = [from, until]

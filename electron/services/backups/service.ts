@@ -30,7 +30,7 @@ import type { Restorer } from './rescue'
 import { backupsAt, checkingOnce, findBackup, orRefused } from './restoring/files'
 import { outcomeOf } from './restoring/outcome'
 import { previewOf } from './restoring/preview'
-import { dueAt } from './rotation'
+import { dueAfterTakeOver, dueAt } from './rotation'
 import { decryptInto } from './stick/encrypted-file'
 import { writeToStick } from './stick/write'
 
@@ -104,7 +104,11 @@ export function createBackups(
     const isPast = ({ takenAt }: Backup) => Date.parse(takenAt) <= clock.now()
     const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && isPast(one))
     const last = lastOwn && Date.parse(lastOwn.takenAt)
-    return Math.max(dueAt(startedAt, last, dayOf), problem ? Date.parse(problem.at) + againMs : 0)
+    const restored = settingOf(replica.state, 'restored')
+    let due = dueAt(startedAt, last, dayOf)
+    if (restored?.isTakeOver && restored.terminalId === terminalId)
+      due = Math.min(due, dueAfterTakeOver(startedAt, last, Date.parse(restored.at)))
+    return Math.max(due, problem ? Date.parse(problem.at) + againMs : 0)
   }
 
   const describe = (): BackupsState => {

@@ -60,6 +60,7 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
   const soldAtOffice = await sellOne(office)
   await open(page, 'Cluster')
   const officeTile = page.getByRole('listitem', { name: 'Office' })
+  const story = (at: Page) => at.getByRole('region', { name: 'The newest first' })
   const ownTile = page.getByRole('listitem').filter({ hasText: '· this one' })
 
   await test.step('the picture shows both, and a drill at the copy shows the pause', async () => {
@@ -73,6 +74,12 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
     await page.getByRole('button', { name: 'Stop it now' }).click()
     await expect(page.getByText(/the longest pause in selling was/)).toBeVisible(patiently)
     await expect(ownTile).toContainText('Has everything')
+    await expect(page.getByRole('button', { name: /2 of 2 computers$/ })).toBeVisible()
+    await open(office, 'Cluster')
+    await open(office, 'Health')
+    await expect(story(office)).toContainText(/answers again.*Drill: the node of T.*joined the house/)
+    await expect(story(office)).toContainText('now keeps a copy')
+    await open(office, 'Counter')
   })
 
   await test.step('the copy names the dead computer, and promises nothing', async () => {
@@ -82,6 +89,7 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
     await cutPower(main)
     await expect(page.getByRole('alert').filter({ hasText: 'Switch on Office.' })).toBeVisible(patiently)
     await expect(officeTile).toContainText('Does not answer')
+    await expect(story(page)).toContainText('Office does not answer')
     await expect(page.locator('body')).not.toContainText(/is safe|UNAVAILABLE/)
   })
 
@@ -96,8 +104,11 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
     await expect(page.getByText('No manager or admin has this username and password.')).toBeVisible()
     await unlock('aoife', demoPassword.manager)
     await page.getByRole('button', { name: 'Office is off: go on here' }).click()
+    await expect(page.getByText(/^Switch on Office\./)).toHaveCount(0)
     await expect(ownTile).toContainText('Its node leads', patiently)
     await expect(page.getByText(/^A test write was confirmed/)).toBeVisible(patiently)
+    await expect(story(page)).toContainText(/Aoife .* took over at T/)
+    await expect(page.getByRole('button', { name: /1 of 2 computers\./ })).toBeVisible()
   })
 
   await test.step('the dead computer is shut out in one step', async () => {
@@ -105,6 +116,8 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
     await page.getByRole('button', { name: 'This computer was stolen' }).click()
     await page.getByRole('button', { name: 'Shut it out' }).click()
     await expect(page.getByText('Office is shut out.')).toBeVisible()
+    await expect(story(page)).toContainText('An admin shut Office out')
+    await expect(story(page)).not.toContainText(/(joined|left) the cluster/)
     await open(page, 'Tills')
     await expect(page.getByRole('listitem').filter({ hasText: /^T01/ })).toContainText('shut out')
   })

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import type { DiskPhase } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { majorityOf } from '#shared/cluster/quorum'
+import { missingIn } from '../features/computers/holders'
 import { useStandstill } from '../features/computers/standstill/use-standstill'
 import { useComputers } from '../stores/computers'
 import { useTerminal, useTimeZone } from '../stores/terminal'
@@ -98,21 +99,25 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
   const timeZone = useTimeZone()
   const text = appText.noQuorum
   const { answering: up, all } = answering(status)
+  // Where the computers are the cluster, they say themselves when too few are on, and know sooner who is back.
+  const shared = useComputers(({ house }) => (house?.isShared ? house : undefined))
   // Node health is polled less often than writes are tested, so failed nodes may still look healthy.
-  const isShort = up < Math.max(1, majorityOf(all))
+  const isShort = !shared && up < Math.max(1, majorityOf(all))
   const ownId = useTerminal(state => state.welcome?.terminalId)
   const runner = status.nodesAt
-  if (runner && up === 0 && runner.terminalId !== ownId)
+  if (!shared && runner && up === 0 && runner.terminalId !== ownId)
     return (
       <Banner tone="danger" title={runner.isClosed ? text.closed(runner.terminalId) : text.title(up, all)}>
         {text.since(clockTime(status.since, timeZone))}{' '}
         {runner.isClosed ? text.startAgain(runner.terminalId) : text.runsAt(runner.terminalId)} {text.resumes}
       </Banner>
     )
-  const missing = status.nodes
-    .filter(node => !node.answers)
-    .map(node => node.name)
-    .sort()
+  const missing = shared
+    ? missingIn(shared)
+    : status.nodes
+        .filter(node => !node.answers)
+        .map(node => node.name)
+        .sort()
   return (
     <Banner tone="danger" title={isShort ? text.title(up, all) : text.titleUnconfirmed}>
       {text.since(clockTime(status.since, timeZone))}{' '}

@@ -1,6 +1,7 @@
 import { Popover } from '@base-ui/react/popover'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { warningsOf } from '../features/cluster/alerts/warnings'
+import { type Holder, holdersOf } from '../features/computers/holders'
 import { useComputers } from '../stores/computers'
 import { useTimeZone } from '../stores/terminal'
 import { Dot, Tag } from '../ui/chip'
@@ -11,11 +12,14 @@ import type { ClusterState } from './cluster-state'
 /** Lists the nodes, and says how fresh this till's data is. */
 export function NodesPanel({ state }: { state: ClusterState }) {
   const text = appText.nodes
+  const holders = holdersOf(useComputers(({ house }) => house))
   return (
     <>
-      <Popover.Title className="border-line border-b px-4 py-3 text-panel">{text.title}</Popover.Title>
+      <Popover.Title className="border-line border-b px-4 py-3 text-panel">
+        {holders.length > 1 ? text.computers : text.title}
+      </Popover.Title>
       {'status' in state ? (
-        <KnownNodes status={state.status} />
+        <KnownNodes status={state.status} holders={holders} />
       ) : (
         <p className="px-4 py-3 text-ink-soft">
           {state.is === 'disconnected' ? appText.disconnected.title : text.none}
@@ -25,18 +29,24 @@ export function NodesPanel({ state }: { state: ClusterState }) {
   )
 }
 
-function KnownNodes({ status }: { status: TerminalStatus }) {
+/** A computer, or a node. */
+type Listed = Pick<Holder, 'name' | 'answers' | 'leader'> &
+  Partial<Record<'id' | 'endpoint' | 'version', string | undefined>>
+
+function KnownNodes({ status, holders }: { status: TerminalStatus; holders: readonly Holder[] }) {
   const text = appText.nodes
   const timeZone = useTimeZone()
-  // Such a house reaches each node at a local port, which tells a person nothing.
-  const isShared = useComputers(({ house }) => house?.isShared)
   const warnings = warningsOf(status)
-  const nodes = [...status.nodes].sort((a, b) => a.name.localeCompare(b.name))
+  const listed: readonly Listed[] = holders.length > 0 ? holders : status.nodes
+  const nodes = [...listed].sort((a, b) => a.name.localeCompare(b.name))
   return (
     <>
       <ul>
         {nodes.map(node => (
-          <li key={node.endpoint} className="flex items-center gap-2.5 border-line border-b px-4 py-2">
+          <li
+            key={node.id ?? node.endpoint}
+            className="flex items-center gap-2.5 border-line border-b px-4 py-2"
+          >
             <Dot tone={node.answers ? 'ok' : 'danger'} />
             <div className="min-w-0 grow">
               <p className="flex items-center gap-2 text-label">
@@ -44,9 +54,7 @@ function KnownNodes({ status }: { status: TerminalStatus }) {
                 {node.leader && <Tag tone="accent">{text.leader}</Tag>}
               </p>
               <p className="truncate text-ink-faint text-meta">
-                {[!isShared && node.endpoint, node.version && `etcd ${node.version}`]
-                  .filter(Boolean)
-                  .join(' · ')}
+                {[node.endpoint, node.version && `etcd ${node.version}`].filter(Boolean).join(' · ')}
               </p>
             </div>
             <Tag tone={node.answers ? 'ok' : 'danger'}>{node.answers ? text.answers : text.silent}</Tag>

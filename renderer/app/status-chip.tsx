@@ -3,6 +3,8 @@ import { CircleAlert, TriangleAlert } from 'lucide-react'
 import { isDiskPhase } from '#shared/base/stopped-phases'
 import { mayCall } from '#shared/users/roles'
 import { warningsOf } from '../features/cluster/alerts/warnings'
+import { type Holder, holdersOf } from '../features/computers/holders'
+import { useComputers } from '../stores/computers'
 import { useMissing } from '../stores/missing'
 import { useUser } from '../stores/session'
 import { Dot, type Tone } from '../ui/chip'
@@ -36,6 +38,7 @@ const looks: Record<ClusterState['is'], { tone: Tone; box: string }> = {
 /** The cluster's state in a few words; pressing it lists the nodes. */
 export function StatusChip() {
   const state = useClusterState()
+  const holders = holdersOf(useComputers(({ house }) => house))
   const { tone, box } = looks[state.is]
   // Only admins see nodes and milliseconds, since only they can act on them.
   const isAdmin = mayCall('admin', useUser()?.role)
@@ -46,10 +49,14 @@ export function StatusChip() {
   const isWarned =
     state.is === 'selling' &&
     ((isIncomplete && !isAdmin) ||
-      state.status.nodes.some(node => !node.answers) ||
+      (holders.length > 0 ? holders : state.status.nodes).some(node => !node.answers) ||
       warningsOf(state.status).length > 0)
   const says =
-    isAdmin || state.is !== 'selling' ? chipText(state) : isWarned ? appText.chip.tell : appText.chip.well
+    isAdmin || state.is !== 'selling'
+      ? chipText(state, holders)
+      : isWarned
+        ? appText.chip.tell
+        : appText.chip.well
   const label = `${appText.chip.label}: ${says}`
   return (
     <Popover.Root>
@@ -81,11 +88,16 @@ export function StatusChip() {
   )
 }
 
-function chipText(state: ClusterState): string {
+function chipText(state: ClusterState, holders: readonly Holder[]): string {
   if (state.is === 'disconnected') return appText.chip.disconnected
   if (state.is === 'unknown') return '…'
   // These are no matter of the nodes.
   if (isDiskPhase(state.is) || state.is === 'recovering') return appText.phase[state.is]
+  // The top bar has no room for more beside the computers.
+  if (holders.length > 1)
+    return state.is === 'selling'
+      ? appText.chip.computers(holders.filter(({ answers }) => answers).length, holders.length)
+      : appText.phase[state.is]
   const { status } = state
   const { answering: up, all } = answering(status)
   const parts = all === 0 ? [] : [appText.chip.nodes(up, all)]

@@ -154,10 +154,22 @@ export const clusterEvent = z.looseObject({
     'till-closed',
     /** The till stopped without being closed properly. */
     'till-cut-off',
+    // Where the house's computers are the cluster. `node` is then a computer's name.
+    'computer-joined',
+    'now-main',
+    'now-voter',
+    'now-copy',
+    'now-till',
+    'node-failed',
+    'drill',
+    'shut-out',
+    'took-over',
   ]),
   node: z.string().optional(),
   /** The till that ran the nodes, if closing it stopped selling. */
   closedTill: z.string().optional(),
+  /** The name of the person who took over. */
+  by: z.string().optional(),
   /** If the event ends a condition, how long that lasted. For a start, how long the till was off. */
   lastedMs: z.number().optional(),
   finding: finding.optional(),

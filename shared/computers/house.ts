@@ -39,6 +39,8 @@ const computer = z.object({
   version: z.string().optional(),
   /** Absent while it is silent, or has no node. */
   node: nodeState.optional(),
+  /** A drill keeps its node stopped. */
+  isInDrill: z.boolean().optional(),
   /** Why its node is `failing`, in etcd's or the system's words. */
   problem: z.string().optional(),
   /** How many changes its node lacks. */

@@ -43,6 +43,7 @@ export function tendNode(
   let report: NodeReport | undefined
   let listensUntil = performance.now() + listensMs
   let restsUntil = 0
+  let drillsUntil = 0
   let isVouchedFor = false
   let hasFormer = true
 
@@ -141,6 +142,7 @@ export function tendNode(
       const state = (await watch(node, member)) ?? (await startIfAllowed(node, member))
       const { term = 0, earlierIndex = 0 } = node.running?.progress ?? {}
       report = { memberId, state, term, earlierIndex, index: indexOf(node) ?? 0, ledAt: memory.now.ledAt }
+      if (state === 'stopped' && performance.now() < drillsUntil) report.isInDrill = true
       if (state !== 'lost' && node.failures >= failuresAtMost)
         report = { ...report, state: 'failing', problem: node.problem }
     }
@@ -168,7 +170,7 @@ export function tendNode(
       queue.execute(async () => {
         node?.running?.process.kill()
         await stop()
-        restsUntil = performance.now() + drillMs
+        restsUntil = drillsUntil = performance.now() + drillMs
       }),
     /** @param work gets the node's folder, if it has one */
     whileStopped: <T>(work: (home: string | undefined, hasRun: boolean) => Promise<T>) =>

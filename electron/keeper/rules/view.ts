@@ -61,6 +61,7 @@ function computerIn(sight: Sight, id: string, heard: LastHeard[string] | undefin
     address: heard?.address,
     node: said && member && (node?.state ?? 'copying'),
     problem: node?.problem,
+    isInDrill: node?.isInDrill,
     behind: node && leading && Math.max(0, leading.earlierIndex - node.index),
     reaches: Object.keys(said?.reaches ?? {}),
   }

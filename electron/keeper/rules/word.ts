@@ -13,6 +13,7 @@ const nodeReport = z.looseObject({
   /** When it last had a leader. */
   ledAt: z.string().optional(),
   problem: z.string().optional(),
+  isInDrill: z.boolean().optional(),
 })
 export type NodeReport = z.infer<typeof nodeReport>
 

@@ -75,3 +75,21 @@ it('keeps the last two hundred', async () => {
   expect(diary.events).toHaveLength(200)
   expect(diary.events[0]).toMatchObject({ id: 251, node: 'node-250' })
 })
+
+it('puts a take-over that it learns of later in its place, once over all starts', async () => {
+  const { start, pass } = till()
+  await start().close()
+  for (const _ of [1, 2]) {
+    pass(10)
+    const diary = start()
+    diary.noteOnce({ is: 'took-over', node: 'Foyer', at: '2026-11-20T22:05:00.000Z' })
+    diary.noteOnce({ is: 'took-over', node: 'Bar', at: '2026-11-01T10:00:00.000Z' })
+    await diary.close()
+    expect(told(diary).slice(-4)).toEqual([
+      '22:10 till-started 10 min',
+      '22:05 took-over Foyer',
+      '22:00 till-closed',
+      '22:00 till-started',
+    ])
+  }
+})

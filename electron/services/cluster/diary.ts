@@ -19,7 +19,7 @@ export interface DiaryOptions {
 }
 
 /** An event without its time and its position in the diary. */
-export type Happened = Pick<ClusterEvent, 'is' | 'node' | 'closedTill' | 'lastedMs' | 'finding'>
+export type Happened = Pick<ClusterEvent, 'is' | 'node' | 'by' | 'closedTill' | 'lastedMs' | 'finding'>
 
 const eventsKept = 200
 /** The next start can date a power cut to within this interval. */
@@ -55,6 +55,16 @@ export class Diary {
     this.#save()
   }
 
+  /** Puts an event that this till learns of later in its place, unless the diary has it or does not go back so far. */
+  noteOnce(event: Happened & { at: string }): void {
+    this.#saved = this.#saved.then(() => {
+      const place = this.#events.findIndex(({ at }) => at <= event.at)
+      const isKnown = this.#events.some(({ is, at }) => is === event.is && at === event.at)
+      if (place >= 0 && !isKnown) this.#add(event, place)
+    })
+    this.#save()
+  }
+
   async close(): Promise<void> {
     this.#stop()
     this.#add({ is: 'till-closed', at: instantOf(this.#options.clock) })
@@ -62,9 +72,9 @@ export class Diary {
     await this.#saved
   }
 
-  #add(event: Happened & { at: string }): void {
-    const id = (this.#events[0]?.id ?? 0) + 1
-    this.#events = [{ ...event, id }, ...this.#events].slice(0, eventsKept)
+  #add(event: Happened & { at: string }, place = 0): void {
+    const id = Math.max(0, ...this.#events.map(({ id }) => id)) + 1
+    this.#events = this.#events.toSpliced(place, 0, { ...event, id }).slice(0, eventsKept)
   }
 
   /** Puts the stored events below the events since this start. */

@@ -1,4 +1,5 @@
 import { keptIn } from '../../data-folder'
+import { settingOf } from '../../replica'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
@@ -30,6 +31,13 @@ export const clusterCapability = capability({
       closedTill() {
         const { nodesAt } = status.current
         return nodesAt?.isClosed ? nodesAt.terminalId : undefined
+      },
+      takeOver() {
+        const restored = settingOf(replica.state, 'restored')
+        if (!restored?.isTakeOver) return undefined
+        const { at, by, terminalId } = restored
+        const computer = home.keeper?.state().house.computers.find(({ till }) => till === terminalId)
+        return { at, node: computer?.name ?? terminalId, by: replica.state.staff.get(by)?.name ?? by }
       },
       backups: backups.state,
     })

@@ -4,7 +4,9 @@ import type { Node } from '../../cluster/health'
 import { mayFail } from '../../cluster/health/may-fail'
 import { type Told, toldState } from '../../replica'
 import { instantOf } from '../../terminal/clock'
-import { Diary, type DiaryOptions } from './diary'
+import type { Home } from '../../terminal/home'
+import { addsToComputers, ComputerChanges } from './computer-events'
+import { Diary, type DiaryOptions, type Happened } from './diary'
 import { Changes, type Picture } from './events'
 import { History } from './history'
 import { type SpaceOptions, watchSpace } from './space'
@@ -25,6 +27,7 @@ export interface ClusterPanelOptions
   extends Omit<TaskOptions, 'onChange'>,
     Pick<SpaceOptions, 'fillings'>,
     Pick<DiaryOptions, 'diary'> {
+  home: TaskOptions['home'] & Pick<Home, 'keeper'>
   /** How long this terminal's guarded writes took, in milliseconds. */
   confirmations: {
     readonly last: { at: number; ms: number } | undefined
@@ -34,6 +37,8 @@ export interface ClusterPanelOptions
   openBaskets(): number
   /** The terminal that ran the nodes, if it was closed. */
   closedTill(): string | undefined
+  /** The house's last take-over: when, at which computer, and by whom. */
+  takeOver?(): (Pick<Happened, 'node' | 'by'> & { at: string }) | undefined
   backups(): {
     lastVerified?: ClusterHealth['lastBackup']
     stick?: { last?: { at: string } | undefined } | undefined
@@ -44,19 +49,40 @@ export interface ClusterPanelOptions
   dataDir: string
 }
 
+const warnings: readonly Happened['is'][] = [
+  'quorum-lost',
+  'node-silent',
+  'node-failed',
+  'left',
+  'found',
+  'shut-out',
+]
+
 export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const { health, confirmations, clock, log } = options
   const changes = new Changes()
+  const computerChanges = new ComputerChanges()
   const history = new History()
   const spaceOf = watchSpace({ ...options, dataDir: options.home.nodes && options.dataDir })
   const diary = new Diary(options)
   let task: TaskState | undefined
+  let takenOverAt: string | undefined
+
+  const eventsUpTo = (picture: Picture): Happened[] => {
+    const now = clock.monotonic()
+    const ofNodes = changes.since(picture, now)
+    const house = options.home.keeper?.state().house
+    if (!house) return ofNodes
+    return [...computerChanges.since(house, now), ...ofNodes.filter(event => addsToComputers(event, house))]
+  }
 
   const noteEvents = (picture: Picture) => {
-    for (const event of changes.since(picture, clock.monotonic())) {
+    const takeOver = options.takeOver?.()
+    if (takeOver && takeOver.at !== takenOverAt) diary.noteOnce({ is: 'took-over', ...takeOver })
+    takenOverAt = takeOver?.at
+    for (const event of eventsUpTo(picture)) {
       diary.note(event)
-      const isGood = ['quorum-back', 'node-back', 'mended', 'leader', 'joined'].includes(event.is)
-      log[isGood ? 'info' : 'warn'](
+      log[warnings.includes(event.is) ? 'warn' : 'info'](
         {
           'event.action': `cluster-${event.is}`,
           'service.node.name': event.node,

@@ -67,6 +67,9 @@ export const states: Record<string, State> = {
     houseOf('copy', [leader, { ...copy, behind: 3 }, { ...onlyTill, isThroughFirst: true, reaches: main }]),
     words => words.computersText.throughFirst(['Studio']),
   ),
+  'computers/copy-silent': at(health, houseOf('copy', [leader, { role: 'copy', ...off }]), words =>
+    words.appText.chip.computers(1, 2),
+  ),
   'computers/joining': at(
     health,
     houseOf('one', [leader, { role: 'till', node: 'copying', behind: 12_400 }], {

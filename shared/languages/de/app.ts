@@ -59,6 +59,7 @@ export const appText: Catalogue['appText'] = {
     stale: 'holt auf',
   },
   chip: {
+    computers: (answering, all) => `${answering} von ${all} Computern`,
     nodes: (answering, all) => `${answering}/${all} Knoten`,
     confirmation: ms => `${decimal(Math.max(ms, 0.1), ms < 1 ? 1 : 0)} ms`,
     disconnected: 'nicht verbunden',
@@ -74,6 +75,7 @@ export const appText: Catalogue['appText'] = {
   },
   nodes: {
     title: 'Knoten des Clusters',
+    computers: 'Computer mit den Daten',
     leader: 'Leitknoten',
     answers: 'antwortet',
     silent: 'antwortet nicht',

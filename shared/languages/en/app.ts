@@ -58,6 +58,7 @@ export const appText = {
     stale: 'catching up',
   } satisfies Record<TerminalStatus['phase'], string>,
   chip: {
+    computers: (answering: number, all: number) => `${answering} of ${all} computers`,
     nodes: (answering: number, all: number) => `${answering}/${all} nodes`,
     confirmation: (ms: number) => `${milliseconds(ms)}`,
     disconnected: 'not connected',
@@ -74,6 +75,7 @@ export const appText = {
   },
   nodes: {
     title: 'Nodes of the cluster',
+    computers: 'Computers that keep the data',
     leader: 'leader',
     answers: 'answers',
     silent: 'does not answer',

@@ -2,13 +2,14 @@ import { X } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import { stoppedPhases } from '#shared/base/stopped-phases'
+import { useComputers } from '../../../stores/computers'
 import { useTerminal } from '../../../stores/terminal'
 import { IconButton } from '../../../ui/button'
 import { Dot } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'
 import { floatingLook } from '../../../ui/floating-look'
 import { appText } from '../../../ui/text'
-import { type Alert, happened } from './happened'
+import { type Alert, happened, happenedToComputers } from './happened'
 
 const shownForMs = 12_000
 const shownAtOnce = 4
@@ -24,21 +25,30 @@ export function Alerts() {
   const [shown, setShown] = useState<readonly Alert[]>([])
   const [location] = useLocation()
   const end = useCallback((gone: Alert) => setShown(alerts => alerts.filter(one => one !== gone)), [])
-  useEffect(
-    () =>
-      useTerminal.subscribe(({ status }, before) => {
-        const alerts = happened(before.status, status)
-        if (alerts.length === 0) return
-        alerts.forEach(tellOutside)
-        const isNew = new Set(alerts.map(({ about }) => about))
-        // While selling is stopped, a banner says why.
-        const isStopped = status && stoppedPhases.includes(status.phase)
-        setShown(old =>
-          isStopped ? [] : [...old.filter(({ about }) => !isNew.has(about)), ...alerts].slice(-shownAtOnce),
-        )
-      }),
-    [],
-  )
+  useEffect(() => {
+    const show = (alerts: Alert[]) => {
+      if (alerts.length === 0) return
+      alerts.forEach(tellOutside)
+      const isNew = new Set(alerts.map(({ about }) => about))
+      const { status } = useTerminal.getState()
+      // While selling is stopped, a banner says why.
+      const isStopped =
+        useComputers.getState().house?.stop?.is === 'switch-on' ||
+        (status && stoppedPhases.includes(status.phase))
+      setShown(old =>
+        isStopped ? [] : [...old.filter(({ about }) => !isNew.has(about)), ...alerts].slice(-shownAtOnce),
+      )
+    }
+    const stops = [
+      useTerminal.subscribe(({ status }, before) =>
+        show(happened(before.status, status, useComputers.getState().house?.isShared)),
+      ),
+      useComputers.subscribe(({ house }, before) => show(happenedToComputers(before.house, house))),
+    ]
+    return () => {
+      for (const stop of stops) stop()
+    }
+  }, [])
   return (
     <div
       role="status"

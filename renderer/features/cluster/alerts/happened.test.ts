@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import type { TerminalStatus } from '#shared/base/system-contract'
-import { happened } from './happened'
+import { copy, houseOf, leader } from '../../computers/example-houses'
+import { happened, happenedToComputers } from './happened'
 
 const status = (phase: TerminalStatus['phase'], silent: string[] = []): TerminalStatus => ({
   phase,
@@ -52,4 +53,13 @@ it('says nothing of what was never otherwise', () => {
   expect(happened(undefined, status('selling', ['b']))).toEqual([])
   expect(happened(status('starting'), status('selling', ['b']))).toEqual([])
   expect(happened(status('selling'), status('electing'))).toEqual([])
+})
+
+it('believes the computers, not one unanswered question to a node', () => {
+  expect(happened(status('selling'), status('electing', ['b']), true)).toEqual([])
+  const [well, dead] = [true, false].map(isOn => houseOf('copy', [leader, { ...copy, isOn }]))
+  expect(happenedToComputers(well, dead)).toMatchObject([
+    { says: 'Foyer does not answer. You can keep selling.' },
+  ])
+  expect(happenedToComputers(dead, well)).toMatchObject([{ says: 'Foyer answers again.' }])
 })

@@ -1,6 +1,8 @@
 import { stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
+import type { House } from '#shared/computers/house'
 import { appText } from '../../../ui/text'
+import { holdersOf } from '../../computers/holders'
 import { warningsOf } from './warnings'
 
 /** A message for the person who looks after the house, shown on any screen. */
@@ -11,15 +13,22 @@ export interface Alert {
   says: string
 }
 
-/** What changed from one status of the till to the next; nothing while it starts or no status was known. */
-export function happened(before: TerminalStatus | undefined, after: TerminalStatus | undefined): Alert[] {
+/**
+ * What changed from one status of the till to the next; nothing while it starts or no status was known.
+ * @param isShared the computers are the cluster, so `happenedToComputers` tells who is silent
+ */
+export function happened(
+  before: TerminalStatus | undefined,
+  after: TerminalStatus | undefined,
+  isShared = false,
+): Alert[] {
   if (!before || !after || before.phase === 'starting' || after.phase === 'starting') return []
   const text = appText.alerts
   const [was, is] = [stoppedPhases.includes(before.phase), stoppedPhases.includes(after.phase)]
   const alerts: Alert[] = []
   if (!was && is) alerts.push({ about: 'selling', tone: 'danger', says: text.stopped })
   if (was && !is) alerts.push({ about: 'selling', tone: 'ok', says: text.goesOn })
-  for (const { name, endpoint, answers } of after.nodes) {
+  for (const { name, endpoint, answers } of isShared ? [] : after.nodes) {
     const own = before.nodes.find(node => node.endpoint === endpoint)
     const about = endpoint
     if (own?.answers && !answers) alerts.push({ about, tone: 'warn', says: text.silent(name, !is) })
@@ -29,4 +38,19 @@ export function happened(before: TerminalStatus | undefined, after: TerminalStat
   for (const warning of warningsOf(after))
     if (!known.includes(warning.about)) alerts.push({ ...warning, tone: 'warn' })
   return alerts
+}
+
+/** Which of the other computers with the data fell silent, or came back. */
+export function happenedToComputers(before: House | undefined, after: House | undefined): Alert[] {
+  const text = appText.alerts
+  const known = holdersOf(before)
+  return holdersOf(after)
+    .filter(
+      ({ id, isThis, answers }) => !isThis && known.some(own => own.id === id && own.answers !== answers),
+    )
+    .map(({ id: about, name, answers }) =>
+      answers
+        ? { about, tone: 'ok', says: text.back(name) }
+        : { about, tone: 'warn', says: text.silent(name, after?.canSell === true) },
+    )
 }

@@ -28,6 +28,15 @@ const toneOf: Record<ClusterEvent['is'], keyof typeof looks> = {
   'till-started': 'ok',
   'till-closed': 'ok',
   'till-cut-off': 'warn',
+  'computer-joined': 'ok',
+  'now-main': 'ok',
+  'now-voter': 'ok',
+  'now-copy': 'ok',
+  'now-till': 'ok',
+  'node-failed': 'warn',
+  drill: 'ok',
+  'shut-out': 'warn',
+  'took-over': 'warn',
 }
 
 /** The events of the cluster and of this till, the newest first, grouped by day. */

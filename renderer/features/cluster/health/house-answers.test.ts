@@ -7,7 +7,7 @@ const ofNodes = { sells: fine, backup: fine, mayFail: { ...fine, tone: 'neutral'
 
 it.each([
   ['No computer', houseOf('one', [leader])],
-  ['Not T01', houseOf('one', [leader, onlyTill])],
+  ['All but T01', houseOf('one', [leader, onlyTill])],
   ['1 computer', houseOf('three', [leader, follower, follower])],
   ['Nothing more', houseOf('three', [leader, follower, { isOn: false }])],
   ['1 node', houseOf('others', [])],

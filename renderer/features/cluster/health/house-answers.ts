@@ -1,5 +1,6 @@
 import type { House } from '#shared/computers/house'
 import { computersText, healthText } from '../../../ui/text/later'
+import { holdersOf } from '../../computers/holders'
 import { stopWords } from '../../computers/standstill/stop-words'
 import { namesOf, votersOf } from '../../computers/way'
 import type { Answer } from './answers'
@@ -44,8 +45,8 @@ function spareOf(house: House): Omit<Answer, 'question'> {
   if (house.mayFail > 0) return { value: computers(house.mayFail), evidence, tone: 'ok' }
   if (house.way === 'three') return { value: nothingMore, evidence, tone: 'warn' }
   return {
-    value: house.computers.length > 1 ? text.not(voters[0]?.till ?? main) : text.none,
+    value: house.computers.length > 1 ? text.allBut(voters[0]?.till ?? main) : text.none,
     evidence,
-    tone: 'neutral',
+    tone: holdersOf(house).every(({ answers }) => answers) ? 'neutral' : 'warn',
   }
 }

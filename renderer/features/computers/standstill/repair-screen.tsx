@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import type { Stop } from '#shared/computers/house'
 import { setRepair, useComputers } from '../../../stores/computers'
 import { setRestoreGuide } from '../../../stores/restore-guide'
 import { useTimeZone } from '../../../stores/terminal'
@@ -10,7 +11,7 @@ import { appText } from '../../../ui/text'
 import { keptOutText, standstillText } from '../../../ui/text/later'
 import { AddressForm } from './address-form'
 import { needsCode, stopWords } from './stop-words'
-import { TakeOverCard } from './take-over-card'
+import { TakeOverCard, useTakeOver } from './take-over-card'
 import { UnlockForm } from './unlock-form'
 
 const text = standstillText
@@ -22,6 +23,7 @@ const unlockedMs = 15 * 60_000
 export function RepairScreen() {
   const { house, repair } = useComputers()
   const timeZone = useTimeZone()
+  const takeOver = useTakeOver()
   const isUnlocked = repair === 'unlocked'
   useEffect(() => {
     if (!isUnlocked) return
@@ -29,7 +31,8 @@ export function RepairScreen() {
     return () => clearTimeout(timer)
   }, [isUnlocked])
   if (!house?.stop) return null
-  const { stop } = house
+  // The computer first listens for the others, and reports its take-over only then.
+  const stop: Stop = takeOver.busy ? { is: 'taking-over' } : house.stop
   const address = house.computers.find(({ isThis }) => isThis)?.address
   const code = (
     <Card title={keptOutText.code}>
@@ -57,7 +60,7 @@ export function RepairScreen() {
           <>
             <div className="grid gap-4">
               {!isUnlocked && <UnlockForm />}
-              {isUnlocked && house.isShared && <TakeOverCard {...{ house, stop }} />}
+              {isUnlocked && house.isShared && <TakeOverCard {...{ house, stop }} action={takeOver} />}
               {isUnlocked && <RestoreCard />}
             </div>
             <div className="grid gap-4">

@@ -27,14 +27,20 @@ async function takeOver(): Promise<void> {
   }
 }
 
+export const useTakeOver = () => useAction(takeOver)
+
 /** The decision to go on at this computer, or the name of the computer where it can be made. */
-export function TakeOverCard({ house, stop }: Standstill) {
+export function TakeOverCard({
+  house,
+  stop,
+  action,
+}: Standstill & { action: ReturnType<typeof useTakeOver> }) {
   const { heir } = house
-  const { state, busy, run } = useAction(takeOver)
+  const { state, run } = action
   return (
     <Card title={text.title}>
       <div className="grid gap-3 p-4">
-        {busy || stop.is === 'taking-over' ? (
+        {stop.is === 'taking-over' ? (
           <p className="flex items-center gap-2">
             <Spinner />
             {standstillText.takingOver}

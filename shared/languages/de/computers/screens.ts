@@ -28,7 +28,7 @@ export const computersText: Catalogue['computersText'] = {
   throughFirst: names =>
     `Aktualisieren Sie ${listOf(names)}: Bis dahin ${isOne(names.length) ? 'verkauft diese Kasse' : 'verkaufen diese Kassen'} nur, solange der erste Computer läuft.`,
   mayFail: {
-    not: till => `Nicht ${till}`,
+    allBut: till => `Alle außer ${till}`,
     none: 'Kein Computer',
     one: main => `Nur ${main} hat die Daten. Ohne ihn stehen alle Kassen.`,
     copy: main => `Jeder Computer außer ${main}, dem Hauptcomputer.`,

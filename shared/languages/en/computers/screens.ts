@@ -30,7 +30,7 @@ export const computersText = {
   throughFirst: (names: Names) =>
     `Update ${listOf(names)}: until then ${isOne(names.length) ? 'it sells' : 'they sell'} only while the first computer is on.`,
   mayFail: {
-    not: (till: string) => `Not ${till}`,
+    allBut: (till: string) => `All but ${till}`,
     none: 'No computer',
     one: (main: string) => `Only ${main} has the data. Without it, every till stops.`,
     copy: (main: string) => `Any computer but ${main}, the main one.`,

@@ -1,0 +1,78 @@
+import { expect, it } from 'vitest'
+import type { House, HouseComputer } from '#shared/computers/house'
+import { addsToComputers, ComputerChanges } from './computer-events'
+
+const house = (computers: Record<string, Partial<HouseComputer>>, rest: Partial<House> = {}): House => ({
+  way: 'copy',
+  isShared: true,
+  canSell: true,
+  mayFail: 0,
+  votes: 1,
+  isChanging: false,
+  asksForVotes: false,
+  computers: Object.entries(computers).map(([name, own]) => ({
+    id: name,
+    name,
+    till: name,
+    isThis: false,
+    role: 'voter',
+    keepsData: true,
+    isOn: true,
+    node: 'follows',
+    reaches: [],
+    ...own,
+  })),
+  ...rest,
+})
+const withCopy = (Foyer: Partial<HouseComputer> = {}) =>
+  house({ Office: {}, Foyer: { role: 'copy', ...Foyer } })
+
+/** The looks are a second apart. */
+function story(...looks: House[]): string[] {
+  const changes = new ComputerChanges()
+  return looks.flatMap((look, at) => changes.since(look, at * 1000)).map(one => Object.values(one).join(' '))
+}
+
+it('tells the life of a copy', () => {
+  expect(
+    story(
+      house({ Office: {} }),
+      withCopy({ name: 'pc-7', till: undefined, role: 'till' }),
+      withCopy(),
+      withCopy({ node: 'stopped', isInDrill: true }),
+      withCopy({ node: 'stopped' }),
+      withCopy(),
+      withCopy({ isOn: false }),
+      withCopy(),
+      withCopy({ node: 'lost' }),
+      house({ Office: {} }),
+    ),
+  ).toEqual([
+    'computer-joined Foyer',
+    'now-copy Foyer',
+    'drill Foyer',
+    'node-back Foyer 2000',
+    'node-silent Foyer',
+    'node-back Foyer 1000',
+    'node-failed Foyer',
+    'shut-out Foyer',
+  ])
+})
+
+it('tells only the result when votes move', () => {
+  const three = house({ Office: {}, Foyer: {}, Bar: {} }, { way: 'three' })
+  expect(
+    story(
+      three,
+      house({ Office: {}, Foyer: { role: 'till' }, Bar: { role: 'till' } }, { isChanging: true }),
+      house({ Office: {}, Foyer: { role: 'copy' }, Bar: { role: 'till' } }),
+    ),
+  ).toEqual(['now-main Office', 'now-copy Foyer', 'now-till Bar'])
+  expect(addsToComputers({ is: 'left', node: 'Bar' }, three)).toBe(false)
+})
+
+it('blames nobody for an election, a new name, or a mere till that is off', () => {
+  expect(story(withCopy(), withCopy({ node: 'waiting' }), withCopy({ name: 'Bar' }))).toEqual([])
+  const till = { role: 'till', keepsData: false } as const
+  expect(story(withCopy(till), withCopy({ ...till, isOn: false }), withCopy(till))).toEqual([])
+})

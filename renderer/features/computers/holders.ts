@@ -1,0 +1,35 @@
+import type { House } from '#shared/computers/house'
+
+/** A computer that should have the data now. */
+export interface Holder {
+  id: string
+  name: string
+  isThis: boolean
+  leader: boolean
+  /** It is on, and its node runs. */
+  answers: boolean
+}
+
+/**
+ * The voters and the copy, where the computers are the cluster. The till's own list of nodes lacks the copy, and can be
+ * seconds old. A computer in reserve counts only while a place is vacant, as the old main one does after a take-over.
+ */
+export function holdersOf(house: House | undefined): Holder[] {
+  if (!house?.isShared) return []
+  const members = house.computers.filter(({ role }) => role !== 'till')
+  const next = house.computers
+    .filter(({ role, keepsData }) => role === 'till' && keepsData)
+    .sort((a, b) => Number(b.isOn) - Number(a.isOn))
+    .slice(0, Math.max(0, Math.max(2, house.votes) - members.length))
+  return [...members, ...next].map(({ id, name, isThis, isOn, node }) => ({
+    id,
+    name,
+    isThis,
+    leader: node === 'leads',
+    answers: isOn && !['stopped', 'lost', 'failing'].includes(node ?? ''),
+  }))
+}
+
+/** The names of the other computers that somebody should look at. */
+export const missingIn = (house: House | undefined): string[] =>
+  holdersOf(house).flatMap(({ name, isThis, answers }) => (answers || isThis ? [] : name))

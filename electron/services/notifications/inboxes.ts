@@ -97,6 +97,7 @@ export function createInboxes({
           // A till that is back or shut out is no news any more. If this write fails, the next sign of life tries again.
           const back = offLine.flatMap(({ till, id }) => (isSettled(till) ? id : []))
           if (back.length > 0) await inboxes.markRead(username, back).catch(() => {})
+          for (const { notificationId, value } of entries) value.read ||= back.includes(notificationId)
           yield inboxOf(entries, language)
           await changes.changed(seen, signal)
         }

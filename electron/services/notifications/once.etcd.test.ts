@@ -287,3 +287,13 @@ it('takes the notice off the screen when the computer is replaced', async () => 
   for await (const _ of service.follow('cashier', undefined)) break
   expect(await service.list('cashier')).toMatchObject({ notifications: [{ isRead: true }] })
 })
+
+it('does not show the notice for a moment to somebody who signs in after the till is back', async () => {
+  await fallSilent()
+  await write(beat())
+  const inboxes = serviceOf().follow('cashier', undefined)
+  const { value: first } = await inboxes.next()
+  await inboxes.return()
+  await write(remove(presence))
+  expect(first).toMatchObject({ notifications: [{ isRead: true }] })
+})

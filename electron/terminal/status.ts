@@ -150,7 +150,8 @@ export function createStatusBoard(clock: Clock): StatusBoard {
           if (touched.presences.size > 0) {
             const own = { terminalId, nowMs: clock.now() }
             const { presences } = replica.state
-            differing = differencesAfter(differing, touched.presences, presences, own)
+            // Heartbeats that are loaded anew, as after a take-over, may be old ones of a dead till.
+            differing = touched.anew ? [] : differencesAfter(differing, touched.presences, presences, own)
             set({
               clockDeviations: deviationsOf(differing, presences.keys(), terminalId),
               nodesAt: nodesAtAfter(status.nodesAt, presences),

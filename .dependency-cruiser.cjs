@@ -235,7 +235,7 @@ const floors = {
     ...['selling', 'orders', 'events', 'moves', 'demonstration', 'training'],
     ...['reports', 'mail', 'notifications'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],
-    ...['organisers', 'audience', 'api', 'help'],
+    ...['organisers', 'audience', 'api', 'tonight', 'help'],
   ],
 }
 

@@ -28,7 +28,7 @@ const UserMenu = loadedLater(
 export function TopBar({ user, screens }: { user: SessionUser; screens: readonly Screen[] }) {
   const welcome = useTerminal(state => state.welcome)
   return (
-    <header className="grid h-12 shrink-0 grid-cols-[var(--list-width)_minmax(0,1fr)_var(--basket-width)] narrow:grid-cols-[auto_minmax(0,1fr)_auto] items-center border-line border-b bg-surface print:hidden">
+    <header className="grid h-12 shrink-0 grid-cols-[var(--list-width)_minmax(min-content,1fr)_minmax(0,var(--basket-width))] narrow:grid-cols-[auto_minmax(min-content,1fr)_minmax(0,max-content)] items-center border-line border-b bg-surface print:hidden">
       <p className="flex min-w-0 items-center gap-2.5 pl-4">
         <BrandMark />
         <span className="narrow:sr-only text-panel">{commonText.product}</span>
@@ -37,14 +37,14 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
         </span>
       </p>
       <div className="flex items-center justify-between gap-3 narrow:gap-1.5 px-3 narrow:px-2">
-        <nav aria-label={appText.navigation} className="flex shrink-0 gap-0.5">
+        <nav aria-label={appText.navigation} className="flex shrink-0">
           {screens.map(screen => (
             <ScreenLink key={screen.path} screen={screen} />
           ))}
         </nav>
         <FindOrDo />
       </div>
-      <div className="flex items-center justify-end gap-3 pr-4">
+      <div className="flex items-center justify-end gap-3 narrow:gap-1.5 pr-4">
         {user.role === 'admin' && <NewerVersion />}
         <StatusChip />
         {welcome && (

@@ -1,5 +1,6 @@
 import type { LucideIcon } from 'lucide-react'
 import type { ComponentType } from 'react'
+import type { EventSummary } from '#shared/events/contract'
 import type { RequiredRole } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import type { Finder } from '../ui/finder'
@@ -15,6 +16,7 @@ import type { laterText } from '../ui/text/later'
 export interface Feature {
   screens?: readonly Screen[]
   pages?: readonly SidePage[]
+  evening?: readonly EveningTopic[]
   parts?: readonly Part[]
   menu?: readonly MenuEntry[]
   dialogs?: readonly Dialog[]
@@ -54,6 +56,19 @@ export interface SidePage {
   /** A page without an entry is reached only by links. It goes before a page whose path includes its own. */
   entry?: Placed & { name(words: typeof laterText): string; Mark?: ComponentType }
   Component: ComponentType
+}
+
+/** A row on each performance's card on Tonight, and the page behind it. */
+export interface EveningTopic extends Placed {
+  /** The end of its address; see `tonightPath`. */
+  path: string
+  name(words: typeof laterText): string
+  help: ManualPage
+  needs: RequiredRole
+  /** An `EveningFigure`. It stands inside a link. */
+  Summary: ComponentType<{ event: EventSummary }>
+  /** It stands in a column, below the performance's name and the names of the topics. */
+  Component: ComponentType<{ event: EventSummary }>
 }
 
 /** Where a part stands: above or under the top bar, in a corner, on the counter, or as a card of the settings. */

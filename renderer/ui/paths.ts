@@ -3,6 +3,10 @@ import type { ShiftMark } from '#shared/drawers/shift-mark'
 /** The address of the counter with an event on it. */
 export const counterPath = (eventId: string) => `/counter/${encodeURIComponent(eventId)}`
 
+/** The address of a performance on Tonight, or of one of its topics. */
+export const tonightPath = (eventId: string, topic?: string) =>
+  `/tonight/${encodeURIComponent(eventId)}${topic ? `/${topic}` : ''}`
+
 /** The address of an order's page. Scans, the command palette and the counter lead there by it. */
 export const orderPath = (orderId: string) => `/orders/${encodeURIComponent(orderId)}`
 

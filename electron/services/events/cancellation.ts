@@ -6,6 +6,7 @@ import { keyspace, slotPart } from '../../keyspace'
 import { type Duty, duty } from '../../terminal/duty'
 import { editTries } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
+import { orderIdsOf } from '../orders'
 
 /** Refunds one order of a cancelled event. Sent again with its `operationId` it is the same step, at any terminal. */
 export type RefundEvent = (
@@ -45,7 +46,8 @@ export function createCancellations(options: CancellationsOptions): Cancellation
     await freeBaskets(eventId)
     const by = { username: cancellation.by, name: cancellation.by }
     let refunded = 0
-    for (const orderId of await ordersOf(options, eventId)) {
+    // No new orders can appear, because the event's ticket types are closed.
+    for (const orderId of await orderIdsOf(connection, eventId)) {
       if (signal.aborted) return
       try {
         await refundEvent(by, { orderId, eventId, operationId: `${cancellation.operationId}.${orderId}` })
@@ -64,7 +66,7 @@ export function createCancellations(options: CancellationsOptions): Cancellation
         { 'event.action': 'event-refunded', 'order.event_id': eventId, 'order.count': refunded },
         'refunded orders of a cancelled event',
       )
-    if ((await ordersOf(options, eventId)).size === 0)
+    if ((await orderIdsOf(connection, eventId)).size === 0)
       await finish(options, eventId, cancellation.operationId)
   }
 
@@ -107,17 +109,6 @@ async function finish(options: CancellationsOptions, eventId: string, operationI
     ],
     entry: { actor: terminalId, action: 'event-all-refunded', subject: key, detail: { operationId } },
   })
-}
-
-/** The orders that have a place of the event. No new orders can appear, because its ticket types are closed. */
-async function ordersOf({ connection }: CancellationsOptions, eventId: string): Promise<Set<string>> {
-  const orders = new Set<string>()
-  for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))
-    for (const kv of kvs) {
-      const decoded = keyspace.claim.decode(kv.value)
-      if (decoded.ok && 'orderId' in decoded.value) orders.add(String(decoded.value.orderId))
-    }
-  return orders
 }
 
 /** @returns whether the basket had places of the event. */

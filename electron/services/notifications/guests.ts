@@ -4,7 +4,7 @@ import { keptLines } from '#shared/orders/order-rules'
 import type { Connection } from '../../cluster/model'
 import { readEach } from '../../cluster/read-keys'
 import { keyspace } from '../../keyspace'
-import { orderIn, orderKey } from '../orders'
+import { orderIdsOf, orderIn, orderKey } from '../orders'
 
 /** The orders with a buyer that have a place of the event, or had one when it was cancelled. */
 export async function* ordersFor(
@@ -12,7 +12,7 @@ export async function* ordersFor(
   event: Event,
 ): AsyncGenerator<Order & { buyer: string }> {
   const { eventId, cancellation } = event
-  const orderIds = await (cancellation ? purchased : claiming)(connection, eventId)
+  const orderIds = await (cancellation ? purchased : orderIdsOf)(connection, eventId)
   const keys = [...orderIds].map(orderKey)
   for await (const [, kv] of readEach(connection, keys)) {
     const order = orderIn(kv)
@@ -22,16 +22,6 @@ export async function* ordersFor(
     if (wasRefunded || keptLines(order).some(line => line.eventId === eventId))
       yield { ...order, buyer: order.buyer }
   }
-}
-
-async function claiming(connection: Connection, eventId: string): Promise<Set<string>> {
-  const orderIds = new Set<string>()
-  for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))
-    for (const { value } of kvs) {
-      const decoded = keyspace.claim.decode(value)
-      if (decoded.ok && typeof decoded.value.orderId === 'string') orderIds.add(decoded.value.orderId)
-    }
-  return orderIds
 }
 
 /** A cancellation frees the claims, so its orders are found among the keys of all purchases. */

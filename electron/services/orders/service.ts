@@ -2,6 +2,7 @@ import type { FindOrders, FoundOrders, OrderView } from '#shared/orders/find-ord
 import type { FeedItem } from '../../replica'
 import type { TerminalParts } from '../../terminal/uses'
 import { type Buyers, createOrderSearch } from './find'
+import { type Party, readParties } from './of-event'
 import { createOrderViews } from './view'
 
 /** Finds and shows orders. The selling service changes them. */
@@ -9,6 +10,8 @@ export interface Orders {
   find(asked: FindOrders): Promise<FoundOrders>
   /** One order, live. @throws Refusal `NOT_FOUND` */
   follow(orderId: string, signal: AbortSignal | undefined): AsyncIterable<FeedItem<OrderView, OrderView>>
+  /** Everybody who has a place of the event, or those of these orders, from A to Z. */
+  partiesAt(eventId: string, orderIds?: Iterable<string>): Promise<Party[]>
   /** From now on, orders are found by their buyers' names, and show them. */
   askForBuyers(buyers: Buyers): void
 }
@@ -22,6 +25,7 @@ export function createOrders(terminal: Omit<TerminalParts, 'book'>): Orders {
   return {
     find: createOrderSearch(options),
     follow: createOrderViews(options).follow,
+    partiesAt: (eventId, orderIds) => readParties(options, eventId, orderIds),
     askForBuyers: ({ find, named, usernamesOf }) => void Object.assign(buyers, { find, named, usernamesOf }),
   }
 }

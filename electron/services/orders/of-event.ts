@@ -1,0 +1,56 @@
+import { bySurname } from '#shared/customers/surname'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { keptLines, nameOn } from '#shared/orders/order-rules'
+import type { Connection } from '../../cluster/model'
+import { readEach } from '../../cluster/read-keys'
+import { keyspace } from '../../keyspace'
+import type { Buyers } from './find'
+import { orderIn, orderKey } from './read'
+
+/** The people of one order at one performance. */
+export interface Party {
+  order: Order
+  /** The order's tickets for this performance that it has kept. */
+  lines: TicketLine[]
+  /** The name on the order, or else its buyer's. Somebody who bought at the window may have none. */
+  name: string | undefined
+  phone: string | undefined
+  email: string | undefined
+}
+
+/** The orders that have a place of the event. */
+export async function orderIdsOf(connection: Connection, eventId: string): Promise<Set<string>> {
+  const orderIds = new Set<string>()
+  for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))
+    for (const { value } of kvs) {
+      const decoded = keyspace.claim.decode(value)
+      if (decoded.ok && typeof decoded.value.orderId === 'string') orderIds.add(decoded.value.orderId)
+    }
+  return orderIds
+}
+
+/** From A to Z by surname. An unreadable order is left out: the audit reports it. */
+export async function readParties(
+  { connection, buyers }: { connection: Connection; buyers: Buyers },
+  eventId: string,
+  orderIds?: Iterable<string>,
+): Promise<Party[]> {
+  const orders: Order[] = []
+  const keys = [...(orderIds ?? (await orderIdsOf(connection, eventId)))].map(orderKey)
+  for await (const [, kv] of readEach(connection, keys)) {
+    const order = orderIn(kv)
+    if (order) orders.push(order)
+  }
+  const known = await buyers.named(orders.flatMap(({ buyer }) => buyer ?? []))
+  const parties = orders.map(order => {
+    const buyer = order.buyer === undefined ? undefined : known.get(order.buyer)
+    return {
+      order,
+      lines: keptLines(order).filter(line => line.eventId === eventId),
+      name: nameOn(order) ?? buyer?.name,
+      phone: order.customerPhone ?? buyer?.phone,
+      email: buyer?.email,
+    }
+  })
+  return parties.sort(bySurname)
+}

@@ -1,0 +1,31 @@
+import type { EventSummary } from '#shared/events/contract'
+import { salesEndMs } from '#shared/events/event'
+
+type Timed = Pick<EventSummary, 'start' | 'end' | 'salesUntil' | 'status'>
+type DayOf = (at: number) => number
+
+/** The day under which an event is opened: today while a festival lasts, and otherwise its first day. */
+export function shownDayOf({ start, end = start }: Timed, today: number, dayOf: DayOf): number {
+  return Math.max(dayOf(Date.parse(start)), Math.min(today, dayOf(Date.parse(end))))
+}
+
+/** The performances by business day, in the order of the days. Today is there even if nothing is on. */
+export function byDay<Row extends Timed>(
+  events: readonly Row[],
+  today: number,
+  dayOf: DayOf,
+): Map<number, Row[]> {
+  const days = new Map<number, Row[]>([[today, []]])
+  for (const event of events) {
+    if (event.status === 'archived') continue
+    const day = shownDayOf(event, today, dayOf)
+    days.set(day, [...(days.get(day) ?? []), event])
+  }
+  return new Map([...days].sort(([one], [other]) => one - other))
+}
+
+/** The performance that the staff are working for: the first that still sells, or else the day's last. */
+export function upcoming<Row extends Timed>(events: readonly Row[], nowMs: number): Row | undefined {
+  const ahead = events.filter(own => own.status === 'on-sale' && salesEndMs(own) > nowMs)
+  return ahead.find(({ end }) => !end) ?? ahead[0] ?? events.at(-1)
+}

@@ -1,0 +1,64 @@
+import { ArrowLeft } from 'lucide-react'
+import { Suspense } from 'react'
+import { Link, useLocation } from 'wouter'
+import type { EventSummary } from '#shared/events/contract'
+import type { EveningTopic } from '../../declared/feature'
+import { useTimeZone } from '../../stores/terminal'
+import { IconButton } from '../../ui/button'
+import { classes } from '../../ui/classes'
+import { shortDay, timeOfDay } from '../../ui/dates'
+import { useHelpTopic } from '../../ui/help-topic'
+import { KeysWait } from '../../ui/next-screen'
+import { Page } from '../../ui/page'
+import { tonightPath } from '../../ui/paths'
+import { laterText } from '../../ui/text/later'
+import { usePageKeys } from '../../ui/use-page-keys'
+
+const text = laterText.tonightText
+
+/** One topic of one performance, under the names of the others. */
+export function TopicPage(props: {
+  event: EventSummary
+  topic: EveningTopic
+  topics: readonly EveningTopic[]
+}) {
+  const { event, topic, topics } = props
+  const { eventId, name, start, location } = event
+  const [, navigate] = useLocation()
+  const timeZone = useTimeZone()
+  // Before the first topic and after the last one comes the overview.
+  const turn = (step: number) => navigate(tonightPath(eventId, topics[topics.indexOf(topic) + step]?.path))
+  usePageKeys({ 'Alt+PageUp': () => turn(-1), 'Alt+PageDown': () => turn(1) })
+  useHelpTopic(topic.help)
+  return (
+    <Page
+      title={name}
+      intro={`${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)} · ${location}`}
+      before={
+        <IconButton label={text.back} className="print:hidden" onClick={() => navigate(tonightPath(eventId))}>
+          <ArrowLeft size={16} aria-hidden />
+        </IconButton>
+      }
+    >
+      <nav aria-label={text.topics} className="-mt-2 flex shrink-0 gap-1 border-line border-b print:hidden">
+        {topics.map(own => (
+          <Link
+            key={own.path}
+            href={tonightPath(eventId, own.path)}
+            aria-current={own === topic ? 'page' : undefined}
+            onClick={click => click.detail > 0 && click.currentTarget.blur()}
+            className={classes(
+              '-mb-px flex h-8 items-center whitespace-nowrap border-b-2 px-2 text-label',
+              own === topic ? 'border-accent text-accent' : 'border-transparent text-ink-soft hover:text-ink',
+            )}
+          >
+            {own.name(laterText)}
+          </Link>
+        ))}
+      </nav>
+      <Suspense key={`${eventId} ${topic.path}`} fallback={<KeysWait />}>
+        <topic.Component event={event} />
+      </Suspense>
+    </Page>
+  )
+}

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest'
+import { bySurname, surnameFirst } from './surname'
+
+it('files people under their surnames, as a box of envelopes does', () => {
+  const people = [undefined, 'Ann O’Neill', 'Zoe Ångström', 'de Valera, Tom', 'Okafor', ' Bo  Li '].map(
+    name => ({ name }),
+  )
+  expect(people.sort(bySurname).map(({ name }) => name && surnameFirst(name))).toEqual([
+    'Ångström, Zoe',
+    'de Valera, Tom',
+    'Li, Bo',
+    'Okafor',
+    'O’Neill, Ann',
+    undefined,
+  ])
+})

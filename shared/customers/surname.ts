@@ -1,0 +1,17 @@
+import { folded } from '../base/folded'
+
+/** A name as a list from A to Z has it: `Ada Lovelace` is `Lovelace, Ada`. One with a comma stays as it was typed. */
+export function surnameFirst(name: string): string {
+  const words = name.trim().split(/\s+/)
+  return name.includes(',') || words.length < 2
+    ? words.join(' ')
+    : `${words.at(-1)}, ${words.slice(0, -1).join(' ')}`
+}
+
+type Named = { name?: string | undefined }
+
+const filedAs = (name: string) => folded(surnameFirst(name).replace(/['’]/g, ''))
+
+/** Sorts people by surname, whatever its accents. Those without a name come last. */
+export const bySurname = ({ name: one }: Named, { name: other }: Named): number =>
+  one && other ? filedAs(one).localeCompare(filedAs(other)) : Number(!one) - Number(!other)

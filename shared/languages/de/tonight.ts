@@ -1,0 +1,13 @@
+import type { Catalogue } from '..'
+import { count } from './format'
+
+export const tonightText: Catalogue['tonightText'] = {
+  day: 'Tag',
+  choosing: '← und → wählen eine Vorstellung, eine Ziffer öffnet ihre Liste.',
+  nothing: 'Heute ist spielfrei. Wählen Sie oben einen anderen Tag.',
+  sold: 'Verkauft',
+  ofCapacity: (capacity, left) => `von ${count(capacity)}, ${left > 0 ? count(left) : 'nichts'} frei`,
+  cancelled: 'Die Vorstellung ist abgesagt',
+  back: 'Alle Vorstellungen dieses Tages',
+  topics: 'Listen dieser Vorstellung',
+}

@@ -1,0 +1,14 @@
+import { count } from './format'
+
+/** The screen Tonight. Each of its topics has words of its own. */
+export const tonightText = {
+  day: 'Day',
+  choosing: '← and → choose a performance, and a digit opens its list.',
+  nothing: 'Nothing is on today. Choose another day above.',
+  sold: 'Sold',
+  ofCapacity: (capacity: number, left: number) =>
+    `of ${count(capacity)}, ${left > 0 ? count(left) : 'none'} free`,
+  cancelled: 'The performance is cancelled',
+  back: 'All performances of this day',
+  topics: 'Lists of this performance',
+}

@@ -95,6 +95,7 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
 
   await test.step('only a manager takes over', async () => {
     await page.getByRole('button', { name: 'Office is broken or gone…' }).click()
+    await expect(page.getByText('This computer’s address is 127.0.0.1.')).toBeVisible()
     const unlock = async (username: string, password: string) => {
       await page.getByLabel('Username').fill(username)
       await page.getByLabel('Password').fill(password)

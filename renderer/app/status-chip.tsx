@@ -1,6 +1,7 @@
 import { Popover } from '@base-ui/react/popover'
 import { CircleAlert, TriangleAlert } from 'lucide-react'
 import { isDiskPhase } from '#shared/base/stopped-phases'
+import { lacksThirdVoter } from '#shared/computers/house'
 import { mayCall } from '#shared/users/roles'
 import { warningsOf } from '../features/cluster/alerts/warnings'
 import { type Holder, holdersOf } from '../features/computers/holders'
@@ -38,7 +39,9 @@ const looks: Record<ClusterState['is'], { tone: Tone; box: string }> = {
 /** The cluster's state in a few words; pressing it lists the nodes. */
 export function StatusChip() {
   const state = useClusterState()
-  const holders = holdersOf(useComputers(({ house }) => house))
+  const house = useComputers(known => known.house)
+  const holders = holdersOf(house)
+  const isShort = lacksThirdVoter(house?.computers)
   const { tone, box } = looks[state.is]
   // Only admins see nodes and milliseconds, since only they can act on them.
   const isAdmin = mayCall('admin', useUser()?.role)
@@ -49,11 +52,12 @@ export function StatusChip() {
   const isWarned =
     state.is === 'selling' &&
     ((isIncomplete && !isAdmin) ||
+      isShort ||
       (holders.length > 0 ? holders : state.status.nodes).some(node => !node.answers) ||
       warningsOf(state.status).length > 0)
   const says =
     isAdmin || state.is !== 'selling'
-      ? chipText(state, holders)
+      ? chipText(state, holders, isShort ? 3 : holders.length)
       : isWarned
         ? appText.chip.tell
         : appText.chip.well
@@ -88,7 +92,7 @@ export function StatusChip() {
   )
 }
 
-function chipText(state: ClusterState, holders: readonly Holder[]): string {
+function chipText(state: ClusterState, holders: readonly Holder[], wanted: number): string {
   if (state.is === 'disconnected') return appText.chip.disconnected
   if (state.is === 'unknown') return '…'
   // These are no matter of the nodes.
@@ -96,7 +100,7 @@ function chipText(state: ClusterState, holders: readonly Holder[]): string {
   // The top bar has no room for more beside the computers.
   if (holders.length > 1)
     return state.is === 'selling'
-      ? appText.chip.computers(holders.filter(({ answers }) => answers).length, holders.length)
+      ? appText.chip.computers(holders.filter(({ answers }) => answers).length, wanted)
       : appText.phase[state.is]
   const { status } = state
   const { answering: up, all } = answering(status)

@@ -96,3 +96,7 @@ export const house = z.object({
   heir: z.object({ name: z.string(), isThis: z.boolean(), until: z.string().optional() }).optional(),
 })
 export type House = z.infer<typeof house>
+
+/** One of three computers with a vote is gone, and none has come in its place. The two others must both be on. */
+export const lacksThirdVoter = (computers: readonly Pick<HouseComputer, 'role'>[] = []): boolean =>
+  computers.filter(({ role }) => role === 'voter').length === 2

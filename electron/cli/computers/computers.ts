@@ -109,6 +109,8 @@ async function readTills(connection: Connection): Promise<Tills> {
 }
 
 function linesOf({ computers, canSell, mayFail, stop }: House): string[] {
+  // The others do not talk to such a computer, so it knows nothing of them.
+  if (stop?.is === 'shut-out' || stop?.is === 'clone') return [stopSentence(stop)]
   const width = Math.max(0, ...computers.map(({ name }) => name.length))
   const rows = computers.map(({ name, role, isOn, node, problem }) =>
     [name.padEnd(width), role.padEnd(5), isOn ? 'on ' : 'off', node, problem].filter(Boolean).join('  '),

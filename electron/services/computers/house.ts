@@ -3,6 +3,7 @@ import type { House, HouseComputer } from '#shared/computers/house'
 import { computerName } from '#shared/computers/name'
 import { levels } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
+import { addressNear } from '../tills'
 
 export type Tills = Pick<ReplicaState, 'terminals' | 'presences'>
 
@@ -28,9 +29,12 @@ export function houseOf(shared: House | undefined, tills: Tills | undefined, at:
       (tills?.presences.get(id)?.level ?? 0) < levels.changes &&
       !shared.computers.some(({ till }) => till === id)
     const apart = tills && shared.canSell ? tillsOf(tills, at, undefined).filter(isApart) : []
+    // The keeper knows only where it has heard the others.
+    const address = addressNear(shared.computers.find(other => other.address)?.address)
+    const kept = shared.computers.map(own => (own.isThis ? { ...own, address } : own))
     return {
       ...shared,
-      computers: [...shared.computers, ...apart.map(till => ({ ...till, isThroughFirst: true }))],
+      computers: [...kept, ...apart.map(till => ({ ...till, isThroughFirst: true }))],
     }
   }
   const first = at.runBy === 'this-till' ? at.own : (at.first ?? (tills && runnerIn(tills)))

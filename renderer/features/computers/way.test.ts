@@ -48,3 +48,9 @@ it.each([
   const stop = { is: 'switch-on' as const, names: ['Foyer', 'Office'], needed }
   expect(stopWords({ house: houseOf('three', []), stop }, 'UTC').says).toBe(says)
 })
+
+it('says how to get back to safety after a replacement and after a take-over', () => {
+  expect(saferSentence(houseOf('three', [leader, follower]))).toContain('Make it the main computer')
+  const tookOver = houseOf('one', [leader, { role: 'till', isOn: false, name: 'Old' }], { isShared: true })
+  expect(saferSentence(tookOver)).toBe('Switch on Old, or replace what is broken.')
+})

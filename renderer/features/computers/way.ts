@@ -1,5 +1,6 @@
-import type { House, HouseComputer } from '#shared/computers/house'
+import { type House, type HouseComputer, lacksThirdVoter } from '#shared/computers/house'
 import { computersText } from '../../ui/text/later'
+import { missingIn } from './holders'
 
 const text = computersText
 
@@ -32,7 +33,10 @@ export function saferSentence(house: House): string {
   if (silent[0] && spare) return text.safer.spare(silent[0].name, spare.name)
   if (silent.length > 0) return text.safer.switchOn(namesOf(silent))
   if (house.isChanging) return text.safer.changing
-  if (house.way === 'one') return text.safer.second
+  if (lacksThirdVoter(house.computers)) return text.safer.two
+  // After a take-over, the old main computer becomes the copy as soon as it is on.
+  const missing = missingIn(house)
+  if (house.way === 'one') return missing.length > 0 ? text.safer.switchOn(missing) : text.safer.second
   if (!hasThree(house)) return text.safer.third
   return house.way === 'three' ? text.safer.fire : text.safer.votes
 }

@@ -58,3 +58,9 @@ it('warns of a copy that is off, and not of a mere till', () => {
     state: 'copy',
   })
 })
+
+it('warns while a replaced computer’s vote is vacant', () => {
+  const check = (length: number) =>
+    checksOf({ nodes: [] }, { computers: Array(length).fill({ role: 'voter', isOn: true }) }).nodes()
+  expect([check(2), check(3)]).toMatchObject([{ is: 'mind', state: 'two' }, { is: 'ready' }])
+})

@@ -2,7 +2,7 @@ import { oldBackupMs } from '#shared/backups/backups'
 import { isDiskPhase, stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
-import type { HouseComputer } from '#shared/computers/house'
+import { type HouseComputer, lacksThirdVoter } from '#shared/computers/house'
 import { troubleAt } from '../../../cluster/health/findings'
 import type { Connection } from '../../../cluster/model'
 import type { Clock } from '../../../terminal/clock'
@@ -42,6 +42,7 @@ export function clusterChecks(options: {
       if (silent.length === 0 && unasked.length > 0) return { ...about(unasked), state: 'no-address' }
       const copies = options.computers?.filter(({ role, isOn }) => role === 'copy' && !isOn) ?? []
       if (silent.length === 0 && copies.length > 0) return { ...about(copies), state: 'copy' }
+      if (silent.length === 0 && lacksThirdVoter(options.computers)) return { is: 'mind', state: 'two' }
       return { ...about(silent), figure: nodes.length }
     },
     /** Applies the thresholds of etcd's own alerts to the last five minutes. */

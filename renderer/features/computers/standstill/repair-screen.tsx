@@ -46,7 +46,8 @@ export function RepairScreen() {
           <div className="grow">
             <h1 className="font-bold text-[28px] leading-9 tracking-[-0.02em]">{text.title}</h1>
             <p role="status" className="text-ink-soft">
-              {stopWords({ house, stop }, timeZone).says}
+              {/* Whoever takes over must switch the other computer off, and not on. */}
+              {!(isUnlocked && stop.is === 'switch-on') && stopWords({ house, stop }, timeZone).says}
             </p>
           </div>
           <Button kind="quiet" onClick={() => toggleOverlay('help')}>
@@ -61,12 +62,12 @@ export function RepairScreen() {
             <div className="grid gap-4">
               {!isUnlocked && <UnlockForm />}
               {isUnlocked && house.isShared && <TakeOverCard {...{ house, stop }} action={takeOver} />}
-              {isUnlocked && <RestoreCard />}
+              {isUnlocked && !takeOver.busy && <RestoreCard />}
             </div>
             <div className="grid gap-4">
               {(house.isShared || isUnlocked) && <AddressForm isShared={house.isShared} />}
               {address && <p className="px-4 text-ink-soft">{text.ownAddress(address)}</p>}
-              {isUnlocked && code}
+              {isUnlocked && !takeOver.busy && code}
             </div>
           </>
         )}

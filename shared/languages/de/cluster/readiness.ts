@@ -81,15 +81,19 @@ export const readinessText: Catalogue['readinessText'] = {
       ready: ({ figure = 0 }) =>
         isOne(figure) ? 'Der einzige Knoten antwortet' : `Alle ${count(figure)} Knoten antworten`,
       wrong: finding =>
-        finding.state === 'no-address'
-          ? `Diese Kasse hat keine Adresse für ${listed(finding)}`
-          : `${listed(finding)} ${namesOne(finding) ? 'antwortet' : 'antworten'} nicht`,
+        finding.state === 'two'
+          ? 'Nur zwei Computer haben eine Stimme, und beide müssen laufen'
+          : finding.state === 'no-address'
+            ? `Diese Kasse hat keine Adresse für ${listed(finding)}`
+            : `${listed(finding)} ${namesOne(finding) ? 'antwortet' : 'antworten'} nicht`,
       next: ({ state }) =>
-        state === 'no-address'
-          ? 'Ein Admin ergänzt sie unter Cluster → Zugang. Bis dahin hängt diese Kasse von den anderen Knoten ab.'
-          : state === 'copy'
-            ? 'Schalten Sie ihn ein. Bis dahin liegen neue Verkäufe nur auf dem Hauptcomputer.'
-            : 'Schalten Sie seinen Computer ein, oder lassen Sie einen Admin unter Cluster → Zustand nachsehen: Der nächste Ausfall kann den Verkauf stoppen.',
+        ({
+          'no-address':
+            'Ein Admin ergänzt sie unter Cluster → Zugang. Bis dahin hängt diese Kasse von den anderen Knoten ab.',
+          copy: 'Schalten Sie ihn ein. Bis dahin liegen neue Verkäufe nur auf dem Hauptcomputer.',
+          two: 'Ein Admin lädt unter Cluster → Zustand einen dritten ein oder macht einen zum Hauptcomputer.',
+        })[state ?? ''] ??
+        'Schalten Sie seinen Computer ein, oder lassen Sie einen Admin unter Cluster → Zustand nachsehen: Der nächste Ausfall kann den Verkauf stoppen.',
       unanswered: 'Der Zustand der Knoten ist unbekannt',
     },
     disks: {

@@ -16,6 +16,7 @@ export const computersText: Catalogue['computersText'] = {
   },
   safer: {
     second: 'Sicherer: Laden Sie einen zweiten Computer ein, der eine Kopie hält.',
+    two: 'Beide müssen laufen, bis ein dritter dazukommt. Kommt keiner, wählen Sie unten einen aus und machen ihn zum Hauptcomputer.',
     third: 'Sicherer: Laden Sie einen dritten Computer ein. Ein kleiner ohne Bildschirm genügt.',
     votes: 'Sicherer: Geben Sie drei Computern je eine Stimme.',
     switchOn: names => `Schalten Sie ${listOf(names)} ein, oder ersetzen Sie, was defekt ist.`,

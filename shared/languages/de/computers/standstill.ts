@@ -53,7 +53,8 @@ export const standstillText: Catalogue['standstillText'] = {
       'Falls kein Computer die Daten mehr hat. Dieser wird zum Hauptcomputer. Lassen Sie den alten ausgeschaltet, sonst werden Plätze doppelt verkauft.',
     go: 'Sicherung wählen…',
   },
-  addressHint: 'Jener Computer zeigt sie auf dieser Seite oder unter Cluster → Zustand.',
+  addressHint:
+    'Jener Computer zeigt sie auf dieser Seite. Cluster → Zustand zeigt sie, wenn Sie ihn auswählen.',
   ownAddress: address => `Die Adresse dieses Computers ist ${address}.`,
   found: 'Dieser Computer antwortet.',
 }

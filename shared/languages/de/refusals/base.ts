@@ -81,8 +81,8 @@ export const callSentences: Sentences<typeof callRefusals> = {
           'Nichts wurde geändert. Versuchen Sie es in einer halben Minute noch einmal.',
         )
       : says(
-          'Verkauf gestoppt: Zu wenige Knoten antworten.',
-          `${unchanged} Es geht von selbst weiter; versuchen Sie es dann erneut.`,
+          'Verkauf gestoppt: Die Daten des Hauses sind nicht erreichbar.',
+          `${unchanged} Versuchen Sie es erneut, oder folgen Sie dem roten Hinweis oben.`,
         ),
   OUTCOME_UNKNOWN: () =>
     says(

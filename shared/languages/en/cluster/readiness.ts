@@ -82,15 +82,19 @@ const checks: Record<ReadinessCheck, CheckText> = {
     ready: ({ figure = 0 }) =>
       isOne(figure) ? 'The only node answers' : `All ${count(figure)} nodes answer`,
     wrong: finding =>
-      finding.state === 'no-address'
-        ? `This till has no address for ${listed(finding)}`
-        : `${listed(finding)} ${namesOne(finding) ? 'does' : 'do'} not answer`,
+      finding.state === 'two'
+        ? 'Only two computers have a vote, and both must be on'
+        : finding.state === 'no-address'
+          ? `This till has no address for ${listed(finding)}`
+          : `${listed(finding)} ${namesOne(finding) ? 'does' : 'do'} not answer`,
     next: ({ state }) =>
-      state === 'no-address'
-        ? 'An admin adds it under Cluster → Access. Until then, this till depends on the other nodes.'
-        : state === 'copy'
-          ? 'Switch it on. Until then, new sales are only on the main computer.'
-          : 'Switch its computer on, or let an admin look under Cluster → Health: the next failure may stop selling.',
+      ({
+        'no-address':
+          'An admin adds it under Cluster → Access. Until then, this till depends on the other nodes.',
+        copy: 'Switch it on. Until then, new sales are only on the main computer.',
+        two: 'An admin invites a third under Cluster → Health, or makes one of them the main computer.',
+      })[state ?? ''] ??
+      'Switch its computer on, or let an admin look under Cluster → Health: the next failure may stop selling.',
     unanswered: 'The nodes’ state is not known',
   },
   disks: {

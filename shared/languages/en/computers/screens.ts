@@ -19,6 +19,7 @@ export const computersText = {
   safer: {
     second: 'Safer: invite a second computer that keeps a copy.',
     third: 'Safer: invite a third computer. A small one without a screen is enough.',
+    two: 'Both must stay on until a third joins. If none will come, choose one below and press “Make it the main computer”.',
     votes: 'Safer: give three computers a vote each.',
     switchOn: (names: Names) => `Switch on ${listOf(names)}, or replace what is broken.`,
     spare: (silent: string, spare: string) =>

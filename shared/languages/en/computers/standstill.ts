@@ -10,7 +10,7 @@ export const standstillText = {
   switchOn: (names: Names) => `Switch on ${listOf(names)}. Selling then starts by itself.`,
   switchOnSome: (names: Names, needed: number) =>
     `Switch on ${names.join(' or ')}. ${isOne(needed) ? 'One is' : `${needed} are`} enough.`,
-  ifOn: 'If it is on, check its network cable, and open the box office there.',
+  ifOn: 'If that computer is on, check its network cable, and open the box office there.',
   onlyCopy: 'The only copy of the data is there.',
   asking: (names: Names, since: When) =>
     `${listOf(names)} ${isOne(names.length) ? 'does' : 'do'} not answer. Has anybody gone on there without this computer${since ? ` since ${since}` : ''}?`,
@@ -57,7 +57,7 @@ export const standstillText = {
       'For when no computer has the data any more. This one becomes the main computer. Keep the old one switched off, or seats will be sold twice.',
     go: 'Choose a backup…',
   },
-  addressHint: 'That computer shows it on this page, or under Cluster → Health.',
+  addressHint: 'That computer shows it on this page. Cluster → Health shows it when you choose the computer.',
   ownAddress: (address: string) => `This computer’s address is ${address}.`,
   found: 'That computer answers.',
 }

@@ -37,8 +37,8 @@ export const callSentences: Sentences<typeof callRefusals> = {
           next: 'Nothing was changed. Try again in half a minute.',
         }
       : {
-          what: 'Selling is stopped: too few nodes answer.',
-          next: 'Nothing was changed. Selling resumes by itself; then try again.',
+          what: 'Selling is stopped: the house’s data cannot be reached.',
+          next: 'Nothing was changed. Try again, or do what a red strip at the top says.',
         },
   OUTCOME_UNKNOWN: () => ({
     what: 'The answer was lost: it may or may not have gone through.',

@@ -36,7 +36,7 @@ export async function measureRecovery(say: (line: string) => void): Promise<Figu
     const south = second.page()
     await south.session.signIn(admin)
     await north.backups.backUp()
-    const { backups } = await stateWhen(north, state => !state.task && state.backups[0]?.found)
+    const { backups, folder } = await stateWhen(north, state => !state.task && state.backups[0]?.found)
 
     say(`making ${sales} sales`)
     const expectedMinor = 2 * smallHouse.floor.adultMinor
@@ -46,7 +46,7 @@ export async function measureRecovery(say: (line: string) => void): Promise<Figu
       await (n % 2 ? south : north).selling.sellAtOnce({ ...sale, orderId: newId() })
     const sellingMs = performance.now() - sellingAt
 
-    await north.backups.restore({ name: backups[0]?.name ?? '' })
+    await north.rescue.restore({ folder, name: backups[0]?.name ?? '' })
     await stateWhen(north, ({ task }) => task?.step === 'replacing')
     const stoppedAt = performance.now()
     await stateWhen(south, ({ recovered }) => recovered)

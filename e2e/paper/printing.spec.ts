@@ -34,6 +34,16 @@ test('each cash sale opens the drawer once, and its tickets follow', journey, as
     expect(printer.kicks).toBe(sale)
     await expect(printing(counter)).toContainText('2 tickets printed')
   }
+
+  await test.step('a customer comes back for the receipt, and the drawer stays shut', async () => {
+    const number = await counter.orderNumber()
+    const orders = new OrdersPage(page)
+    await orders.open()
+    await orders.openOrder(number)
+    await page.getByRole('button', { name: 'Print the receipt' }).click()
+    await printer.printed(7)
+    expect(printer.kicks).toBe(3)
+  })
 })
 
 test('a printer that is off, garbled, out of paper or slow says so, holds no sale up, and one key prints what is left', async ({

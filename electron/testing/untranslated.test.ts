@@ -1,18 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import ts from 'typescript'
 import { expect, it } from 'vitest'
-
-const project = join(import.meta.dirname, '..', '..')
-
-/** The product's source files in a folder. */
-const sourcesIn = (folder: string) =>
-  readdirSync(join(project, folder), { recursive: true, encoding: 'utf8' })
-    .filter(file => /\.tsx?$/.test(file) && !/\.test\.|\bgallery\.ts$|^(testing|gallery|lab)\b/.test(file))
-    .map(file => ({
-      file,
-      text: readFileSync(join(project, folder, file), 'utf8'),
-    }))
+import { sourcesIn } from './sources'
 
 /** Errors of the page are for developers: people read `failureText` instead. */
 const isForDevelopers = (node: ts.Node) =>

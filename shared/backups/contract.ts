@@ -99,11 +99,6 @@ export const backupsContract = {
     .input(named)
     .output(z.array(z.looseObject({ node: z.string(), command: z.string() })))
     .errors(refusing('NOT_FOUND', 'NOT_OWN_CLUSTER')),
-  /** Returns once the restore has begun. Selling stops for some seconds while the cluster is replaced. */
-  restore: writes('admin')
-    .input(named)
-    .output(z.looseObject({}))
-    .errors(refusing('NOT_FOUND', 'NOT_OWN_CLUSTER', 'CLUSTER_BUSY')),
   /** The missing sales, and the tills that may be missing more: now and at each change. */
   missing: reads('cashier').output(eventIterator(missingSales)),
   /** Stops waiting for a till that will not come back to compare its sales. */

@@ -22,6 +22,7 @@ const namespace = 'house/'
 
 /** A till that runs the cluster, a second till that uses it, and a direct connection to the keys. */
 let dataDir: string
+let folder: string
 let north: App
 let south: TestApp
 let chief: TerminalClient
@@ -40,6 +41,7 @@ beforeEach(async () => {
   await enrolOlderTill(keys, 'T00')
   await expect.poll(async () => (await chief.system.welcome()).isSwitchedOn).toBe(false)
   await chief.session.setUp({ operationId: newId(), username: 'chief', name: 'Chief', password })
+  folder = join(dataDir, 'backups')
   south = await startApp({ endpoints }, { namespace })
   clerk = await signedIn(south)
 }, 60_000)
@@ -131,10 +133,10 @@ it('backs up, restores while another till is connected, and lists what each till
   expect(lateSale.number).toBe('T03-000001')
   await late[Symbol.asyncDispose]()
   expect(await takenMinor()).toBe(240_00)
-  await expect(clerk.backups.restore({ name })).rejects.toMatchObject({ code: 'NOT_OWN_CLUSTER' })
-  await expect(chief.backups.restore({ name: 'another' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
+  await expect(clerk.rescue.restore({ folder, name })).rejects.toMatchObject({ code: 'NOT_OWN_CLUSTER' })
+  await expect(chief.rescue.restore({ folder, name: 'another' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
 
-  await chief.backups.restore({ name })
+  await chief.rescue.restore({ folder, name })
   const restored = await stateWith(chief, ({ restored, problem }) => restored ?? problem)
   expect(restored).toMatchObject({ by: 'chief', takenAt: backup.takenAt })
   expect(await readdir(String(restored.aside))).toContain('node-1')
@@ -200,7 +202,7 @@ it('backs up, restores while another till is connected, and lists what each till
 
   // The way back: what was there before the restore was backed up, too.
   const before = (await stateWith(chief, idle)).backups.find(({ takenAt }) => takenAt > backup.takenAt)
-  await chief.backups.restore({ name: before?.name ?? '' })
+  await chief.rescue.restore({ folder, name: before?.name ?? '' })
   await stateWith(chief, state => state.restored?.takenAt === before?.takenAt)
   expect(await auditKeyspace(keys)).toMatchObject({ orders: 6, violations: [] })
 }, 120_000)
@@ -214,14 +216,16 @@ it('restores when no other till changes the cluster, and none begins to meanwhil
     code: 'CLUSTER_BUSY',
     data: { other: { username: 'chief', terminalId, task } },
   })
-  await expect(chief.backups.restore({ name })).rejects.toMatchObject(busy('T02', 'add-member'))
+  await expect(chief.rescue.restore({ folder, name })).rejects.toMatchObject(busy('T02', 'add-member'))
   await clerk.cluster.callOff({})
 
   // The turn ends a moment after the wait.
-  await expect.poll(() => chief.backups.restore({ name }).then(() => 'begun', String), soon).toBe('begun')
+  await expect
+    .poll(() => chief.rescue.restore({ folder, name }).then(() => 'begun', String), soon)
+    .toBe('begun')
   await expect(clerk.cluster.begin({ task: 'compact' })).rejects.toMatchObject(busy('T01', 'restore'))
   await expect(chief.cluster.begin({ task: 'compact' })).rejects.toMatchObject({ code: 'CLUSTER_BUSY' })
-  await expect(chief.backups.restore({ name })).rejects.toMatchObject({ code: 'CLUSTER_BUSY' })
+  await expect(chief.rescue.restore({ folder, name })).rejects.toMatchObject({ code: 'CLUSTER_BUSY' })
   expect(
     await stateWith(chief, ({ restored, problem, task }) => !task && (problem ?? restored)),
   ).toMatchObject({
@@ -238,7 +242,7 @@ it('restores a cluster that does not answer any more', async () => {
   const { name } = await stateWith(chief, ({ backups: [first], task }) => !task && first)
   const { nodes } = JSON.parse(await readFile(join(dataDir, 'etcd', 'processes.json'), 'utf8'))
   process.kill(nodes[0].pid, 'SIGSTOP')
-  await chief.backups.restore({ name })
+  await chief.rescue.restore({ folder, name })
   expect(
     await stateWith(chief, ({ restored, problem, task }) => !task && (problem ?? restored)),
   ).toMatchObject({

@@ -35,10 +35,7 @@ import { decryptInto } from './stick/encrypted-file'
 import { writeToStick } from './stick/write'
 
 /** Backs up and restores the whole cluster. Backups are automatic if this till is responsible for them. */
-export interface Backups
-  extends Told<BackupsState>,
-    LostSales,
-    Service<'backups', 'commands' | 'restore' | 'toStick'> {
+export interface Backups extends Told<BackupsState>, LostSales, Service<'backups', 'commands' | 'toStick'> {
   /** The lost sales, shown to every cashier. */
   readonly missing: Told<MissingSales>
   /** Takes the backups that are due. */
@@ -291,10 +288,6 @@ export function createBackups(
       const revisions = { revision: found?.revision ?? 0, seen: replica.state.revision }
       const skip = revisionsToSkip(new Date(clock.now()), revisions)
       return restoreCommands(name, await connection.care.members(), skip)
-    },
-    async restore({ username: by }, { name }) {
-      expectOwn()
-      await beginRestore({ by, folder: folder(), backup: find(name) })
     },
     restorerFor(by) {
       expectOwn()

@@ -1,9 +1,11 @@
-import { FileText } from 'lucide-react'
+import { FileText, Printer } from 'lucide-react'
 import { hasPrintedGift } from '#shared/codes/goods'
 import { seatOnPaper } from '#shared/moves/moved-tickets'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { hasValidTickets } from '#shared/orders/order-states'
 import type { DocumentKind } from '#shared/paper/contract'
+import { hasReceiptPrinter } from '#shared/paper/till-printers'
+import { usePaper } from '../../../stores/paper'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -25,6 +27,11 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
   const open = useAction(async ({ name: _, ...asked }: Offer) =>
     showDocument(await terminal.paper.pdf({ orderId, ...asked })),
   )
+  const print = useAction(async () => void (await terminal.paper.printReceipt({ orderId })))
+  const canPrint = usePaper(
+    desk => desk.known && hasReceiptPrinter({ ...desk.printer, printer: desk.printer.settings }),
+  )
+  const failed = [open, print].find(({ state }) => state.status === 'failed')
   // A moved guest's new ticket comes from printing it again, which ends the old one.
   const places = chosen
     .filter(line => !seatOnPaper(order, line))
@@ -51,7 +58,23 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
   ]
   if (offers.length === 0) return null
   return (
-    <Card title={text.title} className="shrink-0">
+    <Card
+      title={text.title}
+      className="shrink-0"
+      aside={
+        hasReceipt &&
+        canPrint && (
+          <Button
+            size="small"
+            icon={<Printer size={14} aria-hidden />}
+            busy={print.busy}
+            onClick={() => void print.run()}
+          >
+            {text.printReceipt}
+          </Button>
+        )
+      }
+    >
       <div className="flex flex-wrap gap-2 p-4">
         {offers.map(offer => (
           <Button
@@ -65,9 +88,9 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
           </Button>
         ))}
       </div>
-      {open.state.status === 'failed' && (
+      {failed && (
         <div className="px-4 pb-4">
-          <FailureCallout state={open.state} />
+          <FailureCallout state={failed.state} />
         </div>
       )}
     </Card>

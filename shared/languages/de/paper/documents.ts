@@ -4,6 +4,7 @@ import { isOne, tickets } from '../format'
 export const documentsText: Catalogue['documentsText'] = {
   title: 'Als PDF öffnen',
   tickets: chosen => (isOne(chosen) ? 'Ticket' : tickets(chosen)),
+  printReceipt: 'Beleg drucken',
   sheets: 'Drei je Seite',
   refund: 'Erstattungsbeleg',
   receipt: { paid: 'Beleg', reserved: 'Reservierung', deposit: 'Anzahlungsbeleg' },

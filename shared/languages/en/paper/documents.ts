@@ -5,6 +5,7 @@ import { ordersText } from '../orders/screens'
 export const documentsText = {
   title: 'Open as PDF',
   tickets: (chosen: number) => (isOne(chosen) ? 'Ticket' : ordersText.tickets(chosen)),
+  printReceipt: 'Print the receipt',
   sheets: 'Three on a page',
   refund: 'Refund receipt',
   receipt: { paid: 'Receipt', reserved: 'Reservation', deposit: 'Deposit receipt' },

@@ -229,13 +229,14 @@ const floors = {
     ...['reports', 'mail', 'notifications'],
     ...['backups', 'cluster', 'tills', 'computers', 'logs'],
     ...['organisers', 'audience', 'api'],
+    ...['pick-ups', 'packs'],
   ],
   'renderer/features': [
     ...['settings', 'users', 'halls', 'codes', 'customers', 'paper', 'cards', 'signing', 'drawers'],
     ...['selling', 'orders', 'events', 'moves', 'demonstration', 'training'],
     ...['reports', 'mail', 'notifications'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],
-    ...['organisers', 'audience', 'api', 'tonight', 'help'],
+    ...['organisers', 'audience', 'api', 'pick-ups', 'packs', 'tonight', 'help'],
   ],
 }
 

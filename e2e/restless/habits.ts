@@ -39,6 +39,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['F9'] },
   { often: 1, does: ['F10', 'Escape'] },
   { often: 3, does: ['F1', 'Control+Enter', '"Zimmermann"', 'Enter'] },
+  { often: 1, does: ['F1', 'Control+Enter', '"Quill"', 'Alt+p', 'Enter'] },
   { often: 1, does: ['Control+Enter', '"gipwbvde"', 'Enter'] },
   { often: 1, does: ['Alt+i', 'Escape'] },
   { often: 1, does: ['Alt+g', '"NOSUCHCARD"', 'Enter', 'Escape'] },

@@ -3,6 +3,7 @@ import { keptIn } from '../data-folder'
 import type { Standstill } from '../router'
 import type { Restorer } from '../services/backups/rescue'
 import { houseOf, type Whereabouts } from '../services/computers/house'
+import { savedPacksIn } from '../services/packs'
 import type { Clock } from '../terminal/clock'
 import type { Home } from '../terminal/home'
 import type { Running } from '../terminal/running'
@@ -43,6 +44,7 @@ export function openStandstill(
 
   return {
     keeper,
+    packs: savedPacksIn(options.dataDir),
     house: () => houseOf(keeper()?.state().house, services()?.replica.state, whereabouts()),
     async checkManager(given) {
       check ??= import('../services/computers/managers').then(({ checkingManagers }) =>

@@ -16,7 +16,9 @@ import { movesCapability } from '../services/moves'
 import { notificationsCapability, notifierCapability } from '../services/notifications'
 import { ordersCapability } from '../services/orders'
 import { organisersCapability } from '../services/organisers'
+import { packsCapability } from '../services/packs'
 import { paperCapability, type SystemPrinters } from '../services/paper'
+import { pickUpsCapability } from '../services/pick-ups'
 import { reportsCapability } from '../services/reports'
 import { expiryCapability, lostSalesCapability, sellingCapability } from '../services/selling'
 import { settingsCapability } from '../services/settings'
@@ -63,6 +65,7 @@ export const floors = [
   [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
   [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
   [organisersCapability, leftOrdersCapability, audienceCapability, apiCapability],
+  [pickUpsCapability, packsCapability],
 ] as const
 
 /** What the application adds to its own terminal. */

@@ -11,6 +11,7 @@ import { retention } from '#shared/customers/profile'
 import { drawerRules } from '#shared/drawers/shift'
 import { instant, priceKind } from '#shared/events/event'
 import { mailServer } from '#shared/mail/mail'
+import { packRules } from '#shared/packs/pack'
 import { fee, tax } from '#shared/selling/charges'
 import { type Aggregate, aggregate, type Format } from './aggregate'
 import type { Traits } from './traits'
@@ -116,6 +117,12 @@ export const config = {
     training: 'all',
     comesBack: 'alone',
     since: '0.9.0',
+  }),
+  packs: setting('packs', packRules.loose(), {
+    secrets: [],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.11.0',
   }),
   retention: setting('retention', retention.loose(), {
     secrets: [],

@@ -9,7 +9,9 @@ import { basket, checkin, claim, gift, ledger, order, voucher } from './inventor
 import { logAnswer, logQuestion } from './logs'
 import { mail, outbox } from './mail'
 import { inbox, notification, told } from './notifications'
+import { blank, pack } from './packs'
 import { email, favourite, keptInvoice, purchase, user } from './people'
+import { envelope } from './pick-ups'
 import { conflict, era, handed, recovered, stamp } from './recovery'
 import { signature, signer } from './signing'
 import { audit, lost, presence, proof, shown, step, task, terminal } from './terminals'
@@ -32,6 +34,9 @@ export const keyspace = {
   purchase,
   keptInvoice,
   pickup,
+  envelope,
+  pack,
+  blank,
   voucher,
   gift,
   favourite,

@@ -75,7 +75,7 @@ it('needs no sign-in only for the programme, the till’s state, signing in, and
     training: 'join leave',
     access: 'state test save join forget findInviter startAgain',
     rescue: 'nodes backups startAgain beginAnew rebuild decrypt preview restore progress',
-    standstill: 'house sellHere lookAt unlock takeOver',
+    standstill: 'house sellHere lookAt unlock takeOver packs pack',
   })
 })
 

@@ -7,6 +7,7 @@ import type { Keeper } from '../keeper'
 import type { Log } from '../logging/log'
 import type { Told } from '../replica'
 import type { Rescue, Restorer } from '../services/backups/rescue'
+import type { SavedPacks } from '../services/packs'
 import type { Access } from '../services/tills/access'
 import type { StatusBoard } from '../terminal/status'
 
@@ -33,6 +34,7 @@ export interface Standstill {
   checkManager(given: { username: string; password: string }): Promise<void>
   takeOver(by: string): Promise<void>
   restorer(): Promise<Restorer>
+  packs: SavedPacks
 }
 
 export interface RouterOptions {

@@ -2,8 +2,9 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { House } from '#shared/computers/house'
 import { Refusal } from '#shared/contract/refusals'
+import { isDown } from '#shared/packs/pack'
 import { requireKeeper } from '../keeper'
-import type { Base, Implemented } from './base'
+import { type Base, type Implemented, signedInAs } from './base'
 import type { Page } from './page'
 import type { RouterOptions } from './services'
 
@@ -20,7 +21,13 @@ export const isUnlocked = (page: Page, { standstill }: RouterOptions): boolean =
 
 export function standstillRoutes(base: Base, options: RouterOptions): Implemented<'standstill'> {
   const keeper = () => requireKeeper(options.standstill.keeper())
+  const packsFor = (context: Parameters<typeof signedInAs>[0]) => {
+    if (!isDown(options.status.current, options.standstill.house())) signedInAs(context, 'cashier')
+    return options.standstill.packs
+  }
   return base.standstill.router({
+    packs: base.standstill.packs.handler(({ context }) => packsFor(context).list()),
+    pack: base.standstill.pack.handler(({ context, input }) => packsFor(context).document(input)),
     house: base.standstill.house.handler(async function* ({ signal }) {
       for (
         let told: House | undefined;

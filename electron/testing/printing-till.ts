@@ -4,6 +4,7 @@ import type { PaperDesk } from '#shared/paper/contract'
 import type { PrinterSettings } from '#shared/paper/printer'
 import { keyspace } from '../keyspace'
 import { verifyTicket } from '../services/codes/tickets/signature'
+import { type Clock, systemClock } from '../terminal/clock'
 import { startApp, type TestApp } from './app'
 import { type FakePrinter, type Make, type Sheet, startFakePrinter } from './fake-printer'
 import { openSmallHouse, smallHouse } from './house'
@@ -34,12 +35,13 @@ export interface PrintingTill extends AsyncDisposable {
 export async function startPrintingTill(
   more: Partial<PrinterSettings> = {},
   make: Make = {},
+  clock: Clock = systemClock,
 ): Promise<PrintingTill> {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()
   await openSmallHouse(cluster.connection(namespace), 600)
   const printer = await startFakePrinter(make)
-  const app = await startApp(cluster, { namespace })
+  const app = await startApp(cluster, { namespace, clock })
   const page = app.page()
   await page.session.setUp({ ...admin, operationId: newId() })
   await page.paper.setPrinter({ operationId: newId(), printer: settingsFor(printer.port, more) })

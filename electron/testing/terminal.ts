@@ -8,6 +8,7 @@ import { createReplica } from '../replica'
 import { leftOrdersCapability } from '../services/audience'
 import { cardsCapability } from '../services/cards'
 import { paperCapability } from '../services/paper'
+import { pickUpsCapability } from '../services/pick-ups'
 import type { Approved } from '../services/selling/seller'
 import { createBook } from '../terminal/book'
 import { type Clock, systemClock } from '../terminal/clock'
@@ -20,13 +21,13 @@ import { smallHouse } from './house'
 import { quietLog } from './log'
 
 /** Printer and card terminal need an enrolled till. Their tests start the whole application (`app.ts`). */
-const withDevices: unknown[] = [paperCapability, cardsCapability, leftOrdersCapability]
+const withDevices: unknown[] = [paperCapability, cardsCapability, leftOrdersCapability, pickUpsCapability]
 const withoutDevices = floors.map(floor =>
   floor.filter(one => !withDevices.includes(one)),
 ) as unknown as typeof floors
 
 export interface TestTerminal
-  extends Omit<TrainingServices, 'paper' | 'cardTerminal' | 'leftOrders' | 'routes'>,
+  extends Omit<TrainingServices, 'paper' | 'cardTerminal' | 'leftOrders' | 'pickUps' | 'routes'>,
     AsyncDisposable {
   readonly id: string
   /** A manager, who approves their own steps. */

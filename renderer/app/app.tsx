@@ -1,6 +1,7 @@
 import { CSPProvider } from '@base-ui/react/csp-provider'
 import { Router } from 'wouter'
 import type { TerminalStatus } from '#shared/base/system-contract'
+import { isDown } from '#shared/packs/pack'
 import { Features } from '../declared/features'
 import { useStandstill } from '../features/computers/standstill/use-standstill'
 import { SignInScreen } from '../features/users/sign-in/sign-in-screen'
@@ -61,6 +62,14 @@ const RepairScreen = loadedLater(
 
 const ClosingQuestion = loadedLater('ClosingQuestion', () => import('./closing/closing-question'), Nothing)
 
+const SavedPacks = loadedLater('SavedPacks', () => import('../features/packs/saved-packs'), Nothing)
+
+/** Stands over whichever screen the till shows while it is without its cluster. */
+function WhileDown() {
+  const house = useComputers(state => state.house)
+  return useTerminal(state => isDown(state.status, house)) && <SavedPacks />
+}
+
 /** A page in a training shows nothing before its mark has loaded. */
 const TrainingFrame = loadedLater(
   'TrainingFrame',
@@ -75,7 +84,10 @@ export function App() {
     <CSPProvider disableStyleElements>
       <Router hook={useHashAddress}>
         <Features value={features}>
-          <ErrorBoundary>{trainingId ? <TrainingFrame>{page}</TrainingFrame> : page}</ErrorBoundary>
+          <ErrorBoundary>
+            {trainingId ? <TrainingFrame>{page}</TrainingFrame> : page}
+            {!trainingId && <WhileDown />}
+          </ErrorBoundary>
         </Features>
       </Router>
     </CSPProvider>

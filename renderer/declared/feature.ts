@@ -71,8 +71,8 @@ export interface EveningTopic extends Placed {
   Component: ComponentType<{ event: EventSummary }>
 }
 
-/** Where a part stands: above or under the top bar, in a corner, on the counter, or as a card of the settings. */
-export type SlotName = 'top' | 'strips' | 'corner' | 'counter-top' | 'counter-list' | 'settings'
+/** Where a part stands: above or under the top bar, in a corner, on the counter or an order's page, or as a card of the settings. */
+export type SlotName = 'top' | 'strips' | 'corner' | 'counter-top' | 'counter-list' | 'order' | 'settings'
 
 export interface Part extends Shown {
   slot: SlotName

@@ -1,6 +1,8 @@
 import { usualAudienceRules } from '#shared/audience/audience'
 import type { ReportQuestion } from '#shared/reports/contract'
 import { houseOf, leader } from '../features/computers/example-houses'
+import { packAnswers } from '../features/packs/examples'
+import { pickUpAnswers } from '../features/pick-ups/examples'
 import recorded from './recorded.json?raw'
 import { type Recording, recordedAt } from './recording'
 import type { State } from './state'
@@ -38,6 +40,8 @@ export function answersIn(state: State): Record<string, unknown> {
     'mail.server': { server: null },
     'mail.ofOrder': { hasServer: true, messages: [], count: 0 },
     'audienceDesk.rules': usualAudienceRules,
+    ...pickUpAnswers,
+    ...packAnswers,
     'signing.device': { device: null },
     'notifications.inbox': { notifications: [] },
     'notifications.subscriptions': { subscriptions: [] },

@@ -64,8 +64,8 @@ function followBasket({ useTill, places, quoting, devicePayments, currentBasket,
       if (now.vouchers !== before.vouchers || now.basketId !== before.basketId) void quoting.renew()
       // Vouchers and the buyer must not carry over to the next customer.
       const hasLeft = isTillInUse(before) && !isTillInUse(now)
-      if (hasLeft && (now.vouchers.length > 0 || now.buyer || now.language))
-        useTill.setState({ vouchers: [], buyer: undefined, language: undefined })
+      if (hasLeft && (now.vouchers.length > 0 || now.buyer || now.language || now.collector))
+        useTill.setState({ vouchers: [], buyer: undefined, language: undefined, collector: undefined })
     }),
   ]
 }

@@ -4,6 +4,7 @@ import { id, newId } from '#shared/base/ids'
 import { type Language, language } from '#shared/base/language'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
+import { type Collector, collector } from '#shared/selling/contract'
 import { type Undo, undone } from './after-sale/undone'
 import { devicePayment, lastWord } from './payment/device-payment'
 import { attempt, type LastSale, lastSale, openSale, type Sale } from './payment/sale'
@@ -36,6 +37,8 @@ export interface TillState {
   buyer: { username: string; name: string; accessNeeds?: string | undefined } | undefined
   /** The language of this customer's tickets, unless it is the house's. */
   language: Language | undefined
+  /** Set if the customer pays now, and the tickets are collected later. */
+  collector: Collector | undefined
   /** The undo of the last sale, pending or done. */
   undo: Undo | undefined
 }
@@ -52,6 +55,7 @@ export const emptyTill: TillState = {
   vouchers: [],
   buyer: undefined,
   language: undefined,
+  collector: undefined,
   undo: undefined,
 }
 
@@ -67,6 +71,7 @@ const remembered = z.object({
   vouchers: z.array(id).default([]),
   buyer: z.object({ username: z.string(), name: z.string(), accessNeeds: z.string().optional() }).optional(),
   language: language.optional(),
+  collector: collector.optional(),
   device: devicePayment.optional(),
   word: lastWord.optional(),
   undo: undone.optional(),
@@ -88,7 +93,7 @@ export function createTillStore(memory: TillMemory) {
 export type TillStore = ReturnType<typeof createTillStore>
 
 function toRemember(state: TillState): z.input<typeof remembered> {
-  const { basketId, orderId, picks, goods, lastSale, vouchers, buyer, language, undo } = state
+  const { basketId, orderId, picks, goods, lastSale, vouchers, buyer, language, collector, undo } = state
   const kept = {
     basketId,
     orderId,
@@ -98,6 +103,7 @@ function toRemember(state: TillState): z.input<typeof remembered> {
     vouchers: [...vouchers],
     buyer,
     language,
+    collector,
     ...moneyOf(state),
   }
   // An unconfirmed undo is not stored: after a reload the cashier starts it again.
@@ -124,7 +130,8 @@ function moneyOf({ sale }: TillState): Partial<z.input<typeof remembered>> {
 function recall(memory: TillMemory): TillState {
   const kept = recalled(memory, storageName, remembered)
   if (!kept) return emptyTill
-  const { basketId, orderId, picks, goods, lastSale, vouchers, buyer, language, undo, ...money } = kept
+  const { basketId, orderId, picks, goods, lastSale, vouchers, buyer, language, collector, undo, ...money } =
+    kept
   return {
     ...emptyTill,
     basketId,
@@ -135,6 +142,7 @@ function recall(memory: TillMemory): TillState {
     vouchers,
     buyer,
     language,
+    collector,
     undo,
     sale: saleOf(money),
   }
@@ -184,6 +192,7 @@ export const nextCustomer = {
   vouchers: [],
   buyer: undefined,
   language: undefined,
+  collector: undefined,
 }
 
 /** Reads `name` from `memory`. Drops a value that this version cannot parse: the terminal settles its own orders. */

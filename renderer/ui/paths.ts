@@ -11,7 +11,7 @@ export const tonightPath = (eventId: string, topic?: string) =>
 export const orderPath = (orderId: string) => `/orders/${encodeURIComponent(orderId)}`
 
 /** Navigating to an order with these options opens an act's form. */
-export const withForm = (form: 'settle') => ({ state: { form } })
+export const withForm = (form: 'settle' | 'collect') => ({ state: { form } })
 
 /** The form that the navigation to this page has asked for. */
 export const askedForm = (): Parameters<typeof withForm>[0] | undefined => history.state?.form

@@ -2,6 +2,7 @@ import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
+import { savedPacksContract } from '../packs/contract'
 import { house } from './house'
 
 const id = z.string().max(100)
@@ -43,4 +44,5 @@ export const standstillContract = {
     .errors(refusing('SIGN_IN_PAUSED')),
   /** Makes this computer the main one. Answers when its node leads. */
   takeOver: decides.output(done),
+  ...savedPacksContract,
 }

@@ -7,6 +7,8 @@ import { drawerActions } from '../drawers/actions'
 import { eventActions } from '../events/actions'
 import { hallActions } from '../halls/actions'
 import { orderActions } from '../orders/actions'
+import { packActions } from '../packs/actions'
+import { pickUpActions } from '../pick-ups/actions'
 import { placeActions } from '../selling/actions'
 import { houseActions } from '../settings/actions'
 
@@ -24,6 +26,8 @@ export const actions = {
   ...customerActions,
   ...houseActions,
   ...drawerActions,
+  ...pickUpActions,
+  ...packActions,
   ...clusterActions,
   ...computersActions,
   ...apiActions,

@@ -12,6 +12,7 @@ const sale = onOrder.extend({
   currency: text,
   tickets: number,
   invoice: text.optional(),
+  isForCollection: z.boolean().optional(),
   lastWord: lastWord.optional(),
   insteadOf: paymentMethod.optional(),
 })

@@ -260,6 +260,10 @@ export const order = z.looseObject({
   /** The name that the cashier was given for collection; not a registered customer. */
   customerName: z.string().max(80).optional(),
   customerPhone: z.string().max(40).optional(),
+  /** Its tickets were not printed with the sale: somebody will collect them. */
+  isForCollection: z.boolean().optional(),
+  /** The number of the blank ticket that was written out for it while the system was down. */
+  blank: z.number().int().optional(),
   /** What a cashier has noted for the other cashiers. */
   note: z.string().max(500).optional(),
   /** The number of the reservation from which these tickets were split off. */

@@ -1,8 +1,13 @@
+import { z } from 'zod'
 import { none } from '../base/refusal-data'
 
 /** Printing and e-mail. */
 export const paperRefusals = {
   NO_PRINTER: { status: 409, data: none },
+  /** The blank ticket was typed in before, and became the order `number`. */
+  BLANK_ENTERED: { status: 409, data: z.looseObject({ blank: z.number(), number: z.string() }) },
+  /** No pack of this performance has a blank ticket with that number. */
+  BLANK_UNKNOWN: { status: 404, data: z.looseObject({ blank: z.number() }) },
   /** This till signs no tickets until an admin generates a new key for it. */
   TICKET_KEY_REVOKED: { status: 409, data: none },
   /** Neither the order's buyer nor an earlier message gives an address. */

@@ -6,7 +6,7 @@ import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { buyerName } from '../orders/find-orders'
 import { goodsLine } from '../orders/order'
-import { basket } from './contract'
+import { basket, collector } from './contract'
 
 /** A one-line summary of the main part of a basket: how many of which tickets. */
 const placesOf = z.looseObject({
@@ -52,6 +52,7 @@ export const entered = z.object({
   vouchers: z.array(id).max(100).optional(),
   buyer: z.string().max(200).optional(),
   language: language.optional(),
+  collector: collector.optional(),
 })
 
 /** What happens to a basket between its first place and its sale. */

@@ -98,6 +98,13 @@ const cannotPay = refusing(
   'LIMIT_EXCEEDED',
 )
 
+/** Who will collect an order. Without a name it is the buyer. */
+export const collector = z.strictObject({
+  customerName: z.string().trim().min(1).max(80).optional(),
+  customerPhone: phoneNumber.optional(),
+})
+export type Collector = z.infer<typeof collector>
+
 /** The input that turns a basket into an order. */
 const fromBasket = z.strictObject({
   basketId: id,
@@ -111,6 +118,12 @@ const fromBasket = z.strictObject({
   vouchers: z.array(nameId).max(5).optional(),
   /** A supervisor's approval of complimentary tickets, `about` the order. */
   approval: approval.optional(),
+})
+
+/** With a `collector`, the sale prints no tickets: they wait among the pick-ups. */
+const paidBasket = fromBasket.extend({
+  payments: z.array(tender).min(1).max(10),
+  collector: collector.optional(),
 })
 
 /** A completed sale: the stored order, and the change to hand back. */
@@ -225,18 +238,12 @@ export const sellingContract = {
     .errors(refusing('VOUCHER_UNUSABLE', 'HOLD_EXPIRED', 'BASKET_CHANGED', 'BASKET_TAKEN', 'NOT_ON_SALE')),
   /** Sells a basket. The prices are those of the hold. */
   commit: writesStep('sale')
-    .input(fromBasket.extend({ payments: z.array(tender).min(1).max(10) }))
+    .input(paidBasket)
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE') }),
   /** Reserves a basket's places until a given time, for a customer to pay and collect later. */
   reserve: writesStep('sale')
-    .input(
-      fromBasket.extend({
-        until: instant,
-        customerName: z.string().trim().min(1).max(80).optional(),
-        customerPhone: phoneNumber.optional(),
-      }),
-    )
+    .input(fromBasket.extend({ until: instant, ...collector.shape }))
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE', 'IN_THE_PAST') }),
   /**
@@ -252,7 +259,7 @@ export const sellingContract = {
    * outcome, however long that takes. Gift cards among the payments are debited now.
    */
   beginPayment: writesStep('sale')
-    .input(fromBasket.extend({ payments: z.array(tender).min(1).max(10) }))
+    .input(paidBasket)
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE') }),
   /** Sells places in one step, without holding them first. Refused unless the total is `expectedMinor`. */

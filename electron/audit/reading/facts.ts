@@ -186,6 +186,8 @@ export interface Facts {
   purchases: Map<string, string>
   /** The ids of the orders that windows have left to the counter. */
   leftOrders: string[]
+  /** The id of the order that each envelope and each blank ticket names, by key. */
+  papers: Map<string, string>
   /** By code. */
   vouchers: Map<string, { uses: number; maxUses: number | undefined }>
   gifts: Map<string, { balanceMinor: number; issuedMinor: number; soldIn: string | undefined }>
@@ -258,6 +260,7 @@ export function noFacts(): Facts {
     keptInvoices: new Map(),
     purchases: new Map(),
     leftOrders: [],
+    papers: new Map(),
     vouchers: new Map(),
     gifts: new Map(),
     giftsSold: [],

@@ -42,6 +42,9 @@ export const sellingNotes: NamedNote[] = [
     if (why) facts.leftOrders.push(orderId)
   }),
 
+  noteOf(keyspace.envelope, ({ key, value }, { facts }) => void facts.papers.set(key, value.orderId)),
+  noteOf(keyspace.blank, ({ key, value }, { facts }) => void facts.papers.set(key, value.orderId)),
+
   noteOf(keyspace.basket, ({ key, value: { lines, currency }, leaseId }, book) => {
     const keeps = lines.map(line => lineOf(line, book))
     const byHand = byHandOf(lines)

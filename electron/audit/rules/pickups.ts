@@ -12,4 +12,12 @@ const pickupOrder: Rule<Facts> = {
   },
 }
 
-export const pickupRules = [pickupOrder]
+const paperOrder: Rule<Facts> = {
+  name: 'paper-order',
+  *findings({ orders, papers }) {
+    for (const [key, orderId] of papers)
+      if (!orders.has(keyspace.order.key(orderId))) yield { keys: [key], detail: coded.finding.noSuchOrder() }
+  },
+}
+
+export const pickupRules = [pickupOrder, paperOrder]

@@ -5,7 +5,7 @@ import { keepWindow } from './keep-window'
 import { createLeftOrders } from './left-orders'
 import type { AudienceParts } from './parts'
 
-export { wasHandedOut } from './pickups'
+export { handOut, wasHandedOut } from './pickups'
 
 /** What the staff have to do with the audience's window. */
 export const leftOrdersCapability = capability({

@@ -2,17 +2,23 @@ import { keptIn } from '../../data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Drawers } from '../drawers'
+import type { Orders } from '../orders'
 import type { Selling } from '../selling'
 import type { Signing } from '../signing'
 import { createPaper } from './service'
 import type { SystemPrinters } from './system/host'
 
+export { type Bundle, bundlePdf } from './bundles'
+export { paperHouse } from './documents/house'
+export { whereabouts } from './documents/places'
+export { wordingOf } from './documents/wording'
 export type { Paper } from './service'
 export type { SystemPrinters } from './system/host'
 
 type Needs = {
   selling: Selling
   drawers: Drawers
+  orders: Orders
   signing: Signing
   /** The printers that the system lists, where the host can print on them. */
   printers?: SystemPrinters | undefined

@@ -4,11 +4,13 @@ import { cutTornLine, linesOf, openJournalFile } from '../../files/journal-file'
 import { writeWhole } from '../../files/write-whole'
 import type { Log } from '../../logging/log'
 
-/** A print job for an order. Its pieces of paper are the tickets for these places, the gift cards, then the receipt. */
+/** A print job for an order. Its pieces of paper are a header slip, the tickets for these places, the gift cards, then the receipt. */
 export interface StoredJob {
   jobId: string
   orderId: string
   number: string
+  /** A slip with the guest's name comes first. */
+  hasHeader?: boolean
   /** With the issue each was printed at. */
   places: (Place & { issue?: number })[]
   /** Positions in the order's goods. */
@@ -59,8 +61,8 @@ export interface PrintJournal {
   close(): Promise<void>
 }
 
-export const piecesOf = ({ places, gifts = [], receipt }: StoredJob) =>
-  places.length + gifts.length + (receipt ? 1 : 0)
+export const piecesOf = ({ hasHeader, places, gifts = [], receipt }: StoredJob) =>
+  (hasHeader ? 1 : 0) + places.length + gifts.length + (receipt ? 1 : 0)
 
 /** Whether the job is fully printed or dismissed. */
 export const isDone = ({ job, printed, dismissed }: JobRecord) => dismissed || printed >= piecesOf(job)

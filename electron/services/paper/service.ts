@@ -14,8 +14,9 @@ import { instantOf } from '../../terminal/clock'
 import type { Kept } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { revokeTicketKey, ticketKeysOf } from '../codes'
-import { readOrder } from '../orders'
+import { type Orders, readOrder } from '../orders'
 import type { DoneStep } from '../selling'
+import { type Bundle, printBundle } from './bundles'
 import { openTerminalKey } from './code/terminal-key'
 import { type Documents, documentsOf } from './documents'
 import { headedPaper } from './documents/drawer'
@@ -25,6 +26,7 @@ import { wasOut } from './drawer-job'
 import { createDrawerPapers, type DrawerPapers, type DrawerSources } from './drawer-papers'
 import { loadCanvas } from './drawing/canvas'
 import { ticketsPdf } from './drawing/pdf'
+import { type EnvelopeJob, queueEnvelope } from './envelopes'
 import { printNow, printSlipNow } from './for-guests'
 import { openPrintJournal, piecesOf } from './journal'
 import { jobOf } from './order-job'
@@ -37,7 +39,7 @@ import type { SystemPrinters } from './system/host'
 
 /** Everything a terminal puts on paper. Nothing here decides what was sold: it prints what orders say. */
 export interface Paper
-  extends Pick<Documents, 'pdf' | 'sheets' | 'codedTickets'>,
+  extends Pick<Documents, 'pdf' | 'sheets' | 'codedTickets' | 'envelopesPdf'>,
     DrawerPapers,
     Service<'paper', 'printReceipt' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket' | 'systemPrinters'>,
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
@@ -57,6 +59,11 @@ export interface Paper
   printReservation(order: Order, code: string): Promise<boolean>
   /** Prints a receipt that another device has laid out. @returns whether it came out */
   printLines(lines: readonly string[]): Promise<boolean>
+  printsTickets(): boolean
+  /** Prints all tickets of an order, once for each `jobId`. A job that has stopped goes on. */
+  printEnvelope(order: Order, job: { jobId: string; hasHeader: boolean }): Promise<EnvelopeJob>
+  /** @returns whether all of it came out */
+  printBundle(bundle: Bundle): Promise<boolean>
   /** Queries the printer's status. */
   look(): Promise<PrinterView>
   /** Prints something on each printer. @throws Refusal `NO_PRINTER` */
@@ -72,6 +79,7 @@ export interface PaperOptions extends TerminalParts {
   ticketKey: Kept<string>
   drawers: DrawerSources
   signing: Signatures
+  orders: Pick<Orders, 'partiesAt'>
   printers?: SystemPrinters | undefined
 }
 
@@ -131,7 +139,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       return piece >= 0 && (piece < sent || !dismissed)
     })
   const saleOf = (order: Order, { printsTickets, printsReceipt }: Printing) =>
-    jobOf(options, order, printsTickets ? keptLines(order) : [], {
+    jobOf(options, order, printsTickets && !order.isForCollection ? keptLines(order) : [], {
       jobId: `${order.orderId}.sale`,
       gifts: printsTickets ? giftsOf(order) : [],
       receipt: printsReceipt,
@@ -174,10 +182,10 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
       spool.add(job, { kick, order }).catch((error: unknown) => notPrinted(order, error))
   }
   const sold = (order: Order) => {
-    if (!hasValidTickets(order)) return
+    if (!hasValidTickets(order) || order.blank) return
     byItself(order, {
       jobId: `${order.orderId}.sale`,
-      lines: keptLines(order),
+      lines: order.isForCollection ? [] : keptLines(order),
       gifts: giftsOf(order),
       receipt: true,
       movesCash: order.payments.some(
@@ -194,6 +202,14 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     desk,
     pdf: documents.pdf,
     sheets: documents.sheets,
+    envelopesPdf: documents.envelopesPdf,
+    printsTickets: () => hasTicketPrinter(settings.current),
+    printEnvelope: (order, job) =>
+      queueEnvelope(
+        { spool, journal, desk },
+        { ...jobOf(options, order, keptLines(order), { receipt: false }), ...job },
+      ),
+    printBundle: bundle => printBundle(spool, settings.current, bundle),
     codedTickets: documents.codedTickets,
     after({ order, operationId, isUnattended, swapped }) {
       if (isUnattended) return
@@ -211,7 +227,7 @@ export async function createPaper(options: PaperOptions): Promise<Paper> {
     },
     async recovered(order) {
       const printing = settings.current
-      if (!printing || !hasValidTickets(order)) return
+      if (!printing || !hasValidTickets(order) || order.blank) return
       const job = saleOf(order, printing)
       if (piecesOf(job) > 0 && !journal.jobs.has(job.jobId)) await spool.ask(job)
     },

@@ -38,7 +38,7 @@ export interface Spool {
    * @param dropAt gives it up if it has not come out by then
    * @returns whether it came out
    */
-  slip(piece: Piece, dropAt?: AbortSignal): Promise<boolean>
+  slip(pieces: Piece | Piece[], dropAt?: AbortSignal): Promise<boolean>
   /** Prints the job's unconfirmed pieces. @throws Refusal `NOT_FOUND` */
   retry(jobId: string): Promise<void>
   /** Drops the rest of the job. @throws Refusal `NOT_FOUND` */
@@ -214,11 +214,11 @@ export function createSpool(options: {
       // Asking the system costs no paper, and shows a wrong choice at once.
       if (settings()?.systemPrinter) void inTurn(printer.look)
     },
-    slip: (piece, dropAt) =>
+    slip: (pieces, dropAt) =>
       inTurn(async () => {
         const signal = dropAt ? AbortSignal.any([closing.signal, dropAt]) : closing.signal
         try {
-          await printer.print([piece], {
+          await printer.print([pieces].flat(), {
             signal,
             delayed(delay) {
               if (slipDelay === delay) return

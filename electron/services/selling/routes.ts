@@ -23,10 +23,10 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
   return {
     selling: {
       ...selling,
-      commit: withGoods(settings, selling.commit),
+      commit: withCollector(settings, withGoods(settings, selling.commit)),
       reserve: withGoods(settings, selling.reserve),
       invoice: withGoods(settings, selling.invoice),
-      beginPayment: withGoods(settings, selling.beginPayment),
+      beginPayment: withCollector(settings, withGoods(settings, selling.beginPayment)),
       sellGoods: withGoods(settings, selling.sellGoods),
       baskets: (_, signal) => selling.till.follow(undefined, signal),
       async hold(by, input) {
@@ -55,9 +55,9 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
       putAside: (by, input) => withGoods(settings, baskets.putAside)(by, input).then(view),
       async recall(by, input) {
         const own = await baskets.recall(by, input)
-        const { goods, entered: { vouchers, language, buyer } = {} } = own.stored
+        const { goods, entered: { vouchers, language, buyer, collector } = {} } = own.stored
         const named = buyer === undefined ? undefined : await buyerNamed(connection, buyer)
-        return { ...view(own), goods, vouchers, language, buyer: named }
+        return { ...view(own), goods, vouchers, language, collector, buyer: named }
       },
     },
     blocks: {
@@ -103,6 +103,15 @@ const withGoods =
     if (sale.goods) await settings.raiseFor(by, 'goods')
     return sell(by, sale)
   }
+
+/** An older till would not know that such a sale's tickets are still to be handed out. */
+const withCollector =
+  <By extends Actor, Sale extends { collector?: unknown }, Sold>(
+    settings: Settings,
+    sell: (by: By, sale: Sale) => Promise<Sold>,
+  ) =>
+  (by: By, sale: Sale) =>
+    (sale.collector ? onceSwitchedOn(settings, sell) : sell)(by, sale)
 
 /** Where the till does not drive its card terminal, money for a card is due until the cashier has keyed it in. */
 const givingBack =

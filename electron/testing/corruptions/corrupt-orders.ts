@@ -128,6 +128,19 @@ export const corruptOrders: NamedCorruption[] = [
     },
   ],
   [
+    'an envelope and a blank ticket without their order',
+    () => ({
+      plant: [
+        put(
+          'blank:recital:101',
+          keyspace.blank.encode({ orderId: 'none', areaName: 'Floor', placeLabel: 'Floor' }),
+        ),
+        put('envelope:none', keyspace.envelope.encode({ orderId: 'none' })),
+      ],
+      found: ['paper-order blank:recital:101', 'paper-order envelope:none'],
+    }),
+  ],
+  [
     'a purchase that is missing',
     b => ({ plant: [remove(b.purchase)], found: [`purchase-index ${b.bought} ${b.purchase}`] }),
   ],

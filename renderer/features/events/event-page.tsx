@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { Link } from 'wouter'
 import type { House } from '#shared/events/contract'
 import type { EventChoices } from '#shared/events/make-events'
 import { countSlots, slotState } from '#shared/selling/occupancy'
@@ -10,7 +11,7 @@ import { dayAndTime } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { useHelpTopic } from '../../ui/help-topic'
 import { Page } from '../../ui/page'
-import { eventsText, productionText } from '../../ui/text/later'
+import { eventsText, laterText, productionText } from '../../ui/text/later'
 import { BackLink } from '../settings/parts/back-link'
 import { SaveBar } from '../settings/parts/save-bar'
 import { draftOf, saysTheSame } from './draft'
@@ -96,6 +97,14 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
             <Button onClick={() => setAsked(true)}>{text.holders.all}</Button>
           )}
           <SaleCard house={house} />
+          {Date.parse(event.start) < Date.now() && (
+            <Link
+              href={`/manage/blanks/${encodeURIComponent(event.eventId)}`}
+              className="text-accent underline"
+            >
+              {laterText.packsText.blanks.title}
+            </Link>
+          )}
           {others.length > 0 && <ProductionCard {...{ event, others }} onChanged={reload} />}
         </div>
       }

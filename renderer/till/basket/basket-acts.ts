@@ -73,9 +73,9 @@ export function createBasketActs(options: BasketActsOptions) {
       alone(async () => {
         const basketId = await held()
         if (basketId === undefined) return
-        const { vouchers, buyer, language, goods: pieces } = till.getState()
+        const { vouchers, buyer, collector, language, goods: pieces } = till.getState()
         const goods = pieces.map(({ currency: _, ...line }) => line)
-        const entered = { vouchers: [...vouchers], buyer: buyer?.username, language }
+        const entered = { vouchers: [...vouchers], buyer: buyer?.username, language, collector }
         const newBasketId = tries.idFor(['put aside', basketId, customerName, goods, entered])
         const aside = { basketId, newBasketId, customerName, entered, ...(goods.length > 0 && { goods }) }
         const { wasLost } = await move(() => baskets.putAside(aside))
@@ -93,9 +93,9 @@ export function createBasketActs(options: BasketActsOptions) {
         )
         tries.done()
         const goods = (recalled.goods ?? []).map(line => ({ ...line, currency: recalled.currency }))
-        const { vouchers = [], buyer, language } = recalled
+        const { vouchers = [], buyer, language, collector } = recalled
         const ids = { basketId: recalled.basketId, orderId: recalled.orderId }
-        till.setState({ ...nextCustomer, ...ids, goods, vouchers, buyer, language })
+        till.setState({ ...nextCustomer, ...ids, goods, vouchers, buyer, language, collector })
         return recalled
       }),
   }

@@ -141,7 +141,7 @@ export function createPayments(options: PaymentsOptions) {
     approval: string | undefined,
   ): Promise<SaleReceipt> {
     const isCard = 'tenders' in ask && ask.tenders.some(({ method }) => method === 'card')
-    const { vouchers, buyer, language } = till.getState()
+    const { vouchers, buyer, language, collector } = till.getState()
     const pieces = till.getState().goods
     const goods = pieces.length > 0 ? wantedGoodsOf(pieces) : undefined
     if (goods && ticketCount === 0 && 'tenders' in ask)
@@ -153,7 +153,7 @@ export function createPayments(options: PaymentsOptions) {
         buyer: buyer?.username,
         language,
       })
-    if (basketId === undefined && 'tenders' in ask && !isCard && !goods && !buyer) {
+    if (basketId === undefined && 'tenders' in ask && !isCard && !goods && !buyer && !collector) {
       const wanted = wantedOf(till.getState().picks)
       const payments = [...ask.tenders]
       return selling.sellAtOnce({ orderId, wanted, expectedMinor: totalMinor, payments, approval, language })
@@ -172,8 +172,8 @@ export function createPayments(options: PaymentsOptions) {
       return selling.reserve({ ...from, ...kept })
     }
     if (ask.way === 'invoice') return selling.invoice({ ...from, to: ask.to, dueAt: ask.dueAt })
-    const payments = [...ask.tenders]
-    return isCard ? selling.beginPayment({ ...from, payments }) : selling.commit({ ...from, payments })
+    const paid = { ...from, payments: [...ask.tenders], ...(collector && { collector }) }
+    return isCard ? selling.beginPayment(paid) : selling.commit(paid)
   }
 
   /** Holds the picked places first, for the ways to pay that need a basket. */

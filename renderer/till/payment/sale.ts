@@ -147,6 +147,7 @@ export const lastSale = z.object({
   depositMinor: amountMinor.optional(),
   /** It paid a reservation or an invoice. */
   isPickUp: z.boolean().optional(),
+  isForCollection: z.boolean().optional(),
   /** It has neither tickets nor a gift card to print. */
   hasOnlyReceipt: z.boolean().optional(),
   /** A short description of the tickets, and the money that an undo would return. */
@@ -190,6 +191,7 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
     checked,
     ...(depositMinor > 0 && { depositMinor }),
     ...(order.lines.length === 0 && !hasPrintedGift(order) && { hasOnlyReceipt: true }),
+    ...(order.isForCollection && { isForCollection: true }),
     about: aboutOf(order),
     back: handedBack(payments),
   }

@@ -88,6 +88,8 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   NO_PRINTER: {},
   TICKET_KEY_REVOKED: {},
   NO_MAIL_ADDRESS: {},
+  BLANK_ENTERED: { blank: 101, number: 'T01-000007' },
+  BLANK_UNKNOWN: { blank: 901 },
   MAIL_PASSWORD_NEEDED: {},
   STORAGE_FULL: {},
   CLUSTER_REFUSED: { why: 'not-allowed' },

@@ -21,6 +21,8 @@ export interface Visit {
   discounts: Order['discounts']
   /** `notes` is which of the likely sums they hand over, from 0 to below 1. */
   pays: { method: 'cash'; notes: number } | { method: 'card'; cardLastFour: string }
+  /** They have paid by telephone, and will collect their tickets. */
+  collects?: boolean
   /** They pay nothing yet. */
   reserves?: { until: string; customerName: string; customerPhone: string }
 }
@@ -40,7 +42,10 @@ export function sale(visit: Visit): Happening {
     at,
     happen(office) {
       const { state } = office.booksOf(terminalId)
-      const { order, ledger } = numbered({ ...made, ...bought }, state)
+      const { order, ledger } = numbered(
+        { ...made, ...bought, ...(visit.collects && { collector: {} }) },
+        state,
+      )
       Object.assign(state, ledger)
       const detail = { number: order.number, totalMinor: order.totalMinor, currency, tickets: lines.length }
       const after = { ...order, ...(state.shift && { shift: state.shift }) }

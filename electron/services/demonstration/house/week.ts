@@ -28,6 +28,7 @@ export function lastWeeksTrade(week: Week): Happening[] {
   const fromMs = week.calendar.openedDaysAgo(demoWeek.days)
   const steps = [refunded(week), exchanged(week)]
   reserve(week)
+  leaveForCollection(week)
   const plain = [...week.audiences.values()]
     .flatMap(({ visits }) => visits)
     .filter(({ atMs, buyer, reserves }) => atMs >= fromMs && !buyer && !reserves)
@@ -48,6 +49,13 @@ function reserve(week: Week): void {
     const visit = visits.findLast(({ buyer }) => !buyer)
     if (visit && Date.parse(until) > week.nowMs) visit.reserves = { until, customerName, customerPhone }
   }
+}
+
+/** Of each performance, the last few customers who paid by card did so by telephone. */
+function leaveForCollection({ audiences }: Week): void {
+  for (const { visits } of audiences.values())
+    for (const visit of visits.filter(({ buyer, pays }) => buyer && pays.method === 'card').slice(-6))
+      visit.collects = true
 }
 
 function refunded(week: Week): Happening {

@@ -11,6 +11,8 @@ export interface HeadedPaper extends DrawerPaper {
   issuer: string[]
   /** The word that marks a copy. */
   copy?: string
+  /** It takes more pages instead of smaller letters. */
+  keepsSize?: boolean
 }
 
 export async function headedPaper(

@@ -4,10 +4,11 @@ import { hasValidTickets } from '#shared/orders/order-states'
 import type { PaperHouse } from './house'
 import { wordingOf } from './wording'
 
-/** The text of a gift card. */
+/** The text of a gift card, or of a header slip, which has the same layout. */
 export interface GiftPaper {
   house: PaperHouse
   title: string
+  /** It stands in the largest letters. */
   amount: string
   /** What pays with it, for a scanner and for typing. */
   code: string

@@ -11,7 +11,7 @@ import type { Connection } from '../../../cluster/model'
 import { type Replica, withEventsNow } from '../../../replica'
 import type { Book } from '../../../terminal/book'
 import type { Signer } from '../../codes'
-import { readOrder } from '../../orders'
+import { type Orders, readOrder } from '../../orders'
 import { billPdf, ticketsPdf } from '../drawing/pdf'
 import type { StoredJob } from '../journal'
 import type { Printable } from '../printable'
@@ -19,6 +19,7 @@ import type { OfRefund } from '../receipt-copies'
 import { asServed } from './as-served'
 import { type BillPaper, invoicePaper, receiptPaper } from './bill'
 import { giftPaper, giftsOf } from './gift'
+import { headerPaper } from './header'
 import { type PaperHouse, paperHouse } from './house'
 import { refundPaper } from './refund'
 import { receiptSignatures, type Signatures } from './signatures'
@@ -35,6 +36,8 @@ export interface Documents extends Service<'paper', 'sheets'> {
   piece(job: StoredJob, piece: number, order: Order): Promise<Printable | undefined>
   /** A guest's reservation, in their language, with the code that collects it. */
   reservation(order: Order, code: string): Printable
+  /** For each order a header slip and its tickets, three on an A4 page. @throws Refusal as `ticketsOf` */
+  envelopesPdf(orders: readonly Order[]): Promise<Buffer>
   testPage(): Printable
   /** A ticket that admits nobody. */
   testTicket(now: string): TicketPaper
@@ -52,6 +55,7 @@ export function documentsOf(options: {
   replica: Replica
   book: Pick<Book, 'version'>
   signing: Signatures
+  orders: Pick<Orders, 'partiesAt'>
   /** @throws Refusal `TICKET_KEY_REVOKED` */
   signer(): Signer
   /** Whether the order's receipt has to be marked as a copy. */
@@ -115,14 +119,28 @@ export function documentsOf(options: {
     if (missing.length > 0) throw new Refusal('NOT_ITS_TICKETS', { number: order.number, places: missing })
     return found.filter(line => line !== undefined)
   }
+  const headerOf = async (order: Order) => {
+    const [party] = await options.orders.partiesAt(order.lines[0]?.eventId ?? '', [order.orderId])
+    return headerPaper(withEventsNow(replica.state, order), party?.name, houseOf(order))
+  }
   return {
     ticketsOf,
+    async envelopesPdf(orders) {
+      const papers = []
+      for (const order of orders) {
+        const paid = paidPricesMinor(order)
+        papers.push(await headerOf(order), ...ticketsOf(order).map(line => ticketOf(order, line, paid)))
+      }
+      return ticketsPdf(papers, true)
+    },
     codedTickets(order) {
       const paid = paidPricesMinor(order)
       const lines = ticketsOf(withEventsNow(replica.state, order))
       return lines.map(line => ({ ...line, code: ticketOf(order, line, paid).code }))
     },
-    async piece({ places, gifts, isRefund, receiptNumber }, piece, order) {
+    async piece({ hasHeader, places, gifts, isRefund, receiptNumber }, position, order) {
+      const piece = hasHeader ? position - 1 : position
+      if (piece < 0) return { is: 'gift', paper: await headerOf(order) }
       const place = places[piece]
       const gift = gifts?.[piece - places.length]
       if (gift !== undefined)

@@ -50,7 +50,8 @@ export function drawDrawerPaper(nextPage: () => Pen, paper: HeadedPaper): void {
   let page = 1
   let pen = beginPage(nextPage(), paper, page)
   const top = drawHead(pen, paper)
-  const layout = layouts.find(own => place(pen, paper, top, own).at(-1)?.page === 1) ?? layouts[2]
+  const layout =
+    layouts.find(own => paper.keepsSize || place(pen, paper, top, own).at(-1)?.page === 1) ?? layouts[2]
   const placed = place(pen, paper, top, layout)
   const lowest = Math.max(top, ...placed.flatMap(own => (own.page === 1 ? own.y + lead : [])))
   for (const [n, signer] of paper.signers.entries()) {

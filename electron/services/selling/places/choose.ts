@@ -142,6 +142,13 @@ function once(lines: readonly TicketLine[], line: TicketLine): TicketLine {
   return line
 }
 
+/** The ticket for a place, whether or not it is on sale now. @throws Refusal `NOT_FOUND` */
+export function ticketAt(state: ReplicaState, want: Wanted & { pick: 'slot' }) {
+  const { house, event, type } = find(state, want)
+  const place = oneSlot(state, house, type.value, want)
+  return { event, type, line: ticket(event, type.value, want.priceType, place, freeToAll(state)) }
+}
+
 function find(state: ReplicaState, want: Wanted) {
   const house = state.houses.get(want.eventId)
   const event = house?.event?.value

@@ -12,6 +12,7 @@ import { discounted } from '../changes/vouchers'
 import { dealOfSale } from '../journal/deals'
 import type { Approved } from '../seller'
 import { createSellAtOnce } from './at-once'
+import { type BlankSale, sellBlank } from './blank'
 import { goodsOf } from './goods'
 import { createOrderMaker } from './make-order'
 import { commitTxn, type Making, type Sale } from './order-transactions'
@@ -29,6 +30,8 @@ export interface Sales
       Approved
     >,
     Service<'orders', 'splitReservation', Approved> {
+  /** Books a ticket that was sold on paper. */
+  sellBlank(seller: Approved, sale: BlankSale): Promise<SaleReceipt>
   /** A sale's definite outcome: the order, or undefined once it can never be made. */
   settle(orderId: string): Promise<SaleReceipt | undefined>
 }
@@ -68,7 +71,7 @@ export function createSales(options: SalesOptions): Sales {
     input: Omit<Input<'selling', 'commit'>, 'payments'>,
     making: Making,
   ): Promise<SaleReceipt> => {
-    const { basketId, orderId, buyer, language } = input
+    const { basketId, orderId, buyer, language, collector } = input
     return orders
       .once(
         orderId,
@@ -76,7 +79,7 @@ export function createSales(options: SalesOptions): Sales {
           baskets.withBasket(basketId, async basket => {
             const { lines, currency, openedAt: startedAt } = basket.stored
             requirePricesMet(lines)
-            const what = { lines, currency, startedAt, buyer, language, making }
+            const what = { lines, currency, startedAt, buyer, language, collector, making }
             let beside = await besides(input, what)
             const order = await orders.make(orderId, () => ({
               deal: dealOfSale(lines, what),
@@ -149,6 +152,7 @@ export function createSales(options: SalesOptions): Sales {
 
     sellAtOnce: (seller, input) => sellAtOnce(seller, input).then(made),
     sellGoods,
+    sellBlank: (seller, sale) => sellBlank(options, orders, seller, sale).then(made),
     splitReservation: (seller, input) =>
       splitReservation(options, orders, seller, input).then(order => made(order).order),
 

@@ -5,6 +5,7 @@ import type { Order, TicketLine } from '#shared/orders/order'
 import { owedMinor, withShares } from '#shared/orders/order-rules'
 import { withCashRounded } from '#shared/selling/cash'
 import { type Charges, charged } from '#shared/selling/charges'
+import type { Collector } from '#shared/selling/contract'
 import type { Op, Txn, TxnResult } from '../../../cluster/model'
 import { absent, get, packed, put, remove, unchanged } from '../../../cluster/txn'
 import { claimsOf, keyspace, type Ledger, purchasesOf } from '../../../keyspace'
@@ -51,6 +52,8 @@ export interface Sale {
   approvedBy?: string | undefined
   buyer?: string | undefined
   isListedWithoutEvent?: boolean
+  collector?: Collector | undefined
+  blank?: number
   language?: string | undefined
   startedAt: string
   at: string
@@ -102,6 +105,8 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     ...('until' in making && { reservedUntil: making.until }),
     ...('customerName' in making && making.customerName && { customerName: making.customerName }),
     ...('customerPhone' in making && making.customerPhone && { customerPhone: making.customerPhone }),
+    ...(sale.collector && { ...sale.collector, isForCollection: true }),
+    ...(sale.blank && { blank: sale.blank }),
     ...(invoice && { invoice }),
     lines,
     ...(goods && { goods }),
@@ -152,6 +157,7 @@ function saleOps(
       currency,
       tickets: lines.length,
       ...(invoice && { invoice: invoice.number }),
+      ...(order.isForCollection && { isForCollection: true }),
       ...(sale.approvedBy && { approvedBy: sale.approvedBy }),
     },
   })

@@ -34,6 +34,8 @@ export function saleOf(
     | 'currency'
     | 'startedAt'
     | 'buyer'
+    | 'collector'
+    | 'blank'
     | 'language'
     | 'making'
     | 'discounts'

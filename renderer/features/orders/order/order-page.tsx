@@ -3,6 +3,7 @@ import { Link } from 'wouter'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { OrderView } from '#shared/orders/find-orders'
 import { dueBackMinor, keptLines, madeAt, nameOn } from '#shared/orders/order-rules'
+import { Slot } from '../../../declared/slot'
 import { useOrderMail } from '../../../stores/mail'
 import { useIsLocked } from '../../../stores/missing'
 import { useTimeZone } from '../../../stores/terminal'
@@ -76,6 +77,9 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         <GivenUp orderId={order.orderId} />
         {!isLocked && <MayLackSteps order={order} />}
         <MailCallout mail={mail} />
+        {!isLocked && order.status === 'sold' && (view.buyer || nameOn(order) || order.isForCollection) && (
+          <Slot name="order" />
+        )}
         {order.note && (
           <p
             dir="auto"

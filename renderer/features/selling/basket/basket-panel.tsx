@@ -32,6 +32,7 @@ import { AtDevice } from './at-device'
 import { BasketHead } from './basket-head'
 import { BillLines } from './bill-lines'
 import { BuyerButton, BuyerField } from './buyer/buyer-field'
+import { CollectorLine } from './collector-line'
 import { useCorrecting } from './correcting'
 import { CutShortStrips } from './cut-short/cut-short-strips'
 import { LastSaleStrip } from './last-sale-strip'
@@ -124,6 +125,7 @@ export function BasketPanel() {
         {exchange && <ReturningLines bill={whole} />}
       </div>
       {bill.ticketCount > 0 && basket && <RestrictedViews lines={basket.lines} />}
+      {bill.ticketCount > 0 && !isForm && !exchange && <CollectorLine />}
       {(bill.ticketCount > 0 || hasBuyer || tool === 'buyer') &&
         sale.step === 'open' &&
         !isForm &&

@@ -17,7 +17,7 @@ import { mailLastPapers } from './mailing'
 import { printAgain } from './print-again'
 
 /** A sale, or an order whose tickets were exchanged. */
-type Sale = Pick<LastSale, 'orderId' | 'as' | 'hasOnlyReceipt'>
+type Sale = Pick<LastSale, 'orderId' | 'as' | 'hasOnlyReceipt' | 'isForCollection'>
 
 const dismiss = async (jobs: readonly PaperJob[]) => {
   for (const { jobId } of jobs) await terminal.paper.dismiss({ jobId })
@@ -47,7 +47,11 @@ function Quiet({ job, sale, hasPrinter }: { job: PaperJob | undefined; sale: Sal
     >
       <Icon aria-hidden className="size-4 shrink-0 text-ink-faint" />
       <p className="min-w-0 grow truncate">
-        {job ? printingText.title(job) : printingText.noJob(name, hasPrinter)}
+        {sale.isForCollection
+          ? printingText.left
+          : job
+            ? printingText.title(job)
+            : printingText.noJob(name, hasPrinter)}
       </p>
       <Button
         kind="quiet"

@@ -14,6 +14,7 @@ import { reserve } from './acts'
 import { ChoiceRow } from './choice-row'
 import { TenderPanel } from './panel'
 import { type UntilChoice, untilChoices } from './reserve-until'
+import { showPanel } from './tender-store'
 
 const text = tenderText.reserve
 const mostName = 80
@@ -32,8 +33,8 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
   const starts = bill.groups.map(group => group.eventStart)
   const choices = untilChoices(starts, openedAt)
   const [until, setUntil] = useState(() => localAt(choices[0]?.at ?? openedAt + 3_600_000, timeZone))
-  const [name, setName] = useState('')
-  const [phone, setPhone] = useState('')
+  const [name, setName] = useState(useTill.getState().collector?.customerName ?? '')
+  const [phone, setPhone] = useState(useTill.getState().collector?.customerPhone ?? '')
   const [isTried, setTried] = useState(false)
   const first = useRef<HTMLInputElement>(null)
   useEffect(() => first.current?.focus(), [])
@@ -56,9 +57,17 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
     if (isPast || isNameMissing || nameProblem || !isPhoneOrEmpty(phone)) return
     reserve(new Date(at).toISOString(), name.trim() || undefined, phone.trim() || undefined)
   }
+  const payNow = () => {
+    setTried(true)
+    if (!isOpen || isNameMissing || nameProblem || !isPhoneOrEmpty(phone)) return
+    useTill.setState({
+      collector: { customerName: name.trim() || undefined, customerPhone: phone.trim() || undefined },
+    })
+    showPanel('notes')
+  }
   const chosen = choices.find(choice => localAt(choice.at, timeZone) === until)?.at
   return (
-    <TenderPanel title={text.title} isShown={isShown}>
+    <TenderPanel title={text.title} isShown={isShown} keys={{ 'Alt+P': payNow }}>
       <form onSubmit={submit} className="grid grid-cols-1 gap-1.5">
         <div className="grid grid-cols-[3fr_2fr] gap-1.5">
           <TextField
@@ -73,6 +82,9 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
           />
           <PhoneField value={phone} onValue={setPhone} checked={isTried} />
         </div>
+        <Button size="touch" keys="Alt+P" tabIndex={-1} onClick={payNow}>
+          {text.payNow}
+        </Button>
         <ChoiceRow
           label={text.until}
           choices={choices.map(choice => ({ value: choice.at, name: nameOf(choice) }))}

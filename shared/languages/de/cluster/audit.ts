@@ -57,6 +57,7 @@ export const rule: Catalogue['messages']['rule'] = {
   'customer-links': 'Die Mitglieder eines Haushalts nennen einander, ebenso eine Dublette und ihr Kunde.',
   erasure:
     'Ein gelöschter Kunde hat keine persönlichen Daten, und eine aufbewahrte Anschrift gehört zu einer Rechnung.',
+  'paper-order': 'Jeder Umschlag und jedes erfasste Blankoticket gehört zu einem Auftrag, den es gibt.',
   'pickup-order': 'Was das Publikumsfenster an die Kasse verweist, ist ein Auftrag, den es gibt.',
   'claim-place':
     'Der Platz einer Belegung gehört zu ihrem Bereich: ein Sitz des Blocks oder eine Nummer unter der Kapazität.',

@@ -55,6 +55,7 @@ const documentNames = {
 
 export const printingText: Catalogue['printingText'] = {
   label: 'Druck',
+  left: 'Hinterlegt',
   again: 'Drucken',
   leave: 'Nicht drucken',
   all: n => `Alle ${count(n)} drucken`,

@@ -13,6 +13,16 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
       'Der Ticketschlüssel dieser Kasse wurde widerrufen.',
       'Drucken Sie an einer anderen Kasse. Ein Admin erstellt hier unter Verwaltung → Einstellungen einen neuen.',
     ),
+  BLANK_ENTERED: ({ blank, number }) =>
+    says(
+      `Blankoticket ${blank} ist schon erfasst, als ${number}.`,
+      'Nichts wurde doppelt gebucht. Ist der Eintrag falsch, stornieren Sie zuerst seinen Auftrag.',
+    ),
+  BLANK_UNKNOWN: ({ blank }) =>
+    says(
+      `Diese Vorstellung hat kein Blankoticket ${blank}.`,
+      'Prüfen Sie die Nummer und das Datum auf dem Papier.',
+    ),
   NO_MAIL_ADDRESS: () => says('Dieser Auftrag hat keine E-Mail-Adresse.', 'Geben Sie die Adresse ein.'),
   MAIL_PASSWORD_NEEDED: () =>
     says('Das gespeicherte Passwort galt für andere Einstellungen.', 'Geben Sie das Passwort neu ein.'),

@@ -152,6 +152,9 @@ export const tenderText: Catalogue['tenderText'] = {
     afterStart: 'Dann hat die Veranstaltung schon begonnen.',
     do: until => `Reservieren bis ${until}`,
     doBare: 'Reservieren',
+    payNow: 'Jetzt zahlen, später abholen',
+    leftFor: name => `Wird abgeholt: ${name}`,
+    notLeft: 'Tickets jetzt aushändigen',
     unpaid: 'Noch ist nichts bezahlt. Danach bleiben die Plätze belegt, bis jemand anderes sie braucht.',
   },
   invoice: {

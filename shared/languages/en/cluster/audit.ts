@@ -55,6 +55,7 @@ export const rule = {
   'customer-links':
     'The members of a household name each other, and so do a double and the customer it was merged into.',
   erasure: 'An erased customer has no personal data, and an address that is kept belongs to an invoice.',
+  'paper-order': 'Each envelope, and each blank ticket that was typed in, belongs to an order that exists.',
   'pickup-order': 'What a window has left to the counter is an order that exists.',
   'claim-place': "A claim's slot is one of its area: a seat of its section, or a number below its capacity.",
   'claim-ticket-type':

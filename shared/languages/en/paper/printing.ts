@@ -45,6 +45,7 @@ const documentNames: Record<LastDocument, string> = {
 
 export const printingText = {
   label: 'Printing',
+  left: 'Left for collection',
   again: 'Print',
   leave: 'Leave it',
   all: (n: number) => `Print all ${count(n)}`,

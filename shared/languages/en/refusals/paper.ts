@@ -10,6 +10,14 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
     what: 'This till’s ticket key was revoked.',
     next: 'Print at another till. An admin can create a new key here, under Manage → Settings.',
   }),
+  BLANK_ENTERED: ({ blank, number }) => ({
+    what: `Blank ${blank} is already typed in, as ${number}.`,
+    next: 'Nothing was booked again. If that entry is wrong, void its order first.',
+  }),
+  BLANK_UNKNOWN: ({ blank }) => ({
+    what: `This performance has no blank ${blank}.`,
+    next: 'Check the number, and the date on the paper.',
+  }),
   NO_MAIL_ADDRESS: () => ({
     what: 'This order has no e-mail address.',
     next: 'Type the customer’s address.',

@@ -160,6 +160,9 @@ export const tenderText = {
     afterStart: 'The event will have begun by then.',
     do: (until: string) => `Reserve until ${until}`,
     doBare: 'Reserve',
+    payNow: 'Pay now, collect later',
+    leftFor: (name: string) => `To be collected: ${name}`,
+    notLeft: 'Hand the tickets over now',
     unpaid: 'Nothing is paid yet. After that time the places are kept until somebody else needs them.',
   },
   invoice: {

@@ -1,0 +1,59 @@
+import { countKeys } from '../drivers/counted-keys'
+import { shownDocument } from '../drivers/document-tab'
+import { expect, test } from '../fixtures'
+
+test('a telephone sale is handed out in six keys, a reservation takes one key a step, and a blank is booked once', async ({
+  counter,
+}) => {
+  const { page, lastSale } = counter
+  const { press } = countKeys(page)
+  const screen = page.getByRole('main')
+  const rowOf = (name: string) => page.getByRole('option', { name })
+  await counter.openEvent('Night Freight')
+  const tonight = page.url().replace('#/counter/', '#/tonight/')
+  await press('2', 'F1', 'Control+Enter', ...'Xanthe')
+  await press('Alt+p')
+  await expect(screen).toContainText('To be collected: Xanthe')
+  await press('Enter')
+  await expect(screen).toContainText('Left for collection')
+  await press('F1', 'Control+Enter', ...'Xerxes', 'Enter')
+  await expect(lastSale).toContainText('Reserved')
+
+  await page.goto(`${tonight}/pick-ups`)
+  await expect(rowOf('Xerxes')).toContainText('€16.00')
+  await shownDocument(page, () => press('Alt+v'))
+  await expect(rowOf('Xanthe')).toContainText('In its envelope')
+
+  await page.goto(tonight)
+  const digit = await page.getByRole('link', { name: 'Pick-ups' }).locator('kbd').innerText()
+  const handing = countKeys(page)
+  await handing.press(digit)
+  await expect(rowOf('Xanthe')).toBeVisible()
+  await handing.press(...'xan', 'Enter')
+  await expect(screen).toContainText('Hand over the envelope: Xanthe')
+  expect(handing.pressed).toBeLessThanOrEqual(6)
+
+  await press(...'xer', 'Alt+c')
+  await expect(rowOf('Xerxes')).toContainText('Rung')
+  await press('Alt+u')
+  await expect(screen).toContainText(/Kept until .*: Xerxes/)
+  await press('Alt+l')
+  await expect(rowOf('Xerxes')).toHaveCount(0)
+
+  await press(...'xan', 'Alt+o')
+  await expect(screen).toContainText('Actions')
+  await press('Alt+z')
+  await expect(screen).toContainText('In its envelope')
+  await press('Alt+j')
+  await expect(screen).toContainText('Hand over the envelope: Xanthe')
+
+  await page.goto(`${tonight}/pack`)
+  await expect(screen).toContainText('Save now')
+  await press('Alt+s')
+  await expect(screen).toContainText('101–120')
+  await shownDocument(page, () => press('Alt+o'))
+  for (const said of ['Blank 101 has its place', 'Blank 101 is already typed in']) {
+    await press(...'101', 'Enter', 'Tab', 'ArrowDown', 'Enter')
+    await expect(screen).toContainText(said)
+  }
+})

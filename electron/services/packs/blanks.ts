@@ -1,0 +1,106 @@
+import { keptGoods } from '#shared/codes/goods'
+import { Refusal } from '#shared/contract/refusals'
+import type { Input } from '#shared/contract/service'
+import { catalogues } from '#shared/languages/all'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import type { EnteredBlank } from '#shared/packs/contract'
+import { allUnder } from '../../cluster/all-under'
+import { put } from '../../cluster/txn'
+import { claimKey, keyspace } from '../../keyspace'
+import { freeSlots, type Touched } from '../../replica'
+import { readingAgain } from '../../terminal/read-again'
+import { orderKey, readOrder, readOrders } from '../orders'
+import { paperHouse } from '../paper'
+import type { Approved } from '../selling'
+import { blanksOf, readDivision } from './division'
+import { offersFor } from './offers'
+import { type Parts, performanceOf } from './parts'
+
+type Typed = Input<'packs', 'enter'>
+
+const stateOf = (order: Order): EnteredBlank['state'] =>
+  keptLines(order).length > 0 ? 'seated' : keptGoods(order).length > 0 ? 'clash' : 'back'
+
+export async function readBlanks({ connection }: Parts, eventId: string): Promise<EnteredBlank[]> {
+  const stored = (await allUnder(connection, keyspace.blank.prefix(eventId))).map(keyspace.blank.read)
+  const records = await readOrders(
+    connection,
+    stored.flatMap(({ orderId, takenBy = orderId }) => [orderId, takenBy]),
+  )
+  const orders = new Map(records.map(({ order }) => [order.orderId, order]))
+  const blanks = stored.flatMap(({ orderId, areaName, placeLabel, takenBy = '' }) => {
+    const [order, other] = [orders.get(orderId), orders.get(takenBy)]
+    if (!order) return []
+    const { blank = 0, number, totalMinor } = order
+    const rival = other && { orderId: takenBy, number: other.number }
+    return { blank, orderId, number, areaName, placeLabel, totalMinor, state: stateOf(order), takenBy: rival }
+  })
+  return blanks.sort((one, other) => one.blank - other.blank)
+}
+
+/** Types in the blank tickets that were sold while the system was down. */
+export function createBlanks(parts: Parts) {
+  const { connection, replica, selling } = parts
+  const { follow } = readingAgain(parts)
+
+  /** A standing blank takes any free slot. In a full area it asks for the first, and so clashes. */
+  function slotOf({ eventId, choice }: Typed): number {
+    const area = performanceOf(parts, eventId).house.areas.get(choice.areaId)
+    if (choice.slot !== undefined) return choice.slot
+    if (!area?.area || area.section)
+      throw new Refusal('NOT_FOUND', { what: 'standing area', id: choice.areaId })
+    return freeSlots(area.claims, area.area.value.capacity)[0] ?? 0
+  }
+
+  /** Only a void frees a blank's number: a refunded blank was really sold. */
+  async function mark({ eventId, blank, orderId, choice }: Typed, line: TicketLine) {
+    const key = keyspace.blank.key(eventId, String(blank))
+    const [kv, claimKv] = await Promise.all([connection.get(key), connection.get(claimKey(line))])
+    const before = kv && (await readOrder(connection, keyspace.blank.edit(kv).orderId))
+    if (before && before.status !== 'void')
+      throw new Refusal('BLANK_ENTERED', { blank, number: before.number })
+    const claim = claimKv && choice.slot !== undefined ? keyspace.claim.read(claimKv) : undefined
+    const takenBy = claim?.state === 'sale' || claim?.state === 'reservation' ? claim.orderId : undefined
+    const text = keyspace.blank.encode({
+      orderId,
+      areaName: line.areaName,
+      placeLabel: line.placeLabel,
+      takenBy,
+    })
+    return { key, modRevision: kv?.modRevision ?? 0, ops: [put(key, text)] }
+  }
+
+  return {
+    blanks({ eventId }: { eventId: string }, signal: AbortSignal | undefined) {
+      let blanks: EnteredBlank[] = []
+      const concerns = ({ kinds, orders }: Touched) =>
+        kinds.has(keyspace.blank.name) || blanks.some(({ orderId }) => orders.has(orderKey(orderId)))
+      const read = async () => {
+        blanks = await readBlanks(parts, eventId)
+        return { blanks }
+      }
+      return follow(read, concerns, signal)
+    },
+    offers({ eventId, seat }: Input<'packs', 'offers'>) {
+      const house = replica.state.houses.get(eventId)
+      return { offers: house ? offersFor(replica.state, house, seat) : [] }
+    },
+    async enter(by: Approved, typed: Typed) {
+      const { eventId, orderId, blank, choice, method } = typed
+      // A restore may have lost the division. The paper is then all there is.
+      const division = await readDivision(parts, eventId)
+      if (division?.series.every(till => !blanksOf(division, till).includes(blank)))
+        throw new Refusal('BLANK_UNKNOWN', { blank })
+      const { order } = await selling.sellBlank(by, {
+        orderId,
+        blank,
+        method,
+        clashName: catalogues[paperHouse(replica.state).language].packsText.clashArticle,
+        wanted: () => ({ pick: 'slot', eventId, ...choice, slot: slotOf(typed) }),
+        mark: line => mark(typed, line),
+      })
+      return { number: order.number, hasPlace: order.lines.length > 0 }
+    },
+  }
+}

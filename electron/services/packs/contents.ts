@@ -1,0 +1,194 @@
+import { surnameFirst } from '#shared/customers/surname'
+import type { PaperLine, PaperSection } from '#shared/drawers/paper/model'
+import type { Seat } from '#shared/halls/venue'
+import { catalogues } from '#shared/languages/all'
+import { isToHandOut, isToPay } from '#shared/pick-ups/pick-up'
+import { slotState } from '#shared/selling/occupancy'
+import { claimKey, type Division } from '../../keyspace'
+import { type AreaState, shownState } from '../../replica'
+import { type Bundle, paperHouse, whereabouts, wordingOf } from '../paper'
+import { standingsOf } from '../pick-ups'
+import { readBlanks } from './blanks'
+import { blanksOf, isFree, shareOf, windowOf } from './division'
+import { offersAt } from './offers'
+import { type Parts, performanceOf, tillName } from './parts'
+
+const gap = '______'
+
+async function gathered(parts: Parts, eventId: string, division: Division) {
+  const parties = await standingsOf(parts, await parts.orders.partiesAt(eventId))
+  const used = new Set((await readBlanks(parts, eventId)).map(({ blank }) => blank))
+  const { event, house } = performanceOf(parts, eventId)
+  const issuer = paperHouse(parts.replica.state, event.venueId)
+  const isWindow = division.windows.includes(parts.terminalId)
+  const blanks = isWindow ? blanksOf(division, parts.terminalId).filter(blank => !used.has(blank)) : []
+  const words = { ...wordingOf(issuer), text: catalogues[issuer.language].packsText.paper }
+  return { parts, division, parties, event, house, issuer, isWindow, blanks, words }
+}
+type Gathered = Awaited<ReturnType<typeof gathered>>
+
+/** This till's pack for a performance, in the language of the house's books. */
+export async function packOf(parts: Parts, eventId: string, division: Division, at: string): Promise<Bundle> {
+  const all = await gathered(parts, eventId, division)
+  const { event, issuer: house, blanks, isWindow } = all
+  const { text, named, shortDate, longDate, timeOfDay } = all.words
+  const moment = (instant: string) => `${shortDate(instant)} ${timeOfDay(instant)}`
+  const [title, till] = [`${named(event.name)}, ${moment(event.start)}`, tillName(parts, parts.terminalId)]
+  const facts = [
+    { label: text.asOf, value: moment(at) },
+    { label: text.edition, value: String(division.edition) },
+  ]
+  const head = { house, issuer: [], number: till, facts, signers: [], keepsSize: true }
+  const record = blanks.map(blank => ({
+    title: text.blank(blank),
+    lines: [{ label: text.record(gap + gap) }],
+  }))
+  const selling = [
+    { ...head, title: text.free, remarks: [title, text.onlyThese], sections: freeSeats(all) },
+    {
+      ...head,
+      title: text.sold,
+      remarks: [title, text.keep],
+      sections: record,
+    },
+  ]
+  return {
+    title,
+    lists: [
+      {
+        ...head,
+        title: text.guests,
+        remarks: isWindow ? [title] : [title, text.noWindow],
+        sections: guests(all),
+      },
+      { ...head, title: text.seats, remarks: [title], sections: seatsByRow(all) },
+      ...(isWindow ? selling : []),
+    ],
+    tickets: blanks.map(blank => ({
+      house: { ...house, note: text.byEye },
+      eventName: named(event.name),
+      byline: text.blank(blank),
+      date: longDate(event.start),
+      shortDate: moment(event.start),
+      time: timeOfDay(event.start),
+      doors: event.doors && timeOfDay(event.doors),
+      areaName: gap + gap,
+      seat: { row: '___', seat: '___' },
+      placeLabel: '',
+      ticketName: text.blank(blank),
+      priceName: gap,
+      price: gap,
+      orderNumber: String(blank),
+      issue: 1,
+      code: `BLANK-${blank}`,
+    })),
+  }
+}
+
+function guests({ parties, issuer, words: { text, formatMoney } }: Gathered): PaperSection[] {
+  const named = parties.filter(({ name, row }) => name || isToPay(row) || isToHandOut(row))
+  const lines = named.flatMap(({ name, lines: own, row }): PaperLine[] => [
+    {
+      label: `[ ] ${name ? surnameFirst(name) : row.number} (${own.length})`,
+      value: isToPay(row)
+        ? text.due(formatMoney(row.dueMinor, row.currency))
+        : isToHandOut(row)
+          ? text.toCollect
+          : text.paid,
+      look: 'head',
+    },
+    {
+      label: [whereabouts(own, issuer), row.number, row.phone, row.note].filter(Boolean).join(' · '),
+      look: 'text',
+    },
+  ])
+  const ticketsOf = (some: typeof parties) => some.flatMap(party => party.lines).length
+  const sums: PaperLine[] = [
+    { label: text.nameless, value: String(ticketsOf(parties) - ticketsOf(named)) },
+    { label: text.total, value: String(ticketsOf(parties)), look: 'sum' },
+  ]
+  return [{ title: text.aToZ, lines: [...lines, ...sums] }]
+}
+
+/** Neighbours of which `say` says the same. Seats of which it says nothing are left out. */
+function runsOf(seats: readonly Seat[], say: (seat: Seat) => string | undefined) {
+  const runs: { said: string | undefined; labels: string[] }[] = []
+  for (const seat of seats) {
+    const [said, last] = [say(seat), runs.at(-1)]
+    if (last && last.said === said) last.labels.push(seat.label)
+    else runs.push({ said, labels: [seat.label] })
+  }
+  return runs.flatMap(({ said, labels }) => (said ? { said, labels } : []))
+}
+
+const byArea = (
+  { house, words }: Gathered,
+  linesOf: (areaId: string, area: AreaState) => PaperLine[],
+): PaperSection[] =>
+  [...house.areas].map(([areaId, area]) => ({
+    title: words.named(area.area?.value.name ?? ''),
+    lines: linesOf(areaId, area),
+  }))
+
+function seatsByRow(all: Gathered): PaperSection[] {
+  const { parts, parties, division, event } = all
+  const { text } = all.words
+  const owners = new Map(
+    parties.flatMap(({ lines, name, order }) =>
+      lines.map(line => [claimKey(line), name ? surnameFirst(name) : order.number]),
+    ),
+  )
+  return byArea(all, (areaId, area) => {
+    const freeAt = (till = '') => text.freeAt(tillName(parts, till))
+    if (!area.section)
+      return [
+        { label: text.total, value: String(area.claims.counts.sold + area.claims.counts.reserved) },
+        ...division.windows.map(till => ({
+          label: freeAt(till),
+          value: String(shareOf(division, area, till).length),
+        })),
+      ]
+    const say = ({ slot }: Seat) => {
+      if (isFree(area, slot)) return freeAt(windowOf(division, areaId, slot))
+      const owner = owners.get(claimKey({ eventId: event.eventId, areaId, slot }))
+      return owner ?? (shownState(area, slot) === slotState.blocked ? text.held : text.notFree)
+    }
+    return area.section.rows.flatMap(row =>
+      runsOf(row.seats, say).map(({ said, labels }) => ({
+        label: `${row.label} ${[...new Set([labels[0], labels.at(-1)])].join('–')}: ${said}`,
+      })),
+    )
+  })
+}
+
+function freeSeats(all: Gathered): PaperSection[] {
+  const { parts, division, house, event } = all
+  const { text, named, formatMoney } = all.words
+  return byArea(all, (areaId, area) => {
+    const own = new Set(shareOf(division, area, parts.terminalId))
+    const prices = (place: { zone?: string }) =>
+      offersAt(parts.replica.state, house, { areaId, ...place }).map(
+        ({ ticketName, priceName, totalMinor }): PaperLine => ({
+          label: `${named(ticketName)}, ${named(priceName)}`,
+          value: formatMoney(totalMinor, event.currency),
+          look: 'head',
+        }),
+      )
+    const rows = area.section?.rows ?? []
+    const zones = new Set(
+      rows.flatMap(({ seats }) => seats.flatMap(({ slot, zone }) => (own.has(slot) ? zone : []))),
+    )
+    const seats = [...zones].flatMap(zone => [
+      ...prices({ zone }),
+      ...rows
+        .flatMap(row =>
+          runsOf(row.seats, seat => (seat.zone === zone && own.has(seat.slot) ? row.label : undefined)),
+        )
+        .map(({ said, labels }) => ({ label: `${said}: ${labels.map(label => `[${label}]`).join(' ')}` })),
+    ])
+    return [
+      ...(area.section ? seats : prices({})),
+      { label: text.places, value: String(own.size), look: 'sum' },
+    ]
+  })
+}

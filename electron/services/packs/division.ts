@@ -1,0 +1,76 @@
+import { slotState } from '#shared/selling/occupancy'
+import { type Division, keyspace } from '../../keyspace'
+import { type AreaState, type HouseState, shownState } from '../../replica'
+import { type Parts, performanceOf, rulesOf } from './parts'
+
+const radix = 36
+
+export const isFree = (area: AreaState, slot: number): boolean => shownState(area, slot) === slotState.free
+
+export async function readDivision({ connection }: Parts, eventId: string): Promise<Division | undefined> {
+  const kv = await connection.get(keyspace.pack.key(eventId))
+  return kv && keyspace.pack.read(kv)
+}
+
+/** Divides the performance among the windows that are running. A window keeps the numbers of its blanks. */
+export function nextDivision(parts: Parts, eventId: string, before?: Division): Division {
+  const { notWindows, blanks } = rulesOf(parts)
+  const running = [...new Set([parts.terminalId, ...parts.replica.state.presences.keys()])].sort()
+  const selling = running.filter(terminalId => !notWindows.includes(terminalId))
+  const windows = (selling.length > 0 ? selling : running).slice(0, radix)
+  return {
+    edition: (before?.edition ?? 0) + 1,
+    windows,
+    series: [...new Set([...(before?.series ?? []), ...windows])],
+    blanks: Math.max(blanks, before?.blanks ?? 0),
+    seats: dealtSeats(performanceOf(parts, eventId).house, windows.length),
+  }
+}
+
+/**
+ * Deals out whole rows, so that parties can sit together: each goes to the window that has the fewest free seats. A row
+ * is cut only where a window has its share. Taken seats are dealt too, since they may become free.
+ */
+function dealtSeats({ areas }: HouseState, windows: number): Division['seats'] {
+  const dealt = Array<number>(windows).fill(0)
+  const poorest = () => dealt.indexOf(Math.min(...dealt))
+  const seats: Division['seats'] = {}
+  let free = 0
+  for (const [areaId, area] of areas) {
+    if (!area.section || !area.area) continue
+    const { rows } = area.section
+    const digits = Array<string>(area.area.value.capacity).fill('0')
+    free += rows.flatMap(row => row.seats).filter(({ slot }) => isFree(area, slot)).length
+    const share = Math.max(2, Math.ceil(free / windows))
+    for (const row of rows) {
+      let window = poorest()
+      for (const { slot } of row.seats) {
+        if ((dealt[window] ?? 0) >= share) window = poorest()
+        digits[slot] = window.toString(radix)
+        if (isFree(area, slot)) dealt[window] = (dealt[window] ?? 0) + 1
+      }
+    }
+    seats[areaId] = digits.join('')
+  }
+  return seats
+}
+
+/** The till that may sell a place. Standing places, and seats that a later plan has added, go round by their slots. */
+export function windowOf({ windows, seats }: Division, areaId: string, slot: number): string | undefined {
+  const digit = seats[areaId]?.[slot]
+  return windows[digit === undefined ? slot % windows.length : Number.parseInt(digit, radix)]
+}
+
+/** The free slots of an area that a till may sell. */
+export function shareOf(division: Division, area: AreaState, terminalId: string): number[] {
+  const { areaId = '', capacity = 0 } = area.area?.value ?? {}
+  const slots = area.section?.rows.flatMap(row => row.seats.map(({ slot }) => slot)) ?? [
+    ...Array(capacity).keys(),
+  ]
+  return slots.filter(slot => isFree(area, slot) && windowOf(division, areaId, slot) === terminalId)
+}
+
+export function blanksOf({ series, blanks }: Division, terminalId: string): number[] {
+  const hundreds = series.indexOf(terminalId) + 1
+  return hundreds === 0 ? [] : Array.from({ length: blanks }, (_, n) => hundreds * 100 + n + 1)
+}

@@ -1,0 +1,16 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import { onceSwitchedOn } from '../settings'
+import { createBlanks } from './blanks'
+import type { Needs } from './parts'
+import { createPacks } from './service'
+
+export { type SavedPacks, savedPacksIn } from './files'
+
+export const packsCapability = capability({
+  start: (terminal: Terminal & Needs) => ({ packs: { ...createPacks(terminal), ...createBlanks(terminal) } }),
+  duties: ({ packs }) => [packs.keeping],
+  routes: ({ packs, settings }): Routes<'packs'> => ({
+    packs: { ...packs, enter: onceSwitchedOn(settings, packs.enter) },
+  }),
+})

@@ -1,0 +1,51 @@
+import { joined } from '#shared/base/folded'
+import { isForOne } from '#shared/events/price-terms'
+import type { BlankOffer } from '#shared/packs/contract'
+import { feeIn, withFeeMinor } from '#shared/selling/charges'
+import { isComp } from '#shared/users/yes'
+import { type HouseState, houseCharges, type ReplicaState } from '../../replica'
+import { freeToAll } from '../settings'
+
+/** The prices, with the fee, at which one person gets a place without a supervisor. A standing place has no zone. */
+export function offersAt(
+  state: ReplicaState,
+  house: HouseState,
+  { areaId, slot, zone }: { areaId: string; slot?: number; zone?: string },
+): BlankOffer[] {
+  const feeMinor = feeIn(house.event?.value.currency ?? '', houseCharges(state))
+  const areaName = house.areas.get(areaId)?.area?.value.name ?? ''
+  return [...house.ticketTypes.values()]
+    .map(({ value }) => value)
+    .filter(({ sells }) =>
+      sells.by === 'area' ? !zone && sells.areaId === areaId : zone && sells.zones.includes(zone),
+    )
+    .sort((one, other) => one.rank - other.rank)
+    .flatMap(({ type, name, prices }) =>
+      prices
+        .filter(price => isForOne(price) && !isComp({ ...price, prices }, freeToAll(state)))
+        .map(price => ({
+          choice: { areaId, slot, ticketType: type, priceType: price.priceType },
+          areaName,
+          ticketName: name,
+          priceName: price.name,
+          totalMinor: withFeeMinor(price, feeMinor),
+        })),
+    )
+}
+
+/** Row and seat need a gap between them only if the row ends in a digit. */
+function isNamed(typed: string, row: string, seat: string): boolean {
+  const words = typed.trim().split(/[\s,/-]+/)
+  if (words.length === 1) return !/\d$/.test(row) && joined(typed) === joined(row + seat)
+  return joined(words.slice(0, -1).join('')) === joined(row) && joined(words.at(-1) ?? '') === joined(seat)
+}
+
+/** The offers for a typed seat in every section that has it, or without a seat those of the standing areas. */
+export function offersFor(state: ReplicaState, house: HouseState, typed: string): BlankOffer[] {
+  return [...house.areas].flatMap(([areaId, { section }]) => {
+    if (!section) return typed.trim() === '' ? offersAt(state, house, { areaId }) : []
+    return section.rows
+      .flatMap(row => row.seats.filter(seat => isNamed(typed, row.label, seat.label)))
+      .flatMap(({ slot, zone }) => offersAt(state, house, { areaId, slot, zone }))
+  })
+}

@@ -1,0 +1,213 @@
+import { readdir, readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { createRouterClient } from '@orpc/server'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
+import { createApp } from '../../app'
+import { auditKeyspace } from '../../audit/audit-keyspace'
+import type { Connection } from '../../cluster/model'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { type Clock, systemClock } from '../../terminal/clock'
+import { found } from '../../terminal/edit-record'
+import { startApp, type TestApp } from '../../testing/app'
+import { startFaultProxy } from '../../testing/fault-proxy'
+import { smallHouse } from '../../testing/house'
+import { quietLog } from '../../testing/log'
+import {
+  admin,
+  type PrintingTill,
+  seatMinor,
+  seatOn,
+  sellSeats,
+  startPrintingTill,
+} from '../../testing/printing-till'
+import { cash, newSale, seats } from '../../testing/terminal'
+import { told } from '../../testing/told'
+import { workerCluster } from '../../testing/worker-cluster'
+import { savedPacksIn } from '.'
+
+const { eventId } = smallHouse
+let till: PrintingTill
+let second: TestApp
+let other: TerminalClient
+let keys: Connection
+
+const timers = new Set<() => void>()
+const clock: Clock = {
+  ...systemClock,
+  after(ms, callback) {
+    if (ms < 60_000 || ms > 600_000) return systemClock.after(ms, callback)
+    timers.add(callback)
+    return () => void timers.delete(callback)
+  },
+}
+const nextMinute = () => Promise.all([...timers].map(callback => timers.delete(callback) && callback()))
+
+beforeEach(async () => {
+  const cluster = await workerCluster()
+  till = await startPrintingTill({}, {}, clock)
+  keys = cluster.connection(till.namespace)
+  second = await startApp(cluster, { namespace: till.namespace, clock })
+  other = second.page()
+  await other.session.signIn({ username: admin.username, password: admin.password })
+})
+afterEach(async () => {
+  const { violations } = await auditKeyspace(keys)
+  await second[Symbol.asyncDispose]()
+  await till[Symbol.asyncDispose]()
+  expect(violations).toEqual([])
+})
+
+/** Lets the tills' next minute come, as often as it takes. */
+const inTime = <T>(read: () => Promise<T>) => expect.poll(() => nextMinute().then(read), { timeout: 20_000 })
+const packCounts = () =>
+  Promise.all([till.page, other].map(async page => (await page.standstill.packs()).packs.length))
+
+async function startIn(minutes: number) {
+  const kv = found(await keys.get(keyspace.event.key(eventId)), 'event', eventId)
+  const start = new Date(Date.now() + minutes * 60_000).toISOString()
+  const { revision } = await keys.txn({
+    compare: [],
+    success: [put(kv.key, keyspace.event.encode({ ...keyspace.event.read(kv), start }))],
+  })
+  for (const page of [till.page, other]) await told(page.events.feed({}), item => item.revision >= revision)
+}
+
+async function packAt({ dataDir }: { dataDir: string }) {
+  const files = savedPacksIn(dataDir)
+  const pack = found(await files.read(eventId), 'event', eventId)
+  const html = await readFile(files.pathOf(pack), 'utf8')
+  const free = [...html.matchAll(/>([AB]): (\[[^<]+)/g)].flatMap(
+    ([, row, own]) => own?.match(/\d+/g)?.map(seat => row + seat) ?? [],
+  )
+  return { html, free, blanks: pack.bundle.tickets.map(({ orderNumber }) => orderNumber) }
+}
+
+async function enter(
+  page: TerminalClient,
+  blank: number,
+  seat: string,
+  method: 'cash' | 'card' = 'cash',
+  orderId = newId(),
+) {
+  const { choice } = found((await page.packs.offers({ eventId, seat })).offers[0], 'place', seat)
+  return { orderId, ...(await page.packs.enter({ eventId, orderId, blank, choice, method })) }
+}
+
+it('saves and prints a pack before the start, gives each free seat to one window, and removes the pack afterwards', async () => {
+  const { page, printer } = till
+  await page.packs.setRules({ prints: true, blanks: 2 })
+  const sale = newSale()
+  await page.selling.hold({ ...sale, wanted: seats(0, 1, 2, 3) })
+  await page.selling.commit({
+    ...sale,
+    payments: cash(4 * seatMinor),
+    collector: { customerName: '<Ada> Young' },
+  })
+  await startIn(95)
+  await nextMinute()
+  expect(await packCounts()).toEqual([0, 0])
+
+  await startIn(85)
+  await inTime(packCounts).toEqual([1, 1])
+  const [first, early] = [await packAt(till), await packAt(second)]
+  expect([first.free.length, early.free.length, new Set([...first.free, ...early.free]).size]).toEqual([
+    8, 8, 16,
+  ])
+  expect([first.blanks, early.blanks]).toEqual([
+    ['101', '102'],
+    ['201', '202'],
+  ])
+  expect(first.html).toMatch(
+    /Young, &#60;Ada&#62; \(4\).*paid, to collect.*A 1–4: Young.*Your places<\/span><span>300/s,
+  )
+  expect(atob((await page.standstill.pack({ eventId })).base64)).toMatch(/^%PDF/)
+  await expect(second.page().standstill.pack({ eventId })).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
+  await printer.printed(6)
+
+  // The second till's pack is on paper, while the first one's follows a void.
+  await other.orders.void({ orderId: sale.orderId, operationId: newId() })
+  await inTime(async () => (await packAt(till)).free.length).toBe(12)
+  const later = await packAt(till)
+  expect([later.free.length, new Set([...later.free, ...early.free]).size]).toEqual([12, 20])
+  expect(later.html).not.toContain('Young')
+  await sellSeats(page, 0)
+  await printer.printed(7)
+  expect(printer.sheets.slice(6).map(seatOn)).toEqual(['A 1'])
+
+  await page.packs.setRules({ prints: false, notWindows: ['T01'] })
+  await page.packs.divide({ eventId })
+  await told(other.packs.state({ eventId }), ({ saved }) => saved?.edition === 2)
+  expect(await packAt(till)).toMatchObject({ free: [], blanks: [] })
+  expect(await packAt(second)).toMatchObject({ free: { length: 19 }, blanks: ['201', '202'] })
+
+  await startIn(-13 * 60)
+  await inTime(() => readdir(join(till.dataDir, 'packs'))).toEqual([])
+})
+
+it('gives a blank its seat after sales have ended, and books only its money if the seat is taken', async () => {
+  const { page } = till
+  const { order } = await sellSeats(other, 0)
+  await page.packs.save({ eventId })
+  await startIn(-120)
+  await enter(page, 101, 'a2')
+  const clash = await enter(page, 102, 'A 1', 'card')
+  await Promise.all([enter(page, 103, ''), enter(other, 104, '')])
+  expect((await told(page.packs.blanks({ eventId }))).blanks).toMatchObject([
+    { blank: 101, state: 'seated', placeLabel: 'Row A, seat 2', totalMinor: 40_00 },
+    { blank: 102, state: 'clash', totalMinor: 40_00, takenBy: { number: order.number } },
+    { blank: 103, state: 'seated', totalMinor: 15_00 },
+    { blank: 104, state: 'seated' },
+  ])
+  expect(await page.orders.get({ orderId: clash.orderId })).toMatchObject({
+    lines: [],
+    payments: [{ method: 'card', status: 'captured', amountMinor: 40_00 }],
+  })
+  const race = await Promise.all([enter(page, 105, 'B 5'), enter(other, 201, 'B 5')])
+  expect(race.map(({ hasPlace }) => hasPlace).sort()).toEqual([false, true])
+  expect((await told(page.paper.jobs({}))).value.jobs).toEqual([])
+  await expect(enter(page, 121, 'B 1')).rejects.toMatchObject({ code: 'BLANK_UNKNOWN' })
+})
+
+it('books the same blank once, also at two tills at once, unless its order is voided', async () => {
+  const { page } = till
+  const first = await enter(page, 101, 'A 1')
+  expect(await enter(page, 101, 'A 1', 'cash', first.orderId)).toEqual(first)
+  await expect(enter(other, 101, 'A 2')).rejects.toMatchObject({
+    code: 'BLANK_ENTERED',
+    data: { number: first.number },
+  })
+  const race = await Promise.allSettled([enter(page, 102, 'B 1'), enter(other, 102, 'B 2')])
+  expect(race.filter(({ status }) => status === 'rejected')).toMatchObject([
+    { reason: { code: 'BLANK_ENTERED' } },
+  ])
+  await page.orders.void({ orderId: first.orderId, operationId: newId() })
+  expect(await enter(other, 101, 'A 2')).toMatchObject({ hasPlace: true })
+})
+
+it('opens a pack without a sign-in at a till that starts while the cluster is gone', async () => {
+  await other.packs.save({ eventId })
+  await second.app.close()
+  const proxy = await startFaultProxy((await workerCluster()).endpoints[0] ?? '')
+  proxy.refuse()
+  const { dataDir } = second
+  const app = createApp({
+    dataDir,
+    endpoints: [proxy.address],
+    namespace: till.namespace,
+    log: quietLog,
+    version: '0.0.0-test',
+  })
+  try {
+    const page: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
+    await expect
+      .poll(() => page.standstill.packs(), { timeout: 20_000 })
+      .toMatchObject({ packs: [{ eventId }] })
+    expect(atob((await page.standstill.pack({ eventId })).base64)).toMatch(/^%PDF/)
+  } finally {
+    await app.close()
+    await proxy.close()
+  }
+})

@@ -1,0 +1,126 @@
+import { bulkhead } from 'cockatiel'
+import { Refusal } from '#shared/contract/refusals'
+import type { Input } from '#shared/contract/service'
+import type { PackState } from '#shared/packs/contract'
+import { packRules, usualPackRules } from '#shared/packs/pack'
+import { type Division, keyspace } from '../../keyspace'
+import type { Actor } from '../../terminal/book'
+import { instantOf } from '../../terminal/clock'
+import { editRecord, found } from '../../terminal/edit-record'
+import { readingAgain } from '../../terminal/read-again'
+import { packOf } from './contents'
+import { blanksOf, nextDivision, shareOf } from './division'
+import { type SavedPack, savedPacksIn } from './files'
+import { keepPacks } from './keeping'
+import { type Parts, performanceOf, rulesOf, tillName } from './parts'
+
+type OfEvent = { eventId: string }
+
+export function createPacks(parts: Parts) {
+  const { replica, terminalId, clock, paper, computer, signal: ending, log } = parts
+  const files = savedPacksIn(computer.dataDir)
+  const { follow, refresh } = readingAgain(parts)
+  /** An earlier state must never be written over a later one. */
+  const turns = bulkhead(1, Number.MAX_SAFE_INTEGER)
+
+  const divisionOf = (by: Actor, eventId: string) => ({
+    kind: keyspace.pack,
+    key: keyspace.pack.key(eventId),
+    by,
+    what: performanceOf(parts, eventId).event.name,
+  })
+
+  const windowsOf = (eventId: string, division: Division) =>
+    division.windows.map(till => {
+      const blanks = blanksOf(division, till)
+      const free = [...performanceOf(parts, eventId).house.areas.values()].flatMap(area =>
+        shareOf(division, area, till),
+      )
+      return {
+        terminalId: till,
+        name: tillName(parts, till),
+        free: free.length,
+        firstBlank: Math.min(...blanks),
+        lastBlank: Math.max(...blanks),
+      }
+    })
+
+  const change = (eventId: string, next: (now: SavedPack | undefined) => Promise<SavedPack>) =>
+    turns.execute(async () => {
+      const pack = await next(await files.read(eventId))
+      ending.throwIfAborted()
+      await files.write(pack)
+      refresh()
+      return pack
+    })
+
+  /** The first till to save divides the seats, and all others find its division. */
+  const save = (eventId: string) =>
+    change(eventId, async before => {
+      const division = await editRecord(parts, divisionOf({ username: terminalId }, eventId), now =>
+        now ? { value: now } : { value: nextDivision(parts, eventId), unrecorded: true },
+      )
+      const [at, { edition }] = [instantOf(clock), division]
+      const bundle = await packOf(parts, eventId, division, at)
+      const printed = before?.edition === edition ? before.paper : undefined
+      return { v: 1, eventId, at, edition, bundle, windows: windowsOf(eventId, division), paper: printed }
+    })
+
+  /** It is noted before it is sent, so that a restart prints no second set of blanks. */
+  async function print({ eventId }: OfEvent) {
+    if (!paper.printsTickets()) throw new Refusal('NO_PRINTER', {})
+    const note = (state: SavedPack['paper']) =>
+      change(eventId, async now => ({ ...found(now, 'event', eventId), paper: state }))
+    paper
+      .printBundle((await note('sent')).bundle)
+      .then(async isOut => isOut || note('failed'))
+      .catch((err: unknown) => log.warn({ 'event.action': 'print-failed', err }, 'could not print a pack'))
+  }
+
+  async function stateOf(eventId: string): Promise<PackState> {
+    const pack = await files.read(eventId)
+    const tills = [...replica.state.terminals.values()].filter(({ hostedBy }) => !hostedBy)
+    return {
+      rules: rulesOf(parts),
+      tills: tills.map(till => ({ terminalId: till.terminalId, name: tillName(parts, till.terminalId) })),
+      windows: pack?.windows ?? [],
+      saved: pack && { at: pack.at, edition: pack.edition, paper: pack.paper, path: files.pathOf(pack) },
+    }
+  }
+
+  return {
+    print,
+    keeping: keepPacks(parts, files, async (eventId, isDue) => {
+      // A computer in the foyer belongs to the guests, who must not find each other's names on it.
+      if (computer.isInFoyer) return
+      const pack = await save(eventId)
+      if (isDue && !pack.paper && rulesOf(parts).prints && paper.printsTickets()) await print(pack)
+    }),
+    state: ({ eventId }: OfEvent, signal: AbortSignal | undefined) =>
+      follow(
+        () => stateOf(eventId),
+        ({ kinds }) => kinds.has('config') || kinds.has('terminal'),
+        signal,
+      ),
+    save: async (_: Actor, { eventId }: OfEvent) => void (await save(eventId)),
+    async divide(by: Actor, { eventId }: OfEvent) {
+      await editRecord(parts, divisionOf(by, eventId), now => {
+        const value = nextDivision(parts, eventId, now)
+        return { value, action: 'pack-divided', detail: { edition: value.edition, windows: value.windows } }
+      })
+      await save(eventId)
+    },
+    async setRules(by: Actor, wanted: Input<'packs', 'setRules'>) {
+      const kind = keyspace.config.packs
+      await editRecord(parts, { kind, key: kind.key(), by, what: kind.key() }, now => {
+        const detail = packRules.strip().parse({ ...usualPackRules, ...now, ...wanted })
+        return {
+          value: { ...now, ...detail },
+          action: 'packs-set',
+          detail,
+          onWritten: at => replica.reached(at),
+        }
+      })
+    },
+  }
+}

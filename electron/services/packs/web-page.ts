@@ -1,0 +1,32 @@
+import type { PaperLine } from '#shared/drawers/paper/model'
+import type { Bundle } from '../paper'
+
+const style = `body{font:14px/1.5 system-ui,sans-serif;max-width:60em;margin:2em auto}section{break-after:page}
+main{columns:2;column-gap:3em}p{display:flex;justify-content:space-between;gap:1em;margin:0}.head,.sum{font-weight:700}
+article{border:1px dashed;padding:1em;break-inside:avoid;line-height:2.5}`
+
+const escaped = (text: string) => text.replace(/[&<>"]/g, sign => `&#${sign.charCodeAt(0)};`)
+const tag = (name: string, text = '') => `<${name}>${escaped(text)}</${name}>`
+const line = ({ label, value, look }: PaperLine) =>
+  `<p class="${look ?? ''}">${tag('span', label)}${tag('span', value)}</p>`
+
+/** The pack as one file for any browser. Unlike a PDF, it costs a selling till next to nothing to write it again. */
+export function webPageOf({ title, lists, tickets }: Bundle): string {
+  const pages = lists.flatMap(list => [
+    `<section>${tag('h1', `${list.title} · ${list.number}`)}`,
+    ...[...list.remarks, ...list.facts.map(({ label, value }) => `${label}: ${value}`)].map(text =>
+      tag('p', text),
+    ),
+    '<main>',
+    ...list.sections.flatMap(section => [tag('h2', section.title), ...section.lines.map(line)]),
+    '</main></section>',
+  ])
+  const blanks = tickets.flatMap(({ house, byline, areaName, price }) => [
+    '<article>',
+    line({ label: `${house.name} · ${title}`, value: byline, look: 'head' }),
+    line({ label: areaName.repeat(3), value: price }),
+    `${tag('small', house.note)}</article>`,
+  ])
+  const head = `<!doctype html><meta charset="utf-8">${tag('title', title)}<style>${style}</style>`
+  return [head, ...pages, ...blanks].join('\n')
+}

@@ -1,0 +1,42 @@
+import { hasReceiptPrinter, type TillPrinters } from '#shared/paper/till-printers'
+import type { HeadedPaper } from './documents/drawer'
+import type { TicketPaper } from './documents/ticket'
+import { billPage } from './drawing/bill-page'
+import { loadCanvas } from './drawing/canvas'
+import { a4Drawing, ticketsDrawing } from './drawing/drawings'
+import { pdfOf } from './drawing/pdf'
+import { ticketsOnSheet } from './drawing/ticket-page'
+import { pieceOf } from './printable'
+import type { Spool } from './spool'
+
+/** Lists, and tickets that belong to no order. It has all its words, so it can be drawn without the cluster. */
+export interface Bundle {
+  title: string
+  lists: HeadedPaper[]
+  tickets: TicketPaper[]
+}
+
+export async function bundlePdf(bundle: Bundle): Promise<Buffer> {
+  await loadCanvas(JSON.stringify(bundle))
+  return pdfOf({
+    title: bundle.title,
+    ...billPage,
+    async draw(nextPage) {
+      for (const paper of bundle.lists) await a4Drawing({ is: 'drawer', paper })(nextPage)
+      await ticketsDrawing(bundle.tickets, ticketsOnSheet)(nextPage)
+    },
+  })
+}
+
+/** Prints a little at a time, so that a sale's tickets come between. Ticket stock takes no lists. */
+export async function printBundle(
+  spool: Spool,
+  printers: TillPrinters | undefined,
+  { lists, tickets }: Bundle,
+): Promise<boolean> {
+  if (!hasReceiptPrinter(printers)) return false
+  for (const paper of lists) if (!(await spool.slip(pieceOf({ is: 'drawer', paper })))) return false
+  const left = tickets.map(paper => pieceOf({ is: 'ticket', paper }))
+  while (left.length > 0) if (!(await spool.slip(left.splice(0, ticketsOnSheet)))) return false
+  return true
+}

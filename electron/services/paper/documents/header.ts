@@ -1,0 +1,33 @@
+import { surnameFirst } from '#shared/customers/surname'
+import { catalogues } from '#shared/languages/all'
+import type { Order } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import type { GiftPaper } from './gift'
+import type { PaperHouse } from './house'
+import { whereabouts } from './places'
+import { wordingOf } from './wording'
+
+/** The slip on top of an envelope's tickets. Its code opens the order. It has no note: the guest takes it home. */
+export function headerPaper(order: Order, name: string | undefined, house: PaperHouse): GiftPaper {
+  const { header } = catalogues[house.language].pickUpsText
+  const { named, shortDate, timeOfDay } = wordingOf(house)
+  const lines = keptLines(order)
+  const events = [...new Map(lines.map(line => [line.eventId, line])).values()].map(
+    ({ eventId, eventName, eventStart }) => {
+      const places = whereabouts(
+        lines.filter(line => line.eventId === eventId),
+        house,
+      )
+      return `${named(eventName)}, ${shortDate(eventStart)} ${timeOfDay(eventStart)}: ${places}`
+    },
+  )
+  return {
+    house,
+    title: header.title(lines.length),
+    amount: name ? surnameFirst(name) : order.number,
+    note: events.join('; '),
+    issued: header.noTicket,
+    code: order.number,
+    orderNumber: order.number,
+  }
+}

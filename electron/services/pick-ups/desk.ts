@@ -1,0 +1,63 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import { keptLines } from '#shared/orders/order-rules'
+import { hasValidTickets } from '#shared/orders/order-states'
+import { isToHandOut } from '#shared/pick-ups/pick-up'
+import { instantOf } from '../../terminal/clock'
+import { requireUnlocked } from '../../terminal/require-unlocked'
+import { readOrder } from '../orders'
+import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envelopes'
+import { type Parts, stateOf, ticketsHash } from './standing'
+
+/** What a cashier does with one pick-up. */
+export function createDesk(parts: Parts): Service<'pickUps', 'markCall' | 'handOut' | 'leave'> {
+  const { connection, replica, clock, paper } = parts
+
+  async function paidOrder(orderId: string) {
+    requireUnlocked(replica.state, 'order', orderId)
+    const order = await readOrder(connection, orderId)
+    const { number, status } = order
+    if (!hasValidTickets(order)) throw new Refusal('ORDER_IS', { number, status })
+    if (keptLines(order).length === 0) throw new Refusal('EDITED_MEANWHILE', { what: number })
+    return order
+  }
+
+  return {
+    async markCall(by, { orderId, isCalled }) {
+      const called = isCalled ? { at: instantOf(clock), by: by.username } : undefined
+      await noteOnEnvelope(parts, by, await readOrder(connection, orderId), { called })
+    },
+    async handOut(by, { orderId, operationId }) {
+      const order = await paidOrder(orderId)
+      const { collected } = await editEnvelope(parts, by, order, async now => {
+        const state = await stateOf(parts, order, now)
+        if (!isToHandOut({ state })) return { value: now }
+        const deed = { at: instantOf(clock), by: by.username, operationId, needsPaper: state !== 'printed' }
+        return {
+          value: { ...now, collected: deed },
+          action: 'envelope-collected',
+          detail: { order: order.number },
+        }
+      })
+      if (collected?.operationId !== operationId) return { from: 'gone' }
+      if (!collected.needsPaper) return { from: 'envelope' }
+      await closeToOutsiders(parts, by, order)
+      if (!paper.printsTickets()) return { from: 'document' }
+      await paper.printEnvelope(order, { jobId: jobIdOf(parts, order), hasHeader: false })
+      return { from: 'printer' }
+    },
+    async leave(by, { orderId }) {
+      const order = await paidOrder(orderId)
+      await editEnvelope(parts, by, order, async now => {
+        if (isToHandOut({ state: await stateOf(parts, order, now) })) return { value: now }
+        const value = {
+          ...now,
+          collected: undefined,
+          leftAt: instantOf(clock),
+          printed: ticketsHash(parts, order),
+        }
+        return { value, action: 'envelope-left', detail: { order: order.number } }
+      })
+    },
+  }
+}

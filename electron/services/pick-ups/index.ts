@@ -1,0 +1,18 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import { createBatches } from './batches'
+import { createDesk } from './desk'
+import { createLists } from './lists'
+import { type Needs, standingsOf } from './standing'
+
+export { standingsOf }
+
+export const pickUpsCapability = capability({
+  alsoIn: ['training'],
+  start(terminal: Terminal & Needs) {
+    const batches = createBatches(terminal, () => lists.refresh())
+    const lists = createLists(terminal, batches.isPrinting)
+    return { pickUps: { ...lists, ...batches, ...createDesk(terminal) } }
+  },
+  routes: ({ pickUps }): Routes<'pickUps'> => ({ pickUps }),
+})

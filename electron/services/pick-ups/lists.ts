@@ -1,0 +1,48 @@
+import { keptLines } from '#shared/orders/order-rules'
+import type { PickUpList } from '#shared/pick-ups/contract'
+import { keyspace } from '../../keyspace'
+import type { Touched } from '../../replica'
+import { readingAgain } from '../../terminal/read-again'
+import { orderIdIn, orderKey, readOrders } from '../orders'
+import { mayBeListed, type Parts, standingsOf } from './standing'
+
+/** Beside the order, a row follows from these. */
+const kinds = [keyspace.envelope, keyspace.pickup, keyspace.mail, keyspace.event]
+const mayChangeRows = (touched: Touched) => kinds.some(({ name }) => touched.kinds.has(name))
+
+export function createLists(parts: Parts, isPrinting: (eventId: string) => boolean) {
+  const { orders, connection } = parts
+  const { follow, refresh } = readingAgain(parts)
+  return {
+    refresh,
+    list({ eventId }: { eventId: string }, signal: AbortSignal | undefined) {
+      // Only the first read takes all orders of the event. Later ones take those with a name, and those that changed.
+      let named = new Set<string>()
+      let changed: string[] | undefined
+      async function read(): Promise<PickUpList> {
+        const orderIds = changed && new Set([...named, ...changed])
+        changed = []
+        const parties = (await orders.partiesAt(eventId, orderIds)).filter(mayBeListed)
+        named = new Set(parties.map(({ order }) => order.orderId))
+        const rows = (await standingsOf(parts, parties)).map(({ row }) => row)
+        return { rows: rows.filter(({ state }) => state !== 'delivered'), isPrinting: isPrinting(eventId) }
+      }
+      function concerns(touched: Touched) {
+        const own = [...touched.orders]
+          .map(orderIdIn)
+          .filter(id => touched.events.has(eventId) || named.has(id))
+        changed = touched.anew ? undefined : changed?.concat(own)
+        return own.length > 0 || mayChangeRows(touched)
+      }
+      return follow(read, concerns, signal)
+    },
+    ofOrder({ orderId }: { orderId: string }, signal: AbortSignal | undefined) {
+      async function read() {
+        const [line] = (await readOrders(connection, [orderId])).flatMap(({ order }) => keptLines(order))
+        const parties = line ? await orders.partiesAt(line.eventId, [orderId]) : []
+        return { row: (await standingsOf(parts, parties.filter(mayBeListed)))[0]?.row }
+      }
+      return follow(read, touched => touched.orders.has(orderKey(orderId)) || mayChangeRows(touched), signal)
+    },
+  }
+}

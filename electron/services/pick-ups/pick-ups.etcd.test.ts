@@ -1,0 +1,143 @@
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { auditKeyspace } from '../../audit/audit-keyspace'
+import { startApp } from '../../testing/app'
+import { smallHouse } from '../../testing/house'
+import {
+  admin,
+  type PrintingTill,
+  seatMinor,
+  seatOn,
+  sellSeats,
+  startPrintingTill,
+  until,
+} from '../../testing/printing-till'
+import { cash, newSale, seats } from '../../testing/terminal'
+import { told } from '../../testing/told'
+import { workerCluster } from '../../testing/worker-cluster'
+
+const { eventId } = smallHouse
+let till: PrintingTill
+
+beforeEach(async () => {
+  till = await startPrintingTill()
+})
+afterEach(async () => {
+  const { violations } = await auditKeyspace((await workerCluster()).connection(till.namespace))
+  await till[Symbol.asyncDispose]()
+  expect(violations).toEqual([])
+})
+
+async function basket(slots: number[]) {
+  const sale = newSale()
+  await till.page.selling.hold({ ...sale, wanted: seats(...slots) })
+  return sale
+}
+async function left(customerName: string, ...slots: number[]) {
+  const sale = await basket(slots)
+  await till.page.selling.commit({
+    ...sale,
+    payments: cash(slots.length * seatMinor),
+    collector: { customerName },
+  })
+  return { orderId: sale.orderId }
+}
+const list = () => till.page.pickUps.list({ eventId })
+const states = async () => (await told(list())).rows.map(({ state }) => state)
+const batchEnded = () => told(list(), ({ isPrinting }) => !isPrinting)
+const paper = () =>
+  till.printer.sheets.map(sheet => seatOn(sheet) ?? /\w+, (Ada|Zoe|Max)/.exec(sheet.lines.join('\n'))?.[0])
+const step = (order: { orderId: string }) => ({ ...order, operationId: newId() })
+const place = (slot: number) => ({ eventId, areaId: 'hall', slot })
+
+it('lists reservations and uncollected orders by surname, live, and prints no tickets with such a sale', async () => {
+  const { page, printer } = till
+  const live = await list()
+  expect((await live.next()).value).toMatchObject({ rows: [] })
+  const young = await left('Ada Young', 0)
+  await sellSeats(page, 1)
+  const sale = await basket([2, 3])
+  const { orderId } = sale
+  await page.selling.reserve({
+    ...sale,
+    until: new Date(Date.now() + 3_600_000).toISOString(),
+    customerName: 'Zoe Abel',
+    customerPhone: '0123 456',
+  })
+  await page.orders.setNote({ ...step({ orderId }), note: 'Comes late', seen: '' })
+  await page.pickUps.markCall({ orderId, isCalled: true })
+
+  expect(
+    (await told(Promise.resolve(live), ({ rows }) => Boolean(rows[0]?.called && rows[0].note))).rows,
+  ).toMatchObject([
+    {
+      name: 'Zoe Abel',
+      phone: '0123 456',
+      note: 'Comes late',
+      dueMinor: 80_00,
+      state: 'reserved',
+      called: { byName: admin.name },
+    },
+    { name: 'Ada Young', dueMinor: 0, state: 'unprinted' },
+  ])
+  await printer.printed(1)
+  expect(paper()).toEqual(['A 2'])
+  expect((await page.orders.find({ of: { by: 'text', text: 'you' } })).rows).toMatchObject([young])
+  await expect(page.pickUps.handOut(step({ orderId }))).rejects.toMatchObject({ code: 'ORDER_IS' })
+
+  await page.orders.collect({ ...step({ orderId }), payments: cash(80_00) })
+  expect(await states()).toEqual(['unprinted'])
+  await page.pickUps.leave({ orderId })
+  expect(await states()).toEqual(['printed', 'unprinted'])
+})
+
+it('prints from A to Z with a header slip each, and goes on where the printer stopped', async () => {
+  const { page, printer } = till
+  await left('Ada Young', 0)
+  await left('Max Moor', 1, 2)
+  await left('Zoe Abel', 3)
+  printer.becomeAfter(4, 'cover-open')
+  await page.pickUps.print({ eventId })
+  await until(page, ({ jobs }) => jobs[0]?.problem === 'cover-open')
+  await printer.become('off')
+  const { jobs } = await until(page, desk => desk.jobs[0]?.state === 'unsure')
+  expect(await states()).toEqual(['printed', 'unprinted', 'unprinted'])
+
+  await printer.become('well')
+  await page.paper.retry({ jobId: jobs[0]?.jobId ?? '' })
+  await batchEnded()
+  await page.pickUps.print({ eventId })
+  await batchEnded()
+  expect(paper()).toEqual(['Abel, Zoe', 'A 4', 'Moor, Max', 'A 2', 'A 3', 'Young, Ada', 'A 1'])
+  expect(await states()).toEqual(['printed', 'printed', 'printed'])
+})
+
+it('hands an envelope out at one of two tills, and prints anew what has changed since', async () => {
+  const { page, printer, namespace } = till
+  await using second = await startApp(await workerCluster(), { namespace })
+  const other = second.page()
+  await other.session.signIn({ username: admin.username, password: admin.password })
+  const [abel, moor, young] = [
+    await left('Zoe Abel', 0),
+    await left('Max Moor', 1, 2),
+    await left('Ada Young', 3),
+  ]
+  await other.pickUps.document({ eventId })
+
+  const answers = await Promise.all([page, other].map(own => own.pickUps.handOut(step(abel))))
+  expect(answers.map(({ from }) => from).sort()).toEqual(['envelope', 'gone'])
+  await other.orders.refund({ ...step(moor), places: [place(1)], amountMinor: seatMinor })
+  await other.paper.reprint({ ...step(young), places: [place(3)] })
+  expect(await states()).toEqual(['collected', 'outdated'])
+
+  const retried = step(moor)
+  expect([await page.pickUps.handOut(retried), await page.pickUps.handOut(retried)]).toEqual([
+    { from: 'printer' },
+    { from: 'printer' },
+  ])
+  await sellSeats(page, 9)
+  await printer.printed(2)
+  expect(paper()).toEqual(['A 3', 'A 10'])
+  await page.pickUps.leave(abel)
+  expect(await states()).toEqual(['printed', 'collected'])
+})

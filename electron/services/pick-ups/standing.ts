@@ -1,0 +1,124 @@
+import { createHash } from 'node:crypto'
+import { isAction } from '#shared/contract/actions'
+import { depositedMinor, restMinor } from '#shared/orders/deposits'
+import type { Order } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import { hasValidTickets } from '#shared/orders/order-states'
+import type { PickUp } from '#shared/pick-ups/pick-up'
+import { allUnder } from '../../cluster/all-under'
+import { readKeys } from '../../cluster/read-keys'
+import { claimKey, type Envelope, keyspace } from '../../keyspace'
+import { withEventsNow } from '../../replica'
+import type { Terminal } from '../../terminal/capability'
+import { isPaidUnattended } from '../../terminal/hosted'
+import { wasHandedOut } from '../audience'
+import type { Orders, Party } from '../orders'
+import type { Paper } from '../paper'
+
+export type Needs = { orders: Orders; paper: Paper }
+export type Parts = Terminal & Needs
+
+/** Changes whenever an envelope's tickets must be printed anew. */
+export function ticketsHash({ replica }: Parts, order: Order): string {
+  const said = keptLines(withEventsNow(replica.state, order)).map(line => [
+    claimKey(line),
+    line.issue,
+    line.placeLabel,
+    line.eventStart,
+  ])
+  return createHash('sha256').update(JSON.stringify(said)).digest('hex').slice(0, 16)
+}
+
+/** Each party with its row of the list. */
+export async function standingsOf(
+  parts: Parts,
+  parties: readonly Party[],
+): Promise<(Party & { row: PickUp })[]> {
+  const keyOf = ({ order }: Party) => keyspace.envelope.key(order.orderId)
+  const stored = await readKeys(parts.connection, parties.map(keyOf))
+  const standings = []
+  for (const party of parties) {
+    const decoded = keyspace.envelope.decode(stored.get(keyOf(party))?.value ?? '{}')
+    const envelope = decoded.ok ? decoded.value : undefined
+    standings.push({
+      ...party,
+      row: rowOf(parts, party, envelope, await stateOf(parts, party.order, envelope)),
+    })
+  }
+  return standings
+}
+
+/** The state follows from the order as it is now, so no refund, exchange or move has to write the envelope. */
+export async function stateOf(
+  parts: Parts,
+  order: Order,
+  envelope: Envelope | undefined,
+): Promise<PickUp['state']> {
+  if (!hasValidTickets(order))
+    return order.status === 'reserved' && !order.invoice && depositedMinor(order) === 0
+      ? 'reserved'
+      : 'unpaid'
+  if (envelope?.collected) return 'collected'
+  if (!(await wasLeft(parts, order, envelope))) return 'delivered'
+  if (!envelope?.printed) return 'unprinted'
+  return envelope.printed === ticketsHash(parts, order) ? 'printed' : 'outdated'
+}
+
+async function wasLeft(parts: Parts, order: Order, envelope: Envelope | undefined): Promise<boolean> {
+  if (wasReprinted(order, envelope?.leftAt)) return false
+  if (envelope?.printed !== undefined || order.isForCollection) return true
+  return (
+    isPaidUnattended(parts.replica.state, order) &&
+    !(await wasHandedOut(parts, order)) &&
+    !(await wasMailed(parts, order))
+  )
+}
+
+/** A reprint of all tickets is for a guest at the window, except after a move, which reprints for everybody. */
+const wasReprinted = (order: Order, since = ''): boolean =>
+  !order.moves &&
+  keptLines(order).every(line => line.issue) &&
+  (order.steps ?? []).some(({ action, at }) => isAction(action, 'reprint') && at > since)
+
+/** An e-mail from before the payment had only the reservation. */
+async function wasMailed({ connection }: Parts, { orderId, settledAt = '' }: Order): Promise<boolean> {
+  return (await allUnder(connection, keyspace.mail.prefix(orderId))).some(kv => {
+    const mail = keyspace.mail.decode(kv.value)
+    return (
+      mail.ok &&
+      mail.value.kind === 'order' &&
+      mail.value.state === 'sent' &&
+      mail.value.changedAt >= settledAt
+    )
+  })
+}
+
+function rowOf(
+  { replica }: Parts,
+  { order, lines, name, phone }: Party,
+  envelope: Envelope | undefined,
+  state: PickUp['state'],
+): PickUp {
+  const { orderId, number, note, currency, reservedUntil } = order
+  const told = (deed: Envelope['called']) =>
+    deed && { at: deed.at, byName: replica.state.staff.get(deed.by)?.name ?? deed.by }
+  return {
+    orderId,
+    number,
+    name,
+    phone,
+    note,
+    currency,
+    reservedUntil,
+    state,
+    places: lines.map(({ areaName, placeLabel }) => ({ areaName, placeLabel })),
+    otherTickets: keptLines(order).length - lines.length,
+    dueMinor: restMinor(order),
+    called: told(envelope?.called),
+    collected: told(envelope?.collected),
+  }
+}
+
+/** Somebody who is paying at the window, or has bought there without a name, is never on the list. */
+export const mayBeListed = ({ order, lines, name }: Party): boolean =>
+  lines.length > 0 && (name !== undefined || order.status === 'reserved' || order.isForCollection === true)

@@ -1,0 +1,102 @@
+import { requirePricesMet } from '#shared/events/price-terms'
+import type { GoodsLine, Order, TicketLine } from '#shared/orders/order'
+import { coinOf, inCoins } from '#shared/selling/cash'
+import type { Wanted } from '#shared/selling/contract'
+import { readKeys } from '../../../cluster/read-keys'
+import { claimKey } from '../../../keyspace'
+import { rivalsOf } from '../../../replica'
+import { instantOf } from '../../../terminal/clock'
+import { ticketTypeKey } from '../baskets/transactions'
+import type { Other } from '../changes/step-plan'
+import { dealOfSale } from '../journal/deals'
+import { ticketAt } from '../places/choose'
+import type { Approved } from '../seller'
+import type { OrderMaker } from './make-order'
+import { commitTxn, type Making } from './order-transactions'
+import { priced, type SalesOptions, saleOf } from './sale'
+
+/** A ticket that was sold on paper. Its functions are called again after each conflict. */
+export interface BlankSale {
+  orderId: string
+  blank: number
+  method: 'cash' | 'card'
+  /** What the books call the money if the place cannot be had. */
+  clashName: string
+  wanted(): Wanted & { pick: 'slot' }
+  /** The key that keeps the blank from being booked twice. It may refuse. */
+  mark(line: TicketLine): Promise<Other>
+}
+
+/**
+ * The sale has happened, so the end of sales does not stop it. It takes its place if that is free and the event is not
+ * cancelled. Otherwise the order has the same money as an article, and no ticket.
+ */
+export function sellBlank(
+  options: SalesOptions,
+  orders: OrderMaker,
+  seller: Approved,
+  sale: BlankSale,
+): Promise<Order> {
+  const { orderId, blank } = sale
+  const make = async () => {
+    let what = await bookingOf(options, sale)
+    return orders.make(orderId, () => ({
+      deal: dealOfSale(what.lines, what),
+      plan: page => commitTxn(options, page, saleOf(options, seller, orderId, what)),
+      async refused(read) {
+        await options.replica.reached(Math.max(0, ...read.map(kv => kv?.modRevision ?? 0)))
+        what = await bookingOf(options, sale)
+        return undefined
+      },
+    }))
+  }
+  return orders.once(orderId, make, order => order.blank === blank)
+}
+
+async function bookingOf(options: SalesOptions, sale: BlankSale) {
+  const { connection, replica, clock } = options
+  const { event, type, line } = ticketAt(replica.state, sale.wanted())
+  requirePricesMet([line])
+  const claims = [line, ...rivalsOf(replica.state, line)].map(claimKey)
+  const taken = [...(await readKeys(connection, claims)).values()]
+  if (taken.length > 0) {
+    // Another standing place will do, once the replica knows that this one has gone.
+    await replica.reached(Math.max(...taken.map(kv => kv.modRevision)))
+    if (sale.wanted().slot !== line.slot) return bookingOf(options, sale)
+  }
+  const isFree = taken.length === 0 && event.status !== 'cancelled'
+  const { currency } = event
+  const { charges, totalMinor: amountMinor } = priced(options, { currency, lines: [line], discounts: [] })
+  const tenderedMinor = inCoins(amountMinor, coinOf(currency, charges))
+  const making: Making = {
+    status: 'sold',
+    payments: [
+      sale.method === 'cash'
+        ? { method: 'cash', amountMinor, tenderedMinor }
+        : { method: 'card', amountMinor },
+    ],
+  }
+  const money: GoodsLine = {
+    kind: 'article',
+    articleId: 'blank',
+    name: sale.clashName,
+    priceMinor: amountMinor,
+    tax: charges.tax,
+  }
+  const others: Other[] = [
+    await sale.mark(line),
+    { key: ticketTypeKey(type.value), modRevision: type.modRevision, ops: [] },
+    ...(isFree ? claims.map(key => ({ key, modRevision: 0, ops: [] })) : []),
+  ]
+  const sold = isFree ? { lines: [line] } : { lines: [], goods: [money] }
+  return {
+    ...sold,
+    blank: sale.blank,
+    currency,
+    startedAt: instantOf(clock),
+    making,
+    discounts: [],
+    charges,
+    others,
+  }
+}

@@ -1,0 +1,42 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
+import { type Touched, toldState } from '../replica'
+import type { Uses } from './uses'
+
+/** After each read, a feed rests this many times as long as the read took, so that it never slows the counter. */
+const restFactor = 4
+const longestRestMs = 2_000
+
+/** Feeds of what the replica does not keep. They read the cluster again after each change that concerns them. */
+export function readingAgain({ replica }: Uses<'replica'>) {
+  const wakers = new Set<() => void>()
+  return {
+    /** For a change at this terminal, of which the cluster knows nothing. */
+    refresh(): void {
+      for (const wake of wakers) wake()
+    },
+    async *follow<T>(
+      read: () => Promise<T>,
+      concerns: (touched: Touched) => boolean,
+      signal: AbortSignal | undefined,
+    ): AsyncGenerator<T, void, void> {
+      const changes = toldState(0)
+      const wake = () => changes.set(changes.state() + 1)
+      const stop = replica.onChange(touched => (concerns(touched) || touched.anew) && wake())
+      wakers.add(wake)
+      try {
+        for (let told: T | undefined; !signal?.aborted; ) {
+          const [seen, began] = [changes.state(), performance.now()]
+          const value = await read()
+          const restMs = Math.min(longestRestMs, (performance.now() - began) * restFactor)
+          if (!isDeepStrictEqual(value, told)) yield value
+          told = value
+          await Promise.all([changes.changed(seen, signal), pause(restMs)])
+        }
+      } finally {
+        stop()
+        wakers.delete(wake)
+      }
+    },
+  }
+}

@@ -1,0 +1,126 @@
+import { useCallback, useRef, useState } from 'react'
+import { newId } from '#shared/base/ids'
+import { isRefusal } from '#shared/contract/refusals'
+import type { EventSummary } from '#shared/events/contract'
+import type { BlankOffer } from '#shared/packs/contract'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { FailureCallout } from '../../ui/failure-callout'
+import { TextField } from '../../ui/field'
+import { keysWaitFor } from '../../ui/next-screen'
+import { Select } from '../../ui/select'
+import { formatMoney, named } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { useOwnKeys } from '../../ui/use-own-keys'
+import { useAnswer } from '../customers/use-answer'
+
+const text = laterText.packsText.blanks
+const empty = { number: '', seat: '', price: '' }
+const keyOf = ({ choice }: BlankOffer) => `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
+
+/** The first price is meant, unless the seat's name fits several areas. */
+const meant = (offers: readonly BlankOffer[], price: string) =>
+  offers.find(own => keyOf(own) === price) ??
+  (new Set(offers.map(own => own.choice.areaId)).size === 1 ? offers[0] : undefined)
+
+export function BlankForm({
+  event: { eventId, currency },
+}: {
+  event: Pick<EventSummary, 'eventId' | 'currency'>
+}) {
+  const [{ number, seat, price }, setDraft] = useState(empty)
+  const [said, setSaid] = useState<{ tone: 'ok' | 'warn'; title: string }>()
+  const ask = useCallback(() => terminal.packs.offers({ eventId, seat }), [eventId, seat])
+  const offers = useAnswer(ask).answer?.offers ?? []
+  const shown = meant(offers, price)
+  /** The order of each blank whose outcome is not known, so that another try is the same booking. */
+  const unanswered = useRef(new Map<number, string>()).current
+  const edit = (field: keyof typeof empty) => (value: string) =>
+    setDraft(draft => ({ ...draft, [field]: value }))
+  const fieldOf = (name: keyof typeof empty) => root.current?.querySelector<HTMLElement>(`[name=${name}]`)
+  function tell(tone: 'ok' | 'warn', title: string, next: keyof typeof empty) {
+    setSaid({ tone, title })
+    fieldOf(next)?.focus()
+  }
+
+  const { state, run } = useAction(async (method: 'cash' | 'card') => {
+    setSaid(undefined)
+    if (!/^[1-9]\d{0,4}$/.test(number.trim())) return tell('warn', text.noNumber, 'number')
+    // Enter may come before the offers for the last letter.
+    const now = (await ask()).offers
+    const choice = meant(now, price)?.choice
+    if (!choice)
+      return now.length > 0 ? tell('warn', text.whichArea, 'price') : tell('warn', text.noSeat, 'seat')
+    const blank = Number(number)
+    const orderId = unanswered.get(blank) ?? newId()
+    unanswered.set(blank, orderId)
+    const made = await terminal.packs
+      .enter({ eventId, orderId, blank, choice, method })
+      .catch((failure: unknown) => {
+        if (isRefusal(failure) && failure.code !== 'OUTCOME_UNKNOWN') unanswered.delete(blank)
+        root.current?.querySelector('input')?.select()
+        throw failure
+      })
+    unanswered.delete(blank)
+    setDraft(empty)
+    tell(
+      made.hasPlace ? 'ok' : 'warn',
+      (made.hasPlace ? text.seated : text.clashed)(blank, made.number),
+      'number',
+    )
+  })
+  const book = (method: 'cash' | 'card') => keysWaitFor(run(method))
+  const root = useOwnKeys<HTMLDivElement>({
+    Enter: (): void =>
+      document.activeElement === fieldOf('number') ? fieldOf('seat')?.focus() : book('cash'),
+    F9: (): void => book('card'),
+  })
+
+  const options = offers.map(own => ({
+    value: keyOf(own),
+    label: `${formatMoney(own.totalMinor, currency)} ${[...new Set([own.priceName, own.areaName, own.ticketName])].map(part => named(part)).join(', ')}`,
+  }))
+  return (
+    <div ref={root} className="grid shrink-0 gap-2 px-4 py-3">
+      <div className="grid grid-cols-[5rem_7rem_minmax(0,1fr)] gap-2">
+        <TextField
+          name="number"
+          autoFocus
+          inputMode="numeric"
+          autoComplete="off"
+          label={text.blank}
+          value={number}
+          onValue={edit('number')}
+        />
+        <TextField
+          name="seat"
+          maxLength={40}
+          autoComplete="off"
+          label={text.seat}
+          value={seat}
+          onValue={edit('seat')}
+        />
+        <Select
+          name="price"
+          label={text.price}
+          value={shown ? keyOf(shown) : ''}
+          options={shown ? options : [{ value: '', label: text.choose }, ...options]}
+          onValue={edit('price')}
+        />
+      </div>
+      <div className="flex flex-wrap items-center gap-2">
+        <Button kind="primary" keys="Enter" onClick={() => book('cash')}>
+          {text.cash}
+        </Button>
+        <Button keys="F9" onClick={() => book('card')}>
+          {text.card}
+        </Button>
+        <span className="text-ink-faint text-meta">{text.hint}</span>
+      </div>
+      {said && <Callout {...said} />}
+      <FailureCallout state={state} />
+    </div>
+  )
+}

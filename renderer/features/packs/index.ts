@@ -1,0 +1,28 @@
+import type { Feature } from '../../declared/feature'
+import { trainingId } from '../../transport/training-memory'
+import { loadedLater } from '../../ui/loaded-later'
+
+export const feature: Feature = {
+  pages: [
+    {
+      path: '/manage/blanks/:eventId',
+      help: 'counter/emergency-pack#type-in-the-blanks',
+      Component: loadedLater('LateBlanksPage', () => import('./late-blanks-page')),
+    },
+  ],
+  evening: [
+    {
+      place: 60,
+      path: 'pack',
+      name: words => words.packsText.title,
+      help: 'counter/emergency-pack',
+      needs: 'cashier',
+      Summary: trainingId
+        ? loadedLater('NoPack', () => import('./summary'))
+        : loadedLater('PackSummary', () => import('./summary')),
+      Component: trainingId
+        ? loadedLater('NoPack', () => import('./summary'))
+        : loadedLater('PackPage', () => import('./pack-page')),
+    },
+  ],
+}

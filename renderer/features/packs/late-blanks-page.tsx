@@ -1,0 +1,28 @@
+import { useEffect } from 'react'
+import { useParams } from 'wouter'
+import { showHouse, useHouse } from '../../stores/house'
+import { useTimeZone } from '../../stores/terminal'
+import { dayAndTime } from '../../ui/dates'
+import { Page } from '../../ui/page'
+import { decodedPart } from '../../ui/paths'
+import { eventsText } from '../../ui/text/later'
+import { BackLink } from '../settings/parts/back-link'
+import { BlanksCard } from './blanks-card'
+
+/** The blanks of a performance that is no longer on Tonight. */
+export function LateBlanksPage() {
+  const eventId = decodedPart(useParams<{ eventId: string }>().eventId)
+  const house = useHouse()
+  const timeZone = useTimeZone()
+  useEffect(() => showHouse(eventId), [eventId])
+  const event = house.status === 'shown' && house.eventId === eventId ? house.house.event : undefined
+  return (
+    <Page
+      title={event?.name ?? eventsText.title}
+      intro={event && dayAndTime(event.start, Date.now(), timeZone)}
+      before={<BackLink href="/manage/events" label={eventsText.back} />}
+    >
+      {event && <BlanksCard event={event} />}
+    </Page>
+  )
+}

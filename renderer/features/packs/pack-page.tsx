@@ -1,0 +1,110 @@
+import type { EventSummary } from '#shared/events/contract'
+import type { PackState } from '#shared/packs/contract'
+import { usePaper } from '../../stores/paper'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Card } from '../../ui/card'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { FailureCallout } from '../../ui/failure-callout'
+import { KeyedButton } from '../../ui/keyed-button'
+import { type Column, Table } from '../../ui/table'
+import { count } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { useIsManager } from '../customers/use-is-manager'
+import { BlanksCard } from './blanks-card'
+import { RulesCard } from './rules-card'
+import { openPack } from './saved-packs'
+import { usePack } from './use-pack'
+
+const text = laterText.packsText
+const columns: Column<PackState['windows'][number]>[] = [
+  { id: 'window', title: text.windows.window, cell: own => own.name },
+  { id: 'free', title: text.windows.free, align: 'end', cell: own => count(own.free) },
+  {
+    id: 'blanks',
+    title: text.windows.blanks,
+    align: 'end',
+    cell: own => `${own.firstBlank}–${own.lastBlank}`,
+  },
+]
+
+export function PackPage({ event }: { event: EventSummary }) {
+  const { pack, says } = usePack(event)
+  const isManager = useIsManager()
+  return (
+    <div className="grid min-h-0 grow grid-cols-[minmax(0,2fr)_minmax(0,3fr)] gap-3">
+      <div className="grid grid-cols-1 content-start gap-3 overflow-y-auto">
+        {pack && <SavedCard eventId={event.eventId} pack={pack} says={says} />}
+        {pack && isManager && <RulesCard pack={pack} />}
+      </div>
+      <BlanksCard event={event} />
+    </div>
+  )
+}
+
+function SavedCard({
+  eventId,
+  pack: { saved, windows },
+  says,
+}: {
+  eventId: string
+  pack: PackState
+  says: string
+}) {
+  const isManager = useIsManager()
+  const hasPrinter = usePaper(paper => paper.known && paper.printer.state !== 'none')
+  const { state, busy, run } = useAction(async (act: 'open' | 'print' | 'save' | 'divide') => {
+    await (act === 'open' ? openPack(eventId) : terminal.packs[act]({ eventId }))
+  })
+  return (
+    <Card
+      title={says}
+      aside={saved && <span className="text-ink-soft text-meta">{text.edition(saved.edition)}</span>}
+    >
+      <div className="grid gap-2 px-4 py-3">
+        <p className="text-ink-soft">{text.intro}</p>
+        <div className="flex flex-wrap gap-2">
+          {saved && (
+            <KeyedButton keys="Alt+O" busy={busy} onPress={() => run('open')}>
+              {text.open}
+            </KeyedButton>
+          )}
+          {saved && hasPrinter && (
+            <KeyedButton keys="Alt+P" onPress={() => run('print')}>
+              {text.print}
+            </KeyedButton>
+          )}
+          <KeyedButton keys="Alt+S" onPress={() => run('save')}>
+            {text.save}
+          </KeyedButton>
+          {saved && isManager && (
+            <KeyedButton keys="Alt+N" onPress={() => unlessDoubtful(text.divideDoubt, () => run('divide'))}>
+              {text.divide}
+            </KeyedButton>
+          )}
+        </div>
+        <Doubt answers={{ yes: text.divide, no: text.keep }} />
+        <FailureCallout state={state} />
+        {saved?.paper === 'failed' && (
+          <Callout tone="warn" title={text.notPrinted}>
+            {text.notPrintedNext}
+          </Callout>
+        )}
+      </div>
+      {saved && (
+        <>
+          <Table
+            caption={text.windows.free}
+            columns={columns}
+            rows={windows}
+            rowKey={own => own.terminalId}
+          />
+          <p className="wrap-anywhere select-text px-4 py-2 text-ink-soft text-meta">
+            {text.file} {saved.path}
+          </p>
+        </>
+      )}
+    </Card>
+  )
+}

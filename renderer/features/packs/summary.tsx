@@ -1,0 +1,23 @@
+import type { EventSummary } from '#shared/events/contract'
+import { EveningFigure } from '../../ui/evening-figure'
+import { laterText } from '../../ui/text/later'
+import { useBlanks, usePack } from './use-pack'
+
+const text = laterText.packsText
+
+export function PackSummary({ event }: { event: EventSummary }) {
+  const { pack, says, isMissing } = usePack(event)
+  const blanks = useBlanks(event.eventId).value?.blanks.filter(({ state }) => state !== 'back') ?? []
+  const clashes = blanks.filter(({ state }) => state === 'clash').length
+  if (blanks.length > 0)
+    return (
+      <EveningFigure
+        value={blanks.length}
+        isDue={clashes > 0}
+      >{`${text.blanks.typed}, ${text.blanks.clashes(clashes)}`}</EveningFigure>
+    )
+  if (pack?.saved?.paper === 'failed') return <EveningFigure isDue>{text.notPrinted}</EveningFigure>
+  return <EveningFigure isDue={isMissing}>{says}</EveningFigure>
+}
+
+export const NoPack = () => <EveningFigure>{text.notInTraining}</EveningFigure>

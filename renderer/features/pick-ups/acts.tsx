@@ -1,0 +1,85 @@
+import { useState } from 'react'
+import { newId } from '#shared/base/ids'
+import { surnameFirst } from '#shared/customers/surname'
+import { extendedMs, type PickUp } from '#shared/pick-ups/pick-up'
+import { timeZoneNow } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { dayAndTime } from '../../ui/dates'
+import { showDocument } from '../../ui/documents'
+import { FailureCallout } from '../../ui/failure-callout'
+import { keysWaitFor } from '../../ui/next-screen'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+
+const text = laterText.pickUpsText
+
+interface Said {
+  tone: 'ok' | 'warn'
+  title: string
+  more?: string | false
+}
+
+export const nameOf = ({ name, number }: PickUp): string => (name ? surnameFirst(name) : number)
+
+/** Hand-outs without an answer, by order. Another try must not be told that the tickets are gone. */
+const unanswered = new Map<string, string>()
+
+export async function handOut(row: PickUp): Promise<Said> {
+  const { orderId, state } = row
+  const operationId = unanswered.get(orderId) ?? newId()
+  unanswered.set(orderId, operationId)
+  const { from } = await terminal.pickUps.handOut({ orderId, operationId })
+  if (from === 'document') showDocument(await terminal.paper.pdf({ orderId, what: 'tickets' }))
+  unanswered.delete(orderId)
+  return {
+    tone: from === 'gone' ? 'warn' : 'ok',
+    title: text.from[from](nameOf(row)),
+    more: state === 'outdated' && text.throwAway,
+  }
+}
+
+export async function leave(row: PickUp): Promise<Said> {
+  await terminal.pickUps.leave({ orderId: row.orderId })
+  return { tone: 'ok', title: text.left(nameOf(row)) }
+}
+
+export async function markCall({ orderId, called }: PickUp): Promise<undefined> {
+  await terminal.pickUps.markCall({ orderId, isCalled: !called })
+}
+
+export async function extend(row: PickUp, start: string): Promise<Said> {
+  const untilMs = extendedMs(Date.parse(row.reservedUntil ?? start), Date.parse(start), Date.now())
+  await terminal.orders.extendReservation({
+    orderId: row.orderId,
+    operationId: newId(),
+    until: new Date(untilMs).toISOString(),
+  })
+  return { tone: 'ok', title: text.extended(nameOf(row), dayAndTime(untilMs, Date.now(), timeZoneNow())) }
+}
+
+export async function release(row: PickUp): Promise<Said> {
+  await terminal.orders.releaseReservation({ orderId: row.orderId, operationId: newId() })
+  return { tone: 'ok', title: text.released(nameOf(row)) }
+}
+
+export type Act = () => Promise<Said | undefined>
+
+/** Runs one act at a time, while the next keys wait. `outcome` says what became of the last. */
+export function useActs() {
+  const [said, setSaid] = useState<Said>()
+  const { state, run } = useAction(async (act: Act) => {
+    setSaid(undefined)
+    setSaid(await act())
+  })
+  return {
+    run: (act: Act) => keysWaitFor(run(act)),
+    outcome: said ? (
+      <Callout tone={said.tone} title={said.title}>
+        {said.more}
+      </Callout>
+    ) : (
+      <FailureCallout state={state} />
+    ),
+  }
+}

@@ -1,0 +1,26 @@
+import type { PickUp } from '#shared/pick-ups/pick-up'
+
+const deed = { at: '2026-03-12T08:40:00.000Z', byName: 'Ines Calder' }
+const people: (Pick<PickUp, 'name' | 'state'> & Partial<PickUp>)[] = [
+  { name: 'Maeve Ahern', state: 'reserved', dueMinor: 76_00, reservedUntil: deed.at, called: deed },
+  { name: 'Tom Brandt', state: 'printed', note: '18:45, Taxi' },
+  { name: 'Elif Çelik', state: 'unprinted', otherTickets: 2 },
+  { name: 'Ruth Dunne', state: 'collected', collected: deed },
+  { name: 'Nora Keane', state: 'outdated' },
+  { name: 'Sam O’Connor', state: 'reserved', dueMinor: 58_00, reservedUntil: '2026-03-12T19:00:00.000Z' },
+]
+const rows = people.map(
+  (own, n): PickUp => ({
+    orderId: `order-${n}`,
+    number: `T01-00012${n}`,
+    phone: `020 7946 001${n}`,
+    places: [1, 2].map(seat => ({ areaName: 'Stalls', placeLabel: `Row F, seat ${2 * n + seat}` })),
+    otherTickets: 0,
+    currency: 'EUR',
+    dueMinor: 0,
+    ...own,
+  }),
+)
+
+/** What the gallery answers. */
+export const pickUpAnswers = { 'pickUps.list': { rows, isPrinting: false }, 'pickUps.ofOrder': {} }

@@ -1,0 +1,18 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { State } from '../../gallery/state'
+
+const path = '/tonight/:seated/pick-ups'
+
+export const states: Record<string, State> = {
+  'pick-ups/full': { path, keys: ['ArrowDown'], shows: ({ pickUpsText }) => pickUpsText.acts.extend },
+  'pick-ups/empty': {
+    path,
+    answers: { 'pickUps.list': { rows: [], isPrinting: false } },
+    shows: ({ pickUpsText }) => pickUpsText.nobody,
+  },
+  'pick-ups/failing': {
+    path,
+    answers: { 'pickUps.list': new Refusal('NO_QUORUM', {}) },
+    shows: ({ pickUpsText }) => pickUpsText.title,
+  },
+}

@@ -1,0 +1,47 @@
+import { useParams } from 'wouter'
+import { isToHandOut, isToPay } from '#shared/pick-ups/pick-up'
+import { useStates } from '../../stores/use-states'
+import { terminal } from '../../transport'
+import { Button } from '../../ui/button'
+import { KeysWait } from '../../ui/next-screen'
+import { decodedPart } from '../../ui/paths'
+import { laterText } from '../../ui/text/later'
+import { useNow } from '../../ui/use-now'
+import { useOwnKeys } from '../../ui/use-own-keys'
+import { handOut, leave, useActs } from './acts'
+import { StateTag } from './state-tag'
+
+const text = laterText.pickUpsText
+const open = (orderId: string, signal: AbortSignal) => terminal.pickUps.ofOrder({ orderId }, { signal })
+
+/** On a paid order's page: hands its tickets out, or leaves them for collection. */
+export function OrderLine() {
+  const { value, failure } = useStates(open, decodedPart(useParams<{ orderId: string }>().orderId))
+  const { run, outcome } = useActs()
+  const now = useNow(60_000)
+  const row = value?.row
+  const handing = row && isToHandOut(row) ? () => run(() => handOut(row)) : undefined
+  const leaving =
+    row?.state === 'collected' || row?.state === 'delivered' ? () => run(() => leave(row)) : undefined
+  const root = useOwnKeys({ 'Alt+J': handing, 'Alt+Z': leaving })
+  if (!row || isToPay(row)) return !value && !failure && <KeysWait />
+  return (
+    <section ref={root} aria-label={text.title} className="grid shrink-0 gap-2">
+      <div className="flex items-center gap-2">
+        {row.state !== 'delivered' && <StateTag row={row} now={now} />}
+        {handing ? (
+          <Button kind="primary" keys="Alt+J" onClick={handing}>
+            {text.acts.handOut}
+          </Button>
+        ) : (
+          leaving && (
+            <Button size="small" keys="Alt+Z" onClick={leaving}>
+              {row.collected ? text.acts.putBack : text.acts.leave}
+            </Button>
+          )
+        )}
+      </div>
+      {outcome}
+    </section>
+  )
+}

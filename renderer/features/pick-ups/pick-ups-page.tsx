@@ -1,0 +1,167 @@
+import { useId, useRef, useState } from 'react'
+import { useLocation } from 'wouter'
+import { searchText, seeker } from '#shared/base/folded'
+import type { EventSummary } from '#shared/events/contract'
+import type { PickUpList } from '#shared/pick-ups/contract'
+import { isAwaited, isToPay, type PickUp } from '#shared/pick-ups/pick-up'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { FailureCallout } from '../../ui/failure-callout'
+import { TextField } from '../../ui/field'
+import { KeyedButton } from '../../ui/keyed-button'
+import { KeysWait } from '../../ui/next-screen'
+import { orderPath, withForm } from '../../ui/paths'
+import { laterText } from '../../ui/text/later'
+import { useOwnKeys } from '../../ui/use-own-keys'
+import { PaperLine } from '../selling/paper/paper-line'
+import { printAgain } from '../selling/paper/print-again'
+import { type Act, extend, handOut, leave, markCall, release, useActs } from './acts'
+import { Printing } from './printing'
+import { Rows } from './rows'
+import { usePickUps } from './use-list'
+
+const text = laterText.pickUpsText
+
+export function PickUpsPage({ event }: { event: EventSummary }) {
+  const { value, failure } = usePickUps(event.eventId)
+  return (
+    <>
+      {failure !== undefined && <FailureCallout state={{ status: 'failed', failure }} />}
+      {value ? <List event={event} list={value} /> : !failure && <KeysWait />}
+    </>
+  )
+}
+
+/** Those who are still awaited come first. */
+function rowsFor(all: readonly PickUp[], typed: string): PickUp[] {
+  const fits = seeker(typed)
+  const rows = all.filter(
+    ({ name = '', number, phone }) => !typed.trim() || fits(searchText(name, { phone, handles: [number] })),
+  )
+  return [...rows.filter(isAwaited), ...rows.filter(row => !isAwaited(row))]
+}
+
+function List({ event, list }: { event: EventSummary; list: PickUpList }) {
+  const [, navigate] = useLocation()
+  const [typed, setTyped] = useState('')
+  // It is kept by id, so that no key meets another guest when the list changes under it.
+  const [chosenId, setChosenId] = useState<string>()
+  const acts = useActs()
+  const field = useRef<HTMLInputElement>(null)
+  const listId = useId()
+  const rows = rowsFor(list.rows, typed)
+  const chosen = rows.find(({ orderId }) => orderId === chosenId)
+
+  function type(next: string) {
+    const [only, another] = next.trim() ? rowsFor(list.rows, next) : []
+    setTyped(next)
+    setChosenId(another ? undefined : only?.orderId)
+  }
+  const move = (step: number) =>
+    setChosenId((rows[chosen ? rows.indexOf(chosen) + step : 0] ?? chosen)?.orderId)
+  /** The next guest's name replaces this one's. */
+  function run(act: Act) {
+    field.current?.focus()
+    field.current?.select()
+    acts.run(act)
+  }
+  function serve() {
+    if (!chosen) return move(1)
+    if (isToPay(chosen)) navigate(orderPath(chosen.orderId), withForm('collect'))
+    else run(() => handOut(chosen))
+  }
+  const root = useOwnKeys<HTMLDivElement>({
+    Enter: serve,
+    ArrowDown: () => move(1),
+    ArrowUp: () => move(-1),
+    Escape: () => type(''),
+    'Ctrl+P': () => void printAgain(),
+  })
+
+  return (
+    <div ref={root} className="flex min-h-0 grow flex-col gap-2">
+      <div className="flex shrink-0 gap-2 *:first:grow">
+        <TextField
+          ref={field}
+          autoFocus
+          role="combobox"
+          aria-expanded={rows.length > 0}
+          aria-controls={listId}
+          aria-activedescendant={chosen && `${listId}-${chosen.orderId}`}
+          label={text.search}
+          labelShown={false}
+          placeholder={text.search}
+          autoComplete="off"
+          value={typed}
+          onValue={type}
+        />
+        <Printing eventId={event.eventId} list={list} run={run} />
+      </div>
+      <PaperLine sale={undefined} />
+      <Card className="min-h-0 grow overflow-hidden">
+        {rows.length > 0 ? (
+          <Rows id={listId} rows={rows} chosen={chosen} onChoose={row => setChosenId(row.orderId)} />
+        ) : (
+          <p className="px-4 py-6 text-ink-soft">{list.rows.length > 0 ? text.noMatch : text.nobody}</p>
+        )}
+      </Card>
+      <Doubt answers={{ yes: text.acts.release, no: text.keep }} />
+      {acts.outcome}
+      <div className="flex min-h-8 shrink-0 flex-wrap gap-2">
+        {chosen && <RowActs row={chosen} start={event.start} serve={serve} run={run} />}
+      </div>
+    </div>
+  )
+}
+
+function RowActs({
+  row,
+  start,
+  serve,
+  run,
+}: {
+  row: PickUp
+  start: string
+  serve(): void
+  run(act: Act): void
+}) {
+  const [, navigate] = useLocation()
+  const doubt = row.otherTickets > 0 && text.releaseAll(row.otherTickets)
+  return (
+    <>
+      {isAwaited(row) && (
+        <>
+          <Button kind="primary" keys="Enter" onClick={serve}>
+            {isToPay(row) ? text.acts.pay : text.acts.handOut}
+          </Button>
+          <KeyedButton keys="Alt+C" onPress={() => run(() => markCall(row))}>
+            {row.called ? text.acts.uncall : text.acts.call}
+          </KeyedButton>
+        </>
+      )}
+      {row.state === 'reserved' && (
+        <>
+          <KeyedButton keys="Alt+U" onPress={() => run(() => extend(row, start))}>
+            {text.acts.extend}
+          </KeyedButton>
+          <KeyedButton
+            kind="danger"
+            keys="Alt+L"
+            onPress={() => unlessDoubtful(doubt, () => run(() => release(row)))}
+          >
+            {text.acts.release}
+          </KeyedButton>
+        </>
+      )}
+      {row.state === 'collected' && (
+        <KeyedButton keys="Alt+Z" onPress={() => run(() => leave(row))}>
+          {text.acts.putBack}
+        </KeyedButton>
+      )}
+      <KeyedButton keys="Alt+O" onPress={() => navigate(orderPath(row.orderId))}>
+        {text.acts.open}
+      </KeyedButton>
+    </>
+  )
+}

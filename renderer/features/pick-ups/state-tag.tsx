@@ -1,0 +1,36 @@
+import { isOverdue, type PickUp } from '#shared/pick-ups/pick-up'
+import { useTimeZone } from '../../stores/terminal'
+import { Tag, type Tone } from '../../ui/chip'
+import { dayAndTime } from '../../ui/dates'
+import { laterText } from '../../ui/text/later'
+
+const text = laterText.pickUpsText
+const tones: Partial<Record<PickUp['state'], Tone>> = {
+  reserved: 'accent',
+  unpaid: 'accent',
+  unprinted: 'ok',
+  printed: 'ok',
+  outdated: 'warn',
+}
+
+/** A pick-up's state, and who last did something about it. */
+export function StateTag({ row, now }: { row: PickUp; now: number }) {
+  const { state, reservedUntil, called, collected } = row
+  const timeZone = useTimeZone()
+  const when = (at: string) => dayAndTime(at, now, timeZone)
+  const isLate = isOverdue(row, now)
+  return (
+    <>
+      <Tag tone={isLate ? 'warn' : (tones[state] ?? 'neutral')}>
+        {state === 'reserved' && reservedUntil
+          ? (isLate ? text.ranOut : text.until)(when(reservedUntil))
+          : text.states[state]}
+      </Tag>{' '}
+      <span className="block text-ink-soft text-meta">
+        {collected
+          ? `${when(collected.at)}, ${collected.byName}`
+          : called && text.called(`${when(called.at)}, ${called.byName}`)}
+      </span>
+    </>
+  )
+}

@@ -1,0 +1,28 @@
+import { useEffect, useState } from 'react'
+import { followStates } from './follow-states'
+
+/**
+ * Follows a feed of whole states about one thing. While the feed fails, its last state stays, beside the failure.
+ * @param open must be stable between renders
+ */
+export function useStates<T>(
+  open: (id: string, signal: AbortSignal) => Promise<AsyncIterable<T>>,
+  id: string,
+) {
+  const [known, setKnown] = useState<{ id?: string; value?: T; failure?: unknown }>({})
+  useEffect(() => {
+    async function* watched(signal: AbortSignal) {
+      try {
+        yield* await open(id, signal)
+      } catch (failure) {
+        if (!signal.aborted) setKnown(before => ({ ...(before.id === id && before), id, failure }))
+        throw failure
+      }
+    }
+    return followStates<T>(
+      async signal => watched(signal),
+      value => setKnown({ id, value }),
+    )
+  }, [open, id])
+  return known.id === id ? known : {}
+}

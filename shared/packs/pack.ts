@@ -1,0 +1,28 @@
+import { z } from 'zod'
+import { id } from '../base/ids'
+import type { TerminalStatus } from '../base/system-contract'
+import type { House } from '../computers/house'
+
+export const packRules = z.strictObject({
+  /** How long before a start the tills save its pack. */
+  minutesBefore: z.number().int().min(15).max(1_440),
+  /** How many blank tickets each window gets. */
+  blanks: z.number().int().min(1).max(99),
+  prints: z.boolean(),
+  /** Tills that get no seats, such as those in the office and at the door. */
+  notWindows: z.array(id).max(200),
+})
+export type PackRules = z.infer<typeof packRules>
+
+export const usualPackRules: PackRules = { minutesBefore: 90, blanks: 20, prints: false, notWindows: [] }
+
+/** Whether the till is without its cluster. Nobody can sign in then, so its packs open without that. */
+export function isDown(status: TerminalStatus | undefined, house: House | undefined): boolean {
+  const { phase, starting, notStarted, nodes = [] } = status ?? {}
+  const causes = nodes.flatMap(({ cause }) => cause?.code ?? [])
+  // An admin shuts a till out because it is in the wrong hands.
+  if (causes.includes('shut-out')) return false
+  const isWaiting = phase === 'starting' && typeof starting === 'object' && starting.code === 'start.waiting'
+  const reachesNoNode = phase === 'kept-out' && causes.length > 0
+  return isWaiting || reachesNoNode || phase === 'no-quorum' || Boolean(house?.stop ?? notStarted)
+}

@@ -1,0 +1,42 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { id } from '../base/ids'
+import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { pickUp } from './pick-up'
+
+const ofEvent = z.strictObject({ eventId: id })
+const ofOrder = z.strictObject({ orderId: id })
+const done = z.looseObject({})
+const changes = writes('cashier').errors(refusing('NOT_FOUND', 'ORDER_IS', 'EDITED_MEANWHILE', 'DISK_FAILED'))
+
+/** `isPrinting`: this till is printing the envelopes. */
+const pickUpList = z.looseObject({ rows: z.array(pickUp), isPrinting: z.boolean() })
+export type PickUpList = z.infer<typeof pickUpList>
+
+/** Where the cashier finds the tickets. `gone`: somebody has got them before. */
+const source = z.enum(['envelope', 'printer', 'document', 'gone'])
+
+export const pickUpsContract = {
+  /** A performance's pick-ups from A to Z, live. Those that were collected stay in it. */
+  list: reads('cashier').input(ofEvent).output(eventIterator(pickUpList)),
+  /** One order's pick-up, live. An order without a name or without tickets has none. */
+  ofOrder: reads('cashier')
+    .input(ofOrder)
+    .output(eventIterator(z.looseObject({ row: pickUp.optional() }))),
+  /** Notes that the customer was rung, or takes that back. */
+  markCall: changes.input(ofOrder.extend({ isCalled: z.boolean() })).output(done),
+  /** Records that a paid order is collected, once. Prints its tickets unless they are in an envelope. */
+  handOut: changes.input(ofOrder.extend({ operationId: id })).output(z.looseObject({ from: source })),
+  /** Records that the printed tickets of a paid order wait at the box office. It takes a hand-out back too. */
+  leave: changes.input(ofOrder).output(done),
+  /** Begins to print the missing envelopes from A to Z, and answers at once. */
+  print: writes('cashier').input(ofEvent).output(done).errors(refusing('NO_PRINTER')),
+  /** Stops after the envelope that is being printed. */
+  stopPrinting: reads('cashier').input(ofEvent).output(done),
+  /** The missing envelopes as a PDF; they then count as printed. If none is missing, it has all that wait. */
+  document: changes
+    .input(ofEvent)
+    .output(z.looseObject({ fileName: z.string(), base64: z.string() }))
+    .errors(refusing('TICKET_KEY_REVOKED')),
+}

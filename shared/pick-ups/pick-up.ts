@@ -1,0 +1,47 @@
+import { z } from 'zod'
+import { instant } from '../events/event'
+
+const deed = z.looseObject({ at: instant, byName: z.string() })
+
+/** A reservation, or a paid order whose tickets were left at the box office. */
+export const pickUp = z.looseObject({
+  orderId: z.string(),
+  number: z.string(),
+  name: z.string().optional(),
+  phone: z.string().optional(),
+  note: z.string().optional(),
+  /** Those for the performance that was asked about. */
+  places: z.array(z.looseObject({ areaName: z.string(), placeLabel: z.string() })),
+  /** How many more tickets the order has. */
+  otherTickets: z.number(),
+  currency: z.string(),
+  dueMinor: z.number(),
+  /**
+   * `unpaid` does not expire: it has an invoice, a deposit or an open card payment. `outdated`: the tickets have changed
+   * since the envelope was printed. `in`: the door has let the party in. `delivered`: it got its tickets in another way.
+   */
+  state: z.enum(['reserved', 'unpaid', 'unprinted', 'outdated', 'printed', 'collected', 'in', 'delivered']),
+  reservedUntil: instant.optional(),
+  called: deed.optional(),
+  collected: deed.optional(),
+})
+export type PickUp = z.infer<typeof pickUp>
+
+type Standing = Pick<PickUp, 'state'>
+
+export const isToPay = ({ state }: Standing): boolean => state === 'reserved' || state === 'unpaid'
+export const isToPrint = ({ state }: Standing): boolean => state === 'unprinted' || state === 'outdated'
+export const isToHandOut = (row: Standing): boolean => isToPrint(row) || row.state === 'printed'
+export const isAwaited = (row: Standing): boolean => isToPay(row) || isToHandOut(row)
+
+export const isOverdue = ({ state, reservedUntil = '' }: PickUp, nowMs: number): boolean =>
+  state === 'reserved' && Date.parse(reservedUntil) <= nowMs
+
+const quarterMs = 15 * 60_000
+const dayMs = 86_400_000
+
+/** A reservation's next end: a day later, but at most the start. From the start on, a quarter of an hour later. */
+export function extendedMs(untilMs: number, startMs: number, nowMs: number): number {
+  const fromMs = Math.max(untilMs, nowMs)
+  return fromMs < startMs ? Math.min(startMs, fromMs + dayMs) : fromMs + quarterMs
+}

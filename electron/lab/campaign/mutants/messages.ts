@@ -150,6 +150,13 @@ const sends = (breaks: string, over: (connection: Connection) => Connection['txn
 })
 
 export const messageMutants: Record<string, Mutant> = {
+  'blind-blank': {
+    ...compares(
+      'a blank ticket takes a seat that was free a moment ago',
+      (compare, txn) => !(isAbout('claim', compare) && puts('blank', txn.success)),
+    ),
+    hunting: { ...crossedTills, operations: ['type in a blank'] },
+  },
   'no-slot-compare': compares(
     'a claim is written whoever has the slot',
     compare => !(isAbout('claim', compare) && isAbsence(compare)),

@@ -13,7 +13,7 @@ import { aReservation, hasReserved } from './orders'
 import { inSomeSeconds, noteSale, order } from './sales'
 import { change } from './steps'
 
-const isRaised = ({ terminal }: Window) => houseLevel(terminal.replica.state) >= levels.goods
+export const isRaised = ({ terminal }: Window) => houseLevel(terminal.replica.state) >= levels.goods
 
 /** One or two programmes or new gift cards. */
 function someGoods({ random }: Window): WantedPiece[] {

@@ -1,5 +1,6 @@
 import { afterwardOperations } from './afterwards'
 import { basketOperations } from './baskets'
+import { blankOperations } from './blanks'
 import { blockOperations } from './blocks'
 import { customerOperations } from './customers'
 import { drawerOperations } from './drawers'
@@ -16,6 +17,7 @@ export const operations: readonly Operation[] = [
   ...basketOperations,
   ...moveOperations,
   ...saleOperations,
+  ...blankOperations,
   ...orderOperations,
   ...afterwardOperations,
   ...customerOperations,

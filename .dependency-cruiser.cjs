@@ -225,7 +225,7 @@ const floors = {
   'electron/services': [
     ...['settings', 'users', 'halls', 'orders', 'codes', 'customers'],
     ...['drawers', 'selling', 'signing', 'paper', 'cards'],
-    ...['events', 'moves', 'demonstration', 'training', 'imports'],
+    ...['events', 'moves', 'holds', 'demonstration', 'training', 'imports'],
     ...['reports', 'mail', 'notifications'],
     ...['backups', 'cluster', 'tills', 'computers', 'logs'],
     ...['organisers', 'audience', 'api'],
@@ -233,7 +233,7 @@ const floors = {
   ],
   'renderer/features': [
     ...['settings', 'users', 'halls', 'codes', 'customers', 'paper', 'cards', 'signing', 'drawers'],
-    ...['selling', 'orders', 'events', 'moves', 'demonstration', 'training'],
+    ...['selling', 'orders', 'events', 'moves', 'holds', 'demonstration', 'training'],
     ...['reports', 'mail', 'notifications'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],
     ...['organisers', 'audience', 'api', 'pick-ups', 'packs', 'tonight', 'help'],

@@ -109,6 +109,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 2, does: ['F1', 'F10', '5', 'Enter', 'Alt+v', '"WEIGH10"', 'Enter', 'Enter', 'Enter'] },
   { often: 2, does: ['F1', 'F10', '5', 'Enter', 'Enter', '9', '0', 'Enter', 'F1'] },
   // Slips.
+  { often: 1, does: ['F1', 'Control+h', 'Escape'] },
   { often: 1, does: ['0', 'F1'] },
   { often: 1, does: ['1', '0', '0', '0', 'F1'] },
   { often: 1, does: ['F1', 'F1', 'F2', 'F1', 'Shift+F1', 'F3', 'F1', 'F2', 'F1', 'F1'] },

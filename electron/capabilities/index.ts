@@ -10,6 +10,7 @@ import { demonstrationCapability } from '../services/demonstration'
 import { drawersCapability } from '../services/drawers'
 import { eventsCapability } from '../services/events'
 import { hallsCapability } from '../services/halls'
+import { holdsCapability } from '../services/holds'
 import { logsCapability } from '../services/logs'
 import { mailCapability } from '../services/mail'
 import { movesCapability } from '../services/moves'
@@ -59,6 +60,7 @@ export const floors = [
   [
     eventsCapability,
     movesCapability,
+    holdsCapability,
     hosting(terminal => startCapabilities(lowerFloors, 'hosted', terminal)),
     demonstrationCapability,
   ],

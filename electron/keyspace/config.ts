@@ -10,6 +10,7 @@ import { article } from '#shared/codes/goods-contract'
 import { retention } from '#shared/customers/profile'
 import { drawerRules } from '#shared/drawers/shift'
 import { instant, priceKind } from '#shared/events/event'
+import { holdRules } from '#shared/holds/rules-shape'
 import { mailServer } from '#shared/mail/mail'
 import { packRules } from '#shared/packs/pack'
 import { fee, tax } from '#shared/selling/charges'
@@ -121,6 +122,13 @@ export const config = {
   packs: setting('packs', packRules.loose(), {
     secrets: [],
     training: 'none',
+    comesBack: 'alone',
+    since: '0.11.0',
+  }),
+  /** The kinds of hold. Absent until a manager changes them. */
+  holds: setting('holds', z.looseObject({ rules: holdRules }), {
+    secrets: [],
+    training: 'all',
     comesBack: 'alone',
     since: '0.11.0',
   }),

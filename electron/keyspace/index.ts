@@ -19,6 +19,8 @@ export { planKey } from './house'
 export {
   type Claim,
   type Ledger,
+  type LentBlock,
+  lentKey,
   type StoredBasket,
   type StoredOrder,
   seatLeftFor,

@@ -5,9 +5,9 @@ import * as domain from '#shared/codes/discount'
 import { basketEnd } from '#shared/contract/refusals'
 import { shiftMark } from '#shared/drawers/shift-mark'
 import { instant } from '#shared/events/event'
-import { goodsLine, type Order, place, order as settledOrder } from '#shared/orders/order'
+import { goodsLine, type Order, type Place, place, order as settledOrder } from '#shared/orders/order'
 import { entered } from '#shared/selling/baskets-contract'
-import { blockReason, storedBlockKind } from '#shared/selling/block'
+import { blockWhy } from '#shared/selling/block'
 import { aggregate } from './aggregate'
 import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
 import { levels, risesWithHouse } from './level'
@@ -19,6 +19,16 @@ const slotDigits = 6
 export function slotPart(slot: number): string {
   return String(slot).padStart(slotDigits, '0')
 }
+
+const houseBlock = z.looseObject({
+  state: z.literal('block'),
+  kind: blockWhy.shape.kind,
+  reason: blockWhy.shape.reason,
+  by: nameId,
+  ...blockWhy.omit({ kind: true, reason: true }).shape,
+  /** The last step that wrote the block. After a lost answer, it shows whether the step was applied. */
+  operationId: id.optional(),
+})
 
 /**
  * Who has a slot. A slot without a key is free. Every transaction that creates, changes or deletes a claim also
@@ -44,14 +54,7 @@ export const claim = aggregate(
       ticketType: id,
       priceType: id,
     }),
-    z.looseObject({
-      state: z.literal('block'),
-      kind: storedBlockKind,
-      reason: blockReason,
-      by: nameId,
-      releaseAt: instant.optional(),
-      /** The last step that wrote the block. After a lost answer, it shows whether the step was applied. */
-      operationId: id.optional(),
+    houseBlock.extend({
       /** The lost sale that the place is kept for. It owns the block until the sale is brought back or settled. */
       lostSale: z.looseObject({ terminalId: id, lostId: id }).optional(),
       /**
@@ -72,6 +75,21 @@ export const claim = aggregate(
   },
 )
 export type Claim = ReturnType<typeof claim.read>
+
+/** The block that a place was taken from. When the place's claim goes, this becomes its claim again. */
+export const lent = aggregate('lent', ['eventId', 'areaId', 'slot'], houseBlock, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: [],
+  training: 'none',
+  comesBack: 'alone',
+  digits: 6,
+  since: '0.11.0',
+})
+export type LentBlock = ReturnType<typeof lent.read>
+
+export const lentKey = ({ eventId, areaId, slot }: Place): string => lent.key(eventId, areaId, slotPart(slot))
 
 /** For a block that a move keeps for a guest: the seat that the guest still has. */
 export const seatLeftFor = (of: Claim | undefined) => (of?.state === 'block' ? of.keptInsteadOf : undefined)

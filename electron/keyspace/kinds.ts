@@ -5,7 +5,7 @@ import { config } from './config'
 import { alone, cardDay, closing, drawer, movement, series, settlement } from './drawers'
 import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
 import { importRun } from './imports'
-import { basket, checkin, claim, gift, ledger, order, voucher } from './inventory'
+import { basket, checkin, claim, gift, ledger, lent, order, voucher } from './inventory'
 import { logAnswer, logQuestion } from './logs'
 import { mail, outbox } from './mail'
 import { inbox, notification, told } from './notifications'
@@ -29,6 +29,7 @@ export const keyspace = {
   area,
   ticketType,
   claim,
+  lent,
   basket,
   order,
   purchase,

@@ -1,5 +1,6 @@
 import { type AudienceRules, usualAudienceRules } from '#shared/audience/audience'
 import { type DrawerRules, usualRules } from '#shared/drawers/shift'
+import { type HoldRules, usualHoldRules } from '#shared/holds/rules'
 import type { Charges } from '#shared/selling/charges'
 import { keyspace, levels } from '../keyspace'
 import type { ReplicaState } from './state'
@@ -20,6 +21,8 @@ export function houseCharges(state: Settings): Charges {
 export const houseLevel = (state: Settings): number => settingOf(state, 'level')?.level ?? levels.first
 
 export const drawerRulesOf = (state: Settings): DrawerRules => settingOf(state, 'drawers') ?? usualRules
+
+export const holdRulesOf = (state: Settings): HoldRules => settingOf(state, 'holds')?.rules ?? usualHoldRules
 
 export const audienceRulesOf = (state: Settings): AudienceRules =>
   settingOf(state, 'audience') ?? usualAudienceRules

@@ -16,6 +16,7 @@ export { Feed, type FeedItem, type Resume } from './feed'
 export {
   audienceRulesOf,
   drawerRulesOf,
+  holdRulesOf,
   houseCharges,
   houseCurrency,
   houseLevel,
@@ -24,7 +25,7 @@ export {
 export { codeKeysOf, locksIn } from './locks'
 export { conflictsIn, eraIn, lostSalesIn, missingSalesIn } from './missing-sales'
 export { freeSlots, stateOf } from './packed-claims'
-export { type NeededFree, type PlaceFound, placeAt, rivalsOf } from './places'
+export { isSoldBy, type NeededFree, type PlaceFound, placeAt, rivalsOf, typesSelling } from './places'
 export { planOf, sectionOf, stagesOf } from './seating'
 export { rivalSlots, shownState, shownText } from './shown-slots'
 export type { AreaState, BasketEndDetail, HouseState, ReplicaState, Touched, Versioned } from './state'

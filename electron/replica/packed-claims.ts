@@ -1,4 +1,4 @@
-import type { BlockWhy } from '#shared/selling/block'
+import { type BlockWhy, isSameWhy, whyOf } from '#shared/selling/block'
 import { type ClaimState, slotState } from '#shared/selling/occupancy'
 
 const code = { free: 46, h: 104, r: 114, s: 115, b: 98 } as const
@@ -50,9 +50,9 @@ export function setSlot(claims: PackedClaims, slot: number, state: ClaimState, b
 }
 
 /** Whole rows are blocked at once, so neighbours with the same reason share one object. */
-function sharedWhy({ blocks }: PackedClaims, slot: number, { kind, reason }: BlockWhy): BlockWhy {
+function sharedWhy({ blocks }: PackedClaims, slot: number, block: BlockWhy): BlockWhy {
   const beside = blocks.get(slot - 1)
-  return beside?.kind === kind && beside.reason === reason ? beside : { kind, reason }
+  return beside && isSameWhy(beside, block) ? beside : whyOf(block)
 }
 
 /** Who holds a slot, or why it is blocked; undefined for other states and for unreadable claims. */

@@ -1,4 +1,4 @@
-import type { Area } from '#shared/events/event'
+import type { Area, TicketType } from '#shared/events/event'
 import { seatLabel } from '#shared/halls/place-label'
 import type { Seat, Section } from '#shared/halls/venue'
 import type { Place } from '#shared/orders/order'
@@ -32,6 +32,18 @@ export function placeAt(
   if (!found) return undefined
   const { label, zone, kind, door, viewNote } = found.seat
   return { area, slot, placeLabel: seatLabel(found.row, label), zone, kind, door, viewNote }
+}
+
+export const isSoldBy = ({ sells }: TicketType, { area, zone }: PlaceFound): boolean =>
+  sells.by === 'area' ? sells.areaId === area.areaId : zone !== undefined && sells.zones.includes(zone)
+
+/** The ticket types that sell a place, by rank. */
+export function typesSelling(state: ReplicaState, place: Place): TicketType[] {
+  const house = state.houses.get(place.eventId)
+  const found = house && placeAt(state, house, place)
+  if (!found) return []
+  const types = [...house.ticketTypes.values()].map(({ value }) => value)
+  return types.filter(type => isSoldBy(type, found)).sort((a, b) => a.rank - b.rank)
 }
 
 /** A place that must have no claim. It is a requested place itself, or the rival that `ends` one. */

@@ -23,6 +23,7 @@ import { areaOf, forgetAreaWhenEmpty, forgetWhenEmpty, houseOf } from './kept-ho
 import { growTo, setSlot } from './packed-claims'
 import { planOf, sectionOf } from './seating'
 import type { ReplicaState, Touched } from './state'
+import { noteLent, showUnclaimed } from './unclaimed'
 
 /**
  * How each kind of key is shown. `put` gets the parsed value, or undefined when the stored text could not be read;
@@ -185,6 +186,7 @@ const projections: Partial<Record<string, Projection>> = {
     put(state, [eventId = '', areaId = '', slot = ''], value, kv, touched) {
       const claim = value as Claim | undefined
       noteClaim(state, kv, claim)
+      if (state.returning.size > 0) state.returning.delete(kv.key)
       // A claim nobody can read is still a claim: the slot is not free.
       const shown = claim ? shownAs[claim.state] : slotState.blocked
       const by = claim?.state === 'hold' ? claim.terminalId : claim?.state === 'block' ? claim : undefined
@@ -193,8 +195,21 @@ const projections: Partial<Record<string, Projection>> = {
     },
     remove(state, [eventId = '', areaId = '', slot = ''], key, touched) {
       if (state.timedBlocks.size > 0) state.timedBlocks.delete(key)
-      setSlot(areaOf(state, eventId, areaId).claims, Number(slot), slotState.free)
-      forgetAreaWhenEmpty(state, eventId, areaId)
+      showUnclaimed(state, key, { eventId, areaId, slot: Number(slot) })
+      touchSlot(touched, eventId, areaId, Number(slot))
+    },
+  },
+  [keyspace.lent.name]: {
+    put(state, [eventId = '', areaId = '', slot = ''], value, kv, touched) {
+      noteLent(
+        state,
+        { eventId, areaId, slot: Number(slot) },
+        value ? versioned(value as never, kv) : undefined,
+      )
+      touchSlot(touched, eventId, areaId, Number(slot))
+    },
+    remove(state, [eventId = '', areaId = '', slot = ''], _key, touched) {
+      noteLent(state, { eventId, areaId, slot: Number(slot) }, undefined)
       touchSlot(touched, eventId, areaId, Number(slot))
     },
   },
@@ -285,8 +300,8 @@ const projections: Partial<Record<string, Projection>> = {
     value => value as unknown,
     (state, [name = ''], touched) => {
       touched.welcome = true
-      // Every house shows the list of price types.
-      if (`config:${name}` === keyspace.config.priceTypes.key())
+      // Every house shows the price types and the kinds of hold.
+      if ([keyspace.config.priceTypes.key(), keyspace.config.holds.key()].includes(`config:${name}`))
         for (const eventId of state.houses.keys()) touched.rebuilt.add(eventId)
     },
   ),

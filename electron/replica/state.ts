@@ -5,8 +5,10 @@ import type { Drawer } from '#shared/drawers/shift'
 import type { Area, Event, TicketType } from '#shared/events/event'
 import type { Hall, PlanVersion } from '#shared/halls/halls'
 import type { Section, Venue } from '#shared/halls/venue'
+import type { Place } from '#shared/orders/order'
 import type { UserSummary } from '#shared/users/contract'
 import type {
+  LentBlock,
   LogQuestion,
   Pickup,
   StoredBasket,
@@ -72,6 +74,10 @@ export interface ReplicaState {
   basketEnds: Map<string, BasketEndDetail>
   /** Blocks that free themselves, by the claim's key. */
   timedBlocks: Map<string, TimedBlock>
+  /** The blocks that baskets and orders have taken their places from, by the claim's key. */
+  lent: Map<string, Versioned<LentBlock>>
+  /** Those of these places whose claim has gone. They show as blocked before their block is written again. */
+  returning: Map<string, Place>
   /**
    * Orders with reserved places, by key. The value is undefined if only the order's claims are known, or if the order
    * is on an invoice and never expires.
@@ -118,6 +124,8 @@ export function emptyState(): ReplicaState {
     baskets: new Map(),
     basketEnds: new Map(),
     timedBlocks: new Map(),
+    lent: new Map(),
+    returning: new Map(),
     reservations: new Map(),
     settings: new Map(),
     presences: new Map(),

@@ -96,6 +96,7 @@ export function houseView(state: ReplicaState, eventId: string): House | undefin
   const plan = planOf(state, event)
   const stages = stagesOf(state, event).filter(stage => plan || stageIds.has(stage.stageId))
   const drawn = plan && { zones: plan.zones, standing: plan.standing, fixtures: plan.fixtures }
+  const holdRules = settingOf(state, 'holds')?.rules
   const priceTypes = settingOf(state, 'priceTypes')?.types
   return {
     event,
@@ -103,6 +104,7 @@ export function houseView(state: ReplicaState, eventId: string): House | undefin
     ...drawn,
     areas,
     ticketTypes: sortedTypes(house),
+    ...(holdRules && { holdRules }),
     ...(priceTypes && { priceTypes }),
   }
 }

@@ -1,6 +1,7 @@
 import { usualAudienceRules } from '#shared/audience/audience'
 import type { ReportQuestion } from '#shared/reports/contract'
 import { houseOf, leader } from '../features/computers/example-houses'
+import { holdsAnswers } from '../features/holds/examples'
 import { packAnswers } from '../features/packs/examples'
 import { pickUpAnswers } from '../features/pick-ups/examples'
 import recorded from './recorded.json?raw'
@@ -37,6 +38,7 @@ export function answersIn(state: State): Record<string, unknown> {
     'events.programme': answers['events.feed'],
     'reports.settlements': { settlements: [] },
     'standstill.house': houseOf('one', [{ ...leader, name: 'T01' }]),
+    ...holdsAnswers(seated.value),
     'mail.server': { server: null },
     'mail.ofOrder': { hasServer: true, messages: [], count: 0 },
     'audienceDesk.rules': usualAudienceRules,

@@ -1,4 +1,5 @@
 import { saleRanges } from '#shared/events/sale-ranges'
+import { holdColours } from '#shared/holds/rules'
 
 /** The colours of the map, read from the design tokens of the theme that is on. */
 export interface Palette {
@@ -21,6 +22,8 @@ export interface Palette {
   ours: { fill: string; ring: string; on: string }
   other: { fill: string; ring: string }
   block: { fill: string; line: string }
+  /** By the name of the colour. */
+  holds: Record<string, string>
   sold: string
 }
 
@@ -57,6 +60,7 @@ export function readPalette(element: Element): Palette {
     ours: { fill: color('seat-ours'), ring: color('seat-ours-ring'), on: color('on-seat-ours') },
     other: { fill: color('seat-other'), ring: color('seat-other-ring') },
     block: { fill: color('seat-block'), line: color('seat-block-line') },
+    holds: Object.fromEntries(holdColours.map(name => [name, color(`hold-${name}`)])),
     sold: color('seat-sold'),
   }
 }

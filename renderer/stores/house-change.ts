@@ -51,15 +51,13 @@ function withAreaSlots(area: HouseArea, changes: SlotChanges): HouseArea {
   if (changes.length === 0) return area
   const isHeld = changes.some(([slot, state]) => state === slotState.held || slot in area.holders)
   const holders = isHeld ? { ...area.holders } : area.holders
-  let { blocks } = area
+  const isBlocked = changes.some(([slot, , by]) => typeof by === 'object' || area.blocks?.[slot])
+  const blocks = isBlocked ? { ...area.blocks } : area.blocks
   for (const [slot, state, by] of changes) {
     if (state === slotState.held && typeof by === 'string') holders[slot] = by
     else if (slot in holders) delete holders[slot]
-    if (state === slotState.blocked && typeof by === 'object') blocks = { ...blocks, [slot]: by }
-    else if (blocks?.[slot]) {
-      const { [slot]: _, ...others } = blocks
-      blocks = others
-    }
+    if (blocks && state === slotState.blocked && typeof by === 'object') blocks[slot] = by
+    else if (blocks?.[slot]) delete blocks[slot]
   }
   return {
     ...area,

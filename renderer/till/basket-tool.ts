@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 
 /** Which tool of the basket is open. */
-export type Tool = 'buyer' | 'voucher' | 'price' | 'aside' | 'recall' | 'goods'
+export type Tool = 'buyer' | 'voucher' | 'price' | 'aside' | 'recall' | 'goods' | 'house'
 
 export const useBasketTool = create<{ tool: Tool | undefined }>(() => ({ tool: undefined }))

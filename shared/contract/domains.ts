@@ -20,6 +20,7 @@ export { secondCashierContract as secondCashier } from '../demonstration/contrac
 export { drawersContract as drawers } from '../drawers/contract'
 export { eventsContract as events } from '../events/contract'
 export { hallsContract as halls } from '../halls/contract'
+export { holdsContract as holds } from '../holds/contract'
 export { logsContract as logs } from '../logs/contract'
 export { mailContract as mail } from '../mail/contract'
 export { movesContract as moves } from '../moves/contract'

@@ -5,6 +5,7 @@ import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { standingArea } from '../halls/plan'
 import { fixture, stage, zone } from '../halls/venue'
+import { holdRules } from '../holds/rules-shape'
 import { blockWhy } from '../selling/block'
 import { slotState } from '../selling/occupancy'
 import { area, event, eventStatus, price, ticketType } from './event'
@@ -82,6 +83,8 @@ export const house = z.looseObject({
   ticketTypes: z.array(ticketType),
   /** The house's list of price types, in the order of their keys. */
   priceTypes: z.array(price.pick({ priceType: true, name: true })).optional(),
+  /** Absent until a manager changes them. */
+  holdRules: holdRules.optional(),
   areas: z.array(houseArea),
 })
 export type House = z.infer<typeof house>

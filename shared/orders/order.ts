@@ -266,6 +266,8 @@ export const order = z.looseObject({
   blank: z.number().int().optional(),
   /** What a cashier has noted for the other cashiers. */
   note: z.string().max(500).optional(),
+  /** Set on the orders of a guest list: whose guests they are. It may be empty. */
+  guestOf: z.string().max(80).optional(),
   /** The number of the reservation from which these tickets were split off. */
   splitFrom: z.string().max(40).optional(),
   /** It has no tickets, and is listed under its buyer all the same. Below level 5 such an order is not listed. */

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { number, text } from '../base/action-fields'
 import { basketEnd } from '../contract/refusals'
+import { holdRules } from '../holds/rules-shape'
 
 const repriced = z.object({
   operationId: text,
@@ -34,6 +35,9 @@ export const placeActions = {
   'block-changed': ofPlaces.extend(block.partial().shape),
   unblocked: ofPlaces,
   'block-ran-out': ofPlaces,
+  /** `seenAt`: the revision at which their kinds' rules said so. */
+  'unblocked-by-rule': ofPlaces.extend({ seenAt: number }),
+  'hold-rules-set': z.object({ rules: holdRules }),
   'unblocked-into-basket': z.object({ operationId: text, places: z.array(text) }),
   /** Only the demonstration house has this one. */
   block: block.extend({ areaId: text, row: text, seats: z.array(number) }),

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { instant } from '../events/event'
 import { holdKinds } from '../halls/venue'
 import { place } from '../orders/order'
 
@@ -6,7 +7,7 @@ export const holdKind = z.enum(holdKinds)
 export type HoldKind = z.infer<typeof holdKind>
 
 /** Why the house keeps a place from sale. */
-export const blockKind = z.enum([...holdKinds, 'kill', 'companion'])
+export const blockKind = z.enum([...holdKinds, 'group', 'kill', 'companion'])
 export type BlockKind = z.infer<typeof blockKind>
 
 /** `withdrawn`: a slot that was removed when a standing area shrank; it comes back when the area grows. */
@@ -14,9 +15,40 @@ export const storedBlockKind = z.enum([...blockKind.options, 'withdrawn', 'other
 
 export const blockReason = z.string().max(300)
 
-/** The kind of a block and the reason that its author gave, for screens to show. */
-export const blockWhy = z.looseObject({ kind: storedBlockKind, reason: blockReason })
+/** For whom places are kept: a company, a department or a group. */
+export const blockHolder = z.string().trim().max(80)
+
+/** What screens show of a block. */
+export const blockWhy = z.looseObject({
+  kind: storedBlockKind,
+  reason: blockReason,
+  holder: blockHolder.optional(),
+  /** It ends by itself then, whatever its kind's rule says. */
+  releaseAt: instant.optional(),
+  /** Its kind's rule does not end it. */
+  stays: z.boolean().optional(),
+})
 export type BlockWhy = z.infer<typeof blockWhy>
+
+/** What a manager says of a new block. */
+export const blockTerms = z.strictObject({ ...blockWhy.shape, kind: blockKind })
+export type BlockTerms = z.infer<typeof blockTerms>
+
+/** A block without what only the store needs. */
+export const whyOf = ({ kind, reason, holder, releaseAt, stays }: BlockWhy): BlockWhy => ({
+  kind,
+  reason,
+  ...(holder && { holder }),
+  ...(releaseAt && { releaseAt }),
+  ...(stays && { stays }),
+})
+
+export const isSameWhy = (a: BlockWhy, b: BlockWhy): boolean =>
+  a.kind === b.kind &&
+  a.reason === b.reason &&
+  a.holder === b.holder &&
+  a.releaseAt === b.releaseAt &&
+  a.stays === b.stays
 
 /** Slots of one area from `first` to `last`, inclusive. */
 export const slotRange = z.strictObject({

@@ -4,7 +4,7 @@ import { writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { place } from '../orders/order'
-import { blockedAtOnce, blockKind, blockReason, slotCount, slotRange } from './block'
+import { blockedAtOnce, blockTerms, slotCount, slotRange } from './block'
 import { basket } from './contract'
 
 const ranges = z
@@ -14,7 +14,20 @@ const ranges = z
   .refine(named => slotCount(named) <= blockedAtOnce, `names more than ${blockedAtOnce} places`)
 
 /** The page generates `operationId` when a step begins. Resending the same id retries the same step. */
-const step = z.strictObject({ operationId: id, eventId: id, ranges })
+export const stepOnSlots = z.strictObject({ operationId: id, eventId: id, ranges })
+
+export const cannotTakeBlocks = refusing(
+  'NOT_BLOCKED',
+  'NOT_ON_SALE',
+  'NOT_FOUND',
+  'LIMIT_EXCEEDED',
+  'ONE_CURRENCY',
+  'BASKET_CHANGED',
+  'BASKET_TAKEN',
+  'HOLD_EXPIRED',
+  'SEAT_TAKEN',
+  'EDITED_MEANWHILE',
+)
 
 const blocked = z.looseObject({ count: z.number() })
 
@@ -22,24 +35,31 @@ const blocked = z.looseObject({ count: z.number() })
 export const blocksContract = {
   /** Blocks free places: all of them or none. At `releaseAt` they are free again. */
   block: writes('manager')
-    .input(step.extend({ kind: blockKind, reason: blockReason, releaseAt: instant.optional() }))
+    .input(stepOnSlots.extend(blockTerms.shape))
     .output(blocked)
     .errors(refusing('SEAT_TAKEN', 'NOT_FOUND', 'IN_THE_PAST', 'LIMIT_EXCEEDED', 'EDITED_MEANWHILE')),
-  /** Changes why and until when places are blocked; `releaseAt: null` means until somebody unblocks them. */
+  /** Blocks all places of a basket of this terminal, which ends with that. They are never free in between. */
+  blockBasket: writes('manager')
+    .input(blockTerms.extend({ operationId: id, basketId: id }))
+    .output(z.looseObject({}))
+    .errors(refusing('IN_THE_PAST', 'BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED', 'NOT_ON_SALE')),
+  /** Changes why and until when places are blocked; `releaseAt: null` means by their kind's rule. */
   change: writes('manager')
     .input(
-      step.extend({
-        kind: blockKind.optional(),
-        reason: blockReason.optional(),
+      stepOnSlots.extend({
+        ...blockTerms.partial().shape,
         releaseAt: instant.nullable().optional(),
       }),
     )
     .output(blocked)
     .errors(refusing('NOT_BLOCKED', 'IN_THE_PAST', 'EDITED_MEANWHILE')),
-  /** Frees blocked places. */
-  unblock: writes('manager').input(step).output(blocked).errors(refusing('NOT_BLOCKED', 'EDITED_MEANWHILE')),
-  /** Takes blocked places into a basket of this terminal, in one step: nobody else can have them in between. */
-  unblockIntoBasket: writes('manager')
+  /** Frees blocked places: all of them or none. */
+  unblock: writes('manager')
+    .input(stepOnSlots)
+    .output(blocked)
+    .errors(refusing('NOT_BLOCKED', 'EDITED_MEANWHILE')),
+  /** Takes blocked places into a basket of this terminal, if their kind lets the caller sell them. A place that comes back is blocked again. */
+  unblockIntoBasket: writes('cashier')
     .input(
       z.strictObject({
         operationId: id,
@@ -60,18 +80,5 @@ export const blocksContract = {
       }),
     )
     .output(basket)
-    .errors(
-      refusing(
-        'NOT_BLOCKED',
-        'NOT_ON_SALE',
-        'NOT_FOUND',
-        'LIMIT_EXCEEDED',
-        'ONE_CURRENCY',
-        'BASKET_CHANGED',
-        'BASKET_TAKEN',
-        'HOLD_EXPIRED',
-        'SEAT_TAKEN',
-        'EDITED_MEANWHILE',
-      ),
-    ),
+    .errors(cannotTakeBlocks),
 }

@@ -60,6 +60,8 @@ export const sellingRefusals = {
     data: z.looseObject({ dueMinor: z.number(), paidMinor: z.number(), currency: z.string() }),
   },
   LIMIT_EXCEEDED: { status: 409, data: z.looseObject({ name: message, limit: z.number() }) },
+  /** A guest list needs more places than its hold has. */
+  TOO_FEW_HELD: { status: 409, data: z.looseObject({ needed: z.number(), held: z.number() }) },
   ONE_CURRENCY: { status: 409, data: none },
   /** Another sale already has this id. */
   ORDER_EXISTS: { status: 409, data: z.looseObject({ orderId: z.string(), number: z.string() }) },

@@ -186,6 +186,8 @@ export interface Facts {
   purchases: Map<string, string>
   /** The ids of the orders that windows have left to the counter. */
   leftOrders: string[]
+  /** The keys of the blocks that places were taken from, each with its event's id. */
+  lent: Map<string, string>
   /** The id of the order that each envelope and each blank ticket names, by key. */
   papers: Map<string, string>
   /** By code. */
@@ -260,6 +262,7 @@ export function noFacts(): Facts {
     keptInvoices: new Map(),
     purchases: new Map(),
     leftOrders: [],
+    lent: new Map(),
     papers: new Map(),
     vouchers: new Map(),
     gifts: new Map(),

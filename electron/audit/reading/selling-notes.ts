@@ -42,6 +42,9 @@ export const sellingNotes: NamedNote[] = [
     if (why) facts.leftOrders.push(orderId)
   }),
 
+  noteOf(keyspace.lent, ({ key, parts: [eventId = ''] }, { facts, shared }) => {
+    facts.lent.set(key, shared(eventId))
+  }),
   noteOf(keyspace.envelope, ({ key, value }, { facts }) => void facts.papers.set(key, value.orderId)),
   noteOf(keyspace.blank, ({ key, value }, { facts }) => void facts.papers.set(key, value.orderId)),
 

@@ -79,4 +79,12 @@ const lostPlace: Rule<Facts> = {
   },
 }
 
-export const ownerRules = [claimOwner, oneOwner, claimAgrees, lostPlace]
+const lentPlace: Rule<Facts> = {
+  name: 'lent-place',
+  *findings({ lent, events }) {
+    for (const [key, event] of lent)
+      if (!events.has(event)) yield { keys: [key], detail: coded.finding.ownerMissing(event) }
+  },
+}
+
+export const ownerRules = [claimOwner, oneOwner, claimAgrees, lostPlace, lentPlace]

@@ -29,7 +29,7 @@ const shownState = (state: SlotState): SlotState =>
 const notFree = new RegExp(`[^${slotState.free}${slotState.spare}${slotState.none}]`, 'g')
 const heldBack = /,"heldFor":"[^"]*"/g
 
-export const shownHouse = (house: House, feeMinor: number): House => ({
+export const shownHouse = ({ holdRules: _forStaff, ...house }: House, feeMinor: number): House => ({
   ...house,
   event: shownEvent(house.event),
   ticketTypes: house.ticketTypes.map(type => shownType(type, feeMinor)),

@@ -33,7 +33,7 @@ export function keptUntil({ invoice }: Order, { at, retention }: Moment): string
 
 /** An order without anything that names its customer, except the address of an invoice that must be kept. */
 export function nameless(order: Order, moment: Moment): Order {
-  const { customerName: _name, customerPhone: _phone, note: _note, invoice, ...rest } = order
+  const { customerName: _name, customerPhone: _phone, note: _note, guestOf: _host, invoice, ...rest } = order
   const erased = { ...rest, erasedAt: order.erasedAt ?? moment.at }
   if (!invoice) return erased
   const { country } = invoice.buyer

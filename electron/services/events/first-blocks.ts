@@ -58,10 +58,13 @@ async function copiedBlocks(
       const block = houseBlockIn(kv)
       const [, areaId, slot] = keyspace.claim.parts(kv.key) ?? []
       if (!block || block.kind === 'withdrawn' || areaId === undefined) continue
-      const { state, kind, reason, releaseAt } = block
+      const { state, kind, reason, holder, releaseAt } = block
       const release = releaseAt && { releaseAt: new Date(Date.parse(releaseAt) + laterMs).toISOString() }
       const ofArea = blocks.get(areaId) ?? new Map<number, Claim>()
-      blocks.set(areaId, ofArea.set(Number(slot), { state, kind, reason, by: by.username, ...release }))
+      blocks.set(
+        areaId,
+        ofArea.set(Number(slot), { state, kind, reason, holder, by: by.username, ...release }),
+      )
     }
   return blocks
 }

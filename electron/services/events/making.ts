@@ -109,7 +109,7 @@ export async function removeEvent(options: MakingOptions, by: Actor, eventId: st
     return {
       value: undefined,
       compare: [await requireOnlyBlocks(options.connection, event)],
-      also: [keyspace.area, keyspace.ticketType, keyspace.claim].map(kind =>
+      also: [keyspace.area, keyspace.ticketType, keyspace.claim, keyspace.lent].map(kind =>
         removePrefix(kind.prefix(eventId)),
       ),
       action: 'event-removed',

@@ -5,11 +5,10 @@ import { isListed, type TicketType } from '#shared/events/event'
 import type { QuotaRow } from '#shared/organisers/contract'
 import { rangesOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
-import { type HouseState, placeAt, type ReplicaState, shownState } from '../../replica'
+import { type HouseState, isSoldBy, placeAt, type ReplicaState, shownState } from '../../replica'
 import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
-import { isSoldBy } from './quota'
 import { eventsOf } from './right'
 
 interface AllottingOptions extends Uses<'connection' | 'replica' | 'clock'> {

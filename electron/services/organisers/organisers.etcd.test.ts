@@ -7,7 +7,7 @@ import type { ProcedureMeta } from '#shared/contract/procedure'
 import { draftOf, lineOf } from '#shared/drawers/settlement'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import type { Connection } from '../../cluster/model'
-import { claimKey, keyspace, prefixEnd } from '../../keyspace'
+import { claimKey, keyspace, lentKey, prefixEnd } from '../../keyspace'
 import { createReplica } from '../../replica'
 import { systemClock } from '../../terminal/clock'
 import { found } from '../../terminal/edit-record'
@@ -265,12 +265,11 @@ it.each([
   unlucky.fail(text, fault, times)
   await expect(sellFromQuota(unlucky.parts, olga, event, wish)).rejects.toHaveProperty('kind')
   const claim = async () => {
-    const kv = await keys.get(claimKey({ ...wish, slot }))
+    const kv = (await keys.get(claimKey({ ...wish, slot }))) ?? (await keys.get(lentKey({ ...wish, slot })))
     return kv && keyspace.claim.read(kv)
   }
-  await expect
-    .poll(claim)
-    .toMatchObject({ state: 'block', kind: 'quota', operationId: `${wish.orderId}.back` })
+  await expect.poll(claim).toMatchObject({ state: 'block', kind: 'quota' })
+  await expect.poll(() => keys.get(keyspace.order.key(wish.orderId))).toBeDefined()
   await expect(sellFromQuota(unlucky.parts, olga, event, wish)).rejects.toMatchObject({
     code: 'ORDER_ABANDONED',
   })

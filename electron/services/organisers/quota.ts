@@ -1,12 +1,12 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
-import type { Event, TicketType } from '#shared/events/event'
+import type { Event } from '#shared/events/event'
 import { pricesForOrganisers } from '#shared/events/outsider-prices'
 import type { Order } from '#shared/orders/order'
 import type { QuotaOrder, QuotaPart } from '#shared/organisers/contract'
 import { untilAnswered } from '../../cluster/until-answered'
 import { keyspace, prefixEnd } from '../../keyspace'
-import { type PlaceFound, placeAt, type ReplicaState } from '../../replica'
+import { isSoldBy, placeAt, type ReplicaState } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import { isUnanswered } from '../../terminal/refusing'
 import type { Uses } from '../../terminal/uses'
@@ -21,9 +21,6 @@ export interface QuotaOptions extends Uses<'connection' | 'replica' | 'clock' | 
 }
 
 const dueInMs = 14 * 86_400_000
-
-export const isSoldBy = ({ sells }: TicketType, { area, zone }: PlaceFound) =>
-  sells.by === 'area' ? sells.areaId === area.areaId : zone !== undefined && sells.zones.includes(zone)
 
 /** An event's blocks of the kind `quota`, with what they can be sold as. */
 export function quotaOf(state: ReplicaState, eventId: string): QuotaPart[] {
@@ -99,7 +96,7 @@ export async function sellFromQuota(
   const by = { username, name: event.presenter ?? '', approvedBy: undefined }
   const step = { operationId: orderId, basketId: orderId, orderId }
   const wanted = slots.map(slot => ({ eventId, areaId, slot, ticketType, priceType }))
-  const back = () => putBack(terminal, by, { orderId, eventId, places: wanted })
+  const back = () => putBack(terminal, by, orderId)
   await selling.blocks.unblockIntoBasket(by, { ...step, wanted, kind: 'quota' }).catch((error: unknown) => {
     if (isUnanswered(error)) later(options, orderId, back)
     throw error
@@ -121,7 +118,7 @@ function later({ signal, log }: QuotaOptions, orderId: string, work: () => Promi
     if (!signal.aborted)
       log.error(
         { 'event.action': 'quota-lost', 'order.id': orderId, err },
-        'places of a quota are on general sale',
+        'places of a quota stay in a basket until it runs out',
       )
   })
 }

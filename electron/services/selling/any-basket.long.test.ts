@@ -259,6 +259,9 @@ function walkerOf(till: TestTerminal, random: () => number) {
       const sale = newSale()
       await selling.blocks.unblockIntoBasket(seller, { ...sale, operationId: newId(), wanted })
       await selling.release(sale.basketId)
+      await till.caughtUp()
+      await selling.blocks.unblock(seller, { ...step, operationId: newId() })
+      await till.caughtUp()
     },
   }
   return {

@@ -62,7 +62,7 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
     },
     blocks: {
       ...blocks,
-      unblockIntoBasket: (by, input) => blocks.unblockIntoBasket(by, input).then(view),
+      unblockIntoBasket: (by, input) => blocks.unblockIntoBasket(by, { ...input, role: by.role }).then(view),
     },
     orders: {
       ...selling,

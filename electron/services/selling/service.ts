@@ -13,6 +13,7 @@ import type { OpenBasket } from './baskets/open-basket'
 import { createOpenBaskets } from './baskets/open-baskets'
 import { createRepricing, type Repricing } from './baskets/repricing'
 import { type Blocks, createBlocks } from './blocks'
+import { type BlockBasket, createBlockBasket } from './blocks/block-basket'
 import { createUnblockIntoBasket, type UnblockIntoBasket } from './blocks/unblock-into-basket'
 import { createOrderChanges, type OrderChanges } from './changes'
 import type { DoneStep } from './done-step'
@@ -42,7 +43,7 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   overduePlaces: Service<'selling'>['overdue']
   readonly overdue: Pick<Overdue, 'list' | 'release'>
   readonly till: Feed<Till, Till>
-  readonly blocks: Blocks & UnblockIntoBasket
+  readonly blocks: Blocks & BlockBasket & UnblockIntoBasket
   readonly baskets: Baskets
   view(basket: OpenBasket): Till['baskets'][number]
   /** An open basket of this terminal; undefined once it has ended. */
@@ -104,12 +105,14 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
   }
   const onMade = (order: Order) => {
     // Once the next customer is served, the notices from before the restart are no longer needed.
-    told([...journal.untold.keys()])
-    onDone({ order })
+    const isUnattended = order.guestOf !== undefined
+    if (!isUnattended) told([...journal.untold.keys()])
+    onDone({ order, ...(isUnattended && { isUnattended }) })
   }
   const sales = createSales({ ...options, random, journal, baskets, requireSettled, onMade })
   const blocks = {
     ...createBlocks(options),
+    ...createBlockBasket({ ...options, baskets }),
     ...createUnblockIntoBasket({ ...options, random, leases, baskets }),
   }
   const steps = createOrderChanges({ ...options, journal, baskets, onDone })

@@ -5,7 +5,8 @@ import { isRefusal } from '#shared/contract/refusals'
 import { openCard } from '#shared/orders/order-rules'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import type { Connection } from '../../cluster/model'
-import { claimKey, keyspace } from '../../keyspace'
+import { remove } from '../../cluster/txn'
+import { claimKey, keyspace, lentKey } from '../../keyspace'
 import type { TestCluster } from '../../testing/cluster'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { soaking } from '../../testing/seed'
@@ -135,6 +136,9 @@ const deeds: Record<Exclude<SlotStepName, 'exchangeOut' | 'exchangeIn' | 'swap'>
     const ids = { basketId: newId(), orderId: newId() }
     const wanted = [{ ...place(slot), ticketType: hall.ticketType, priceType: 'adult' }]
     await selling.blocks.unblockIntoBasket(seller, { ...ids, operationId: newId(), wanted })
+    // The table leaves out that such a place goes back to its block.
+    await at(tills, till).connection.txn({ compare: [], success: [remove(lentKey(place(slot)))] })
+    for (const each of tills) await each.caughtUp()
     last[slot] = { till, ...ids }
   },
 }

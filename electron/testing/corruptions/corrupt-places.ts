@@ -85,6 +85,13 @@ export const corruptPlaces: NamedCorruption[] = [
     }),
   ],
   [
+    'a place from a hold of an event that is not there',
+    () => ({
+      plant: [put('lent:gone:hall:000001', '{"v":1,"state":"block","kind":"house","reason":"","by":"ada"}')],
+      found: ['lent-place lent:gone:hall:000001'],
+    }),
+  ],
+  [
     'a claim in another state than its owner',
     b => ({
       plant: [edited(b, seatKey(5), { state: 'reservation' })],

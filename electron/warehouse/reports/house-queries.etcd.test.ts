@@ -136,6 +136,19 @@ it('tells what is left of each part of a house, and what the rest is blocked for
   expect(await house.read('stock', { eventType: 'Opera' })).toEqual([])
 })
 
+it('lowers the capacity by a technical hold, and by no other', async () => {
+  const { selling, seller } = house.till
+  const ranges = [{ areaId: hall.areaId, first: 18, last: 19 }]
+  await selling.blocks.block(seller, { operationId: newId(), eventId, kind: 'technical', reason: '', ranges })
+  await house.caughtUp()
+  const inHall = { capacity: 18, held: 3, left: 11 }
+  expect(await house.read('seats', { eventId })).toMatchObject([{ capacity: 200 }, inHall])
+  expect(await house.read('stock')).toMatchObject([{ capacity: 200 }, inHall])
+  expect(await house.read('stock', { ticket: 'Hall seat' })).toMatchObject([inHall])
+  expect(await house.read('occupancy', { eventId })).toMatchObject([{ capacity: 218, held: 3, left: 208 }])
+  await selling.blocks.unblock(seller, { operationId: newId(), eventId, ranges })
+})
+
 it('does not count the seats as left that a taken wheelchair place stands instead of', async () => {
   await using own = await openReportingHouse()
   const { till } = own

@@ -11,6 +11,7 @@ const heldFor: Record<BlockWhy['kind'], string> = {
   technical: 'technical',
   artist: 'artists',
   access: 'access',
+  group: 'groups',
   quota: 'other sellers',
   withdrawn: 'withdrawn',
   other: 'Other',
@@ -18,6 +19,20 @@ const heldFor: Record<BlockWhy['kind'], string> = {
 const heldForInWords = `coalesce(MAP {${Object.entries(heldFor)
   .map(([kind, words]) => `'${kind}': '${words}'`)
   .join(', ')}}[kind], kind)`
+
+const isTechnical = "kind IN ('technical', 'kill')"
+
+/** A technical hold lowers the capacity, and so does not count as held. `usable_areas` have what it leaves. */
+export const usableAreas = `
+  unusable AS NOT MATERIALIZED (FROM blocks WHERE ${isTechnical}),
+  held_places AS NOT MATERIALIZED (FROM blocks WHERE NOT ${isTechnical}),
+  usable_areas AS NOT MATERIALIZED (${lessUnusable('areas', 'unusable')})`
+
+function lessUnusable(areas: string, unusable: string): string {
+  return `
+    SELECT event_id, area_id, name, capacity - coalesce(gone, 0) AS capacity FROM ${areas}
+      LEFT JOIN (SELECT event_id, area_id, count(*) AS gone FROM ${unusable} GROUP BY ALL) USING (event_id, area_id)`
+}
 
 const rangeOfDays = `CASE ${saleRanges
   .map(({ leastDays }, range) => `WHEN days >= ${leastDays} THEN ${range}`)
@@ -90,10 +105,10 @@ export const houseQueries = {
     , ${soldPlaces}, ${lostToWheelchairs},
       in_area AS (SELECT area_id, count(*) AS sold, ${byRange.join(', ')} FROM sold_places GROUP BY area_id),
       kept AS (SELECT area_id, count(*) AS reserved FROM reservations WHERE event_id = $eventId GROUP BY area_id),
-      held AS (SELECT area_id, count(*) AS held FROM blocks WHERE event_id = $eventId GROUP BY area_id)
+      held AS (SELECT area_id, count(*) AS held FROM held_places WHERE event_id = $eventId GROUP BY area_id)
     SELECT area_id, name, capacity, coalesce(in_area.sold, 0), ${ofRange.join(', ')}, coalesce(reserved, 0),
       coalesce(held, 0), ${leftInArea}
-    FROM areas LEFT JOIN in_area USING (area_id) LEFT JOIN kept USING (area_id) LEFT JOIN held USING (area_id)
+    FROM usable_areas LEFT JOIN in_area USING (area_id) LEFT JOIN kept USING (area_id) LEFT JOIN held USING (area_id)
       LEFT JOIN lost_places USING (event_id, area_id)
     WHERE event_id = $eventId ORDER BY name, area_id`,
   'seats-packed': `
@@ -116,11 +131,11 @@ export const houseQueries = {
       lost_in_part AS (SELECT event_id, area_id, sum(lost) AS lost FROM ${among('lost_slots')} GROUP BY ALL),
       held AS (
         SELECT event_id, area_id, sum(places) AS held, string_agg(places || ' ' || what, ', ' ORDER BY places DESC, what) AS what
-        FROM (SELECT event_id, area_id, ${heldForInWords} AS what, count(*) AS places FROM ${among('blocks')} GROUP BY ALL)
+        FROM (SELECT event_id, area_id, ${heldForInWords} AS what, count(*) AS places FROM ${among('held_places')} GROUP BY ALL)
         GROUP BY event_id, area_id)
     SELECT event_id, ahead.name, starts_at, parts.name, capacity, coalesce(in_area.sold, 0), coalesce(reserved, 0),
       coalesce(held, 0), what, ${leftInArea}
-    FROM ahead JOIN parts USING (event_id) LEFT JOIN in_area USING (event_id, area_id)
+    FROM ahead JOIN (${lessUnusable('parts', among('unusable'))}) AS parts USING (event_id) LEFT JOIN in_area USING (event_id, area_id)
       LEFT JOIN kept USING (event_id, area_id) LEFT JOIN held USING (event_id, area_id)
       LEFT JOIN lost_in_part USING (event_id, area_id)
     ORDER BY starts_at, ahead.name, event_id, parts.name, area_id`

@@ -2,7 +2,7 @@ import { orderState, orderStates } from '#shared/orders/order-states'
 import type { ReportFilter } from '#shared/reports/contract'
 import type { ReportName } from '#shared/reports/reports'
 import { bookQueries } from './book-queries'
-import { houseQueries, lostToWheelchairs } from './house-queries'
+import { houseQueries, lostToWheelchairs, usableAreas } from './house-queries'
 
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
 const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(', ')})`
@@ -54,7 +54,8 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     chosen_events AS (SELECT * FROM events ${where(...ofEvent)}),
     -- Of all days, and of events that were removed since, too.
     ever AS NOT MATERIALIZED (SELECT * FROM tickets ${where(...ofEvent)}),
-    house AS (SELECT event_id, sum(capacity) AS capacity FROM areas GROUP BY event_id),
+    ${usableAreas},
+    house AS (SELECT event_id, sum(capacity) AS capacity FROM usable_areas GROUP BY event_id),
     sold AS (SELECT event_id, sum(quantity) AS sold FROM ever GROUP BY event_id),
     -- What counts of orders, each time something came or went: of one way of paying, what was paid that way.
     counted AS NOT MATERIALIZED (${filter.method === undefined ? countedTickets : countedPayments})`
@@ -227,7 +228,7 @@ export const queries: Record<ReportName, string | ((filter: ReportFilter) => str
     ) AS told SEMI JOIN chosen_events USING (event_id) LEFT JOIN events USING (event_id)
     GROUP BY ALL ORDER BY 5 DESC, 1, 2`,
   occupancy: `
-    , held AS (SELECT event_id, count(*) AS held FROM blocks GROUP BY event_id),
+    , held AS (SELECT event_id, count(*) AS held FROM held_places GROUP BY event_id),
       reserved AS (SELECT event_id, count(*) AS reserved FROM reservations GROUP BY event_id),
       ${lostToWheelchairs},
       lost_in_all AS (SELECT event_id, sum(lost) AS lost FROM lost_places GROUP BY event_id)

@@ -1,3 +1,5 @@
+import { type HoldRules, usualHoldRules } from '#shared/holds/rules'
+import type { BlockWhy } from '#shared/selling/block'
 import { marksOf, type Plan, rowOf, seatAt } from '../../seat-plan/plan'
 import { type AreaView, look, lookOfState, type MapView } from './looks'
 
@@ -21,6 +23,8 @@ export interface Board {
   readonly views: readonly (AreaView | undefined)[]
   /** Seats in the selection being made. They are drawn as if already requested. */
   readonly picked: ReadonlySet<number>
+  /** The rules that give blocked seats their letters and colours. */
+  readonly holdRules: HoldRules
   pick(seats: ReadonlySet<number>): void
   update(view: MapView): void
   /** The seats that look different since this was last called. */
@@ -37,10 +41,14 @@ export function standingOf(board: Board, first: number, count = 1): string {
   for (let index = first; index < first + count; index++) {
     const slot = plan.slot[index] ?? -1
     const why = view?.blocks?.[slot]
-    text += `${looks[index]}${view?.states[slot] ?? ''}${view?.holders[slot] ?? ''}${why ? why.kind + why.reason : ''} `
+    text += `${looks[index]}${view?.states[slot] ?? ''}${view?.holders[slot] ?? ''}${why ? JSON.stringify(why) : ''} `
   }
   return text
 }
+
+/** Why a seat is blocked; undefined if it is not, or if the reason is not known. */
+export const blockOf = ({ plan, views }: Board, index: number): BlockWhy | undefined =>
+  views[rowOf(plan, index).area]?.blocks?.[plan.slot[index] ?? -1]
 
 /** Areas are compared in chunks of this many slots; equal chunks cost almost nothing. */
 const pieceLength = 512
@@ -56,6 +64,7 @@ export function createBoard(plan: Plan): Board {
   const indexOfArea = new Map(plan.areas.map(({ areaId }, index) => [areaId, index]))
   let marks = new Map<number, number>()
   let zonesOnSale: ReadonlySet<string> = new Set()
+  let holdRules = usualHoldRules
   let changed = new Set<number>()
   let picked: ReadonlySet<number> = new Set()
   const listeners = new Set<() => void>()
@@ -87,11 +96,21 @@ export function createBoard(plan: Plan): Board {
     if (!marks.has(index)) show(index, house[index] ?? look.gone)
   }
 
+  /** A block that changes its kind keeps its look, and gets another letter. */
+  function noteNewKinds(slots: Int32Array, before: AreaView['blocks'], now: AreaView['blocks']) {
+    if (before === now) return
+    for (const slot in before) {
+      const index = slots[Number(slot)] ?? -1
+      if (index >= 0 && before[slot]?.kind !== now?.[slot]?.kind) changed.add(index)
+    }
+  }
+
   function setArea(area: number, view: AreaView | undefined, isAnew: boolean) {
     const [before, now] = [views[area]?.states ?? '', view?.states ?? '']
+    const slots = plan.areas[area]?.indexOfSlot ?? new Int32Array()
+    noteNewKinds(slots, views[area]?.blocks, view?.blocks)
     views[area] = view
     if (before === now && !isAnew) return
-    const slots = plan.areas[area]?.indexOfSlot ?? new Int32Array()
     for (let from = 0; from < slots.length; from += pieceLength) {
       const until = Math.min(slots.length, from + pieceLength)
       if (!isAnew && before.slice(from, until) === now.slice(from, until)) continue
@@ -135,6 +154,9 @@ export function createBoard(plan: Plan): Board {
     zones,
     areas,
     views,
+    get holdRules() {
+      return holdRules
+    },
     get picked() {
       return picked
     },
@@ -147,6 +169,7 @@ export function createBoard(plan: Plan): Board {
     update(view) {
       const isAnew = !sameSet(zonesOnSale, view.zonesOnSale)
       zonesOnSale = view.zonesOnSale
+      holdRules = view.holdRules ?? usualHoldRules
       setAreas(view.areas, isAnew)
       setMarks(overridesOf(plan, view))
       tell()

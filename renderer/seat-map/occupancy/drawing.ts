@@ -1,7 +1,9 @@
+import { ruleOf } from '#shared/holds/rules'
 import { seatKinds } from '../../seat-plan/plan'
 import { type Palette, zoneColourCount } from '../palette'
 import { type Context, isPlain, pitchOf, type Scene, type SeatDrawing } from '../scene'
 import { circle, clockHands, cross, disc, dot, type Ink, numbers, square, words } from '../shapes'
+import { type Board, blockOf } from './board'
 import { litBy } from './filter'
 import { type Look, look } from './looks'
 import { paintSections, type SectionsShown } from './paint-sections'
@@ -12,7 +14,7 @@ const halfOf: Record<Look, number> = {
   [look.notOnSale]: 0.36,
   [look.gone]: 0.31,
   [look.overdue]: 0.36,
-  [look.blocked]: 0.37,
+  [look.blocked]: 0.4,
   [look.other]: 0.39,
   [look.asked]: 0.47,
   [look.ours]: 0.47,
@@ -55,20 +57,40 @@ export function drawingOf(shown: SectionsShown): SeatDrawing {
       const kind = group >> 1
       const own = drawingOrder[Math.floor(kind / zoneColourCount)] ?? look.gone
       ctx.globalAlpha = group % 2 === 1 ? 1 : dimmed
-      drawLook(ctx, scene, own, kind % zoneColourCount, seats)
+      if (own === look.blocked) drawHolds(ctx, scene, board, seats)
+      else drawLook(ctx, scene, own, kind % zoneColourCount, seats)
       ctx.globalAlpha = 1
     },
     drawSections: (ctx, scene, size) => paintSections(ctx, scene, size, shown),
   }
 }
 
-function drawLook(ctx: Context, scene: Scene, own: Look, colour: number, seats: readonly number[]) {
+/** Blocked seats have the colour and the letter of their kind. Without a kind, or room for the letter, they have a cross. */
+function drawHolds(ctx: Context, scene: Scene, board: Board, seats: readonly number[]) {
+  const rules = seats.map(index => ruleOf(board.holdRules, blockOf(board, index) ?? { kind: 'other' }))
+  for (const rule of new Set(rules)) {
+    const own = seats.filter((_, n) => rules[n] === rule)
+    const line = (rule && scene.palette.holds[rule.colour]) ?? scene.palette.block.line
+    drawLook(ctx, scene, look.blocked, 0, own, { line })
+    if (rule && pitchOf(scene) >= ownNumbersFromPitch) words(ctx, scene, own, () => rule.letter, line)
+    else if (!isPlain(scene)) cross(ctx, scene, own, 0.18, line)
+  }
+}
+
+function drawLook(
+  ctx: Context,
+  scene: Scene,
+  own: Look,
+  colour: number,
+  seats: readonly number[],
+  ink?: Ink,
+) {
   const half = halfOf[own]
   // Enlarged seats overlap their neighbours, so a border in the background colour separates them.
   if (half > 0.4) square(ctx, scene, seats, half + 0.1, { fill: scene.palette.ground })
   // Wheelchair places are round in every state: neither a colour nor a mark is enough at thirteen pixels.
   const isWheelchair = (index: number) => scene.plan.kind[index] === wheelchair
-  const how = inkOf(own, scene.palette, colour)
+  const how = { ...inkOf(own, scene.palette, colour), ...ink }
   square(
     ctx,
     scene,
@@ -119,7 +141,6 @@ function drawMarks(ctx: Context, scene: Scene, own: Look, colour: number, seats:
       numbers(ctx, scene, others, on)
     }
   } else if (own === look.overdue) clockHands(ctx, scene, seats, 0.22, palette.ink)
-  else if (own === look.blocked) cross(ctx, scene, seats, 0.18, palette.block.line)
   else if (own === look.other) dot(ctx, scene, seats, 0.11, palette.other.ring)
   else if (own === look.unknown) words(ctx, scene, seats, () => '?', palette.danger)
   else if (own === look.ours && pitchOf(scene) >= ownNumbersFromPitch)

@@ -1,4 +1,4 @@
-import type { HouseArea } from '#shared/events/contract'
+import type { House, HouseArea } from '#shared/events/contract'
 import type { Place } from '#shared/orders/order'
 import { slotState } from '#shared/selling/occupancy'
 
@@ -41,6 +41,7 @@ export interface MapView {
   overdue?: readonly AreaPlace[]
   /** The seats that the customer is exchanging. */
   returning?: readonly AreaPlace[]
+  holdRules?: House['holdRules']
   /** Zones a ticket can be bought for. */
   zonesOnSale: ReadonlySet<string>
 }

@@ -82,6 +82,17 @@ export function createBasketActs(options: BasketActsOptions) {
         till.setState(nextCustomer)
         if (wasLost) notify({ tone: 'warn', ...tillText.isPutAside(customerName) })
       }),
+    /** Ends the basket with a step that gives its places to the house. @returns the places that it had */
+    giveToHouse: (send: (ids: { basketId: string; operationId: string }) => Promise<unknown>) =>
+      alone(async () => {
+        const basketId = await held()
+        if (basketId === undefined) return
+        const lines = basket()?.lines
+        const operationId = tries.idFor(['give to the house', basketId])
+        await move(() => send({ basketId, operationId }))
+        till.setState({ ...nextCustomer, goods: till.getState().goods })
+        return lines
+      }),
     /** Takes a basket that was put aside, here or at another till. */
     recall: (from: { terminalId: string; basketId: string }) =>
       alone(async () => {

@@ -42,12 +42,19 @@ export function createPlaces(options: PlacesOptions) {
       return hold(wanted, [], undefined, () => onHeld(taken), holdingTheFree(options, taken))
     },
 
-    /** Holds a blocked seat. `unblock` sends the step that takes it from the house into the basket with these ids. */
-    holdBlocked(seat: SeatChoice, unblock: (ids: { basketId: string; orderId: string }) => Promise<Basket>) {
+    /** Holds blocked places. `unblock` sends the step that takes them from the house into the basket with these ids. */
+    holdBlocked(
+      seats: readonly SeatChoice[],
+      unblock: (ids: { basketId: string; orderId: string }) => Promise<Basket>,
+    ) {
       if (!isOpen()) return settled()
       if (till.getState().picks.length > 0) void holdPicks()
-      return hold([{ pick: 'slot', ...seat }], [], undefined, undefined, ({ basketId, orderId }) =>
-        unblock({ basketId, orderId }),
+      return hold(
+        seats.map(seat => ({ pick: 'slot', ...seat })),
+        [],
+        undefined,
+        undefined,
+        ({ basketId, orderId }) => unblock({ basketId, orderId }),
       )
     },
 

@@ -67,6 +67,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   DEPOSIT_TOO_LARGE_TO_SPLIT: {},
   CODE_TAKEN: { code: 'G1' },
   ORDER_EXISTS: { orderId: 'o1', number: 'T01-000001' },
+  TOO_FEW_HELD: { needed: 12, held: 8 },
   NOT_BLOCKED: { places: [{ eventId: 'e1', areaId: 'stalls', slot: 9 }] },
   CAPACITY_CLAIMED: { areaName: 'Floor', claimed: 120 },
   STILL_CLAIMED: { name: 'Floor', claimed: 12 },

@@ -4,6 +4,7 @@ import { Cash } from './cash'
 import { codeViolations } from './codes'
 import { noEffects, noteEffects } from './effects'
 import { Ends } from './ends'
+import { lentViolations } from './lent'
 import { Places, priceViolations } from './orders'
 import { judgeOutcomes, orderViolations } from './outcomes'
 import { planViolations } from './plans'
@@ -40,6 +41,7 @@ export function check(history: History): Verdict {
     applied(after, step)
     violations.push(
       ...slotViolations(step, before, after),
+      ...lentViolations(step, before, after),
       ...places.violations(step, before, after),
       ...priceViolations(step, before, after),
       ...planViolations(step, before, after),

@@ -59,6 +59,15 @@ export const contestedSeats: Hunting = {
   leastMs: 15_000,
 }
 
+/** The same few seats are blocked, taken into baskets and released, by tills whose reads are stale. */
+export const houseSeats: Hunting = {
+  faults: ['answers delayed'],
+  operations: ['block', 'block a basket', 'unblock', 'unblock into a basket', 'let go'],
+  thinkMs: 30,
+  orders: 0,
+  leastMs: 10_000,
+}
+
 /** Prices change all the time, and tills learn of it late. */
 export const editedHouse: Hunting = {
   faults: ['answers delayed'],

@@ -1,6 +1,6 @@
 import type { Compare, Connection, Op, Txn } from '../../../cluster/model'
 import { put } from '../../../cluster/txn'
-import { crossedTills, editedHouse, movingPlans, quietTills } from './hunting'
+import { crossedTills, editedHouse, houseSeats, movingPlans, quietTills } from './hunting'
 import type { Mutant } from './mutant'
 
 /* Mutants that change what transactions compare or write. */
@@ -184,6 +184,21 @@ export const messageMutants: Record<string, Mutant> = {
     ...compares(
       'a step on an order does not compare its revision',
       compare => !isAbout('order', compare) || isAbsence(compare),
+    ),
+  },
+  'unblock-without-compare': {
+    hunting: houseSeats,
+    ...compares(
+      'a block is released or sold without comparing it',
+      compare => !isAbout('claim', compare) || isAbsence(compare),
+    ),
+  },
+  'block-not-kept': {
+    hunting: houseSeats,
+    ...sends(
+      'a place that is taken from a block forgets that block',
+      connection => (txn, options) =>
+        connection.txn({ ...txn, success: without('lent', txn.success) }, options),
     ),
   },
   'move-by-range': {

@@ -176,6 +176,7 @@ const tasks = {
           const state = stateOf(packed, slot)
           if (state !== '.') claims.set(keyspace.claim.key(eventId, areaId, slotPart(slot)), state)
         }
+    for (const key of replica.state.returning.keys()) claims.delete(key)
     const baskets = new Map([...replica.state.baskets].map(([key, { modRevision }]) => [key, modRevision]))
     return { terminalId: id, revision: replica.state.revision, claims, baskets }
   },

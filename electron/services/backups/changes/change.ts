@@ -47,7 +47,7 @@ export function lasting(key: string, state: Written['now']): string | undefined 
 }
 
 /** An erasure takes these fields out of an order, also in the journals, so its fingerprint leaves them out. */
-const erasable = new Set(['buyer', 'customerName', 'customerPhone', 'note', 'erasedAt'])
+const erasable = new Set(['buyer', 'customerName', 'customerPhone', 'note', 'guestOf', 'erasedAt'])
 
 export const holdsOrder = (key: string): boolean =>
   orderIdIn(key) !== '' || key.startsWith(keyspace.lost.prefix())

@@ -1,16 +1,24 @@
 import type { Area, TicketType } from '#shared/events/event'
 import type { Place, TicketLine } from '#shared/orders/order'
-import { rangesOf, slotsOf } from '#shared/selling/block'
+import { rangesOf, type SlotRange, slotsOf } from '#shared/selling/block'
 import type { Compare, KeyValue } from '../../../cluster/model'
 import { absent, get, put, remove, unchanged } from '../../../cluster/txn'
-import { type Claim, claimKey, claimTextsOf, keyspace, type StoredBasket } from '../../../keyspace'
+import {
+  type Claim,
+  claimKey,
+  claimTextsOf,
+  keyspace,
+  lentKey,
+  prefixEnd,
+  type StoredBasket,
+} from '../../../keyspace'
 import type { NeededFree, Versioned } from '../../../replica'
 import type { AdministrativeStep } from '../../../terminal/book'
 
 /*
  * The transactions of blocks. A block owns itself: whoever makes one compares that the claim is absent, whoever
  * changes or frees one compares its `mod_revision`. etcd can compare absence over a range of keys, but not presence:
- * one step blocks any number, and changes or frees as many as it has compares for.
+ * one step blocks or frees any number, and changes as many as it has compares for.
  */
 
 export type Block = Claim & { state: 'block' }
@@ -20,7 +28,7 @@ export type Guarded = Omit<AdministrativeStep, 'entry'>
 const comparedRuns = 90
 /** How many areas one step may touch. */
 export const areasAtOnce = 10
-/** How many claims are changed or freed in one transaction. */
+/** How many claims are compared one by one in a transaction. */
 export const comparedAtOnce = 100
 
 const areaKey = (area: Area) => keyspace.area.key(area.eventId, area.areaId)
@@ -62,47 +70,62 @@ function nobodyHas(
   seenAt: number,
 ): Compare[] {
   const runs = rangesOf(places)
-  const over = (areaId: string, first: number, last: number) => ({
-    key: claimKey({ eventId, areaId, slot: first }),
-    rangeEnd: `${claimKey({ eventId, areaId, slot: last })}\0`,
-  })
-  if (runs.length <= comparedRuns)
-    return runs.map(({ areaId, first, last }) =>
-      first === last
-        ? absent(claimKey({ eventId, areaId, slot: first }))
-        : { ...over(areaId, first, last), target: 'create', is: '=', revision: 0 },
-    )
-  const spans = new Map<string, { first: number; last: number }>()
-  for (const { areaId, slot } of places)
-    spans.set(areaId, { first: spans.get(areaId)?.first ?? slot, last: slot })
-  return [...spans].map(([areaId, { first, last }]) => ({
-    ...over(areaId, first, last),
-    target: 'mod',
-    is: '<',
-    revision: seenAt + 1,
-  }))
+  if (runs.length > comparedRuns) return unwrittenSince(eventId, places, seenAt)
+  return runs.map(run =>
+    run.first === run.last
+      ? absent(claimKey({ eventId, areaId: run.areaId, slot: run.first }))
+      : { ...keysOf(eventId, run), target: 'create', is: '=', revision: 0 },
+  )
 }
 
-/** Frees blocks that are as they were read. Reads back when refused: the claims. */
-export function unblockStep(blocks: readonly { key: string; modRevision: number }[]): Guarded {
-  return {
-    compare: blocks.map(({ key, modRevision }) => unchanged(key, modRevision)),
-    success: blocks.map(({ key }) => remove(key)),
-    failure: blocks.map(({ key }) => get(key)),
-  }
+const keysOf = (eventId: string, { areaId, first, last }: SlotRange) => ({
+  key: claimKey({ eventId, areaId, slot: first }),
+  rangeEnd: `${claimKey({ eventId, areaId, slot: last })}\0`,
+})
+
+/** Compares that no claim on `places` was written after `seenAt`. Too many runs widen to areas, and those to the event. */
+function unwrittenSince(
+  eventId: string,
+  places: readonly { areaId: string; slot: number }[],
+  seenAt: number,
+): Compare[] {
+  const runs = rangesOf(slotsOf(rangesOf(places)))
+  const spans = new Map<string, SlotRange>()
+  for (const run of runs) spans.set(run.areaId, { ...run, first: spans.get(run.areaId)?.first ?? run.first })
+  const fitting = [runs, [...spans.values()]].find(ranges => ranges.length <= comparedRuns)
+  const key = keyspace.claim.prefix(eventId)
+  const ranges = fitting?.map(range => keysOf(eventId, range)) ?? [{ key, rangeEnd: prefixEnd(key) }]
+  return ranges.map(range => ({ ...range, target: 'mod', is: '<', revision: seenAt + 1 }))
+}
+
+type ReadBlock = Pick<KeyValue, 'key' | 'modRevision'>
+const asRead = ({ key, modRevision }: ReadBlock) => unchanged(key, modRevision)
+
+/**
+ * Frees blocks of one event that are as they were at `seenAt`. A compare over a range misses a block that was deleted,
+ * which does no harm here. The first block is compared by itself, so that of two such steps only one is recorded.
+ */
+export function unblockStep(eventId: string, blocks: readonly ReadBlock[], seenAt: number): Guarded {
+  const places = blocks.map(({ key }) => placeOfClaim(key))
+  const compare =
+    blocks.length <= comparedAtOnce
+      ? blocks.map(asRead)
+      : [...blocks.slice(0, 1).map(asRead), ...unwrittenSince(eventId, places, seenAt)]
+  return { compare, success: blocks.map(({ key }) => remove(key)) }
 }
 
 /** Rewrites blocks that are as they were read. */
 export function changeStep(blocks: readonly KeyValue[], change: (block: Block) => Block): Guarded {
   return {
-    ...unblockStep(blocks),
+    compare: blocks.map(asRead),
     success: blocks.map(kv => put(kv.key, keyspace.claim.encode(change(keyspace.claim.edit(kv) as Block)))),
   }
 }
 
 /**
  * Turns blocks into holds of a basket, opening it when `basketRevision` is 0: compares as a hold does, but each claim
- * is the block it was read as. Reads back when refused: basket, ticket types, claims, rivals' claims, in this order.
+ * is the block it was read as. Each block is kept as lent.
+ * Reads back when refused: basket, ticket types, claims, rivals' claims, in this order.
  */
 export function blocksIntoBasketStep(step: {
   basket: StoredBasket
@@ -111,9 +134,11 @@ export function blocksIntoBasketStep(step: {
   blocks: readonly KeyValue[]
   rivals: readonly NeededFree[]
   ticketTypes: readonly Versioned<TicketType>[]
+  /** Every ticket type that sells the places or their rivals. They are written again, so that no hold misses this step. */
+  sellers: readonly KeyValue[]
   leaseId: string
 }): Guarded {
-  const { basket, basketRevision, added, blocks, rivals, ticketTypes, leaseId } = step
+  const { basket, basketRevision, added, blocks, rivals, ticketTypes, sellers, leaseId } = step
   const { terminalId, basketId, sellerName } = basket
   const basketKey = keyspace.basket.key(terminalId, basketId)
   const typeKeys = ticketTypes.map(({ value }) => keyspace.ticketType.key(value.eventId, value.type))
@@ -122,11 +147,15 @@ export function blocksIntoBasketStep(step: {
     compare: [
       unchanged(basketKey, basketRevision),
       ...ticketTypes.map(({ modRevision }, n) => unchanged(typeKeys[n] ?? '', modRevision)),
-      ...blocks.map(({ key, modRevision }) => unchanged(key, modRevision)),
+      ...[...blocks, ...sellers.filter(({ key }) => !typeKeys.includes(key))].map(asRead),
       ...rivals.map(rival => absent(claimKey(rival))),
     ],
     success: [
       ...added.map(line => put(claimKey(line), claimText(line), { leaseId })),
+      ...blocks.map(kv =>
+        put(lentKey(placeOfClaim(kv.key)), keyspace.lent.encode(keyspace.claim.edit(kv) as Block)),
+      ),
+      ...sellers.map(({ key, value }) => put(key, value)),
       put(basketKey, keyspace.basket.encode(basket), { leaseId }),
     ],
     failure: [

@@ -1,8 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
-import type { RefusalData } from '#shared/contract/refusals'
-import { ClusterFailure, type Connection } from '../../../cluster/model'
-import { put } from '../../../cluster/txn'
+import { ClusterFailure } from '../../../cluster/model'
+import { put, writesIn } from '../../../cluster/txn'
 import { keyspace, slotPart } from '../../../keyspace'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
@@ -166,11 +165,14 @@ describe('a block', () => {
     expect(await trail('T02')).toMatchObject([{ action: 'unblocked', detail: { count: 4 } }])
   })
 
-  it('of a thousand places is lifted in parts', async () => {
-    await north.selling.blocks.block(by, { ...step(range('floor', 0, 999)), ...press })
-    expect(await north.selling.blocks.unblock(by, step(range('floor', 0, 999)))).toEqual({ count: 1_000 })
-    expect(await claims()).toEqual([])
-    expect(await trail()).toHaveLength(11)
+  it('of a thousand places is lifted in one step, also where they are scattered', async () => {
+    const scattered = Array.from({ length: 1_000 }, (_, n) => range('floor', n * 2))
+    for (const ranges of [[range('floor', 0, 999)], scattered]) {
+      await north.selling.blocks.block(by, { ...step(...ranges), ...press })
+      expect(await north.selling.blocks.unblock(by, step(...ranges))).toEqual({ count: 1_000 })
+      expect(await claims()).toEqual([])
+    }
+    expect(await trail()).toHaveLength(4)
   })
 
   it('is lifted once, however often that is asked for, and however long after', async () => {
@@ -186,32 +188,33 @@ describe('a block', () => {
     await refusedWith('NOT_BLOCKED', north.selling.blocks.unblock(by, step(range('hall', 0, 3))))
   })
 
-  it('of which a part is lifted by somebody else on the way says what was freed, and what was not', async () => {
-    await north.selling.blocks.block(by, { ...step(range('floor', 0, 249)), ...press })
-    let raced = false
-    const behind = (): Connection => {
-      const real = house.cluster.connection(house.namespace, { seed: 'T03' })
-      return {
-        ...real,
-        async txn(txn, options) {
-          const result = await real.txn(txn, options)
-          if (!raced && txn.success.some(op => op.op === 'delete')) {
-            raced = true
-            await south.selling.blocks.unblock(by, step(range('floor', 120, 121)))
-          }
-          return result
-        },
-      }
-    }
-    await using slow = await house.start('T03', { connection: behind })
-    const data = await refusedWith(
-      'NOT_BLOCKED',
-      slow.selling.blocks.unblock(by, step(range('floor', 0, 249))),
-    )
-    const { places, done, left } = data as RefusalData<'NOT_BLOCKED'>
-    expect(places.map(place => place.slot)).toEqual([120, 121])
-    expect([done?.length, left?.length]).toEqual([100, 148])
-    expect((await claims()).map(({ key }) => Number(key.slice(-6)))).toEqual(left?.map(place => place.slot))
+  it.each([1, 250])('of %i places is not lifted at all if one is sold at the same moment', async count => {
+    const all = range('floor', 0, count - 1)
+    await north.selling.blocks.block(by, { ...step(all), ...press })
+    await north.caughtUp()
+    const wanted = [{ ...wantedBlock(all.last), areaId: 'floor', ticketType: 'floor' }]
+    const { administer } = north.book
+    vi.spyOn(north.book, 'administer').mockImplementationOnce(async planned => {
+      await south.selling.blocks.unblockIntoBasket(by, { ...newSale(), operationId: newId(), wanted })
+      return administer(planned)
+    })
+    const data = await refusedWith('NOT_BLOCKED', north.selling.blocks.unblock(by, step(all)))
+    expect(data).toMatchObject({ places: [{ slot: all.last }] })
+    expect(await claimOf(all.last, 'floor')).toMatchObject({ state: 'hold', terminalId: 'T02' })
+    expect(await claims()).toHaveLength(count)
+  })
+
+  it('is not sold if it is lifted at the same moment, and then taken by somebody else', async () => {
+    await north.selling.blocks.block(by, { ...step(range('hall', 0)), ...press })
+    const { administerInTurn } = north.book
+    vi.spyOn(north.book, 'administerInTurn').mockImplementationOnce(async planned => {
+      await south.selling.blocks.unblock(by, step(range('hall', 0)))
+      await south.selling.hold(south.seller, { ...newSale(), wanted: seats(0) })
+      return administerInTurn(planned)
+    })
+    const into = { ...newSale(), operationId: newId(), wanted: [wantedBlock(0)] }
+    await refusedWith('NOT_BLOCKED', north.selling.blocks.unblockIntoBasket(by, into))
+    expect(await claimOf(0)).toMatchObject({ state: 'hold', terminalId: 'T02' })
   })
 
   it('goes into a basket in one step, opened or already open', async () => {
@@ -272,13 +275,14 @@ describe('when the answer is lost', () => {
   /** Does `work` with the answers to its next two writes lost, though both reach the cluster. */
   const unheard = async <T>(work: () => Promise<T>): Promise<T> => {
     const send = north.connection.txn.bind(north.connection)
-    const lose: typeof send = async (...message) => {
-      await send(...message)
+    let writes = 0
+    const sent = vi.spyOn(north.connection, 'txn').mockImplementation(async (txn, options) => {
+      const answer = await send(txn, options)
+      if (writesIn(txn.success).length === 0 || ++writes > 2) return answer
       throw new ClusterFailure('outcome-unknown', 'the answer was lost')
-    }
-    const sent = vi.spyOn(north.connection, 'txn').mockImplementationOnce(lose).mockImplementationOnce(lose)
+    })
     const result = await work()
-    expect(sent.mock.calls.length).toBeGreaterThan(2)
+    expect(writes).toBeGreaterThan(2)
     sent.mockRestore()
     return result
   }

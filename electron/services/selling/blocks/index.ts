@@ -1,53 +1,23 @@
-import type { ActionName } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
-import type { Service } from '#shared/contract/service'
+import type { Input, Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
-import type { Place } from '#shared/orders/order'
-import { blockedAtOnce, rangesOf, type SlotRange, slotCount, slotsOf } from '#shared/selling/block'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { blockedAtOnce, type SlotRange, slotCount, slotsOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
-import type { KeyValue } from '../../../cluster/model'
-import { claimKey, keyspace } from '../../../keyspace'
 import { placeAt, rivalsOf, stateOf } from '../../../replica'
-import type { Entry } from '../../../terminal/book'
+import type { Actor } from '../../../terminal/book'
 import type { Uses } from '../../../terminal/uses'
-import { blockIn, isLiftable, readClaims } from '../places/claim-reads'
+import { blockIn, readBlocks } from '../places/claim-reads'
 import { readBack, takenPlaces } from '../places/conflicts'
 import { requireNoRivals } from '../places/rivals'
-import {
-  areasAtOnce,
-  type Block,
-  blockStep,
-  changeStep,
-  comparedAtOnce,
-  type Guarded,
-  placeOfClaim,
-  unblockStep,
-} from './block-transactions'
+import { areasAtOnce, type Block, blockStep, changeStep, comparedAtOnce } from './block-transactions'
+import { entry } from './entry'
+import { createLifting, type Lifting } from './lifting'
+import { newBlock, requireAhead } from './new-block'
+import { putBackLent } from './put-back'
 
-interface BlockStep {
-  operationId: string
-  eventId: string
-  ranges: readonly SlotRange[]
-}
-
-/** A block that frees itself, as the replica shows it. */
-export interface DueBlock {
-  key: string
-  modRevision: number
-  releaseAt: string
-}
-
-/**
- * Keeping places from sale. A step sent again with its `operationId` is the same step.
- * Places are blocked all at once, and changed or freed in parts of a hundred, each part whole.
- */
-export interface Blocks extends Service<'blocks', 'block' | 'change' | 'unblock'> {
-  /**
-   * Frees up to a hundred expired blocks of an event, if all are unchanged.
-   * @returns how many were freed
-   */
-  releaseDue(due: readonly DueBlock[]): Promise<number>
-}
+/** Keeping places from sale. A step sent again with its `operationId` is the same step. */
+export interface Blocks extends Service<'blocks', 'block' | 'change'>, Lifting {}
 
 /** How often a step is tried when somebody else was faster. */
 const tries = 8
@@ -55,20 +25,19 @@ const tries = 8
 type BlocksOptions = Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'>
 
 export function createBlocks(options: BlocksOptions): Blocks {
-  const { replica, terminalId, clock, book } = options
-
-  const requireAhead = (instant: string | null | undefined) => {
-    if (instant && Date.parse(instant) <= clock.now()) throw new Refusal('IN_THE_PAST', {})
-  }
-
+  const { replica, book } = options
   return {
-    async block(by, { operationId, eventId, ranges, kind, reason, releaseAt }) {
-      requireAhead(releaseAt)
+    ...createLifting(options),
+    change: (by, step) => change(options, by, step),
+    async block(by, { ranges, ...terms }) {
+      const { operationId, eventId, kind, reason, releaseAt } = terms
+      requireAhead(options, releaseAt)
       await book.settled()
+      await putBackLent(options)
       for (let attempt = 1; attempt <= tries; attempt++) {
         const { places, rivals, areas, seenAt } = findPlaces(options, eventId, ranges)
         const until = releaseAt ? { releaseAt } : {}
-        const block: Block = { state: 'block', kind, reason, by: by.username, ...until, operationId }
+        const block = newBlock(options, by, terms)
         const guarded = blockStep({ eventId, areas, places, rivals, seenAt, block })
         const detail = { operationId, kind, reason, ...until }
         const result = await book.administer({
@@ -85,142 +54,50 @@ export function createBlocks(options: BlocksOptions): Blocks {
       }
       throw new Refusal('EDITED_MEANWHILE', { what: eventId })
     },
-
-    change(by, { kind, reason, releaseAt, ...step }) {
-      requireAhead(releaseAt)
-      const changes = { ...(kind && { kind }), ...(reason !== undefined && { reason }) }
-      return inParts(options, step, {
-        wasDone: async (partId, blocks, others) =>
-          others.length === 0 && blocks.every(kv => blockIn(kv)?.operationId === partId),
-        guarded: (partId, blocks) =>
-          changeStep(blocks, ({ releaseAt: before, ...block }) => {
-            const until = releaseAt === undefined ? before : releaseAt
-            return { ...block, ...changes, ...(until && { releaseAt: until }), operationId: partId }
-          }),
-        entry: (operationId, places) =>
-          entry(by.username, 'block-changed', step.eventId, places, {
-            ...changes,
-            ...(releaseAt !== undefined && { releaseAt }),
-            operationId,
-          }),
-      })
-    },
-
-    unblock: (by, step) =>
-      inParts(options, step, {
-        wasDone: async (partId, _, others) => others.length > 0 && (await book.wasAdministered(partId)),
-        guarded: (operationId, blocks) => ({ ...unblockStep(blocks), operationId }),
-        entry: (operationId, places) =>
-          entry(by.username, 'unblocked', step.eventId, places, { operationId }),
-      }),
-
-    async releaseDue(due) {
-      const byEvent = new Map<string, DueBlock[]>()
-      for (const one of due) {
-        const { eventId } = placeOfClaim(one.key)
-        byEvent.set(eventId, [...(byEvent.get(eventId) ?? []), one])
-      }
-      let released = 0
-      for (const [eventId, all] of byEvent) {
-        const together = all.slice(0, comparedAtOnce)
-        const places = together.map(({ key }) => placeOfClaim(key))
-        const { succeeded } = await book.administer({
-          ...unblockStep(together),
-          entry: entry(terminalId, 'block-ran-out', eventId, places, {}),
-        })
-        if (succeeded) released += together.length
-      }
-      return released
-    },
   }
 }
 
-/**
- * Carries out a step on blocked places part by part. A part whose blocks are missing counts as done if `wasDone` says
- * that an earlier try of this part did it.
- */
-async function inParts(
-  options: BlocksOptions,
-  { operationId, eventId, ranges }: BlockStep,
-  part: {
-    wasDone(partId: string, blocks: readonly KeyValue[], others: readonly Place[]): Promise<boolean>
-    guarded(partId: string, blocks: readonly KeyValue[]): Guarded
-    entry(partId: string, places: readonly Place[]): Entry
-  },
-): Promise<{ count: number }> {
-  const { book } = options
-  const places = slotsOf(ranges).map(place => ({ eventId, ...place }))
-  const parts = Array.from({ length: Math.ceil(places.length / comparedAtOnce) }, (_, n) => ({
-    partId: `${operationId}.${n + 1}`,
-    places: places.slice(n * comparedAtOnce, (n + 1) * comparedAtOnce),
-  }))
+/** Changes blocks in parts of a hundred, each part whole. A refusal on the way says which places are changed already. */
+async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', 'change'>) {
+  const { connection, book } = options
+  const { eventId, kind, reason, holder, stays, releaseAt } = step
+  requireAhead(options, releaseAt)
+  const told = { ...(kind && { kind }), ...(reason !== undefined && { reason }) }
+  const changed = (block: Block): Block => ({
+    ...block,
+    ...told,
+    holder: (holder ?? block.holder) || undefined,
+    stays: (stays ?? block.stays) || undefined,
+    releaseAt: releaseAt === null ? undefined : (releaseAt ?? block.releaseAt),
+  })
+  const places = slotsOf(step.ranges).map(place => ({ eventId, ...place }))
   await book.settled()
-  const open: typeof parts = []
-  const done: Place[] = []
-  const notBlocked: Place[] = []
-  for (const one of parts) {
-    const { blocks, others } = await lookAt(options, one.places)
-    if (await part.wasDone(one.partId, blocks, others)) {
-      done.push(...one.places)
-      continue
-    }
-    open.push(one)
-    notBlocked.push(...others)
-  }
-  /** The refusal lists the places that earlier parts completed, and the remaining places that nobody else has. */
-  const refuse = (taken: readonly Place[]) => {
-    const isDone = new Set([...done, ...taken].map(claimKey))
-    const left = places.filter(place => !isDone.has(claimKey(place)))
-    return new Refusal('NOT_BLOCKED', {
-      places: [...taken],
-      ...(done.length > 0 && { done: [...done], left }),
-    })
-  }
-  if (notBlocked.length > 0) throw refuse(notBlocked)
-  for (const { partId, places: own } of open) {
+  await putBackLent(options)
+  const { others: missing } = await readBlocks(connection, places)
+  if (missing.length > 0) throw new Refusal('NOT_BLOCKED', { places: missing })
+  for (let first = 0; first < places.length; first += comparedAtOnce) {
+    const operationId = `${step.operationId}.${first / comparedAtOnce + 1}`
+    const part = places.slice(first, first + comparedAtOnce)
     for (let attempt = 1; ; attempt++) {
-      const { blocks, others } = await lookAt(options, own)
-      // The same step, asked for twice at once, may have done it meanwhile.
-      if (others.length > 0 && (await part.wasDone(partId, blocks, others))) break
-      if (others.length > 0) throw refuse(others)
-      const step = { ...part.guarded(partId, blocks), entry: part.entry(partId, own) }
-      if ((await book.administer(step)).succeeded) break
+      const { blocks, others } = await readBlocks(connection, part)
+      if (others.length > 0) {
+        const left = places.slice(first).filter(place => !others.some(other => isSamePlace(other, place)))
+        throw new Refusal('NOT_BLOCKED', {
+          places: others,
+          ...(first > 0 && { done: places.slice(0, first), left }),
+        })
+      }
+      if (blocks.every(kv => blockIn(kv)?.operationId === operationId)) break
+      const detail = { ...told, ...(releaseAt !== undefined && { releaseAt }), operationId }
+      const { succeeded } = await book.administer({
+        ...changeStep(blocks, block => ({ ...changed(block), operationId })),
+        entry: entry(by.username, 'block-changed', eventId, part, detail),
+      })
+      if (succeeded) break
       if (attempt >= tries) throw new Refusal('EDITED_MEANWHILE', { what: eventId })
     }
-    done.push(...own)
   }
   return { count: places.length }
-}
-
-/** @returns the liftable blocks on `places`, and the places without one */
-async function lookAt(
-  { connection }: BlocksOptions,
-  places: readonly Place[],
-): Promise<{ blocks: KeyValue[]; others: Place[] }> {
-  const blocks: KeyValue[] = []
-  const others: Place[] = []
-  const claims = await readClaims(connection, places)
-  places.forEach((place, n) => {
-    const kv = claims[n]
-    if (kv && isLiftable(kv)) blocks.push(kv)
-    else others.push({ eventId: place.eventId, areaId: place.areaId, slot: place.slot })
-  })
-  return { blocks, others }
-}
-
-function entry<Name extends ActionName, More>(
-  by: string,
-  action: Name,
-  eventId: string,
-  places: readonly Place[],
-  more: More,
-) {
-  return {
-    actor: by,
-    action,
-    subject: keyspace.event.key(eventId),
-    detail: { ...more, count: places.length, places: shortly(places) },
-  }
 }
 
 /**
@@ -249,14 +126,4 @@ function findPlaces({ replica }: BlocksOptions, eventId: string, ranges: readonl
     return !claims || stateOf(claims, slot) === slotState.free
   })
   return { places, rivals, areas, seenAt: shownFree ? replica.state.revision : 0 }
-}
-
-/** A compact form for the audit record: `{ hall: '0–19 25' }`. */
-function shortly(places: readonly Place[]): Record<string, string> {
-  const byArea: Record<string, string> = {}
-  for (const { areaId, first, last } of rangesOf(places)) {
-    const named = first === last ? String(first) : `${first}–${last}`
-    byArea[areaId] = byArea[areaId] ? `${byArea[areaId]} ${named}` : named
-  }
-  return byArea
 }

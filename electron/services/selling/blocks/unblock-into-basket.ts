@@ -1,23 +1,29 @@
 import { Refusal } from '#shared/contract/refusals'
 import { withPartyShares } from '#shared/events/price-terms'
+import { maySell, ruleOf } from '#shared/holds/rules'
 import { coded } from '#shared/languages/coded'
-import type { Place } from '#shared/orders/order'
+import type { Place, TicketLine } from '#shared/orders/order'
 import type { BlockKind } from '#shared/selling/block'
 import type { Wanted } from '#shared/selling/contract'
+import type { Role } from '#shared/users/roles'
 import type { KeyValue } from '../../../cluster/model'
+import { readKeys } from '../../../cluster/read-keys'
+import { maxOps } from '../../../cluster/txn'
 import type { StoredBasket } from '../../../keyspace'
-import { rivalsOf } from '../../../replica'
+import { holdRulesOf, rivalsOf, typesSelling } from '../../../replica'
 import { houseClockMs } from '../../../terminal/house-clock'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
 import { blankBaskets } from '../baskets/blank-basket'
 import type { HoldLeases } from '../baskets/hold-lease'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'
+import { ticketTypeKey } from '../baskets/transactions'
 import { choose } from '../places/choose'
 import { blockIn, isLiftable, readClaims } from '../places/claim-reads'
 import { readBack, takenPlaces } from '../places/conflicts'
 import type { Seller } from '../seller'
 import { blocksIntoBasketStep, comparedAtOnce } from './block-transactions'
+import { putBackLent } from './put-back'
 
 /** Taking blocked places into a basket of this terminal, so that nobody else can have them in between. */
 export interface UnblockIntoBasket {
@@ -29,12 +35,16 @@ interface Unblocking {
   wanted: readonly WantedBlock[]
   /** Takes only blocks of this kind. */
   kind?: BlockKind
+  /** Takes only blocks that their kind lets this role sell. */
+  role?: Role
 }
 
 export type WantedBlock = Omit<Wanted & { pick: 'slot' }, 'pick'>
 
 /** How often the step is tried when a block or a ticket type is edited concurrently. */
-const tries = 5
+const tries = 8
+/** The ledger and the basket, and room to nest the writes. */
+const ownCompares = 8
 
 interface UnblockIntoBasketOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'> {
   leases: HoldLeases
@@ -84,17 +94,18 @@ async function tryOnce(
   options: UnblockIntoBasketOptions,
   by: Seller,
   basket: OpenBasket,
-  { operationId, wanted, kind }: Unblocking,
+  { operationId, wanted, ...only }: Unblocking,
 ): Promise<boolean> {
   const { replica, clock, random, book, baskets } = options
   const already = basket.stored.lines
   const { lines, ticketTypes, currency } = choose(
     replica.state,
     wanted.map(want => ({ pick: 'slot', ...want })),
-    { nowMs: houseClockMs(replica.state.presences, clock.now()), taken: [], already, random },
+    { nowMs: houseClockMs(replica.state.presences, clock.now()), taken: [], own: wanted, already, random },
   )
   if (already.length > 0 && currency !== basket.stored.currency) throw new Refusal('ONE_CURRENCY', {})
-  const blocks = await blocksOn(options, lines, kind)
+  await putBackLent(options)
+  const blocks = await blocksOn(options, lines, only)
   const next: StoredBasket = {
     ...basket.stored,
     currency,
@@ -103,12 +114,14 @@ async function tryOnce(
   }
   const { modRevision: basketRevision, leaseId } = basket
   const rivals = lines.flatMap(line => rivalsOf(replica.state, line))
-  if (lines.length + rivals.length > comparedAtOnce)
+  const sellers = await sellersOf(options, [...lines, ...rivals])
+  const room = Math.min(comparedAtOnce, maxOps - ownCompares - sellers.length) - rivals.length
+  if (lines.length > room)
     throw new Refusal('LIMIT_EXCEEDED', {
       name: coded.thing.oneStep(),
-      limit: Math.max(1, comparedAtOnce - rivals.length),
+      limit: Math.max(1, room),
     })
-  const step = { basket: next, basketRevision, added: lines, blocks, rivals, ticketTypes, leaseId }
+  const step = { basket: next, basketRevision, added: lines, blocks, rivals, ticketTypes, sellers, leaseId }
   const result = await book.administerInTurn({
     ...blocksIntoBasketStep(step),
     entry: {
@@ -131,11 +144,23 @@ async function tryOnce(
   return false
 }
 
-/** The blocks on `places`. @throws Refusal `NOT_BLOCKED` naming those that have none. */
-async function blocksOn(
-  { connection }: UnblockIntoBasketOptions,
+/** The stored ticket types that sell any of these places. */
+async function sellersOf(
+  { connection, replica: { state } }: UnblockIntoBasketOptions,
   places: readonly Place[],
-  kind: BlockKind | undefined,
+): Promise<KeyValue[]> {
+  const keys = places.flatMap(place => typesSelling(state, place).map(ticketTypeKey))
+  return [...(await readKeys(connection, keys)).values()]
+}
+
+/**
+ * The blocks on `places`.
+ * @throws Refusal `NOT_BLOCKED` naming those that have none; `FORBIDDEN` or `NOT_ON_SALE` by their kind's rule
+ */
+async function blocksOn(
+  { connection, replica }: UnblockIntoBasketOptions,
+  places: readonly TicketLine[],
+  { kind, role }: Pick<Unblocking, 'kind' | 'role'>,
 ): Promise<KeyValue[]> {
   const claims = await readClaims(connection, places)
   const others = places.filter((_, n) => {
@@ -146,5 +171,12 @@ async function blocksOn(
     throw new Refusal('NOT_BLOCKED', {
       places: others.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot })),
     })
+  for (const [n, kv] of claims.entries()) {
+    const block = kv && blockIn(kv)
+    const rule = block && ruleOf(holdRulesOf(replica.state), block)
+    if (!role || maySell(rule, role)) continue
+    if (rule?.soldBy !== 'nobody') throw new Refusal('FORBIDDEN', { needs: 'manager' })
+    throw new Refusal('NOT_ON_SALE', { name: places[n]?.placeLabel ?? '', reason: 'closed' })
+  }
   return claims.filter(kv => kv !== undefined)
 }

@@ -23,6 +23,7 @@ import {
 } from '../../../replica'
 import { freeToAll } from '../../settings'
 import { bestPlaces } from './best'
+import { requireNotLent } from './conflicts'
 import { neededFree, requireNoRivals, rivalsAmong } from './rivals'
 
 /**
@@ -94,6 +95,7 @@ export function choose(
   }
   const all = [...options.already, ...lines]
   requireNoRivals(state, lines, all)
+  requireNotLent(state, lines, options.own)
   for (const type of ticketTypes.values()) withinLimit(type.value, all)
   if (lines.length > 100 || ticketTypes.size > 20)
     throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneStep(), limit: 100 })

@@ -1,22 +1,32 @@
 import type { Place } from '#shared/orders/order'
-import { rangesOf } from '#shared/selling/block'
 import type { Connection, KeyValue } from '../../../cluster/model'
+import { readKeys } from '../../../cluster/read-keys'
 import { claimKey, keyspace } from '../../../keyspace'
 import type { Block } from '../blocks/block-transactions'
 
-/** The claims on `places` as they are now; undefined where there is none. One read for each run of slots. */
+/** The claims on `places` as they are now; undefined where there is none. */
 export async function readClaims(
   connection: Connection,
   places: readonly Place[],
 ): Promise<(KeyValue | undefined)[]> {
-  const found = new Map<string, KeyValue>()
-  for (const eventId of new Set(places.map(place => place.eventId)))
-    for (const { areaId, first, last } of rangesOf(places.filter(place => place.eventId === eventId))) {
-      const to = `${claimKey({ eventId, areaId, slot: last })}\0`
-      const { kvs } = await connection.range(claimKey({ eventId, areaId, slot: first }), to)
-      for (const kv of kvs) found.set(kv.key, kv)
-    }
+  const found = await readKeys(connection, places.map(claimKey))
   return places.map(place => found.get(claimKey(place)))
+}
+
+/** @returns the liftable blocks on `places`, and the places without one */
+export async function readBlocks(
+  connection: Connection,
+  places: readonly Place[],
+): Promise<{ blocks: KeyValue[]; others: Place[] }> {
+  const blocks: KeyValue[] = []
+  const others: Place[] = []
+  const claims = await readClaims(connection, places)
+  places.forEach(({ eventId, areaId, slot }, n) => {
+    const kv = claims[n]
+    if (kv && isLiftable(kv)) blocks.push(kv)
+    else others.push({ eventId, areaId, slot })
+  })
+  return { blocks, others }
 }
 
 /** The claim as a block; undefined if it is another kind of claim, or unreadable. */

@@ -1,10 +1,11 @@
 import { Refusal, type TakenPlace } from '#shared/contract/refusals'
 import type { Place, TicketLine } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
 import { slotState } from '#shared/selling/occupancy'
 import type { KeyValue, OpResult } from '../../../cluster/model'
 import { flattened } from '../../../cluster/txn'
-import { keyspace } from '../../../keyspace'
-import { type NeededFree, type ReplicaState, stateOf } from '../../../replica'
+import { claimKey, keyspace } from '../../../keyspace'
+import { type NeededFree, type ReplicaState, rivalsOf, stateOf } from '../../../replica'
 
 /** What a refused transaction read back, one entry for each key. */
 export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[] {
@@ -69,6 +70,38 @@ export function holdExpired(
     }
   }
   return new Refusal('HOLD_EXPIRED', { why, stillFree, gone })
+}
+
+/**
+ * Refuses places that were taken from a block, and their rivals: such a place is not free even when its claim has gone.
+ * The replica may decide this, because taking it from the block wrote the ticket types that the caller compares.
+ * @param own places that the caller has already
+ * @throws Refusal `SEAT_TAKEN`
+ */
+export function requireNotLent(
+  state: ReplicaState,
+  lines: readonly TicketLine[],
+  own: readonly Place[] = [],
+): void {
+  if (state.lent.size === 0) return
+  const taken = lines
+    .filter(line => !own.some(place => isSamePlace(place, line)))
+    .flatMap((line): NeededFree[] => [line, ...rivalsOf(state, line)])
+    .filter(place => state.lent.has(claimKey(place)))
+    .map(({ eventId, areaId, slot, placeLabel, ends }): TakenPlace => {
+      const claims = state.houses.get(eventId)?.areas.get(areaId)?.claims
+      const shown = claims ? stateOf(claims, slot) : slotState.free
+      const more = { terminalId: claims?.holders.get(slot), ends }
+      return {
+        eventId,
+        areaId,
+        slot,
+        placeLabel,
+        state: shown === slotState.free ? 'block' : shownState[shown],
+        ...more,
+      }
+    })
+  if (taken.length > 0) throw new Refusal('SEAT_TAKEN', { taken })
 }
 
 const shownState = { h: 'hold', r: 'reservation', s: 'sale', b: 'block' } as const

@@ -2,7 +2,7 @@ import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Place } from '#shared/orders/order'
 import type { Wanted } from '#shared/selling/contract'
 import type { Connection } from '../../../cluster/model'
-import { keyspace } from '../../../keyspace'
+import { claimKey, keyspace } from '../../../keyspace'
 import { placeAt, type Replica } from '../../../replica'
 import type { Clock } from '../../../terminal/clock'
 import type { Uses } from '../../../terminal/uses'
@@ -37,9 +37,10 @@ export async function isPictureWhole(
 
 function claimsShown(replica: Replica, eventId: string): number {
   const areas = [...(replica.state.houses.get(eventId)?.areas.values() ?? [])]
+  const returning = [...replica.state.returning.values()].filter(place => place.eventId === eventId)
   return areas.reduce((sum, { claims: { counts } }) => {
     return sum + counts.held + counts.reserved + counts.sold + counts.blocked
-  }, 0)
+  }, -returning.length)
 }
 
 function nextChange(replica: Replica, clock: Clock): { happened: Promise<void>; stop(): void } {
@@ -70,7 +71,8 @@ export function placesWanted(
   if (!first || !house || !sells) return undefined
   return place => {
     const found = place.eventId === first.eventId ? placeAt(state, house, place) : undefined
-    if (!found) return false
+    // A place from a block goes back to it.
+    if (!found || state.lent.has(claimKey(place))) return false
     if (sells.by === 'area') return place.areaId === sells.areaId
     const isForWheelchairs = found.kind === 'wheelchair'
     return (

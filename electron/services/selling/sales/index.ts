@@ -30,6 +30,11 @@ export interface Sales
       Approved
     >,
     Service<'orders', 'splitReservation', Approved> {
+  /** Makes a basket of free tickets the order of a guest who is not there. Nothing is printed. */
+  giveToGuest(
+    by: Approved,
+    input: { basketId: string; orderId: string; name: string; host: string },
+  ): Promise<SaleReceipt>
   /** Books a ticket that was sold on paper. */
   sellBlank(seller: Approved, sale: BlankSale): Promise<SaleReceipt>
   /** A sale's definite outcome: the order, or undefined once it can never be made. */
@@ -138,6 +143,12 @@ export function createSales(options: SalesOptions): Sales {
         return { discounts, fees, taxes, totalMinor }
       }),
     commit: (seller, input) => makeOrderOf(seller, input, { status: 'sold', payments: input.payments }),
+    giveToGuest: (by, { name, host, ...ids }) =>
+      makeOrderOf(by, ids, {
+        status: 'sold',
+        payments: [{ method: 'cash', amountMinor: 0, tenderedMinor: 0 }],
+        guest: { customerName: name, guestOf: host, isForCollection: true },
+      }),
     beginPayment: (seller, input) => makeOrderOf(seller, input, paying(input.payments)),
     async reserve(seller, input) {
       requireAhead(input.until, houseNow(options))

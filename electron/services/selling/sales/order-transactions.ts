@@ -30,7 +30,11 @@ type Booking = PostingOptions & { book: Book }
  * invoice's payment. `paying` waits for a card device's final answer, and never frees its places by itself.
  */
 export type Making =
-  | { status: 'sold'; payments: readonly Tender[] }
+  | {
+      status: 'sold'
+      payments: readonly Tender[]
+      guest?: Pick<Order, 'customerName' | 'guestOf' | 'isForCollection'>
+    }
   | { status: 'paying'; payments: readonly Tender[] }
   | {
       status: 'reserved'
@@ -108,6 +112,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     ...(sale.collector && { ...sale.collector, isForCollection: true }),
     ...(sale.blank && { blank: sale.blank }),
     ...(invoice && { invoice }),
+    ...('guest' in making && making.guest),
     lines,
     ...(goods && { goods }),
     discounts,

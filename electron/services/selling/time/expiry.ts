@@ -4,9 +4,10 @@ import { type Duty, duty } from '../../../terminal/duty'
 import { slowestClockMs } from '../../../terminal/house-clock'
 import type { Uses } from '../../../terminal/uses'
 import type { Blocks } from '../blocks'
+import { putBackLent } from '../blocks/put-back'
 import type { Overdue } from './overdue'
 
-interface KeepTimeOptions extends Uses<'replica' | 'clock' | 'terminalId' | 'log'> {
+interface KeepTimeOptions extends Uses<'connection' | 'replica' | 'clock' | 'terminalId' | 'log'> {
   selling: {
     blocks: Pick<Blocks, 'releaseDue'>
     overdue: Pick<Overdue, 'list' | 'release'>
@@ -20,7 +21,11 @@ interface KeepTimeOptions extends Uses<'replica' | 'clock' | 'terminalId' | 'log
  */
 export function keepTime(options: KeepTimeOptions): Duty {
   const { replica, clock, terminalId, selling } = options
+  let seenReturning: string[] = []
   async function work() {
+    // A place waits for one look: while a journal is replayed, the sale of a lent place follows a moment later.
+    await putBackLent(options, seenReturning)
+    seenReturning = [...replica.state.returning.keys()]
     const { timedBlocks, presences, houses } = replica.state
     const nowMs = slowestClockMs(presences, clock.now())
     const blocks = [...timedBlocks].filter(([, { releaseAt }]) => Date.parse(releaseAt) <= nowMs)

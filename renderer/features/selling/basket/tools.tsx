@@ -5,6 +5,7 @@ import { useAside } from '../../../stores/aside'
 import { useBasketTool } from '../../../till/basket-tool'
 import { basketActs, quoting, useTill } from '../../../till/page-till'
 import { Button, IconButton } from '../../../ui/button'
+import { loadedBeside } from '../../../ui/loaded-later'
 import { basketText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
@@ -13,6 +14,8 @@ import { keyOf } from '../keys/keys'
 import { closeTool, toggleTool } from './basket-tool'
 import { LineForm } from './line-form'
 import { PriceForm } from './price-form'
+
+const HouseTool = loadedBeside('HouseTool', () => import('../house-seats/house-tool'))
 
 /** What can be done with the basket besides paying it. */
 export function BasketTools({ currency }: { currency: string }) {
@@ -23,6 +26,7 @@ export function BasketTools({ currency }: { currency: string }) {
   if (tool === 'buyer' || tool === 'goods') return null
   if (tool === 'voucher') return <VoucherForm />
   if (tool === 'aside') return <AsideForm />
+  if (tool === 'house') return <HouseTool />
   if (tool === 'price') return <PriceForm currency={currency} />
   return (
     <div className="grid gap-1 border-line border-t px-1.5 py-0.5 low:py-0">

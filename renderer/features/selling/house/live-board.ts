@@ -54,13 +54,14 @@ function follow(board: Board, eventId: string, zonesOnSale: ReadonlySet<string>)
 function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): MapView | undefined {
   const state = useHouse.getState()
   if (state.status !== 'shown' || state.eventId !== eventId) return undefined
-  const { areas } = state.house
+  const { areas, holdRules } = state.house
   const { asked, sale } = useTill.getState()
   const here = (places: readonly PlaceId[]) => places.filter(place => place.eventId === eventId)
   const isReserved = ({ areaId, slot }: AreaPlace) =>
     areas.find(({ area }) => area.areaId === areaId)?.states[slot] === slotState.reserved
   return {
     areas,
+    holdRules,
     overdue: useOverdue.getState().places.filter(isReserved),
     returning: here(exchangeInForce(useExchange.getState())?.places ?? []),
     ours: here(currentBasket()?.lines ?? []),

@@ -1,6 +1,7 @@
 import { useCallback, useMemo } from 'react'
+import { ruleOf } from '#shared/holds/rules'
 import { gridIndexOf } from '../../../seat-map/grid-index'
-import { createBoard } from '../../../seat-map/occupancy/board'
+import { blockOf, createBoard } from '../../../seat-map/occupancy/board'
 import { look } from '../../../seat-map/occupancy/looks'
 import { zoneColour } from '../../../seat-map/palette'
 import { areaOf } from '../../../seat-plan/plan'
@@ -13,6 +14,7 @@ import { behindKeys } from '../keys/in-turn'
 import { askAboutBlocked } from '../seat-map/blocked-seats'
 import type { Chosen } from '../seat-map/choosing'
 import { describeSeat } from '../seat-map/describe'
+import { endInWords } from '../seat-map/hold-end'
 import { SeatMap } from '../seat-map/seat-map'
 import { takeSeats } from '../seat-map/take-seats'
 import { useLiveBoard } from './live-board'
@@ -38,15 +40,32 @@ export function SeatedHouse({ house }: { house: HouseFacts }) {
     [plan, seatOffers],
   )
   const describe = useCallback(
-    (index: number) => describeSeat({ board, offers, zones, currency: event.currency, terminalId }, index),
-    [board, offers, zones, event.currency, terminalId],
+    (index: number) =>
+      describeSeat(
+        {
+          board,
+          offers,
+          zones,
+          currency: event.currency,
+          terminalId,
+          untilOf: why => endInWords(board.holdRules, why, event.start),
+        },
+        index,
+      ),
+    [board, offers, zones, event.currency, event.start, terminalId],
   )
   const toggle = (index: number) => {
     const place = { eventId: event.eventId, areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 }
     const zone = plan.zones[plan.zone[index] ?? 0] ?? ''
     behindKeys(() => {
       if (board.looks[index] !== look.blocked) toggleSeat(place, zone)
-      else if (canChange()) askAboutBlocked(place, zone, describe(index))
+      else if (canChange())
+        askAboutBlocked(
+          place,
+          zone,
+          describe(index),
+          ruleOf(board.holdRules, blockOf(board, index) ?? { kind: 'other' }),
+        )
     })
   }
   return (

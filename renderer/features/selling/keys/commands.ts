@@ -1,5 +1,7 @@
 import { navigate } from 'wouter/use-hash-location'
+import { mayCall } from '#shared/users/roles'
 import { useHouse } from '../../../stores/house'
+import { useSession } from '../../../stores/session'
 import { sellingNow } from '../../../stores/use-selling'
 import { currentBasket, notify, undoing, useNotice, useTill } from '../../../till/page-till'
 import { canBeUndone } from '../../../till/payment/sale'
@@ -78,6 +80,7 @@ const acts: Record<CommandName, (given: Command) => void> = {
   reprice: () => toggleTool('price'),
   ticketLanguage: nextTicketLanguage,
   putAside: () => toggleTool('aside'),
+  houseSeats: () => toggleTool('house'),
   recall: () => toggleTool('recall'),
   card: payByCard,
   split: () => openPanel('split'),
@@ -133,7 +136,9 @@ export function situationNow(): Situation {
   const house = useHouse.getState()
   const basket = currentBasket()
   const { notice } = useNotice.getState()
+  const session = useSession.getState()
   return {
+    isManager: session.status === 'signed-in' && mayCall('manager', session.user.role),
     canSell: sellingNow().is === 'possible',
     sale: sale.step,
     ticketCount: billOf(basket, picks).ticketCount,

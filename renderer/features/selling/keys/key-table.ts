@@ -94,6 +94,7 @@ export const keyTable = [
   row('reprice', 'basket', ['Alt+P'], ['selling', 'tickets', 'answer'], { inPalette }),
   row('ticketLanguage', 'basket', ['Alt+Y'], ofSale, { inPalette }),
   row('putAside', 'basket', ['Ctrl+ArrowDown'], [...ofSale, 'noParts'], { inPalette }),
+  row('houseSeats', 'basket', ['Ctrl+H'], ['manager', ...ofSale, 'noParts'], { inPalette }),
   row('recall', 'basket', ['Ctrl+ArrowUp'], ['selling', 'noExchange', 'noItems'], { inPalette }),
 
   row('card', 'tender', ['F9'], ['selling', 'items', 'answer', 'paidNow'], { inPalette }),

@@ -21,6 +21,7 @@ export interface Situation {
   /** The message asks whether digits were a number of tickets. */
   isCountAsked: boolean
   hasLastSale: boolean
+  isManager: boolean
   canUndo: boolean
   /** This page's last sale or exchange has documents to open. */
   hasPapers: boolean

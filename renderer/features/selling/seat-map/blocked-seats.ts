@@ -1,4 +1,5 @@
 import { newId } from '#shared/base/ids'
+import { type HoldRule, maySell } from '#shared/holds/rules'
 import { mayCall } from '#shared/users/roles'
 import type { SeatWords } from '../../../seat-map/seat-words'
 import { useSession } from '../../../stores/session'
@@ -12,21 +13,28 @@ import { mapText } from '../../../ui/text'
 import { currentChoice } from '../choice'
 import { wantedNext } from '../exchange'
 
-/** Says why a chosen seat is blocked. A manager can then take it into the basket, or free it for everybody. */
-export function askAboutBlocked(place: PlaceId, zone: string, { title, state, isLocked }: SeatWords): void {
+/** Says why a chosen seat is blocked. Enter then takes it into the basket, if its kind allows that. A manager can also free it. */
+export function askAboutBlocked(
+  place: PlaceId,
+  zone: string,
+  { title, state, isLocked }: SeatWords,
+  rule: HoldRule | undefined,
+): void {
   const text = mapText.blocked
   const notice = { tone: 'warn', what: text.what(title, state) } as const
   const session = useSession.getState()
-  if (isLocked || session.status !== 'signed-in' || !mayCall('manager', session.user.role)) {
+  const role = session.status === 'signed-in' ? session.user.role : undefined
+  const isManager = mayCall('manager', role)
+  if (isLocked || !(isManager || maySell(rule, role))) {
     notify({ ...notice, next: isLocked ? text.kept : text.managersOnly, stopsEnter: true })
     return
   }
   // Enter must answer the question instead of choosing the seat again, and a double press must not answer it.
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
   answersQuestion()
-  const others = [{ does: 'unblock', place, label: text.release } as const]
+  const others = isManager ? [{ does: 'unblock', place, label: text.release } as const] : []
   const offer = offerForZone(currentChoice()?.offers ?? [], zone)
-  if (!offer || offer.whyNot) {
+  if (!offer || offer.whyNot || !maySell(rule, role)) {
     notify({ ...notice, next: '', others, stopsEnter: true })
     return
   }
@@ -38,10 +46,10 @@ export function askAboutBlocked(place: PlaceId, zone: string, { title, state, is
   notify({ ...notice, next: text.next, remedy: { does: 'sell-blocked', seat, label: text.sell }, others })
 }
 
-/** Takes a blocked seat into the basket, so that nobody else can have it in between. */
-export function sellBlocked(seat: SeatChoice): void {
-  void places.holdBlocked(seat, ids =>
-    terminal.blocks.unblockIntoBasket({ operationId: newId(), ...ids, wanted: [seat] }),
+/** Takes blocked places into the basket, so that nobody else can have them in between. */
+export function sellBlocked(...wanted: SeatChoice[]): void {
+  void places.holdBlocked(wanted, ids =>
+    terminal.blocks.unblockIntoBasket({ operationId: newId(), ...ids, wanted }),
   )
 }
 

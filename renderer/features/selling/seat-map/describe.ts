@@ -1,7 +1,8 @@
 import { saleKeptFor } from '#shared/backups/kept-place'
 import type { Zone } from '#shared/halls/venue'
+import type { BlockWhy } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
-import type { Board } from '../../../seat-map/occupancy/board'
+import { type Board, blockOf } from '../../../seat-map/occupancy/board'
 import { type AreaView, look } from '../../../seat-map/occupancy/looks'
 import type { SeatWords } from '../../../seat-map/seat-words'
 import { areaOf, labelOf, marksOf, type Plan, rowOf, seatKinds } from '../../../seat-plan/plan'
@@ -16,6 +17,8 @@ export interface SeatFacts {
   currency: string
   /** This till. */
   terminalId: string | undefined
+  /** Says until when a block lasts. */
+  untilOf?(why: BlockWhy): string
 }
 
 export function describeSeat(facts: SeatFacts, index: number): SeatWords {
@@ -104,11 +107,15 @@ function stateOf(facts: SeatFacts, index: number): string {
 }
 
 function blockWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 'isLocked'> {
-  const why = viewOf(facts, index)?.blocks?.[slotOf(facts, index)]
+  const why = blockOf(facts.board, index)
   if (!why) return { state: counterText.seatLook.blocked }
   const sale = saleKeptFor(why.reason)
   if (sale) return { state: counterText.seatLook.kept(sale), isLocked: true }
-  return { state: counterText.withReason(counterText.blockKind[why.kind], why.reason) }
+  const state = counterText.withReason(
+    counterText.blockKind[why.kind],
+    [why.holder, why.reason].filter(Boolean).join(', '),
+  )
+  return { state: facts.untilOf ? `${state} · ${facts.untilOf(why)}` : state }
 }
 
 function holderWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 'till'> {

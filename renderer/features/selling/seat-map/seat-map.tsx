@@ -1,4 +1,12 @@
-import { type KeyboardEvent, type MouseEvent, useCallback, useEffect, useMemo, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  useCallback,
+  useEffect,
+  useMemo,
+  useState,
+} from 'react'
 import { type Size, toPlan } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import { mapActs } from '../../../seat-map/map-acts'
@@ -40,6 +48,8 @@ export interface SeatMapProps {
   onTake: (seats: Chosen) => void
   /** Some seats wait for the answer of a sale. */
   hasUnknown: boolean
+  /** Stands in for the counter's legend. */
+  legend?: ReactNode
 }
 
 /** The hit radius of a click around a seat's centre, in pitches. */
@@ -204,7 +214,7 @@ export function SeatMap(props: SeatMapProps) {
       {view && camera && isWalking && hovered === undefined && (
         <SeatTip plan={plan} camera={camera} size={size} index={cursor} words={describe(cursor)} />
       )}
-      {layout?.legend === 'corners' && <Legend place="corners" hasUnknown={hasUnknown} />}
+      {layout?.legend === 'corners' && (props.legend ?? <Legend place="corners" hasUnknown={hasUnknown} />)}
       {layout?.legend === 'strip' && <LegendStrip hasUnknown={hasUnknown}>{zoom('row')}</LegendStrip>}
       <ShowAll />
       {layout?.legend === 'corners' && zoom('corner')}

@@ -50,6 +50,7 @@ export const rule: Catalogue['messages']['rule'] = {
   'owner-claim': 'Jeder Platz eines Warenkorbs oder Auftrags hat eine Belegung.',
   'one-owner': 'Ein Platz wird nur einmal geführt, und zwar vom Inhaber seiner Belegung.',
   'claim-agrees': 'Eine Belegung hat Status, Ticketart und Preisart der Zeile ihres Inhabers.',
+  'lent-place': 'Ein Platz, der aus einer Sperre verkauft wurde, gehört zu einer Veranstaltung, die es gibt.',
   'lost-place': 'Ein Platz für einen fehlenden Verkauf nennt einen, über den noch nicht entschieden ist.',
   'email-address':
     'Eine E-Mail-Adresse verweist auf ihren Benutzer; an der Kasse angelegte Kunden mit Adresse haben diesen Verweis.',

@@ -12,7 +12,7 @@ export const eventSentences: Sentences<typeof eventRefusals> = {
       `${counted(places.length, 'dieser Plätze ist', 'dieser Plätze sind')} nicht gesperrt.`,
       done.length === 0
         ? `${unchanged} Prüfen Sie, wer sie jetzt hat, und wählen Sie neu.`
-        : `Entsperrt: ${count(done.length)}; noch gesperrt: ${count(left.length)}. Prüfen Sie die Sperren, und wählen Sie neu.`,
+        : `Geändert: ${count(done.length)}; gesperrt wie zuvor: ${count(left.length)}. Prüfen Sie die Sperren, und wählen Sie neu.`,
     ),
   CAPACITY_CLAIMED: ({ areaName, claimed }) =>
     says(

@@ -88,6 +88,10 @@ export const sellingSentences: Sentences<typeof sellingRefusals> = {
       `Die Grenze für ${name} liegt bei ${count(limit)}.`,
       'Wählen Sie weniger, oder erledigen Sie den Rest getrennt.',
     ),
+  TOO_FEW_HELD: ({ needed, held }) => ({
+    what: `Niemand wurde eingetragen: Die Liste braucht ${count(needed)}, diese Sperre hat ${count(held)}.`,
+    next: 'Sperren Sie unter Hausplätze mehr Plätze, oder kürzen Sie die Liste.',
+  }),
   ONE_CURRENCY: () =>
     says(
       'Ein Warenkorb hat nur eine Währung.',

@@ -15,6 +15,7 @@ export const thing: Catalogue['messages']['thing'] = {
   oneStep: 'einen Schritt',
   apiKeys: 'Schlüssel der API',
   placesInStep: 'Plätze in einem Schritt',
+  kindsOfHold: 'Sperrarten',
   areasInStep: 'Bereiche in einem Schritt',
   ticketTypesInEvent: 'Ticketarten einer Veranstaltung',
   exchangesOfOrder: 'Umtausche eines Auftrags',

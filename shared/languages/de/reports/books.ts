@@ -278,6 +278,7 @@ export const booksText: Catalogue['booksText'] = {
     'not for sale': 'unverkäuflich',
     press: 'Presse',
     companions: 'Begleitung',
+    groups: 'Gruppen',
     technical: 'Technik',
     artists: 'Mitwirkende',
     access: 'Barrierefreiheit',

@@ -77,6 +77,7 @@ export const counterText: Catalogue['counterText'] = {
     technical: 'Aus technischen Gründen gesperrt',
     artist: 'Für Mitwirkende gesperrt',
     access: 'Für Gäste mit Behinderung gesperrt',
+    group: 'Für eine Gruppe gesperrt',
     quota: 'Für eine andere Verkaufsstelle gesperrt',
     withdrawn: 'Zurückgezogen',
     other: 'Gesperrt',
@@ -141,6 +142,7 @@ export const counterText: Catalogue['counterText'] = {
     takeGoodsAway: 'Ein Artikel oder eine Geschenkkarte weniger',
     voucher: 'Rabatt- oder Gutscheincode',
     reprice: 'Anderer Preis oder Freikarte, mit Grund',
+    houseSeats: 'Als Hausplätze sperren',
     putAside: 'Warenkorb unter einem Namen parken',
     recall: 'Geparkten Warenkorb holen',
     card: 'Karte',
@@ -324,6 +326,7 @@ export const counterText: Catalogue['counterText'] = {
       'Eine Abholung, Rechnung oder Anzahlung nehmen Sie auf der Seite des Auftrags zurück. Klicken Sie auf seine Nummer.',
     papers: 'Es gibt keinen letzten Verkauf mit Tickets oder Beleg.',
     unprinted: 'Nichts wartet auf den Druck.',
+    manager: 'Diese Taste ist für die Leitung.',
     noTraining: 'Diese Taste tut in einer Übung nichts.',
   },
   counts: {

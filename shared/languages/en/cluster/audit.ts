@@ -47,6 +47,7 @@ export const rule = {
   'owner-claim': 'Every place that a basket or an order keeps has a claim.',
   'one-owner': 'A place is kept once, and only by the owner that its claim names.',
   'claim-agrees': "A claim has the state, ticket type and price type that its owner's line has.",
+  'lent-place': 'A place that was sold from a hold belongs to an event that exists.',
   'lost-place': 'A place that is kept for a lost sale names one that nobody has decided about.',
   'email-address':
     'An address in small letters names the user who has it; a customer whom a counter made with one has its key.',

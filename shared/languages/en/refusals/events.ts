@@ -10,7 +10,7 @@ export const eventSentences: Sentences<typeof eventRefusals> = {
     next:
       done.length === 0
         ? 'Nothing was changed. Check who has them now, then choose again.'
-        : `${count(done.length)} others were unblocked; ${count(left.length)} were not processed and are still blocked. Check what is still blocked, then choose again.`,
+        : `${count(done.length)} others were changed; ${count(left.length)} are still blocked as before. Check what is still blocked, then choose again.`,
   }),
   CAPACITY_CLAIMED: ({ areaName, claimed }) => ({
     what: `${count(claimed)} places in ${areaName} are sold, reserved, held or blocked.`,

@@ -93,6 +93,10 @@ export const sellingSentences: Sentences<typeof sellingRefusals> = {
     what: `The limit for ${name} is ${count(limit)}.`,
     next: 'Choose fewer, or do the rest separately.',
   }),
+  TOO_FEW_HELD: ({ needed, held }) => ({
+    what: `Nobody was added: the list needs ${count(needed)}, and this hold has ${count(held)}.`,
+    next: 'Hold more places under House seats, or shorten the list.',
+  }),
   ONE_CURRENCY: () => ({
     what: 'A basket can only have one currency.',
     next: 'Sell this basket first, then start a new one.',

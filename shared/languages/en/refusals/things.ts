@@ -14,6 +14,7 @@ export const thing = {
   oneStep: 'one step',
   apiKeys: 'keys of the API',
   placesInStep: 'places changed in one step',
+  kindsOfHold: 'The kinds of hold',
   areasInStep: 'areas in one step',
   ticketTypesInEvent: 'ticket types in one event',
   exchangesOfOrder: 'exchanges of one order',

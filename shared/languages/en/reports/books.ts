@@ -282,6 +282,7 @@ export const booksText = {
     'not for sale': 'not for sale',
     press: 'press',
     companions: 'companions',
+    groups: 'groups',
     technical: 'technical',
     artists: 'artists',
     access: 'access',

@@ -19,7 +19,15 @@ export const mapText = {
     what: (seat: string, why: string) => `${seat}. ${why}.`,
     kept: 'Choose another seat. An admin decides about this one under Cluster → Backups.',
     managersOnly: 'Only a manager can sell or release it.',
-    next: 'Both choices lift the block for good.',
+    next: 'If it comes back, it is held again.',
+    untilReleased: 'until a manager releases it',
+    until: (ends: readonly string[], goesByItself: boolean) =>
+      `${goesByItself ? '' : 'at least '}until ${ends.join(' or ')}`,
+    soldOut: {
+      section: 'its section is sold out',
+      price: 'its price is sold out',
+      either: 'its section or its price is sold out',
+    },
     sell: 'Into the basket',
     release: 'Release for all',
   },

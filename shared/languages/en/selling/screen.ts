@@ -86,6 +86,7 @@ export const counterText = {
     technical: 'Blocked for technical reasons',
     artist: 'Blocked for the artists',
     access: 'Blocked for guests with access needs',
+    group: 'Blocked for a group',
     quota: 'Blocked for another seller',
     withdrawn: 'Withdrawn',
     other: 'Blocked',
@@ -154,6 +155,7 @@ export const counterText = {
     takeGoodsAway: 'One article or gift card less',
     voucher: 'Discount or voucher code',
     reprice: 'Another price, or free, with a reason',
+    houseSeats: 'Hold as house seats',
     putAside: 'Put the basket aside under a name',
     recall: 'Recall a basket that was put aside',
     card: 'Card',
@@ -358,6 +360,7 @@ export const counterText = {
     undoable: 'A pick-up, an invoice or a deposit is taken back on its order’s page. Click its number.',
     papers: 'There is no last sale with tickets or a receipt.',
     unprinted: 'Nothing is waiting to be printed.',
+    manager: 'This key is for managers.',
     noTraining: 'This key does nothing in a training.',
   },
   /** Digits before a price key. */

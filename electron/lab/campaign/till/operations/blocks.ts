@@ -41,13 +41,26 @@ export const blockOperations: readonly Operation[] = [
   },
   { name: 'block', weight: 0.6, run: window => block(window, {}) },
   {
+    name: 'block a basket',
+    weight: 0.3,
+    can: ({ held }) =>
+      held.at(-1)?.lines.every(line => line.areaId === hall.areaId && line.eventId === eventId) === true,
+    async run({ terminal, recorder, held }) {
+      const basketId = held.pop()?.basketId ?? ''
+      const operationId = newId()
+      await recorder.attempt('block a basket', { does: 'administer', operationId }, () =>
+        terminal.selling.blocks.blockBasket(manager, { operationId, basketId, kind: 'house', reason: '' }),
+      )
+    },
+  },
+  {
     name: 'unblock',
     weight: 0.6,
     can: hasBlocked,
     async run(window) {
       const { terminal, recorder } = window
       const step = { operationId: newId(), eventId, ranges: someBlocked(window).map(rangeOf) }
-      // The audit trail numbers the parts of a step, and these few seats fit in part 1.
+      // The audit trail names the step as its part 1.
       const subject = { does: 'administer', operationId: `${step.operationId}.1` } as const
       await recorder.attempt('unblock', subject, () => terminal.selling.blocks.unblock(manager, step))
     },

@@ -1,0 +1,98 @@
+import type { Page } from '@playwright/test'
+import { gridPlan } from '#shared/testing/grid-plan'
+import { sellOwnHall } from '../../electron/testing/own-hall'
+import { startTerminal } from '../../electron/testing/terminal'
+import { tillsClock } from '../drivers/clock'
+import { connectTo } from '../drivers/cluster'
+import { countKeys } from '../drivers/counted-keys'
+import { expect, test } from '../fixtures'
+import { openCounter } from '../pages/counter-page'
+
+const goTo = (page: Page, path: string) => page.evaluate(`location.hash = '${path}'`)
+
+test('a manager holds seats and lists guests, and a cashier sells a held seat', async ({ startTill }) => {
+  const till = await startTill({ demo: true, nodes: 1 })
+  const keys = connectTo(till.endpoints)
+  await using office = await startTerminal(
+    { connection: () => keys },
+    { id: 'T90', namespace: keys.namespace, clock: tillsClock },
+  )
+  await sellOwnHall(office, gridPlan({ rows: 26, seats: 40 }))
+  const [manager, cashier] = [await openCounter(till, 'manager'), await openCounter(till)]
+  const { page } = manager
+  const { press } = countKeys(page)
+  for (const counter of [cashier, manager]) {
+    await goTo(counter.page, '/counter/gala')
+    await expect(counter.page.getByRole('heading', { level: 1, name: 'A Gala' })).toBeVisible()
+    await counter.goToRow('Section 1, row 1')
+    await counter.page.getByRole('listbox', { name: /Section 1/ }).focus()
+  }
+
+  await test.step('three keys hold the seat in the basket', async () => {
+    await press('Enter')
+    await manager.expectTotal('€20.00')
+    await press('Control+h', 'h', 'Enter')
+    await expect(manager.basket).toContainText('Nothing chosen yet')
+    await expect(manager.notice).toBeHidden()
+    await expect(cashier.seat('1')).toHaveAccessibleName(/Blocked by the house · at least until/)
+  })
+
+  await test.step('one more key takes it, and it is held again when the basket is given up', async () => {
+    await cashier.clickSeat('1')
+    await expect(cashier.notice).toContainText('Into the basket')
+    await cashier.page.keyboard.press('Enter')
+    await cashier.expectTotal('€20.00')
+    await cashier.empty()
+    await expect(cashier.seat('1')).toHaveAccessibleName(/Blocked by the house/)
+  })
+
+  await test.step('another till holds and releases 1,000 seats', async () => {
+    const step = { eventId: 'gala', ranges: [{ areaId: 's1', first: 1, last: 1_000 }] }
+    const { blocks } = office.selling
+    const acts = {
+      Blocked: () => blocks.block(office.seller, { ...step, operationId: 'hold', kind: 'quota', reason: '' }),
+      Adult: () => blocks.unblock(office.seller, { ...step, operationId: 'release' }),
+    }
+    const seat = await cashier.seat('2').elementHandle()
+    for (const [word, act] of Object.entries(acts)) {
+      const began = performance.now()
+      await Promise.all([
+        act(),
+        cashier.page.waitForFunction(([own, said]) => own?.ariaLabel?.includes(said), [seat, word] as const),
+      ])
+      process.stdout.write(`1,000 seats say "${word}" after ${Math.round(performance.now() - began)} ms\n`)
+    }
+  })
+
+  await test.step('on Tonight, typed seats are held for an owner, and a list takes them', async () => {
+    await goTo(page, '/tonight/gala/holds')
+    await page.getByLabel('Select seats').fill('3 1-6')
+    await press('Enter', 'Control+h', 'a', 'Tab')
+    await page.keyboard.insertText('The band')
+    await press('Enter')
+    await expect(page.getByRole('button', { name: /Artists · The band.*6 places/ })).toBeVisible()
+    await press('Alt+PageDown')
+    await expect(page.getByLabel('Places from')).toContainText('The band')
+    await page.keyboard.insertText('Ada Lovelace +1\nBo Diddley\t3\tThe drummer')
+    await press('Control+Enter')
+    await expect(page.getByRole('row', { name: /Lovelace, Ada.*The band.*2 places/ })).toBeVisible()
+    await page.getByRole('button', { name: 'Take Bo Diddley off the list' }).press('Enter')
+    await press('Alt+y')
+    await expect(page.getByRole('row', { name: /Diddley/ })).toBeHidden()
+  })
+
+  await test.step('a guest waits among the pick-ups', async () => {
+    await goTo(cashier.page, '/tonight/gala/pick-ups')
+    await expect(cashier.page.getByText(/Lovelace/).first()).toBeVisible()
+  })
+
+  await test.step('what the list leaves is released, and a hold goes from the list into the basket', async () => {
+    await press('Alt+PageUp')
+    await page.getByRole('button', { name: /The band.*4 places/ }).press('Enter')
+    await press('Alt+r', 'Alt+y')
+    await expect(page.getByText('4 places released.')).toBeVisible()
+    await page.getByRole('button', { name: /House · no owner/ }).press('Enter')
+    await press('Alt+b')
+    await manager.expectTotal('€20.00')
+  })
+})

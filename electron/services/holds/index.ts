@@ -1,0 +1,25 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import type { Orders } from '../orders'
+import type { Selling } from '../selling'
+import { onceSwitchedOn, type Settings } from '../settings'
+import { createGuestLists } from './guest-lists'
+import { createRules, releaseByRules } from './rules'
+import { createRuns } from './runs'
+
+export const holdsCapability = capability({
+  alsoIn: ['training'],
+  start: (terminal: Terminal & { selling: Selling; orders: Orders; settings: Settings }) => ({
+    holds: { ...createRules(terminal), ...createRuns(terminal), ...createGuestLists(terminal) },
+    holdReleases: releaseByRules(terminal),
+  }),
+  duties: ({ holdReleases }) => [holdReleases],
+  // An older till would neither keep the rules nor erase whose guest somebody was.
+  routes: ({ holds, settings }): Routes<'holds'> => ({
+    holds: {
+      ...holds,
+      setRules: onceSwitchedOn(settings, holds.setRules),
+      addGuests: onceSwitchedOn(settings, holds.addGuests),
+    },
+  }),
+})

@@ -1,0 +1,106 @@
+import { hash } from 'node:crypto'
+import { isRefusal } from '#shared/contract/refusals'
+import type { Input, Service } from '#shared/contract/service'
+import type { Event } from '#shared/events/event'
+import type { InRun } from '#shared/holds/contract'
+import { type BlockWhy, rangesOf, slotsOf } from '#shared/selling/block'
+import { canBeTaken } from '#shared/selling/occupancy'
+import { type AreaState, placeAt, type ReplicaState, shownState } from '../../replica'
+import { caughtUp } from '../../terminal/caught-up'
+import { editTries, found } from '../../terminal/edit-record'
+import type { Uses } from '../../terminal/uses'
+import type { Selling } from '../selling'
+
+type Step = Input<'blocks', 'unblock'>
+type Test = (area: AreaState, slot: number) => boolean
+
+/** The other coming performances of an event's production, or else of its name, in the same hall. */
+export function restOfRun({ replica, clock }: Uses<'replica' | 'clock'>, event: Event): Event[] {
+  const runOf = ({ productionId, name, plan, location }: Event) =>
+    `${productionId ?? name}\n${plan?.hallId ?? location}`
+  return [...replica.state.houses.values()]
+    .flatMap(house => house.event?.value ?? [])
+    .filter(other => other.eventId !== event.eventId && runOf(other) === runOf(event))
+    .filter(
+      ({ status, start }) =>
+        status !== 'cancelled' && status !== 'archived' && Date.parse(start) > clock.now(),
+    )
+    .sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
+}
+
+/** The step's places in another performance that pass a test: the same seats, or as many standing places, by the order of the tests. */
+function samePlaces(state: ReplicaState, { eventId, ranges }: Step, otherId: string, tests: readonly Test[]) {
+  const [house, other] = [state.houses.get(eventId), state.houses.get(otherId)]
+  if (!house || !other) return []
+  return [...other.areas].flatMap(([areaId, area]) => {
+    const named = slotsOf(ranges.filter(range => range.areaId === areaId))
+    const slots = area.section
+      ? named
+          .filter(
+            seat =>
+              placeAt(state, other, seat)?.placeLabel === (placeAt(state, house, seat)?.placeLabel ?? ''),
+          )
+          .map(({ slot }) => slot)
+      : [...Array(area.area?.value.capacity ?? 0).keys()]
+    return tests
+      .flatMap(test => slots.filter(slot => test(area, slot)))
+      .slice(0, named.length)
+      .map(slot => ({ areaId, slot, isFree: isFree(area, slot) }))
+  })
+}
+
+const isFree: Test = (area, slot) => canBeTaken(shownState(area, slot))
+
+const isLike =
+  ({ kind, holder = '', reason }: BlockWhy): Test =>
+  ({ claims }, slot) => {
+    const why = claims.blocks.get(slot)
+    return why?.kind === kind && why.reason === reason && (why.holder ?? '') === holder
+  }
+
+/** Repeats a step in the rest of a run, one transaction a date. Sent again, it does what is left. */
+export function createRuns(
+  options: Uses<'connection' | 'replica' | 'clock'> & { selling: Selling },
+): Service<'holds', 'blockInRun' | 'unblockInRun'> {
+  const { replica, clock, selling } = options
+
+  async function atEachDate(
+    { operationId, eventId }: Step,
+    act: (ids: Omit<Step, 'ranges'>, laterMs: number) => Promise<number>,
+  ): Promise<InRun> {
+    const event = found((await caughtUp(options)).houses.get(eventId)?.event, 'event', eventId).value
+    const dates: InRun['dates'] = []
+    for (const { eventId: otherId, start } of restOfRun(options, event)) {
+      const ids = { operationId: hash('sha1', `${operationId} ${otherId}`), eventId: otherId }
+      for (let attempt = 1; ; attempt++) {
+        try {
+          dates.push({ start, count: await act(ids, Date.parse(start) - Date.parse(event.start)) })
+          break
+        } catch (error) {
+          const wasRaced = isRefusal(error, 'SEAT_TAKEN') || isRefusal(error, 'NOT_BLOCKED')
+          if (!wasRaced || attempt >= editTries) throw error
+          await caughtUp(options)
+        }
+      }
+    }
+    return { dates }
+  }
+
+  return {
+    blockInRun: (by, step) =>
+      atEachDate(step, async (ids, laterMs) => {
+        const releaseAt = step.releaseAt && new Date(Date.parse(step.releaseAt) + laterMs).toISOString()
+        if (releaseAt && Date.parse(releaseAt) <= clock.now()) return 0
+        const places = samePlaces(replica.state, step, ids.eventId, [isLike(step), isFree])
+        const ranges = rangesOf(places.filter(place => place.isFree))
+        if (ranges.length > 0) await selling.blocks.block(by, { ...step, ...ids, ranges, releaseAt })
+        return places.length
+      }),
+    unblockInRun: (by, step) =>
+      atEachDate(step, async ids => {
+        const places = samePlaces(replica.state, step, ids.eventId, [isLike(step.like)])
+        if (places.length > 0) await selling.blocks.unblock(by, { ...ids, ranges: rangesOf(places) })
+        return places.length
+      }),
+  }
+}

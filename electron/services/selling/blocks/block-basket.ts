@@ -1,0 +1,62 @@
+import type { Service } from '#shared/contract/service'
+import { get, put, remove, unchanged } from '../../../cluster/txn'
+import { claimKey, keyspace, lentKey } from '../../../keyspace'
+import { isUnanswered } from '../../../terminal/refusing'
+import type { Uses } from '../../../terminal/uses'
+import type { OpenBaskets } from '../baskets/open-basket'
+import { readBack } from '../places/conflicts'
+import { entry } from './entry'
+import { newBlock, requireAhead } from './new-block'
+
+export type BlockBasket = Service<'blocks', 'blockBasket'>
+
+export function createBlockBasket(
+  options: Uses<'replica' | 'clock' | 'book'> & { baskets: OpenBaskets },
+): BlockBasket {
+  const { book, baskets } = options
+  return {
+    async blockBasket(by, { basketId, ...terms }) {
+      const { operationId, kind, reason, releaseAt } = terms
+      await book.settled()
+      if (await book.wasAdministered(operationId)) return
+      requireAhead(options, releaseAt)
+      await book.inTurn(() =>
+        baskets.withBasket(basketId, async basket => {
+          const { lines } = basket.stored
+          const [first, ...moreEntries] = [...new Set(lines.map(line => line.eventId))].map(eventId =>
+            entry(
+              by.username,
+              'blocked',
+              eventId,
+              lines.filter(line => line.eventId === eventId),
+              { operationId, kind, reason, ...(releaseAt && { releaseAt }) },
+            ),
+          )
+          if (!first) return
+          const blocks = lines.flatMap(line => [
+            put(
+              claimKey(line),
+              keyspace.claim.encode(newBlock(options, by, { ...terms, eventId: line.eventId })),
+            ),
+            remove(lentKey(line)),
+          ])
+          try {
+            const { succeeded, results } = await book.administerInTurn({
+              operationId,
+              compare: [unchanged(basket.key, basket.modRevision)],
+              success: [...blocks, remove(basket.key)],
+              failure: [get(basket.key)],
+              entry: first,
+              moreEntries,
+            })
+            if (!succeeded) throw baskets.moved(basket, readBack(results)[0])
+            baskets.ended(basket, 'released')
+          } catch (error) {
+            if (isUnanswered(error)) basket.inDoubt = true
+            throw error
+          }
+        }),
+      )
+    },
+  }
+}

@@ -1,0 +1,78 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import type { Place } from '#shared/orders/order'
+import { blockedAtOnce, slotsOf } from '#shared/selling/block'
+import type { Compare } from '../../../cluster/model'
+import { keyspace } from '../../../keyspace'
+import { editTries } from '../../../terminal/edit-record'
+import type { Uses } from '../../../terminal/uses'
+import { readBlocks } from '../places/claim-reads'
+import { placeOfClaim, unblockStep } from './block-transactions'
+import { entry } from './entry'
+import { putBackLent } from './put-back'
+
+/** Frees blocks, up to 2,000 of an event in one transaction. */
+export interface Lifting extends Service<'blocks', 'unblock'> {
+  /** Frees expired blocks that are as the replica shows them now. @returns how many were freed */
+  releaseDue(due: readonly { key: string; modRevision: number }[]): Promise<number>
+  /** Frees places that were due at the revision `seenAt`, unless they, their event or the rules have changed since. */
+  releaseByRule(eventId: string, places: readonly Place[], seenAt: number): Promise<void>
+}
+
+export function createLifting(options: Uses<'connection' | 'replica' | 'terminalId' | 'book'>): Lifting {
+  const { connection, replica, terminalId, book } = options
+  return {
+    async unblock(by, { eventId, ranges, ...step }) {
+      // Earlier releases freed in numbered parts, and a page may repeat a step of theirs.
+      const operationId = `${step.operationId}.1`
+      const places = slotsOf(ranges).map(place => ({ eventId, ...place }))
+      await book.settled()
+      for (let attempt = 1; attempt <= editTries; attempt++) {
+        await putBackLent(options)
+        const seenAt = replica.state.revision
+        const { blocks, others } = await readBlocks(connection, places)
+        if (others.length > 0) {
+          if (await book.wasAdministered(operationId)) return { count: places.length }
+          throw new Refusal('NOT_BLOCKED', { places: others })
+        }
+        const { succeeded, revision } = await book.administer({
+          operationId,
+          ...unblockStep(eventId, blocks, seenAt),
+          entry: entry(by.username, 'unblocked', eventId, places, { operationId }),
+        })
+        if (succeeded) return { count: places.length }
+        await replica.reached(revision)
+      }
+      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+    },
+
+    async releaseDue(due) {
+      const seenAt = replica.state.revision
+      const all = due.map(block => ({ ...block, ...placeOfClaim(block.key) }))
+      let released = 0
+      for (const eventId of new Set(all.map(block => block.eventId))) {
+        const blocks = all.filter(block => block.eventId === eventId).slice(0, blockedAtOnce)
+        const { succeeded } = await book.administer({
+          ...unblockStep(eventId, blocks, seenAt),
+          entry: entry(terminalId, 'block-ran-out', eventId, blocks, {}),
+        })
+        if (succeeded) released += blocks.length
+      }
+      return released
+    },
+
+    async releaseByRule(eventId, places, seenAt) {
+      const read = await readBlocks(connection, places.slice(0, blockedAtOnce))
+      const blocks = read.blocks.filter(({ modRevision }) => modRevision <= seenAt)
+      if (blocks.length === 0) return
+      const { compare, success } = unblockStep(eventId, blocks, seenAt)
+      const asSeen = (key: string): Compare => ({ key, target: 'mod', is: '<', revision: seenAt + 1 })
+      const freed = blocks.map(({ key }) => placeOfClaim(key))
+      await book.administer({
+        compare: [...compare, asSeen(keyspace.event.key(eventId)), asSeen(keyspace.config.holds.key())],
+        success,
+        entry: entry(terminalId, 'unblocked-by-rule', eventId, freed, { seenAt }),
+      })
+    },
+  }
+}

@@ -1,0 +1,28 @@
+import { Refusal } from '#shared/contract/refusals'
+import { endOf } from '#shared/holds/rules'
+import { type BlockTerms, whyOf } from '#shared/selling/block'
+import { holdRulesOf } from '../../../replica'
+import type { Actor } from '../../../terminal/book'
+import { houseClockMs } from '../../../terminal/house-clock'
+import type { Uses } from '../../../terminal/uses'
+import type { Block } from './block-transactions'
+
+/** @throws Refusal `IN_THE_PAST` */
+export function requireAhead({ clock }: Uses<'clock'>, instant: string | null | undefined): void {
+  if (instant && Date.parse(instant) <= clock.now()) throw new Refusal('IN_THE_PAST', {})
+}
+
+/** A block that is made after its kind's time stays: its rule would undo the manager's step at once. */
+export function newBlock(
+  { replica: { state }, clock }: Uses<'replica' | 'clock'>,
+  by: Actor,
+  { eventId, operationId, ...terms }: BlockTerms & { eventId: string; operationId: string },
+): Block {
+  const { atMs = Number.POSITIVE_INFINITY } = endOf(
+    holdRulesOf(state),
+    terms,
+    state.houses.get(eventId)?.event?.value.start ?? '',
+  )
+  const stays = terms.stays || (!terms.releaseAt && atMs <= houseClockMs(state.presences, clock.now()))
+  return { state: 'block', ...whyOf({ ...terms, stays }), by: by.username, operationId }
+}

@@ -1,0 +1,39 @@
+import type { Op } from '../../../cluster/model'
+import { absent, nested, put, remove, unchanged } from '../../../cluster/txn'
+import { keyspace, lentKey } from '../../../keyspace'
+import { placeAt, type ReplicaState } from '../../../replica'
+import type { Uses } from '../../../terminal/uses'
+
+const placesAtOnce = 100
+
+/**
+ * Writes the blocks of lent places whose claims have gone. Any terminal may, at any time: each place has its own compares.
+ * @param keys of the claims; by default all that the replica shows as returning
+ */
+export async function putBackLent(
+  { connection, replica }: Uses<'connection' | 'replica'>,
+  keys: Iterable<string> = replica.state.returning.keys(),
+): Promise<void> {
+  const steps = [...keys].flatMap(key => stepFor(replica.state, key))
+  while (steps.length > 0) await connection.txn({ compare: [], success: steps.splice(0, placesAtOnce) })
+}
+
+/** A place that a move has removed, or one of a cancelled event, gets no block. */
+function stepFor(state: ReplicaState, key: string): Op[] {
+  const [place, lent] = [state.returning.get(key), state.lent.get(key)]
+  if (!place || !lent) return []
+  const { eventId, areaId } = place
+  const house = state.houses.get(eventId)
+  const isWanted = house?.event && house.event.value.status !== 'cancelled' && placeAt(state, house, place)
+  const { since: _ofItsKind, ...block } = lent.value
+  return [
+    nested({
+      compare: [
+        absent(key),
+        unchanged(lentKey(place), lent.modRevision),
+        unchanged(keyspace.area.key(eventId, areaId), house?.areas.get(areaId)?.area?.modRevision ?? 0),
+      ],
+      success: [remove(lentKey(place)), ...(isWanted ? [put(key, keyspace.claim.encode(block))] : [])],
+    }),
+  ]
+}

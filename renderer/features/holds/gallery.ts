@@ -1,0 +1,29 @@
+import { Refusal } from '#shared/contract/refusals'
+import { usualHoldRules } from '#shared/holds/rules'
+import type { State } from '../../gallery/state'
+
+const names = { 'Reviewers, press night': 'Premiere' }
+const path = '/tonight/:seated/holds'
+
+export const states: Record<string, State> = {
+  'house-seats/full': { path, names, shows: ({ holdsText }) => holdsText.list },
+  'house-seats/empty': {
+    path: '/tonight/:standing/holds',
+    answers: { 'holds.list': { holds: [], rules: usualHoldRules, otherDates: 0 } },
+    shows: ({ holdsText }) => holdsText.none,
+  },
+  'house-seats/kinds': { path, keys: ['Alt+k'], shows: ({ holdsText }) => holdsText.rules.about },
+  'house-seats/at-the-counter': {
+    path: '/counter/:seated',
+    hasBasket: true,
+    keys: ['Ctrl+h'],
+    shows: ({ holdsText }) => holdsText.form.until,
+  },
+  'guest-lists/full': { names, path: '/tonight/:seated/guests', shows: () => 'Lovelace, Ada' },
+  'guest-lists/failing': {
+    names,
+    path: '/tonight/:seated/guests',
+    answers: { 'holds.guests': new Refusal('UNREADABLE', { key: 'order:1' }) },
+    shows: ({ refusalText }) => refusalText.UNREADABLE({ key: 'order:1' }).what,
+  },
+}

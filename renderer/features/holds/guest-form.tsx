@@ -1,0 +1,105 @@
+import { useEffect, useRef } from 'react'
+import type { EventSummary } from '#shared/events/contract'
+import type { Hold } from '#shared/holds/contract'
+import { guestsAtOnce, longestName, readGuestLines } from '#shared/holds/guest-lines'
+import { maySell, ruleOf } from '#shared/holds/rules'
+import { slotCount } from '#shared/selling/block'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { FailureCallout } from '../../ui/failure-callout'
+import { TextField } from '../../ui/field'
+import { Select } from '../../ui/select'
+import { laterText } from '../../ui/text/later'
+import { TextArea } from '../../ui/text-area'
+import { useForm } from '../../ui/use-form'
+import { useRead } from '../../ui/use-latest'
+import { usePageKeys } from '../../ui/use-page-keys'
+import { holdName } from './hold-name'
+
+const text = laterText.guestListsText
+const keyOf = ({ why }: Hold) => JSON.stringify(why)
+
+/** Takes a pasted list, and the hold that its places come from. */
+export function GuestForm({ event: { eventId, blocked }, onDone }: { event: EventSummary; onDone(): void }) {
+  const { answer: list } = useRead(() => terminal.holds.list({ eventId }), blocked)
+  const holds = list?.holds.filter(({ why }) => maySell(ruleOf(list.rules, why), 'manager')) ?? []
+  const holdFor = (from: string) =>
+    holds.find(own => keyOf(own) === from) ?? holds.find(({ why }) => why.kind === 'artist') ?? holds[0]
+  const { draft, field, problems, submit, action, made } = useForm({
+    blank: () => ({ lines: '', from: '', host: '' }),
+    keptAs: `guests ${eventId}`,
+    problemsOf({ lines, host }) {
+      const { guests, wrong } = readGuestLines(lines, host)
+      if (wrong.length > 0)
+        return {
+          lines: wrong
+            .slice(0, 3)
+            .map(({ line, problem }) => text.wrong[problem](line))
+            .join(' '),
+        }
+      if (guests.length === 0) return { lines: text.noLines }
+      if (guests.length > guestsAtOnce) return { lines: text.tooMany(guestsAtOnce) }
+      return holds.length === 0 ? { from: text.noHold } : {}
+    },
+    async send({ lines, from, host }) {
+      const why = holdFor(from)?.why
+      if (!why) return
+      const { guests } = readGuestLines(lines, host.trim() || (why.holder ?? ''))
+      return terminal.holds.addGuests({ eventId, from: why, reason: text.reason, guests }).finally(onDone)
+    },
+  })
+  const form = useRef<HTMLFormElement>(null)
+  useEffect(() => form.current?.querySelector('textarea')?.focus(), [])
+  usePageKeys({ 'Ctrl+Enter': () => form.current?.requestSubmit() }, { keepsFocus: true })
+  const { guests } = readGuestLines(draft.lines, draft.host)
+  const needed = guests.reduce((sum, { count }) => sum + count, 0)
+  const hold = holdFor(draft.from)
+  return (
+    <Card title={text.add} className="w-80 shrink-0">
+      <form
+        ref={form}
+        onSubmit={submit}
+        noValidate
+        className="grid grid-cols-1 gap-2 overflow-y-auto px-4 py-3"
+      >
+        {made && (
+          <Callout tone={made.known + made.apart.length > 0 ? 'warn' : 'ok'} title={text.added(made.added)}>
+            {made.known > 0 && text.known(made.known)} {made.apart.length > 0 && text.apart(made.apart)}
+          </Callout>
+        )}
+        <FailureCallout state={action.state} />
+        {action.state.status === 'failed' && <p className="text-ink-soft text-meta">{text.again}</p>}
+        <TextArea
+          {...field('lines')}
+          label={text.lines}
+          rows={6}
+          hint={needed > 0 ? text.read(guests.length, needed) : text.linesHint}
+        />
+        {hold ? (
+          <Select
+            {...field('from')}
+            label={text.from}
+            value={keyOf(hold)}
+            options={holds.map(own => ({
+              value: keyOf(own),
+              label: `${slotCount(own.ranges)} × ${holdName(own.why)}`,
+            }))}
+          />
+        ) : (
+          list && !made && <Callout tone={problems.from ? 'danger' : 'warn'} title={text.noHold} />
+        )}
+        <TextField
+          {...field('host')}
+          label={text.host}
+          placeholder={hold?.why.holder}
+          maxLength={longestName}
+        />
+        <Button type="submit" kind="primary" keys="Ctrl+Enter" busy={action.busy}>
+          {text.add}
+        </Button>
+      </form>
+    </Card>
+  )
+}

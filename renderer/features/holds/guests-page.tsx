@@ -1,0 +1,124 @@
+import { X } from 'lucide-react'
+import { useState } from 'react'
+import { Link } from 'wouter'
+import { folded } from '#shared/base/folded'
+import { surnameFirst } from '#shared/customers/surname'
+import type { EventSummary } from '#shared/events/contract'
+import type { Guest } from '#shared/holds/contract'
+import { mayCall } from '#shared/users/roles'
+import { useUser } from '../../stores/session'
+import { createTryIds } from '../../stores/try-ids'
+import { terminal } from '../../transport'
+import { IconButton } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { FailureCallout } from '../../ui/failure-callout'
+import { TextField } from '../../ui/field'
+import { orderPath } from '../../ui/paths'
+import { Table } from '../../ui/table'
+import { named } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { useRead } from '../../ui/use-latest'
+import { useNow } from '../../ui/use-now'
+import { GuestForm } from './guest-form'
+
+const text = laterText.guestListsText
+const tries = createTryIds()
+
+const seatsOf = ({ places }: Guest) =>
+  [...new Set(places.flatMap(({ areaName, placeLabel }) => [areaName, placeLabel]))]
+    .map(words => named(words))
+    .join(' · ')
+
+/** A performance's guests from A to Z. A manager adds and strikes names. */
+export function GuestsPage({ event }: { event: EventSummary }) {
+  const { eventId, blocked } = event
+  const isManager = mayCall('manager', useUser()?.role)
+  const nowMs = useNow(15_000)
+  const {
+    answer,
+    state,
+    run: read,
+  } = useRead(() => terminal.holds.guests({ eventId }), `${blocked} ${nowMs}`)
+  const [typed, setTyped] = useState('')
+  const words = folded(typed).split(/[\s,]+/)
+  const rows =
+    answer?.guests.filter(({ name, host }) =>
+      words.every(word => folded(`${name} ${host}`).includes(word)),
+    ) ?? []
+  const striking = useAction(async ({ orderId, places }: Guest) => {
+    const back = places.map(({ areaId, slot }) => ({ eventId, areaId, slot }))
+    await tries.send(terminal.orders.refund, { orderId, places: back, amountMinor: 0 }).finally(read)
+  })
+  const strike = (guest: Guest) => unlessDoubtful(text.askStrike(guest.name), () => striking.run(guest))
+  return (
+    <div className="flex min-h-0 grow gap-3">
+      <Card className="min-w-0 grow overflow-hidden">
+        <div className="grid gap-2 px-4 py-3">
+          <TextField
+            label={text.search}
+            labelShown={false}
+            placeholder={text.search}
+            autoFocus={!isManager}
+            autoComplete="off"
+            value={typed}
+            onValue={setTyped}
+          />
+          <FailureCallout state={state.status === 'failed' ? state : striking.state} />
+          <Doubt answers={laterText.holdsText.answers} />
+        </div>
+        <Table<Guest>
+          caption={text.title}
+          rows={rows}
+          rowKey={guest => guest.orderId}
+          empty={answer && (typed ? text.nobodyFound : text.none)}
+          columns={[
+            {
+              id: 'name',
+              title: text.name,
+              cell: ({ orderId, name }) => (
+                <Link href={orderPath(orderId)} className="text-accent text-label hover:underline">
+                  {surnameFirst(name)}
+                </Link>
+              ),
+            },
+            {
+              id: 'host',
+              title: text.host,
+              cell: ({ host, byName }) => (
+                <>
+                  {host}
+                  <p className="text-ink-faint text-meta">{text.listedBy(byName)}</p>
+                </>
+              ),
+            },
+            {
+              id: 'places',
+              title: text.places,
+              cell: guest => (
+                <>
+                  {laterText.holdsText.places(guest.places.length)}
+                  <p className="text-ink-faint text-meta">{seatsOf(guest)}</p>
+                </>
+              ),
+            },
+            {
+              id: 'strike',
+              title: '',
+              align: 'end',
+              cell: guest =>
+                isManager &&
+                guest.isFree && (
+                  <IconButton size="small" label={text.strike(guest.name)} onClick={() => strike(guest)}>
+                    <X size={16} aria-hidden />
+                  </IconButton>
+                ),
+            },
+          ]}
+        />
+      </Card>
+      {isManager && <GuestForm event={event} onDone={read} />}
+    </div>
+  )
+}

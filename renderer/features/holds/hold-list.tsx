@@ -1,0 +1,51 @@
+import type { HoldsOfEvent } from '#shared/holds/contract'
+import { ruleOf } from '#shared/holds/rules'
+import { slotCount, slotsOf } from '#shared/selling/block'
+import type { AreaPlace } from '../../seat-map/occupancy/looks'
+import type { PlannedHouse } from '../../stores/house'
+import { Tag } from '../../ui/chip'
+import { laterText } from '../../ui/text/later'
+import { HoldLetter } from '../selling/house-seats/hold-letter'
+import { endInWords } from '../selling/seat-map/hold-end'
+import { holdName } from './hold-name'
+import { placesInWords } from './selection'
+
+const text = laterText.holdsText
+
+/** A performance's holds. Choosing one selects its places. */
+export function HoldList(props: {
+  house: PlannedHouse
+  list: HoldsOfEvent
+  onSelect(places: readonly AreaPlace[]): void
+}) {
+  const {
+    house,
+    list: { holds, rules },
+    onSelect,
+  } = props
+  if (holds.length === 0) return <p className="p-4 text-ink-soft">{text.none}</p>
+  return (
+    <ul className="overflow-y-auto">
+      {holds.map(({ why, ranges, due }) => (
+        <li key={JSON.stringify(why)} className="border-line not-last:border-b">
+          <button
+            type="button"
+            onClick={() => onSelect(slotsOf(ranges))}
+            className="flex w-full items-start gap-2 px-4 py-2 text-left -outline-offset-2 hover:bg-hover"
+          >
+            <HoldLetter rule={ruleOf(rules, why)} />
+            <span className="wrap-anywhere grid grow text-ink-soft text-meta">
+              <span className="text-ink text-label">{holdName(why)}</span>
+              <span className="line-clamp-2">{placesInWords(house, slotsOf(ranges))}</span>
+              <span>{endInWords(rules, why, house.event.start)}</span>
+            </span>
+            <span className="grid shrink-0 justify-items-end gap-1 text-label">
+              {text.places(slotCount(ranges))}
+              {due.length > 0 && <Tag tone="warn">{text.due}</Tag>}
+            </span>
+          </button>
+        </li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,130 @@
+import { useEffect, useRef, useState } from 'react'
+import type { EventSummary } from '#shared/events/contract'
+import { usualHoldRules } from '#shared/holds/rules'
+import {
+  type BlockWhy,
+  blockedAtOnce,
+  isSameWhy,
+  rangesOf,
+  type SlotRange,
+  slotsOf,
+} from '#shared/selling/block'
+import { mayCall } from '#shared/users/roles'
+import type { AreaPlace } from '../../seat-map/occupancy/looks'
+import { type PlannedHouse, showHouse, useHouse } from '../../stores/house'
+import { useUser } from '../../stores/session'
+import { createTryIds } from '../../stores/try-ids'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Card } from '../../ui/card'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { FailureCallout } from '../../ui/failure-callout'
+import { KeyedButton } from '../../ui/keyed-button'
+import { KeysWait } from '../../ui/next-screen'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { useRead } from '../../ui/use-latest'
+import { useNow } from '../../ui/use-now'
+import { useOwnKeys } from '../../ui/use-own-keys'
+import { HoldList } from './hold-list'
+import { HoldMap } from './hold-map'
+import { RulesCard } from './rules-card'
+import { whyAt } from './selection'
+import { type Outcome, SelectionCard } from './selection-card'
+import { Selectors } from './selectors'
+
+const text = laterText.holdsText
+const tries = createTryIds()
+const nothing: { places: readonly AreaPlace[]; terms: readonly BlockWhy[] } = { places: [], terms: [] }
+
+/** A performance's house seats: the map on the left, and the holds or the selection on the right. */
+export function HoldsPage({ event: { eventId } }: { event: EventSummary }) {
+  useEffect(() => showHouse(eventId), [eventId])
+  const shown = useHouse()
+  const isShown = shown.status === 'shown' && shown.eventId === eventId
+  return isShown ? <HoldsOfHouse house={shown.house} revision={shown.revision} /> : <KeysWait />
+}
+
+function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: number }) {
+  const { eventId } = house.event
+  const isManager = mayCall('manager', useUser()?.role)
+  const nowMs = useNow(10_000)
+  const { answer: list, state } = useRead(() => terminal.holds.list({ eventId }), `${revision} ${nowMs}`)
+  const [{ places: selected, terms }, setSelection] = useState(nothing)
+  const [outcome, setOutcome] = useState<Outcome>()
+  const [showsRules, setShowsRules] = useState(false)
+  const form = useRef<HTMLFormElement>(null)
+  const root = useOwnKeys<HTMLDivElement>({ 'Ctrl+H': () => form.current?.querySelector('input')?.focus() })
+
+  function onSelect(places: readonly AreaPlace[]) {
+    const whys = places.flatMap(place => whyAt(house, place) ?? [])
+    setSelection({
+      places,
+      terms: whys.filter((why, n) => whys.findIndex(other => isSameWhy(other, why)) === n),
+    })
+    setOutcome(undefined)
+  }
+  function onDone(done?: Outcome) {
+    setSelection(nothing)
+    setOutcome(done)
+    root.current?.querySelector('input')?.focus()
+  }
+  const due = slotsOf(list?.holds.flatMap(hold => hold.due) ?? []).slice(0, blockedAtOnce)
+  const releasing = useAction(async (ranges: SlotRange[]) => {
+    const { count } = await tries.send(terminal.blocks.unblock, { eventId, ranges })
+    onDone({ what: text.released(count) })
+  })
+
+  if (showsRules)
+    return <RulesCard rules={house.holdRules ?? usualHoldRules} onDone={() => setShowsRules(false)} />
+  return (
+    <div ref={root} className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_24rem] grid-rows-1 gap-3">
+      <Card className="overflow-hidden">
+        <Selectors {...{ house, selected, onSelect }} />
+        {house.plan.count > 0 && (
+          <div className="flex min-h-0 grow select-none flex-col bg-ground">
+            <HoldMap {...{ house, selected, onSelect }} />
+          </div>
+        )}
+      </Card>
+      {selected.length > 0 ? (
+        <SelectionCard {...{ house, selected, terms, form, onDone }} hasRun={(list?.otherDates ?? 0) > 0} />
+      ) : (
+        <Card
+          title={text.list}
+          className="overflow-hidden"
+          aside={
+            isManager && (
+              <KeyedButton kind="quiet" size="small" keys="Alt+K" onPress={() => setShowsRules(true)}>
+                {text.rules.title}
+              </KeyedButton>
+            )
+          }
+        >
+          <div className="grid gap-2 px-4 py-2 empty:hidden">
+            {outcome && (
+              <Callout tone={outcome.isWhole === false ? 'warn' : 'ok'} title={outcome.what}>
+                {outcome.next}
+              </Callout>
+            )}
+            <FailureCallout state={state.status === 'failed' ? state : releasing.state} />
+            {isManager && due.length > 0 && (
+              <KeyedButton
+                kind="primary"
+                keys="Alt+R"
+                busy={releasing.busy}
+                onPress={() =>
+                  unlessDoubtful(text.askRelease(due.length), () => releasing.run(rangesOf(due)))
+                }
+              >
+                {text.releaseDue(due.length)}
+              </KeyedButton>
+            )}
+            <Doubt answers={text.answers} />
+          </div>
+          {list && <HoldList {...{ house, list, onSelect }} />}
+        </Card>
+      )}
+    </div>
+  )
+}

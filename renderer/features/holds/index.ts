@@ -1,0 +1,25 @@
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
+
+export const feature: Feature = {
+  evening: [
+    {
+      place: 10,
+      path: 'holds',
+      name: words => words.holdsText.title,
+      help: 'counter/house-seats',
+      needs: 'cashier',
+      Summary: loadedLater('HoldsSummary', () => import('./summaries')),
+      Component: loadedLater('HoldsPage', () => import('./holds-page')),
+    },
+    {
+      place: 20,
+      path: 'guests',
+      name: words => words.guestListsText.title,
+      help: 'counter/house-seats#guest-lists',
+      needs: 'cashier',
+      Summary: loadedLater('GuestsSummary', () => import('./summaries')),
+      Component: loadedLater('GuestsPage', () => import('./guests-page')),
+    },
+  ],
+}

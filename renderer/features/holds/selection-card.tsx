@@ -1,0 +1,155 @@
+import { type Ref, useState } from 'react'
+import { navigate } from 'wouter/use-hash-location'
+import { maySell, ruleOf, usualHoldRules } from '#shared/holds/rules'
+import { type BlockTerms, type BlockWhy, blockedAtOnce, rangesOf } from '#shared/selling/block'
+import { mayCall } from '#shared/users/roles'
+import type { AreaPlace } from '../../seat-map/occupancy/looks'
+import type { PlannedHouse } from '../../stores/house'
+import { useUser } from '../../stores/session'
+import { createTryIds } from '../../stores/try-ids'
+import { mostAtOnce } from '../../till/rules/picks'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { FailureCallout } from '../../ui/failure-callout'
+import { Kbd } from '../../ui/kbd'
+import { KeyedButton } from '../../ui/keyed-button'
+import { NumberField, typedCount } from '../../ui/number-field'
+import { counterPath } from '../../ui/paths'
+import { basketText, mapText } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { usePageKeys } from '../../ui/use-page-keys'
+import { HoldForm } from '../selling/house-seats/hold-form'
+import { toldOfRun } from '../selling/house-seats/in-run'
+import { sellBlocked } from '../selling/seat-map/blocked-seats'
+import { placesInWords, ticketsFor } from './selection'
+
+const text = laterText.holdsText
+const tries = createTryIds()
+
+export interface Outcome {
+  what: string
+  next?: string
+  isWhole?: boolean
+}
+
+interface SelectionCardProps {
+  house: PlannedHouse
+  selected: readonly AreaPlace[]
+  /** The terms on which the places were held when they were selected; none for free places. */
+  terms: readonly BlockWhy[]
+  hasRun: boolean
+  form: Ref<HTMLFormElement>
+  onDone(outcome?: Outcome): void
+}
+
+/** What can be done with the selected places: free ones are held; held ones are sold, changed or released. */
+export function SelectionCard({ house, selected, terms, hasRun, form, onDone }: SelectionCardProps) {
+  const {
+    event: { eventId, start },
+    holdRules: rules = usualHoldRules,
+  } = house
+  const role = useUser()?.role
+  const [part, setPart] = useState('')
+  const places = selected.slice(0, typedCount(part) || selected.length)
+  const count = places.length
+  const isManager = mayCall('manager', role) && count <= blockedAtOnce
+  const [like] = terms
+  const step = { eventId, ranges: rangesOf(places) }
+  usePageKeys({ Escape: () => onDone() }, { keepsFocus: true })
+
+  const { state, busy, run } = useAction(async (act: () => Promise<Outcome>) => onDone(await act()))
+  const hold = (wanted: BlockTerms, isInRun: boolean) =>
+    run(async () => {
+      const wish = { ...step, ...wanted }
+      await (like
+        ? tries.send(terminal.blocks.change, { releaseAt: null, ...wish })
+        : tries.send(terminal.blocks.block, wish))
+      const more = isInRun && (await toldOfRun(tries.send(terminal.holds.blockInRun, wish), count))
+      return { what: (like ? text.changed : text.held)(count), ...more }
+    })
+  const release = (isInRun: boolean) =>
+    unlessDoubtful((isInRun ? text.askReleaseInRun : text.askRelease)(count), () =>
+      run(async () => {
+        await tries.send(terminal.blocks.unblock, step)
+        const more =
+          isInRun &&
+          like &&
+          (await toldOfRun(tries.send(terminal.holds.unblockInRun, { ...step, like }), count))
+        return { what: text.released(count), ...more }
+      }),
+    )
+  const tickets =
+    count <= mostAtOnce && terms.every(why => maySell(ruleOf(rules, why), role))
+      ? ticketsFor(house, places)
+      : []
+  function sell() {
+    sellBlocked(...tickets)
+    navigate(counterPath(eventId))
+  }
+
+  return (
+    <Card
+      title={text.selected(count)}
+      aside={
+        <Button kind="quiet" size="small" keys="Escape" onClick={() => onDone()}>
+          {basketText.cancel}
+        </Button>
+      }
+      className="min-h-0"
+    >
+      <div className="grid grid-cols-1 gap-2 overflow-y-auto px-4 py-3">
+        <p className="text-ink-soft text-meta">{placesInWords(house, places)}</p>
+        {count > blockedAtOnce && <Callout tone="warn" title={text.tooMany(blockedAtOnce)} />}
+        {like && selected.length > 1 && (
+          <NumberField
+            label={text.howMany}
+            placeholder={String(selected.length)}
+            value={part}
+            onValue={setPart}
+          />
+        )}
+        {like && (
+          <div className="flex flex-wrap gap-1.5">
+            {tickets.length === count && (
+              <KeyedButton size="small" keys="Alt+B" onPress={sell}>
+                {mapText.blocked.sell}
+              </KeyedButton>
+            )}
+            {isManager && (
+              <KeyedButton size="small" keys="Alt+R" busy={busy} onPress={() => release(false)}>
+                {text.release}
+              </KeyedButton>
+            )}
+            {isManager && hasRun && terms.length === 1 && (
+              <KeyedButton size="small" keys="Alt+G" busy={busy} onPress={() => release(true)}>
+                {text.releaseInRun}
+              </KeyedButton>
+            )}
+          </div>
+        )}
+        <Doubt answers={text.answers} />
+        <FailureCallout state={state} />
+        {isManager && (
+          <>
+            <p className="flex items-center justify-between text-label">
+              {like ? text.form.change : text.form.title} <Kbd>Ctrl+H</Kbd>
+            </p>
+            <HoldForm
+              key={JSON.stringify(like)}
+              ref={form}
+              {...{ rules, start, busy }}
+              before={like}
+              hasFocus={false}
+              onHold={hold}
+            />
+          </>
+        )}
+        {!mayCall('manager', role) && <p className="text-ink-soft text-meta">{text.forManagers}</p>}
+      </div>
+    </Card>
+  )
+}

@@ -1,0 +1,66 @@
+import { type BlockWhy, rangesOf, slotsOf } from '#shared/selling/block'
+import { canBeTaken } from '#shared/selling/occupancy'
+import type { AreaPlace } from '../../seat-map/occupancy/looks'
+import { areaOf, type Plan, seatAt } from '../../seat-plan/plan'
+import type { PlannedHouse } from '../../stores/house'
+import { timeZoneNow } from '../../stores/terminal'
+import { offerForZone, offersOf, priceFor } from '../../till/rules/offers'
+import { named } from '../../ui/text'
+import { seatsInWords } from '../selling/seat-map/choosing'
+
+const areaAt = ({ areas }: PlannedHouse, { areaId }: AreaPlace) =>
+  areas.find(({ area }) => area.areaId === areaId)
+
+export const isFree = (house: PlannedHouse, place: AreaPlace): boolean =>
+  canBeTaken(areaAt(house, place)?.states[place.slot])
+
+export const whyAt = (house: PlannedHouse, place: AreaPlace): BlockWhy | undefined =>
+  areaAt(house, place)?.blocks?.[place.slot]
+
+export const placeOfSeat = (plan: Plan, index: number): AreaPlace => ({
+  areaId: areaOf(plan, index).areaId,
+  slot: plan.slot[index] ?? 0,
+})
+
+/** A selection has free places or held ones, never both. Of `more`, it takes the free ones, and else the held ones. */
+export function withPlaces(
+  house: PlannedHouse,
+  selected: readonly AreaPlace[],
+  more: readonly AreaPlace[],
+): readonly AreaPlace[] {
+  const fits = [isFree, whyAt].find(test => more.some(place => test(house, place)))
+  return fits ? slotsOf(rangesOf([...selected, ...more].filter(place => fits(house, place)))) : selected
+}
+
+/** `Stalls: row F, 9–12 · Floor` */
+export function placesInWords({ areas, plan }: PlannedHouse, places: readonly AreaPlace[]): string {
+  return areas
+    .flatMap(({ area }) => {
+      const own = places.filter(({ areaId }) => areaId === area.areaId)
+      const seats = own.flatMap(place => seatAt(plan, place) ?? [])
+      return own.length === 0 ? [] : [named(area.name), seatsInWords(plan, seats)].filter(Boolean).join(': ')
+    })
+    .join(' · ')
+}
+
+/** The usual ticket for each of these places that is on sale. */
+export function ticketsFor(house: PlannedHouse, places: readonly AreaPlace[]) {
+  const { plan, event } = house
+  const offers = offersOf(house, Date.now(), timeZoneNow()).filter(({ whyNot }) => !whyNot)
+  return places.flatMap(({ areaId, slot }) => {
+    const seat = seatAt(plan, { areaId, slot })
+    const offer =
+      seat === undefined
+        ? offers.find(({ type: { sells } }) => sells.by === 'area' && sells.areaId === areaId)
+        : offerForZone(offers, plan.zones[plan.zone[seat] ?? 0] ?? '')
+    return offer
+      ? {
+          eventId: event.eventId,
+          areaId,
+          slot,
+          ticketType: offer.type.type,
+          priceType: priceFor(offer.type).priceType,
+        }
+      : []
+  })
+}

@@ -1,0 +1,63 @@
+import type { EventSummary } from '#shared/events/contract'
+import type { Hold } from '#shared/holds/contract'
+import { endOf, ruledKindOf } from '#shared/holds/rules'
+import { slotCount } from '#shared/selling/block'
+import { useTimeZone } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { daysBetween, shortDay, timeOfDay } from '../../ui/dates'
+import { EveningFigure } from '../../ui/evening-figure'
+import { laterText } from '../../ui/text/later'
+import { useRead } from '../../ui/use-latest'
+import { useNow } from '../../ui/use-now'
+
+const text = laterText.holdsText.summary
+const placesIn = (holds: readonly Hold[]) => slotCount(holds.flatMap(({ ranges }) => ranges))
+
+/** `14 held, 6 go at 19:00, 2 have no owner` */
+export function HoldsSummary({ event: { eventId, start, status, blocked, left } }: { event: EventSummary }) {
+  const [nowMs, timeZone] = [useNow(10_000), useTimeZone()]
+  const { answer, state } = useRead(
+    () => terminal.holds.list({ eventId }),
+    `${eventId} ${blocked} ${left} ${nowMs}`,
+  )
+  if (!answer || state.status === 'failed' || status === 'cancelled') return <EveningFigure />
+  const { holds, rules } = answer
+  const due = slotCount(holds.flatMap(hold => hold.due))
+  const coming = holds
+    .map(hold => ({ ...hold, atMs: 0, ...endOf(rules, hold.why, start) }))
+    .filter(({ atMs }) => atMs > nowMs)
+  const nextMs = Math.min(...coming.map(({ atMs }) => atMs))
+  const next = coming.filter(({ atMs }) => atMs === nextMs)
+  const when = () =>
+    `${timeOfDay(nextMs, timeZone)}${daysBetween(start, nextMs, timeZone) === 0 ? '' : ` (${shortDay(nextMs, timeZone)})`}`
+  // Nobody has to ask for a camera's seat, or for a wheelchair place.
+  const unowned = placesIn(
+    holds.filter(({ why }) => !why.holder && !['technical', 'access'].includes(ruledKindOf(why) ?? '')),
+  )
+  const said = [
+    text.held,
+    due > 0 && text.due(due),
+    next.length > 0 && (next.every(hold => hold.goesByItself) ? text.go : text.dueAt)(placesIn(next), when()),
+    unowned > 0 && text.noOwner(unowned),
+  ]
+  return (
+    <EveningFigure value={placesIn(holds)} isDue={due > 0}>
+      {said.filter(Boolean).join(', ')}
+    </EveningFigure>
+  )
+}
+
+/** Guests take held places and give them back, so ordinary sales need no new read. */
+export function GuestsSummary({ event: { eventId, blocked, status } }: { event: EventSummary }) {
+  const nowMs = useNow(60_000)
+  const { answer, state } = useRead(
+    () => terminal.holds.guests({ eventId }),
+    `${eventId} ${blocked} ${status} ${nowMs}`,
+  )
+  if (!answer || state.status === 'failed') return <EveningFigure />
+  return (
+    <EveningFigure value={answer.guests.flatMap(guest => guest.places).length}>
+      {laterText.guestListsText.summary(answer.guests.length)}
+    </EveningFigure>
+  )
+}

@@ -1,0 +1,130 @@
+import { type Ref, useRef, useState } from 'react'
+import { instantAt, localAt } from '#shared/base/local-time'
+import { type HoldRules, ruledKinds, ruleOf } from '#shared/holds/rules'
+import type { BlockTerms, BlockWhy } from '#shared/selling/block'
+import { useTimeZone } from '../../../stores/terminal'
+import { Button } from '../../../ui/button'
+import { CheckBox } from '../../../ui/check-box'
+import { DateTimeField } from '../../../ui/date-time-field'
+import { TextField } from '../../../ui/field'
+import { momentProblem } from '../../../ui/moment-problem'
+import { laterText } from '../../../ui/text/later'
+import { useChecked } from '../../../ui/use-form'
+import { endInWords } from '../seat-map/hold-end'
+import { HoldLetter } from './hold-letter'
+
+const { form: text, kinds } = laterText.holdsText
+
+interface HoldFormProps {
+  ref: Ref<HTMLFormElement>
+  rules: HoldRules
+  /** Of the performance. */
+  start: string
+  /** The terms of places that are held already. */
+  before?: BlockWhy | undefined
+  busy: boolean
+  hasFocus: boolean
+  onHold(terms: BlockTerms, isInRun: boolean): unknown
+}
+
+/** The terms of a hold. A kind's letter and Enter are enough; Shift+Enter holds the whole run. */
+export function HoldForm({ ref, rules, start, before, busy, hasFocus, onHold }: HoldFormProps) {
+  const timeZone = useTimeZone()
+  const [letter, setLetter] = useState((before && ruleOf(rules, before)?.letter) ?? '')
+  const [holder, setHolder] = useState(before?.holder ?? '')
+  const [reason, setReason] = useState(before?.reason ?? '')
+  const [until, setUntil] = useState(before?.releaseAt ? localAt(Date.parse(before.releaseAt), timeZone) : '')
+  const [stays, setStays] = useState(before?.stays ?? false)
+  const inRun = useRef<HTMLButtonElement>(null)
+  const kind = ruledKinds.find(own => rules[own].letter === letter)
+  const wrongEnd = kind === 'group' && until === '' ? text.noDeadline : momentProblem(until, timeZone)
+  const { problems, submit } = useChecked(
+    () => ({ ...(!kind && { letter: text.noLetter }), ...(wrongEnd && { until: wrongEnd }) }),
+    button => {
+      const at = instantAt(until, timeZone)
+      const end = at !== undefined && { releaseAt: new Date(at).toISOString() }
+      if (kind)
+        onHold({ kind, holder: holder.trim(), reason: reason.trim(), stays, ...end }, button === 'run')
+    },
+  )
+  return (
+    <form
+      ref={ref}
+      onSubmit={submit}
+      onKeyDown={event => {
+        if (event.key !== 'Enter' || !event.shiftKey) return
+        event.preventDefault()
+        inRun.current?.click()
+      }}
+      noValidate
+      aria-label={text.title}
+      className="grid grid-cols-1 gap-1.5"
+    >
+      <div className="grid grid-cols-[2.5rem_minmax(0,1fr)] items-start gap-1.5">
+        <TextField
+          name="letter"
+          label={text.letter}
+          autoFocus={hasFocus}
+          autoComplete="off"
+          className="text-center"
+          value={letter}
+          error={problems.letter && ''}
+          onValue={typed => setLetter((typed.replace(letter, '') || typed).slice(-1).toUpperCase())}
+        />
+        <div className="flex flex-wrap">
+          {ruledKinds.map(own => (
+            <button
+              key={own}
+              type="button"
+              tabIndex={-1}
+              aria-pressed={own === kind}
+              onMouseDown={event => event.preventDefault()}
+              onClick={() => setLetter(rules[own].letter)}
+              className="flex h-6 items-center gap-1 rounded-key px-1 text-meta hover:bg-hover aria-pressed:bg-ink aria-pressed:text-surface"
+            >
+              <HoldLetter rule={rules[own]} /> {kinds[own]}
+            </button>
+          ))}
+        </div>
+      </div>
+      {problems.letter && (
+        <p role="alert" className="text-danger text-meta">
+          {problems.letter}
+        </p>
+      )}
+      <div className="grid grid-cols-2 gap-1.5">
+        <TextField
+          label={text.holder}
+          placeholder={text.holderHint}
+          maxLength={80}
+          value={holder}
+          onValue={setHolder}
+        />
+        <TextField label={text.reason} maxLength={300} value={reason} onValue={setReason} />
+      </div>
+      <DateTimeField
+        name="until"
+        label={text.until}
+        timeZone={timeZone}
+        near={localAt(Date.parse(start), timeZone)}
+        hint={
+          kind && kind !== 'group' ? text.otherwise(endInWords(rules, { kind, reason, stays }, start)) : ''
+        }
+        value={until}
+        error={problems.until}
+        onValue={setUntil}
+      />
+      {until === '' && (before?.stays || (kind && rules[kind].goesByItself)) && (
+        <CheckBox label={text.stays} checked={stays} onChecked={setStays} />
+      )}
+      <div className="flex flex-wrap gap-1.5">
+        <Button type="submit" kind="primary" size="small" keys="Enter" busy={busy}>
+          {before ? text.change : text.hold}
+        </Button>
+        <Button ref={inRun} type="submit" value="run" size="small" keys="Shift+Enter" disabled={busy}>
+          {text.inRun}
+        </Button>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,16 @@
+import { endOf, type HoldRules } from '#shared/holds/rules'
+import type { BlockWhy } from '#shared/selling/block'
+import { timeZoneNow } from '../../../stores/terminal'
+import { dayAndTime } from '../../../ui/dates'
+import { mapText } from '../../../ui/text'
+
+/** `until today 19:00`, for a block of a performance that begins at `start`. */
+export function endInWords(rules: HoldRules, why: BlockWhy, start: string): string {
+  const { atMs, whenSoldOut, goesByItself } = endOf(rules, why, start)
+  const text = mapText.blocked
+  const ends = [
+    atMs !== undefined && dayAndTime(atMs, Date.now(), timeZoneNow()),
+    whenSoldOut !== 'never' && text.soldOut[whenSoldOut],
+  ].flatMap(words => words || [])
+  return ends.length === 0 ? text.untilReleased : text.until(ends, goesByItself)
+}

@@ -1,0 +1,101 @@
+import { z } from 'zod'
+import { id } from '../base/ids'
+import { reads, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { instant } from '../events/event'
+import { namedPlace } from '../orders/order'
+import { blockTerms, blockWhy, slotRange } from '../selling/block'
+import { cannotTakeBlocks, stepOnSlots } from '../selling/blocks-contract'
+import { guestsAtOnce, longestName, placesOfGuest } from './guest-lines'
+import { ruledKinds } from './rules'
+import { holdRules } from './rules-shape'
+
+/** The places of a performance that are blocked on the same terms. `due`: those that its kind's rule would let go now. */
+const hold = z.looseObject({ why: blockWhy, ranges: z.array(slotRange), due: z.array(slotRange) })
+export type Hold = z.infer<typeof hold>
+
+const holdsOfEvent = z.looseObject({
+  holds: z.array(hold),
+  rules: holdRules,
+  /** How many other performances of its run are still to come. */
+  otherDates: z.number(),
+})
+export type HoldsOfEvent = z.infer<typeof holdsOfEvent>
+
+/** For each other performance of a run: how many of the places the step has reached. */
+const inRun = z.looseObject({ dates: z.array(z.looseObject({ start: instant, count: z.number() })) })
+export type InRun = z.infer<typeof inRun>
+
+const guest = z.looseObject({
+  orderId: id,
+  name: z.string(),
+  host: z.string(),
+  /** Who made the list. */
+  byName: z.string(),
+  places: z.array(namedPlace),
+  isFree: z.boolean(),
+})
+export type Guest = z.infer<typeof guest>
+
+const name = z.string().trim().max(longestName)
+const ofEvent = z.strictObject({ eventId: id })
+
+/** House seats and guest lists. Single blocks are made, sold and lifted through `blocks`. */
+export const holdsContract = {
+  list: reads('cashier').input(ofEvent).output(holdsOfEvent).errors(refusing('NOT_FOUND')),
+  setRules: writes('manager')
+    .input(
+      z.strictObject({
+        operationId: id,
+        seen: holdRules,
+        wanted: holdRules.refine(
+          rules => new Set(ruledKinds.map(kind => rules[kind].letter)).size === ruledKinds.length,
+          'has a letter twice',
+        ),
+      }),
+    )
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
+  /** Blocks these places, where they are free, in the run's other performances. `releaseAt` keeps its distance to the start. */
+  blockInRun: writes('manager')
+    .input(stepOnSlots.extend(blockTerms.shape))
+    .output(inRun)
+    .errors(refusing('NOT_FOUND', 'SEAT_TAKEN', 'IN_THE_PAST', 'LIMIT_EXCEEDED', 'EDITED_MEANWHILE')),
+  /** Frees these places in the run's other performances, where they are blocked as this kind and for this holder. */
+  unblockInRun: writes('manager')
+    .input(stepOnSlots.extend({ like: blockWhy }))
+    .output(inRun)
+    .errors(refusing('NOT_FOUND', 'NOT_BLOCKED', 'EDITED_MEANWHILE')),
+
+  /** From A to Z. */
+  guests: reads('cashier')
+    .input(ofEvent)
+    .output(z.looseObject({ guests: z.array(guest) })),
+  /**
+   * Gives each name an order of free tickets on places of one hold. Names that the list has already are left out, so a
+   * list that was cut short is simply sent again. With too few places, nobody is added.
+   */
+  addGuests: writes('manager')
+    .input(
+      ofEvent.extend({
+        from: blockWhy,
+        /** Why the tickets are free, as reports show it. */
+        reason: name.min(1),
+        guests: z
+          .array(
+            z.strictObject({
+              name: name.min(1),
+              count: z.number().int().min(1).max(placesOfGuest),
+              host: name,
+            }),
+          )
+          .min(1)
+          .max(guestsAtOnce),
+      }),
+    )
+    .output(z.looseObject({ added: z.number(), known: z.number(), apart: z.array(z.string()) }))
+    .errors({
+      ...cannotTakeBlocks,
+      ...refusing('TOO_FEW_HELD', 'ORDER_ABANDONED', 'DISK_FAILED', 'PRICE_NOT_MET'),
+    }),
+}

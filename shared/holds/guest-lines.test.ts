@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest'
+import { readGuestLines } from './guest-lines'
+
+it.each([
+  ['Ada Lovelace', 'Ada Lovelace', 1, 'Band'],
+  ['Ada Lovelace, 2, Director', 'Ada Lovelace', 2, 'Director'],
+  ['Lovelace, Ada', 'Lovelace, Ada', 1, 'Band'],
+  ['"Lovelace, Ada",3,Blink 182', 'Lovelace, Ada', 3, 'Blink 182'],
+  ['Ada\t\tStudio 4', 'Ada', 1, 'Studio 4'],
+  ['Radio 1; 2', 'Radio 1', 2, 'Band'],
+  ['3. Ada +1, Director', 'Ada', 2, 'Director'],
+  ['Ada (4)', 'Ada', 4, 'Band'],
+])('reads %j', (line, name, count, host) => {
+  expect(readGuestLines(line, 'Band')).toEqual({ guests: [{ name, count, host }], wrong: [] })
+})
+
+it('skips a heading and empty lines, and names each line that is wrong', () => {
+  const { guests, wrong } = readGuestLines(
+    'Name;Count\r\n\r\nZoë;2\nzoe;1\n;2\nBo;0\nCy;21\nDi;1.5\nEd;-1',
+    '',
+  )
+  expect(guests).toEqual([{ name: 'Zoë', count: 2, host: '' }])
+  expect(wrong.map(({ line, problem }) => `${line} ${problem}`).join()).toBe(
+    '4 twice,5 name,6 count,7 count,8 count,9 count',
+  )
+})

@@ -1,0 +1,70 @@
+import { folded } from '../base/folded'
+
+export const guestsAtOnce = 200
+export const placesOfGuest = 20
+export const longestName = 80
+
+export interface ListedGuest {
+  name: string
+  count: number
+  /** Whose guests they are; may be empty. */
+  host: string
+}
+
+export interface WrongLine {
+  /** From 1. */
+  line: number
+  problem: 'name' | 'count' | 'twice'
+}
+
+/** One host lists a name once. */
+export const guestKey = ({ name, host }: Pick<ListedGuest, 'name' | 'host'>): string =>
+  `${folded(name)}\n${folded(host)}`
+
+const looksLikeCount = /^[+-]?\s*\d[\d.]*\s*[x×]?$/i
+const countAtEnd = /\s*(\+\s*\d+)$|\s+[x×(]?(\d+)[x×)]?$/i
+const heading = /^(names?|namen|guests?|gast|gäste)$/i
+
+function guestIn(line: string): ListedGuest {
+  const hasColumns = /[\t;]/.test(line)
+  const cells = line.split(hasColumns ? /[\t;]/ : ',').map(cell => cell.replaceAll('"', '').trim())
+  const at = cells.findIndex(
+    (cell, n) => looksLikeCount.test(cell) || (countAtEnd.test(cell) && (n === 0 || !hasColumns)),
+  )
+  const joined = (some: string[]) => some.filter(Boolean).join(', ')
+  if (at < 0) {
+    // A comma alone may be that of `Lovelace, Ada`.
+    const end = hasColumns ? 1 : cells.length
+    return { name: joined(cells.slice(0, end)), count: 1, host: joined(cells.slice(end)) }
+  }
+  const own = cells.findIndex(cell => looksLikeCount.test(cell))
+  const end = own < 0 ? at : own
+  const cell = cells[end] ?? ''
+  const typed = own < 0 ? (countAtEnd.exec(cell)?.[0] ?? '') : cell
+  return {
+    name: joined([...cells.slice(0, end), cell.slice(0, -typed.length)]),
+    count: Number(typed.replace(/[^\d.-]/g, '')) + Number(typed.includes('+')),
+    host: joined(cells.slice(end + 1)),
+  }
+}
+
+/** Reads a pasted list. A line has a name, how many, and whose guests; `Ada +1` is two, and a name alone is one. */
+export function readGuestLines(
+  text: string,
+  usualHost: string,
+): { guests: ListedGuest[]; wrong: WrongLine[] } {
+  const guests = new Map<string, ListedGuest>()
+  const wrong: WrongLine[] = []
+  for (const [n, typed] of text.split(/\r?\n/).entries()) {
+    if (/^[\s,;]*$/.test(typed) || heading.test(typed.split(/[\t,;]/)[0]?.trim() ?? '')) continue
+    const { name, count, host } = guestIn(typed.replace(/^ *([-•*]|\d+[.)])\s+/, ''))
+    const guest = { name, count, host: host || usualHost }
+    const line = n + 1
+    if (name === '' || Math.max(name.length, host.length) > longestName) wrong.push({ line, problem: 'name' })
+    else if (!Number.isInteger(count) || count < 1 || count > placesOfGuest)
+      wrong.push({ line, problem: 'count' })
+    else if (guests.has(guestKey(guest))) wrong.push({ line, problem: 'twice' })
+    else guests.set(guestKey(guest), guest)
+  }
+  return { guests: [...guests.values()], wrong }
+}

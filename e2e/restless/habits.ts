@@ -84,6 +84,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['/', '"night"', 'Enter'] },
   { often: 1, does: ['Control+k', '"zimmermann"', 'Escape'] },
   { often: 1, does: ['scan:T01-000001', 'click:Counter'] },
+  { often: 1, does: ['Control+ArrowRight', anyWord, 'Enter', 'Escape', 'click:Counter'] },
   // A guest says her name, a code or a sum, and no field is open: on each screen, and in the middle of a sale.
   { often: 4, does: [anyWord, 'Enter', 'Escape', 'click:Counter'] },
   ...['Orders', 'Drawer', 'Customers'].map(screen => ({

@@ -15,8 +15,16 @@ interface Desk {
 const held = ({ counter }: Desk, count: number) => expect.poll(() => counter.seatsHeld()).toHaveLength(count)
 const form = ({ counter }: Desk, label: string) => expect(counter.page.getByLabel(label)).toBeVisible()
 
-/** Tested elsewhere: they need a printer that is off (printing.spec), an edited event (odd-keys.spec), articles (goods.spec) or a manager (house-seats.spec). */
-const elsewhere = ['printAgain', 'morePrices', 'next', 'goods', 'takeGoodsAway', 'houseSeats'] as const
+/** Tested elsewhere: they need a printer that is off (printing.spec), an edited event (odd-keys.spec), articles (goods.spec), a full house (waiting.spec) or a manager (house-seats.spec). */
+const elsewhere = [
+  'printAgain',
+  'morePrices',
+  'next',
+  'goods',
+  'takeGoodsAway',
+  'houseSeats',
+  'waiting',
+] as const
 
 /** A check for each command of the key table. Each starts with two seats in the basket unless it needs others. */
 const seen: Record<Exclude<CommandName, (typeof elsewhere)[number]>, (desk: Desk) => Promise<void>> = {

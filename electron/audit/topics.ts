@@ -19,6 +19,7 @@ import { settlementRules } from './rules/settlements'
 import { signatureRules } from './rules/signatures'
 import { terminalCounts } from './rules/terminal-counts'
 import { chainRules, trailRules } from './rules/trail'
+import { offerOrder } from './rules/waiting'
 
 /** The rules that answer each question of the proof. */
 const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
@@ -43,7 +44,7 @@ const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
     ...drawerTrailRules,
     ...signatureRules,
   ],
-  customers: [...peopleRules, ...purchaseRules, outboxIndex],
+  customers: [...peopleRules, ...purchaseRules, outboxIndex, offerOrder],
   baskets: leaseRules,
   values: [...rawRules, ...valueRules, ...houseRules],
   terminals: [terminalCounts],

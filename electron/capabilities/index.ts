@@ -26,6 +26,7 @@ import { settingsCapability } from '../services/settings'
 import { signingCapability } from '../services/signing'
 import { tillsCapability } from '../services/tills'
 import { usersCapability } from '../services/users'
+import { offerMailCapability, waitingCapability } from '../services/waiting'
 import type { Terminal } from '../terminal/capability'
 import type { Computer } from '../terminal/computer'
 import { type Started, startCapabilities } from '../terminal/start'
@@ -66,6 +67,7 @@ export const floors = [
   ],
   [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
   [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
+  [waitingCapability, offerMailCapability],
   [organisersCapability, leftOrdersCapability, audienceCapability, apiCapability],
   [pickUpsCapability, packsCapability],
 ] as const

@@ -14,6 +14,7 @@ import { holdRules } from '#shared/holds/rules-shape'
 import { mailServer } from '#shared/mail/mail'
 import { packRules } from '#shared/packs/pack'
 import { fee, tax } from '#shared/selling/charges'
+import { offerMinutes } from '#shared/waiting/wish'
 import { type Aggregate, aggregate, type Format } from './aggregate'
 import type { Traits } from './traits'
 
@@ -144,6 +145,13 @@ export const config = {
     training: 'none',
     comesBack: 'newest',
     since: '0.10.0',
+  }),
+  /** How long an offer from a waiting list lasts. */
+  waiting: setting('waiting', z.looseObject({ offerMinutes }), {
+    secrets: [],
+    training: 'all',
+    comesBack: 'alone',
+    since: '0.11.0',
   }),
   /** Every erasure writes it. Reporting copies and backups then get rid of what was deleted. */
   erased: setting('erased', z.looseObject({ at: instant }), {

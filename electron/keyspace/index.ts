@@ -57,3 +57,4 @@ export type {
   StoredTerminal,
 } from './terminals'
 export type { Traits } from './traits'
+export type { StoredWish } from './waiting'

@@ -15,6 +15,7 @@ import { envelope } from './pick-ups'
 import { conflict, era, handed, recovered, stamp } from './recovery'
 import { signature, signer } from './signing'
 import { audit, lost, presence, proof, shown, step, task, terminal } from './terminals'
+import { bypass, wish } from './waiting'
 
 /** Every kind of key there is. Nothing else is written under the namespace. */
 export const keyspace = {
@@ -41,6 +42,8 @@ export const keyspace = {
   voucher,
   gift,
   favourite,
+  wish,
+  bypass,
   notification,
   inbox,
   told,

@@ -13,7 +13,7 @@ import type { Page } from './page'
 import { type RouterOptions, running } from './services'
 
 interface Call {
-  input: Partial<Record<'approval' | 'orderId' | 'basketId' | 'operationId', string>>
+  input: Partial<Record<'approval' | 'orderId' | 'basketId' | 'eventId' | 'operationId', string>>
   context: Page & { user: SessionUser | undefined }
   signal: AbortSignal | undefined
 }
@@ -76,7 +76,7 @@ function whoseYes(
   approvals: Approvals,
 ): Pick<Caller, 'approvedBy' | 'aloneBecause'> {
   if (mayCall('manager', user.role)) return { approvedBy: user.username }
-  const { approval, basketId = '', orderId: about = basketId, operationId = about } = input
+  const { approval, eventId = '', basketId = eventId, orderId: about = basketId, operationId = about } = input
   const by =
     approval === undefined ? undefined : approvals.whoApproved(approval, { for: step, about, operationId })
   return { approvedBy: by?.username, aloneBecause: by?.aloneBecause }

@@ -4,6 +4,7 @@ import { houseOf, leader } from '../features/computers/example-houses'
 import { holdsAnswers } from '../features/holds/examples'
 import { packAnswers } from '../features/packs/examples'
 import { pickUpAnswers } from '../features/pick-ups/examples'
+import { exampleFigures } from '../features/waiting/example-lists'
 import recorded from './recorded.json?raw'
 import { type Recording, recordedAt } from './recording'
 import type { State } from './state'
@@ -45,6 +46,7 @@ export function answersIn(state: State): Record<string, unknown> {
     ...pickUpAnswers,
     ...packAnswers,
     'signing.device': { device: null },
+    'waiting.figures': exampleFigures(seated.value.event.eventId),
     'notifications.inbox': { notifications: [] },
     'notifications.subscriptions': { subscriptions: [] },
     ...(user && { 'session.resume': { token: 'gallery', user }, 'session.standing': { is: 'open', user } }),

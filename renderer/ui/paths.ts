@@ -10,11 +10,12 @@ export const tonightPath = (eventId: string, topic?: string) =>
 /** The address of an order's page. Scans, the command palette and the counter lead there by it. */
 export const orderPath = (orderId: string) => `/orders/${encodeURIComponent(orderId)}`
 
-/** Navigating to an order with these options opens an act's form. */
-export const withForm = (form: 'settle' | 'collect') => ({ state: { form } })
+/** Navigating to an order or a waiting list with these options opens one of its forms. */
+export const withForm = (form: 'settle' | 'collect' | 'wish') => ({ state: { form } })
 
-/** The form that the navigation to this page has asked for. */
-export const askedForm = (): Parameters<typeof withForm>[0] | undefined => history.state?.form
+/** The one of a page's forms that the navigation to it has asked for. */
+export const askedForm = <Form extends Parameters<typeof withForm>[0]>(...forms: Form[]): Form | undefined =>
+  forms.find(form => form === history.state?.form)
 
 /** The address of an order that was found for `text`. Given a ticket's code, the page says what that paper is worth. */
 export const foundOrderPath = (row: { orderId: string; matched: string }, text: string) =>

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useRef } from 'react'
+import { useLayoutEffect, useRef } from 'react'
 import { type ByChord, entryFor } from './chord'
 
 /** What each key does, by the name that stands beside its button, such as `Ctrl+Z`. */
@@ -13,7 +13,8 @@ export function usePageKeys(keys: PageKeys, { keepsFocus = false } = {}): void {
   useLayoutEffect(() => {
     latest.current = keys
   })
-  useEffect(() => {
+  // Keys that have waited for a page are pressed again before its passive effects run.
+  useLayoutEffect(() => {
     function onKey(event: KeyboardEvent) {
       const { ctrlKey, metaKey, altKey, key, target } = event
       if (target instanceof Element && target.closest('[role$=dialog]')) return

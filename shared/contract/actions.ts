@@ -11,6 +11,7 @@ import { packActions } from '../packs/actions'
 import { pickUpActions } from '../pick-ups/actions'
 import { placeActions } from '../selling/actions'
 import { houseActions } from '../settings/actions'
+import { waitingActions } from '../waiting/actions'
 
 export { basketEnded } from '../selling/actions'
 
@@ -24,6 +25,7 @@ export const actions = {
   ...eventActions,
   ...hallActions,
   ...customerActions,
+  ...waitingActions,
   ...houseActions,
   ...drawerActions,
   ...pickUpActions,

@@ -13,6 +13,7 @@ import { paperRefusals } from '../paper/refusals'
 import { reportRefusals } from '../reports/refusals'
 import { sellingRefusals } from '../selling/refusals'
 import { accessRefusals } from '../users/refusals'
+import { waitingRefusals } from '../waiting/refusals'
 
 export { type BasketEnd, basketEnd, type PlacesLeft, type TakenPlace } from '../base/refusal-data'
 
@@ -35,6 +36,7 @@ export const refusals = {
   ...customerRefusals,
   ...reportRefusals,
   ...sellingRefusals,
+  ...waitingRefusals,
 }
 
 export type RefusalCode = keyof typeof refusals

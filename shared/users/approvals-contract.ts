@@ -21,7 +21,8 @@ export const approvalsContract = {
   cashiers: reads('cashier').output(z.array(approver)),
   /**
    * Five wrong PINs in a row, at any tills, lock the PIN.
-   * @param about the id of the order that the step changes or creates; for a price change, the basket's id
+   * @param about the id of the order that the step changes or creates; for a price change, the basket's id; for a
+   * waiting list, the event's
    */
   give: writes('cashier')
     .input(z.strictObject({ username: nameId, pin, for: z.enum(stepNames), about: id }))

@@ -33,6 +33,7 @@ const yesTo = {
   void: 'late',
   exchange: 'gives',
   swap: 'always',
+  'list-bypassed': 'always',
   'invoice-cancelled': 'always',
   /** With a deposit on it. */
   'reservation-let-go': 'gives',

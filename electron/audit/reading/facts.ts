@@ -184,6 +184,8 @@ export interface Facts {
   keptInvoices: Map<string, string>
   /** What each purchase says, as `purchaseText` puts it. */
   purchases: Map<string, string>
+  /** The id of the order that each wish was offered, by the wish's key. */
+  offers: Map<string, string>
   /** The ids of the orders that windows have left to the counter. */
   leftOrders: string[]
   /** The keys of the blocks that places were taken from, each with its event's id. */
@@ -260,6 +262,7 @@ export function noFacts(): Facts {
     links: new Map(),
     halfErased: [],
     keptInvoices: new Map(),
+    offers: new Map(),
     purchases: new Map(),
     leftOrders: [],
     lent: new Map(),

@@ -38,6 +38,10 @@ export const sellingNotes: NamedNote[] = [
       })
   }),
 
+  noteOf(keyspace.wish, ({ key, value: { orderId } }, { facts }) => {
+    if (orderId) facts.offers.set(key, orderId)
+  }),
+
   noteOf(keyspace.pickup, ({ value: { orderId, why } }, { facts }) => {
     if (why) facts.leftOrders.push(orderId)
   }),

@@ -19,6 +19,7 @@ import { signatureRules } from './signatures'
 import { terminalCounts } from './terminal-counts'
 import { chainRules, trailRules } from './trail'
 import { rawRules, valueRules } from './values'
+import { offerOrder } from './waiting'
 
 export { closingRules, rawRules, valueRules }
 
@@ -40,6 +41,7 @@ export const keyspaceRules = [
   ...trailRules,
   ...recordRules,
   ...peopleRules,
+  offerOrder,
   ...purchaseRules,
   outboxIndex,
   ...pickupRules,

@@ -24,6 +24,8 @@ export const house = {
   second: { eventId: 'matinee', floor: { areaId: 'floor', ticketType: 'floor' } },
   /** A small event that gets cancelled. */
   calledOff: { eventId: 'reading', floor: { areaId: 'floor', ticketType: 'floor' } },
+  /** So small that it has a waiting list. */
+  soldOut: { eventId: 'cabaret', floor: { areaId: 'floor', ticketType: 'floor' } },
   /** The first voucher has three uses, the second has no limit. A refund gives a use back. */
   vouchers: ['LAST-THREE', 'TENTH'],
   gifts: ['GIFT-1', 'GIFT-2'],
@@ -57,6 +59,7 @@ export async function openHouse(connection: Connection, orders: number): Promise
     { id: eventId, places: standing },
     { id: second.eventId, places: standing },
     { id: calledOff.eventId, places: Math.max(30, Math.floor(orders / 5)) },
+    { id: house.soldOut.eventId, places: 3 },
   ]
   const [lastThree, tenth] = house.vouchers
   const floors = nights.flatMap(({ id, places }) => [
@@ -89,6 +92,7 @@ export async function openHouse(connection: Connection, orders: number): Promise
       event(eventId, 'A Gala'),
       event(second.eventId, 'A Matinee'),
       event(calledOff.eventId, 'A Reading'),
+      event(house.soldOut.eventId, 'A Cabaret'),
       voucher(lastThree, { maxUses: 3, discount: { kind: 'amount', amountMinor: 5_00 } }),
       voucher(tenth, { discount: { kind: 'percentage', basisPoints: 1_000 } }),
       ...house.gifts.map(gift),

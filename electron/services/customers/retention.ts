@@ -79,6 +79,8 @@ export function createRetention(parts: Parts): Retaining {
     const person = await recordOf(connection, username)
     if (!person || !isOrdinary(person.user)) return true
     const all = await dossierOf(connection, person)
+    // Somebody on a waiting list has not stayed away.
+    if (all.others.some(({ key }) => keyspace.wish.parts(key))) return true
     const own = all.records.flatMap(({ user }) => [
       ...(user.createdAt ? [user.createdAt] : []),
       ...Object.values(user.consents ?? {}).flatMap(({ isGiven, at }) => (isGiven ? [at] : [])),

@@ -4,6 +4,7 @@ import { eventRoutes } from './routes'
 import { createEvents } from './service'
 
 export { planCapacity } from './capacity'
+export { readTypes, rewritten } from './edits'
 export { entriesOf, listSetting, withEntries } from './lists/entries'
 export { heldBack, seatedArea } from './seated-area'
 

@@ -39,11 +39,11 @@ export const orderWriter = ({ connection, replica, pdf }: OrderSources): Writer 
       subject: text.subject(names[0] ?? 'receipt', order.number, another === undefined ? only : undefined),
       body: [
         text.attached(names, order.number),
-        ...performances.flatMap(own => performance(own, reader, named)),
+        ...performances.flatMap(own => ticketsInLetter(own, reader, named)),
         ...(hasValidTickets(order) && tickets.length > 0 ? [text.atDoor] : []),
         ...(hasMoved && hasValidTickets(order) ? [text.moved] : []),
         ...(isReserved && order.reservedUntil && depositedMinor(order) === 0
-          ? [text.collect(moment(order.reservedUntil, reader))]
+          ? [text.collect(momentInLetter(order.reservedUntil, reader))]
           : []),
       ],
       async attachments() {
@@ -55,7 +55,12 @@ export const orderWriter = ({ connection, replica, pdf }: OrderSources): Writer 
     }
   })
 
-function performance(lines: TicketLine[], reader: Reader, named: (name: string) => string): LetterBlock[] {
+/** The tickets of one performance. */
+export function ticketsInLetter(
+  lines: TicketLine[],
+  reader: Reader,
+  named: (name: string) => string,
+): LetterBlock[] {
   const [first] = lines
   if (!first) return []
   const { mailText, placeText } = catalogues[reader.language]
@@ -66,9 +71,9 @@ function performance(lines: TicketLine[], reader: Reader, named: (name: string) 
   const seats = lines.length > seatsListed ? [] : [...new Set(lines.map(placeOf))]
   return [
     { heading: named(first.eventName) },
-    [moment(first.eventStart, reader), mailText.letter.tickets(lines.length), ...seats].join('\n'),
+    [momentInLetter(first.eventStart, reader), mailText.letter.tickets(lines.length), ...seats].join('\n'),
   ]
 }
 
-const moment = (instant: string, { language, timeZone }: Reader) =>
+export const momentInLetter = (instant: string, { language, timeZone }: Reader) =>
   catalogues[language].format.date(instant, timeZone, { dateStyle: 'full', timeStyle: 'short' })

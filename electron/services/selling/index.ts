@@ -20,10 +20,13 @@ export { numbersIn } from './journal/journal-memory'
 export { listLost } from './journal/lost-sales'
 export { lostOrder, lostStep, placesNamed } from './journal/missing-sales'
 export { keptFor } from './lost-places'
+export { choose } from './places/choose'
 export { joinShift, posted, takenAt } from './posting'
 export { actionOf, type Making, numbered } from './sales/order-transactions'
 export type { Selling } from './service'
 export type { Approved, Unattended } from './unattended'
+export { dueAt, typesFor } from './waiting/due'
+export { bypassAt, isHere, wishesAt } from './waiting/line'
 
 type Needs = {
   settings: Settings

@@ -26,6 +26,7 @@ import { createSales, type Sales } from './sales'
 import { createOpenPayments } from './sales/open-payments'
 import type { Seller } from './seller'
 import { createOverdue, type Overdue, placesAt } from './time/overdue'
+import { type Offer, reserveOffer } from './waiting/reserve'
 
 export type { Seller } from './seller'
 
@@ -41,6 +42,8 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   onDone(listener: (done: DoneStep) => void): void
   prepare(input: { orderId: string }): void
   overduePlaces: Service<'selling'>['overdue']
+  /** Reserves free places for somebody on a waiting list. No listener of `onDone` hears of it. */
+  reserveOffer(offer: Offer): ReturnType<typeof reserveOffer>
   readonly overdue: Pick<Overdue, 'list' | 'release'>
   readonly till: Feed<Till, Till>
   readonly blocks: Blocks & BlockBasket & UnblockIntoBasket
@@ -151,6 +154,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
     },
     overdue,
     overduePlaces: async ({ eventId }) => ({ places: placesAt(eventId, await overdue.list()) }),
+    reserveOffer: offer => reserveOffer(options, offer),
     ...createRepricing({ ...options, baskets }),
     ...steps,
     ...sales,

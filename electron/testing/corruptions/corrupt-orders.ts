@@ -113,6 +113,16 @@ export const corruptOrders: NamedCorruption[] = [
     }),
   ],
   [
+    'an offer from a waiting list whose reservation does not exist',
+    () => {
+      const wish = { username: 'ada', eventId: 'recital', turn: 1, count: 2, at: '2026-01-01T00:00:00.000Z' }
+      return {
+        plant: [put('wish:ada:recital', keyspace.wish.encode({ ...wish, orderId: 'none' }))],
+        found: ['offer-order wish:ada:recital'],
+      }
+    },
+  ],
+  [
     'an order that a window has left to the counter, and that does not exist',
     () => {
       const left = {

@@ -15,6 +15,7 @@ const taken = {
 
 const samples: { [C in RefusalCode]: RefusalData<C> } = {
   WINDOW_CANNOT: { why: 'no-paper' },
+  WAITING_REFUSED: { reason: 'listed' },
   TOO_MANY_PLACES: { of: 'basket', limit: 10 },
   ASK_AT_COUNTER: { why: 'collected', number: 'T02-000012' },
   NOT_SIGNED_IN: {},

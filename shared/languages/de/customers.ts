@@ -30,6 +30,7 @@ export const customersText: Catalogue['customersText'] = {
   },
   kinds: {
     favourite: 'Favoriten',
+    wish: 'Einträge auf Wartelisten',
     notification: 'Abonnierte Vorstellungen',
     inbox: 'Benachrichtigungen',
     mail: 'Einträge zu E-Mails',

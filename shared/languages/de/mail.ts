@@ -64,7 +64,11 @@ export const mailText: Catalogue['mailText'] = {
     empty: 'Keine E-Mail wartet.',
     more: n => `${counted(n, 'weitere Nachricht', 'weitere Nachrichten')} nicht aufgeführt`,
     order: number => `Auftrag ${number}`,
-    kinds: { news: 'Benachrichtigung', 'organiser-page': 'Seite für Veranstalter' },
+    kinds: {
+      news: 'Benachrichtigung',
+      offer: 'Angebot von der Warteliste',
+      'organiser-page': 'Seite für Veranstalter',
+    },
     read: 'Lesen',
     print: 'Drucken',
     back: 'Zurück',

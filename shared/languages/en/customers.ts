@@ -30,6 +30,7 @@ export const customersText = {
   },
   kinds: {
     favourite: 'Favourites',
+    wish: 'Entries on waiting lists',
     notification: 'Subscriptions to events',
     inbox: 'Notifications',
     mail: 'Records of e-mails',

@@ -69,7 +69,11 @@ export const mailText = {
     empty: 'No e-mail is waiting.',
     more: (n: number) => `${counted(n, 'more message')} not listed`,
     order: (number: string) => `Order ${number}`,
-    kinds: { news: 'Notification', 'organiser-page': 'Sales for an organiser' },
+    kinds: {
+      news: 'Notification',
+      offer: 'Offer from the waiting list',
+      'organiser-page': 'Sales for an organiser',
+    },
     read: 'Read',
     print: 'Print',
     back: 'Back',

@@ -10,6 +10,7 @@ import { judgeOutcomes, orderViolations } from './outcomes'
 import { planViolations } from './plans'
 import { slotViolations } from './slots'
 import { trailOf } from './trail'
+import { WaitingLine } from './waiting'
 import { applied, isKind, type Violation, type World } from './world'
 
 export type { Violation } from './world'
@@ -32,6 +33,7 @@ export function check(history: History): Verdict {
   const effects = noEffects()
   const places = new Places()
   const ends = new Ends()
+  const waiting = new WaitingLine()
   const cancelled = new Cancelled()
   const cash = new Cash()
   const violations: Violation[] = []
@@ -47,6 +49,7 @@ export function check(history: History): Verdict {
       ...planViolations(step, before, after),
       ...codeViolations(step, before, after),
       ...ends.violations(step, after),
+      ...waiting.violations(step, before, after),
       ...cancelled.violations(step, after),
       ...cash.violations(step, before, after),
     )

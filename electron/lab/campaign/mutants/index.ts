@@ -6,6 +6,7 @@ import type { Mutant } from './mutant'
 import { recoveryMutants } from './recovery'
 import { silenceMutants } from './silence'
 import { startMutants } from './start'
+import { waitingMutants } from './waiting'
 import { watchMutants } from './watch'
 
 /** Every mutant, by its name. */
@@ -15,6 +16,7 @@ export const mutants: Readonly<Record<string, Mutant>> = {
   ...watchMutants,
   ...codeAndClockMutants,
   ...cardMutants,
+  ...waitingMutants,
   ...drawerMutants,
   ...startMutants,
   ...recoveryMutants,

@@ -20,7 +20,16 @@ export interface Held {
 export interface Window {
   terminal: Pick<
     TestTerminal,
-    'id' | 'seller' | 'connection' | 'replica' | 'selling' | 'drawers' | 'customers' | 'events' | 'moves'
+    | 'id'
+    | 'seller'
+    | 'connection'
+    | 'replica'
+    | 'selling'
+    | 'drawers'
+    | 'customers'
+    | 'events'
+    | 'moves'
+    | 'waiting'
   >
   /** The terminal's clock, which may be wrong. */
   clock: Pick<Clock, 'now'>

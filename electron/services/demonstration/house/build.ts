@@ -14,6 +14,7 @@ import { seededRandom } from './random'
 import { weekOfShifts } from './shifts'
 import { instantText, programmeAt, type Show } from './shows'
 import { sale } from './trade'
+import { waitingList } from './waiting-list'
 import { lastWeeksTrade } from './week'
 
 const { venue } = demoHouse
@@ -73,6 +74,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
     ...shows.flatMap(showEntries),
     ...(await office.entries()),
     ...wishes(shows, enrolledAt),
+    ...waitingList(customers, new Date(nowMs).toISOString()),
     ...customers.map(own => customerEntry(own, firstCame.get(own.username) ?? enrolledAt, random)),
   ]
 }

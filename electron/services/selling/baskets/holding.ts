@@ -12,10 +12,10 @@ import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
 import { createSpread } from '../places/best'
 import { holdOneOf } from '../places/best-transaction'
-import { choose } from '../places/choose'
 import { readBack, takenPlaces } from '../places/conflicts'
 import { isPictureWhole, withOthersBaskets } from '../places/sold-out'
 import type { Seller } from '../seller'
+import { catchUpForWaiting, chooseAfterWaiting } from '../waiting/guard'
 import { blankBaskets } from './blank-basket'
 import type { HoldLeases } from './hold-lease'
 import type { OpenBasket, OpenBaskets } from './open-basket'
@@ -76,7 +76,7 @@ export function createHolding(options: HoldingOptions): Holding {
     const before = basket.stored.lines
     const instead = before.filter(line => named.some(place => isSamePlace(place, line)))
     const already = before.filter(line => !instead.includes(line))
-    const choice = choose(replica.state, wanted, {
+    const choice = chooseAfterWaiting(options, wanted, {
       nowMs: houseClockMs(replica.state.presences, clock.now()),
       taken: [...already, ...avoid],
       own: instead,
@@ -147,6 +147,7 @@ export function createHolding(options: HoldingOptions): Holding {
 
   const holdInto = async (basket: OpenBasket, wish: Wish) => {
     const avoid: Place[] = []
+    await catchUpForWaiting(options, wish.wanted)
     for (let attempt = 1; !(await tryOrLookAgain(basket, wish, avoid, attempt)); attempt++)
       if (attempt >= conflictTries) throw new Refusal('SEAT_TAKEN', { taken: [] })
   }

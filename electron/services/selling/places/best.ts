@@ -89,10 +89,11 @@ interface AreaPart extends SeatedPart {
   area: Area
 }
 
-function seatedParts(
+/** An event's seated areas, each with a test for the seats that can be given. */
+export function seatedParts(
   state: ReplicaState,
   house: HouseState,
-  want: WantedBest,
+  want: Pick<WantedBest, 'eventId' | 'areaId'>,
   { taken, own = [] }: { taken: readonly Place[]; own?: readonly Place[] },
 ): AreaPart[] {
   const stages = house.event ? stagesOf(state, house.event.value) : []

@@ -54,20 +54,9 @@ export function holdExpired(
   const gone: TakenPlace[] = []
   for (const line of lines) {
     const { eventId, areaId, slot, placeLabel } = line
-    const claims = state.houses.get(eventId)?.areas.get(areaId)?.claims
-    const shown = claims ? stateOf(claims, slot) : slotState.blocked
-    if (shown === slotState.free) stillFree.push({ eventId, areaId, slot })
-    else {
-      const held = claims?.holders.get(slot)
-      gone.push({
-        eventId,
-        areaId,
-        slot,
-        placeLabel,
-        state: shownState[shown],
-        ...(held && { terminalId: held }),
-      })
-    }
+    const taken = takenAsShown(state, { eventId, areaId, slot, placeLabel })
+    if (taken) gone.push(taken)
+    else stillFree.push({ eventId, areaId, slot })
   }
   return new Refusal('HOLD_EXPIRED', { why, stillFree, gone })
 }
@@ -102,6 +91,15 @@ export function requireNotLent(
       }
     })
   if (taken.length > 0) throw new Refusal('SEAT_TAKEN', { taken })
+}
+
+/** How a place is taken according to the replica; undefined if it is free there. */
+export function takenAsShown(state: ReplicaState, place: NeededFree): TakenPlace | undefined {
+  const claims = state.houses.get(place.eventId)?.areas.get(place.areaId)?.claims
+  const shown = claims ? stateOf(claims, place.slot) : slotState.blocked
+  if (shown === slotState.free) return undefined
+  const held = claims?.holders.get(place.slot)
+  return { ...place, state: shownState[shown], ...(held && { terminalId: held }) }
 }
 
 const shownState = { h: 'hold', r: 'reservation', s: 'sale', b: 'block' } as const

@@ -11,10 +11,10 @@ import type { Other } from '../changes/step-plan'
 import { requirePaid, type Tender } from '../changes/tenders'
 import { dealOfSale } from '../journal/deals'
 import { createSpread } from '../places/best'
-import { choose } from '../places/choose'
 import { takenPlaces } from '../places/conflicts'
 import { isPictureWhole, withOthersBaskets } from '../places/sold-out'
 import type { Approved } from '../seller'
+import { catchUpForWaiting, chooseAfterWaiting } from '../waiting/guard'
 import type { OrderMaker } from './make-order'
 import { type Making, sellAtOnceTxn } from './order-transactions'
 import { houseNow, priced, type SalesOptions, saleOf, spend } from './sale'
@@ -36,8 +36,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
     const tryIt = async () => {
       let others: Other[] | undefined
       return orders.make(orderId, () => {
-        const { state } = replica
-        const choice = choose(state, wanted, {
+        const choice = chooseAfterWaiting(options, wanted, {
           nowMs: houseNow(options),
           taken: avoid,
           already: [],
@@ -98,6 +97,7 @@ async function unlessSoldOut(
   wanted: Wanted[],
   tryIt: () => Promise<Order>,
 ): Promise<Order> {
+  await catchUpForWaiting(options, wanted)
   for (let attempt = 1; ; attempt++) {
     try {
       return await tryIt()

@@ -74,7 +74,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each order
   useEffect(() => {
     const begun =
-      askedForm() ?? (['collect', 'deposit'] as const).find(name => hasParts(`${name} ${orderId}`))
+      askedForm('settle', 'collect') ??
+      (['collect', 'deposit'] as const).find(name => hasParts(`${name} ${orderId}`))
     if (begun && !asksPaperFirst()) setOpen(begun)
     takeOverChange(view.order)
     return () => {

@@ -34,6 +34,7 @@ import { nextPerformance } from '../events/next-performance'
 import { searchFieldId } from '../events/search-field'
 import { exchangeNow } from '../exchange'
 import { takeGoodsAway } from '../goods/acts'
+import { openWaitingList } from '../house/waiting-list'
 import { lastPapers, openLastDocument } from '../paper/documents'
 import { leftToPrint, printLeft } from '../paper/left-orders'
 import { mailLastPapers } from '../paper/mailing'
@@ -92,6 +93,7 @@ const acts: Record<CommandName, (given: Command) => void> = {
   noSale: () => toggleQuestion('no-sale'),
   undo: undoing.ask,
   lastOrder: correctLastSale,
+  waiting: openWaitingList,
   printAgain: () => void (unprinted() ? printAgain() : printLeft()),
   document: () => openLastDocument(),
   receipt: () => openLastDocument('receipt'),

@@ -75,6 +75,7 @@ export const keyTable = [
   }),
   row('offer', 'places', ['PageUp', 'PageDown'], ['event'], { shows: ['PageUp', 'PageDown'] }),
   row('next', 'places', ['Alt+N'], ['next']),
+  row('waiting', 'places', ['Ctrl+ArrowRight'], ['event', 'noExchange'], { reach: 'control', inPalette }),
   row('best', 'places', ['Alt+B'], ['selling', 'seats', 'answer'], { inPalette }),
   row('bestBefore', 'places', ['Shift+ArrowLeft'], ['selling', 'seats', 'tickets']),
   row('accessible', 'places', ['Alt+W'], ['selling', 'seats', 'answer'], { inPalette }),

@@ -11,6 +11,7 @@ import type { Bill } from '../../../till/rules/bill'
 import { unmetNotice } from '../../../till/rules/notices'
 import { priceFor, priceKeyCount } from '../../../till/rules/offers'
 import type { PlaceId } from '../../../till/rules/places'
+import { Button } from '../../../ui/button'
 import { Kbd } from '../../../ui/kbd'
 import { toggleOverlay } from '../../../ui/overlay'
 import { counterText, exchangeText, named } from '../../../ui/text'
@@ -20,6 +21,7 @@ import { useChoice } from '../choice'
 import { useDesk } from '../desk'
 import { hasBegun } from '../events/begun'
 import { whatExchangeDoes } from '../exchange/words'
+import { openWaitingList } from '../house/waiting-list'
 import { keyOf } from '../keys/keys'
 import { typedTender } from '../tender/cash'
 import { BegunLine } from './begun-line'
@@ -148,7 +150,15 @@ function FirstStep({ house }: { house: HouseFacts }): ReactNode {
   const first = keys[at]
   const keyName = at < priceKeyCount ? `F${at + 1}` : keyOf('morePrices')
   const event = useEvent(house.event.eventId)
-  if (event && eventStanding(event) === 'sold-out') return counterText.soldOutHint
+  if (event && eventStanding(event) === 'sold-out')
+    return (
+      <>
+        <Button size="small" keys={keyOf('waiting')} onClick={openWaitingList}>
+          {counterText.commands.waiting}
+        </Button>
+        <span className="truncate">{counterText.soldOutHint}</span>
+      </>
+    )
   if (!chosen || !first) return null
   if (chosen.type.sells.by === 'area')
     return <KeyDoes name={keyName} what={counterText.addsOne(named(first.name), named(chosen.type.name))} />

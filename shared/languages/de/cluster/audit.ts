@@ -52,6 +52,7 @@ export const rule: Catalogue['messages']['rule'] = {
   'claim-agrees': 'Eine Belegung hat Status, Ticketart und Preisart der Zeile ihres Inhabers.',
   'lent-place': 'Ein Platz, der aus einer Sperre verkauft wurde, gehört zu einer Veranstaltung, die es gibt.',
   'lost-place': 'Ein Platz für einen fehlenden Verkauf nennt einen, über den noch nicht entschieden ist.',
+  'offer-order': 'Was eine Warteliste angeboten hat, ist ein Auftrag, den es gibt.',
   'email-address':
     'Eine E-Mail-Adresse verweist auf ihren Benutzer; an der Kasse angelegte Kunden mit Adresse haben diesen Verweis.',
   'pin-trail': 'Das Protokoll nennt, wer eine PIN gesetzt hat, und bei einer gesperrten den letzten Versuch.',

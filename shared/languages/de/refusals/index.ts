@@ -14,6 +14,7 @@ import { paperSentences } from './paper'
 import { reportSentences } from './reports'
 import { sellingSentences } from './selling'
 import { accessSentences } from './users'
+import { waitingSentences } from './waiting'
 
 export const refusalText: Sentences<typeof refusals> = {
   ...accessSentences,
@@ -30,4 +31,5 @@ export const refusalText: Sentences<typeof refusals> = {
   ...peopleSentences,
   ...reportSentences,
   ...sellingSentences,
+  ...waitingSentences,
 }

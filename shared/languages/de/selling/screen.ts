@@ -152,6 +152,7 @@ export const counterText: Catalogue['counterText'] = {
     invoice: 'Rechnung',
     undo: 'Letzten Verkauf stornieren',
     lastOrder: 'Bargeld des letzten Verkaufs korrigieren',
+    waiting: 'Auf die Warteliste setzen',
     printAgain: 'Fehlende Ausdrucke drucken',
     document: 'Letzte Tickets als PDF',
     receipt: 'Letzter Beleg als PDF',

@@ -49,6 +49,7 @@ export const rule = {
   'claim-agrees': "A claim has the state, ticket type and price type that its owner's line has.",
   'lent-place': 'A place that was sold from a hold belongs to an event that exists.',
   'lost-place': 'A place that is kept for a lost sale names one that nobody has decided about.',
+  'offer-order': 'What a waiting list has offered is an order that exists.',
   'email-address':
     'An address in small letters names the user who has it; a customer whom a counter made with one has its key.',
   'pin-trail':

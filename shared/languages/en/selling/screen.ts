@@ -165,6 +165,7 @@ export const counterText = {
     invoice: 'Invoice',
     undo: 'Undo the last sale',
     lastOrder: 'Correct the cash of the last sale',
+    waiting: 'Add to the waiting list',
     printAgain: 'Print what did not come out',
     document: 'The last sale’s tickets as PDF',
     receipt: 'The last sale’s receipt as PDF',

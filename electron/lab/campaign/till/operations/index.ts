@@ -11,6 +11,7 @@ import type { Operation } from './operation'
 import { orderOperations } from './orders'
 import { planOperations } from './plans'
 import { saleOperations } from './sales'
+import { waitingOperations } from './waiting'
 
 /** Everything that is done at the windows of a campaign. */
 export const operations: readonly Operation[] = [
@@ -21,6 +22,7 @@ export const operations: readonly Operation[] = [
   ...orderOperations,
   ...afterwardOperations,
   ...customerOperations,
+  ...waitingOperations,
   ...blockOperations,
   ...houseOperations,
   ...planOperations,

@@ -1,0 +1,51 @@
+import { z } from 'zod'
+import { id, nameId } from '#shared/base/ids'
+import { instant } from '#shared/events/event'
+import { callOutcome, wished } from '#shared/waiting/wish'
+import { aggregate } from './aggregate'
+
+/** A customer on a performance's waiting list. */
+export const wish = aggregate(
+  'wish',
+  ['username', 'eventId'],
+  z.looseObject({
+    username: nameId,
+    eventId: id,
+    /** The lowest is served first. */
+    turn: z.number().int().min(1),
+    at: instant,
+    ...wished.shape,
+    phone: z.string().max(40).optional(),
+    /** The start for which the customer has come to the foyer. So a postponement ends it. */
+    hereFor: instant.optional(),
+    /** The reservation that was made as the offer. Its state says what came of it. */
+    orderId: id.optional(),
+    call: callOutcome.optional(),
+  }),
+  {
+    kept: true,
+    person: 'in-key',
+    secrets: [],
+    repeats: ['username', 'eventId'],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.11.0',
+  },
+)
+export type StoredWish = ReturnType<typeof wish.read>
+
+/** A supervisor lets one till sell past a performance's waiting list. */
+export const bypass = aggregate(
+  'bypass',
+  ['eventId'],
+  z.looseObject({ eventId: id, terminalId: id, until: instant }),
+  {
+    kept: true,
+    person: 'nobody',
+    secrets: [],
+    repeats: ['eventId'],
+    training: 'none',
+    comesBack: 'newest',
+    since: '0.11.0',
+  },
+)

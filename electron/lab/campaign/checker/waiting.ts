@@ -1,0 +1,44 @@
+import type { Step } from '../history'
+import { claimOf, isKind, type Violation, type World } from './world'
+
+/**
+ * Checks that each wish gets one offer, in its turn, and that others leave enough places for those who wait. In a
+ * campaign, one event with one area has a list, and each wish is for one place.
+ */
+export class WaitingLine {
+  /** The keys of the wishes without an offer, in the order in which they were written. */
+  readonly #line = new Set<string>()
+
+  violations({ revision, changes }: Step, before: World, after: World): Violation[] {
+    const violations: Violation[] = []
+    const [first = ''] = this.#line
+    const wishes = changes.filter(({ key }) => isKind('wish', key))
+    for (const { key } of wishes) {
+      const [was, is] = [before.get(key)?.value, after.get(key)?.value]
+      if (is?.orderId && is.orderId !== was?.orderId && key !== first)
+        violations.push({
+          rule: 'offer-out-of-turn',
+          counts: was?.orderId ? 'duplicated' : 'lost',
+          revision,
+          about: key,
+        })
+      if (is && !is.orderId) this.#line.add(key)
+      else this.#line.delete(key)
+    }
+    if (!first || wishes.length > 0) return violations
+    const awaited = `claim:${before.get(first)?.value.eventId}:`
+    for (const { key } of changes)
+      if (key.startsWith(awaited) && !before.has(key) && freeBeside(key, after) < this.#line.size)
+        violations.push({ rule: 'past-the-list', counts: 'lost', revision, about: `${key} before ${first}` })
+    return violations
+  }
+}
+
+/** How many places are free in a claim's area. */
+function freeBeside(claim: string, world: World): number {
+  const [, eventId = '', areaId = ''] = claim.split(':')
+  const length = Number(world.get(`area:${eventId}:${areaId}`)?.value.capacity)
+  return Array.from({ length }, (_, slot) => claimOf({ eventId, areaId, slot })).filter(
+    key => !world.has(key),
+  ).length
+}

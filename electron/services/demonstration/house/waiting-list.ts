@@ -1,0 +1,16 @@
+import type { Profile } from '#shared/customers/profile'
+import type { Entry } from '../../../cluster/bulk'
+import { keyspace } from '../../../keyspace'
+
+/** The evening that is sold out. */
+const eventId = 'declan-roche'
+const parties = [2, 4, 1]
+
+export const waitingList = (customers: readonly Profile[], at: string): Entry[] =>
+  customers
+    .filter(({ phone }) => phone)
+    .slice(-parties.length)
+    .map(({ username }, n) => ({
+      key: keyspace.wish.key(username, eventId),
+      value: keyspace.wish.encode({ username, eventId, turn: n + 1, count: parties[n] ?? 1, at }),
+    }))

@@ -1,0 +1,126 @@
+import { type TicketType, whyNotOnSale } from '#shared/events/event'
+import { pricesForGuests } from '#shared/events/outsider-prices'
+import { isForOne } from '#shared/events/price-terms'
+import type { Place } from '#shared/orders/order'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { bestGroups } from '#shared/selling/best-available'
+import type { Wanted } from '#shared/selling/contract'
+import type { Wished } from '#shared/waiting/wish'
+import type { StoredWish } from '../../../keyspace'
+import { freeSlots, type ReplicaState, venueOf } from '../../../replica'
+import { seatedParts } from '../places/best'
+import { lineAt } from './line'
+
+type Ticket = Extract<Wanted, { pick: 'slot' }>
+
+/** Free places that belong to somebody on the waiting list. */
+interface Due {
+  wish: StoredWish
+  tickets: Ticket[]
+}
+
+/** Where the house differs from the replica: `taken` places count as claimed, and `own` ones as free. */
+type Besides = Record<'taken' | 'own', readonly Place[]>
+
+/**
+ * Deals an event's free places out to its waiting list, in order. A wish that does not fit is passed over, and keeps its
+ * turn. Nothing is drawn at random, so all tills that see the same house get the same result.
+ * @param alsoFree claimed places to deal out too
+ */
+export function dueAt(
+  state: ReplicaState,
+  eventId: string,
+  nowMs: number,
+  alsoFree: readonly Place[] = [],
+): Due[] {
+  const due: Due[] = []
+  const taken: Place[] = []
+  /** A long list has few different wishes, and each search goes through the whole house. */
+  const unmet = new Set<string>()
+  for (const wish of lineAt(state, eventId, nowMs)) {
+    const shape = [wish.count, wish.ticketType, wish.hasWheelchair, wish.maySitApart].join()
+    if (unmet.has(shape)) continue
+    const tickets = fitting(state, typesFor(state, wish, nowMs), wish, { taken, own: alsoFree })
+    if (tickets.length > 0) due.push({ wish, tickets })
+    else unmet.add(shape)
+    taken.push(...tickets)
+  }
+  return due
+}
+
+/** An offer is made at the first price that one person may have without a proof. */
+const priceOf = (type: TicketType) => pricesForGuests(type).find(isForOne)
+
+/** The ticket types on sale that could meet a wish, in the counter's order. */
+export function typesFor(
+  state: ReplicaState,
+  wish: Wished & { eventId: string },
+  nowMs: number,
+): TicketType[] {
+  const { event, ticketTypes } = state.houses.get(wish.eventId) ?? {}
+  if (!event || !ticketTypes) return []
+  return [...ticketTypes.values()]
+    .map(({ value }) => value)
+    .filter(
+      type =>
+        (wish.ticketType ?? type.type) === type.type &&
+        wish.count <= (type.limits.perOrder ?? wish.count) &&
+        (type.sells.by === 'zones' || !wish.hasWheelchair) &&
+        priceOf(type) &&
+        !whyNotOnSale(event.value, type, nowMs, venueOf(state)?.timeZone),
+    )
+    .sort((a, b) => a.rank - b.rank || (a.type < b.type ? -1 : 1))
+}
+
+/** All tickets for a wish, or none. */
+function fitting(
+  state: ReplicaState,
+  types: readonly TicketType[],
+  wish: Wished,
+  besides: Besides,
+): Ticket[] {
+  for (const type of types) {
+    const tickets = ofOneType(state, type, wish, besides)
+    if (tickets.length === wish.count) return tickets
+  }
+  if (!wish.maySitApart || wish.hasWheelchair) return []
+  // People who sit apart anyway may sit in different zones.
+  const seated = types.filter(({ sells }) => sells.by === 'zones')
+  const singles: Ticket[] = []
+  while (singles.length < wish.count) {
+    const [next] = fitting(state, seated, { count: 1 }, { ...besides, taken: [...besides.taken, ...singles] })
+    if (!next) return []
+    singles.push(next)
+  }
+  return singles
+}
+
+function ofOneType(state: ReplicaState, type: TicketType, wish: Wished, besides: Besides): Ticket[] {
+  const { eventId, sells, type: ticketType } = type
+  const { count } = wish
+  const house = state.houses.get(eventId)
+  const priceType = priceOf(type)?.priceType
+  if (!house || !priceType) return []
+  const ticket = (areaId: string, slot: number): Ticket => ({
+    pick: 'slot',
+    eventId,
+    areaId,
+    slot,
+    ticketType,
+    priceType,
+  })
+  if (sells.by === 'zones') {
+    const wanted = { count, zones: sells.zones, wheelchairs: wish.hasWheelchair ? 1 : 0, most: 1 }
+    const [group] = bestGroups(seatedParts(state, house, { eventId }, besides), wanted)
+    if (!group || (group.pieces > 1 && !wish.maySitApart)) return []
+    return group.seats.map(({ areaId, seat }) => ticket(areaId, seat.slot))
+  }
+  const { area, claims } = house.areas.get(sells.areaId) ?? {}
+  if (!area || !claims) return []
+  const own = besides.own.filter(place => place.eventId === eventId && place.areaId === sells.areaId)
+  return [...new Set([...freeSlots(claims, area.value.capacity), ...own.map(({ slot }) => slot)])]
+    .slice(0, count + besides.taken.length)
+    .map(slot => ticket(sells.areaId, slot))
+    .filter(one => !besides.taken.some(place => isSamePlace(place, one)))
+    .slice(0, count)
+}

@@ -1,0 +1,51 @@
+import { Refusal, type TakenPlace } from '#shared/contract/refusals'
+import { isSamePlace } from '#shared/orders/order-rules'
+import type { Wanted } from '#shared/selling/contract'
+import { keyspace } from '../../../keyspace'
+import { keptOf } from '../../../replica'
+import type { Uses } from '../../../terminal/uses'
+import { type Choice, choose } from '../places/choose'
+import { takenAsShown } from '../places/conflicts'
+import { isPictureWhole } from '../places/sold-out'
+import { dueAt } from './due'
+import { bypassAt, lineAt } from './line'
+
+/**
+ * As `choose`, but leaves out the places that are due to a waiting list. The replica knows every wish, or else the
+ * transaction fails: entering one rewrites the ticket types, which each hold and sale compares.
+ */
+export function chooseAfterWaiting(
+  { replica: { state }, terminalId }: Uses<'replica' | 'terminalId'>,
+  wanted: readonly Wanted[],
+  options: Parameters<typeof choose>[2],
+): Choice {
+  const { nowMs, own = [] } = options
+  const guarded = [...new Set(wanted.map(({ eventId }) => eventId))].filter(
+    eventId =>
+      lineAt(state, eventId, nowMs).length > 0 && bypassAt(state, eventId, nowMs)?.terminalId !== terminalId,
+  )
+  if (guarded.length === 0) return choose(state, wanted, options)
+  const due = guarded.flatMap(eventId => dueAt(state, eventId, nowMs)).flatMap(({ tickets }) => tickets)
+  const choice = choose(state, wanted, { ...options, taken: [...options.taken, ...due] })
+  const taken = choice.lines
+    .flatMap(choice.needs)
+    .filter(place => guarded.includes(place.eventId) && !own.some(one => isSamePlace(one, place)))
+    .flatMap(({ eventId, areaId, slot, placeLabel, ends }): TakenPlace | TakenPlace[] => {
+      const place = { eventId, areaId, slot, placeLabel, ...(ends && { ends }) }
+      if (due.some(one => isSamePlace(one, place))) return { ...place, state: 'reservation' }
+      // It may have come back this instant. The transaction would then take it before the list has seen it.
+      return takenAsShown(state, place) ?? []
+    })
+  if (taken.length > 0) throw new Refusal('SEAT_TAKEN', { taken })
+  return choice
+}
+
+/** Where people wait, the guard judges by the replica. This lets it first hear of places that have just come back. */
+export async function catchUpForWaiting(
+  parts: Uses<'connection' | 'replica' | 'clock'>,
+  wanted: readonly Wanted[],
+): Promise<void> {
+  const wishes = [...keptOf(parts.replica.state, keyspace.wish).values()]
+  const awaited = wanted.filter(want => wishes.some(wish => wish.eventId === want.eventId && !wish.orderId))
+  if (awaited.length > 0) await isPictureWhole(parts, awaited)
+}

@@ -1,0 +1,45 @@
+import { houseCharges } from '../../../replica'
+import { instantOf } from '../../../terminal/clock'
+import type { TerminalParts } from '../../../terminal/uses'
+import type { Choice } from '../places/choose'
+import type { PostingOptions } from '../posting'
+import { type Sale, sellAtOnceTxn } from '../sales/order-transactions'
+
+export interface Offer extends Pick<Sale, 'orderId' | 'buyer' | 'language' | 'others'> {
+  choice: Choice
+  until: string
+  customerPhone: string | undefined
+}
+
+/**
+ * Reserves free places in the till's own name, in one try. It needs neither journal nor tombstone: nobody is told that
+ * it has failed, and `others` has the wish, so of all tries and their late copies only one succeeds.
+ * @returns the revision of the reservation; undefined if something that it compares has changed
+ */
+export function reserveOffer(
+  options: TerminalParts & PostingOptions,
+  { choice, until, customerPhone, ...offer }: Offer,
+): Promise<number | undefined> {
+  const { book, connection, replica, terminalId, clock } = options
+  return book.inTurn(async () => {
+    const at = instantOf(clock)
+    const sale: Omit<Sale, 'lines'> = {
+      ...offer,
+      terminalId,
+      seller: terminalId,
+      sellerName: terminalId,
+      startedAt: at,
+      at,
+      currency: choice.currency,
+      making: { status: 'reserved', until, customerPhone },
+      discounts: [],
+      charges: houseCharges(replica.state),
+    }
+    const step = sellAtOnceTxn(options, await book.latest(), sale, choice)
+    book.forget()
+    const result = await connection.txn(step.txn)
+    const made = step.made(result)
+    if (made) book.written(made.ledger, result.revision)
+    return made && result.revision
+  })
+}

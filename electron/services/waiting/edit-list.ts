@@ -1,0 +1,66 @@
+import type { Action } from '#shared/contract/actions'
+import { Refusal } from '#shared/contract/refusals'
+import type { Event } from '#shared/events/event'
+import type { Compare, Op } from '../../cluster/model'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { keyspace, type StoredWish } from '../../keyspace'
+import type { Actor } from '../../terminal/book'
+import { editTries, found } from '../../terminal/edit-record'
+import { readTypes, rewritten } from '../events'
+import type { Parts } from './parts'
+
+interface ListStep {
+  eventId: string
+  operationId?: string
+}
+
+/**
+ * Changes an event's list, once. The transaction compares and rewrites the ticket types. So edits follow each other, and
+ * no hold, sale or offer succeeds that was planned without this one.
+ * @param plan is called again when another till was faster. The replica then has all earlier edits.
+ */
+export async function editList(
+  { connection, replica, book }: Parts,
+  by: Actor,
+  { eventId, operationId }: ListStep,
+  plan: (event: Event) => Promise<Action & { compare?: Compare[]; success: Op[] }>,
+): Promise<void> {
+  for (let tries = 1; ; tries++) {
+    const types = await readTypes(connection, eventId)
+    await replica.reached(Math.max(0, ...types.kvs.map(kv => kv.modRevision)))
+    if (operationId && (await book.wasAdministered(operationId))) return
+    const event = found(replica.state.houses.get(eventId)?.event?.value, 'event', eventId)
+    const { compare = [], success, ...action } = await plan(event)
+    const { succeeded, revision } = await book.administer({
+      operationId,
+      compare: [...types.unchanged, ...compare],
+      success: [...success, ...rewritten(types)],
+      entry: { actor: by.username, subject: keyspace.event.key(eventId), ...action },
+    })
+    if (succeeded) return replica.reached(revision)
+    if (tries === editTries) throw new Refusal('EDITED_MEANWHILE', { what: event.name })
+  }
+}
+
+export type WishStep = ListStep & { username: string }
+
+/** `editList` for one customer's wish. A change without a `wish` removes it. */
+export const editWish = (
+  parts: Parts,
+  by: Actor,
+  step: WishStep,
+  change: (
+    now: StoredWish | undefined,
+    event: Event,
+  ) => Promise<Action & { wish?: StoredWish; compare?: Compare[] }>,
+) =>
+  editList(parts, by, step, async event => {
+    const key = keyspace.wish.key(step.username, step.eventId)
+    const kv = await parts.connection.get(key)
+    const { wish, compare = [], ...action } = await change(kv && keyspace.wish.edit(kv), event)
+    return {
+      ...action,
+      compare: [unchanged(key, kv?.modRevision ?? 0), ...compare],
+      success: [wish ? put(key, keyspace.wish.encode(wish)) : remove(key)],
+    }
+  })

@@ -1,0 +1,58 @@
+import { keyspace } from '../../keyspace'
+import { keptOf } from '../../replica'
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import type { Mail } from '../mail'
+import type { DoneStep } from '../selling'
+import { onceSwitchedOn } from '../settings'
+import { offerWriter } from './letter'
+import { keepOffering } from './offers'
+import type { Parts } from './parts'
+import { createWaiting, type Waiting } from './service'
+import { following, readFigures, readList } from './views'
+
+export const waitingCapability = capability({
+  alsoIn: ['training'],
+  start(terminal: Terminal & Pick<Parts, 'selling' | 'customers' | 'settings'>) {
+    const waiting = createWaiting(terminal)
+    terminal.selling.onDone(done => endBypassAfter(terminal, waiting, done))
+    return { waiting, offering: keepOffering(terminal) }
+  },
+  duties: ({ offering }) => [offering],
+  routes: (terminal): Routes<'waiting'> => ({
+    waiting: {
+      ...terminal.waiting,
+      // A till of 0.10.0 would sell past the list.
+      enter: onceSwitchedOn(terminal.settings, terminal.waiting.enter),
+      figures: (_, signal) => following(terminal, () => readFigures(terminal), signal),
+      list: ({ eventId }, signal) => following(terminal, () => readList(terminal, eventId), signal),
+    },
+  }),
+})
+
+/** A training has waiting lists, but sends no e-mail. */
+export const offerMailCapability = capability({
+  start(terminal: Terminal & { mail: Mail }) {
+    terminal.mail.addWriter(offerWriter(terminal))
+    return {}
+  },
+})
+
+/** A supervisor's yes is for one sale. */
+function endBypassAfter(
+  { replica, terminalId, log }: Parts,
+  waiting: Waiting,
+  { order, operationId }: DoneStep,
+) {
+  if (operationId !== undefined) return
+  for (const { eventId, terminalId: allowed } of keptOf(replica.state, keyspace.bypass).values())
+    if (allowed === terminalId && order.lines.some(line => line.eventId === eventId))
+      waiting
+        .endBypass({ username: order.seller }, { eventId })
+        .catch((err: unknown) =>
+          log.info(
+            { 'event.action': 'bypass-not-ended', err },
+            'could not end selling past a waiting list; its time will',
+          ),
+        )
+}

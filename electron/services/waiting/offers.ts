@@ -1,0 +1,130 @@
+import { isDeepStrictEqual } from 'node:util'
+import { newId } from '#shared/base/ids'
+import { isListed } from '#shared/events/event'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { doorsMs, offerEnd } from '#shared/waiting/times'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { claimKey, keyspace } from '../../keyspace'
+import { keptOf, settingOf } from '../../replica'
+import { instantOf } from '../../terminal/clock'
+import { type Duty, duty } from '../../terminal/duty'
+import { slowestClockMs } from '../../terminal/house-clock'
+import { bypassAt, choose, dueAt, isHere, wishesAt } from '../selling'
+import { offerMail, offerMailId } from './letter'
+import { houseNow, listedEvents, offerMinutesOf, type Parts } from './parts'
+
+/** Makes the offers that are due, and ends what is over. Every till does so, and the transactions let one succeed. */
+export function keepOffering(parts: Parts): Duty {
+  const { replica } = parts
+  const offering = duty(parts, {
+    name: 'waiting-list',
+    does: 'serve a waiting list',
+    everyMs: { least: 2_000, most: 4_000 },
+    async work(signal) {
+      await forgetEnded(parts)
+      const failures: unknown[] = []
+      for (const eventId of listedEvents(replica.state))
+        await serve(parts, eventId, signal).catch((error: unknown) => failures.push(error))
+      if (failures.length > 0) throw failures[0]
+    },
+    onClose: replica.onChange(({ events }) => {
+      if (events.size > 0 && listedEvents(replica.state).some(eventId => events.has(eventId)))
+        // Tills that all looked at once would all try the same offer.
+        offering.soon(20 + Math.random() * 200)
+    }),
+  })
+  return offering
+}
+
+async function serve(parts: Parts, eventId: string, signal: AbortSignal): Promise<void> {
+  let hasOffered = true
+  while (hasOffered && !signal.aborted) hasOffered = await offerNext(parts, eventId)
+  await releaseOverdue(parts, eventId)
+}
+
+/** Reserves places for the first in line whose wish fits. @returns whether it did */
+async function offerNext(parts: Parts, eventId: string): Promise<boolean> {
+  const { connection, replica, customers, selling, clock, terminalId } = parts
+  const { state } = replica
+  const nowMs = houseNow(parts)
+  const event = state.houses.get(eventId)?.event?.value
+  const [due] = bypassAt(state, eventId, nowMs) ? [] : dueAt(state, eventId, nowMs)
+  if (!event || !due) return false
+  const { wish, tickets } = due
+  // Before anything is awaited: the revisions of the ticket types vouch for the list as it was just read.
+  const choice = choose(state, tickets, { nowMs, taken: [], already: [], random: Math.random })
+  const kv = await connection.get(keyspace.wish.key(wish.username, eventId))
+  if (!kv || !isDeepStrictEqual(keyspace.wish.edit(kv), wish)) return false
+
+  const customer = (await customers.named([wish.username])).get(wish.username)
+  const { username = wish.username, language, email } = customer ?? {}
+  const orderId = newId()
+  const until = offerEnd(event, { nowMs, minutes: offerMinutesOf(state), isHere: isHere(wish, event) })
+  const ops = [put(kv.key, keyspace.wish.encode({ ...wish, orderId }))]
+  if (email && settingOf(state, 'mail') && nowMs < doorsMs(event))
+    ops.push(
+      offerMail.queue({
+        mailId: offerMailId,
+        to: { username },
+        data: { orderId },
+        at: instantOf(clock),
+        notAfter: until,
+        orderId,
+        terminalId,
+      }),
+    )
+  const others = [{ key: kv.key, modRevision: kv.modRevision, ops }]
+  const revision = await selling.reserveOffer({
+    orderId,
+    choice,
+    until,
+    buyer: username,
+    language,
+    customerPhone: wish.phone,
+    others,
+  })
+  if (revision !== undefined) await replica.reached(revision)
+  return revision !== undefined
+}
+
+/** An offer ends on time. Any other overdue reservation stays until a wish needs its places, as it does for a sale. */
+async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
+  const { replica, selling, terminalId } = parts
+  const overdue = (await selling.overdue.list()).filter(({ lines }) =>
+    lines.some(line => line.eventId === eventId),
+  )
+  if (overdue.length === 0) return
+  const { state } = replica
+  const nowMs = houseNow(parts)
+  const offers = new Set(wishesAt(state, eventId).map(({ orderId }) => orderId))
+  const lapsed = overdue.filter(({ orderId }) => offers.has(orderId))
+  // A house seat would go back on hold.
+  const places = overdue.flatMap(({ lines }) => lines).filter(line => !state.lent.has(claimKey(line)))
+  // Places that are free, or about to be, are dealt out first.
+  const [next] =
+    lapsed.length > 0 || dueAt(state, eventId, nowMs).length > 0 ? [] : dueAt(state, eventId, nowMs, places)
+  const needed = overdue.filter(({ lines }) =>
+    lines.some(line => next?.tickets.some(one => isSamePlace(one, line))),
+  )
+  for (const order of [...lapsed, ...needed])
+    await selling.overdue.release({ username: terminalId, name: terminalId }, order)
+}
+
+/** Removes the lists of performances that are over, cancelled or deleted, and each bypass whose time is up. */
+async function forgetEnded({ connection, replica: { state }, clock }: Parts): Promise<void> {
+  const nowMs = slowestClockMs(state.presences, clock.now())
+  const isOver = (eventId: string) => {
+    const event = state.houses.get(eventId)?.event?.value
+    return event ? event.status === 'cancelled' || !isListed(event, nowMs) : !state.houses.has(eventId)
+  }
+  for (const [key, { eventId }] of [...keptOf(state, keyspace.wish)]) {
+    if (!isOver(eventId)) continue
+    const asShown = unchanged(keyspace.event.key(eventId), state.houses.get(eventId)?.event?.modRevision ?? 0)
+    await connection.txn({ compare: [asShown], success: [remove(key)] })
+  }
+  for (const [key, { until }] of [...keptOf(state, keyspace.bypass)]) {
+    const kv = Date.parse(until) <= nowMs ? await connection.get(key) : undefined
+    if (kv && keyspace.bypass.read(kv).until === until)
+      await connection.txn({ compare: [unchanged(key, kv.modRevision)], success: [remove(key)] })
+  }
+}

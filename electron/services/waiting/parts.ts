@@ -1,0 +1,28 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { WaitingReason } from '#shared/waiting/refusals'
+import { usualOfferMinutes } from '#shared/waiting/times'
+import { keyspace } from '../../keyspace'
+import { keptOf, type ReplicaState, settingOf } from '../../replica'
+import { houseClockMs } from '../../terminal/house-clock'
+import type { TerminalParts } from '../../terminal/uses'
+import type { Customers } from '../customers'
+import type { Selling } from '../selling'
+import type { Settings } from '../settings'
+
+export interface Parts extends TerminalParts {
+  selling: Selling
+  customers: Customers
+  settings: Settings
+}
+
+export const houseNow = ({ replica, clock }: Parts) => houseClockMs(replica.state.presences, clock.now())
+
+export const offerMinutesOf = (state: ReplicaState): number =>
+  settingOf(state, 'waiting')?.offerMinutes ?? usualOfferMinutes
+
+/** The ids of the events that have a list. */
+export const listedEvents = (state: ReplicaState): string[] => [
+  ...new Set([...keptOf(state, keyspace.wish).values()].map(({ eventId }) => eventId)),
+]
+
+export const refused = (reason: WaitingReason) => new Refusal('WAITING_REFUSED', { reason })

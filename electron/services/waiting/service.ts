@@ -1,0 +1,147 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import type { Event } from '#shared/events/event'
+import { stateOf } from '#shared/orders/order-states'
+import { acceptedEndMs, bypassEnd } from '#shared/waiting/times'
+import { put, remove, unchanged } from '../../cluster/txn'
+import { keyspace, type StoredWish } from '../../keyspace'
+import { instantOf } from '../../terminal/clock'
+import { editRecord, found } from '../../terminal/edit-record'
+import { readOrders } from '../orders'
+import { type Approved, typesFor, wishesAt } from '../selling'
+import { editList, editWish, type WishStep } from './edit-list'
+import { houseNow, type Parts, refused } from './parts'
+
+type Staff = Pick<Approved, 'username' | 'name'>
+
+/** What the staff do with a list. */
+export interface Waiting
+  extends Service<'waiting', 'enter' | 'setHere' | 'remove' | 'endBypass' | 'setOfferTime'>,
+    Service<'waiting', 'noteCall' | 'passOn', Staff>,
+    Service<'waiting', 'bypass', Approved> {}
+
+const waitingAgain = { orderId: undefined, call: undefined }
+
+export function createWaiting(parts: Parts): Waiting {
+  const { connection, replica, selling, terminalId, clock } = parts
+
+  const offerOf = async (wish: StoredWish | undefined) =>
+    wish?.orderId ? (await readOrders(connection, [wish.orderId]))[0]?.order : undefined
+
+  async function hasOpenOffer(wish: StoredWish): Promise<boolean> {
+    const order = await offerOf(wish)
+    return order !== undefined && stateOf(order).owes
+  }
+
+  async function offerTo({ username, eventId }: WishStep) {
+    const kv = await connection.get(keyspace.wish.key(username, eventId))
+    return offerOf(kv && keyspace.wish.read(kv))
+  }
+
+  async function release(by: Staff, step: WishStep): Promise<void> {
+    const order = await offerTo(step)
+    if (!order || order.status === 'released') return
+    if (order.status !== 'reserved') throw refused('changed')
+    const { orderId } = order
+    const letGo = { orderId, operationId: `offer-ended.${orderId}`, why: 'let-go' } as const
+    await selling.releaseReservation({ ...by, approvedBy: undefined }, letGo)
+  }
+
+  const change = (
+    by: Pick<Staff, 'username'>,
+    step: WishStep,
+    fields: (wish: StoredWish, event: Event) => Promise<Partial<StoredWish>>,
+  ) =>
+    editWish(parts, by, step, async (wish, event) => {
+      if (!wish) throw refused('changed')
+      return {
+        wish: { ...wish, ...(await fields(wish, event)) },
+        action: 'wish-changed',
+        detail: { turn: wish.turn },
+      }
+    })
+
+  const againIfLapsed = async (wish: StoredWish) =>
+    (await offerOf(wish))?.status === 'released' ? waitingAgain : {}
+
+  const enter: Waiting['enter'] = (by, step) =>
+    editWish(parts, by, step, async (before, event) => {
+      const { operationId: _, isHere, ...wish } = step
+      if (before && (!before.orderId || (await hasOpenOffer(before)))) throw refused('listed')
+      if (typesFor(replica.state, wish, houseNow(parts)).length === 0) throw refused('no-ticket')
+      const kv = found(await connection.get(keyspace.user.key(wish.username)), 'customer', wish.username)
+      const { erasedAt, phone, email } = keyspace.user.read(kv)
+      if (erasedAt) throw new Refusal('NOT_FOUND', { what: 'customer', id: wish.username })
+      if (!(isHere || wish.phone || phone || email)) throw refused('unreachable')
+      const turn = (wishesAt(replica.state, wish.eventId).at(-1)?.turn ?? 0) + 1
+      return {
+        wish: { ...wish, turn, at: instantOf(clock), ...(isHere && { hereFor: event.start }) },
+        compare: [unchanged(kv.key, kv.modRevision)],
+        action: 'wish-entered',
+        detail: { turn, count: wish.count },
+      }
+    })
+
+  return {
+    enter,
+
+    setHere: (by, step) =>
+      change(by, step, async (wish, { start }) =>
+        step.isHere ? { hereFor: start, ...(await againIfLapsed(wish)) } : { hereFor: undefined },
+      ),
+
+    async noteCall(by, step) {
+      const order = await offerTo(step)
+      const event = replica.state.houses.get(step.eventId)?.event?.value
+      if (!event || order?.status !== 'reserved') throw refused('changed')
+      const { orderId, reservedUntil = '' } = order
+      const endMs = acceptedEndMs(event)
+      if (step.outcome === 'coming' && endMs > Date.parse(reservedUntil))
+        await selling.extendReservation(
+          { ...by, approvedBy: undefined },
+          { orderId, operationId: step.operationId, until: new Date(endMs).toISOString() },
+        )
+      await change(by, step, async wish => (wish.orderId === orderId ? { call: step.outcome } : {}))
+    },
+
+    passOn: release,
+
+    remove: (by, step) =>
+      editWish(parts, by, step, async wish => {
+        if (!wish || (await hasOpenOffer(wish))) throw refused('changed')
+        return { action: 'wish-removed', detail: { turn: wish.turn } }
+      }),
+
+    async bypass(by, { eventId, operationId, takeFrom: username }) {
+      const { approvedBy } = by
+      if (approvedBy === undefined) throw new Refusal('APPROVAL_NEEDED', {})
+      if (username && (await offerTo({ eventId, username }))?.payments.length) throw refused('changed')
+      const text = keyspace.bypass.encode({ eventId, terminalId, until: bypassEnd(houseNow(parts)) })
+      await editList(parts, by, { eventId, operationId }, async () => ({
+        success: [put(keyspace.bypass.key(eventId), text)],
+        action: 'list-bypassed',
+        detail: { approvedBy },
+      }))
+      if (username === undefined) return
+      await release(by, { eventId, username })
+      await change(by, { eventId, username }, againIfLapsed)
+    },
+
+    endBypass: (by, { eventId }) =>
+      editList(parts, by, { eventId }, async () => ({
+        success: [remove(keyspace.bypass.key(eventId))],
+        action: 'bypass-ended',
+        detail: {},
+      })),
+
+    async setOfferTime(by, { minutes }) {
+      const kind = keyspace.config.waiting
+      await editRecord(parts, { kind, key: kind.key(), by, what: kind.key() }, now => ({
+        value: { ...now, offerMinutes: minutes },
+        action: 'offer-time-set',
+        detail: { minutes },
+        onWritten: revision => replica.reached(revision),
+      }))
+    },
+  }
+}

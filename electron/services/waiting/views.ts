@@ -1,0 +1,106 @@
+import type { Order } from '#shared/orders/order'
+import { stateOf } from '#shared/orders/order-states'
+import type { ListFigures, Standing, WaitingList, WishRow } from '#shared/waiting/contract'
+import { doorsMs } from '#shared/waiting/times'
+import { wished } from '#shared/waiting/wish'
+import { readKeys } from '../../cluster/read-keys'
+import { keyspace, type StoredWish } from '../../keyspace'
+import { keptOf, type Touched, toldState } from '../../replica'
+import { found } from '../../terminal/edit-record'
+import { statesOf } from '../../terminal/states'
+import { orderIn, orderKey } from '../orders'
+import { bypassAt, isHere, typesFor, wishesAt } from '../selling'
+import { offerMailId } from './letter'
+import { houseNow, listedEvents, offerMinutesOf, type Parts } from './parts'
+
+function standingOf({ orderId, call }: StoredWish, order: Order | undefined, isMailed: boolean): Standing {
+  if (!orderId) return 'waiting'
+  if (!order || order.status === 'released') return 'lapsed'
+  if (!stateOf(order).owes) return 'bought'
+  return order.payments.length > 0 ? 'coming' : (call ?? (isMailed ? 'mailed' : 'to-call'))
+}
+
+/** An event's wishes, each with what has come of it, and with its reservation while that is open. */
+async function standingsAt({ connection, replica }: Parts, eventId: string) {
+  const wishes = wishesAt(replica.state, eventId)
+  const keysOf = ({ orderId }: StoredWish) =>
+    orderId ? [orderKey(orderId), keyspace.mail.key(orderId, offerMailId)] : []
+  const kvs = await readKeys(connection, wishes.flatMap(keysOf))
+  return wishes.map(wish => {
+    const [orderKv, mailKv] = keysOf(wish).map(key => kvs.get(key))
+    const order = orderIn(orderKv)
+    const mail = mailKv && keyspace.mail.decode(mailKv.value)
+    const standing = standingOf(wish, order, mail?.ok === true && mail.value.state === 'sent')
+    return { wish, standing, open: order && stateOf(order).owes ? order : undefined }
+  })
+}
+
+/** @throws Refusal `NOT_FOUND` */
+export async function readList(parts: Parts, eventId: string): Promise<WaitingList> {
+  const { state } = parts.replica
+  const event = found(state.houses.get(eventId)?.event?.value, 'event', eventId)
+  const standings = await standingsAt(parts, eventId)
+  const people = await parts.customers.named(standings.map(({ wish }) => wish.username))
+  const wishes = standings.map(({ wish, standing, open }): WishRow => {
+    const { username, orderId } = wish
+    const { name = '', phone, email } = people.get(username) ?? {}
+    const offer = open && {
+      until: open.reservedUntil,
+      places: open.lines.map(({ areaName, placeLabel }) => ({ areaName, placeLabel })),
+      totalMinor: open.totalMinor,
+    }
+    const person = { username, name, phone: wish.phone ?? phone, email, isHere: isHere(wish, event) }
+    return { ...wished.parse(wish), ...person, standing, orderId, offer }
+  })
+  const types = typesFor(state, { eventId, count: 1 }, houseNow(parts))
+  return {
+    wishes,
+    doorsAt: new Date(doorsMs(event)).toISOString(),
+    offerMinutes: offerMinutesOf(state),
+    ticketTypes: types.map(({ type, name, sells }) => ({ type, name, isSeated: sells.by === 'zones' })),
+    bypass: bypassAt(state, eventId, houseNow(parts)),
+  }
+}
+
+export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] }> {
+  const { state } = parts.replica
+  const lists = listedEvents(state).map(async eventId => {
+    const all = await standingsAt(parts, eventId)
+    const waiting = all.filter(({ standing }) => standing === 'waiting')
+    return {
+      eventId,
+      waiting: waiting.length,
+      places: waiting.reduce((sum, { wish }) => sum + wish.count, 0),
+      offered: all.filter(({ open }) => open).length,
+      toCall: all.filter(({ standing }) => standing === 'to-call').length,
+      bypass: bypassAt(state, eventId, houseNow(parts)),
+    }
+  })
+  return { lists: await Promise.all(lists) }
+}
+
+const shownKinds = [keyspace.wish, keyspace.bypass, keyspace.user, keyspace.config.waiting].map(
+  ({ name }) => name,
+)
+
+/** Yields a view now, and after each change that may concern a list. */
+export async function* following<View>(
+  { replica }: Parts,
+  read: () => Promise<View>,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<View, void, void> {
+  const concerns = ({ anew, kinds, edited, orders, mail }: Touched) =>
+    anew ||
+    edited.size > 0 ||
+    shownKinds.some(name => kinds.has(name)) ||
+    [...keptOf(replica.state, keyspace.wish).values()].some(
+      ({ orderId }) => orderId && (orders.has(orderKey(orderId)) || mail.has(orderId)),
+    )
+  const changes = toldState(0)
+  const stop = replica.onChange(touched => concerns(touched) && changes.set(changes.state() + 1))
+  try {
+    for await (const _ of statesOf(changes, signal)) yield await read()
+  } finally {
+    stop()
+  }
+}

@@ -1,0 +1,299 @@
+import { beforeEach, expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import type { Input } from '#shared/contract/service'
+import type { Wanted } from '#shared/selling/contract'
+import type { Connection, Txn } from '../../cluster/model'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { systemClock } from '../../terminal/clock'
+import { buyingAt, holdSeats, newCustomerAt, sellSeats, sellStanding } from '../../testing/buying'
+import { changeTicketType, smallHouse } from '../../testing/house'
+import { houseForEachTest } from '../../testing/house-for-each-test'
+import { codeOf, refusedWith } from '../../testing/refused'
+import { newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
+import { mailWrites } from '../mail/outbox'
+import { offerWriter } from './letter'
+import { keepOffering } from './offers'
+import { readFigures, readList } from './views'
+
+const { eventId } = smallHouse
+const minuteMs = 60_000
+const patient = { timeout: 20_000 }
+const house = houseForEachTest({ floor: 30 })
+let nowMs: number
+let startMs: number
+let till: TestTerminal
+let hallOrderId: string
+let floorOrderId: string
+/** Runs once, before the next transaction of `till` that writes a claim. */
+let meanwhile: (() => Promise<unknown>) | undefined
+
+const clock = { ...systemClock, now: () => nowMs }
+const inMinutes = (minutes: number, from = nowMs) => new Date(from + minutes * minuteMs).toISOString()
+
+function interrupted(connection: Connection): Connection {
+  const txn = async (sent: Txn) => {
+    const work = JSON.stringify(sent.success).includes('"claim:') && meanwhile
+    if (work) {
+      meanwhile = undefined
+      await work()
+    }
+    return connection.txn(sent)
+  }
+  return Object.create(connection, { txn: { value: txn } })
+}
+
+/** A till that makes offers only when a test says so. */
+async function start(id: string, options?: Parameters<typeof house.start>[1]) {
+  const started = await house.start(id, { clock, ...options })
+  await started.offering.close()
+  return started
+}
+
+beforeEach(async () => {
+  nowMs = Date.now()
+  meanwhile = undefined
+  till = await start('T01', { connection: (...given) => interrupted(house.cluster.connection(...given)) })
+  startMs = Date.parse(till.replica.state.houses.get(eventId)?.event?.value.start ?? '')
+  hallOrderId = (await sellSeats(till, ...Array(20).keys())).orderId
+  floorOrderId = (await sellStanding(till, 30)).order.orderId
+})
+
+const stepOn = (username: string) => ({ eventId, username, operationId: newId() })
+
+async function enter(name: string, wish: Partial<Input<'waiting', 'enter'>> = {}, at = till) {
+  const username = wish.username ?? (await newCustomerAt(at, { name, phone: '020 912 0000' }))
+  await at.waiting.enter(at.seller, { ...stepOn(username), count: 1, ...wish })
+  return username
+}
+
+const refund = (areaId: 'hall' | 'floor', slots: number[], at = till) =>
+  at.selling.refund(at.seller, {
+    orderId: areaId === 'hall' ? hallOrderId : floorOrderId,
+    operationId: newId(),
+    places: slots.map(slot => ({ eventId, areaId, slot })),
+    amountMinor: slots.length * smallHouse[areaId].adultMinor,
+  })
+
+const walkIn = (wanted: Wanted[], at = till) => codeOf(at.selling.hold(at.seller, { ...newSale(), wanted }))
+
+async function rows() {
+  await till.caughtUp()
+  return (await readList(till, eventId)).wishes
+}
+
+/** Lets a till release and then offer. @returns how everybody stands */
+async function served(at = till) {
+  const offering = keepOffering(at)
+  for (let looks = 0; looks < 2; looks++) await at.caughtUp().then(offering.look)
+  await offering.close()
+  return (await rows()).map(({ name, standing }) => `${name} ${standing}`)
+}
+
+it('gives thirty returns to thirty people in their order, and none to a walk-in, while three tills offer', async () => {
+  for (let n = 0; n < 31; n++) await enter(`Guest ${n}`)
+  await Promise.all(['T02', 'T03', 'T04'].map(id => house.start(id, { clock })))
+  for (let slot = 0; slot < 30; slot++) {
+    await refund('floor', [slot])
+    expect(await (slot % 2 ? walkIn(standing(1)) : codeOf(sellStanding(till, 1)))).toBe('SOLD_OUT')
+  }
+  await expect
+    .poll(() => readFigures(till), patient)
+    .toMatchObject({ lists: [{ waiting: 1, offered: 30, toCall: 30 }] })
+  const offered = (await house.all('wish:'))
+    .sort((a, b) => a.modRevision - b.modRevision)
+    .map(keyspace.wish.read)
+  expect(offered.map(({ turn }) => turn)).toEqual([31, ...Array.from({ length: 30 }, (_, n) => n + 1)])
+  expect(await house.all('order:')).toHaveLength(32)
+})
+
+it('sells what fits no wish, and lets a party that was passed over keep its turn', async () => {
+  await enter('Pair', { count: 2, ticketType: 'hall' })
+  await enter('Wheelchair', { hasWheelchair: true })
+  await refund('hall', [0, 5, 9])
+  await refund('floor', [0, 1])
+  expect(await served()).toEqual(['Pair waiting', 'Wheelchair waiting'])
+  expect([await walkIn(seats(0)), await walkIn(standing(2))]).toEqual(['none', 'none'])
+  await enter('Apart', { count: 2, maySitApart: true })
+  await enter('Single')
+  expect(await served()).toEqual(['Pair waiting', 'Wheelchair waiting', 'Apart to-call', 'Single waiting'])
+  await refund('hall', [12, 13])
+  expect(await walkIn(seats(12))).toBe('SEAT_TAKEN')
+  expect(await walkIn([{ pick: 'best', eventId, count: 1, ticketType: 'hall', priceType: 'adult' }])).toBe(
+    'SOLD_OUT',
+  )
+  expect(await served()).toEqual(['Pair to-call', 'Wheelchair waiting', 'Apart to-call', 'Single waiting'])
+})
+
+it('stops a hold that was planned before the wish, or before the seat came back', async () => {
+  const south = await start('T02')
+  await refund('hall', [3])
+  meanwhile = () => enter('Ada', {}, south)
+  expect(await walkIn(seats(3))).toBe('SEAT_TAKEN')
+  await enter('Ben')
+  meanwhile = () => refund('hall', [7], south)
+  expect(await walkIn(seats(7))).toBe('SEAT_TAKEN')
+})
+
+it('makes no second offer from a plan that another till has carried out and ended', async () => {
+  const south = await start('T02')
+  const ada = await enter('Ada')
+  await refund('hall', [3])
+  meanwhile = () => served(south).then(() => south.waiting.passOn(south.seller, stepOn(ada)))
+  expect(await served()).toEqual(['Ada lapsed'])
+})
+
+it('goes on to the next when the first in line does not answer, and at last back on sale', async () => {
+  const ada = await enter('Ada')
+  await enter('Ben')
+  await till.waiting.setOfferTime(till.seller, { minutes: 30 })
+  await refund('hall', [3])
+  await served()
+  await till.waiting.noteCall(till.seller, { ...stepOn(ada), outcome: 'no-answer' })
+  nowMs += 29 * minuteMs
+  expect(await served()).toEqual(['Ada no-answer', 'Ben waiting'])
+  nowMs += minuteMs
+  // The walk-in's till releases the overdue offer, and still does not get its seat.
+  expect(await walkIn(seats(3))).toBe('SEAT_TAKEN')
+  expect(await served()).toEqual(['Ada lapsed', 'Ben to-call'])
+  nowMs += 30 * minuteMs
+  expect(await served()).toEqual(['Ada lapsed', 'Ben lapsed'])
+  expect(await walkIn(seats(3))).toBe('none')
+  await enter('Ada', { username: ada })
+  expect(await served()).toEqual(['Ben lapsed', 'Ada waiting'])
+})
+
+it('keeps an accepted offer until shortly before the start, to be collected like any reservation', async () => {
+  const ada = await enter('Ada')
+  await refund('hall', [3])
+  await served()
+  await till.waiting.noteCall(till.seller, { ...stepOn(ada), outcome: 'coming' })
+  const [{ orderId = '', offer } = {}] = await rows()
+  expect(offer).toMatchObject({ until: inMinutes(-15, startMs), totalMinor: 40_00 })
+  await refusedWith('WAITING_REFUSED', till.waiting.remove(till.seller, stepOn(ada)))
+  expect(await buyingAt(till).pay({ orderId })).toMatchObject({ status: 'sold', buyer: ada })
+  expect(await served()).toEqual(['Ada bought'])
+})
+
+it('ends offers by the doors, and then serves only the foyer', async () => {
+  const ada = await enter('Ada')
+  await enter('Ben')
+  await enter('Cleo', { isHere: true })
+  nowMs = startMs - 50 * minuteMs
+  await refund('hall', [3])
+  await served()
+  expect((await rows())[0]?.offer?.until).toBe(inMinutes(-30, startMs))
+  nowMs = startMs - 30 * minuteMs
+  expect(await served()).toEqual(['Ada lapsed', 'Ben waiting', 'Cleo to-call'])
+  expect((await rows())[2]?.offer?.until).toBe(inMinutes(5))
+  await refund('hall', [4, 5])
+  expect(await walkIn(seats(4))).toBe('none')
+  await till.waiting.setHere(till.seller, { ...stepOn(ada), isHere: true })
+  expect(await served()).toEqual(['Ada to-call', 'Ben waiting', 'Cleo to-call'])
+})
+
+it('lets one till make one sale past the list with a supervisor’s yes, for five minutes', async () => {
+  const south = await start('T02')
+  const ada = await enter('Ada')
+  await enter('Ben')
+  await refund('hall', [3])
+  await served()
+  const step = { eventId, operationId: newId(), takeFrom: ada }
+  await refusedWith('APPROVAL_NEEDED', till.waiting.bypass({ ...till.seller, approvedBy: undefined }, step))
+  await till.waiting.bypass(till.seller, step)
+  expect(await served(south)).toEqual(['Ada waiting', 'Ben waiting'])
+  expect(await walkIn(seats(3), south)).toBe('SEAT_TAKEN')
+  await sellSeats(till, 3)
+  await expect.poll(() => house.all('bypass:'), patient).toEqual([])
+
+  await till.waiting.bypass(till.seller, { eventId, operationId: newId() })
+  await refund('hall', [4])
+  nowMs += 5 * minuteMs
+  expect(await walkIn(seats(4))).toBe('SEAT_TAKEN')
+  expect(await served()).toEqual(['Ada to-call', 'Ben waiting'])
+  expect(await house.all('bypass:')).toEqual([])
+})
+
+it('offers what an exchange, a basket and an overdue reservation give back, and releases no more', async () => {
+  await refund('hall', [0, 3, 6, 9])
+  await buyingAt(till).reserve(0, { customerName: 'Late' })
+  await buyingAt(till).reserve(3, { customerName: 'Later' })
+  const [given, exchanged] = [await holdSeats(till, 6), await holdSeats(till, 9)]
+  for (const name of ['Ada', 'Ben', 'Cleo']) await enter(name)
+  nowMs += 25 * 60 * minuteMs
+  await till.selling.release(given.basketId)
+  const from = [{ eventId, areaId: 'hall', slot: 15 }]
+  await till.selling.exchange(till.seller, {
+    orderId: hallOrderId,
+    operationId: newId(),
+    from,
+    basketId: exchanged.basketId,
+    payments: [],
+  })
+  expect(await served()).toEqual(['Ada to-call', 'Ben to-call', 'Cleo to-call'])
+  expect(await till.selling.overdue.list()).toHaveLength(1)
+})
+
+it('leaves a house seat to the house, also when its reservation is overdue', async () => {
+  const { selling, seller } = till
+  await refund('hall', [3])
+  const ranges = [{ areaId: 'hall', first: 3, last: 3 }]
+  await selling.blocks.block(seller, {
+    operationId: newId(),
+    eventId,
+    ranges,
+    kind: 'artist',
+    reason: 'Band',
+  })
+  await enter('Ada')
+  const sale = newSale()
+  const wanted = [{ eventId, areaId: 'hall', slot: 3, ticketType: 'hall', priceType: 'adult' }]
+  await selling.blocks.unblockIntoBasket(seller, { ...sale, operationId: newId(), wanted, role: 'manager' })
+  await selling.reserve(seller, { ...sale, until: inMinutes(1) })
+  nowMs += minuteMs
+  await served()
+  await selling.releaseReservation(seller, { orderId: sale.orderId, operationId: newId(), why: 'let-go' })
+  expect(await served()).toEqual(['Ada waiting'])
+})
+
+it('queues one e-mail with the offer, and asks for a call until it has gone out', async () => {
+  const { mail } = keyspace.config
+  const server = mail.encode({ host: 'localhost', port: 25, encryption: 'none', sender: 'box@example.org' })
+  await house.keys.txn({ compare: [], success: [put(mail.key(), server)] })
+  const username = await newCustomerAt(till, { name: 'Ada', email: 'ada@example.org' })
+  await enter('Ada', { username })
+  await refund('hall', [3])
+  expect(await served()).toEqual(['Ada to-call'])
+  const [queued, ...more] = (await house.all('mail:')).map(keyspace.mail.read)
+  if (!queued) throw new Error('no e-mail was queued')
+  expect([queued, ...more]).toMatchObject([{ username, notAfter: inMinutes(120) }])
+  const write = () => offerWriter(till).write(queued.data, { language: 'en', timeZone: 'UTC' })
+  expect(JSON.stringify(await write())).toMatch(/A Recital.*T01-000003.*€40\.00.*seat 4/i)
+  await house.keys.txn({ compare: [], success: mailWrites(queued, { ...queued, state: 'sent' }) })
+  expect(await served()).toEqual(['Ada mailed'])
+  await till.waiting.passOn(till.seller, stepOn(username))
+  expect(await write()).toBeUndefined()
+})
+
+it('takes a repeated step once, and refuses a second wish, a hopeless one, and somebody out of reach', async () => {
+  const operationId = newId()
+  const username = await enter('Ada', { operationId })
+  await enter('Ada', { username, operationId })
+  await changeTicketType(house.keys, 'hall', { limits: { perOrder: 4 } })
+  const why = (wish: Parameters<typeof enter>[1]) => enter('Ben', wish).catch(({ data }) => data.reason)
+  expect(await why({ username })).toBe('listed')
+  expect(await why({ ticketType: 'hall', count: 5 })).toBe('no-ticket')
+  expect(await why({ username: await newCustomerAt(till, { name: 'Cleo' }) })).toBe('unreachable')
+  expect(await served()).toEqual(['Ada waiting'])
+})
+
+it('exports and erases a wish with its customer, and ends the list of a cancelled night', async () => {
+  const username = await enter('Ada')
+  await enter('Ben')
+  expect((await till.customers.exportOf(till.seller, { username })).others).toMatchObject([{ kind: 'wish' }])
+  await till.customers.erase(till.seller, { username, operationId: newId() })
+  expect(await served()).toEqual(['Ben waiting'])
+  await till.events.cancel(till.seller, { eventId })
+  await expect.poll(() => house.claims(), patient).toEqual([])
+  expect(await served()).toEqual([])
+})

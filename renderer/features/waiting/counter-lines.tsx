@@ -1,0 +1,46 @@
+import { Link } from 'wouter'
+import type { ListFigures } from '#shared/waiting/contract'
+import { useEvent } from '../../stores/events'
+import { useTimeZone } from '../../stores/terminal'
+import { shortDay, timeOfDay } from '../../ui/dates'
+import { tonightPath } from '../../ui/paths'
+import { named } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+import { useFigures } from './figures'
+
+const text = laterText.waitingText
+
+/** A place may come back for any day, so every counter says whom to call. */
+export function CounterLines() {
+  const { lists = [] } = useFigures()
+  return (
+    <ul aria-label={text.title} aria-live="polite" className="max-h-28 shrink-0 overflow-y-auto">
+      {lists.map(list => (
+        <Line key={list.eventId} list={list} />
+      ))}
+    </ul>
+  )
+}
+
+function Line({ list: { eventId, toCall, bypass } }: { list: ListFigures }) {
+  const event = useEvent(eventId)
+  const timeZone = useTimeZone()
+  if (!event || (toCall === 0 && !bypass)) return null
+  return (
+    <li className="border-warn-line border-t bg-warn-soft">
+      <Link
+        href={tonightPath(eventId, 'waiting')}
+        className="block px-3 py-1.5 -outline-offset-2 hover:underline"
+      >
+        <span className="block text-label text-warn">
+          {bypass
+            ? text.bypass.running(bypass.terminalId, timeOfDay(bypass.until, timeZone))
+            : text.callAbout(toCall)}
+        </span>
+        <span className="block truncate text-ink-soft text-meta">
+          {shortDay(event.start, timeZone)} · {named(event.name)}
+        </span>
+      </Link>
+    </li>
+  )
+}

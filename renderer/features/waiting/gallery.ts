@@ -1,0 +1,28 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { State } from '../../gallery/state'
+import { exampleList } from './example-lists'
+
+const path = '/tonight/:seated/waiting'
+
+export const states: Record<string, State> = {
+  'waiting/full': {
+    path,
+    answers: { 'waiting.list': exampleList },
+    shows: ({ waitingText }) => waitingText.acts.passOn,
+  },
+  'waiting/empty': {
+    path,
+    answers: { 'waiting.list': { ...exampleList, wishes: [] }, 'customers.likelyDoubles': { customers: [] } },
+    keys: ['Alt+n'],
+    shows: ({ waitingText }) => waitingText.maySitApart,
+  },
+  'waiting/failing': {
+    path,
+    answers: {
+      'waiting.list': exampleList,
+      'waiting.noteCall': new Refusal('WAITING_REFUSED', { reason: 'changed' }),
+    },
+    keys: ['Alt+c'],
+    shows: ({ refusalText }) => refusalText.WAITING_REFUSED({ reason: 'changed' }).what,
+  },
+}

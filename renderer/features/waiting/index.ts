@@ -1,0 +1,27 @@
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
+import { followFigures, useFigures } from './figures'
+
+export const feature: Feature = {
+  evening: [
+    {
+      place: 40,
+      path: 'waiting',
+      name: words => words.waitingText.title,
+      help: 'counter/waiting-list',
+      needs: 'cashier',
+      Summary: loadedLater('WaitingSummary', () => import('./summary')),
+      Component: loadedLater('WaitingPage', () => import('./waiting-page')),
+    },
+  ],
+  parts: [
+    {
+      slot: 'counter-list',
+      place: 5,
+      needs: 'cashier',
+      useIsShown: () => useFigures(({ lists = [] }) => lists.some(list => list.toCall > 0 || list.bypass)),
+      Component: loadedLater('CounterLines', () => import('./counter-lines')),
+    },
+  ],
+  feeds: [{ needs: 'cashier', follow: followFigures }],
+}

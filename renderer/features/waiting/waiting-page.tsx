@@ -1,0 +1,94 @@
+import { useEffect, useState } from 'react'
+import type { EventSummary } from '#shared/events/contract'
+import type { WaitingList } from '#shared/waiting/contract'
+import { followStates } from '../../stores/follow-states'
+import { useTimeZone } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Card } from '../../ui/card'
+import { dayAndTime, timeOfDay } from '../../ui/dates'
+import { FailureCallout } from '../../ui/failure-callout'
+import { KeyedButton } from '../../ui/keyed-button'
+import { KeysWait } from '../../ui/next-screen'
+import { askedForm } from '../../ui/paths'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { useNow } from '../../ui/use-now'
+import { BypassForm } from './bypass-form'
+import { OfferTime } from './offer-time'
+import { WishActs } from './wish-acts'
+import { WishForm } from './wish-form'
+import { WishList } from './wish-list'
+
+const text = laterText.waitingText
+
+export function WaitingPage({ event }: { event: EventSummary }) {
+  const { eventId } = event
+  const [list, setList] = useState<WaitingList>()
+  useEffect(() => followStates(signal => terminal.waiting.list({ eventId }, { signal }), setList), [eventId])
+  return list ? <Shown event={event} list={list} /> : <KeysWait />
+}
+
+function Shown({ event: { eventId, currency }, list }: { event: EventSummary; list: WaitingList }) {
+  const { wishes, bypass, doorsAt } = list
+  const timeZone = useTimeZone()
+  const now = useNow(10_000)
+  const areDoorsOpen = Date.parse(doorsAt) <= now
+  const [form, setForm] = useState<'wish' | 'bypass' | undefined>(askedForm('wish'))
+  // The choice never follows the list: a new offer must not change whom the next key is about.
+  const [username, choose] = useState(
+    (wishes.find(({ standing }) => standing === 'to-call') ?? wishes.find(({ offer }) => offer))?.username,
+  )
+  const chosen = wishes.find(wish => wish.username === username) ?? wishes[0]
+  const ending = useAction(async () => void (await terminal.waiting.endBypass({ eventId })))
+  const leave = () => setForm(undefined)
+  return (
+    <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_23rem] grid-rows-1 gap-3">
+      <div className="flex min-h-0 flex-col gap-2">
+        {bypass && (
+          <Callout
+            tone="warn"
+            title={text.bypass.running(bypass.terminalId, timeOfDay(bypass.until, timeZone))}
+          />
+        )}
+        <Card className="min-h-0 grow overflow-hidden">
+          <WishList list={list} now={now} chosen={chosen} hasKeys={!form} onChoose={choose} />
+        </Card>
+        <div className="flex items-center justify-between gap-3 text-ink-soft text-meta">
+          <p>{areDoorsOpen ? text.doorsOpen : text.doorsAhead(dayAndTime(doorsAt, now, timeZone))}</p>
+          <OfferTime minutes={list.offerMinutes} />
+        </div>
+      </div>
+      <div className="-m-1 grid grid-cols-1 content-start gap-2 overflow-y-auto p-1">
+        {form === 'wish' && (
+          <WishForm
+            eventId={eventId}
+            list={list}
+            areDoorsOpen={areDoorsOpen}
+            onEntered={choose}
+            onLeave={leave}
+          />
+        )}
+        {form === 'bypass' && <BypassForm eventId={eventId} chosen={chosen} onLeave={leave} />}
+        {!form && (
+          <>
+            <KeyedButton kind="primary" keys="Alt+N" onPress={() => setForm('wish')}>
+              {text.acts.add}
+            </KeyedButton>
+            {chosen && <WishActs key={chosen.username} eventId={eventId} currency={currency} wish={chosen} />}
+            {(chosen ?? bypass) && (
+              <KeyedButton
+                keys="Alt+S"
+                busy={ending.busy}
+                onPress={() => (bypass ? ending.run() : setForm('bypass'))}
+              >
+                {bypass ? text.bypass.end : text.bypass.title}
+              </KeyedButton>
+            )}
+            <FailureCallout state={ending.state} />
+          </>
+        )}
+      </div>
+    </div>
+  )
+}

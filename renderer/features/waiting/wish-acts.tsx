@@ -1,0 +1,76 @@
+import { useLocation } from 'wouter'
+import { newId } from '#shared/base/ids'
+import type { WishRow } from '#shared/waiting/contract'
+import { terminal } from '../../transport'
+import { Card } from '../../ui/card'
+import type { Chord } from '../../ui/chord'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { FailureCallout } from '../../ui/failure-callout'
+import { KeyedButton } from '../../ui/keyed-button'
+import { orderPath } from '../../ui/paths'
+import { formatMoney, named } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+
+const text = laterText.waitingText
+
+const placesInWords = ({ places }: NonNullable<WishRow['offer']>) =>
+  [...new Set(places.flatMap(({ areaName, placeLabel }) => [areaName, placeLabel]))]
+    .map(name => named(name))
+    .join(' · ')
+
+/** Somebody on the list: what to tell them, and what can be done for them. */
+export function WishActs({ eventId, currency, wish }: { eventId: string; currency: string; wish: WishRow }) {
+  const { username, name, phone, email, standing, offer, orderId, isHere } = wish
+  const { count, ticketType, hasWheelchair, maySitApart } = wish
+  const { waiting } = terminal
+  const [, navigate] = useLocation()
+  const { state, busy, run } = useAction(async (call: () => Promise<unknown>) => void (await call()))
+  const step = () => ({ eventId, username, operationId: newId() })
+  const act = (keys: Chord, label: string, call: () => Promise<unknown>, question?: string) => (
+    <KeyedButton
+      keys={keys}
+      busy={busy}
+      className="justify-between!"
+      onPress={() => unlessDoubtful(question, () => run(call))}
+    >
+      {label}
+    </KeyedButton>
+  )
+  return (
+    <Card title={name}>
+      <div className="grid grid-cols-1 gap-1.5 px-4 py-2.5">
+        <p className="break-words">{[phone, email].filter(Boolean).join(' · ')}</p>
+        {offer && (
+          <p className="text-ink-soft">
+            {placesInWords(offer)} · {formatMoney(offer.totalMinor, currency)}
+          </p>
+        )}
+        <Doubt answers={text.answers} />
+        <FailureCallout state={state} />
+        {orderId && act('Alt+O', text.acts.open, async () => navigate(orderPath(orderId)))}
+        {offer ? (
+          <>
+            {act('Alt+C', text.standing.coming, () => waiting.noteCall({ ...step(), outcome: 'coming' }))}
+            {act('Alt+U', text.standing['no-answer'], () =>
+              waiting.noteCall({ ...step(), outcome: 'no-answer' }),
+            )}
+            {act('Alt+X', text.acts.passOn, () => waiting.passOn(step()), text.askPassOn(name))}
+          </>
+        ) : (
+          <>
+            {standing !== 'bought' &&
+              act('Alt+H', isHere ? text.acts.left : text.isHere, () =>
+                waiting.setHere({ ...step(), isHere: !isHere }),
+              )}
+            {standing === 'lapsed' &&
+              act('Alt+W', text.acts.again, () =>
+                waiting.enter({ ...step(), count, ticketType, hasWheelchair, maySitApart, phone, isHere }),
+              )}
+            {act('Delete', text.acts.remove, () => waiting.remove(step()), text.askRemove(name))}
+          </>
+        )}
+      </div>
+    </Card>
+  )
+}

@@ -1,0 +1,160 @@
+import { useState } from 'react'
+import { emailAddress, phoneNumber } from '#shared/customers/contract'
+import type { BuyerName } from '#shared/orders/find-orders'
+import type { WaitingList } from '#shared/waiting/contract'
+import { placesAtMost, wished } from '#shared/waiting/wish'
+import { useLikelyDoubles } from '../../stores/likely-doubles'
+import { createTryIds } from '../../stores/try-ids'
+import { terminal } from '../../transport'
+import { Button } from '../../ui/button'
+import { Card } from '../../ui/card'
+import { CheckBox } from '../../ui/check-box'
+import { CustomerChoices, onChoiceKeys } from '../../ui/customer-choices'
+import { TextField } from '../../ui/field'
+import { FormFoot } from '../../ui/form-foot'
+import { NumberField, typedCount } from '../../ui/number-field'
+import { Select } from '../../ui/select'
+import { named } from '../../ui/text'
+import { failureSentence } from '../../ui/text/failures'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { type Problems, useChecked } from '../../ui/use-form'
+import { useOwnKeys } from '../../ui/use-own-keys'
+
+const words = laterText.waitingText
+const text = words.form
+
+const blank = {
+  name: '',
+  phone: '',
+  email: '',
+  count: '2',
+  ticketType: '',
+  maySitApart: false,
+  hasWheelchair: false,
+  isHere: false,
+}
+type Draft = typeof blank
+
+const filled = (typed: string) => typed.trim() || undefined
+
+function problemsOf(draft: Draft): Problems {
+  const [phone, email] = [filled(draft.phone), filled(draft.email)]
+  return {
+    ...(!filled(draft.name) && { name: text.noName }),
+    ...(!phone && !email && !draft.isHere && { phone: text.noContact }),
+    ...(phone && !phoneNumber.safeParse(phone).success && { phone: text.wrongPhone }),
+    ...(email && !emailAddress.safeParse(email).success && { email: text.wrongEmail }),
+    ...(!wished.safeParse({ count: typedCount(draft.count) }).success && {
+      count: text.wrongCount(placesAtMost),
+    }),
+  }
+}
+
+/** Takes a wish. Somebody whom the house does not know yet becomes a customer. */
+export function WishForm(props: {
+  eventId: string
+  list: WaitingList
+  areDoorsOpen: boolean
+  onEntered(username: string): void
+  onLeave(): void
+}) {
+  const { eventId, list, areDoorsOpen, onEntered, onLeave } = props
+  const [draft, setDraft] = useState({ ...blank, isHere: areDoorsOpen })
+  const set = (part: Partial<Draft>) => setDraft(before => ({ ...before, ...part }))
+  const [picked, pick] = useState<BuyerName>()
+  const known = picked?.name === draft.name.trim() ? picked : undefined
+  const [ids] = useState(() => ({ customer: createTryIds(), wish: createTryIds() }))
+  const { doubles, areAllShown } = useLikelyDoubles(draft)
+  const isSeated = list.ticketTypes.some(own => own.isSeated && ['', own.type].includes(draft.ticketType))
+
+  const { state, busy, run } = useAction(async () => {
+    if (!known && !(await areAllShown())) return
+    const person = { name: draft.name.trim(), phone: filled(draft.phone), email: filled(draft.email) }
+    const customer =
+      known ?? (await terminal.customers.create({ username: ids.customer.idFor(person), ...person }))
+    pick(customer)
+    const wish = {
+      eventId,
+      username: customer.username,
+      phone: person.phone === customer.phone ? undefined : person.phone,
+      count: typedCount(draft.count) ?? 0,
+      ticketType: filled(draft.ticketType),
+      isHere: draft.isHere,
+      ...(isSeated && { maySitApart: draft.maySitApart, hasWheelchair: draft.hasWheelchair }),
+    }
+    await ids.wish.send(step => terminal.waiting.enter(step), wish)
+    onEntered(customer.username)
+    onLeave()
+  })
+  const { problems, submit } = useChecked(
+    () => problemsOf(draft),
+    () => run(),
+  )
+  const root = useOwnKeys<HTMLFormElement>({ Escape: onLeave, Enter: () => root.current?.requestSubmit() })
+
+  function choose(customer: BuyerName) {
+    pick(customer)
+    set({
+      name: customer.name,
+      phone: filled(draft.phone) ?? customer.phone ?? '',
+      email: customer.email ?? '',
+    })
+    root.current?.querySelector<HTMLInputElement>('[name=count]')?.select()
+    root.current?.querySelector<HTMLInputElement>('[name=count]')?.focus()
+  }
+  const field = (name: 'name' | 'phone' | 'email' | 'count') => ({
+    name,
+    label: text[name],
+    autoComplete: 'off',
+    value: draft[name],
+    error: problems[name],
+    onValue: (value: string) => set({ [name]: value }),
+  })
+  const box = (name: 'maySitApart' | 'hasWheelchair' | 'isHere') => (
+    <CheckBox label={words[name]} checked={draft[name]} onChecked={value => set({ [name]: value })} />
+  )
+  return (
+    <Card title={words.acts.add}>
+      <form
+        ref={root}
+        onSubmit={submit}
+        onKeyDown={onChoiceKeys}
+        noValidate
+        className="grid grid-cols-1 gap-2 px-4 py-3"
+      >
+        <TextField {...field('name')} maxLength={120} autoFocus />
+        <div className="grid grid-cols-[minmax(0,1fr)_5rem] gap-2">
+          <TextField {...field('phone')} type="tel" maxLength={40} />
+          <NumberField {...field('count')} />
+        </div>
+        <div className="grid grid-cols-2 gap-2">
+          <TextField {...field('email')} maxLength={254} disabled={known !== undefined} />
+          <Select
+            label={text.ticket}
+            value={draft.ticketType}
+            options={[
+              { value: '', label: words.anyTicket },
+              ...list.ticketTypes.map(({ type, name }) => ({ value: type, label: named(name) })),
+            ]}
+            onValue={ticketType => set({ ticketType })}
+          />
+        </div>
+        <div className="flex flex-wrap gap-x-4">
+          {isSeated && box('maySitApart')}
+          {isSeated && box('hasWheelchair')}
+          {box('isHere')}
+        </div>
+        {!known && <CustomerChoices title={text.known} customers={doubles} onChoose={choose} />}
+        <FormFoot
+          failure={state.status === 'failed' ? failureSentence(state.failure) : undefined}
+          onLeave={onLeave}
+        >
+          <Button type="submit" kind="primary" size="touch" keys="Enter" busy={busy}>
+            {text.save}
+          </Button>
+        </FormFoot>
+      </form>
+    </Card>
+  )
+}

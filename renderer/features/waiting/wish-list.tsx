@@ -1,0 +1,86 @@
+import { useEffect, useRef } from 'react'
+import type { Standing, WaitingList, WishRow } from '#shared/waiting/contract'
+import { useTimeZone } from '../../stores/terminal'
+import { Tag, type Tone } from '../../ui/chip'
+import { classes } from '../../ui/classes'
+import { dayAndTime } from '../../ui/dates'
+import { named } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+
+const text = laterText.waitingText
+const tones: Record<Standing, Tone> = {
+  waiting: 'neutral',
+  'to-call': 'warn',
+  mailed: 'accent',
+  coming: 'ok',
+  'no-answer': 'warn',
+  bought: 'ok',
+  lapsed: 'neutral',
+}
+
+function wishInWords(wish: WishRow, { ticketTypes }: WaitingList): string {
+  const type = ticketTypes.find(({ type }) => type === wish.ticketType)
+  return [
+    text.places(wish.count),
+    type ? named(type.name) : wish.ticketType && text.goneTicket,
+    wish.hasWheelchair && text.hasWheelchair,
+    wish.maySitApart && text.maySitApart,
+    wish.phone ?? wish.email,
+  ]
+    .filter(Boolean)
+    .join(' · ')
+}
+
+/** The line, as a group of radio buttons: the arrows choose somebody. Those who still wait have numbers. */
+export function WishList(props: {
+  list: WaitingList
+  now: number
+  chosen: WishRow | undefined
+  hasKeys: boolean
+  onChoose(username: string): void
+}) {
+  const { list, now, chosen, hasKeys, onChoose } = props
+  const timeZone = useTimeZone()
+  const chosenInput = useRef<HTMLInputElement>(null)
+  const username = chosen?.username
+  useEffect(() => {
+    if (hasKeys && username) chosenInput.current?.focus()
+  }, [hasKeys, username])
+  if (list.wishes.length === 0)
+    return <p className="m-auto max-w-sm p-4 text-center text-ink-soft">{text.empty}</p>
+  const line = list.wishes.filter(({ standing }) => standing === 'waiting')
+  return (
+    <div role="radiogroup" aria-label={text.title} className="overflow-y-auto">
+      {list.wishes.map(wish => (
+        <label
+          key={wish.username}
+          className={classes(
+            'relative flex items-center gap-3 border-line border-b px-3 py-1.5',
+            wish === chosen ? 'bg-accent-soft' : 'hover:bg-hover',
+          )}
+        >
+          <input
+            type="radio"
+            name="wish"
+            ref={wish === chosen ? chosenInput : undefined}
+            checked={wish === chosen}
+            onChange={() => onChoose(wish.username)}
+            className="absolute inset-0 size-full appearance-none -outline-offset-2"
+          />
+          <span className="figures w-6 shrink-0 text-right text-panel">{line.indexOf(wish) + 1 || ''}</span>
+          <span className="grid min-w-0 grow">
+            <bdi className="truncate text-label">{wish.name}</bdi>
+            <span className="truncate text-ink-soft text-meta">{wishInWords(wish, list)}</span>
+          </span>
+          {wish.isHere && <Tag tone="accent">{text.isHere}</Tag>}
+          <span className="grid shrink-0 justify-items-end text-ink-soft text-meta">
+            <Tag tone={tones[wish.standing]}>
+              {wish.standing === 'to-call' && wish.isHere ? text.callOut : text.standing[wish.standing]}
+            </Tag>
+            {wish.offer?.until && text.until(dayAndTime(wish.offer.until, now, timeZone))}
+          </span>
+        </label>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,77 @@
+import { count, counted, formatMoney } from './format'
+
+const places = (n: number) => counted(n, 'place')
+
+export const waitingText = {
+  title: 'Waiting list',
+  nobody: 'Nobody is waiting',
+  waitFor: (n: number) => `waiting for ${places(n)}`,
+  offered: (n: number) => `${counted(n, 'offer')} open`,
+  toCall: (n: number) => `${count(n)} to call`,
+  callAbout: (n: number) => `Waiting list: ${count(n)} to call`,
+  empty: 'Nobody is waiting. A place that comes back is reserved for the first in line whose wish it fits.',
+  doorsAhead: (when: string) => `Offers end by the doors, ${when}.`,
+  doorsOpen: 'The doors are open: only people in the foyer get offers.',
+  offerTime: 'How long an offer lasts',
+  lastsMinutes: (n: number) => `Offers last ${counted(n, 'minute')}`,
+  lastsHours: (n: number) => `Offers last ${counted(n, 'hour')}`,
+  places,
+  anyTicket: 'Any ticket',
+  goneTicket: 'Ticket no longer on sale',
+  hasWheelchair: 'With a wheelchair place',
+  maySitApart: 'May sit apart',
+  isHere: 'In the foyer',
+  until: (when: string) => `until ${when}`,
+  callOut: 'Call out the name',
+  standing: {
+    waiting: 'Waiting',
+    'to-call': 'Call now',
+    mailed: 'E-mail sent',
+    coming: 'Is coming',
+    'no-answer': 'No answer',
+    bought: 'Has bought',
+    lapsed: 'Offer not taken',
+  },
+  acts: {
+    add: 'Add somebody',
+    open: 'Open the order',
+    left: 'Has left the foyer',
+    passOn: 'Offer to the next',
+    again: 'Wait again',
+    remove: 'Take off the list',
+  },
+  askPassOn: (name: string) => `Release the places that are reserved for ${name}?`,
+  askRemove: (name: string) => `Take ${name} off the list?`,
+  answers: { yes: 'Yes', no: 'No' },
+  form: {
+    name: 'Name',
+    phone: 'Telephone',
+    email: 'E-mail',
+    count: 'Places',
+    ticket: 'Ticket',
+    known: 'Already a customer?',
+    noName: 'Type a name.',
+    noContact: 'Type a number or an e-mail address.',
+    wrongPhone: 'This is not a telephone number.',
+    wrongEmail: 'This is not an e-mail address.',
+    wrongCount: (most: number) => `1 to ${count(most)}`,
+    save: 'Add',
+  },
+  bypass: {
+    title: 'Sell past the list',
+    intro: (minutes: number) =>
+      `This till may make one sale within ${counted(minutes, 'minute')}. Until then, places that come back are offered to nobody.`,
+    takeFrom: (name: string) => `Take back the offer to ${name}`,
+    keepsTurn: 'They keep their turn. If they know of the offer, tell them.',
+    start: 'Allow',
+    running: (till: string, time: string) => `${till} may sell past the waiting list until ${time}`,
+    end: 'Serve the list again',
+  },
+  letter: {
+    subject: (event: string) => `Your turn on the waiting list: ${event}`,
+    reserved: (number: string, totalMinor: number, currency: string) =>
+      `Good news from the waiting list: we have made reservation ${number} for you. It comes to ${formatMoney(totalMinor, currency)}.`,
+    answerBy: (when: string) =>
+      `Please pay at the box office, or tell us that you are coming, by ${when}. After that the offer goes to the next in line, and you owe nothing.`,
+  },
+}

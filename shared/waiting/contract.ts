@@ -1,0 +1,106 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { id, nameId } from '../base/ids'
+import { reads, writes, writesStep } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { phoneNumber } from '../customers/contract'
+import { instant } from '../events/event'
+import { approval } from '../users/approvals-contract'
+import { callOutcome, offerMinutes, wished } from './wish'
+
+/** An offer is `to-call` until the mail server has taken its e-mail, or a cashier has noted a call. */
+const standing = z.enum(['waiting', 'to-call', 'mailed', ...callOutcome.options, 'bought', 'lapsed'])
+export type Standing = z.infer<typeof standing>
+
+const wishRow = z.looseObject({
+  ...wished.shape,
+  username: z.string(),
+  name: z.string(),
+  phone: z.string().optional(),
+  email: z.string().optional(),
+  isHere: z.boolean(),
+  standing,
+  /** The reservation that was made for the wish. */
+  orderId: z.string().optional(),
+  /** While that reservation is open. */
+  offer: z
+    .looseObject({
+      until: instant.optional(),
+      places: z.array(z.looseObject({ areaName: z.string(), placeLabel: z.string() })),
+      totalMinor: z.number(),
+    })
+    .optional(),
+})
+export type WishRow = z.infer<typeof wishRow>
+
+const bypass = z.looseObject({ terminalId: z.string(), until: instant })
+
+const waitingList = z.looseObject({
+  /** The first in line first. */
+  wishes: z.array(wishRow),
+  doorsAt: instant,
+  offerMinutes: z.number(),
+  ticketTypes: z.array(z.looseObject({ type: z.string(), name: z.string(), isSeated: z.boolean() })),
+  bypass: bypass.optional(),
+})
+export type WaitingList = z.infer<typeof waitingList>
+
+/** `waiting`, `offered` and `toCall` count parties. */
+const listFigures = z.looseObject({
+  eventId: z.string(),
+  waiting: z.number(),
+  places: z.number(),
+  offered: z.number(),
+  toCall: z.number(),
+  bypass: bypass.optional(),
+})
+export type ListFigures = z.infer<typeof listFigures>
+
+const ofEvent = z.strictObject({ eventId: id })
+const ofWish = ofEvent.extend({ operationId: id, username: nameId })
+const done = z.looseObject({})
+const cannotEdit = refusing('WAITING_REFUSED', 'NOT_FOUND', 'EDITED_MEANWHILE', 'LIMIT_EXCEEDED')
+const cannotChangeOffer = { ...cannotEdit, ...refusing('APPROVAL_NEEDED', 'ORDER_IS', 'DISK_FAILED') }
+
+/** The people who wait for places of a performance. The tills make the offers by themselves. */
+export const waitingContract = {
+  /** Every performance that has a list, live. */
+  figures: reads('cashier').output(eventIterator(z.looseObject({ lists: z.array(listFigures) }))),
+  list: reads('cashier').input(ofEvent).output(eventIterator(waitingList)).errors(refusing('NOT_FOUND')),
+
+  /** Puts a customer at the end of the list, also after an offer that is over. `phone` goes before the record's. */
+  enter: writes('cashier')
+    .input(ofWish.extend({ ...wished.shape, phone: phoneNumber.optional(), isHere: z.boolean().optional() }))
+    .output(done)
+    .errors(cannotEdit),
+  /** Notes who stands in the foyer. Somebody whose offer has lapsed gets their old turn back by coming. */
+  setHere: writes('cashier')
+    .input(ofWish.extend({ isHere: z.boolean() }))
+    .output(done)
+    .errors(cannotEdit),
+  /** Notes a call about an open offer. For somebody who is coming, the reservation is extended. */
+  noteCall: writes('cashier')
+    .input(ofWish.extend({ outcome: callOutcome }))
+    .output(done)
+    .errors({ ...cannotChangeOffer, ...refusing('IN_THE_PAST') }),
+  /** Ends an open offer now, so that its places go to the next in line. */
+  passOn: writes('cashier').input(ofWish).output(done).errors(cannotChangeOffer),
+  /** Takes a wish without an open offer off the list. */
+  remove: writes('cashier').input(ofWish).output(done).errors(cannotEdit),
+
+  /**
+   * Lets this till sell past the list, for one sale or some minutes. No offers are made meanwhile. The approval is
+   * `about` the event. `takeFrom` names a customer whose open offer is taken back, and who keeps their turn.
+   */
+  bypass: writesStep('list-bypassed')
+    .input(ofEvent.extend({ operationId: id, takeFrom: nameId.optional(), approval: approval.optional() }))
+    .output(done)
+    .errors(cannotChangeOffer),
+  endBypass: writes('cashier').input(ofEvent).output(done).errors(cannotEdit),
+
+  /** For the whole house. Open offers keep their ends. */
+  setOfferTime: writes('manager')
+    .input(z.strictObject({ minutes: offerMinutes }))
+    .output(done)
+    .errors(refusing('EDITED_MEANWHILE')),
+}

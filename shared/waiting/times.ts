@@ -1,0 +1,25 @@
+import type { Event } from '../events/event'
+
+const minuteMs = 60_000
+export const usualOfferMinutes = 120
+/** How long somebody in the foyer has to come to the window. */
+export const foyerMinutes = 5
+/** How long a till may sell past the list. */
+export const bypassMinutes = 5
+
+type Timed = Pick<Event, 'start' | 'doors'>
+
+/** Where an event does not say when its doors open, that is half an hour before its start. */
+export const doorsMs = ({ start, doors }: Timed): number =>
+  doors ? Date.parse(doors) : Date.parse(start) - 30 * minuteMs
+
+export function offerEnd(event: Timed, offer: { nowMs: number; minutes: number; isHere: boolean }): string {
+  const { nowMs, minutes, isHere } = offer
+  const endMs = Math.min(nowMs + minutes * minuteMs, doorsMs(event))
+  return new Date(isHere ? Math.max(endMs, nowMs + foyerMinutes * minuteMs) : endMs).toISOString()
+}
+
+/** An accepted offer ends a quarter of an hour before the start, so that the foyer can still have its places. */
+export const acceptedEndMs = ({ start }: Timed): number => Date.parse(start) - 15 * minuteMs
+
+export const bypassEnd = (nowMs: number): string => new Date(nowMs + bypassMinutes * minuteMs).toISOString()

@@ -1,0 +1,19 @@
+import { z } from 'zod'
+import { id } from '../base/ids'
+
+export const placesAtMost = 20
+
+/** The places that somebody waits for. Without a ticket type, any will do. */
+export const wished = z.object({
+  count: z.number().int().min(1).max(placesAtMost),
+  ticketType: id.optional(),
+  /** One of the seats is a wheelchair place. */
+  hasWheelchair: z.boolean().optional(),
+  maySitApart: z.boolean().optional(),
+})
+export type Wished = z.infer<typeof wished>
+
+/** What came of a call about an offer. */
+export const callOutcome = z.enum(['coming', 'no-answer'])
+
+export const offerMinutes = z.number().int().min(5).max(10_080)

@@ -111,6 +111,7 @@ export function createApp(options: AppOptions): App {
         return life.standstill
       },
       services: () => life.services(),
+      outposts: () => life.outposts.open(),
       rescue: () => life.rescue(),
       end: () => wantEnd('end'),
       startAgain: () => startAgain(asSaved),

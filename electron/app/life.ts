@@ -12,6 +12,7 @@ import { unlessAborted } from '../terminal/patience'
 import { Running } from '../terminal/running'
 import { createStatusBoard, type StatusBoard } from '../terminal/status'
 import { findCluster, loadClient } from './find-cluster'
+import { type KeptOutposts, keepOutposts } from './keep-outposts'
 import { openAccess } from './open-access'
 import { openStandstill } from './open-standstill'
 import type { AppOptions } from './options'
@@ -23,6 +24,7 @@ export interface Life {
   readonly access: Access
   readonly training: Training
   readonly standstill: Standstill
+  readonly outposts: KeptOutposts
   /** Undefined while the terminal starts. */
   services(): Services | undefined
   /** Defined only if this computer's nodes did not start and a person is there to decide what to do. */
@@ -69,6 +71,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     running,
   })
   const training = createTraining(options)
+  const outposts = running.add(keepOutposts(options, clock))
 
   access.onMoved(onCluster)
   const cluster = findCluster({ ...options, onNode: loadAhead }, status, running).catch(
@@ -92,7 +95,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
   endpoints.then(known => onCluster({ ...access.inUse(), endpoints: known })).catch(() => {})
   const ready = cluster.then(async found => {
     home = found
-    const parts = { clock, status, access, cluster: found, signal: closing.signal }
+    const parts = { clock, status, access, outposts, cluster: found, signal: closing.signal }
     const { startTerminal } = await loadTerminal()
     services = await startTerminal({ ...options, ...parts }, running)
   })
@@ -108,6 +111,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     access,
     training,
     standstill,
+    outposts,
     endpoints,
     ready,
     services: () => services,

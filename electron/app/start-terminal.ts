@@ -9,12 +9,13 @@ import type { Running } from '../terminal/running'
 import { startCapabilities } from '../terminal/start'
 import { statesOf } from '../terminal/states'
 import { joinCluster, type TerminalOptions } from './join-cluster'
+import type { KeptOutposts } from './keep-outposts'
 import { openSites } from './open-sites'
 import { moveIn, shareHouse } from './shared-home'
 
 /** Starts the counter with all capabilities, and adds the parts that it starts to `running`. */
 export async function startTerminal(
-  options: TerminalOptions & Pick<Computer, 'restart' | 'startAgain'>,
+  options: TerminalOptions & Pick<Computer, 'restart' | 'startAgain'> & { outposts: KeptOutposts },
   running: Running,
 ): Promise<Services> {
   const { dataDir, version, status, access, printers, restart, startAgain } = options
@@ -39,7 +40,8 @@ export async function startTerminal(
     startAgain,
   }
   const sites: OpenSites = async settings => openSites(settings, await starting, options)
-  const counter = { ...terminal, computer, printers, openSites: sites }
+  const outposts = await options.outposts.open(terminal.ownDir)
+  const counter = { ...terminal, ...outposts, computer, printers, openSites: sites }
   const starting: Promise<Services> = startCapabilities(floors, 'counter', counter)
   const services = await starting
 

@@ -29,6 +29,7 @@ import { usersCapability } from '../services/users'
 import { offerMailCapability, waitingCapability } from '../services/waiting'
 import type { Terminal } from '../terminal/capability'
 import type { Computer } from '../terminal/computer'
+import type { OwnFiles } from '../terminal/outpost'
 import { type Started, startCapabilities } from '../terminal/start'
 import { hosting } from './hosting'
 
@@ -72,8 +73,12 @@ export const floors = [
   [pickUpsCapability, packsCapability],
 ] as const
 
+/** The parts of capabilities that work before the cluster has answered, each under the name of the domain that it serves. */
+export const openOutposts = async (_till: OwnFiles) => ({})
+export type Outposts = Awaited<ReturnType<typeof openOutposts>>
+
 /** What the application adds to its own terminal. */
-export interface Counter extends Terminal {
+export interface Counter extends Terminal, Outposts {
   computer: Computer
   recovery: Recovery
   printers: SystemPrinters | undefined

@@ -242,19 +242,3 @@ export const gift = aggregate(
   }),
   { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', comesBack: 'alone' },
 )
-
-/** A ticket that was admitted at the door. Created only if absent, so a ticket is admitted once. */
-export const checkin = aggregate(
-  'checkin',
-  ['eventId', 'areaId', 'slot'],
-  z.looseObject({ orderId: id, at: instant, terminalId: id, by: nameId }),
-  {
-    kept: false,
-    person: 'nobody',
-    secrets: [],
-    repeats: [],
-    training: 'none',
-    comesBack: 'alone',
-    digits: 6,
-  },
-)

@@ -5,7 +5,7 @@ import { config } from './config'
 import { alone, cardDay, closing, drawer, movement, series, settlement } from './drawers'
 import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
 import { importRun } from './imports'
-import { basket, checkin, claim, gift, ledger, lent, order, voucher } from './inventory'
+import { basket, claim, gift, ledger, lent, order, voucher } from './inventory'
 import { logAnswer, logQuestion } from './logs'
 import { mail, outbox } from './mail'
 import { inbox, notification, told } from './notifications'
@@ -59,7 +59,6 @@ export const keyspace = {
   alone,
   signer,
   signature,
-  checkin,
   terminal,
   presence,
   task,

@@ -6,6 +6,7 @@ import type { Domain } from '#shared/contract/service'
 import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import type { StepName } from '#shared/users/yes'
+import type { Outposts } from '../capabilities'
 import type { Approvals } from '../services/users/approvals'
 import type { Caller, Routes } from '../terminal/routes'
 import { type Base, type Implemented, signedIn } from './base'
@@ -31,7 +32,7 @@ type Methods = ByName<(...given: unknown[]) => unknown>
 export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
   own: Own,
   { base, options }: { base: Base; options: RouterOptions },
-  routes: () => Routes<Exclude<Domain, keyof Own>>,
+  routes: () => Routes<Exclude<Domain, keyof Own | keyof Outposts>>,
 ): { [D in Domain]: Implemented<D> } {
   const implement = (domain: Domain) => {
     const procedures: Record<string, AnyContractProcedure> = contract[domain]
@@ -39,6 +40,10 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
     const served = Object.entries(procedures).map(([name, procedure]) => {
       const serve = async (call: Call) => {
         const training = call.context.session.practice?.services
+        if (procedure['~orpc'].meta.isOfOutpost && !training) {
+          const outposts = (await options.outposts()) as unknown as ByName<{ routes: Methods }>
+          return (await outposts[domain]?.routes[name]?.(call.input, call.context.user, call.signal)) ?? {}
+        }
         const methods = ((training?.routes ?? routes()) as ByName<Methods>)[domain]
         // A training has only the capabilities of a counter.
         if (!methods) throw new Refusal('FORBIDDEN', { needs: 'manager' })

@@ -1,8 +1,10 @@
 import { CSPProvider } from '@base-ui/react/csp-provider'
-import { Router } from 'wouter'
+import { Suspense } from 'react'
+import { Router, useLocation } from 'wouter'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { isDown } from '#shared/packs/pack'
-import { Features } from '../declared/features'
+import { Features, useDeclared } from '../declared/features'
+import { Slot } from '../declared/slot'
 import { useStandstill } from '../features/computers/standstill/use-standstill'
 import { SignInScreen } from '../features/users/sign-in/sign-in-screen'
 import { useComputers } from '../stores/computers'
@@ -67,7 +69,8 @@ const SavedPacks = loadedLater('SavedPacks', () => import('../features/packs/sav
 /** Stands over whichever screen the till shows while it is without its cluster. */
 function WhileDown() {
   const house = useComputers(state => state.house)
-  return useTerminal(state => isDown(state.status, house)) && <SavedPacks />
+  const station = useStation()
+  return useTerminal(state => isDown(state.status, house)) && !station && <SavedPacks />
 }
 
 /** A page in a training shows nothing before its mark has loaded. */
@@ -94,6 +97,11 @@ export function App() {
   )
 }
 
+function useStation() {
+  const [address] = useLocation()
+  return useDeclared('stations').find(({ path }) => path === address)
+}
+
 /** Chooses what to show from the state of the connection, the terminal and the session. */
 function Gate() {
   const isForeign = useConnection(state => state.status === 'connecting' && state.isForeign)
@@ -102,10 +110,20 @@ function Gate() {
   const welcome = useTerminal(state => state.welcome)
   const { guide } = useRestoreGuide()
   const isRepairing = useComputers(({ house, repair }) => repair !== null && house?.stop !== undefined)
+  const station = useStation()
 
   if (isForeign) return <WrongAddress why="foreignKey" />
   const question = status?.closing && <ClosingQuestion tills={status.closing} />
   if (guide && session.status !== 'unknown') return question || <RestoreGuide {...guide} />
+  if (station)
+    return (
+      question || (
+        <Suspense>
+          <station.Component />
+          <OverlayForAnybody />
+        </Suspense>
+      )
+    )
   if (session.status === 'signed-in' && welcome && !isRepairing)
     return (
       <>
@@ -118,6 +136,7 @@ function Gate() {
   return (
     <>
       {isRepairing ? <RepairScreen /> : <BeforeSignIn />}
+      <Slot name="signed-out" />
       <OverlayForAnybody />
     </>
   )

@@ -15,6 +15,7 @@ import type { laterText } from '../ui/text/later'
  */
 export interface Feature {
   screens?: readonly Screen[]
+  stations?: readonly Station[]
   pages?: readonly SidePage[]
   evening?: readonly EveningTopic[]
   parts?: readonly Part[]
@@ -48,6 +49,12 @@ export interface Screen extends Placed {
   Component: ComponentType
 }
 
+/** A screen that has the whole window, its keys and the scanner. It needs neither the cluster nor a sign-in. */
+export interface Station {
+  path: string
+  Component: ComponentType
+}
+
 /** A page in the side navigation of Manage, Cluster or Admin. Its path begins with that screen's. */
 export interface SidePage {
   /** The path after the `#`. A page with subpaths ends it with `/*?`. */
@@ -71,8 +78,16 @@ export interface EveningTopic extends Placed {
   Component: ComponentType<{ event: EventSummary }>
 }
 
-/** Where a part stands: above or under the top bar, in a corner, on the counter or an order's page, or as a card of the settings. */
-export type SlotName = 'top' | 'strips' | 'corner' | 'counter-top' | 'counter-list' | 'order' | 'settings'
+/** Where a part stands: above or under the top bar, in a corner, on the counter or an order's page, as a card of the settings, or before a sign-in. */
+export type SlotName =
+  | 'top'
+  | 'strips'
+  | 'corner'
+  | 'counter-top'
+  | 'counter-list'
+  | 'order'
+  | 'settings'
+  | 'signed-out'
 
 export interface Part extends Shown {
   slot: SlotName

@@ -39,8 +39,8 @@ connectBy(async () => lineOf(answersIn(state)))
 /** Slower than a scanner, whose keys the page would take for a code. */
 const nextKey = () => new Promise(resolve => setTimeout(resolve, 80))
 
-async function press(keys: string[]) {
-  while (keys.length > 0 && !document.querySelector('main h1')) await nextKey()
+async function press(keys: string[], code: string | undefined) {
+  while ((keys.length > 0 || code) && !document.querySelector('main h1')) await nextKey()
   for (const chord of keys) {
     await nextKey()
     const key = {
@@ -54,6 +54,11 @@ async function press(keys: string[]) {
     for (const type of ['keydown', 'keyup'])
       document.activeElement?.dispatchEvent(new KeyboardEvent(type, key))
   }
+  if (code) {
+    await nextKey()
+    const strokes = [...code, 'Enter'].map(key => new KeyboardEvent('keydown', { key, bubbles: true }))
+    for (const stroke of strokes) document.body.dispatchEvent(stroke)
+  }
   document.documentElement.dataset.keys = 'pressed'
 }
 
@@ -66,4 +71,4 @@ async function openAudience(guest: Partial<Guest>) {
 }
 
 const opened = state.guest ? openAudience(state.guest(recording)) : import('../main')
-void opened.then(() => press(state.keys ?? []))
+void opened.then(() => press(state.keys ?? [], state.scans))

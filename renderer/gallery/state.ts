@@ -26,6 +26,8 @@ export interface State {
   keeps?: Record<string, string>
   /** Pressed once the screen is there. */
   keys?: string[]
+  /** A code that a scanner sends after those keys. */
+  scans?: string
   /** Text that the screen must show in this state. */
   shows(words: Catalogue): string
 }

@@ -6,7 +6,7 @@ import { isSignedIn } from './tickets/ticket-keys'
 
 export { isBlank, type StoredGift } from './gift-card'
 export { storedCode } from './stored-code'
-export { createSigner, newPrivateKey, type Signer } from './tickets/signature'
+export { createSigner, newPrivateKey, type Signer, type TicketKey, verifyTicket } from './tickets/signature'
 export { revokeTicketKey, ticketKeysOf } from './tickets/ticket-keys'
 
 export const codesCapability = capability({

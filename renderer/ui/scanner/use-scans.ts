@@ -11,11 +11,12 @@ type IsScanIn = (field: Field, scan: Scan) => boolean
  * Listens for a barcode scanner on every screen, ahead of all other key listeners. Keys that turn out to be a person's
  * are passed on a moment later, in order. In a field, characters appear at once and are removed if they were a scan.
  * @param isScanIn judges fast keys in a field that no Enter or Tab follows: password managers type as fast as scanners
+ * @param options.atOnce a scan ends with its Enter or Tab, without the wait for a further code
  */
-export function useScans(isScanIn: IsScanIn, onScan: OnScan): void {
+export function useScans(isScanIn: IsScanIn, onScan: OnScan, { atOnce = false } = {}): void {
   const latest = useRef(onScan)
   latest.current = onScan
-  useEffect(() => listen(isScanIn, scan => latest.current(scan)), [isScanIn])
+  useEffect(() => listen(isScanIn, scan => latest.current(scan), atOnce), [isScanIn, atOnce])
 }
 
 /** Keys that wait for their verdict. In a field they have gone on already, and `restore` takes them out again. */
@@ -25,10 +26,11 @@ interface Waiting {
   restore: (() => void) | undefined
 }
 
-function listen(isScanIn: IsScanIn, onScan: OnScan): () => void {
+function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void {
   const bursts = createBursts()
   let waiting: Waiting | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
+  let endedAt = Number.NEGATIVE_INFINITY
 
   function settle(verdict: Verdict | undefined) {
     if (!verdict || !waiting) return
@@ -44,12 +46,21 @@ function listen(isScanIn: IsScanIn, onScan: OnScan): () => void {
   }
 
   const stopHearing = hearKeys('scanner', event => {
+    const role = roleOf(event)
+    // The line feed after a carriage return.
+    if (!waiting && (role === 'end' || role === 'filler') && event.timeStamp - endedAt <= bursts.patienceMs())
+      return true
     const { verdict, waits } = bursts.press(event)
     settle(verdict)
     if (!waits) return false
     waiting ??= begin(focusedField())
     waiting.keys.push(event)
-    const goesOn = waiting.field !== undefined && roleOf(event) === 'character'
+    if (atOnce && role === 'end') {
+      endedAt = event.timeStamp
+      settle(bursts.quiet())
+      return true
+    }
+    const goesOn = waiting.field !== undefined && role === 'character'
     // A busy computer delivers keys late. Nobody waits for one that has gone on, so the next one's timestamp may decide.
     const waitMs = goesOn ? longestStallMs : bursts.patienceMs()
     clearTimeout(timer)

@@ -1,8 +1,8 @@
-import { encodeQR } from 'qr'
 import type { ReactNode } from 'react'
 import type { GuestOrder, GuestTicket } from '#shared/audience/contract'
 import { seatOf } from '#shared/halls/place-label'
 import { classes } from '../../../ui/classes'
+import { QrCode } from '../../../ui/qr-code'
 import { useWelcome } from '../state/visit'
 import { momentOf, money, named, text } from '../words'
 import { cardLook } from './controls'
@@ -58,7 +58,7 @@ export function OrderCard({ order, isForCounter = false, children }: OrderCardPr
       </p>
       {(isOpen || isForCounter) && (
         <div className="grid justify-items-center gap-1 rounded-control bg-accent-soft p-3">
-          {isOwnScreen && <Square code={code} />}
+          {isOwnScreen && <QrCode code={code} />}
           <p className="text-center">
             {isForCounter ? text.collect.number : text.order.code}{' '}
             <strong className="block select-text font-mono text-title">{isForCounter ? number : code}</strong>
@@ -79,16 +79,5 @@ export function OrderCard({ order, isForCounter = false, children }: OrderCardPr
       </p>
       {children}
     </article>
-  )
-}
-
-/** The code for the foyer's scanner: black on white in both themes. */
-function Square({ code }: { code: string }) {
-  const rows = encodeQR(code, 'raw', { border: 3 })
-  const dots = rows.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')))
-  return (
-    <svg aria-hidden viewBox={`0 0 ${rows.length} ${rows.length}`} className="size-36 rounded-key bg-[#fff]">
-      <path d={dots.join('')} shapeRendering="crispEdges" />
-    </svg>
   )
 }

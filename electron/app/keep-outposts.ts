@@ -1,0 +1,48 @@
+import { join } from 'node:path'
+import { Refusal } from '#shared/contract/refusals'
+import type { Outposts } from '../capabilities'
+import { lastTillFolder } from '../data-folder'
+import type { Clock } from '../terminal/clock'
+import { Running } from '../terminal/running'
+import type { AppOptions } from './options'
+
+export interface KeptOutposts {
+  /**
+   * Opens them at the first call, in the folder of the till's last start.
+   * @param ownDir the till's folder, once the cluster has said which house it has
+   * @throws Refusal `STARTING` after the end
+   */
+  open(ownDir?: string): Promise<Outposts>
+  close(): Promise<void>
+}
+
+export function keepOutposts(options: AppOptions, clock: Clock): KeptOutposts {
+  const { dataDir, folder, log } = options
+  const running = new Running()
+  let opened: { ownDir: string; outposts: Outposts } | undefined
+  let turn: Promise<unknown> = Promise.resolve()
+  let isClosed = false
+
+  async function open(wanted = opened?.ownDir): Promise<Outposts> {
+    if (isClosed) throw new Refusal('STARTING', {})
+    const ownDir = wanted ?? join(dataDir, await lastTillFolder(dataDir, folder))
+    if (opened?.ownDir === ownDir) return opened.outposts
+    await running.close()
+    const { openOutposts } = await import('../capabilities')
+    opened = { ownDir, outposts: await openOutposts({ ownDir, clock, log, running }) }
+    return opened.outposts
+  }
+
+  return {
+    open(ownDir) {
+      const opening = turn.then(() => open(ownDir))
+      turn = opening.catch(() => {})
+      return opening
+    },
+    async close() {
+      isClosed = true
+      await turn
+      await running.close()
+    },
+  }
+}

@@ -1,0 +1,20 @@
+import type { Domain, ProcedureName, Service } from '#shared/contract/service'
+import type { SessionUser } from '#shared/users/session-contract'
+import type { Terminal } from './capability'
+
+/**
+ * What an outpost starts from. An outpost is the part of a capability that works from the till's own files, before the
+ * cluster has answered. The capability gets it when the terminal is up.
+ */
+export type OwnFiles = Pick<Terminal, 'ownDir' | 'clock' | 'log' | 'running'>
+
+/** A method for each `withoutCluster` procedure of a domain. It decides itself whom it serves. */
+export type OutpostRoutes<D extends Domain> = {
+  [Name in ProcedureName<D>]: Service<D, Name>[Name] extends (input: infer Input) => Promise<infer Said>
+    ? (
+        input: Input,
+        user?: SessionUser,
+        signal?: AbortSignal,
+      ) => Said extends AsyncIterable<infer Item> ? AsyncGenerator<Item, void, void> : Promise<Said>
+    : never
+}

@@ -206,6 +206,7 @@ const mayImport = {
   ],
   'renderer/main.ts': ['renderer/app', 'renderer/start.tsx', 'renderer/transport', 'renderer/ui'],
   'renderer/audience.tsx': ['renderer/app', 'renderer/features/audience', 'renderer/ui'],
+  'renderer/phone.tsx': ['renderer/app', 'renderer/features/door', 'renderer/transport', 'renderer/ui'],
   'renderer/start.tsx': [
     'renderer/app',
     'renderer/stores',
@@ -224,7 +225,7 @@ const mayImport = {
 const floors = {
   'electron/services': [
     ...['settings', 'users', 'halls', 'orders', 'codes', 'customers'],
-    ...['drawers', 'selling', 'signing', 'paper', 'cards'],
+    ...['drawers', 'selling', 'signing', 'paper', 'cards', 'door'],
     ...['events', 'moves', 'holds', 'demonstration', 'training', 'imports'],
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['backups', 'cluster', 'tills', 'computers', 'logs'],
@@ -232,7 +233,7 @@ const floors = {
     ...['pick-ups', 'packs'],
   ],
   'renderer/features': [
-    ...['settings', 'users', 'halls', 'codes', 'customers', 'paper', 'cards', 'signing', 'drawers'],
+    ...['settings', 'users', 'halls', 'codes', 'customers', 'paper', 'cards', 'signing', 'drawers', 'door'],
     ...['selling', 'orders', 'events', 'moves', 'holds', 'demonstration', 'training'],
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],

@@ -7,6 +7,7 @@ import { codesCapability } from '../services/codes'
 import { computersCapability } from '../services/computers'
 import { customersCapability } from '../services/customers'
 import { demonstrationCapability } from '../services/demonstration'
+import { type DoorOptions, doorCapability, openDoor } from '../services/door'
 import { drawersCapability } from '../services/drawers'
 import { eventsCapability } from '../services/events'
 import { hallsCapability } from '../services/halls'
@@ -29,7 +30,6 @@ import { usersCapability } from '../services/users'
 import { offerMailCapability, waitingCapability } from '../services/waiting'
 import type { Terminal } from '../terminal/capability'
 import type { Computer } from '../terminal/computer'
-import type { OwnFiles } from '../terminal/outpost'
 import { type Started, startCapabilities } from '../terminal/start'
 import { hosting } from './hosting'
 
@@ -60,6 +60,7 @@ const lowerFloors = [
 export const floors = [
   ...lowerFloors,
   [
+    doorCapability,
     eventsCapability,
     movesCapability,
     holdsCapability,
@@ -74,7 +75,7 @@ export const floors = [
 ] as const
 
 /** The parts of capabilities that work before the cluster has answered, each under the name of the domain that it serves. */
-export const openOutposts = async (_till: OwnFiles) => ({})
+export const openOutposts = async (till: DoorOptions) => ({ door: await openDoor(till) })
 export type Outposts = Awaited<ReturnType<typeof openOutposts>>
 
 /** What the application adds to its own terminal. */

@@ -2,6 +2,7 @@ import type { Aggregate, Problem } from './aggregate'
 import { apiCall, apiSession } from './api'
 import { pickup } from './audience'
 import { config } from './config'
+import { doorQuestion, entry, reentry } from './door'
 import { alone, cardDay, closing, drawer, movement, series, settlement } from './drawers'
 import { area, event, hall, plan, planText, section, ticketType, venue } from './house'
 import { importRun } from './imports'
@@ -59,6 +60,9 @@ export const keyspace = {
   alone,
   signer,
   signature,
+  entry,
+  reentry,
+  doorQuestion,
   terminal,
   presence,
   task,

@@ -62,7 +62,7 @@ it('says for every procedure that changes something who may call it', () => {
   expect(forbidden.length).toBeGreaterThan(30)
 })
 
-it('needs no sign-in only for the programme, the till’s state, signing in, and a house that has no users or no cluster', () => {
+it('needs no sign-in only for the programme, the till’s state, signing in, the door, and a house that has no users or no cluster', () => {
   const guarded = new Set(forbidden.map(({ path }) => path))
   const open = Object.entries(contract).flatMap(([domain, routes]) => {
     const names = Object.keys(routes).filter(name => !guarded.has(`${domain}.${name}`))
@@ -70,6 +70,7 @@ it('needs no sign-in only for the programme, the till’s state, signing in, and
   })
   expect(Object.fromEntries(open)).toEqual({
     events: 'programme',
+    door: 'state scan find admit notice open close setPhones',
     system: 'welcome status stayOpen end',
     session: 'signIn resume standing setUp setUpDemo',
     training: 'join leave',

@@ -1,6 +1,7 @@
 import { usualAudienceRules } from '#shared/audience/audience'
 import type { ReportQuestion } from '#shared/reports/contract'
 import { houseOf, leader } from '../features/computers/example-houses'
+import { doorAnswers } from '../features/door/example-answers'
 import { holdsAnswers } from '../features/holds/examples'
 import { packAnswers } from '../features/packs/examples'
 import { pickUpAnswers } from '../features/pick-ups/examples'
@@ -45,6 +46,7 @@ export function answersIn(state: State): Record<string, unknown> {
     'audienceDesk.rules': usualAudienceRules,
     ...pickUpAnswers,
     ...packAnswers,
+    ...doorAnswers,
     'signing.device': { device: null },
     'waiting.figures': exampleFigures(seated.value.event.eventId),
     'notifications.inbox': { notifications: [] },

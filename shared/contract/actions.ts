@@ -3,6 +3,7 @@ import { apiActions } from '../api/actions'
 import { clusterActions } from '../cluster/actions'
 import { computersActions } from '../computers/actions'
 import { customerActions } from '../customers/actions'
+import { doorActions } from '../door/actions'
 import { drawerActions } from '../drawers/actions'
 import { eventActions } from '../events/actions'
 import { hallActions } from '../halls/actions'
@@ -27,6 +28,7 @@ export const actions = {
   ...customerActions,
   ...waitingActions,
   ...houseActions,
+  ...doorActions,
   ...drawerActions,
   ...pickUpActions,
   ...packActions,

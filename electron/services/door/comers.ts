@@ -1,0 +1,93 @@
+import { readTicketCode } from '#shared/codes/ticket-code'
+import type { Verdict } from '#shared/door/contract'
+import type { DoorResult } from '#shared/door/entry'
+import { type ListedTicket, type Paper, placeId, ticketOn } from '#shared/door/listed-order'
+import { verifyTicket } from '../codes'
+import { clockSlackMs, type DoorList } from './list'
+
+/** One person at the door, and what the list says of their ticket. */
+export interface Comer extends Pick<Verdict, 'doubt' | 'isUnlisted'> {
+  orderId?: string | undefined
+  /** Absent if what they showed is no ticket of this house. */
+  holds?: { eventId: string; ticketId: string; paper?: Paper }
+  ticket?: ListedTicket | undefined
+  flaw?: DoorResult | undefined
+}
+
+/**
+ * Looks people of one order up in the list as it is now.
+ * @param isFresh their order was read from the cluster a moment ago
+ */
+export type Comers = (isFresh: boolean) => Comer[]
+
+const unpaid = (isFresh: boolean): Comer => (isFresh ? { flaw: 'unpaid' } : { doubt: 'paid' })
+
+export const byName =
+  (
+    list: DoorList,
+    { orderId, eventId, ticketIds }: { orderId: string; eventId: string; ticketIds: readonly string[] },
+  ): Comers =>
+  isFresh => {
+    const order = list.orders.get(orderId)
+    return [...new Set(ticketIds)].map((ticketId): Comer => {
+      const ticket = order?.tickets.find(own => own.eventId === eventId && own.ticketId === ticketId)
+      if (!ticket) return { orderId, flaw: 'replaced' }
+      const comer = { orderId, holds: { eventId, ticketId }, ticket, flaw: ticket.gone }
+      return ticket.gone || order?.isPaid ? comer : { ...comer, ...unpaid(isFresh) }
+    })
+  }
+
+/** Of a scan's readings, the one with the first of these outcomes counts. */
+const telling = ['genuine', 'ask', 'revoked', 'changed', 'unknown-terminal']
+
+export function byCode(list: DoorList, readings: readonly string[]): Comers {
+  const keysOf = (terminalId: string) => list.till(terminalId)?.keys ?? []
+  const [best] = readings
+    .flatMap(text => {
+      const read = readTicketCode(text)
+      return read.outcome === 'ticket'
+        ? [{ code: read.ticket, signed: verifyTicket(text, keysOf).outcome }]
+        : []
+    })
+    .sort((one, other) => telling.indexOf(one.signed) - telling.indexOf(other.signed))
+  if (!best) return byNumber(list, readings)
+  const { code, signed } = best
+  const { orderId, eventId, areaId, slot, issue } = code
+  const paper = { eventId, areaId, slot, issue }
+  // A new till, or one whose key was revoked, may have drawn a key since the list was made.
+  const mayBeNewKey = signed !== 'revoked' && keysOf(code.terminalId).every(({ revokedAt }) => revokedAt)
+
+  function comerOf(isFresh: boolean): Comer {
+    const order = list.orders.get(orderId)
+    const { ticket, flaw } = ticketOn(order, paper)
+    const comer = { orderId, ticket, holds: { eventId, ticketId: ticket?.ticketId ?? placeId(paper), paper } }
+    const isProven = signed === 'genuine' || (signed === 'ask' && flaw !== 'unlisted' && order?.isPaid)
+    if (!isProven && (isFresh || !(signed === 'ask' || mayBeNewKey))) return { flaw: 'forged' }
+    if (flaw && flaw !== 'unlisted') return { ...comer, flaw }
+    if (!isProven) return { ...comer, doubt: 'key' }
+    // Only a paid order gets tickets, so a list that calls it unpaid is out of date.
+    if (!flaw) return order?.isPaid || !isFresh ? comer : { ...comer, flaw: 'unpaid' }
+    // A swap leaves no trace of the old seat. An order or a reprint that the cluster lacks was lost in a restore.
+    if (isFresh && order && !ticket) return { ...comer, flaw: 'replaced' }
+    const { whole } = list
+    const isOlder = whole?.eventIds.includes(eventId) && Date.parse(code.issuedAt) < whole.atMs - clockSlackMs
+    return !isFresh && isOlder ? { ...comer, doubt: 'gone' } : { ...comer, isUnlisted: true }
+  }
+  return isFresh => [comerOf(isFresh)]
+}
+
+/** A receipt, a reservation's slip and a guest's code for collecting have the order's number. None of them is a ticket. */
+function byNumber(list: DoorList, readings: readonly string[]): Comers {
+  const numbers = readings.map(text =>
+    text
+      .trim()
+      .toUpperCase()
+      .replace(/(?<=\d{6})-[A-Z2-7]{8}$/, ''),
+  )
+  const { orderId } = [...list.orders.values()].find(({ number }) => numbers.includes(number)) ?? {}
+  return isFresh => {
+    const order = orderId && list.orders.get(orderId)
+    if (!order) return [{ flaw: 'unreadable' }]
+    return [{ orderId, flaw: order.isPaid || !isFresh ? 'receipt' : 'unpaid' }]
+  }
+}

@@ -1,0 +1,68 @@
+import type { Verdict } from '#shared/door/contract'
+import type { KeyValue } from '../../cluster/model'
+import type { Comers } from './comers'
+import { judge, type Knowledge, type Wish } from './judge'
+import type { Scan } from './own-scans'
+
+/** The entries as they were read, by key. */
+export type Read = ReadonlyMap<string, KeyValue>
+
+/** The door's way to the cluster, once the terminal is up. */
+export interface Link {
+  isLive(): boolean
+  /** Reads these orders and entries into the list. */
+  refresh(orderIds: readonly string[], keys: readonly string[]): Promise<Read>
+  /** Adds the passages to their entries. @returns false if one has changed since `read`; the list then has it */
+  write(scans: readonly Scan[], read: Read): Promise<boolean>
+  /** Hands the waiting scans in soon. */
+  wake(): void
+}
+
+/** So many entries fit into one transaction. */
+export const scansAtOnce = 100
+
+/**
+ * Judges people, and records those who go through. The cluster has the last word if it answers within `waitMs`.
+ * Otherwise the list decides, and the passage has happened: it is handed in later, and never judged again.
+ */
+export async function decide(
+  knowledge: Knowledge,
+  { link, waitMs }: { link: Link | undefined; waitMs: number },
+  wish: Wish,
+  comers: Comers,
+): Promise<Verdict[]> {
+  const { own } = knowledge
+  const judgeAll = (isFresh: boolean) =>
+    comers(isFresh).map((comer, n) =>
+      judge(knowledge, { ...wish, scanId: `${wish.scanId}.${n}` }, comer, isFresh),
+    )
+  let timer: NodeJS.Timeout | undefined
+  const late = new Promise<undefined>(resolve => {
+    timer = setTimeout(() => resolve(undefined), waitMs)
+  })
+  // Handing in meets the same failure again, and logs it.
+  const inTime = <T>(work: Promise<T>) => Promise.race([late, work.catch(() => undefined)])
+
+  try {
+    for (;;) {
+      const orderId = comers(false)[0]?.orderId
+      const keys = judgeAll(false).flatMap(({ key }) => key ?? [])
+      const read = link && orderId ? await inTime(link.refresh([orderId], keys)) : undefined
+      const judged = judgeAll(read !== undefined)
+      const verdicts = judged.map(({ verdict }) => verdict)
+      const scans = judged.flatMap(({ scan }) => scan ?? [])
+      if (scans.length === 0) return verdicts
+
+      const onDisk = own.note(scans, 'deciding')
+      const isWritten =
+        link && read && scans.length <= scansAtOnce ? await inTime(link.write(scans, read)) : undefined
+      await own.note(scans, isWritten === undefined ? 'waiting' : isWritten ? 'handed-in' : 'withdrawn')
+      if (isWritten === false) continue
+      if (!isWritten) link?.wake()
+      await inTime(onDisk)
+      return verdicts
+    }
+  } finally {
+    clearTimeout(timer)
+  }
+}

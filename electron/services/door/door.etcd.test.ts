@@ -1,0 +1,282 @@
+import { beforeEach, expect, it, onTestFinished } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { clockOffsetMs } from '#shared/base/local-time'
+import type { DoorChoice } from '#shared/door/contract'
+import { listedOrder } from '#shared/door/listed-order'
+import { withSeatsMoved } from '#shared/moves/moved-tickets'
+import { put, removePrefix } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { systemClock } from '../../terminal/clock'
+import { buyingAt, holdSeats, sellSeats } from '../../testing/buying'
+import { bringToTonight, enrolSigner, startDoor, type TestDoor } from '../../testing/door'
+import { changeTicketType, smallHouse } from '../../testing/house'
+import { houseForEachTest } from '../../testing/house-for-each-test'
+import { cash, type TestTerminal } from '../../testing/terminal'
+import { createSigner, newPrivateKey, type Signer } from '../codes'
+import { readOrder } from '../orders'
+import { admitSale, entriesRoutes } from './entries'
+import { exceptionsAt, tallyOf } from './views'
+
+const house = houseForEachTest()
+const { eventId } = smallHouse
+const [hourMs, dayMs] = [3_600_000, 86_400_000]
+let till: TestTerminal
+let signer: Signer
+
+beforeEach(async () => {
+  await bringToTonight(house.keys, eventId)
+  signer = await enrolSigner(house.keys, 'T09')
+  till = await house.start()
+})
+
+type Sold = { orderId: string }
+const place = (slot: number) => ({ eventId, areaId: 'hall', slot })
+const codeOf = ({ orderId }: Sold, slot: number, issue = 1, by = signer) =>
+  by.sign({ ...place(slot), orderId, issue })
+const step = ({ orderId }: Sold) => ({ orderId, operationId: newId() })
+const refund = (sold: Sold, slot: number) =>
+  till.selling.refund(till.seller, {
+    ...step(sold),
+    places: [place(slot)],
+    amountMinor: 40_00,
+    to: { method: 'cash' },
+  })
+const reprint = (sold: Sold, slot: number) =>
+  till.selling.reissue(till.seller, { ...step(sold), places: [place(slot)] })
+const entries = async () => (await house.all('entry:')).map(kv => keyspace.entry.read(kv).passages)
+const resultOf = async (door: TestDoor, ...scan: Parameters<TestDoor['scan']>) =>
+  (await door.scan(...scan))?.result
+const rules = (door: TestDoor) => entriesRoutes({ ...till, door })
+const exceptions = (door: TestDoor) => () =>
+  exceptionsAt(door.list, eventId)
+    .map(({ why }) => why)
+    .sort()
+
+/** These terminals have no heartbeat, and a busy computer must not make a door decide alone. */
+async function doorAt(choice: Partial<DoorChoice> = {}, clock = systemClock) {
+  await till.caughtUp()
+  const door = await startDoor({ ...till, clock, waitMs: 60_000 }, { eventId, ...choice })
+  onTestFinished(door.close)
+  door.connect({ ...door.link, isLive: () => true })
+  return door
+}
+
+it('lets a ticket in once, at whichever doors it is scanned together, and a repeated question changes nothing', async () => {
+  const code = codeOf(await sellSeats(till, 3), 3)
+  const doors = [await doorAt({ door: '1' }), await doorAt({ door: '2' }), await doorAt({ door: '3' })]
+  const scanAll = () => Promise.all(doors.map((door, n) => door.scan(code, { scanId: `scan-${n}` })))
+  const verdicts = await scanAll()
+  expect(verdicts.map(one => one?.result).sort()).toEqual(['admitted', 'already-in', 'already-in'])
+  const first = String(verdicts.findIndex(one => one?.result === 'admitted') + 1)
+  expect(verdicts.find(one => one?.used)).toMatchObject({
+    used: { door: first },
+    seat: { placeLabel: 'Row A, seat 4' },
+  })
+  expect(await scanAll()).toEqual(verdicts)
+  expect(await entries()).toMatchObject([[{ door: first, by: 'usher', how: 'scan' }]])
+})
+
+it.each(['with', 'without'])(
+  'tells bad tickets apart %s the cluster, and admits a seat’s second buyer',
+  async cluster => {
+    const [returned, lost] = [await sellSeats(till, 0), await sellSeats(till, 1)]
+    await refund(returned, 0)
+    await reprint(lost, 1)
+    const good = codeOf(await sellSeats(till, 0), 0)
+    const thief = await enrolSigner(house.keys, 'T08', new Date(Date.now() - hourMs).toISOString())
+    const door = await doorAt()
+    if (cluster === 'without') door.connect(undefined)
+    for (const [code, result] of [
+      [codeOf(returned, 0), 'refunded'],
+      [codeOf(lost, 1), 'replaced'],
+      [signer.sign({ ...place(0), ...returned, eventId: 'matinee', issue: 1 }), 'other-performance'],
+      [codeOf(lost, 1, 2, createSigner('T09', newPrivateKey())), 'forged'],
+      [codeOf(lost, 1, 2, thief), 'forged'],
+      [good.slice(0, 90), 'unreadable'],
+      [good.slice(40), 'unreadable'],
+      ['T01-000002', 'receipt'],
+      [codeOf(lost, 1, 2), 'admitted'],
+      [good, 'admitted'],
+      [good.toLowerCase(), 'already-in'],
+    ] as const)
+      expect(await resultOf(door, code)).toBe(result)
+  },
+)
+
+it('records whom the usher lets in anyway, but only despite what the screen said', async () => {
+  const sold = await sellSeats(till, 0)
+  const door = await doorAt()
+  await door.scan(codeOf(sold, 0))
+  expect(await resultOf(door, codeOf(sold, 0), { despite: 'ask' })).toBe('already-in')
+  expect(await resultOf(door, codeOf(sold, 0), { despite: 'already-in' })).toBe('admitted')
+  expect(await resultOf(door, 'smudged', { despite: 'unreadable' })).toBe('admitted')
+  await refund(sold, 0)
+  expect(await resultOf(door, codeOf(await sellSeats(till, 0), 0))).toBe('admitted')
+  await door.link.handingIn.look()
+  await expect.poll(exceptions(door)).toEqual(['already-in', 'unreadable'])
+})
+
+it('alone refuses nothing that may be valid, and afterwards names what was not', async () => {
+  const sold = await sellSeats(till, 0, 1, 2, 3)
+  const reserved = await buyingAt(till).reserve(4, { customerName: 'Ada' })
+  const [alone, other] = [await doorAt(), await doorAt()]
+  alone.connect(undefined)
+  await alone.following.close()
+  await other.scan(codeOf(sold, 0))
+  await refund(sold, 1)
+  await reprint(sold, 2)
+  await reprint(sold, 3)
+  await buyingAt(till).pay(reserved)
+  const since = await sellSeats(till, 5, 6)
+  for (const code of [
+    codeOf(sold, 0),
+    codeOf(sold, 1),
+    codeOf(sold, 2),
+    codeOf(sold, 3, 2),
+    codeOf(reserved, 4),
+  ])
+    expect(await resultOf(alone, code)).toBe('admitted')
+  expect(await alone.scan(codeOf(since, 5))).toMatchObject({ result: 'admitted', isUnlisted: true })
+  expect(await resultOf(alone, codeOf(since, 5))).toBe('already-in')
+  const ofNewTill = codeOf(since, 6, 1, await enrolSigner(house.keys, 'T07'))
+  expect(await alone.scan(ofNewTill)).toMatchObject({ result: 'ask', doubt: 'key' })
+
+  await alone.link.handingIn.look()
+  // As after a lost answer.
+  await alone.own.note(alone.own.that('handed-in'), 'waiting')
+  await alone.link.handingIn.look()
+  expect((await entries()).flat()).toHaveLength(7)
+  await expect.poll(exceptions(other)).toEqual(['already-in', 'refunded', 'replaced'])
+  expect(await resultOf(other, codeOf(sold, 2, 2))).toBe('admitted')
+})
+
+it('hands its scans in again to a cluster that has forgotten them', async () => {
+  const door = await doorAt()
+  await door.scan(codeOf(await sellSeats(till, 0), 0))
+  await house.keys.txn({ compare: [], success: [removePrefix('entry:')] })
+  // This reads everything anew, as a restore does.
+  await door.post.shut()
+  await door.following.look()
+  await expect.poll(() => door.link.handingIn.look().then(entries)).toHaveLength(1)
+})
+
+it('asks the house’s question once, and lets out and in again only where the event allows it, also by a wrong clock', async () => {
+  const code = codeOf(await sellSeats(till, 0), 0)
+  const [door, slow] = [await doorAt(), await doorAt({}, { ...systemClock, now: () => Date.now() - hourMs })]
+  await rules(door).setQuestion(till.seller, { priceType: 'adult', question: 'Over 18?' })
+  expect(await door.scan(code)).toMatchObject({ result: 'ask', question: 'Over 18?' })
+  expect(await resultOf(door, code, { despite: 'ask' })).toBe('admitted')
+  expect(await resultOf(slow, code, { way: 'out' })).toBe('no-reentry')
+  await rules(door).setReentry(till.seller, { eventId, isAllowed: true })
+  expect(await resultOf(slow, code, { way: 'out' })).toBe('out')
+  expect(await resultOf(door, code, { way: 'out' })).toBe('not-in')
+  expect(tallyOf(door, door.list.near())).toEqual({ sold: 1, came: 1, inside: 0 })
+  expect(await resultOf(slow, code)).toBe('admitted')
+  expect(await resultOf(door, code)).toBe('already-in')
+  expect(exceptions(door)()).toEqual([])
+})
+
+it('records the house’s time at a door whose clock is an hour ahead', async () => {
+  const leaseId = await house.keys.leases.grant(60)
+  const beats = [hourMs, 0, 0].map((aheadMs, n) => {
+    const terminalId = `T0${n + 1}`
+    const clock = new Date(Date.now() + aheadMs).toISOString()
+    return put(
+      keyspace.presence.key(terminalId),
+      keyspace.presence.encode({ terminalId, folder: '', life: 'a', clock, beat: 1 }),
+      { leaseId },
+    )
+  })
+  await house.keys.txn({ compare: [], success: beats })
+  const door = await doorAt({}, { ...systemClock, now: () => Date.now() + hourMs })
+  await door.scan(codeOf(await sellSeats(till, 0), 0))
+  expect(Math.abs(Date.parse((await entries())[0]?.[0]?.at ?? '') - Date.now())).toBeLessThan(hourMs / 6)
+  await house.keys.leases.revoke(leaseId)
+})
+
+it('counts a pass once on each of its days', async () => {
+  const firstMs = Math.ceil(Date.now() / dayMs) * dayMs
+  const at = (days: number, hours: number) => firstMs + days * dayMs + hours * hourMs
+  const iso = (ms: number) => new Date(ms).toISOString()
+  await bringToTonight(house.keys, eventId, { start: iso(at(0, 10)), end: iso(at(2, 22)) })
+  const validOn = [0, 2].map(day => iso(at(day, 0) - clockOffsetMs(at(day, 0), 'Europe/Lisbon')))
+  await changeTicketType(house.keys, 'hall', { validOn })
+  await till.caughtUp()
+  const code = codeOf(await sellSeats(till, 0), 0)
+  const results = []
+  for (const day of [0, 1, 2]) {
+    const door = await doorAt({}, { ...systemClock, now: () => at(day, 12) })
+    results.push(await resultOf(door, code), await resultOf(door, code))
+  }
+  expect(results.join(' ')).toBe('admitted already-in other-day other-day admitted already-in')
+})
+
+it('follows a ticket through an exchange and a move, and names the right door', async () => {
+  const sold = await sellSeats(till, 0, 1)
+  const door = await doorAt({ door: '1' })
+  await door.scan(codeOf(sold, 0))
+  const { basketId } = await holdSeats(till, 5)
+  await till.selling.exchange(till.seller, { ...step(sold), from: [place(0)], basketId, payments: [] })
+  expect(await resultOf(door, codeOf(sold, 0))).toBe('replaced')
+  expect(await resultOf(door, codeOf(sold, 5))).toBe('already-in')
+
+  const to = { areaId: 'loft', slot: 7, areaName: 'Loft', placeLabel: 'Row C, seat 2', door: '4' }
+  const moved = withSeatsMoved(await readOrder(house.keys, sold.orderId), 'move', [{ from: place(1), to }])
+  door.connect(undefined)
+  door.list.takeOrder(listedOrder(moved, undefined))
+  expect(await door.scan(codeOf(sold, 1))).toMatchObject({
+    result: 'other-door',
+    seat: { door: '4', areaName: 'Loft' },
+  })
+})
+
+it('finds a party by three letters or a seat, lets a part of it in, and forgets an erased name', async () => {
+  const door = await doorAt()
+  const { username: buyer } = await till.customers.create(till.seller, {
+    username: newId(),
+    name: 'Zoë Müller',
+  })
+  const { amountMinor, ...sale } = await holdSeats(till, 10, 11, 12)
+  await till.selling.commit(till.seller, { ...sale, buyer, payments: cash(amountMinor) })
+  const reserved = await buyingAt(till).reserve(0, { customerName: 'Ada Byron' })
+  await till.caughtUp()
+  await door.following.look()
+  const find = async (text: string) => (await door.routes.find({ text })).parties
+  const admit = async ({ orderId }: Sold, ...ticketIds: string[]) =>
+    (await door.routes.admit({ scanId: newId(), way: 'in', orderId, eventId, ticketIds })).verdicts.map(
+      ({ result }) => result,
+    )
+
+  expect(await find('mu')).toEqual([])
+  for (const seat of ['B 2', 'b2'])
+    expect(await find(seat)).toMatchObject([{ name: 'Zoë Müller', tickets: [{ ticketId: 'hall.11' }] }])
+  expect(await admit(sale, 'hall.10', 'hall.11')).toEqual(['admitted', 'admitted'])
+  expect((await find('mul'))[0]?.tickets.map(({ used }) => used !== undefined)).toEqual([true, true, false])
+  expect(await resultOf(door, codeOf(sale, 10))).toBe('already-in')
+  expect(await admit(reserved, 'hall.0')).toEqual(['unpaid'])
+  expect(await resultOf(door, reserved.number)).toBe('unpaid')
+
+  for (const slot of [10, 11, 12]) await refund(sale, slot)
+  await till.customers.erase(till.seller, { username: buyer, operationId: newId() })
+  await till.caughtUp()
+  await door.following.look()
+  expect(JSON.stringify([...door.list.orders.values()])).not.toContain('Müller')
+})
+
+it('admits a sale or a collected reservation once, and no order that is only changed', async () => {
+  const earlier = await sellSeats(till, 0, 1)
+  const door = await doorAt({ admitsSales: true })
+  const done: Parameters<typeof admitSale>[1][] = []
+  till.selling.onDone(one => void done.push(one, one))
+  await sellSeats(till, 2, 3)
+  await refund(earlier, 0)
+  await buyingAt(till).reserve(4, { customerName: 'Ada' })
+  await buyingAt(till).pay(await buyingAt(till).reserve(5, { customerName: 'Ben' }))
+  for (const one of done) await admitSale(door, one)
+  expect((await house.all('entry:')).map(({ key }) => key.split(':').at(-1))).toEqual([
+    'hall.2',
+    'hall.3',
+    'hall.5',
+  ])
+  expect((await entries()).flat()).toHaveLength(3)
+})

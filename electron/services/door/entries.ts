@@ -1,0 +1,110 @@
+import { isAction } from '#shared/contract/actions'
+import type { Service } from '#shared/contract/service'
+import type { Entries, Verdict } from '#shared/door/contract'
+import { listedOrder } from '#shared/door/listed-order'
+import { hasValidTickets } from '#shared/orders/order-states'
+import { keyspace } from '../../keyspace'
+import { editRecord, found } from '../../terminal/edit-record'
+import type { Served } from '../../terminal/routes'
+import type { Uses } from '../../terminal/uses'
+import type { DoneStep } from '../selling'
+import { byCode, byName } from './comers'
+import type { Wish } from './judge'
+import type { Door } from './outpost'
+import { exceptionsAt, tallyOf, ticketsAt } from './views'
+
+const { reentry, doorQuestion } = keyspace
+
+export function entriesRoutes(
+  terminal: Uses<'connection' | 'replica' | 'book'> & { door: Door },
+): Pick<Served<'entries'>, 'of'> & Service<'entries', 'setReentry' | 'setQuestion'> {
+  const { replica, door } = terminal
+  const { list, looks } = door
+  const onWritten = (revision: number) => replica.reached(revision).then(looks.wake)
+
+  function entriesOf(eventId: string): Entries {
+    const performance = list.performance(eventId)
+    const types = [...(replica.state.houses.get(eventId)?.ticketTypes.values() ?? [])]
+    const names = new Map(
+      types.flatMap(({ value }) => value.prices.map(({ priceType, name }) => [priceType, name])),
+    )
+    return {
+      tally: performance && list.whole?.eventIds.includes(eventId) ? tallyOf(door, [performance]) : undefined,
+      exceptions: exceptionsAt(list, eventId),
+      allowsReentry: performance?.allowsReentry ?? false,
+      prices: [...names].map(([priceType, name]) => ({
+        priceType,
+        name,
+        question: list.house.questions.find(own => own.priceType === priceType)?.question ?? '',
+      })),
+    }
+  }
+
+  return {
+    of: ({ eventId }, signal) => looks.at(() => entriesOf(eventId), signal),
+    async setReentry(by, { eventId, isAllowed }) {
+      const { name } = found(replica.state.houses.get(eventId)?.event, 'event', eventId).value
+      await editRecord(terminal, { kind: reentry, key: reentry.key(eventId), by, what: name }, now =>
+        (now?.isAllowed ?? false) === isAllowed
+          ? { value: now }
+          : { value: { ...now, isAllowed }, action: 'reentry-set', detail: { isAllowed }, onWritten },
+      )
+    },
+    async setQuestion(by, { priceType, question }) {
+      await editRecord(
+        terminal,
+        { kind: doorQuestion, key: doorQuestion.key(priceType), by, what: priceType },
+        now =>
+          (now?.question ?? '') === question
+            ? { value: now }
+            : {
+                value: question ? { ...now, question } : undefined,
+                action: 'door-question-set',
+                detail: { question },
+                onWritten,
+              },
+      )
+    },
+  }
+}
+
+/** Lets in what was just paid for at this till, if its door is set so. */
+export async function admitSale(
+  { list, post, decide }: Door,
+  { order, operationId, isUnattended }: DoneStep,
+): Promise<void> {
+  const choice = post.current()?.choice
+  if (!choice?.admitsSales || isUnattended || !hasValidTickets(order)) return
+  const step = order.steps?.findLast(own => own.operationId === operationId)
+  if (operationId && !isAction(step?.action, 'sale', 'card-charged', 'card-replaced')) return
+  const { orderId } = order
+  const listed = listedOrder(order, list.orders.get(orderId)?.name)
+  for (const [n, performance] of list.admitting(choice.eventId).entries()) {
+    const { eventId } = performance
+    const ticketIds = ticketsAt(listed, performance).map(({ ticketId }) => ticketId)
+    if (ticketIds.length === 0) continue
+    list.takeOrder(listed)
+    await decide(
+      {
+        scanId: `${order.number}.${n}`,
+        way: 'in',
+        how: 'sale',
+        eventId,
+        door: choice.door,
+        by: step?.by ?? order.seller,
+      },
+      byName(list, { orderId, eventId, ticketIds }),
+    )
+  }
+}
+
+/** A scan by another program, such as a turnstile. This till's own door need not be open. */
+export async function scanForProgram(
+  { list, decide }: Door,
+  code: string,
+  wish: Omit<Wish, 'how'>,
+): Promise<Verdict> {
+  if (wish.eventId) found(list.performance(wish.eventId), 'event', wish.eventId)
+  const [verdict = { result: 'unreadable' }] = await decide({ ...wish, how: 'program' }, byCode(list, [code]))
+  return verdict
+}

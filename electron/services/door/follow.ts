@@ -1,0 +1,172 @@
+import { dayText } from '#shared/base/business-day'
+import { type ListedOrder, listedOrder } from '#shared/door/listed-order'
+import { type Mirror, mirror } from '../../cluster/watch'
+import { keyspace } from '../../keyspace'
+import { settingOf, type Touched } from '../../replica'
+import { type Duty, duty } from '../../terminal/duty'
+import { houseClockMs } from '../../terminal/house-clock'
+import type { Uses } from '../../terminal/uses'
+import { allOrders, type Orders, orderIdIn, orderIdsOf } from '../orders'
+import type { ListedEntry } from './list'
+import { doorHouseOf, type Performance } from './list/house'
+import type { Door } from './outpost'
+import { keyOf } from './own-scans'
+
+export interface FollowOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
+  orders: Pick<Orders, 'partiesAt'>
+  door: Door
+}
+
+const { entry, event, ticketType, terminal, venue, reentry, doorQuestion } = keyspace
+const kindsOfHouse = [event, ticketType, terminal, venue, reentry, doorQuestion].map(({ name }) => name)
+/** Heartbeats are seconds old, so they cannot show a smaller difference between clocks. */
+const sameClockMs = 60_000
+const ordersAtOnce = 200
+
+/** Keeps the door's list as the cluster has it, at every till: any of them may be the door when the network fails. */
+export function followCluster(options: FollowOptions): Duty {
+  const { connection, replica, terminalId, log, orders, door } = options
+  const { list, own } = door
+  const changed = new Set<string>()
+  let followed: string[] = []
+  /** What the list was last read whole for. */
+  let readFor: string | undefined
+  let pictures = 0
+  let watching: Mirror | undefined
+  let isHouseDue = false
+
+  function takeHouse(): void {
+    isHouseDue = false
+    list.setHouse(doorHouseOf(replica.state, terminalId, list.now()))
+  }
+
+  function takeClock(): void {
+    const { presences } = replica.state
+    const ownClock = presences.get(terminalId)?.clock
+    if (!ownClock) return
+    const aheadMs = houseClockMs(presences, 0) - Date.parse(ownClock)
+    list.aheadMs = Math.abs(aheadMs) < sameClockMs ? 0 : aheadMs
+  }
+
+  function take(touched: Touched): void {
+    if (touched.anew) pictures++
+    if (touched.presences.size > 0) takeClock()
+    if (!isHouseDue && (touched.anew || kindsOfHouse.some(name => touched.kinds.has(name)))) {
+      // Once for all revisions that arrive together.
+      isHouseDue = true
+      queueMicrotask(takeHouse)
+    }
+    if (followed.length === 0) return
+    // One sale's places say which event it is for. A reprint has none, and an import may bring them in another batch.
+    const mayBeListed =
+      touched.orders.size > 1 ||
+      touched.events.size === 0 ||
+      followed.some(eventId => touched.events.has(eventId))
+    for (const orderId of [...touched.orders].map(orderIdIn))
+      if (mayBeListed || list.orders.has(orderId)) changed.add(orderId)
+  }
+
+  async function* read(orderIds: Iterable<string>): AsyncGenerator<ListedOrder> {
+    for (const left = [...orderIds]; left.length > 0; )
+      for (const { order, name } of await orders.partiesAt(followed[0] ?? '', left.splice(0, ordersAtOnce))) {
+        const listed = listedOrder(order, name)
+        if (listed.tickets.some(({ eventId }) => followed.includes(eventId))) yield listed
+      }
+  }
+
+  /** An order that gave all its places back has no claim. Finding it takes a look at every order, so only a door does. */
+  async function readWhole(isDoor: boolean): Promise<void> {
+    const orderIds = new Set(list.orders.keys())
+    if (isDoor) {
+      const where = ({ value }: { value: string }) => followed.some(eventId => value.includes(`"${eventId}"`))
+      for await (const { order } of allOrders(connection, { where })) orderIds.add(order.orderId)
+    } else
+      for (const eventId of followed)
+        for (const one of await orderIdsOf(connection, eventId)) orderIds.add(one)
+    const next = new Map<string, ListedOrder>()
+    for await (const order of read(orderIds)) next.set(order.orderId, order)
+    list.orders = next
+  }
+
+  function prefixesOf({ eventId, firstDay, lastDay }: Performance): string[] {
+    const days = [-1, 0, 1].map(step => Math.min(lastDay, Math.max(firstDay, list.today() + step)))
+    return [...new Set(days)].map(day => entry.prefix(eventId, dayText(day)))
+  }
+
+  function watchEntries(snapshotPrefixes: string[]): Mirror {
+    return mirror({
+      connection,
+      log,
+      prefix: entry.prefix(),
+      snapshotPrefixes,
+      onState() {},
+      onSnapshot() {
+        const next = new Map<string, ListedEntry>()
+        const handedIn = own
+          .that('handed-in')
+          .filter(scan => snapshotPrefixes.includes(entry.prefix(scan.eventId, scan.day)))
+        return {
+          take(kvs) {
+            for (const kv of kvs) list.takeEntry(kv, next)
+          },
+          done() {
+            list.entries = next
+            // A restored cluster has forgotten them.
+            const lost = handedIn.filter(
+              scan => !next.get(keyOf(scan))?.passages.some(({ scanId }) => scanId === scan.passage.scanId),
+            )
+            void own.note(lost, 'waiting')
+          },
+        }
+      },
+      onChanges(_revision, changes) {
+        for (const change of changes)
+          if (change.type === 'put') list.takeEntry(change.kv)
+          else list.entries.delete(change.key)
+      },
+    })
+  }
+
+  async function renew(signal: AbortSignal): Promise<void> {
+    const near = list.near()
+    const prefixes = near.flatMap(prefixesOf)
+    const isDoor = door.post.current() !== undefined
+    // After an erasure all names are read again.
+    const wanted = [prefixes, pictures, isDoor, settingOf(replica.state, 'erased')?.at].join()
+    const isNew = wanted !== readFor
+    if (isNew) {
+      readFor = undefined
+      followed = near.map(({ eventId }) => eventId)
+      await readWhole(isDoor)
+      signal.throwIfAborted()
+      watching?.close()
+      watching = prefixes.length > 0 ? watchEntries(prefixes) : undefined
+      if (!watching) list.entries.clear()
+      readFor = wanted
+    }
+    const due = [...changed]
+    changed.clear()
+    try {
+      for await (const order of read(due)) list.takeOrder(order)
+    } catch (error) {
+      for (const orderId of due) changed.add(orderId)
+      throw error
+    }
+    if (isNew || !door.isAlone()) list.whole = { eventIds: followed, atMs: list.now() }
+    if (isNew) await door.save()
+  }
+
+  takeClock()
+  takeHouse()
+  const stopListening = replica.onChange(take)
+  return duty(options, {
+    name: 'door-list',
+    does: 'renew the door’s list',
+    everyMs: 1_000,
+    work: renew,
+    onClose() {
+      stopListening()
+      watching?.close()
+    },
+  })
+}

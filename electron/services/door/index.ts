@@ -1,0 +1,30 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import type { Orders } from '../orders'
+import type { Selling } from '../selling'
+import { admitSale, entriesRoutes } from './entries'
+import { followCluster } from './follow'
+import { createLink } from './link'
+import type { Door } from './outpost'
+
+export { scanForProgram } from './entries'
+export { hasCome } from './has-come'
+export { type Door, type DoorOptions, openDoor } from './outpost'
+
+/** Connects the door, which is an outpost, with the cluster. */
+export const doorCapability = capability({
+  start(terminal: Terminal & { door: Door; orders: Orders; selling: Selling }) {
+    const { door, selling, running, log } = terminal
+    const link = createLink(terminal, door)
+    door.connect(link)
+    running.atEnd(() => door.connect(undefined))
+    selling.onDone(done => {
+      admitSale(door, done).catch((err: unknown) =>
+        log.error({ 'event.action': 'sale-not-admitted', err }, 'could not count a sale as in'),
+      )
+    })
+    return { doorDuties: [followCluster(terminal), link.handingIn] }
+  },
+  duties: ({ doorDuties }) => doorDuties,
+  routes: (terminal): Routes<'entries'> => ({ entries: entriesRoutes(terminal) }),
+})

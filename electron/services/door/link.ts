@@ -1,0 +1,103 @@
+import { noOrder, withPassages } from '#shared/door/entry'
+import { listedOrder, ticketOn } from '#shared/door/listed-order'
+import { nameOn } from '#shared/orders/order-rules'
+import { readKeys } from '../../cluster/read-keys'
+import { get, put, unchanged, valueAt } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { type Duty, duty } from '../../terminal/duty'
+import type { Uses } from '../../terminal/uses'
+import { orderIn, orderKey } from '../orders'
+import { type Link, type Read, scansAtOnce } from './decide'
+import type { Knowledge } from './judge'
+import { keyOf, type Scan } from './own-scans'
+
+const { entry } = keyspace
+/** A till's heartbeat is confirmed every two seconds. */
+const silentAfterMs = 5_000
+
+/** Reads and writes entries, and hands in what the door decided alone. */
+export function createLink(
+  terminal: Uses<'connection' | 'replica' | 'clock' | 'log'>,
+  { list, own }: Knowledge,
+): Link & { handingIn: Duty } {
+  const { connection, replica } = terminal
+
+  async function refresh(orderIds: readonly string[], keys: readonly string[]): Promise<Read> {
+    const read = await readKeys(connection, [...orderIds.map(orderKey), ...keys])
+    for (const orderId of new Set(orderIds)) {
+      const order = orderIn(read.get(orderKey(orderId)))
+      if (order) list.takeOrder(listedOrder(order, nameOn(order) ?? list.orders.get(orderId)?.name))
+    }
+    for (const kv of keys.flatMap(key => read.get(key) ?? [])) list.takeEntry(kv)
+    return read
+  }
+
+  async function write(scans: readonly Scan[], read: Read): Promise<boolean> {
+    const values = new Map<string, ReturnType<typeof entry.read>>()
+    for (const scan of scans) {
+      const key = keyOf(scan)
+      const kv = read.get(key)
+      const before = values.get(key) ?? (kv && entry.edit(kv))
+      values.set(key, { ...before, passages: withPassages(before?.passages ?? [], [scan.passage]) })
+    }
+    const keys = [...values.keys()]
+    const { succeeded, results } = await connection.txn({
+      compare: keys.map(key => unchanged(key, read.get(key)?.modRevision ?? 0)),
+      success: [...values].map(([key, value]) => put(key, entry.encode(value))),
+      failure: keys.map(get),
+    })
+    if (!succeeded) for (const kv of keys.flatMap((_, at) => valueAt(results, at) ?? [])) list.takeEntry(kv)
+    return succeeded
+  }
+
+  /** The scan with what its order says by now. A ticket that was newer than the list gets its true id. */
+  function inHindsight(scan: Scan): Scan {
+    const { eventId, orderId, ticketId, paper, passage } = scan
+    if (orderId === noOrder) return scan
+    const order = list.orders.get(orderId)
+    const named = order?.tickets.find(one => one.eventId === eventId && one.ticketId === ticketId)
+    const { ticket, flaw } = paper ? ticketOn(order, paper) : { ticket: named, flaw: named?.gone }
+    const found = flaw ?? (order?.isPaid ? undefined : 'unpaid')
+    return { ...scan, ticketId: ticket?.ticketId ?? ticketId, passage: { ...passage, isAlone: true, found } }
+  }
+
+  /** An entry that this release must not change holds up only its own scans. */
+  function isWritable(scan: Scan, read: Read): boolean {
+    const kv = read.get(keyOf(scan))
+    const decoded = kv && entry.decode(kv.value)
+    return !decoded || (decoded.ok && !decoded.readOnly)
+  }
+
+  async function handIn(waiting: readonly Scan[], signal: AbortSignal): Promise<void> {
+    await refresh(
+      waiting.map(({ orderId }) => orderId),
+      [],
+    )
+    const scans = waiting.map(inHindsight)
+    while (!signal.aborted) {
+      const read = await refresh([], scans.map(keyOf))
+      const writable = scans.filter(scan => isWritable(scan, read))
+      if (await write(writable, read)) return own.note(writable, 'handed-in')
+    }
+  }
+
+  const handingIn = duty(terminal, {
+    name: 'door-scans',
+    does: 'hand in the door’s scans',
+    everyMs: 1_000,
+    atOnce: true,
+    async work(signal) {
+      const waiting = own.that('waiting')
+      while (waiting.length > 0 && !signal.aborted) await handIn(waiting.splice(0, scansAtOnce), signal)
+    },
+  })
+
+  return {
+    refresh,
+    write,
+    handingIn,
+    wake: () => handingIn.soon(100),
+    isLive: () =>
+      replica.watching.phase === 'live' && performance.now() - connection.confirmedAt < silentAfterMs,
+  }
+}

@@ -1,0 +1,34 @@
+import type { ListedOrder } from '#shared/door/listed-order'
+import { linesOf } from '../../../files/journal-file'
+import { writeWhole } from '../../../files/write-whole'
+import type { Log } from '../../../logging/log'
+import type { DoorList, ListedEntry } from '.'
+
+interface Line {
+  head?: Pick<DoorList, 'house' | 'whole' | 'aheadMs'>
+  orders?: ListedOrder[]
+  entries?: [string, ListedEntry][]
+}
+
+/** Sales and scans get their turn between two lines. */
+const inLine = 200
+
+export async function readList(path: string, list: DoorList, log: Log): Promise<void> {
+  for await (const { head, orders = [], entries = [] } of linesOf<Line>(path, log)) {
+    if (head) Object.assign(list, head).setHouse(head.house)
+    for (const order of orders) list.takeOrder(order)
+    for (const [key, entry] of entries) list.entries.set(key, entry)
+  }
+}
+
+export function writeList(path: string, list: DoorList): Promise<void> {
+  const { house, whole, aheadMs } = list
+  const [orders, entries] = [[...list.orders.values()], [...list.entries]]
+  const bytes = (line: Line) => Buffer.from(`${JSON.stringify({ v: 1, ...line })}\n`)
+  async function* lines() {
+    yield bytes({ head: { house, whole, aheadMs } })
+    while (orders.length > 0) yield bytes({ orders: orders.splice(0, inLine) })
+    while (entries.length > 0) yield bytes({ entries: entries.splice(0, inLine) })
+  }
+  return writeWhole(path, lines())
+}

@@ -1,0 +1,91 @@
+import { businessDays, usualDayStart } from '#shared/base/business-day'
+import { type Event, isListed } from '#shared/events/event'
+import { keyspace } from '../../../keyspace'
+import { type HouseState, keptOf, type ReplicaState, venueOf } from '../../../replica'
+import type { TicketKey } from '../../codes'
+
+/** Days are business days, counted from 1970. */
+export interface Performance extends Pick<Event, 'eventId' | 'name' | 'start' | 'end' | 'salesUntil'> {
+  firstDay: number
+  lastDay: number
+  isCancelled: boolean
+  allowsReentry: boolean
+  /** The ticket types that are valid on some days only. */
+  passes: { ticketType: string; days: number[] }[]
+}
+
+/** What a door needs of the replica, as plain data for its disk. */
+export interface DoorHouse {
+  terminalId: string
+  timeZone: string
+  dayStartsAt: string
+  tills: { terminalId: string; name: string; keys: TicketKey[] }[]
+  performances: Performance[]
+  questions: { priceType: string; question: string }[]
+}
+
+export const noHouse: DoorHouse = {
+  terminalId: '',
+  timeZone: 'UTC',
+  dayStartsAt: usualDayStart,
+  tills: [],
+  performances: [],
+  questions: [],
+}
+
+const dayMs = 86_400_000
+/** A door can name the performance of a ticket that is this old. */
+const namedForMs = 30 * dayMs
+
+export function doorHouseOf(state: ReplicaState, terminalId: string, nowMs: number): DoorHouse {
+  const { timeZone = 'UTC', businessDayStartsAt: dayStartsAt = usualDayStart } = venueOf(state) ?? {}
+  const [momentOf, onCalendar] = [businessDays(timeZone, dayStartsAt), businessDays(timeZone, '00:00')]
+  const { reentry, doorQuestion } = keyspace
+
+  function performanceOf({ event, ticketTypes }: HouseState): Performance[] {
+    if (!event || event.value.status === 'draft' || !isListed(event.value, nowMs - namedForMs)) return []
+    const { eventId, name, start, end, salesUntil, status } = event.value
+    const passes = [...ticketTypes.values()].flatMap(({ value: { type, validOn } }) =>
+      validOn?.length
+        ? [{ ticketType: type, days: validOn.map(day => onCalendar(Date.parse(day)).day) }]
+        : [],
+    )
+    const [startMs, endMs] = [Date.parse(start), Date.parse(end ?? start)]
+    // A night that lasts until the morning is one day.
+    const lastDay = momentOf(passes.length > 0 || endMs - startMs > dayMs ? endMs : startMs).day
+    const allowsReentry = keptOf(state, reentry).get(reentry.key(eventId))?.isAllowed ?? false
+    const isCancelled = status === 'cancelled'
+    return [
+      {
+        eventId,
+        name,
+        start,
+        end,
+        salesUntil,
+        firstDay: momentOf(startMs).day,
+        lastDay,
+        isCancelled,
+        allowsReentry,
+        passes,
+      },
+    ]
+  }
+
+  return {
+    terminalId,
+    timeZone,
+    dayStartsAt,
+    tills: [...state.terminals.values()].map(till => ({
+      terminalId: till.terminalId,
+      name: till.name,
+      keys: (till.ticketKeys ?? []).map(({ publicKey, revokedAt }) => ({ publicKey, revokedAt })),
+    })),
+    performances: [...state.houses.values()]
+      .flatMap(performanceOf)
+      .sort((one, other) => one.start.localeCompare(other.start)),
+    questions: [...keptOf(state, doorQuestion)].map(([key, { question }]) => ({
+      priceType: doorQuestion.parts(key)?.[0] ?? '',
+      question,
+    })),
+  }
+}

@@ -1,0 +1,93 @@
+import { businessDays, dayText } from '#shared/base/business-day'
+import type { Passed } from '#shared/door/contract'
+import type { Passage } from '#shared/door/entry'
+import type { ListedOrder } from '#shared/door/listed-order'
+import { isListed } from '#shared/events/event'
+import type { KeyValue } from '../../../cluster/model'
+import { keyspace } from '../../../keyspace'
+import type { Clock } from '../../../terminal/clock'
+import { type DoorHouse, noHouse, type Performance } from './house'
+
+export interface ListedEntry {
+  passages: Passage[]
+  revision: number
+}
+
+/** No result depends on a clock that is off by less. */
+export const clockSlackMs = 2 * 3_600_000
+
+/** All that a door decides by: the tickets of today and tomorrow, and who is in. */
+export class DoorList {
+  house = noHouse
+  orders = new Map<string, ListedOrder>()
+  /** By key. */
+  entries = new Map<string, ListedEntry>()
+  /** The performances whose orders it has all of, and when that was last known to be so. */
+  whole: { eventIds: string[]; atMs: number } | undefined
+  /** How far the house's clock was ahead of this computer's. */
+  aheadMs = 0
+  /** The disk has an older one. */
+  isChanged = false
+  private momentOf = businessDays(noHouse.timeZone)
+
+  constructor(private readonly clock: Clock) {}
+
+  setHouse(house: DoorHouse): void {
+    this.house = house
+    this.momentOf = businessDays(house.timeZone, house.dayStartsAt)
+    this.isChanged = true
+  }
+
+  takeOrder(order: ListedOrder): void {
+    if (order.steps < (this.orders.get(order.orderId)?.steps ?? 0)) return
+    this.orders.set(order.orderId, order)
+    this.isChanged = true
+  }
+
+  takeEntry({ key, value, modRevision: revision }: KeyValue, into = this.entries): void {
+    if (revision <= (into.get(key)?.revision ?? 0)) return
+    const decoded = keyspace.entry.decode(value)
+    if (decoded.ok) into.set(key, { passages: decoded.value.passages, revision })
+    this.isChanged = true
+  }
+
+  now = (): number => this.clock.now() + this.aheadMs
+
+  today = (shiftMs = 0): number => this.momentOf(this.now() + shiftMs).day
+
+  performance = (eventId: string | undefined) => this.house.performances.find(own => own.eventId === eventId)
+
+  till = (terminalId: string) => this.house.tills.find(own => own.terminalId === terminalId)
+
+  passed = ({ at, door, terminalId }: Passage): Passed => ({
+    at,
+    door,
+    till: this.till(terminalId)?.name ?? terminalId,
+  })
+
+  /** The performances that a door can be opened for. */
+  near(): Performance[] {
+    const [today, now] = [this.today(), this.now()]
+    return this.house.performances.filter(
+      own => own.firstDay <= today + 1 && (own.lastDay >= today || isListed(own, now)),
+    )
+  }
+
+  /** The chosen performance, or else all of today. */
+  admitting(eventId: string | undefined): Performance[] {
+    const [today, now] = [this.today(), this.now()]
+    const isOn = ({ start, end = start }: Performance) =>
+      Date.parse(start) - 2 * clockSlackMs <= now && now <= Date.parse(end) + clockSlackMs
+    return this.house.performances.filter(own =>
+      eventId ? own.eventId === eventId : (own.firstDay <= today && today <= own.lastDay) || isOn(own),
+    )
+  }
+
+  /** The day on which a ticket counts now. For a single performance that is its own, whatever the clock says. */
+  dayOf({ firstDay, lastDay, passes }: Performance, ticketType?: string): { day: string; isValid: boolean } {
+    const within = (shiftMs: number) => Math.min(lastDay, Math.max(firstDay, this.today(shiftMs)))
+    const days = firstDay < lastDay ? passes.find(own => own.ticketType === ticketType)?.days : undefined
+    const valid = days && [0, -clockSlackMs, clockSlackMs].map(within).find(day => days.includes(day))
+    return { day: dayText(valid ?? within(0)), isValid: !days || valid !== undefined }
+  }
+}

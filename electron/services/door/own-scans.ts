@@ -1,0 +1,88 @@
+import { type Passage, withPassages } from '#shared/door/entry'
+import type { Paper } from '#shared/door/listed-order'
+import { cutTornLine, type JournalFile, linesOf, openJournalFile } from '../../files/journal-file'
+import { writeWhole } from '../../files/write-whole'
+import { keyspace } from '../../keyspace'
+import type { Uses } from '../../terminal/uses'
+import type { DoorList } from './list'
+
+/** A passage at this door, and the entry that it belongs to. */
+export interface Scan {
+  eventId: string
+  day: string
+  orderId: string
+  ticketId: string
+  /** Absent for somebody who was found by name. */
+  paper?: Paper | undefined
+  passage: Passage
+}
+
+export const keyOf = ({ eventId, day, orderId, ticketId }: Omit<Scan, 'passage'>): string =>
+  keyspace.entry.key(eventId, day, orderId, ticketId)
+
+/** `deciding`: the usher has not seen its colour yet, so it can still be `withdrawn`. */
+type Standing = 'deciding' | 'waiting' | 'handed-in' | 'withdrawn'
+type Line = { v: 1; scan: Scan; is: Standing }
+
+const keptForMs = 3 * 86_400_000
+
+export type OwnScans = Awaited<ReturnType<typeof openOwnScans>>
+
+/** This door's scans, in memory and in a journal. A disk that fails stops nobody at the door. */
+export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'log'>) {
+  const lines = new Map<string, Line>()
+  const byEntry = new Map<string, Passage[]>()
+  let file: Promise<JournalFile<Line>> | undefined
+  const complain = (err: unknown) =>
+    log.error({ 'event.action': 'door-scans-not-kept', err }, 'could not keep the door’s scans on the disk')
+
+  function remember(line: Line): void {
+    const { passage } = line.scan
+    const before = lines.get(passage.scanId)?.scan
+    if (before)
+      byEntry.set(keyOf(before), byEntry.get(keyOf(before))?.filter(own => own !== before.passage) ?? [])
+    if (line.is === 'withdrawn') return void lines.delete(passage.scanId)
+    lines.set(passage.scanId, line)
+    byEntry.set(keyOf(line.scan), [...(byEntry.get(keyOf(line.scan)) ?? []), passage])
+  }
+
+  await cutTornLine(path, log).catch(complain)
+  let hasOld = false
+  for await (const line of linesOf<Line>(path, log)) {
+    const isOld = line.is === 'handed-in' && Date.parse(line.scan.passage.at) < list.now() - keptForMs
+    hasOld ||= isOld
+    remember({ ...line, is: isOld ? 'withdrawn' : line.is === 'deciding' ? 'waiting' : line.is })
+  }
+  if (hasOld)
+    await writeWhole(path, [...lines.values()].map(line => `${JSON.stringify(line)}\n`).join('')).catch(
+      complain,
+    )
+
+  return {
+    /** Counts at once. @returns when the journal has it, and for new scans when the disk has */
+    async note(scans: readonly Scan[], is: Standing): Promise<void> {
+      const noted = scans.map((scan): Line => ({ v: 1, scan, is }))
+      if (noted.length === 0) return
+      noted.forEach(remember)
+      try {
+        file ??= openJournalFile<Line>(path).catch((error: unknown) => {
+          file = undefined
+          throw error
+        })
+        const journal = await file
+        for (const line of noted) journal.append(line)
+        if (is === 'deciding') await journal.sync()
+      } catch (error) {
+        complain(error)
+      }
+    },
+    that: (are: Standing): Scan[] =>
+      [...lines.values()].filter(({ is }) => is === are).map(({ scan }) => scan),
+    /** An entry's passages: those on the list, and this door's own. */
+    passagesOf(key: string): Passage[] {
+      const [listed = [], own] = [list.entries.get(key)?.passages, byEntry.get(key)]
+      return own ? withPassages(listed, own) : listed
+    },
+    close: async () => file?.then(journal => journal.close()).catch(complain),
+  }
+}

@@ -1,0 +1,99 @@
+import { Refusal } from '#shared/contract/refusals'
+import type { DoorNotice, DoorState, Verdict } from '#shared/door/contract'
+import { mayCall } from '#shared/users/roles'
+import type { SessionUser } from '#shared/users/session-contract'
+import { found } from '../../terminal/edit-record'
+import type { OutpostRoutes } from '../../terminal/outpost'
+import { byCode, byName, type Comers } from './comers'
+import type { Knowledge, Wish } from './judge'
+import type { Performance } from './list/house'
+import type { Looks } from './looks'
+import type { KeptPost } from './post'
+import { doorsOf, findParties, tallyOf } from './views'
+
+export interface DoorParts extends Knowledge {
+  post: KeptPost
+  looks: Looks
+  isAlone(): boolean
+  decide(wish: Wish, comers: Comers): Promise<Verdict[]>
+}
+
+export function doorRoutes(parts: DoorParts): OutpostRoutes<'door'> {
+  const { list, own, post, looks, isAlone, decide } = parts
+
+  function requireOpen() {
+    const open = post.current()
+    if (!open) throw new Refusal('NOT_SIGNED_IN', {})
+    return open
+  }
+
+  function requireStaff(user: SessionUser | undefined): void {
+    if (isAlone() || mayCall('cashier', user?.role)) return
+    throw user ? new Refusal('FORBIDDEN', { needs: 'cashier' }) : new Refusal('NOT_SIGNED_IN', {})
+  }
+
+  async function ask(
+    asked: Pick<Wish, 'scanId' | 'way' | 'despite' | 'how'>,
+    user: SessionUser | undefined,
+    comers: Comers,
+  ) {
+    const { choice, by } = requireOpen()
+    const { eventId, door } = choice
+    return { verdicts: await decide({ ...asked, eventId, door, by: user?.username ?? by }, comers) }
+  }
+
+  function state(): DoorState {
+    const choice = post.current()?.choice
+    const admitting = choice ? list.admitting(choice.eventId) : []
+    const near = list.near()
+    const awayMs = ({ start }: Performance) => Math.abs(Date.parse(start) - list.now())
+    return {
+      choice,
+      performances: near.map(one => ({ ...one, doors: doorsOf(list, one) })),
+      nextId: near.filter(one => !one.isCancelled).sort((one, other) => awayMs(one) - awayMs(other))[0]
+        ?.eventId,
+      timeZone: list.house.timeZone,
+      isAlone: isAlone(),
+      listAt: list.whole && new Date(list.whole.atMs).toISOString(),
+      waiting: own.that('waiting').length,
+      allowsReentry: admitting.some(({ allowsReentry }) => allowsReentry),
+      tally: tallyOf(parts, admitting),
+      phoneAddresses: post.phoneAddresses(),
+    }
+  }
+
+  function notice(): DoorNotice {
+    const choice = post.current()?.choice
+    return {
+      isOffered: choice !== undefined || (isAlone() && list.near().length > 0),
+      admitsSalesTo: choice?.admitsSales ? list.admitting(choice.eventId).map(({ name }) => name) : [],
+    }
+  }
+
+  return {
+    state: (_, _user, signal) => looks.at(state, signal, { repeats: true }),
+    notice: (_, _user, signal) => looks.at(notice, signal),
+    scan: (asked, user) => ask({ ...asked, how: 'scan' }, user, byCode(list, asked.readings)),
+    admit: (asked, user) => ask({ ...asked, how: 'name' }, user, byName(list, asked)),
+    find: async ({ text }) => findParties(parts, list.admitting(requireOpen().choice.eventId), text),
+    async open(choice, user) {
+      requireStaff(user)
+      const { eventId } = choice
+      if (eventId)
+        found(
+          list.near().find(one => one.eventId === eventId),
+          'event',
+          eventId,
+        )
+      await post.open(choice, user?.username)
+    },
+    async close(_, user) {
+      requireStaff(user)
+      await post.shut()
+    },
+    async setPhones({ areOn }, user) {
+      requireStaff(user)
+      await post.setPhones(areOn)
+    },
+  }
+}

@@ -1,0 +1,112 @@
+import { joined, searchText, seeker } from '#shared/base/folded'
+import { bySurname } from '#shared/customers/surname'
+import type { DoorException, DoorParty, Tally } from '#shared/door/contract'
+import { exceptionsIn, insideSince } from '#shared/door/entry'
+import type { ListedOrder, ListedTicket } from '#shared/door/listed-order'
+import { seatOf } from '#shared/halls/place-label'
+import { keyspace } from '../../keyspace'
+import type { Knowledge } from './judge'
+import type { DoorList } from './list'
+import type { Performance } from './list/house'
+import { keyOf } from './own-scans'
+
+const partiesShown = 20
+const fewestLetters = 3
+
+export const ticketsAt = ({ tickets }: ListedOrder, { eventId }: Performance): ListedTicket[] =>
+  tickets.filter(own => own.eventId === eventId && !own.gone)
+
+export function tallyOf({ list, own }: Knowledge, performances: readonly Performance[]): Tally {
+  const tally = { sold: 0, came: 0, inside: 0 }
+  for (const performance of performances) {
+    const days = new Map(
+      performance.passes.map(({ ticketType }) => [ticketType, list.dayOf(performance, ticketType)]),
+    )
+    const usual = list.dayOf(performance)
+    for (const order of list.orders.values())
+      for (const { eventId, ticketId, ticketType } of order.isPaid ? ticketsAt(order, performance) : []) {
+        const { day, isValid } = days.get(ticketType) ?? usual
+        if (!isValid) continue
+        const last = own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })).at(-1)
+        tally.sold++
+        if (last) tally.came++
+        if (last?.way === 'in') tally.inside++
+      }
+  }
+  return tally
+}
+
+/** The doors that a performance's tickets name. */
+export function doorsOf(list: DoorList, performance: Performance): string[] {
+  const doors = new Set<string>()
+  for (const order of list.orders.values())
+    for (const { door } of ticketsAt(order, performance)) if (door) doors.add(door)
+  return [...doors].sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
+}
+
+export function findParties({ list, own }: Knowledge, performances: readonly Performance[], text: string) {
+  const typed = joined(text)
+  const seeks = seeker(text)
+  const isNamed = ({ name, number }: ListedOrder) =>
+    joined(number) === typed ||
+    // A surname of two letters is found when it is typed whole.
+    (name &&
+      (typed.length >= fewestLetters
+        ? seeks(searchText(name))
+        : typed && name.split(' ').map(joined).includes(typed)))
+  const [, row, number] =
+    /^(.*[^\d\s,/-]|.*\d(?=[\s,/-]))[\s,/-]*(\d+\p{L}?)$/u.exec(text.trim().toLowerCase()) ?? []
+  const isSeat = ({ placeLabel }: ListedTicket) => {
+    const seat = row && seatOf(placeLabel)
+    return seat && seat.row.toLowerCase() === row && seat.seat.toLowerCase() === number
+  }
+  const found = performances.flatMap(performance =>
+    [...list.orders.values()].flatMap(order => {
+      const all = ticketsAt(order, performance)
+      const tickets = all.length > 0 && isNamed(order) ? all : all.filter(isSeat)
+      return tickets.length > 0 ? [{ ...order, performance, tickets }] : []
+    }),
+  )
+  const parties = found
+    .sort(bySurname)
+    .slice(0, partiesShown)
+    .map(
+      ({ performance, tickets, ...order }): DoorParty => ({
+        ...order,
+        eventId: performance.eventId,
+        tickets: tickets.map(ticket => {
+          const { day } = list.dayOf(performance, ticket.ticketType)
+          const since = insideSince(own.passagesOf(keyOf({ ...ticket, day, orderId: order.orderId })))
+          return { ...ticket, used: since && list.passed(since) }
+        }),
+      }),
+    )
+  return { parties, more: found.length > partiesShown }
+}
+
+/** Everybody who got in twice or without a valid ticket, as far as the cluster has heard. */
+export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
+  const prefix = keyspace.entry.prefix(eventId)
+  const found: DoorException[] = []
+  for (const [key, { passages }] of list.entries)
+    for (const { passage, why, before } of key.startsWith(prefix) ? exceptionsIn(passages) : []) {
+      const [, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
+      const { number, name, tickets } = list.orders.get(orderId) ?? {}
+      const seat = tickets?.find(one => one.eventId === eventId && one.ticketId === ticketId)
+      const { scanId, by, despite } = passage
+      const isOverruled = despite !== undefined && despite !== 'ask'
+      found.push({
+        ...list.passed(passage),
+        scanId,
+        why,
+        isOverruled,
+        by,
+        before: before && list.passed(before),
+        orderId,
+        number,
+        name,
+        seat,
+      })
+    }
+  return found.sort((one, other) => other.at.localeCompare(one.at))
+}

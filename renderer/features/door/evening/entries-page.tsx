@@ -1,0 +1,126 @@
+import { DoorOpen } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { Link, useLocation } from 'wouter'
+import type { DoorException, Entries } from '#shared/door/contract'
+import type { EventSummary } from '#shared/events/contract'
+import { followStates } from '../../../stores/follow-states'
+import { useTimeZone } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { Card } from '../../../ui/card'
+import { EveningFigure } from '../../../ui/evening-figure'
+import { KeyedButton } from '../../../ui/keyed-button'
+import { orderPath } from '../../../ui/paths'
+import { type Column, Table } from '../../../ui/table'
+import { doorPath } from '../notice'
+import { dotted, passedWords, seatWords, text } from '../words'
+import { RulesCard } from './rules-card'
+
+const words = text.evening
+const rowsShown = 300
+
+function useEntries(eventId: string): Entries | undefined {
+  const [entries, setEntries] = useState<Entries>()
+  useEffect(() => followStates(signal => terminal.entries.of({ eventId }, { signal }), setEntries), [eventId])
+  return entries
+}
+
+export function EntriesSummary({ event }: { event: EventSummary }) {
+  const { tally, exceptions = [] } = useEntries(event.eventId) ?? {}
+  if (!tally) return <EveningFigure />
+  const { sold, came, inside } = tally
+  return (
+    <EveningFigure value={came} isDue={exceptions.length > 0}>
+      {dotted(
+        words.came(sold - came),
+        inside < came && text.outside(came - inside),
+        exceptions.length > 0 && words.toLookAt(exceptions.length),
+      )}
+    </EveningFigure>
+  )
+}
+
+const reasons: Partial<Record<string, string>> = {
+  ...text.results,
+  'already-in': words.twice,
+  unreadable: words.unknown,
+}
+
+const columnsIn = (timeZone: string): Column<DoorException>[] => [
+  { id: 'when', title: words.when, cell: row => passedWords(row, timeZone) },
+  {
+    id: 'what',
+    title: words.what,
+    cell: ({ why, before, isOverruled, by }) => (
+      <>
+        <p className="text-label">{reasons[why] ?? words.unknown}</p>
+        <p className="text-ink-soft text-meta">
+          {dotted(
+            before && words.before(passedWords(before, timeZone)),
+            isOverruled && dotted(words.overruled, by),
+          )}
+        </p>
+      </>
+    ),
+  },
+  {
+    id: 'who',
+    title: words.who,
+    cell: ({ orderId, number, name, seat }) =>
+      number && (
+        <>
+          <Link href={orderPath(orderId)} className="text-accent underline">
+            {name ?? number}
+          </Link>
+          <p className="text-ink-soft text-meta">{seat && seatWords(seat)}</p>
+        </>
+      ),
+  },
+]
+
+/** What all doors have done at a performance, and the way to this till's. */
+export function EntriesPage({ event: { eventId } }: { event: EventSummary }) {
+  const [, navigate] = useLocation()
+  const timeZone = useTimeZone()
+  const entries = useEntries(eventId)
+  const { tally, exceptions = [] } = entries ?? {}
+  return (
+    <>
+      <div className="flex shrink-0 items-center justify-between gap-3">
+        <p className={tally ? 'figures text-figure' : 'text-ink-soft'}>
+          {tally
+            ? dotted(
+                text.tally(tally.came, tally.sold),
+                tally.inside < tally.came && text.outside(tally.came - tally.inside),
+              )
+            : entries && words.notYet}
+        </p>
+        <KeyedButton
+          keys="F8"
+          kind="primary"
+          size="touch"
+          icon={<DoorOpen size={16} aria-hidden />}
+          onPress={() => navigate(`${doorPath}?for=${eventId}`)}
+        >
+          {words.open}
+        </KeyedButton>
+      </div>
+      {entries && (
+        <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(76)] grid-rows-1 gap-3">
+          <Card title={words.exceptions}>
+            <Table
+              caption={text.name}
+              columns={columnsIn(timeZone)}
+              rows={exceptions.slice(0, rowsShown)}
+              rowKey={({ scanId }) => scanId}
+              empty={words.none}
+            />
+            {exceptions.length > rowsShown && (
+              <p className="px-4 py-2 text-ink-soft">{words.more(exceptions.length - rowsShown)}</p>
+            )}
+          </Card>
+          <RulesCard eventId={eventId} entries={entries} />
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,12 @@
+import type { DoorNotice, Entries } from '#shared/door/contract'
+
+/** What the gallery shows of the door on other screens. */
+export const doorAnswers = {
+  'door.notice': { isOffered: false, admitsSalesTo: [] } satisfies DoorNotice,
+  'entries.of': {
+    tally: { sold: 412, came: 268, inside: 265 },
+    exceptions: [],
+    allowsReentry: true,
+    prices: [{ priceType: 'student', name: 'Student', question: '' }],
+  } satisfies Entries,
+}

@@ -1,0 +1,47 @@
+import type { DoorException, DoorState } from '#shared/door/contract'
+import type { State } from '../../gallery/state'
+import { doorAnswers } from './example-answers'
+
+const entries = doorAnswers['entries.of']
+const seat = { areaName: 'Parterre', placeLabel: 'Row F, seat 12', door: '2', priceName: 'Adult' }
+const used = { at: '2026-11-20T19:02:00.000Z', door: '2', till: 'Foyer' }
+const guest = { orderId: 'order', number: 'T01-000123', name: 'Ada Lovelace' }
+const open: DoorState = {
+  choice: { eventId: 'carmen', door: '2', admitsSales: false },
+  performances: [{ eventId: 'carmen', name: 'Carmen', start: '2026-11-20T19:30:00.000Z', doors: ['1', '2'] }],
+  timeZone: 'UTC',
+  isAlone: false,
+  listAt: used.at,
+  waiting: 0,
+  allowsReentry: true,
+  tally: entries.tally,
+  phoneAddresses: ['http://192.168.1.20:8481/#k7dq3xw9hc4p'],
+}
+const late = { ...guest, seat, at: '2026-11-20T19:11:00.000Z', till: 'Foyer' }
+const exceptions: DoorException[] = [
+  { ...late, scanId: 'a', why: 'already-in', before: used, door: '1', isOverruled: false },
+  { ...late, scanId: 'b', why: 'refunded', isOverruled: true, by: 'mara' },
+]
+
+export const states: Record<string, State> = {
+  'door/alone': {
+    path: '/door',
+    role: 'nobody',
+    answers: {
+      'door.state': { ...open, isAlone: true, waiting: 31 },
+      'door.scan': { verdicts: [{ ...guest, result: 'already-in', seat, used }] },
+    },
+    scans: 'ABCDEFGHIJKL',
+    shows: ({ doorText }) => doorText.anyway,
+  },
+  'door/setup': {
+    path: '/door?setup',
+    answers: { 'door.state': open },
+    shows: ({ doorText }) => doorText.phones.off,
+  },
+  'door/entries': {
+    path: '/tonight/:seated/door',
+    answers: { 'entries.of': { ...entries, exceptions } },
+    shows: ({ doorText }) => doorText.rules.reentry,
+  },
+}

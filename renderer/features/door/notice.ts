@@ -1,0 +1,30 @@
+import { useEffect } from 'react'
+import { create } from 'zustand'
+import type { DoorNotice } from '#shared/door/contract'
+import { followStates } from '../../stores/follow-states'
+import { useTerminal } from '../../stores/terminal'
+import { terminal } from '../../transport'
+
+export const doorPath = '/door'
+
+/** A usual start is over by then, and should neither offer the door nor wait for its list. */
+const slowStartMs = 4_000
+
+export const useNotice = create<DoorNotice>(() => ({ isOffered: false, admitsSalesTo: [] }))
+
+/** What other screens show of this till's door. */
+export function useFollowedNotice(): DoorNotice {
+  const isUp = useTerminal(({ welcome }) => welcome !== undefined)
+  useEffect(() => {
+    let stop = () => clearTimeout(timer)
+    const follow = () => {
+      stop = followStates(
+        signal => terminal.door.notice(undefined, { signal }),
+        notice => useNotice.setState(notice),
+      )
+    }
+    const timer = setTimeout(follow, isUp ? 0 : slowStartMs)
+    return () => stop()
+  }, [isUp])
+  return useNotice()
+}

@@ -1,0 +1,44 @@
+import { useLocation, useSearch } from 'wouter'
+import { useConnection } from '../../../transport'
+import { useHelpTopic } from '../../../ui/help-topic'
+import { KeyedButton } from '../../../ui/keyed-button'
+import { tonightPath } from '../../../ui/paths'
+import { doorPath } from '../notice'
+import { text } from '../words'
+import { Scanning } from './scanning'
+import { Setup } from './setup'
+import { useDoorState } from './use-door'
+
+/** The door at its till. `?for=` names the performance that the user came from, and `?setup` shows the form. */
+export function DoorStation() {
+  const [, navigate] = useLocation()
+  const asked = new URLSearchParams(useSearch())
+  const state = useDoorState()
+  const isLost = useConnection(({ status }) => status !== 'connected')
+  useHelpTopic('counter/door')
+  const eventId = asked.get('for') ?? state?.choice?.eventId
+  const leave = (
+    <KeyedButton
+      keys="F8"
+      size="touch"
+      onPress={() => navigate(eventId ? tonightPath(eventId, 'door') : '/')}
+    >
+      {text.leave}
+    </KeyedButton>
+  )
+  if (!state) return <main className="grid h-full animate-appear place-content-center">{leave}</main>
+  if (!state.choice || asked.has('setup') || eventId !== state.choice.eventId)
+    return (
+      <Setup state={state} eventId={eventId} onDone={() => navigate(doorPath, { replace: true })}>
+        {leave}
+      </Setup>
+    )
+  return (
+    <Scanning state={state} lost={isLost && text.lost.till}>
+      <KeyedButton keys="F7" size="touch" onPress={() => navigate(`${doorPath}?setup`, { replace: true })}>
+        {text.setup.title}
+      </KeyedButton>
+      {leave}
+    </Scanning>
+  )
+}

@@ -1,0 +1,176 @@
+import { useEffect, useRef, useState } from 'react'
+import type { DoorParty } from '#shared/door/contract'
+import type { Way } from '#shared/door/entry'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { classes } from '../../../ui/classes'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { TextField } from '../../../ui/field'
+import { named } from '../../../ui/text'
+import { useRead } from '../../../ui/use-latest'
+import { usePageKeys } from '../../../ui/use-page-keys'
+import { dotted, passedWords, seatWords, text } from '../words'
+import type { Who } from './use-door'
+
+interface Props {
+  way: Way
+  timeZone: string
+  onChosen(who: Who): void
+}
+
+const rowLook =
+  'grid min-h-12 w-full content-center rounded-control border px-3 py-1 text-left hover:bg-hover'
+const plainRow = 'border-line bg-surface'
+/** A scanner's keys come faster, and so ask nothing. */
+const typingMs = 60
+const reveal = (element: HTMLElement | null) => void element?.scrollIntoView({ block: 'nearest' })
+
+/** Finds people without a ticket in their hand. The field takes the focus at the first letter, and not before. */
+export function PartySearch({
+  begunWith,
+  onTyping,
+  ...props
+}: Props & { begunWith: string; onTyping(): void }) {
+  const field = useRef<HTMLInputElement>(null)
+  const [typed, setTyped] = useState(begunWith)
+  const [sought, setSought] = useState(begunWith)
+  const [at, setAt] = useState(0)
+  const [isOpened, setIsOpened] = useState(false)
+  const { answer, state } = useRead(
+    async () => (sought ? { sought, ...(await terminal.door.find({ text: sought })) } : undefined),
+    sought,
+  )
+  const parties = answer?.parties ?? []
+  // An Enter that is faster than the answer opens the party when that comes.
+  const party = isOpened && answer?.sought === typed ? parties[at] : undefined
+
+  useEffect(() => {
+    const timer = setTimeout(setSought, typingMs, typed)
+    return () => clearTimeout(timer)
+  }, [typed])
+  useEffect(() => {
+    if (party) return
+    const onKey = ({ key, ctrlKey, metaKey }: KeyboardEvent) => {
+      if (/^[\p{L}\d]$/u.test(key) && !ctrlKey && !metaKey) field.current?.focus()
+    }
+    window.addEventListener('keydown', onKey)
+    return () => window.removeEventListener('keydown', onKey)
+  }, [party])
+  const isListed = !party && typed !== ''
+  usePageKeys(
+    {
+      ArrowDown: isListed && (() => setAt(Math.max(0, Math.min(at + 1, parties.length - 1)))),
+      ArrowUp: isListed && (() => setAt(Math.max(at - 1, 0))),
+    },
+    { keepsFocus: true },
+  )
+
+  if (party) return <Party {...props} party={party} onBack={() => setIsOpened(false)} />
+  return (
+    <>
+      <TextField
+        ref={field}
+        label={text.find.label}
+        hint={text.find.hint}
+        size="touch"
+        maxLength={80}
+        autoComplete="off"
+        spellCheck={false}
+        autoFocus={typed !== ''}
+        value={typed}
+        onKeyDown={event => {
+          if (event.key !== 'Enter') return
+          // Or this same key would press the button that takes the focus.
+          event.preventDefault()
+          setIsOpened(true)
+        }}
+        onValue={value => {
+          onTyping()
+          setTyped(value)
+          setAt(0)
+          setIsOpened(false)
+        }}
+      />
+      <FailureCallout state={state} />
+      <ul className="grid min-h-0 gap-1 overflow-y-auto">
+        {parties.map(({ orderId, eventId, name, number, isPaid, tickets }, n) => (
+          <li key={`${orderId} ${eventId}`} ref={n === at ? reveal : undefined}>
+            <button
+              type="button"
+              aria-current={n === at}
+              className={classes(rowLook, n === at ? 'border-accent bg-accent-soft' : plainRow)}
+              onClick={() => {
+                setAt(n)
+                setIsOpened(true)
+              }}
+            >
+              <span className="text-panel">{name ?? dotted(text.find.noName, number)}</span>
+              <span className="text-ink-soft">
+                {dotted(
+                  isPaid
+                    ? text.find.inside(tickets.filter(({ used }) => used).length, tickets.length)
+                    : text.results.unpaid,
+                  tickets[0] && seatWords(tickets[0]),
+                )}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {answer?.more && <p className="text-ink-soft">{text.find.more}</p>}
+      {answer && answer.sought.length > 2 && parties.length === 0 && (
+        <p className="text-ink-soft">{text.find.nobody}</p>
+      )}
+    </>
+  )
+}
+
+function Party({ party, way, timeZone, onChosen, onBack }: Props & { party: DoorParty; onBack(): void }) {
+  const { orderId, eventId, name, number, isPaid, tickets } = party
+  const awaited = tickets.filter(({ used }) => (way === 'in') === !used)
+  const choose = (some: typeof tickets) =>
+    onChosen({ orderId, eventId, ticketIds: some.map(({ ticketId }) => ticketId) })
+  usePageKeys(
+    Object.fromEntries(awaited.slice(0, 9).map((_, n) => [n + 1, () => choose(awaited.slice(0, n + 1))])),
+  )
+  return (
+    <>
+      <h2 className="text-title">{name ?? text.find.noName}</h2>
+      <p className="-mt-2 text-ink-soft">{dotted(number, !isPaid && text.results.unpaid)}</p>
+      <div className="flex gap-2">
+        {awaited.length > 0 && (
+          <Button
+            kind="primary"
+            size="touch"
+            className="grow"
+            keys="Enter"
+            autoFocus
+            onKeyDown={event => event.repeat && event.preventDefault()}
+            onClick={() => choose(awaited)}
+          >
+            {text.find.all[way](awaited.length)}
+          </Button>
+        )}
+        <Button size="touch" onClick={onBack}>
+          {text.find.back}
+        </Button>
+      </div>
+      {awaited.length > 1 && <p className="text-ink-soft text-meta">{text.find.part}</p>}
+      <ul className="grid min-h-0 gap-1 overflow-y-auto">
+        {tickets.map(ticket => (
+          <li key={ticket.ticketId}>
+            <button type="button" className={classes(rowLook, plainRow)} onClick={() => choose([ticket])}>
+              <span className="text-label">{seatWords(ticket)}</span>
+              <span className="text-ink-soft">
+                {dotted(
+                  named(ticket.priceName),
+                  ticket.used && text.used(passedWords(ticket.used, timeZone)),
+                )}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}

@@ -1,0 +1,29 @@
+import { useEffect, useState } from 'react'
+import type { DoorState } from '#shared/door/contract'
+import { useConnection } from '../../../transport'
+import { text } from '../words'
+import { Scanning } from './scanning'
+import { useDoorState } from './use-door'
+import { Light } from './verdict-panel'
+
+/** A phone that has left the Wi-Fi's reach keeps its connection for minutes, and hears nothing on it. */
+const silentAfterMs = 4_000
+
+/** The door on a phone. It asks the till about everything, and stores nothing. */
+export function PhoneScreen() {
+  const state = useDoorState()
+  const isConnected = useConnection(({ status }) => status === 'connected')
+  const [stale, setStale] = useState<DoorState>()
+  useEffect(() => {
+    const timer = setTimeout(setStale, silentAfterMs, state)
+    return () => clearTimeout(timer)
+  }, [state])
+  if (state) return <Scanning state={state} lost={(!isConnected || stale === state) && text.lost.phone} />
+  return (
+    <main className="flex h-full animate-appear p-3">
+      <Light is="lost" word={text.lost.title}>
+        <p className="text-title">{text.lost.phone}</p>
+      </Light>
+    </main>
+  )
+}

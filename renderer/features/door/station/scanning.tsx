@@ -1,0 +1,127 @@
+import { type ReactNode, useEffect, useState } from 'react'
+import type { DoorState } from '#shared/door/contract'
+import type { Way } from '#shared/door/entry'
+import { Banner } from '../../../ui/banner'
+import { KeyedButton } from '../../../ui/keyed-button'
+import type { Scan } from '../../../ui/scanner/bursts'
+import { readingsOf } from '../../../ui/scanner/strokes'
+import { useScans } from '../../../ui/scanner/use-scans'
+import { usePageKeys } from '../../../ui/use-page-keys'
+import { dotted, momentWords, performanceWords, text } from '../words'
+import { PartySearch } from './party-search'
+import { isOfNumber, readySound } from './signal'
+import { useAnswers, type Who } from './use-door'
+import { Light, VerdictPanel } from './verdict-panel'
+
+const longestName = 30
+const longestCode = 400
+export const isLongerThanName = (_field: unknown, { codes }: Scan) => (codes[0]?.length ?? 0) > longestName
+
+interface ScanningProps {
+  state: DoorState
+  /** What to do, while the till cannot be reached. */
+  lost: string | false
+  /** Further buttons in the head. */
+  children?: ReactNode
+}
+
+/** The door's screen, at the till and on a phone. */
+export function Scanning({ state, lost, children }: ScanningProps) {
+  const { choice, performances, timeZone, tally, isAlone, listAt, waiting, allowsReentry } = state
+  const performance = performances.find(({ eventId }) => eventId === choice?.eventId)
+  const [isLeaving, setIsLeaving] = useState(false)
+  const way: Way = isLeaving && allowsReentry ? 'out' : 'in'
+  const [search, setSearch] = useState({ round: 0, begunWith: '' })
+  const searchAnew = (begunWith = '') => setSearch(({ round }) => ({ round: round + 1, begunWith }))
+  const { answer, ask, overrule, clear } = useAnswers()
+
+  async function check(who: Who) {
+    searchAnew()
+    const verdict = await ask(way, who)
+    if (verdict && isOfNumber(verdict)) searchAnew(verdict.number)
+  }
+  useScans(
+    isLongerThanName,
+    ({ codes: [strokes = []] }) =>
+      void check({ readings: readingsOf(strokes).map(one => one.text.slice(0, longestCode)) }),
+    { atOnce: true },
+  )
+  usePageKeys({
+    Escape() {
+      clear()
+      searchAnew()
+    },
+  })
+  useEffect(() => {
+    readySound()
+    window.addEventListener('click', readySound)
+    return () => window.removeEventListener('click', readySound)
+  }, [])
+
+  return (
+    <main className="flex h-full flex-col">
+      <header className="flex shrink-0 flex-wrap items-center gap-2 border-line border-b bg-surface px-3 py-2">
+        <div className="min-w-40 flex-1">
+          <h1 className="text-title">
+            {performance
+              ? performanceWords(performance, timeZone)
+              : choice?.eventId
+                ? text.name
+                : text.setup.allOfToday}
+          </h1>
+          <p className="figures text-ink-soft">
+            {dotted(
+              choice?.door && text.door(choice.door),
+              text.tally(tally.came, tally.sold),
+              tally.inside < tally.came && text.outside(tally.came - tally.inside),
+            )}
+          </p>
+        </div>
+        {allowsReentry && (
+          <KeyedButton
+            keys="F4"
+            size="touch"
+            onPress={() => {
+              setIsLeaving(!isLeaving)
+              clear()
+            }}
+          >
+            {text.turn[way]}
+          </KeyedButton>
+        )}
+        {children}
+      </header>
+      {isAlone && !lost && (
+        <Banner tone="warn" title={text.alone.title}>
+          {listAt && text.alone.list(momentWords(listAt, timeZone))}{' '}
+          {waiting > 0 && text.alone.waiting(waiting)}
+        </Banner>
+      )}
+      <div className="flex min-h-0 grow flex-col gap-3 p-3 md:flex-row-reverse">
+        <search className="flex max-h-[60%] shrink-0 flex-col gap-2 md:max-h-none md:w-80">
+          {!lost && (
+            <PartySearch
+              key={search.round}
+              begunWith={search.begunWith}
+              way={way}
+              timeZone={timeZone}
+              onChosen={check}
+              onTyping={clear}
+            />
+          )}
+        </search>
+        <div role="status" aria-label={text.name} className="flex min-w-0 grow">
+          {lost ? (
+            <Light is="lost" word={text.lost.title}>
+              <p className="text-title">{lost}</p>
+            </Light>
+          ) : answer ? (
+            <VerdictPanel answer={answer} timeZone={timeZone} onOverrule={overrule} />
+          ) : (
+            <Light is="ready" word={text.ready[way]} />
+          )}
+        </div>
+      </div>
+    </main>
+  )
+}

@@ -1,0 +1,60 @@
+import type { Verdict } from '#shared/door/contract'
+import type { DoorResult } from '#shared/door/entry'
+
+export type Signal = 'go' | 'out' | 'ask' | 'stop'
+
+export const signals: Record<DoorResult, Signal> = {
+  admitted: 'go',
+  out: 'out',
+  ask: 'ask',
+  'other-door': 'ask',
+  unreadable: 'ask',
+  receipt: 'ask',
+  'not-in': 'ask',
+  'no-reentry': 'ask',
+  'already-in': 'stop',
+  refunded: 'stop',
+  replaced: 'stop',
+  unpaid: 'stop',
+  cancelled: 'stop',
+  'other-performance': 'stop',
+  'other-day': 'stop',
+  forged: 'stop',
+}
+
+export const isThrough = ({ result }: Verdict): boolean => result === 'admitted' || result === 'out'
+
+/** An order's number was scanned. The usher then chooses among its party. */
+export const isOfNumber = ({ result, seat }: Verdict): boolean =>
+  result === 'receipt' || (result === 'unpaid' && !seat)
+
+/** Of a party's verdicts, the one that the usher must deal with. */
+export const leading = (verdicts: readonly Verdict[]) => verdicts.find(one => !isThrough(one)) ?? verdicts[0]
+
+const tunes: Record<Signal, { hertz: number[]; seconds: number; type: OscillatorType }> = {
+  go: { hertz: [880, 1_320], seconds: 0.07, type: 'sine' },
+  out: { hertz: [1_320, 880], seconds: 0.07, type: 'sine' },
+  ask: { hertz: [660, 660, 660], seconds: 0.11, type: 'triangle' },
+  stop: { hertz: [200, 150], seconds: 0.28, type: 'square' },
+}
+
+let audio: AudioContext | undefined
+
+/** Opening the loudspeaker takes longer than a scan may, and a phone allows it only at a touch or a key. */
+export function readySound(): AudioContext {
+  audio ??= new AudioContext()
+  if (audio.state !== 'running') audio.resume().catch(() => {})
+  return audio
+}
+
+export function sound(signal: Signal): void {
+  const context = readySound()
+  if (context.state !== 'running') return
+  const { hertz, seconds, type } = tunes[signal]
+  for (const [n, frequency] of hertz.entries()) {
+    const note = new OscillatorNode(context, { frequency, type })
+    note.connect(new GainNode(context, { gain: 0.3 })).connect(context.destination)
+    note.start(context.currentTime + n * seconds)
+    note.stop(context.currentTime + (n + 0.8) * seconds)
+  }
+}

@@ -1,0 +1,76 @@
+import { useEffect, useRef, useState } from 'react'
+import { newId } from '#shared/base/ids'
+import type { DoorState, Verdict } from '#shared/door/contract'
+import type { DoorResult, Way } from '#shared/door/entry'
+import { followStates } from '../../../stores/follow-states'
+import { isCallFailure, pause, terminal } from '../../../transport'
+import { isThrough, leading, signals, sound } from './signal'
+
+/** The door's state. It is a new object every second. */
+export function useDoorState(): DoorState | undefined {
+  const [state, setState] = useState<DoorState>()
+  useEffect(() => followStates(signal => terminal.door.state(undefined, { signal }), setState), [])
+  return state
+}
+
+/** A scanned code, or some of a party. */
+export type Who = { readings: string[] } | { orderId: string; eventId: string; ticketIds: string[] }
+
+interface Question {
+  scanId: string
+  way: Way
+  who: Who
+}
+
+export interface Answer extends Question {
+  /** Empty if the till has not answered. */
+  verdicts: Verdict[]
+}
+
+const answerWithinMs = 3_000
+/** A green that stays would let the next guest in on a scan that failed. */
+const greenForMs = 8_000
+
+/** Asks the till about people, and keeps its last answer. */
+export function useAnswers() {
+  const [answer, setAnswer] = useState<Answer>()
+  /** The till may have let these in. Asked again under the same id, it says so instead of "already in". */
+  const unanswered = useRef(new Map<string, string>())
+  const asked = useRef(0)
+
+  useEffect(() => {
+    if (!answer?.verdicts.length || !answer.verdicts.every(isThrough)) return
+    const timer = setTimeout(() => setAnswer(undefined), greenForMs)
+    return () => clearTimeout(timer)
+  }, [answer])
+
+  async function send({ scanId, way, who }: Question, despite?: DoorResult): Promise<Verdict | undefined> {
+    const turn = ++asked.current
+    setAnswer(undefined)
+    const wish = { scanId, way, despite }
+    const call =
+      'readings' in who ? terminal.door.scan({ ...wish, ...who }) : terminal.door.admit({ ...wish, ...who })
+    const waiting = new AbortController()
+    const said = await Promise.race([call, pause(answerWithinMs, waiting.signal)]).catch(
+      (failure: unknown) => {
+        if (!isCallFailure(failure)) reportError(failure)
+      },
+    )
+    waiting.abort()
+    if (said) unanswered.current.delete(JSON.stringify([way, who]))
+    else unanswered.current.set(JSON.stringify([way, who]), scanId)
+    const verdicts = said ? said.verdicts : []
+    const verdict = leading(verdicts)
+    if (turn === asked.current) setAnswer({ scanId, way, who, verdicts })
+    sound(verdict ? signals[verdict.result] : 'stop')
+    return verdict
+  }
+
+  return {
+    answer,
+    ask: (way: Way, who: Who) =>
+      send({ way, who, scanId: unanswered.current.get(JSON.stringify([way, who])) ?? newId() }),
+    overrule: () => answer && send(answer, leading(answer.verdicts)?.result),
+    clear: () => setAnswer(undefined),
+  }
+}

@@ -1,0 +1,91 @@
+import { Check, CircleHelp, LogOut, ScanBarcode, WifiOff, X } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { Verdict } from '#shared/door/contract'
+import type { DoorResult } from '#shared/door/entry'
+import { classes } from '../../../ui/classes'
+import { KeyedButton } from '../../../ui/keyed-button'
+import { named } from '../../../ui/text'
+import { dotted, passedWords, performanceWords, seatWords, text } from '../words'
+import { isOfNumber, isThrough, leading, signals } from './signal'
+import type { Answer } from './use-door'
+
+/** A traffic light has the same colours in both themes. */
+const looks = {
+  go: { Icon: Check, colours: 'bg-[#0b7a45] text-[#fff]' },
+  out: { Icon: LogOut, colours: 'bg-[#1f4fd6] text-[#fff]' },
+  ask: { Icon: CircleHelp, colours: 'bg-[#f7bd3b] text-[#1e1400]' },
+  stop: { Icon: X, colours: 'bg-[#bd241c] text-[#fff]' },
+  lost: { Icon: WifiOff, colours: 'bg-[#3a4150] text-[#fff]' },
+  ready: { Icon: ScanBarcode, colours: 'border border-line bg-surface text-ink-soft' },
+}
+
+const seatsShown = 3
+
+/** The large field of colour, with its word. */
+export function Light({
+  is,
+  word,
+  children,
+}: {
+  is: keyof typeof looks
+  word: string
+  children?: ReactNode
+}) {
+  const { Icon, colours } = looks[is]
+  return (
+    <div
+      data-light={is}
+      className={classes(
+        'flex min-w-0 grow flex-col items-center justify-center gap-3 rounded-card p-4 text-center',
+        colours,
+      )}
+    >
+      <Icon aria-hidden strokeWidth={2.5} className="size-[13vmin] shrink-0" />
+      <h2 className="font-bold text-[length:9.5vmin] leading-none [overflow-wrap:anywhere]">{word}</h2>
+      {children}
+    </div>
+  )
+}
+
+function wordOf({ result, question, seat }: Verdict, people: number): string {
+  if (result === 'ask' && question) return named(question)
+  if (result === 'other-door' && seat?.door) return text.goTo(seat.door)
+  return people > 1 ? text.several(text.results[result], people) : text.results[result]
+}
+
+export function VerdictPanel(props: { answer: Answer; timeZone: string; onOverrule(): void }) {
+  const { answer, timeZone, onOverrule } = props
+  const verdict = leading(answer.verdicts)
+  if (!verdict)
+    return (
+      <Light is="lost" word={text.lost.title}>
+        <p className="text-title">{text.lost.next}</p>
+      </Light>
+    )
+  const { result, seat, used, performance, doubt, question, isUnlisted, name, number } = verdict
+  const alike = answer.verdicts.filter(one => one.result === result)
+  const seats = [...new Set(alike.flatMap(one => (one.seat ? seatWords(one.seat) : [])))]
+  const advice: Partial<Record<DoorResult, string>> = text.advice
+  const note = doubt ? text.doubts[doubt] : result === 'other-door' ? question : advice[result]
+  return (
+    <Light is={signals[result]} word={wordOf(verdict, alike.length)}>
+      {used && <p className="text-figure">{text.used(passedWords(used, timeZone))}</p>}
+      {performance && <p className="text-figure">{performanceWords(performance, timeZone)}</p>}
+      {note && <p className="max-w-[44ch] text-title">{note}</p>}
+      {isUnlisted && result === 'admitted' && <p className="text-title">{text.unlisted}</p>}
+      <ul className="text-figure">
+        {seats.slice(0, seatsShown).map(words => (
+          <li key={words}>{words}</li>
+        ))}
+        {seats.length > seatsShown && <li>…</li>}
+        {seat?.door && result === 'admitted' && <li>→ {text.door(seat.door)}</li>}
+      </ul>
+      <p className="text-tender">{dotted(name, seat && named(seat.priceName), number)}</p>
+      {!isThrough(verdict) && answer.way === 'in' && !isOfNumber(verdict) && (
+        <KeyedButton keys="F2" size="tender" onPress={onOverrule}>
+          {result === 'ask' ? text.letIn : text.anyway}
+        </KeyedButton>
+      )}
+    </Light>
+  )
+}

@@ -1,0 +1,22 @@
+import type { DoorSeat, Passed } from '#shared/door/contract'
+import { shortDay, timeOfDay } from '../../ui/dates'
+import { named } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+
+export const text = laterText.doorText
+
+export const dotted = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(' · ')
+
+export const seatWords = ({ areaName, placeLabel }: DoorSeat): string =>
+  dotted(named(areaName), placeLabel !== areaName && named(placeLabel))
+
+export const passedWords = ({ at, door, till }: Passed, timeZone: string): string =>
+  door ? text.atDoor(timeOfDay(at, timeZone), door) : text.atTill(timeOfDay(at, timeZone), till)
+
+export const momentWords = (at: string, timeZone: string): string =>
+  `${shortDay(at, timeZone)} ${timeOfDay(at, timeZone)}`
+
+export const performanceWords = (
+  { name, start }: { name: string; start: string },
+  timeZone: string,
+): string => dotted(name, momentWords(start, timeZone))

@@ -1,0 +1,160 @@
+import { eventIterator } from '@orpc/contract'
+import { z } from 'zod'
+import { id } from '../base/ids'
+import { reads, withoutCluster, writes } from '../contract/procedure'
+import { refusing } from '../contract/refusals'
+import { doorResult, way } from './entry'
+
+const seat = z.object({
+  areaName: z.string(),
+  placeLabel: z.string(),
+  door: z.string().optional(),
+  priceName: z.string(),
+})
+export type DoorSeat = z.infer<typeof seat>
+
+/** When and where somebody went through. `till` is the till's name. */
+const passed = z.object({ at: z.string(), door: z.string().optional(), till: z.string() })
+export type Passed = z.infer<typeof passed>
+
+const performance = z.object({ eventId: z.string(), name: z.string(), start: z.string() })
+
+export const verdict = z.object({
+  result: doorResult,
+  /** For `ask`: the house's question for this price, or else what only the cluster could tell. */
+  question: z.string().optional(),
+  doubt: z.enum(['key', 'paid', 'left', 'gone']).optional(),
+  /** The ticket is genuine, and newer than the door's list. */
+  isUnlisted: z.boolean().optional(),
+  /** The seat that the guest has now, whatever the paper shows. */
+  seat: seat.optional(),
+  number: z.string().optional(),
+  name: z.string().optional(),
+  used: passed.optional(),
+  /** For `other-performance`: the one that the ticket is for. */
+  performance: performance.optional(),
+})
+export type Verdict = z.infer<typeof verdict>
+
+const party = z.object({
+  orderId: z.string(),
+  eventId: z.string(),
+  number: z.string(),
+  name: z.string().optional(),
+  isPaid: z.boolean(),
+  tickets: z.array(seat.extend({ ticketId: z.string(), used: passed.optional() })),
+})
+export type DoorParty = z.infer<typeof party>
+
+/** Of the paid tickets that are valid on the day: all, those that came, and those of them that have not gone out. */
+const tally = z.object({ sold: z.number(), came: z.number(), inside: z.number() })
+export type Tally = z.infer<typeof tally>
+
+export const doorChoice = z.object({
+  /** Without it, the door admits to all of today's performances. */
+  eventId: id.optional(),
+  /** A door of the hall's plan. With it, tickets that name another door are sent there. */
+  door: z.string().min(1).max(80).optional(),
+  /** What this till sells for the performance counts as in. */
+  admitsSales: z.boolean(),
+})
+export type DoorChoice = z.infer<typeof doorChoice>
+
+const doorState = z.object({
+  /** Absent while the door is closed. */
+  choice: doorChoice.optional(),
+  performances: z.array(performance.extend({ doors: z.array(z.string()) })),
+  /** The performance whose start is nearest. */
+  nextId: z.string().optional(),
+  timeZone: z.string(),
+  isAlone: z.boolean(),
+  /** When the list was last known to be whole. Absent if this till has none. */
+  listAt: z.string().optional(),
+  /** Passages that the cluster does not have yet. */
+  waiting: z.number(),
+  allowsReentry: z.boolean(),
+  tally,
+  /** Where phones connect, each with tonight's code. */
+  phoneAddresses: z.array(z.string()),
+})
+export type DoorState = z.infer<typeof doorState>
+
+const doorNotice = z.object({
+  /** The door works without a sign-in now. */
+  isOffered: z.boolean(),
+  /** The performances to which this till's sales admit, by name. */
+  admitsSalesTo: z.array(z.string()),
+})
+export type DoorNotice = z.infer<typeof doorNotice>
+
+/** The page draws `scanId`; asking again with it records nothing twice. `despite` is the result that the usher overrules. */
+const wish = z.strictObject({ scanId: id.max(100), way, despite: doorResult.optional() })
+const verdicts = z.looseObject({ verdicts: z.array(verdict) })
+const nothing = z.looseObject({})
+
+/** What an open door answers to anybody, also on a phone. A closed one refuses all but `state` with `NOT_SIGNED_IN`. */
+export const ushersContract = {
+  /** It comes every second, so that a phone notices a dead line. */
+  state: withoutCluster.output(eventIterator(doorState)),
+  /** `readings` are the ways in which the scanner's keys can be read. */
+  scan: withoutCluster
+    .input(wish.extend({ readings: z.array(z.string().max(400)).min(1).max(4) }))
+    .output(verdicts),
+  /** By three letters of a name, an order's number, or a seat. A seat gives its ticket alone. */
+  find: withoutCluster
+    .input(z.strictObject({ text: z.string().max(80) }))
+    .output(z.looseObject({ parties: z.array(party), more: z.boolean() })),
+  /** Lets some of a party through without a scan. */
+  admit: withoutCluster
+    .input(
+      wish.extend({ orderId: id, eventId: id, ticketIds: z.array(z.string().max(200)).min(1).max(2_000) }),
+    )
+    .output(verdicts),
+}
+
+/** This till's door. A cashier opens it for the night; while the cluster does not answer, anybody at the till may. */
+export const doorContract = {
+  ...ushersContract,
+  notice: withoutCluster.output(eventIterator(doorNotice)),
+  open: withoutCluster.input(doorChoice.strict()).output(nothing).errors(refusing('NOT_FOUND')),
+  close: withoutCluster.output(nothing),
+  /** Switching them off ends tonight's code. */
+  setPhones: withoutCluster.input(z.strictObject({ areOn: z.boolean() })).output(nothing),
+}
+
+const exception = passed.extend({
+  scanId: z.string(),
+  why: z.string(),
+  isOverruled: z.boolean(),
+  by: z.string().optional(),
+  before: passed.optional(),
+  orderId: z.string(),
+  ...verdict.pick({ seat: true, number: true, name: true }).shape,
+})
+export type DoorException = z.infer<typeof exception>
+
+const entries = z.object({
+  /** Absent for a performance after tomorrow. */
+  tally: tally.optional(),
+  /** The latest first. */
+  exceptions: z.array(exception),
+  allowsReentry: z.boolean(),
+  prices: z.array(z.object({ priceType: z.string(), name: z.string(), question: z.string() })),
+})
+export type Entries = z.infer<typeof entries>
+
+/** What all doors have done at a performance, and their rules. */
+export const entriesContract = {
+  of: reads('cashier')
+    .input(z.strictObject({ eventId: id }))
+    .output(eventIterator(entries)),
+  setReentry: writes('manager')
+    .input(z.strictObject({ eventId: id, isAllowed: z.boolean() }))
+    .output(nothing)
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
+  /** For a price type, at every performance. An empty question removes it. */
+  setQuestion: writes('manager')
+    .input(z.strictObject({ priceType: id, question: z.string().trim().max(60) }))
+    .output(nothing)
+    .errors(refusing('EDITED_MEANWHILE')),
+}

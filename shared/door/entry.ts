@@ -1,0 +1,79 @@
+import { z } from 'zod'
+import { id, nameId } from '../base/ids'
+import { instant } from '../events/event'
+
+/** What a door can say. Programs read these words. */
+export const doorResult = z.enum([
+  'admitted',
+  'out',
+  'already-in',
+  'refunded',
+  'replaced',
+  'unpaid',
+  'cancelled',
+  'other-performance',
+  'other-day',
+  'other-door',
+  'forged',
+  'unreadable',
+  'receipt',
+  'ask',
+  'not-in',
+  'no-reentry',
+])
+export type DoorResult = z.infer<typeof doorResult>
+
+export const way = z.enum(['in', 'out'])
+export type Way = z.infer<typeof way>
+
+/** Somebody went through a door. */
+export const passage = z.looseObject({
+  scanId: id,
+  way,
+  /** By the house's clock, and later than every passage of the ticket that the door knew. */
+  at: instant,
+  terminalId: id,
+  door: z.string().optional(),
+  /** Who was signed in, or had opened the door. */
+  by: nameId.optional(),
+  /** `scan`, `name`, `sale` or `program`. */
+  how: z.string(),
+  /** The result that the usher overruled, or the question that was answered. */
+  despite: z.string().optional(),
+  /** The door decided by its own list. */
+  isAlone: z.boolean().optional(),
+  /** What was wrong with the ticket when such a passage reached the cluster. */
+  found: z.string().optional(),
+})
+export type Passage = z.infer<typeof passage>
+
+/** The order of somebody who was let in without a ticket for this performance. */
+export const noOrder = '-'
+
+/** Both lists in the order of time, each scan once. */
+export const withPassages = (known: readonly Passage[], more: readonly Passage[]): Passage[] =>
+  [...known, ...more.filter(one => !known.some(({ scanId }) => scanId === one.scanId))].sort(
+    (one, other) => Date.parse(one.at) - Date.parse(other.at),
+  )
+
+/** The passage by which the ticket's holder is inside. A replaced paper that got in keeps nobody out. */
+export function insideSince(passages: readonly Passage[]): Passage | undefined {
+  return passages
+    .slice(passages.findLastIndex(one => one.way === 'out') + 1)
+    .find(({ despite, found }) => (despite ?? found) !== 'replaced')
+}
+
+/** A passage that a manager should know of. `why` is what a door that knew everything would have said. */
+export interface Exception {
+  passage: Passage
+  why: string
+  /** For a second entry: the one before it. */
+  before: Passage | undefined
+}
+
+export const exceptionsIn = (passages: readonly Passage[]): Exception[] =>
+  passages.flatMap((own, at) => {
+    const before = passages[at - 1]?.way === 'in' ? passages[at - 1] : undefined
+    const why = own.found ?? (before ? 'already-in' : own.despite)
+    return own.way === 'in' && why && why !== 'ask' ? [{ passage: own, why, before }] : []
+  })

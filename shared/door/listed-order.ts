@@ -1,0 +1,103 @@
+import type { TicketCode } from '../codes/ticket-code'
+import { movesOf, scannedPaper } from '../moves/moved-tickets'
+import type { Exchange, Order, Place, TicketLine } from '../orders/order'
+import { isSamePlace, keptLines } from '../orders/order-rules'
+import { hasValidTickets } from '../orders/order-states'
+
+export interface ListedTicket
+  extends Pick<
+    TicketLine,
+    'eventId' | 'areaName' | 'placeLabel' | 'door' | 'ticketType' | 'priceType' | 'priceName'
+  > {
+  /** The ticket's first place in its order, so that a guest who is given another seat has not come twice. */
+  ticketId: string
+  /** The places that its paper may show: after a move, also earlier ones. */
+  papers: string[]
+  issue: number
+  gone?: 'refunded' | 'replaced' | undefined
+}
+
+/** What a door knows of an order. It has no money and no address. */
+export interface ListedOrder {
+  orderId: string
+  number: string
+  name: string | undefined
+  isPaid: boolean
+  /** Tells the later of two readings. */
+  steps: number
+  tickets: ListedTicket[]
+}
+
+export const placeId = ({ areaId, slot }: Pick<Place, 'areaId' | 'slot'>): string => `${areaId}.${slot}`
+
+export function listedOrder(order: Order, name: string | undefined): ListedOrder {
+  const { orderId, number, exchanges = [] } = order
+  const kept = new Set(keptLines(order))
+  const taken = new Set<string>()
+  const tickets = order.lines.map(line => {
+    let ticketId = firstPlace(order, line, exchanges)
+    // The order has bought a place again that another of its tickets began on.
+    while (taken.has(`${line.eventId} ${ticketId}`)) ticketId += '_'
+    taken.add(`${line.eventId} ${ticketId}`)
+    return listedTicket(order, line, ticketId, kept.has(line) ? undefined : 'refunded')
+  })
+  for (const [at, { from }] of exchanges.entries())
+    for (const line of from)
+      tickets.push(listedTicket(order, line, firstPlace(order, line, exchanges.slice(0, at)), 'replaced'))
+  return { orderId, number, name, isPaid: hasValidTickets(order), steps: order.operations.length, tickets }
+}
+
+function firstPlace(order: Order, line: TicketLine, exchanges: readonly Exchange[]): string {
+  let first = line
+  for (const { from, to } of exchanges.toReversed()) {
+    const given = from[to.findIndex(place => isSamePlace(place, first))]
+    if (given?.eventId === line.eventId) first = given
+  }
+  return placeId(movesOf(order, first)[0]?.from ?? first)
+}
+
+function listedTicket(
+  order: Order,
+  line: TicketLine,
+  ticketId: string,
+  gone: ListedTicket['gone'],
+): ListedTicket {
+  const { eventId, areaName, placeLabel, door, ticketType, priceType, priceName, issue = 1 } = line
+  const earlier = movesOf(order, line).map(({ from }) => ({ ...from, eventId }))
+  const isOwn = (place: Place) => {
+    const paper = scannedPaper(order, { place, issue })
+    return paper.is !== 'valid' || paper.line === line
+  }
+  const papers = (earlier.length > 0 ? [line, ...earlier].filter(isOwn) : [line]).map(placeId)
+  return {
+    ticketId,
+    eventId,
+    areaName,
+    placeLabel,
+    door,
+    ticketType,
+    priceType,
+    priceName,
+    papers,
+    issue,
+    gone,
+  }
+}
+
+export type Paper = Pick<TicketCode, 'eventId' | 'areaId' | 'slot' | 'issue'>
+
+/** The ticket that a paper was printed for, and what is wrong with it. An `unlisted` one may be newer than the list. */
+export function ticketOn(
+  order: ListedOrder | undefined,
+  paper: Paper,
+): { ticket?: ListedTicket | undefined; flaw: ListedTicket['gone'] | 'unlisted' } {
+  const place = placeId(paper)
+  const those =
+    order?.tickets.filter(own => own.eventId === paper.eventId && own.papers.includes(place)) ?? []
+  const printed = those.filter(({ issue }) => issue === paper.issue)
+  const same = printed.find(({ gone }) => !gone) ?? printed[0]
+  if (same) return { ticket: same, flaw: same.gone }
+  const later = those.find(({ issue }) => issue > paper.issue)
+  if (later) return { ticket: later, flaw: later.gone ?? 'replaced' }
+  return { ticket: those.find(({ gone }) => !gone), flaw: 'unlisted' }
+}

@@ -76,6 +76,7 @@ export default defineConfig({
       wholeLanguages(),
       initialScriptLimit(),
       secondPage(resolve(root, 'renderer/audience.html'), pageConfig),
+      secondPage(resolve(root, 'renderer/phone.html'), pageConfig),
     ],
   },
 })

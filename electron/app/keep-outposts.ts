@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { Refusal } from '#shared/contract/refusals'
 import type { Outposts } from '../capabilities'
 import { lastTillFolder } from '../data-folder'
+import type { DoorOptions } from '../services/door'
 import type { Clock } from '../terminal/clock'
 import { Running } from '../terminal/running'
 import type { AppOptions } from './options'
@@ -17,11 +18,13 @@ export interface KeptOutposts {
 }
 
 export function keepOutposts(options: AppOptions, clock: Clock): KeptOutposts {
-  const { dataDir, folder, log } = options
+  const { dataDir, folder, files, log } = options
   const running = new Running()
   let opened: { ownDir: string; outposts: Outposts } | undefined
   let turn: Promise<unknown> = Promise.resolve()
   let isClosed = false
+  const servePhones: NonNullable<DoorOptions['servePhones']> = async (...wanted) =>
+    (await import('../house-server/phone-site')).servingPhones(files, log)(...wanted)
 
   async function open(wanted = opened?.ownDir): Promise<Outposts> {
     if (isClosed) throw new Refusal('STARTING', {})
@@ -29,7 +32,7 @@ export function keepOutposts(options: AppOptions, clock: Clock): KeptOutposts {
     if (opened?.ownDir === ownDir) return opened.outposts
     await running.close()
     const { openOutposts } = await import('../capabilities')
-    opened = { ownDir, outposts: await openOutposts({ ownDir, clock, log, running }) }
+    opened = { ownDir, outposts: await openOutposts({ ownDir, clock, log, running, servePhones }) }
     return opened.outposts
   }
 

@@ -3,6 +3,7 @@ import { rawRules, valueRules } from './rules'
 import { chargeRules } from './rules/charges'
 import { codeRules } from './rules/codes'
 import { closingRules, drawerMoneyRules, drawerNumberRules, drawerTrailRules } from './rules/drawers'
+import { entryRules } from './rules/entries'
 import { houseRules } from './rules/house'
 import { leaseRules } from './rules/leases'
 import { outboxIndex } from './rules/mail'
@@ -46,7 +47,7 @@ const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
   ],
   customers: [...peopleRules, ...purchaseRules, outboxIndex, offerOrder],
   baskets: leaseRules,
-  values: [...rawRules, ...valueRules, ...houseRules],
+  values: [...rawRules, ...valueRules, ...houseRules, ...entryRules],
   terminals: [terminalCounts],
 }
 

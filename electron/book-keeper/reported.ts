@@ -51,6 +51,8 @@ export const checks: Record<ReportName, Checked | null> = {
   owed: { by: ['account'] },
   safe: null,
   abandoned: null,
+  attendance: null,
+  'door-exceptions': null,
   pace: null,
   'seats-packed': null,
 }

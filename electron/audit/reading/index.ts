@@ -4,6 +4,7 @@ import { type Violation, violationsOf } from '../rule'
 import { rawRules, valueRules } from '../rules'
 import { bookNotes } from './book-notes'
 import { drawerNotes } from './drawer-notes'
+import { entryNotes } from './entry-notes'
 import type { Facts } from './facts'
 import { houseNotes } from './house-notes'
 import { mailNotes } from './mail-notes'
@@ -17,6 +18,7 @@ const notes = new Map([
   ...sellingNotes,
   ...bookNotes,
   ...drawerNotes,
+  ...entryNotes,
   ...signatureNotes,
   ...mailNotes,
   ...restoreNotes,

@@ -2,6 +2,7 @@ import { coded, englishOf } from '#shared/languages/coded'
 import { chargeRules } from './charges'
 import { codeRules } from './codes'
 import { closingRules, drawerMoneyRules, drawerNumberRules, drawerTrailRules } from './drawers'
+import { entryRules } from './entries'
 import { houseRules } from './house'
 import { leaseRules } from './leases'
 import { outboxIndex } from './mail'
@@ -57,7 +58,7 @@ export const keyspaceRules = [
 
 /** What each rule says in English, by its name. */
 export const sentences: ReadonlyMap<string, string> = new Map(
-  [rawRules, valueRules, orderRules, linkRules, closingRules, keyspaceRules].flatMap(rules =>
+  [rawRules, valueRules, orderRules, linkRules, closingRules, entryRules, keyspaceRules].flatMap(rules =>
     rules.map(({ name }): [string, string] => [name, englishOf(coded.rule[name]())]),
   ),
 )

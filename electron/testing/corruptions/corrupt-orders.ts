@@ -151,6 +151,23 @@ export const corruptOrders: NamedCorruption[] = [
     }),
   ],
   [
+    'a scan that was handed in twice',
+    () => {
+      const passage = {
+        scanId: 's',
+        way: 'in',
+        at: '2026-01-01T00:00:00.000Z',
+        terminalId: 'T01',
+        how: 'scan',
+      } as const
+      const key = keyspace.entry.key('recital', '2026-01-01', 'none', 'hall.1')
+      return {
+        plant: [put(key, keyspace.entry.encode({ passages: [passage, passage] }))],
+        found: [`scan-once ${key}`],
+      }
+    },
+  ],
+  [
     'a purchase that is missing',
     b => ({ plant: [remove(b.purchase)], found: [`purchase-index ${b.bought} ${b.purchase}`] }),
   ],

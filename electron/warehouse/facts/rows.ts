@@ -1,4 +1,5 @@
 import type { HouseMoment } from '#shared/base/business-day'
+import type { Passage } from '#shared/door/entry'
 import type { Movement } from '#shared/drawers/movement'
 import type { Closing } from '#shared/drawers/report'
 import type { Settlement } from '#shared/drawers/settlement'
@@ -20,6 +21,7 @@ import { counts, issuedGifts, movements, payouts } from '../schema/books'
 import type { AnyTable } from '../schema/tables'
 import * as tables from '../schema/tables'
 import { countRows, issuedGiftRows, movementRow, payoutRows } from './cash-rows'
+import { passageRows } from './entry-rows'
 import { holdRows } from './hold-rows'
 import { factsOf, orderTables, rowsByTable } from './order-facts'
 import { zoneRows } from './zone-rows'
@@ -143,6 +145,13 @@ const all: readonly Telling[] = [
       const place = { claim_key: key, event_id: eventId, area_id: areaId, slot: Number(slot) }
       return [[tables.blocks, [{ ...place, kind: claim.kind, reason: claim.reason }]]]
     },
+  },
+  {
+    kind: keyspace.entry,
+    tables: [tables.passages],
+    rows: (value, _momentOf, key) => [
+      [tables.passages, passageRows((value as { passages: Passage[] }).passages, key)],
+    ],
   },
   {
     kind: keyspace.user,

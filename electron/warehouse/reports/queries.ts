@@ -2,6 +2,7 @@ import { orderState, orderStates } from '#shared/orders/order-states'
 import type { ReportFilter } from '#shared/reports/contract'
 import type { ReportName } from '#shared/reports/reports'
 import { bookQueries } from './book-queries'
+import { doorQueries } from './door-queries'
 import { houseQueries, lostToWheelchairs, usableAreas } from './house-queries'
 
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
@@ -114,6 +115,7 @@ const settled = `
 /** The query of each report, after `chosen`. Its columns are in the order of shared/reports/reports.ts. */
 export const queries: Record<ReportName, string | ((filter: ReportFilter) => string)> = {
   ...houseQueries,
+  ...doorQueries,
   ...bookQueries,
   overview: `
     SELECT ${summed}, (SELECT count(*) FROM chosen_orders),

@@ -181,6 +181,20 @@ export const blocks = table('blocks', 'claim_key', {
   reason: text,
 })
 
+export const passages = table('passages', 'entry_key', {
+  entry_key: text,
+  event_id: text,
+  day: day,
+  order_id: text,
+  ticket: text,
+  way: text,
+  happened_at: instant,
+  terminal_id: text,
+  door: optional(text),
+  usher: optional(text),
+  objection: optional(text),
+})
+
 export const people = table('people', 'username', {
   username: text,
   name: text,
@@ -215,6 +229,7 @@ export const tables: readonly AnyTable[] = [
     ticketTypes,
     offers,
     blocks,
+    passages,
     people,
     terminals,
     movements,
@@ -245,4 +260,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 13
+export const schemaVersion = 14

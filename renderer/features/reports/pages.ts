@@ -126,6 +126,13 @@ export const reportPages: Record<Exclude<ReportName, PartOfPage>, ReportPage> = 
     comparesEvents: true,
     chart: { as: 'line', by: ['days'], value: 'full' },
   },
+  attendance: {
+    group: 'house',
+    period: 'none',
+    none: reportsText.none.attendance,
+    chart: { as: 'bars', by: ['event', 'starts'], value: 'came', of: 'sold' },
+    leadsTo: { report: 'door-exceptions', by: { eventId: 'eventId' } },
+  },
   settlement: {
     group: 'house',
     period: 'none',
@@ -144,6 +151,12 @@ export const reportPages: Record<Exclude<ReportName, PartOfPage>, ReportPage> = 
   },
   corrections: {
     group: 'corrections',
+  },
+  'door-exceptions': {
+    group: 'corrections',
+    period: 'none',
+    none: reportsText.none.doorExceptions,
+    leadsTo: { order: 'orderId' },
   },
   abandoned: {
     group: 'corrections',

@@ -6,6 +6,7 @@ import type { Entry } from '../../../cluster/bulk'
 import { keyspace, releaseLevel, slotPart } from '../../../keyspace'
 import { demoCustomers, demoHouse, managersTill } from './content'
 import { customerEntry, drawCustomers } from './customers'
+import { doorEntries } from './door'
 import { hallEntries } from './halls'
 import { mapInSlices } from './in-slices'
 import { type Happening, Office, occasionAt } from './office'
@@ -73,6 +74,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
     })),
     ...shows.flatMap(showEntries),
     ...(await office.entries()),
+    ...doorEntries(pastShows, office.orders.values()),
     ...wishes(shows, enrolledAt),
     ...waitingList(customers, new Date(nowMs).toISOString()),
     ...customers.map(own => customerEntry(own, firstCame.get(own.username) ?? enrolledAt, random)),

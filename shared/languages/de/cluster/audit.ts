@@ -60,6 +60,7 @@ export const rule: Catalogue['messages']['rule'] = {
   erasure:
     'Ein gelöschter Kunde hat keine persönlichen Daten, und eine aufbewahrte Anschrift gehört zu einer Rechnung.',
   'paper-order': 'Jeder Umschlag und jedes erfasste Blankoticket gehört zu einem Auftrag, den es gibt.',
+  'scan-once': 'Jeder Scan am Einlass ist einmal verzeichnet.',
   'pickup-order': 'Was das Publikumsfenster an die Kasse verweist, ist ein Auftrag, den es gibt.',
   'claim-place':
     'Der Platz einer Belegung gehört zu ihrem Bereich: ein Sitz des Blocks oder eine Nummer unter der Kapazität.',
@@ -196,6 +197,7 @@ export const finding: Catalogue['messages']['finding'] = {
   oneSided: 'nur einer der beiden nennt den anderen',
   halfErased: 'gelöscht, hat aber noch persönliche Daten',
   noInvoice: 'diese Rechnung gibt es nicht',
+  scanTwice: 'ein Scan steht darin doppelt',
   noSuchOrder: 'einen solchen Auftrag gibt es nicht',
   noAreaInEvent: (areaId, eventId) => `der Bereich ${areaId} fehlt in Veranstaltung ${eventId}`,
   beyondCapacity: (area, capacity) => `${area} endet vor Nummer ${capacity}`,

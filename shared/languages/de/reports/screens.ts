@@ -24,6 +24,8 @@ export const reportsText: Catalogue['reportsText'] = {
     bookings: 'Buchhaltung',
     orders: 'Aufträge',
     occupancy: 'Auslastung',
+    attendance: 'Besuch',
+    'door-exceptions': 'Einlass-Ausnahmen',
     stock: 'Restplätze',
     seats: 'Plätze',
     pace: 'Verkaufstempo',
@@ -34,6 +36,14 @@ export const reportsText: Catalogue['reportsText'] = {
     abandoned: 'Abbrüche',
   },
   none: {
+    attendance: {
+      title: 'Es wurde kein Ticket gescannt',
+      body: 'Öffnen Sie den Einlass bei einer heutigen Vorstellung.',
+    },
+    doorExceptions: {
+      title: 'Niemand kam doppelt oder ohne gültiges Ticket herein',
+      body: 'Eine Tür ohne Netz meldet sich, sobald sie es wieder hat.',
+    },
     goods: {
       title: 'Neben Tickets wurde nichts verkauft',
       body: 'Hier stünden Artikel, Geschenkkarten und Anzahlungen dieses Zeitraums.',

@@ -253,6 +253,22 @@ export const tablesText: Catalogue['tablesText'] = {
       reason: 'Der angegebene Grund der Sperre.',
     },
   },
+  passages: {
+    about: 'Jeder Ein- und Auslass an einer Tür.',
+    columns: {
+      entry_key: 'Veranstaltung, Tag, Auftrag und Ticket zusammen.',
+      event_id: 'Die Kennung der Veranstaltung.',
+      day: 'Der Geschäftstag, an dem das Ticket zählt.',
+      order_id: 'Die Kennung des Auftrags; ein Strich bei Gästen ohne Ticket.',
+      ticket: 'Der erste Platz des Tickets in seinem Auftrag.',
+      way: 'Die Richtung: hinein oder hinaus.',
+      happened_at: 'Der Zeitpunkt.',
+      terminal_id: 'Die Kennung der Kasse.',
+      door: 'Die Tür des Plans, falls eine gewählt war.',
+      usher: 'Wer angemeldet war oder den Einlass geöffnet hat.',
+      objection: 'Was dagegen sprach, etwa ein zweiter Eintritt.',
+    },
+  },
   people: {
     about: 'Personal und Kunden mit Namen.',
     columns: {

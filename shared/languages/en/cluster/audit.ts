@@ -58,6 +58,7 @@ export const rule = {
     'The members of a household name each other, and so do a double and the customer it was merged into.',
   erasure: 'An erased customer has no personal data, and an address that is kept belongs to an invoice.',
   'paper-order': 'Each envelope, and each blank ticket that was typed in, belongs to an order that exists.',
+  'scan-once': 'Each scan at a door is recorded once.',
   'pickup-order': 'What a window has left to the counter is an order that exists.',
   'claim-place': "A claim's slot is one of its area: a seat of its section, or a number below its capacity.",
   'claim-ticket-type':
@@ -196,6 +197,7 @@ export const finding = {
   oneSided: 'only one of them names the other',
   halfErased: 'it is erased, and still has personal data',
   noInvoice: 'there is no such invoice',
+  scanTwice: 'it has one scan twice',
   noSuchOrder: 'there is no such order',
   noAreaInEvent: (areaId: string, eventId: string) => `there is no area ${areaId} in event ${eventId}`,
   beyondCapacity: (area: string, capacity: number) => `${area} ends before number ${capacity}`,

@@ -92,6 +92,16 @@ export const booksText = {
       question: 'How full will each house be?',
       about: 'Every event that has not begun, as it stands now, no matter when its tickets were sold.',
     },
+    attendance: {
+      sheet: 'Attendance',
+      question: 'Who came, and who did not?',
+      about: 'Every performance at which a door has scanned.',
+    },
+    'door-exceptions': {
+      sheet: 'Door exceptions',
+      question: 'Who got in twice, or without a valid ticket?',
+      about: 'What ushers overruled, and what a door without the network could not know.',
+    },
     stock: {
       sheet: 'Stock',
       question: 'What is left to sell?',
@@ -234,6 +244,13 @@ export const booksText = {
     from30Days: '8–30 days',
     from7Days: '1–7 days',
     onTheDay: 'On the day',
+    came: 'Came',
+    noShows: 'No-shows',
+    attendance: 'Attendance',
+    entries: 'Entries',
+    exceptions: 'Exceptions',
+    door: 'Door',
+    usher: 'Usher',
   },
   /** By heading, or by what a column `means`. */
   meanings: {
@@ -257,9 +274,19 @@ export const booksText = {
     balance: 'Taken, less what was given back.',
     net: 'Kept, less the fees and the tax in the tickets.',
     chargedInError: 'Card payments for which nobody got a ticket. They are in no other figure.',
+    came: 'Sold tickets that a door let in at least once.',
+    noShows: 'Sold tickets that no door has let in so far.',
+    entries: 'Tickets let in, a pass once on each day, and people let in without one.',
+    exceptions: 'How often somebody got in twice, or although the door objected.',
   },
   /** By the id that a report's row has for other programs. */
   values: {
+    'in-twice': 'In twice',
+    'ticket-refunded': 'Ticket refunded',
+    'ticket-replaced': 'Ticket replaced',
+    'ticket-unpaid': 'Ticket unpaid',
+    'at-another-door': 'At another door',
+    'no-valid-ticket': 'No valid ticket',
     ...methodWords,
     rounding: 'Cash rounding',
     'gift-cards': 'Gift cards',

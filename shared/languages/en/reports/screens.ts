@@ -31,6 +31,8 @@ export const reportsText = {
     bookings: 'For the accountant',
     orders: 'Orders',
     occupancy: 'Occupancy',
+    attendance: 'Attendance',
+    'door-exceptions': 'Door exceptions',
     stock: 'Left to sell',
     seats: 'Seats',
     pace: 'Pace',
@@ -41,6 +43,14 @@ export const reportsText = {
     abandoned: 'Abandoned baskets',
   },
   none: {
+    attendance: {
+      title: 'No ticket has been scanned',
+      body: 'Open the door under Tonight.',
+    },
+    doorExceptions: {
+      title: 'Nobody got in twice or without a valid ticket',
+      body: 'A door without the network reports when it is back.',
+    },
     goods: {
       title: 'Nothing was sold beside tickets',
       body: 'Articles, gift cards and deposits of this period would stand here.',

@@ -252,6 +252,22 @@ export const tablesText = {
       reason: 'Why, in the words of who blocked it.',
     },
   },
+  passages: {
+    about: 'Each time that somebody went in or out at a door.',
+    columns: {
+      entry_key: 'Event, day, order and ticket together.',
+      event_id: 'The event’s id.',
+      day: 'The business day on which the ticket counts.',
+      order_id: 'The order’s id; a dash for somebody without a ticket.',
+      ticket: 'The ticket’s first place in its order.',
+      way: 'in or out.',
+      happened_at: 'When.',
+      terminal_id: 'The till’s id.',
+      door: 'The door of the plan, if one was chosen.',
+      usher: 'Who was signed in, or had opened the door.',
+      objection: 'What spoke against it, such as already-in or refunded.',
+    },
+  },
   people: {
     about: 'Who sells, and who buys with a name.',
     columns: {

@@ -1,0 +1,18 @@
+import { coded } from '#shared/languages/coded'
+import type { Rule } from '../rule'
+
+interface Entry {
+  key: string
+  value: { passages: readonly { scanId: string }[] }
+}
+
+const scanOnce: Rule<Entry> = {
+  name: 'scan-once',
+  *findings({ key, value: { passages } }) {
+    if (new Set(passages.map(({ scanId }) => scanId)).size < passages.length)
+      yield { keys: [key], detail: coded.finding.scanTwice() }
+  },
+}
+
+/** Checked for each entry as it is read. */
+export const entryRules = [scanOnce]

@@ -1,0 +1,50 @@
+import { businessDays, dayText } from '#shared/base/business-day'
+import { listedOrder } from '#shared/door/listed-order'
+import type { Order } from '#shared/orders/order'
+import type { Entry } from '../../../cluster/bulk'
+import { keyspace } from '../../../keyspace'
+import { demoHouse, managersTill } from './content'
+import type { Show } from './shows'
+
+const { entry, doorQuestion } = keyspace
+/** One party in so many stays at home. */
+const absentOneIn = 12
+const doorsOpenForMs = 30 * 60_000
+
+/** The door asks students for their card, and has scanned at the latest of the past performances. */
+export function doorEntries(past: readonly Show[], orders: Iterable<Order>): Entry[] {
+  const question = {
+    key: doorQuestion.key('student'),
+    value: doorQuestion.encode({ question: 'Student card?' }),
+  }
+  const event = past.map(show => show.event).sort((one, other) => other.start.localeCompare(one.start))[0]
+  if (!event) return [question]
+  const { eventId } = event
+  const startMs = Date.parse(event.start)
+  const day = dayText(
+    businessDays(demoHouse.venue.timeZone, demoHouse.venue.businessDayStartsAt)(startMs).day,
+  )
+  const came = [...orders]
+    .filter(({ status, lines }) => status === 'sold' && lines.every(line => line.eventId === eventId))
+    .filter((_, n) => n % absentOneIn > 0)
+  const entries = came.flatMap((order, n) => {
+    const at = new Date(startMs - (doorsOpenForMs * n) / came.length).toISOString()
+    return listedOrder(order, undefined)
+      .tickets.filter(({ gone }) => !gone)
+      .map(({ ticketId }) => ({
+        key: entry.key(eventId, day, order.orderId, ticketId),
+        value: entry.encode({
+          passages: [
+            {
+              scanId: `${order.number}.${ticketId}`,
+              way: 'in',
+              at,
+              terminalId: managersTill.terminalId,
+              how: 'scan',
+            },
+          ],
+        }),
+      }))
+  })
+  return [question, ...entries]
+}

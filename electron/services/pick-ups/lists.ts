@@ -7,7 +7,7 @@ import { orderIdIn, orderKey, readOrders } from '../orders'
 import { mayBeListed, type Parts, standingsOf } from './standing'
 
 /** Beside the order, a row follows from these. */
-const kinds = [keyspace.envelope, keyspace.pickup, keyspace.mail, keyspace.event]
+const kinds = [keyspace.envelope, keyspace.pickup, keyspace.mail, keyspace.event, keyspace.entry]
 const mayChangeRows = (touched: Touched) => kinds.some(({ name }) => touched.kinds.has(name))
 
 export function createLists(parts: Parts, isPrinting: (eventId: string) => boolean) {

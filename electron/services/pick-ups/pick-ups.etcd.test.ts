@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { startApp } from '../../testing/app'
+import { bringToTonight, enrolSigner } from '../../testing/door'
 import { smallHouse } from '../../testing/house'
 import {
   admin,
@@ -140,4 +141,24 @@ it('hands an envelope out at one of two tills, and prints anew what has changed 
   expect(paper()).toEqual(['A 3', 'A 10'])
   await page.pickUps.leave(abel)
   expect(await states()).toEqual(['printed', 'collected'])
+})
+
+it('counts an envelope as collected at its first scan, but not while a part of the party came by name', async () => {
+  const { door } = till.page
+  const keys = (await workerCluster()).connection(till.namespace)
+  const signer = await enrolSigner(keys, 'T09')
+  await bringToTonight(keys, eventId)
+  await expect.poll(() => door.open({ eventId, admitsSales: false })).toEqual({})
+  const young = await left('Ada Young', 0, 1, 2)
+  await told(door.state(), ({ tally }) => tally.sold === 3)
+  await door.admit({ ...young, scanId: 'named', way: 'in', eventId, ticketIds: ['hall.0'] })
+  await told(door.state(), ({ waiting }) => waiting === 0)
+  const live = await list()
+  expect((await live.next()).value).toMatchObject({ rows: [{ state: 'unprinted' }] })
+  await door.scan({
+    scanId: 'scanned',
+    way: 'in',
+    readings: [signer.sign({ ...young, ...place(1), issue: 1 })],
+  })
+  await told(Promise.resolve(live), ({ rows }) => rows[0]?.state === 'in')
 })

@@ -12,10 +12,12 @@ import { withEventsNow } from '../../replica'
 import type { Terminal } from '../../terminal/capability'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { wasHandedOut } from '../audience'
+import { type Door, hasCome } from '../door'
 import type { Orders, Party } from '../orders'
 import type { Paper } from '../paper'
 
-export type Needs = { orders: Orders; paper: Paper }
+/** A training has no door. */
+export type Needs = { orders: Orders; paper: Paper; door?: Door }
 export type Parts = Terminal & Needs
 
 /** Changes whenever an envelope's tickets must be printed anew. */
@@ -60,6 +62,7 @@ export async function stateOf(
       : 'unpaid'
   if (envelope?.collected) return 'collected'
   if (!(await wasLeft(parts, order, envelope))) return 'delivered'
+  if (parts.door && (await hasCome(parts.connection, parts.door.list, order))) return 'in'
   if (!envelope?.printed) return 'unprinted'
   return envelope.printed === ticketsHash(parts, order) ? 'printed' : 'outdated'
 }

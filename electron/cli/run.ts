@@ -50,6 +50,10 @@ export const houseCommands: Commands = {
     summary: 'lets an admin in who has forgotten their password',
     load: async () => (await import('./new-password')).newPasswordCommand,
   },
+  'api-key': {
+    summary: 'makes a key with which a program calls the API',
+    load: async () => (await import('./api-key')).apiKeyCommand,
+  },
   'check-figures': {
     summary: 'works the reports out again from the orders, and compares',
     load: async () => (await import('./check-figures')).checkFiguresCommand,

@@ -3,7 +3,7 @@ import { id, nameId } from '../base/ids'
 import { instant } from '../events/event'
 
 /** What a key of the API is for. A key has one task, and every task includes reading the programme. */
-export const apiTasks = ['sell', 'read-events', 'read-sales', 'customers', 'make-events'] as const
+export const apiTasks = ['sell', 'read-events', 'read-sales', 'customers', 'make-events', 'door'] as const
 export type ApiTask = (typeof apiTasks)[number]
 
 export const apiKeysAtMost = 100

@@ -96,6 +96,9 @@ it('row 21: a client made from the OpenAPI document calls every operation for us
     true,
     true,
   ])
+  const enter = (more = {}) => as('door')('createEntry', {}, { code: tickets[0].code, ...more })
+  expect(await enter()).toMatchObject({ result: 'other-performance', performance: { eventId } })
+  expect(await enter({ eventId })).toMatchObject({ result: 'admitted', seat: { areaName: 'Floor' } })
   expect(await shop('getTicketsPdf', { orderId })).toMatch(/^%PDF/)
   await shop('signOut', {}, { session })
   expect((await programAt(api, keys.sell)(`GET /orders/mine?session=${session}`)).body.code).toBe(
@@ -175,6 +178,7 @@ const beyondReading: Record<ApiTask, string> = {
   'read-events': '',
   'read-sales': 'getSales listOrders getOrder listPayments',
   'make-events': 'createEvent',
+  door: 'createEntry',
   customers:
     'createCustomer findCustomers getCustomer listNotifications markNotificationsRead subscribe unsubscribe',
   sell: `createHold getHold releaseHold createOrder listMyOrders getOrder cancelOrder createPayment listPayments

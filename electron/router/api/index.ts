@@ -8,6 +8,7 @@ import type { Log } from '../../logging/log'
 import type { Attempt, Outcome } from '../../services/api/calls'
 import type { Api } from '../../services/api/service'
 import { toOrpc } from '../base'
+import { entries } from './entries'
 import { people } from './people'
 import { programme } from './programme'
 import { sales } from './sales'
@@ -26,7 +27,12 @@ const idempotencyKeyAtMost = 200
 
 /** Everything that a program may ask, implemented by the services that serve the pages. */
 export function createApiRouter(services: Services, api: Api, log: Log): AnyRouter {
-  const methods = { ...programme(services, api), ...sales(services, api), ...people(services, api) }
+  const methods = {
+    ...programme(services, api),
+    ...sales(services, api),
+    ...people(services, api),
+    ...entries(services, api),
+  }
 
   /** The loop over the contract cannot be typed name by name. */
   const answerTo = async ({ servedBy }: ApiOperation, input: unknown, key: ApiKey, attempt?: Attempt) =>

@@ -1,7 +1,7 @@
 import { hash, randomBytes } from 'node:crypto'
 import { type ApiKey, actorOf, apiKeysAtMost } from '#shared/api/api-keys'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
-import type { Service } from '#shared/contract/service'
+import type { Input, Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../keyspace'
 import { type ReplicaState, settingOf } from '../../replica'
@@ -30,14 +30,40 @@ export const basketsOf = (state: ReplicaState, key: ApiKey) =>
     .map(({ value }) => value)
     .filter(({ seller }) => seller === actorOf(key).username)
 
+const kind = keyspace.config.apiKeys
+const record = { kind, key: kind.key(), what: kind.key() }
+
+/** @throws Refusal `EDITED_MEANWHILE` with the name, if another key has it; `LIMIT_EXCEEDED` */
+export async function makeApiKey(
+  options: Uses<'connection' | 'book' | 'clock'>,
+  by: { username: string },
+  wish: Input<'apiKeys', 'create'>,
+  onWritten = async (_revision: number) => {},
+) {
+  const secret = `tcd_${randomBytes(32).toString('base64url')}`
+  const key = { ...wish, madeAt: instantOf(options.clock), madeBy: by.username }
+  await editRecord(options, { ...record, by }, now => {
+    const others = (now?.keys ?? []).filter(({ keyId }) => keyId !== key.keyId)
+    if (others.some(({ name }) => name === key.name))
+      throw new Refusal('EDITED_MEANWHILE', { what: key.name })
+    if (others.length >= apiKeysAtMost)
+      throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.apiKeys(), limit: apiKeysAtMost })
+    return {
+      value: { ...now, keys: [...others, { ...key, secretHash: hashOf(secret) }] },
+      action: 'api-key-made',
+      detail: { name: key.name, task: key.task },
+      onWritten,
+    }
+  })
+  return { key, secret }
+}
+
 interface ApiKeysOptions extends Uses<'connection' | 'replica' | 'book' | 'clock'> {
   baskets: Pick<Unattended['selling']['baskets'], 'free'>
 }
 
 export function createApiKeys(options: ApiKeysOptions): ApiKeys {
-  const { connection, replica, clock, baskets } = options
-  const kind = keyspace.config.apiKeys
-  const record = { kind, key: kind.key(), what: kind.key() }
+  const { connection, replica, baskets } = options
   const onWritten = (revision: number) => replica.reached(revision)
 
   return {
@@ -46,24 +72,7 @@ export function createApiKeys(options: ApiKeysOptions): ApiKeys {
       return { keys: kv ? kind.read(kv).keys.map(({ secretHash: _hash, ...key }) => key) : [] }
     },
 
-    async create(by, wish) {
-      const secret = `tcd_${randomBytes(32).toString('base64url')}`
-      const key = { ...wish, madeAt: instantOf(clock), madeBy: by.username }
-      await editRecord(options, { ...record, by }, now => {
-        const others = (now?.keys ?? []).filter(({ keyId }) => keyId !== key.keyId)
-        if (others.some(({ name }) => name === key.name))
-          throw new Refusal('EDITED_MEANWHILE', { what: key.name })
-        if (others.length >= apiKeysAtMost)
-          throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.apiKeys(), limit: apiKeysAtMost })
-        return {
-          value: { ...now, keys: [...others, { ...key, secretHash: hashOf(secret) }] },
-          action: 'api-key-made',
-          detail: { name: key.name, task: key.task },
-          onWritten,
-        }
-      })
-      return { key, secret }
-    },
+    create: (by, wish) => makeApiKey(options, by, wish, onWritten),
 
     async revoke(by, { keyId }) {
       let revoked: ApiKey | undefined

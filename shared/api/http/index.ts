@@ -4,12 +4,16 @@ import {
   type InferSchemaInput,
   type InferSchemaOutput,
 } from '@orpc/contract'
+import { entryOperations } from './entries'
 import { type Address, type OperationMeta, routeAt } from './operation'
 import { peopleOperations } from './people'
 import { programmeOperations } from './programme'
 import { salesOperations } from './sales'
 
-type Operations = typeof programmeOperations & typeof salesOperations & typeof peopleOperations
+type Operations = typeof programmeOperations &
+  typeof salesOperations &
+  typeof peopleOperations &
+  typeof entryOperations
 export type OperationName = keyof Operations
 type Part<Name extends OperationName, Of extends 'inputSchema' | 'outputSchema'> = NonNullable<
   Operations[Name]['~orpc'][Of]
@@ -17,7 +21,12 @@ type Part<Name extends OperationName, Of extends 'inputSchema' | 'outputSchema'>
 export type Asked<Name extends OperationName> = InferSchemaOutput<Part<Name, 'inputSchema'>>
 export type Answer<Name extends OperationName> = InferSchemaInput<Part<Name, 'outputSchema'>>
 
-const operations: Operations = { ...programmeOperations, ...salesOperations, ...peopleOperations }
+const operations: Operations = {
+  ...programmeOperations,
+  ...salesOperations,
+  ...peopleOperations,
+  ...entryOperations,
+}
 
 /** The same operations under the paths of E-Ticket and of the reservation system. Ids move into the query or body. */
 const otherNames: Record<string, [OperationName, Address]> = {

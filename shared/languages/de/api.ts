@@ -52,6 +52,7 @@ export const programsText: Catalogue['programsText'] = {
       'read-sales': 'Verkäufe lesen',
       customers: 'Kunden betreuen',
       'make-events': 'Vorstellungen anlegen',
+      door: 'Einlass',
       other: 'Andere',
     },
     taskHints: {
@@ -60,6 +61,7 @@ export const programsText: Catalogue['programsText'] = {
       'read-sales': 'Liest alle Aufträge und die Summen der Verkäufe, ohne Namen.',
       customers: 'Liest Kunden mit Adressen und Benachrichtigungen und legt neue an.',
       'make-events': 'Legt Vorstellungen mit Preisen an und gibt sie in den Verkauf.',
+      door: 'Prüft Tickets und lässt sie ein, etwa als Drehkreuz. Erhält keine Namen.',
     },
     perMinute: 'Aufrufe pro Minute',
     limit: calls => `${count(calls)} ${isOne(calls) ? 'Aufruf' : 'Aufrufe'} pro Minute`,

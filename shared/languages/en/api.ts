@@ -53,6 +53,7 @@ export const programsText = {
       'read-sales': 'Read sales',
       customers: 'Look after customers',
       'make-events': 'Make events',
+      door: 'Door',
       other: 'Other',
     } satisfies Record<ApiKey['task'], string>,
     taskHints: {
@@ -61,6 +62,7 @@ export const programsText = {
       'read-sales': 'Reads all orders and the sums of sales, without names.',
       customers: 'Reads and makes customers, with their addresses and notifications.',
       'make-events': 'Makes events with their prices, and puts them on sale.',
+      door: 'Checks tickets and lets them in, as a turnstile does. It gets no names.',
     } satisfies Record<ApiTask, string>,
     perMinute: 'Calls a minute',
     limit: (calls: number) => `${count(calls)} ${isOne(calls) ? 'call' : 'calls'} a minute`,

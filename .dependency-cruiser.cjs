@@ -226,7 +226,7 @@ const floors = {
   'electron/services': [
     ...['settings', 'users', 'halls', 'orders', 'codes', 'customers'],
     ...['drawers', 'selling', 'signing', 'paper', 'cards', 'door'],
-    ...['events', 'moves', 'holds', 'demonstration', 'training', 'imports'],
+    ...['events', 'moves', 'cancelling', 'holds', 'demonstration', 'training', 'imports'],
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['backups', 'cluster', 'tills', 'computers', 'logs'],
     ...['organisers', 'audience', 'api'],
@@ -234,7 +234,7 @@ const floors = {
   ],
   'renderer/features': [
     ...['settings', 'users', 'halls', 'codes', 'customers', 'paper', 'cards', 'signing', 'drawers', 'door'],
-    ...['selling', 'orders', 'events', 'moves', 'holds', 'demonstration', 'training'],
+    ...['selling', 'orders', 'events', 'moves', 'cancelling', 'holds', 'demonstration', 'training'],
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],
     ...['organisers', 'audience', 'api', 'pick-ups', 'packs', 'tonight', 'help'],

@@ -61,11 +61,11 @@ test(
     })
 
     await test.step('cancelling says before what follows from it', async () => {
-      await sale.getByRole('button', { name: 'Cancel the event…' }).click()
-      await expect(sale.getByText('2 tickets are refunded', { exact: false })).toBeVisible()
-      await expect(sale.getByRole('button', { name: 'Keep it' })).toBeFocused()
-      await sale.getByRole('button', { name: 'Cancel the event', exact: true }).click()
-      await expect(sale.getByText('Cancelled. All tickets are taken back.')).toBeVisible()
+      await sale.getByRole('button', { name: 'Cancel or postpone…' }).click()
+      await manage.page.getByRole('button', { name: 'Cancel the performance…' }).click()
+      await expect(manage.page.getByText('2 tickets end, and €27.50 goes back')).toBeVisible()
+      await manage.page.keyboard.press('Alt+y')
+      await expect(manage.page.getByText('Cancelled. All tickets are taken back.')).toBeVisible()
     })
     await end(manage.page)
   },

@@ -1,6 +1,7 @@
 import { apiCapability, type OpenSites } from '../services/api'
 import { audienceCapability, leftOrdersCapability } from '../services/audience'
 import { backupsCapability, type Recovery } from '../services/backups'
+import { cancellingCapability } from '../services/cancelling'
 import { cardsCapability } from '../services/cards'
 import { clusterCapability } from '../services/cluster'
 import { codesCapability } from '../services/codes'
@@ -63,6 +64,7 @@ export const floors = [
     doorCapability,
     eventsCapability,
     movesCapability,
+    cancellingCapability,
     holdsCapability,
     hosting(terminal => startCapabilities(lowerFloors, 'hosted', terminal)),
     demonstrationCapability,

@@ -236,7 +236,7 @@ export const gift = aggregate(
     /** 0 until the card is paid for. Cancelling takes back what was not spent. */
     issuedMinor: amountMinor,
     currency,
-    /** The order that sold it; absent if a manager issued it. */
+    /** The order that sold it, or whose refund it was made for; absent if a manager issued it. */
     orderId: id.optional(),
     state: z.enum(['unpaid', 'cancelled', 'other']).optional(),
   }),

@@ -34,7 +34,9 @@ export const dueToCardsMinor = ({ orderId, payments, refunds }: Order, only: str
 
 export function noteCardRefund(order: Order, only: string): void {
   const amountMinor = dueToCardsMinor(order, only)
-  if (amountMinor === 0 || drivesCards()) return
+  // The guest of a postponed performance may still choose a gift card or another date.
+  const isOpen = order.refunds.some(own => own.operationId === only && own.postponedEventId)
+  if (amountMinor === 0 || isOpen || drivesCards()) return
   const { orderId, number, currency } = order
   const refund = { orderId, number, only, amountMinor, currency, operationId: newId() }
   useCardRefunds.setState(({ refunds }) => ({

@@ -7,6 +7,9 @@ export const counterPath = (eventId: string) => `/counter/${encodeURIComponent(e
 export const tonightPath = (eventId: string, topic?: string) =>
   `/tonight/${encodeURIComponent(eventId)}${topic ? `/${topic}` : ''}`
 
+/** The address at which a manager cancels or postpones a performance, and finds its guests even when it is long over. */
+export const cancellingPath = (eventId: string) => `/manage/events/cancel/${encodeURIComponent(eventId)}`
+
 /** The address of an order's page. Scans, the command palette and the counter lead there by it. */
 export const orderPath = (orderId: string) => `/orders/${encodeURIComponent(orderId)}`
 

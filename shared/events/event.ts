@@ -64,6 +64,8 @@ export const event = z.looseObject({
   cancellation: cancellation.optional(),
   /** Its start before the last change, and how often the start has changed since the event was a draft. */
   rescheduled: z.looseObject({ from: instant, times: z.number().int().min(1) }).optional(),
+  /** Its last postponement. `by` has approved refunds for all who had bought for an earlier date. */
+  postponement: z.looseObject({ by: nameId, from: instant, to: instant }).optional(),
   /** The version of a hall's plan that the event is sold on. */
   plan: planVersionId.optional(),
   move: move.optional(),

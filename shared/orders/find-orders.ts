@@ -95,6 +95,8 @@ export const foundOrders = z.looseObject({
 })
 export type FoundOrders = z.infer<typeof foundOrders>
 
+const performance = z.looseObject({ eventId: id, name: z.string(), start: z.string() })
+
 /**
  * An order with the extra data that its page needs. `people` maps usernames to names. `said` maps each step's
  * `operationId` to the detail of its audit record.
@@ -106,6 +108,19 @@ export const orderView = z.looseObject({
   said: z.record(z.string(), z.record(z.string(), z.unknown())),
   /** The prices that its ticket types have now. */
   priceLists: z.array(z.looseObject({ eventId: id, ticketType: id, prices: z.array(price) })).optional(),
+  /** Each step that took tickets because their performance was cancelled or postponed. */
+  losses: z
+    .array(
+      performance.extend({
+        lostIn: id,
+        isCancelled: z.boolean(),
+        mayRebook: z.boolean(),
+        rebookedIn: z.looseObject({ orderId: id, number: z.string() }).optional(),
+      }),
+    )
+    .optional(),
+  /** The tickets for an old date that the guest may give up, by their positions among the order's lines. */
+  postponed: z.array(performance.extend({ lines: z.array(z.number()) })).optional(),
   /** How long after the sale this house lets it be voided, and a payment be corrected. */
   limits: z.looseObject({ voidWithinMs: z.number(), correctWithinMs: z.number() }),
 })

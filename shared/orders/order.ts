@@ -140,6 +140,10 @@ export const refund = z.looseObject({
   status: z.enum(['due', 'paid']).optional(),
   /** A deposit goes back, because its reservation was let go or became cheaper than the deposit. */
   isDeposit: z.boolean().optional(),
+  /** The guest cannot come on this event's new date. */
+  postponedEventId: id.optional(),
+  /** The gift card was made for this money. The till prints it with this sum. */
+  newGiftMinor: amountMinor.optional(),
   /** Set when a due refund is paid: the time at which it became due. */
   dueSince: instant.optional(),
   /** The shift in which the money was paid out. */
@@ -288,6 +292,8 @@ export const order = z.looseObject({
   exchanges: z.array(exchange).optional(),
   cancelled: z.array(cancelledTickets).optional(),
   moves: z.array(move).optional(),
+  /** Orders that were begun to replace the tickets which the step `lostIn` took. For each step, only the last can exist. */
+  rebooked: z.array(z.looseObject({ operationId: id, lostIn: id, orderId: id })).optional(),
   /** Ids of the steps carried out on the order. They show whether a step whose answer was lost was done. */
   operations: z.array(id).default([]),
   /** The same steps in order, with user, time and terminal, so that showing the history needs no search. */

@@ -18,6 +18,8 @@ export const orderRefusals = {
   TOO_LATE: { status: 409, data: z.looseObject({ limitMs: z.number() }) },
   IN_THE_PAST: { status: 409, data: none },
   DEPOSIT_TOO_HIGH: { status: 409, data: z.looseObject({ restMinor: z.number(), currency: z.string() }) },
+  /** Another date has no places of the kind that a party had, for the money that it paid. */
+  NO_LIKE_PLACES: { status: 409, data: none },
   NO_TICKET_LEFT: { status: 409, data: none },
   DEPOSIT_TOO_LARGE_TO_SPLIT: { status: 409, data: none },
 } as const

@@ -26,6 +26,10 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'a second npm start to a counter that answers, beside bare etcd and a bare page',
     load: async () => (await import('./start')).benchStart,
   },
+  cancel: {
+    summary: 'how long it takes to cancel a night with 800 orders',
+    load: async () => (await import('./cancel')).benchCancel,
+  },
   import: {
     summary: 'populate, beside one put after another',
     load: async () => (await import('./import')).benchImport,

@@ -1,3 +1,4 @@
+import { cancellingStep } from '#shared/cancelling/called-off'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Event } from '#shared/events/event'
 import type { KeyValue, Op } from '../../cluster/model'
@@ -50,7 +51,7 @@ export function createCancellations(options: CancellationsOptions): Cancellation
     for (const orderId of await orderIdsOf(connection, eventId)) {
       if (signal.aborted) return
       try {
-        await refundEvent(by, { orderId, eventId, operationId: `${cancellation.operationId}.${orderId}` })
+        await refundEvent(by, { orderId, eventId, operationId: cancellingStep(cancellation, orderId) })
         refunded++
       } catch (error) {
         // The order is being paid, or is unreadable here. The cancellation stays open and retries it at the next look.

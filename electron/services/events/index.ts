@@ -5,7 +5,9 @@ import { createEvents } from './service'
 
 export { planCapacity } from './capacity'
 export { readTypes, rewritten } from './edits'
+export { openEvents } from './known-events'
 export { entriesOf, listSetting, withEntries } from './lists/entries'
+export { movingWith, postponeEvent } from './postponing'
 export { heldBack, seatedArea } from './seated-area'
 
 export const eventsCapability = capability({

@@ -92,7 +92,7 @@ export function editDetails(
 }
 
 /** Notes a new start in the event itself, so that its guests hear of it even if this till dies now. */
-function withRescheduling({ start: from, status, rescheduled }: Event, next: Event): Event {
+export function withRescheduling({ start: from, status, rescheduled }: Event, next: Event): Event {
   if (status === 'draft' || Date.parse(next.start) === Date.parse(from)) return next
   return { ...next, rescheduled: { from, times: (rescheduled?.times ?? 0) + 1 } }
 }
@@ -120,7 +120,7 @@ export async function removeEvent(options: MakingOptions, by: Actor, eventId: st
 }
 
 /** Waits for the replica, since the page shows the result next. A late replica does not make the step fail. */
-async function shown(replica: Replica, revision: number): Promise<void> {
+export async function shown(replica: Replica, revision: number): Promise<void> {
   try {
     await replica.reached(revision)
   } catch (error) {
@@ -134,6 +134,6 @@ export function ticketTypeOf(eventId: string, wanted: NewTicketType, rank: numbe
   return { eventId, ...rest, ...(note && { note }), limits, rank, state: 'on-sale' }
 }
 
-function requireFuture(start: string, clock: Clock): void {
+export function requireFuture(start: string, clock: Clock): void {
   if (Date.parse(start) <= clock.now()) throw new Refusal('IN_THE_PAST', {})
 }

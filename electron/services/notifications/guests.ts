@@ -1,3 +1,4 @@
+import { cancellingStep } from '#shared/cancelling/called-off'
 import type { Event } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
@@ -17,8 +18,7 @@ export async function* ordersFor(
   for await (const [, kv] of readEach(connection, keys)) {
     const order = orderIn(kv)
     if (order?.buyer === undefined) continue
-    const wasRefunded =
-      cancellation && order.operations.includes(`${cancellation.operationId}.${order.orderId}`)
+    const wasRefunded = cancellation && order.operations.includes(cancellingStep(cancellation, order.orderId))
     if (wasRefunded || keptLines(order).some(line => line.eventId === eventId))
       yield { ...order, buyer: order.buyer }
   }

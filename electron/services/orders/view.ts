@@ -6,11 +6,12 @@ import { keyspace } from '../../keyspace'
 import { type FeedItem, type ReplicaState, withEventsNow } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { changeLimits } from '../settings'
+import { calledOffIn } from './called-off'
 import type { Buyers } from './find'
 import { readOrder } from './read'
 import { recordAt } from './trail'
 
-interface ViewOptions extends Uses<'connection' | 'replica' | 'log'> {
+interface ViewOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
   buyers: Buyers
 }
 
@@ -18,7 +19,7 @@ interface ViewOptions extends Uses<'connection' | 'replica' | 'log'> {
 const stepsAtMost = 60
 
 /** Follows one order: what it is now, then what it is after each change, wherever that was made. */
-export function createOrderViews({ connection, replica, buyers, log }: ViewOptions) {
+export function createOrderViews({ connection, replica, clock, buyers, log }: ViewOptions) {
   const viewOf = async (order: Order): Promise<OrderView> => {
     const steps = (order.steps ?? []).slice(-stepsAtMost)
     const [names, said] = await Promise.all([
@@ -41,6 +42,7 @@ export function createOrderViews({ connection, replica, buyers, log }: ViewOptio
           return record && operationId === record.detail.operationId ? [[operationId, record.detail]] : []
         }),
       ),
+      ...(await calledOffIn({ connection, replica, clock }, order)),
       priceLists: priceListsOf(replica.state, order),
       limits: { ...changeLimits(replica) },
     }

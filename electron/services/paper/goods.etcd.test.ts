@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { PrinterSettings } from '#shared/paper/printer'
+import { smallHouse } from '../../testing/house'
 import { type PrintingTill, seatMinor, startPrintingTill, until } from '../../testing/printing-till'
 import { cash, newSale, seats } from '../../testing/terminal'
 
@@ -85,4 +86,20 @@ it('gives a refund a receipt of its own, with its seat, its sum and a line to si
   await page.orders.refund({ ...step(), orderId: order.orderId, places, amountMinor: 35_00 })
   await printer.printed(4)
   expect(textsOf(till)[3]).toMatch(/Refund receipt.*amounts kept +−?-?€5\.00.*Refund +€35\.00.*signature/s)
+})
+
+it('prints the gift card that a guest takes for a cancelled performance', async () => {
+  await using till = await startRaised()
+  const { page, printer } = till
+  const orderId = newId()
+  const payments = cash(seatMinor)
+  await page.selling.sellAtOnce({ orderId, wanted: seats(0), expectedMinor: seatMinor, payments })
+  await printer.printed(1)
+  await page.events.cancel({ eventId: smallHouse.eventId })
+  await expect.poll(async () => (await page.orders.get({ orderId })).refunds).toHaveLength(1)
+  const { number } = await page.cancelling.toGiftCard({ ...step(), orderId, code: 'K7M4-92XP-AB3D' })
+  await printer.printed(2)
+  expect(textsOf(till)[1]).toMatch(/Gift card.*€40\.00/s)
+  expect(printer.sheets[1]).toMatchObject({ code: 'K7M4-92XP-AB3D' })
+  expect((await page.paper.pdf({ orderId, what: 'tickets' })).fileName).toBe(`tickets-${number}.pdf`)
 })

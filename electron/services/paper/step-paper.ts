@@ -2,6 +2,7 @@ import { isAction } from '#shared/contract/actions'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
+import { creditsOf } from './documents/gift'
 
 /** What a step that was carried out on an order means for paper and drawer. */
 export interface StepPaper {
@@ -9,6 +10,8 @@ export interface StepPaper {
   isSale: boolean
   /** The tickets that are new with this step. */
   lines: TicketLine[]
+  /** The gift cards that it made, if any. */
+  gifts?: number[]
   /** Money went in or out: it has a receipt. */
   hasReceipt: boolean
   /** It took a deposit. */
@@ -37,7 +40,9 @@ export function stepPaper(order: Order, operationId: string): StepPaper {
         : refund.operationId === operationId),
   )
   const money = [...payments.filter(({ status }) => status === 'captured'), ...refunds]
+  const gifts = creditsOf(order, refunds)
   return {
+    ...(gifts.length > 0 && { gifts }),
     isSale: isAction(mark?.action, 'sale') && hasValidTickets(order),
     lines: linesAt(order, order.exchanges?.find(exchange => exchange.operationId === operationId)?.to ?? []),
     isDeposit: payments.some(({ takenIn }) => takenIn !== undefined),

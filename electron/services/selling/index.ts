@@ -11,6 +11,7 @@ import { sellingRoutes } from './routes'
 import { createSelling, type Selling } from './service'
 import { keepTime } from './time/expiry'
 
+export { giftsSpent } from './changes/gifts'
 export { placeOf } from './changes/refunds'
 export { merged, opsOf } from './changes/step-plan'
 export type { Tender } from './changes/tenders'

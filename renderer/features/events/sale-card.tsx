@@ -1,5 +1,4 @@
 import { Ban, CalendarPlus, Copy, Lock, LockOpen, Trash2 } from 'lucide-react'
-import { useState } from 'react'
 import { useLocation } from 'wouter'
 import type { House } from '#shared/events/contract'
 import { terminal } from '../../transport'
@@ -9,10 +8,10 @@ import { CheckBox } from '../../ui/check-box'
 import { Tag, type Tone } from '../../ui/chip'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
+import { cancellingPath } from '../../ui/paths'
 import { count } from '../../ui/text'
 import { eventsText, meaningOf, productionText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
-import { CancelForm } from './cancel-form'
 import { hasBuyers, totalsOf } from './totals'
 
 const text = eventsText.sale
@@ -30,7 +29,6 @@ export function SaleCard({ house }: { house: House }) {
   const { event } = house
   const { eventId, status } = event
   const [, navigate] = useLocation()
-  const [isCancelling, setCancelling] = useState(false)
   const totals = totalsOf(house)
   const setState = useAction(
     async (state: 'on-sale' | 'closed') => void (await terminal.events.setEventState({ eventId, state })),
@@ -43,7 +41,6 @@ export function SaleCard({ house }: { house: House }) {
     async (isAllowed: boolean) => void (await terminal.audienceDesk.setCancelling({ eventId, isAllowed })),
   )
   const isOpen = status === 'on-sale'
-  const { cancellation } = event
   return (
     <Card title={text.title} aside={<Tag tone={statusTones[status]}>{eventsText.status[status]}</Tag>}>
       <div className="grid gap-3 p-4">
@@ -58,62 +55,60 @@ export function SaleCard({ house }: { house: House }) {
             <Figure label={text.capacity} value={totals.capacity} />
           </dl>
         </div>
-        {cancellation && (
-          <p className="text-ink-soft">
-            {cancellation.done ? eventsText.cancel.done : eventsText.cancel.going}
-          </p>
-        )}
-        {isCancelling && status !== 'cancelled' ? (
-          <CancelForm event={event} {...totals} onKeep={() => setCancelling(false)} />
-        ) : (
-          <div className="grid gap-2">
-            {status !== 'cancelled' && status !== 'archived' && (
-              <>
-                <Button
-                  kind={isOpen ? 'plain' : 'primary'}
-                  icon={isOpen ? <Lock size={16} aria-hidden /> : <LockOpen size={16} aria-hidden />}
-                  busy={setState.busy}
-                  onClick={() => void setState.run(isOpen ? 'closed' : 'on-sale')}
-                >
-                  {isOpen ? text.close : status === 'draft' ? text.openDraft : text.open}
-                </Button>
-                {isOpen && <p className="text-ink-faint text-meta">{text.closeHint}</p>}
-                <CheckBox
-                  label={text.visitorsCancel}
-                  checked={event.visitorsCancel ?? false}
-                  onChecked={is => void setCancellable.run(is)}
-                />
-              </>
-            )}
-            <Button
-              icon={<Copy size={16} aria-hidden />}
-              onClick={() => navigate(`/manage/events/copy/${eventId}`)}
-            >
-              {text.copy}
-            </Button>
-            <Button
-              icon={<CalendarPlus size={16} aria-hidden />}
-              onClick={() => navigate(`/manage/events/dates/${eventId}`)}
-            >
-              {productionText.addDates}
-            </Button>
-            {!hasBuyers(totals) && (
+        <div className="grid gap-2">
+          {(event.cancellation || event.postponement) && (
+            <Button onClick={() => navigate(cancellingPath(eventId))}>{text.calledOff}</Button>
+          )}
+          {status !== 'cancelled' && status !== 'archived' && (
+            <>
               <Button
-                kind="danger"
-                icon={<Trash2 size={16} aria-hidden />}
-                busy={remove.busy}
-                onClick={() => void remove.run()}
+                kind={isOpen ? 'plain' : 'primary'}
+                icon={isOpen ? <Lock size={16} aria-hidden /> : <LockOpen size={16} aria-hidden />}
+                busy={setState.busy}
+                onClick={() => void setState.run(isOpen ? 'closed' : 'on-sale')}
               >
-                {text.remove}
+                {isOpen ? text.close : status === 'draft' ? text.openDraft : text.open}
               </Button>
-            )}
-            {status !== 'cancelled' && status !== 'draft' && (
-              <Button kind="danger" icon={<Ban size={16} aria-hidden />} onClick={() => setCancelling(true)}>
-                {text.cancel}
-              </Button>
-            )}
-          </div>
-        )}
+              {isOpen && <p className="text-ink-faint text-meta">{text.closeHint}</p>}
+              <CheckBox
+                label={text.visitorsCancel}
+                checked={event.visitorsCancel ?? false}
+                onChecked={is => void setCancellable.run(is)}
+              />
+            </>
+          )}
+          <Button
+            icon={<Copy size={16} aria-hidden />}
+            onClick={() => navigate(`/manage/events/copy/${eventId}`)}
+          >
+            {text.copy}
+          </Button>
+          <Button
+            icon={<CalendarPlus size={16} aria-hidden />}
+            onClick={() => navigate(`/manage/events/dates/${eventId}`)}
+          >
+            {productionText.addDates}
+          </Button>
+          {!hasBuyers(totals) && (
+            <Button
+              kind="danger"
+              icon={<Trash2 size={16} aria-hidden />}
+              busy={remove.busy}
+              onClick={() => void remove.run()}
+            >
+              {text.remove}
+            </Button>
+          )}
+          {status !== 'cancelled' && status !== 'draft' && (
+            <Button
+              kind="danger"
+              icon={<Ban size={16} aria-hidden />}
+              onClick={() => navigate(cancellingPath(eventId))}
+            >
+              {text.cancel}
+            </Button>
+          )}
+        </div>
         <FailureCallout state={setState.state} />
         <FailureCallout state={setCancellable.state} />
         <FailureCallout state={remove.state} />

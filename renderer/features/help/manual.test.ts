@@ -66,7 +66,7 @@ it.each([
   ['closing the sale', 'Close, remove or cancel an event'],
   ['settling organizer', 'Settle with an organiser'],
   ['concession', 'Add a price type'],
-  ['postponing', 'Postpone an event'],
+  ['postponing', 'Cancel or postpone a performance'],
   ['promo code', 'Create a voucher'],
   ['coupon', 'Create a voucher'],
   ['Ticket keys', 'Shut a till out'],

@@ -64,6 +64,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   GIFT_IS_SOLD: { code: 'G1' },
   ARTICLE_CHANGED: { name: 'Programme' },
   DEPOSIT_TOO_HIGH: { restMinor: 20_00, currency: 'EUR' },
+  NO_LIKE_PLACES: {},
   NO_TICKET_LEFT: {},
   DEPOSIT_TOO_LARGE_TO_SPLIT: {},
   CODE_TAKEN: { code: 'G1' },

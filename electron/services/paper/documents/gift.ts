@@ -25,17 +25,25 @@ export function giftsOf(order: Order): number[] {
   )
 }
 
-/** @param position one of `giftsOf(order)` */
+/** The cards that were made for some of the order's refunds. Their positions count down from -1, by refund. */
+export const creditsOf = (order: Order, among = order.refunds): number[] =>
+  among.flatMap(own => (own.newGiftMinor ? [-1 - order.refunds.indexOf(own)] : []))
+
+export const allGiftsOf = (order: Order): number[] => [...giftsOf(order), ...creditsOf(order)]
+
+/** @param position one of `allGiftsOf(order)` */
 export function giftPaper(order: Order, position: number, house: PaperHouse): GiftPaper {
   const { text, methodWords, formatMoney, shortDate } = wordingOf(house)
-  const { code = '', priceMinor = 0 } = order.goods?.[position] ?? {}
+  const credit = order.refunds[-1 - position]
+  const { code = credit?.reference ?? '', priceMinor = credit?.newGiftMinor ?? 0 } =
+    order.goods?.[position] ?? {}
   return {
     house,
     title: methodWords.gift,
     amount: formatMoney(priceMinor, order.currency),
     code,
     orderNumber: order.number,
-    issued: `${text.issued} ${shortDate(order.settledAt ?? order.startedAt)}`,
+    issued: `${text.issued} ${shortDate(credit?.at ?? order.settledAt ?? order.startedAt)}`,
     note: text.giftNote,
   }
 }

@@ -18,7 +18,7 @@ import type { Printable } from '../printable'
 import type { OfRefund } from '../receipt-copies'
 import { asServed } from './as-served'
 import { type BillPaper, invoicePaper, receiptPaper } from './bill'
-import { giftPaper, giftsOf } from './gift'
+import { allGiftsOf, creditsOf, giftPaper } from './gift'
 import { headerPaper } from './header'
 import { type PaperHouse, paperHouse } from './house'
 import { refundPaper } from './refund'
@@ -144,7 +144,7 @@ export function documentsOf(options: {
       const place = places[piece]
       const gift = gifts?.[piece - places.length]
       if (gift !== undefined)
-        return giftsOf(order).includes(gift) ? { is: 'gift', paper: giftOf(order, gift) } : undefined
+        return allGiftsOf(order).includes(gift) ? { is: 'gift', paper: giftOf(order, gift) } : undefined
       const refund = isRefund ? { number: receiptNumber } : undefined
       if (!place) return { is: 'bill', paper: await receiptOf(withEventsNow(replica.state, order), refund) }
       const line = keptLines(order).find(
@@ -175,9 +175,11 @@ export function documentsOf(options: {
       const order = withEventsNow(replica.state, await readOrder(connection, orderId))
       if (what === 'tickets' || what === 'sheets') {
         const paid = paidPricesMinor(order)
+        // A released reservation has no tickets, but its deposit may have become a gift card.
+        const isCreditOnly = !places && !hasValidTickets(order) && creditsOf(order).length > 0
         const papers = [
-          ...ticketsOf(order, places).map(line => ticketOf(order, line, paid)),
-          ...(places ? [] : giftsOf(order).map(position => giftOf(order, position))),
+          ...(isCreditOnly ? [] : ticketsOf(order, places)).map(line => ticketOf(order, line, paid)),
+          ...(places ? [] : allGiftsOf(order).map(position => giftOf(order, position))),
         ]
         if (papers.length > 0) {
           const bytes = await ticketsPdf(papers, what === 'sheets')

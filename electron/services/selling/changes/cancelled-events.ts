@@ -1,12 +1,13 @@
-import { leftForTicketsMinor } from '#shared/codes/goods'
+import { calledOffMinor, mayGiveUp } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
-import type { Order } from '#shared/orders/order'
-import { feesBorneMinor, keptLines, refundableMinor, withoutLines } from '#shared/orders/order-rules'
+import type { Event } from '#shared/events/event'
+import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
+import { keptLines, withoutLines } from '#shared/orders/order-rules'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
 import { withDepositsBack } from './deposits'
-import { placeOf, requireStatus } from './refunds'
-import type { PlanStep } from './step-plan'
+import { placeOf, requireKept, requireStatus } from './refunds'
+import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
 import { dueBack } from './ways-back'
 
 const reason = 'The event was cancelled'
@@ -47,20 +48,49 @@ export function cancelledEventPlan(
         detail: { ...detail, totalMinor: rest.totalMinor, currency: order.currency },
       }
     }
-    const paidMinor = refundableMinor(order, lines) + feesBorneMinor(order, lines)
-    const dueMinor = Math.min(paidMinor, leftForTicketsMinor(order))
-    const due = await dueBack(connection, by, order, dueMinor, numbers)
-    const refunds = due.refunds.map((own, n) => ({
-      ...own,
-      lines: n === 0 ? lines.map(placeOf) : [],
-      reason,
-    }))
-    return {
-      order: { ...order, refunds: [...order.refunds, ...refunds] },
-      action: 'refund',
-      detail: { ...detail, amountMinor: dueMinor, currency: order.currency },
-      isUnattended: true,
-      others: due.others,
-    }
+    return takenBack(connection, by, order, numbers, { eventId, lines, why: { reason } })
+  }
+}
+
+/**
+ * Does the same for some tickets of a postponed event, whose owners cannot come.
+ * @throws Refusal `APPROVAL_NEEDED` for tickets that the postponement does not cover: they need an ordinary refund
+ */
+export function giveUpPlan(
+  connection: Connection,
+  by: Seller,
+  { event, places }: { event: Event; places: readonly Place[] },
+): PlanStep {
+  const { eventId } = event
+  return (order, numbers) => {
+    requireStatus(order, 'sold')
+    const lines = requireKept(order, places)
+    const covered = mayGiveUp(order, event, Date.parse(numbers.at))
+    if (!lines.every(line => covered.includes(line))) throw new Refusal('APPROVAL_NEEDED', {})
+    const why = { reason: 'The event was postponed', postponedEventId: eventId }
+    return takenBack(connection, by, order, numbers, { eventId, lines, why })
+  }
+}
+
+async function takenBack(
+  connection: Connection,
+  by: Seller,
+  order: Order,
+  numbers: StepNumbers,
+  {
+    eventId,
+    lines,
+    why,
+  }: { eventId: string; lines: TicketLine[]; why: Pick<Refund, 'reason' | 'postponedEventId'> },
+): Promise<StepPlan> {
+  const amountMinor = calledOffMinor(order, lines)
+  const due = await dueBack(connection, by, order, amountMinor, numbers)
+  const refunds = due.refunds.map((own, n) => ({ ...own, lines: n === 0 ? lines.map(placeOf) : [], ...why }))
+  return {
+    order: { ...order, refunds: [...order.refunds, ...refunds] },
+    action: 'refund',
+    detail: { eventId, tickets: lines.length, amountMinor, currency: order.currency },
+    isUnattended: why.postponedEventId === undefined,
+    others: due.others,
   }
 }

@@ -1,3 +1,4 @@
+import { isDueToCard } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import type { Order, Payment, PaymentMethod } from '#shared/orders/order'
 import { dueFor } from '#shared/orders/way-back'
@@ -36,7 +37,7 @@ export function correctPaymentPlan(
       order: method === payment.method ? order : withPayment({ ...order, refunds }, payment, after),
       action: 'payment-corrected',
       corrects: payment,
-      isLate: method === 'card' && agoMs(order, payment.at) > voidWithinMs,
+      isLate: method === 'card' ? agoMs(order, payment.at) > voidWithinMs : isDueToCard(order, payment),
       detail: { paymentId, from: payment.method, to: method },
     }
   }

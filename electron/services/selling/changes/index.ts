@@ -1,4 +1,5 @@
 import type { ProcedureName, Service } from '#shared/contract/service'
+import type { Event } from '#shared/events/event'
 import type { Order, Place, StepId } from '#shared/orders/order'
 import { agoMs } from '../../../terminal/house-clock'
 import type { TerminalParts } from '../../../terminal/uses'
@@ -9,7 +10,14 @@ import type { Journal } from '../journal'
 import { unlessIllegible } from '../journal/recovering'
 import type { Approved, Seller } from '../seller'
 import { askCardPlan } from './asked-cards'
-import { cancelledEventPlan } from './cancelled-events'
+import {
+  type BankPayment,
+  paidByBankPlan,
+  type Rebooking,
+  rebookingPlan,
+  toGiftCardPlan,
+} from './called-off-money'
+import { cancelledEventPlan, giveUpPlan } from './cancelled-events'
 import { payInsteadPlan, settlePaymentPlan } from './card-payments'
 import { createOrderChanger, type OrderChanger } from './change-order'
 import { changeReservationPlan } from './changed-reservations'
@@ -34,6 +42,11 @@ export interface OrderChanges
   extends Service<'orders', Exclude<ProcedureName<'orders'>, ServedOtherwise>, Approved> {
   /** Refunds an order's tickets for a cancelled event. Cancelling the event counts as the approval. */
   refundEvent(by: Seller, step: StepId & { eventId: string }): Promise<Order>
+  /** Takes back tickets for a postponed event. Postponing it counts as the approval. */
+  giveUp(by: Seller, step: StepId & { event: Event; places: readonly Place[] }): Promise<Order>
+  toGiftCard(by: Approved, step: StepId & { code: string }): Promise<Order>
+  beginRebooking(by: Approved, step: StepId & Rebooking): Promise<Order>
+  paidByBank(by: Approved, step: StepId & BankPayment): Promise<Order>
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
   /** Collects a reservation whose cards were charged elsewhere, so that no device is waited for. */
   collectPaid(by: Approved, step: StepId & { payments: readonly Tender[] }): Promise<Order>
@@ -89,6 +102,11 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
       change({ ...by, approvedBy: by.username }, step, cancelledEventPlan(connection, by, step), {
         isUnattended: true,
       }),
+    giveUp: (by, step) =>
+      change({ ...by, approvedBy: step.event.postponement?.by }, step, giveUpPlan(connection, by, step)),
+    toGiftCard: (by, step) => change(by, step, toGiftCardPlan(by, step)),
+    beginRebooking: (by, step) => change(by, step, rebookingPlan(by, step)),
+    paidByBank: (by, step) => change(by, step, paidByBankPlan(by, step), { isUnattended: true }),
     exchange: (by, { basketId, ...step }) =>
       changeWithBasket(by, step, basketId, basket =>
         exchangePlan(connection, by, baskets, { ...step, basket }),

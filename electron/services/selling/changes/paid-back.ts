@@ -3,7 +3,7 @@ import type { Refund } from '#shared/orders/order'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
 import { creditOf, moneyBack } from './refunds'
-import type { PlanStep } from './step-plan'
+import type { PlanStep, StepNumbers } from './step-plan'
 import type { RefundMethod } from './tenders'
 
 /**
@@ -28,19 +28,7 @@ export function paidBackPlan(
     const payments = order.payments.map(payment =>
       charged.includes(payment) ? { ...payment, status: 'refunded' as const } : payment,
     )
-    const refunds = order.refunds.map(refund =>
-      isMeant(refund)
-        ? {
-            ...refund,
-            status: 'paid' as const,
-            dueSince: refund.at,
-            receipt: numbers.receipt(),
-            at: numbers.at,
-            by: by.username,
-            ...(to && moneyBack(to, numbers)),
-          }
-        : refund,
-    )
+    const refunds = order.refunds.map(refund => (isMeant(refund) ? asPaid(refund, by, numbers, to) : refund))
     const amountMinor = [...charged, ...due].reduce((sum, back) => sum + back.amountMinor, 0)
     return {
       order: { ...order, payments, refunds },
@@ -55,3 +43,14 @@ export function paidBackPlan(
     }
   }
 }
+
+/** A due refund once it is paid, by its own method or the way `to`. */
+export const asPaid = (refund: Refund, by: Seller, numbers: StepNumbers, to?: RefundMethod): Refund => ({
+  ...refund,
+  status: 'paid',
+  dueSince: refund.at,
+  receipt: numbers.receipt(),
+  at: numbers.at,
+  by: by.username,
+  ...(to && moneyBack(to, numbers)),
+})

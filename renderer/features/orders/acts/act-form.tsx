@@ -1,6 +1,7 @@
 import { type ManualPage, useHelpTopic } from '../../../ui/help-topic'
 import type { FormName } from '../rules/acts'
 import type { ActFormProps } from './act-form-props'
+import { GiveUpForm, OtherDateForm } from './called-off-forms'
 import { CollectForm } from './collect-form'
 import { CorrectForm } from './correct-form'
 import { DepositForm } from './deposit-form'
@@ -20,6 +21,7 @@ const collecting = 'counter/after-the-sale#collect-or-change-a-reservation'
 const exchanging = 'counter/after-the-sale#exchange-tickets'
 const refunding = 'counter/after-the-sale#refund-or-void'
 const correcting = 'counter/after-the-sale#reprint-or-correct-a-payment'
+const calledOff = 'counter/cancelling#serve-the-guests'
 
 const forms: Record<FormName, [(props: ActFormProps) => React.ReactNode, ManualPage]> = {
   collect: [CollectForm, collecting],
@@ -30,6 +32,8 @@ const forms: Record<FormName, [(props: ActFormProps) => React.ReactNode, ManualP
   deposit: [DepositForm, collecting],
   settle: [SettleForm, collecting],
   'paid-back': [PaidBackForm, refunding],
+  'other-date': [OtherDateForm, calledOff],
+  'give-up': [GiveUpForm, calledOff],
   reprint: [ReprintForm, correcting],
   refund: [RefundForm, refunding],
   void: [VoidForm, refunding],

@@ -21,9 +21,10 @@ import { useNow } from '../../../ui/use-now'
 import { DrawerQuestion } from '../../selling/drawer/drawer-question'
 import { partsKept } from '../../selling/tender/tender-store'
 import type { Choice } from '../order/use-choice'
-import { type Act, type ActName, actsOf, type FormName, type WhyNot } from '../rules/acts'
+import { type Act, type ActName, actsOf, type FormName, otherWayKey, type WhyNot } from '../rules/acts'
 import { ticketKey } from '../rules/ticket-key'
 import { ActForm } from './act-form'
+import { dueInWords, giveGiftCard, leavesAtOnce, payBack } from './called-off-acts'
 import { ChooseFirst } from './choose-first'
 import { useOpenAct } from './open-act'
 import { StepCard } from './step-card'
@@ -121,7 +122,10 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
     if (forChosen.has(name) && isNoneChosen && choice.scanned) choice.toggle(ticketKey(choice.scanned))
     if (name === 'exchange' || name === 'seats') choosePlaces(meant)
     else if (name === 'more') choosePlaces([])
-    else setOpen(name)
+    else if (name === 'gift-card') giveGiftCard(view.order)
+    else if (name !== 'money-back') setOpen(name)
+    else if (leavesAtOnce(view.order)) payBack(view.order)
+    else setOpen('paid-back')
   }
 
   /** The cashier picks the new places at the counter, with its usual map and keys. */
@@ -131,6 +135,13 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
     const isBegun = first && exchanging.begin(view.order, given) && exchangeInForce(useExchange.getState())
     if (isBegun) navigate(counterPath(first.eventId))
     else navigate('/counter')
+  }
+
+  function nameOf({ name, key }: Act): string {
+    if (name === 'collect' && view.order.invoice) return ordersText.payInvoice
+    if (name === 'exchange') return ordersText.exchangeThese(ordersText.tickets(meant.length))
+    if (name === 'money-back') return `${ordersText.acts[name]}: ${dueInWords(view.order)}`
+    return key === otherWayKey ? ordersText.payOtherWay : ordersText.acts[name]
   }
 
   const form = {
@@ -175,14 +186,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
                   <li key={act.name}>
                     <ActButton
                       act={act}
-                      name={
-                        act.name === 'collect' && view.order.invoice
-                          ? ordersText.payInvoice
-                          : act.name === 'exchange'
-                            ? ordersText.exchangeThese(ordersText.tickets(meant.length))
-                            : ordersText.acts[act.name]
-                      }
-                      isFirst={n === 0 && act.name !== 'exchange' && act.name !== 'note'}
+                      name={nameOf(act)}
+                      isFirst={n === 0 && !['exchange', 'note', 'give-up'].includes(act.name)}
                       disabled={isBusy}
                       onPress={() => choose(act.name)}
                     />

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { isDueToCard } from '#shared/cancelling/called-off'
 import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'
 import { commonText, formatMoney } from '../../../ui/text'
@@ -20,7 +21,8 @@ export function CorrectForm({ view: { order, limits }, busy, onLeave }: ActFormP
   const to = payment?.method === 'cash' ? 'card' : 'cash'
   const nowMs = useNow(minuteMs)
   const isPast = payment !== undefined && nowMs - Date.parse(payment.at) > limits.voidWithinMs
-  const supervisor = useSupervisor('payment-corrected', { isLate: to === 'card' && isPast })
+  const isLate = to === 'card' ? isPast : payment !== undefined && isDueToCard(order, payment)
+  const supervisor = useSupervisor('payment-corrected', { isLate })
   if (!payment) return null
   const names = ordersText.methods
   const confirm = () =>

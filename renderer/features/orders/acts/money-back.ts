@@ -17,7 +17,7 @@ export function moneyBackOf({ refunds, currency }: Order, operationId: string): 
 function sentenceOf(refund: Refund, currency: string): string {
   const { method, status, amountMinor, reference } = refund
   if (status === 'due')
-    return `${ordersText.isDueBack(amountMinor, currency, method)}. ${method === 'card' ? '' : ordersText.notPaidYet}`.trim()
+    return `${ordersText.isDueBack(amountMinor, currency, method)}. ${method === 'card' || refund.postponedEventId ? '' : ordersText.notPaidYet}`.trim()
   if (method === 'card' && !status && !reference)
     return ordersText[drivesCards() ? 'toDrivenCard' : 'toCard'](amountMinor, currency)
   return `${ordersText.did.refund(amountMinor, currency, method)}.`

@@ -45,8 +45,13 @@ export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonl
     ...(hasValidTickets(order) && places.length > 1
       ? [{ what: 'sheets' as const, name: text.sheets, places }]
       : []),
-    ...(hasValidTickets(order) && hasPrintedGift(order)
-      ? [{ what: 'tickets' as const, name: order.lines.length > 0 ? text.withGifts : text.gifts }]
+    ...((hasValidTickets(order) && hasPrintedGift(order)) || order.refunds.some(own => own.newGiftMinor)
+      ? [
+          {
+            what: 'tickets' as const,
+            name: hasValidTickets(order) && chosen.length > 0 ? text.withGifts : text.gifts,
+          },
+        ]
       : []),
     ...(hasReceipt ? [{ what: 'receipt' as const, name: receiptName(order) }] : []),
     ...refunds.map(receipt => ({

@@ -20,6 +20,7 @@ import { MailCallout, MailCard } from '../documents/mail-card'
 import { Empty } from '../find/find-page'
 import { GivenUp, MayLackSteps, MissingOrder, MissingSteps, useGivenUp } from '../find/missing-order'
 import { SearchBar } from '../find/search-bar'
+import { CalledOffCallouts } from './called-off-callouts'
 import { ChangedElsewhere } from './changed-elsewhere'
 import { GoodsCard } from './goods-card'
 import { MoneyCard } from './money-card'
@@ -73,7 +74,12 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto p-4">
         <OrderHead view={view} />
         <ChangedElsewhere view={view} />
-        {isLocked ? <MissingSteps orderId={order.orderId} /> : <PaperCallout order={order} code={code} />}
+        {isLocked ? (
+          <MissingSteps orderId={order.orderId} />
+        ) : (
+          <PaperCallout order={order} code={view.losses && kept.length === 0 ? undefined : code} />
+        )}
+        <CalledOffCallouts view={view} />
         <GivenUp orderId={order.orderId} />
         {!isLocked && <MayLackSteps order={order} />}
         <MailCallout mail={mail} />

@@ -36,7 +36,7 @@ export function Timeline({ view }: { view: OrderView }) {
                 <Dot tone={toneOf(happening)} />
               </span>
               <div className="min-w-0">
-                <p className="text-label">{titleOf(happening)}</p>
+                <p className="text-label">{titleOf(happening, view.order)}</p>
                 {detailsOf(happening, view.order, at => dayAndTime(at, now, timeZone)).map(line => (
                   <p key={line} className="text-ink-soft text-meta">
                     {line}
@@ -56,7 +56,8 @@ export function Timeline({ view }: { view: OrderView }) {
   )
 }
 
-function titleOf({ what, refunds }: Happening): string {
+function titleOf({ id, what, refunds }: Happening, { rebooked }: OrderView['order']): string {
+  if (rebooked?.some(own => own.operationId === id)) return ordersText.acts['other-date']
   const isDue = what === 'refund' && refunds.some(({ status }) => status === 'due')
   return isDue ? ordersText.returnedAndDue : (ordersText.what[what] ?? ordersText.otherStep)
 }
@@ -91,8 +92,9 @@ function detailsOf(
   const changed = detailOf(record, 'reservation-changed')
   const any = detailOf(record, ...orderActionNames) ?? { alone: undefined }
   const word = 'lastWord' in any ? any.lastWord : undefined
-  // Only the cancellation of an event makes a refund that names one. Its stored reason is English.
-  const isForCancelledEvent = detailOf(record, 'refund')?.eventId !== undefined
+  // Only a cancelled or postponed event makes a refund that names one. Its stored reason is English.
+  const isCalledOff = detailOf(record, 'refund')?.eventId !== undefined
+  const calledOff = refunds[0]?.postponedEventId ? detail.eventPostponed : detail.eventCancelled
   const reason =
     ('reason' in any && any.reason) || word?.reason || refunds.find(refund => refund.reason)?.reason
   return [
@@ -117,6 +119,6 @@ function detailsOf(
     'insteadOf' in any && any.insteadOf ? detail.afterDeclined : word?.by && detail.word[word.by],
     any.alone && detail.alone(any.alone),
     approver && detail.approved(approver),
-    reason && detail.reason(isForCancelledEvent ? detail.eventCancelled : reason),
+    reason && detail.reason(isCalledOff ? calledOff : reason),
   ].flatMap(line => line || [])
 }

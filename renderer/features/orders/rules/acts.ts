@@ -1,3 +1,4 @@
+import { dueCalledOff } from '#shared/cancelling/called-off'
 import { keptGoods } from '#shared/codes/goods'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { OrderView } from '#shared/orders/find-orders'
@@ -17,6 +18,10 @@ export type ActName =
   | 'deposit'
   | 'settle'
   | 'paid-back'
+  | 'money-back'
+  | 'gift-card'
+  | 'other-date'
+  | 'give-up'
   | 'reprint'
   | 'exchange'
   | 'refund'
@@ -30,7 +35,9 @@ export type ActName =
 
 /** These acts choose places, so they are carried out at the counter. */
 type AtCounter = 'exchange' | 'seats' | 'more'
-export type FormName = Exclude<ActName, AtCounter>
+/** These need no form: their key does them. */
+type AtOnce = 'money-back' | 'gift-card'
+export type FormName = Exclude<ActName, AtCounter | AtOnce>
 
 /** Why this user cannot do an act now, although it applies to this kind of order. */
 export type WhyNot =
@@ -54,6 +61,10 @@ const keys: Record<ActName, Chord> = {
   deposit: 'Alt+A',
   settle: 'Alt+T',
   'paid-back': 'Alt+B',
+  'money-back': 'Alt+B',
+  'gift-card': 'Alt+G',
+  'other-date': 'Alt+O',
+  'give-up': 'Alt+L',
   exchange: 'Alt+X',
   refund: 'Alt+R',
   reprint: 'Alt+P',
@@ -66,6 +77,9 @@ const keys: Record<ActName, Chord> = {
   'cancel-invoice': 'Alt+I',
 }
 
+/** Opens the form for paying back where `Alt+B` pays at once. */
+export const otherWayKey: Chord = 'Alt+J'
+
 /**
  * The acts for the order at `nowMs`, the likeliest first. Acts for other kinds of order are left out; acts that are no
  * longer possible say why. The terminal makes the final decision.
@@ -73,12 +87,21 @@ const keys: Record<ActName, Chord> = {
 export function actsOf({
   order,
   limits,
+  losses,
+  postponed,
   nowMs,
-}: Pick<OrderView, 'order' | 'limits'> & { nowMs: number }): Act[] {
+}: Pick<OrderView, 'order' | 'limits' | 'losses' | 'postponed'> & { nowMs: number }): Act[] {
   const note = order.status === 'other' || order.erasedAt ? [] : (['note'] as const)
-  return [...namesFor(order), ...note].map(name => {
+  const isOwed = dueCalledOff(order).length > 0
+  const calledOff = [
+    isOwed && ('money-back' as const),
+    losses?.some(loss => loss.mayRebook) === true && ('other-date' as const),
+    isOwed && ('gift-card' as const),
+    postponed !== undefined && ('give-up' as const),
+  ].filter(name => name !== false)
+  return [...calledOff, ...namesFor(order), ...note].map(name => {
     const whyNot = whyNow(name, order, limits, nowMs)
-    return { name, key: keys[name], ...(whyNot && { whyNot }) }
+    return { name, key: isOwed && name === 'paid-back' ? otherWayKey : keys[name], ...(whyNot && { whyNot }) }
   })
 }
 

@@ -193,25 +193,8 @@ export const eventsText: Catalogue['eventsText'] = {
     visitorsCancel: 'Gäste dürfen Reservierungen aufheben',
     closeHint: 'Das Schließen stoppt neue Verkäufe. Offene Warenkörbe können noch bezahlt werden.',
     copy: 'Kopieren',
-    cancel: 'Veranstaltung absagen…',
+    cancel: 'Absagen oder verschieben…',
+    calledOff: 'Gäste und Geld',
     remove: 'Veranstaltung entfernen',
-  },
-  cancel: {
-    title: name => `${name} endgültig absagen?`,
-    sale: 'Der Verkauf endet sofort an jeder Kasse und lässt sich nicht wieder öffnen.',
-    baskets: held =>
-      held === 0
-        ? 'Kein Warenkorb hält Plätze dafür.'
-        : `${counted(held, 'Platz wird', 'Plätze werden')} aus Warenkörben entfernt.`,
-    reservations: reserved =>
-      `${counted(reserved, 'reservierter Platz wird', 'reservierte Plätze werden')} freigegeben.`,
-    orders: sold =>
-      sold === 0
-        ? 'Es wurden keine Tickets verkauft.'
-        : `${counted(sold, 'Ticket wird', 'Tickets werden')} erstattet. Geschenkkarten erhalten das Guthaben sofort; andere Zahlungen gelten als zu erstatten.`,
-    confirm: 'Absagen',
-    keep: 'Behalten',
-    going: 'Abgesagt. Die Tickets werden zurückgenommen.',
-    done: 'Abgesagt. Alle Tickets sind zurückgenommen. Berichte → Zu erstatten zeigt, wer noch Geld bekommt.',
   },
 }

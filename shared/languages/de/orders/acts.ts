@@ -18,6 +18,10 @@ export const actsText = {
     'Eine neuere Version hat diesen Auftrag geändert. Aktualisieren Sie diese Kasse, um ihn zu bearbeiten.',
   noActs: 'Mit diesem Auftrag ist nichts mehr zu tun.',
   acts: {
+    'money-back': 'Zurückzahlen',
+    'other-date': 'Anderer Termin',
+    'gift-card': 'Stattdessen Geschenkkarte',
+    'give-up': 'Kann am neuen Termin nicht',
     collect: 'Kassieren und aushändigen',
     part: 'Einige jetzt abholen',
     fewer: 'Weniger Tickets',
@@ -40,7 +44,12 @@ export const actsText = {
     'cancel-invoice': 'Rechnung stornieren',
   },
   payInvoice: 'Zahlung der Rechnung buchen',
+  payOtherWay: 'Auf anderem Weg zurückzahlen',
   actHints: {
+    'money-back': 'So wie bezahlt wurde, ohne PIN.',
+    'other-date': 'Gleichwertige Plätze, ohne Aufpreis.',
+    'gift-card': 'Eine neue Karte über den ganzen Betrag.',
+    'give-up': 'Nimmt die Tickets samt Gebühren zurück.',
     collect: 'Der Kunde ist da und zahlt.',
     part: 'Die übrigen bleiben reserviert.',
     fewer: 'Nur die gewählten werden frei.',

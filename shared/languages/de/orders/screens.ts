@@ -196,6 +196,7 @@ export const ordersText: Catalogue['ordersText'] = {
     alone: reason => `ohne Aufsicht: „${reason}“`,
     approved: name => `mit Zustimmung von ${name}`,
     reason: reason => `„${reason}“`,
+    eventPostponed: 'Die Veranstaltung wurde verschoben',
     eventCancelled: 'Die Veranstaltung wurde abgesagt',
   },
   ...actsText,

@@ -29,6 +29,10 @@ export const orderSentences: Sentences<typeof orderRefusals> = {
       `Das geht nur bis ${duration(limitMs)} nach dem Verkauf.`,
       'Die Leitung kann den Auftrag stattdessen erstatten.',
     ),
+  NO_LIKE_PLACES: () => ({
+    what: 'An diesem Termin gibt es für den gezahlten Betrag keine solchen Plätze.',
+    next: 'Wählen Sie einen anderen Termin, oder geben Sie eine Geschenkkarte aus und verkaufen Sie an der Kasse.',
+  }),
   IN_THE_PAST: () => says('Diese Zeit ist vorbei.', 'Wählen Sie eine spätere.'),
   NO_TICKET_LEFT: () =>
     says(

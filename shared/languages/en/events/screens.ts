@@ -1,5 +1,5 @@
 import type { EventStatus } from '../../../events/event'
-import { count, counted, formatMoney, isOne, listOf, seats } from '../format'
+import { count, counted, formatMoney, listOf, seats } from '../format'
 
 /** What the pages of events say. */
 export const eventsText = {
@@ -196,32 +196,8 @@ export const eventsText = {
     visitorsCancel: 'Guests may cancel reservations',
     closeHint: 'Closing stops new sales. Baskets that already hold places can still be paid.',
     copy: 'Copy',
-    cancel: 'Cancel the event…',
+    cancel: 'Cancel or postpone…',
+    calledOff: 'Guests and money',
     remove: 'Remove the event',
-  },
-
-  cancel: {
-    title: (name: string) => `Cancel ${name} permanently?`,
-    sale: 'Its sale ends at every till immediately and cannot be reopened.',
-    baskets: (held: number) =>
-      held === 0
-        ? 'No basket holds places for it.'
-        : isOne(held)
-          ? 'One place is removed from a basket.'
-          : `${count(held)} places are removed from baskets.`,
-    reservations: (reserved: number) =>
-      isOne(reserved)
-        ? 'One reserved place is released.'
-        : `${count(reserved)} reserved places are released.`,
-    orders: (sold: number) =>
-      sold === 0
-        ? 'No tickets have been sold.'
-        : isOne(sold)
-          ? 'One ticket is refunded. A gift card is credited immediately; any other payment is marked as due back.'
-          : `${count(sold)} tickets are refunded. Gift cards are credited immediately; other payments are marked as due back.`,
-    confirm: 'Cancel the event',
-    keep: 'Keep it',
-    going: 'Cancelled. The tickets are being taken back.',
-    done: 'Cancelled. All tickets are taken back. Reports → Due back lists who still gets money.',
   },
 }

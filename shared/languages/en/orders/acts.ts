@@ -19,6 +19,10 @@ export const actsText = {
     'A newer version of this application has changed this order. Update this till to work on it.',
   noActs: 'Nothing more can be done with this order.',
   acts: {
+    'money-back': 'Pay back',
+    'other-date': 'Another date',
+    'gift-card': 'Gift card instead',
+    'give-up': 'Cannot come on the new date',
     collect: 'Take payment and hand over',
     part: 'Collect some now',
     fewer: 'Fewer tickets',
@@ -41,7 +45,12 @@ export const actsText = {
     'cancel-invoice': 'Cancel the invoice',
   },
   payInvoice: 'Take payment for the invoice',
+  payOtherWay: 'Pay back another way',
   actHints: {
+    'money-back': 'The way it came, without a PIN.',
+    'other-date': 'Places like these, at no extra cost.',
+    'gift-card': 'A new card for the whole sum.',
+    'give-up': 'Takes the tickets back, with their fees.',
     collect: 'The customer is here to pay.',
     part: 'The others stay reserved.',
     fewer: 'Only the chosen ones go back on sale.',

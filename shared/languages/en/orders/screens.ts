@@ -218,6 +218,7 @@ export const ordersText = {
     alone: (reason: string) => `without a supervisor: “${reason}”`,
     approved: (name: string) => `approved by ${name}`,
     reason: (reason: string) => `“${reason}”`,
+    eventPostponed: 'The event was postponed',
     eventCancelled: 'The event was cancelled',
   },
 

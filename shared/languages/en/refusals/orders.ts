@@ -26,6 +26,10 @@ export const orderSentences: Sentences<typeof orderRefusals> = {
     what: `This can only be done within ${timeLimit(limitMs)} of the sale.`,
     next: 'A manager can refund the order instead.',
   }),
+  NO_LIKE_PLACES: () => ({
+    what: 'That date has no such places for the money that was paid.',
+    next: 'Choose another date, or give a gift card and sell at the counter.',
+  }),
   IN_THE_PAST: () => ({
     what: 'This time has passed.',
     next: 'Choose a later time.',

@@ -1,3 +1,4 @@
+import { dueCalledOff } from '#shared/cancelling/called-off'
 import type { Order } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import { cardsFor, tendersFor } from '../tenders'
@@ -90,6 +91,22 @@ export const afterwardOperations: readonly Operation[] = [
       const { selling, seller } = window.terminal
       const order = await recentOrder(window, isDue)
       if (order) await change(window, 'pay back', order.orderId, step => selling.paidBack(seller, step))
+    },
+  },
+  {
+    name: 'serve a guest of a cancelled event',
+    weight: 0.7,
+    can: hasSold,
+    async run(window) {
+      const { selling, seller } = window.terminal
+      const order = await recentOrder(window, own => dueCalledOff(own).length > 0)
+      const wantsGift = window.random.below(2) === 0
+      if (order)
+        await change(window, 'pay back', order.orderId, step =>
+          wantsGift
+            ? selling.toGiftCard(seller, { ...step, code: step.operationId })
+            : selling.paidBack(seller, step),
+        )
     },
   },
   {

@@ -1,0 +1,108 @@
+import { countKeys } from '../drivers/counted-keys'
+import { savedFile } from '../drivers/saved-file'
+import { expect, test } from '../fixtures'
+import { openCounter } from '../pages/counter-page'
+import { inDays, ManagePage } from '../pages/manage-page'
+import { OrdersPage } from '../pages/orders-page'
+import { SignInPage } from '../pages/sign-in-page'
+
+const name = 'Storm Songs'
+
+test('a night is postponed, then cancelled within twenty keys, and a cashier serves its guests without a PIN', async ({
+  till,
+}) => {
+  const office = await till.openWindow()
+  await new SignInPage(office).signInAs('manager')
+  const manage = new ManagePage(office)
+  const putOnSale = async (days: number) => {
+    await manage.fillNewEvent({ name, start: inDays(days, '19:30'), adult: '18', child: '9' })
+    await manage.putOnSale()
+    await expect(office.getByRole('heading', { level: 1, name })).toBeVisible()
+    return office.url().split('/').at(-1)
+  }
+  const eventId = await putOnSale(200)
+  const counter = await openCounter(till)
+  const { page } = counter
+  const { acts } = new OrdersPage(page)
+  const { press } = countKeys(page)
+  await page.evaluate(`location.hash = '/counter/${eventId}'`)
+  await expect(page.getByRole('heading', { level: 1, name })).toBeVisible()
+  await expect(page.getByRole('main')).toContainText('€9.00')
+  const numbers: string[] = []
+  for (const isByCard of [false, false, false, true]) {
+    await press('F1')
+    await counter.expectTotal('€18.00')
+    if (isByCard) await press('F9')
+    if (isByCard) await expect(counter.tender).toContainText('into the card terminal')
+    await press('Enter')
+    await expect.poll(() => counter.orderNumber()).not.toBe(numbers.at(-1))
+    numbers.push(await counter.orderNumber())
+  }
+  await putOnSale(210)
+
+  const goTo = (on: typeof page, topic = '') => on.evaluate(`location.hash = '/tonight/${eventId}${topic}'`)
+  const serve = async (guest: number) => {
+    await goTo(page, '/cancel')
+    await page.getByLabel('Name, telephone or number').fill(numbers[guest] ?? '')
+    await press('Enter')
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(numbers[guest] ?? '')
+  }
+  const main = office.getByRole('main')
+
+  await test.step('postponed: a guest who cannot come gets the cash', async () => {
+    await goTo(office, '/cancel')
+    await expect(main).toContainText('If all get their money€72.00')
+    await office.keyboard.press('Alt+v')
+    await office.getByLabel('New start').fill(inDays(205, '19:30'))
+    await office.keyboard.press('Enter')
+    await expect(main).toContainText('Postpone to')
+    await office.keyboard.press('Alt+y')
+    await expect(main).toContainText('Postponed from')
+    await serve(0)
+    await press('Alt+l', 'Enter')
+    await expect(acts).toContainText('Pay back: €18.00 in cash')
+    await press('Alt+b')
+    await expect(acts).toContainText('Give back €18.00 from the drawer.')
+  })
+
+  await test.step('cancelled from Tonight, with both lists', async () => {
+    const keys = countKeys(office)
+    await goTo(office)
+    await keys.click(office.getByRole('link', { name: /Call off/ }))
+    await expect(main).toContainText('If all get their money€54.00')
+    await keys.press('Alt+x', 'Enter')
+    await expect(main).toContainText('3 tickets end, and €54.00 goes back')
+    await keys.press('Alt+y')
+    await expect(main).toContainText('All tickets are taken back.')
+    await expect(main).toContainText('Cash the window needs€36.00')
+    await keys.press('Alt+t')
+    await expect(main).toContainText('3 orders without telephone or e-mail')
+    await keys.press('Alt+k')
+    await expect(main).toContainText('Tick all')
+    const { bytes } = await savedFile(office, () => keys.press('Alt+s'))
+    expect(bytes.toString().trim().split('\r\n').slice(1)).toEqual([
+      expect.stringContaining(`${numbers[3]},,,,18.00,EUR,Card,`),
+    ])
+    expect(keys.pressed).toBeLessThanOrEqual(20)
+  })
+
+  await test.step('a gift card, another date, and the bank', async () => {
+    await serve(1)
+    await press('Alt+g')
+    await expect(acts).toContainText('€18.00 is on a new gift card')
+    await serve(2)
+    await press('Alt+o')
+    await expect(acts).toContainText('The same places')
+    await press('Enter')
+    await expect(acts).toContainText(`These tickets replace those of ${numbers[2]}`)
+    await serve(3)
+    await press('Alt+b')
+    await expect(acts).toContainText('Refund €18.00 at the card terminal first.')
+    await office.getByLabel('Tick all').press('Space')
+    await countKeys(office).press('Tab', ...'R7', 'Enter')
+    await expect(main).toContainText('Has €18.00 left the account')
+    await office.keyboard.press('Alt+y')
+    await expect(main).toContainText('Still due back€0.00')
+  })
+  await Promise.all([office.close(), page.close()])
+})

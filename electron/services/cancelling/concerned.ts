@@ -1,0 +1,100 @@
+import { calledOffMinor, forOldDate, type Loss, lossesAt } from '#shared/cancelling/called-off'
+import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/contract'
+import type { Event } from '#shared/events/event'
+import { depositedMinor } from '#shared/orders/deposits'
+import type { Order, PaymentMethod } from '#shared/orders/order'
+import { isSomething, withoutLines } from '#shared/orders/order-rules'
+import { waysBack } from '#shared/orders/way-back'
+import { allOrders, orderIdsOf, type Party } from '../orders'
+import { type Parts, readEvent } from './parts'
+
+/** A search is repeated after this time, because a recovery may have brought orders back. */
+const searchLastsMs = 10 * 60_000
+
+export function createConcerned(parts: Parts): (asked: { eventId: string }) => Promise<Concerned> {
+  const { connection, replica, orders, clock } = parts
+  const searches = new Map<string, { of: string; atMs: number; orderIds: Promise<string[]> }>()
+
+  /** No claim leads to an order that has lost its places, so all orders are searched, and the result is remembered. */
+  function everAt({ eventId, cancellation, postponement }: Event): Promise<string[]> {
+    const of = JSON.stringify([replica.epoch, cancellation, postponement])
+    const known = searches.get(eventId)
+    if (known?.of === of && clock.now() - known.atMs < searchLastsMs) return known.orderIds
+    const orderIds = search(eventId)
+    searches.set(eventId, { of, atMs: clock.now(), orderIds })
+    orderIds.catch(() => searches.delete(eventId))
+    return orderIds
+  }
+
+  async function search(eventId: string) {
+    const orderIds: string[] = []
+    for await (const { order } of allOrders(connection, { where: kv => kv.value.includes(`"${eventId}"`) }))
+      orderIds.push(order.orderId)
+    return orderIds
+  }
+
+  return async ({ eventId }) => {
+    const event = await readEvent(parts, eventId)
+    const seated = await orderIdsOf(connection, eventId)
+    const earlier = event.cancellation || event.postponement ? await everAt(event) : []
+    const parties = await orders.partiesAt(eventId, new Set([...seated, ...earlier]))
+    return { event, parties: parties.map(party => rowOf(party, event)).filter(row => row.tickets > 0) }
+  }
+}
+
+function rowOf(party: Party, event: Event): ConcernedParty {
+  const { order, lines, name, phone, email } = party
+  const losses = lossesAt(order, event)
+  const money = [
+    ...waysBack(order, wouldGetMinor(party)).map(
+      ({ to, amountMinor }): MoneyPart => ({ method: to.method, amountMinor, state: 'taken' }),
+    ),
+    ...losses
+      .flatMap(loss => loss.refunds)
+      .map(
+        ({ method, amountMinor, status }): MoneyPart =>
+          status === 'due'
+            ? { method, amountMinor, state: 'due', ...paymentBy(order, method) }
+            : { method, amountMinor, state: 'paid' },
+      ),
+  ].filter(isSomething)
+  return {
+    orderId: order.orderId,
+    number: order.number,
+    name,
+    phone,
+    email,
+    tickets: lines.length + losses.flatMap(loss => loss.lines).length,
+    keptTickets: lines.length,
+    state: stateOf(party, losses, money),
+    knowsDate:
+      event.postponement !== undefined && !event.cancellation && forOldDate(order, event).length === 0,
+    money,
+  }
+}
+
+/** What a cancellation would give back now. */
+function wouldGetMinor({ order, lines }: Party): number {
+  if (lines.length === 0) return 0
+  if (order.status === 'sold') return calledOffMinor(order, lines)
+  const restMinor = lines.length === order.lines.length ? 0 : withoutLines(order, lines).totalMinor
+  return Math.max(0, depositedMinor(order) - restMinor)
+}
+
+function paymentBy({ payments, invoice }: Order, method: PaymentMethod) {
+  const made = payments.filter(own => own.method === method && own.status === 'captured')
+  return {
+    paidAt: made[0]?.at,
+    reference: [...made.map(own => own.reference), invoice?.number].filter(Boolean).join(' / '),
+    cardLastFour: made.flatMap(own => own.cardLastFour ?? []).join(' / '),
+  }
+}
+
+function stateOf({ order, lines }: Party, losses: Loss[], money: MoneyPart[]): ConcernedParty['state'] {
+  if (money.some(own => own.state === 'due')) return 'due'
+  if (lines.length > 0)
+    return order.status === 'reserved' || order.status === 'paying' ? order.status : 'has-tickets'
+  if (losses.some(loss => loss.rebookedIn)) return 'other-date'
+  if (money.length === 0) return 'released'
+  return money.every(own => own.method === 'gift') ? 'gift-card' : 'paid-back'
+}

@@ -1,0 +1,72 @@
+import { isRefusal } from '#shared/contract/refusals'
+import { unmetPrice } from '#shared/events/price-terms'
+import type { TicketLine } from '#shared/orders/order'
+import type { Wanted } from '#shared/selling/contract'
+import { slotState } from '#shared/selling/occupancy'
+import { type HouseState, placeAt, type ReplicaState, shownState } from '../../replica'
+import { choose } from '../selling'
+
+/** The ticket type that sells such a ticket at another performance. */
+export const likeType = ({ ticketTypes }: HouseState, line: TicketLine) =>
+  (
+    [...ticketTypes.values()].find(own => own.value.name === line.ticketName) ??
+    ticketTypes.get(line.ticketType)
+  )?.value
+
+/**
+ * What to ask for so that a party gets places like its own at another performance: the same seats if all are free, and
+ * else the best of the same kind. Undefined if the performance has neither.
+ */
+export function likePlaces(
+  state: ReplicaState,
+  house: HouseState,
+  lines: readonly TicketLine[],
+  nowMs: number,
+): { places: 'same' | 'other'; wanted: Wanted[] } | undefined {
+  const isFree = (line: TicketLine) => {
+    // On another plan, the same slot is another seat.
+    const place = placeAt(state, house, line)
+    const area = house.areas.get(line.areaId)
+    const isSame =
+      place?.placeLabel === line.placeLabel &&
+      place.area.name === line.areaName &&
+      (place.kind ?? 'seat') === (line.seatKind ?? 'seat')
+    return isSame && area !== undefined && shownState(area, line.slot) === slotState.free
+  }
+  const isSold = (wanted: Wanted[]) => {
+    try {
+      return !unmetPrice(choose(state, wanted, { nowMs, taken: [], already: [], random: Math.random }).lines)
+    } catch (error) {
+      if (isRefusal(error)) return false
+      throw error
+    }
+  }
+  const same: Wanted[] = []
+  const other: Wanted[] = []
+  let areFree = true
+  for (const type of new Set(lines.map(line => likeType(house, line)))) {
+    if (!type) return undefined
+    const own = lines.filter(line => likeType(house, line) === type)
+    const of = { eventId: type.eventId, ticketType: type.type }
+    if (type.sells.by === 'area') {
+      const any = own.map(({ priceType }): Wanted => ({ pick: 'any', ...of, count: 1, priceType }))
+      same.push(...any)
+      other.push(...any)
+      continue
+    }
+    const accessible = own.filter(line => line.seatKind === 'wheelchair').length
+    areFree &&= own.every(isFree)
+    same.push(
+      ...own.map(({ areaId, slot, priceType }): Wanted => ({ pick: 'slot', ...of, areaId, slot, priceType })),
+    )
+    other.push({
+      pick: 'best',
+      ...of,
+      count: own.length,
+      priceTypes: own.map(line => line.priceType),
+      ...(accessible > 0 && { accessible }),
+    })
+  }
+  if (areFree && isSold(same)) return { places: 'same', wanted: same }
+  return isSold(other) ? { places: 'other', wanted: other } : undefined
+}

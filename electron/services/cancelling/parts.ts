@@ -1,0 +1,12 @@
+import type { Event } from '#shared/events/event'
+import { keyspace } from '../../keyspace'
+import { found } from '../../terminal/edit-record'
+import type { TerminalParts } from '../../terminal/uses'
+import type { Orders } from '../orders'
+import type { Selling } from '../selling'
+
+export type Parts = TerminalParts & { orders: Orders; selling: Selling }
+
+/** The event as the cluster has it now. @throws Refusal `NOT_FOUND` */
+export const readEvent = async ({ connection }: Parts, eventId: string): Promise<Event> =>
+  keyspace.event.read(found(await connection.get(keyspace.event.key(eventId)), 'event', eventId))

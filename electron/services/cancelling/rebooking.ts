@@ -1,0 +1,168 @@
+import { newId } from '#shared/base/ids'
+import { language } from '#shared/base/language'
+import { type Loss, lossesAt } from '#shared/cancelling/called-off'
+import { Refusal } from '#shared/contract/refusals'
+import type { Input } from '#shared/contract/service'
+import { amountOf } from '#shared/drawers/figures'
+import { type Event, salesEndMs } from '#shared/events/event'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { nameOn, refundableMinor } from '#shared/orders/order-rules'
+import type { HouseState } from '../../replica'
+import { found } from '../../terminal/edit-record'
+import { readOrder, readOrders } from '../orders'
+import { type Approved, giftsSpent, placeOf } from '../selling'
+import { likePlaces, likeType } from './like-places'
+import { type Parts, readEvent } from './parts'
+
+type Asked = Input<'cancelling', 'otherDates'>
+
+const reason = 'Instead of a performance that was called off'
+
+async function readLoss(parts: Parts, { eventId, orderId, lostIn }: Asked) {
+  const [event, order] = await Promise.all([readEvent(parts, eventId), readOrder(parts.connection, orderId)])
+  const loss = found(
+    lossesAt(order, event).find(own => own.operationId === lostIn),
+    'order',
+    order.number,
+  )
+  return { event, order, loss }
+}
+
+/** The dates of the same production, or of the same name, that are on sale; the next first. */
+function datesOf({ replica, clock }: Parts, { productionId, name, currency }: Event) {
+  return [...replica.state.houses.values()]
+    .flatMap(house => (house.event ? [{ house, event: house.event.value }] : []))
+    .filter(({ event }) => event.name === name || (productionId && event.productionId === productionId))
+    .filter(
+      ({ event }) =>
+        event.status === 'on-sale' && event.currency === currency && salesEndMs(event) > clock.now(),
+    )
+    .sort((one, other) => Date.parse(one.event.start) - Date.parse(other.event.start))
+}
+
+export async function otherDates(parts: Parts, asked: Asked) {
+  const { event, loss } = await readLoss(parts, asked)
+  const dates = datesOf(parts, event)
+    .filter(own => own.event.eventId !== event.eventId)
+    .map(({ house, event: { eventId, start } }) => ({
+      eventId,
+      start,
+      places:
+        likePlaces(parts.replica.state, house, loss.lines, parts.clock.now())?.places ?? ('none' as const),
+    }))
+  return { dates }
+}
+
+/**
+ * Holds the new places, moves the money to a gift card, and sells the places for that card. Wherever this stops, the guest
+ * has either the money or the tickets, and the next call goes on.
+ * @returns the new order
+ */
+export async function rebook(
+  parts: Parts,
+  cashier: Approved,
+  step: Input<'cancelling', 'rebook'>,
+): Promise<Order> {
+  const { selling, connection, replica, clock } = parts
+  const { orderId, lostIn, toEventId, code } = step
+  const { event, order, loss } = await readLoss(parts, step)
+  // Whoever called the performance off has approved that its guests keep their prices.
+  const by = { ...cashier, approvedBy: (event.cancellation ?? event.postponement)?.by }
+  const collected = (made: Order, paidFrom: Order) =>
+    made.status === 'reserved'
+      ? selling.collect(by, {
+          orderId: made.orderId,
+          operationId: newId(),
+          payments: creditIn(paidFrom, lostIn, made.totalMinor),
+        })
+      : made
+  const begun = loss.rebookedIn && (await madeOrGivenUp(parts, loss.rebookedIn))
+  if (begun) return collected(begun, order)
+
+  const to = found(
+    datesOf(parts, event).find(own => own.event.eventId === toEventId),
+    'event',
+    toEventId,
+  )
+  const { wanted } = likePlaces(replica.state, to.house, loss.lines, clock.now()) ?? {}
+  if (!wanted) throw new Refusal('NO_LIKE_PLACES', {})
+  const sale = { basketId: newId(), orderId: newId() }
+  try {
+    let basket = await selling.hold(by, { ...sale, wanted })
+    for (const [priceMinor, lines] of dearerThanPaid(to.house, basket.stored.lines, order, loss))
+      basket = await selling.reprice(by, {
+        basketId: sale.basketId,
+        operationId: newId(),
+        places: lines.map(placeOf),
+        priceMinor,
+        reason,
+      })
+    const costsMinor = selling.view(basket).totalMinor
+    if (costsMinor > amountOf(loss.refunds)) throw new Refusal('NO_LIKE_PLACES', {})
+    // What went back to a gift card earlier may have been spent since.
+    const dueMinor = amountOf(loss.refunds.filter(own => own.status === 'due'))
+    await giftsSpent(connection, creditIn(order, lostIn, costsMinor - dueMinor), order.currency)
+    const credited = await selling.beginRebooking(by, {
+      orderId,
+      operationId: newId(),
+      lostIn,
+      newOrderId: sale.orderId,
+      insteadOf: loss.rebookedIn,
+      code,
+      costsMinor,
+    })
+    const guest = {
+      ...sale,
+      buyer: order.erasedAt ? undefined : order.buyer,
+      language: language.safeParse(order.language).data,
+    }
+    const named = { customerName: nameOn(order)?.slice(0, 80), customerPhone: order.customerPhone }
+    if (!named.customerName && !named.customerPhone)
+      return (await selling.commit(by, { ...guest, payments: creditIn(credited, lostIn, costsMinor) })).order
+    // Only an order that begins as a reservation carries a name, and is found by it.
+    const until = new Date(salesEndMs(to.event)).toISOString()
+    return await collected((await selling.reserve(by, { ...guest, ...named, until })).order, credited)
+  } catch (error) {
+    // If this fails too, the basket ends with its lease.
+    await selling.release(sale.basketId).catch(() => {})
+    throw error
+  }
+}
+
+/** The order of an earlier try. If there is none, its tombstone makes sure that there never will be. */
+async function madeOrGivenUp({ connection, selling }: Parts, orderId: string): Promise<Order | undefined> {
+  const [made] = await readOrders(connection, [orderId])
+  return (made ?? (await selling.settle(orderId)))?.order
+}
+
+/** The new tickets that cost more than their old ones did, by what was paid. */
+function dearerThanPaid(house: HouseState, held: readonly TicketLine[], order: Order, loss: Loss) {
+  const left = [...loss.lines]
+  const byPaid = new Map<number, TicketLine[]>()
+  for (const line of held) {
+    const at = left.findIndex(
+      old => old.priceType === line.priceType && likeType(house, old)?.type === line.ticketType,
+    )
+    const paidMinor = refundableMinor(order, left.splice(at, 1))
+    if (line.priceMinor > paidMinor) byPaid.set(paidMinor, [...(byPaid.get(paidMinor) ?? []), line])
+  }
+  return byPaid
+}
+
+/** Pays a sum from the gift cards that got the lost tickets' money. A card that was made for it is used up first. */
+function creditIn(
+  { refunds }: Order,
+  lostIn: string,
+  sumMinor: number,
+): Input<'selling', 'commit'>['payments'] {
+  if (sumMinor <= 0) return [{ method: 'cash', amountMinor: 0, tenderedMinor: 0 }]
+  let leftMinor = sumMinor
+  return refunds
+    .filter(own => own.operationId === lostIn && own.method === 'gift')
+    .sort((one, other) => Number(other.status === 'paid') - Number(one.status === 'paid'))
+    .flatMap(({ reference: code = '', amountMinor: atMostMinor }) => {
+      const amountMinor = Math.min(leftMinor, atMostMinor)
+      leftMinor -= amountMinor
+      return amountMinor > 0 ? [{ method: 'gift' as const, code, amountMinor }] : []
+    })
+}

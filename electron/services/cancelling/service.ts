@@ -1,0 +1,44 @@
+import { lossesAt } from '#shared/cancelling/called-off'
+import { isRefusal } from '#shared/contract/refusals'
+import type { ProcedureName, Service } from '#shared/contract/service'
+import { readOrders } from '../orders'
+import type { Approved } from '../selling'
+import { createConcerned } from './concerned'
+import { type Parts, readEvent } from './parts'
+import { checkDate, postpone } from './postponing'
+import { otherDates, rebook } from './rebooking'
+
+export function createCancelling(parts: Parts): Service<'cancelling', ProcedureName<'cancelling'>, Approved> {
+  const { connection, selling } = parts
+  return {
+    concerned: createConcerned(parts),
+    checkDate: asked => checkDate(parts, asked),
+    postpone: (by, step) => postpone(parts, by, step),
+    otherDates: asked => otherDates(parts, asked),
+    rebook: (by, step) => rebook(parts, by, step),
+    toGiftCard: selling.toGiftCard,
+    giveUp: async (by, { eventId, ...step }) =>
+      selling.giveUp(by, { ...step, event: await readEvent(parts, eventId) }),
+
+    async paidByBank(by, { eventId, orderIds, operationId, reference }) {
+      const event = await readEvent(parts, eventId)
+      const paidBefore: string[] = []
+      for (const { order } of await readOrders(connection, orderIds)) {
+        const { orderId } = order
+        const lostIn = lossesAt(order, event).map(loss => loss.operationId)
+        try {
+          await selling.paidByBank(by, {
+            orderId,
+            operationId: `${orderId}.${operationId}`,
+            lostIn,
+            reference,
+          })
+        } catch (error) {
+          if (!isRefusal(error, 'EDITED_MEANWHILE')) throw error
+          paidBefore.push(order.number)
+        }
+      }
+      return { paidBefore }
+    },
+  }
+}

@@ -1,0 +1,32 @@
+import { canPayAgain, lossesAt, mayGiveUp } from '#shared/cancelling/called-off'
+import type { OrderView } from '#shared/orders/find-orders'
+import type { Order } from '#shared/orders/order'
+import type { Uses } from '../../terminal/uses'
+import { orderIn, orderKey } from './read'
+
+/** What an order's page says of its cancelled and postponed performances. */
+export async function calledOffIn(
+  { connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>,
+  order: Order,
+): Promise<Pick<OrderView, 'losses' | 'postponed'>> {
+  const losses: NonNullable<OrderView['losses']> = []
+  const postponed: NonNullable<OrderView['postponed']> = []
+  for (const eventId of new Set([...order.lines, ...(order.cancelled ?? [])].map(own => own.eventId))) {
+    const event = replica.state.houses.get(eventId)?.event?.value
+    if (!event?.cancellation && !event?.postponement) continue
+    const about = { eventId, name: event.name, start: event.start }
+    const lines = mayGiveUp(order, event, clock.now())
+    if (lines.length > 0) postponed.push({ ...about, lines: lines.map(line => order.lines.indexOf(line)) })
+    for (const loss of lossesAt(order, event)) {
+      const next = loss.rebookedIn ? orderIn(await connection.get(orderKey(loss.rebookedIn))) : undefined
+      losses.push({
+        ...about,
+        lostIn: loss.operationId,
+        isCancelled: event.cancellation !== undefined,
+        mayRebook: next ? next.status === 'reserved' : canPayAgain(loss),
+        rebookedIn: next && { orderId: next.orderId, number: next.number },
+      })
+    }
+  }
+  return { ...(losses.length > 0 && { losses }), ...(postponed.length > 0 && { postponed }) }
+}

@@ -1,0 +1,109 @@
+import { canPayAgain, dueCalledOff } from '#shared/cancelling/called-off'
+import { Refusal } from '#shared/contract/refusals'
+import { amountOf } from '#shared/drawers/figures'
+import type { Order, Refund } from '#shared/orders/order'
+import { put } from '../../../cluster/txn'
+import { keyspace } from '../../../keyspace'
+import type { Seller } from '../seller'
+import { asPaid } from './paid-back'
+import type { Other, PlanStep, StepNumbers, StepPlan } from './step-plan'
+
+/* Further ways for the money of a cancelled or postponed performance. None of them touches a drawer. */
+
+/** @throws Refusal `EDITED_MEANWHILE` if nothing is due any more, `CODE_TAKEN` */
+export const toGiftCardPlan =
+  (by: Seller, { code }: { code: string }): PlanStep =>
+  (order, numbers) =>
+    ontoNewCard(by, order, numbers, { code, due: requireSome(order, dueCalledOff(order)), spendsMinor: 0 })
+
+export interface Rebooking {
+  /** The step that took the tickets. */
+  lostIn: string
+  newOrderId: string
+  /** The order that an earlier try began, and that can no longer be made. */
+  insteadOf: string | undefined
+  code: string
+  costsMinor: number
+}
+
+/**
+ * Names the one order that replaces lost tickets, and puts their money on the gift card that will pay for it.
+ * @throws Refusal `EDITED_MEANWHILE` if the money has left, or another till was faster
+ */
+export const rebookingPlan =
+  (by: Seller, { lostIn, newOrderId, insteadOf, code, costsMinor }: Rebooking): PlanStep =>
+  (order, numbers) => {
+    const { rebooked = [] } = order
+    const refunds = order.refunds.filter(own => own.operationId === lostIn)
+    if (!canPayAgain({ refunds }) || rebooked.findLast(own => own.lostIn === lostIn)?.orderId !== insteadOf)
+      throw new Refusal('EDITED_MEANWHILE', { what: order.number })
+    const entry = { operationId: numbers.operationId, lostIn, orderId: newOrderId }
+    const due = refunds.filter(own => own.status === 'due')
+    return ontoNewCard(by, { ...order, rebooked: [...rebooked, entry] }, numbers, {
+      code,
+      due,
+      spendsMinor: costsMinor,
+    })
+  }
+
+export interface BankPayment {
+  /** The steps that made the money due. */
+  lostIn: readonly string[]
+  reference: string
+}
+
+/** Money for a card is booked as a transfer too: it has left the bank account, and no till's terminal knows of it. */
+export const paidByBankPlan =
+  (by: Seller, { lostIn, reference }: BankPayment): PlanStep =>
+  (order, numbers) => {
+    const due = requireSome(
+      order,
+      dueCalledOff(order).filter(own => lostIn.includes(own.operationId) && own.method !== 'cash'),
+    )
+    const paid = paying(order, due, own => asPaid(own, by, numbers, { method: 'transfer', reference }))
+    return { ...paid, isUnattended: true }
+  }
+
+function requireSome({ number }: Order, due: Refund[]): Refund[] {
+  if (due.length === 0) throw new Refusal('EDITED_MEANWHILE', { what: number })
+  return due
+}
+
+const paying = (order: Order, due: readonly Refund[], pay: (refund: Refund) => Refund): StepPlan => ({
+  order: { ...order, refunds: order.refunds.map(own => (due.includes(own) ? pay(own) : own)) },
+  action: 'paid-back',
+  detail: { amountMinor: amountOf(due), currency: order.currency },
+})
+
+function ontoNewCard(
+  by: Seller,
+  order: Order,
+  numbers: StepNumbers,
+  { code, due, spendsMinor }: { code: string; due: readonly Refund[]; spendsMinor: number },
+): StepPlan {
+  const balanceMinor = amountOf(due)
+  const newGiftMinor = balanceMinor - spendsMinor
+  const key = keyspace.gift.key(code)
+  const card: Other = {
+    key,
+    modRevision: 0,
+    // Nothing is issued: the refunds account for the whole balance.
+    ops: [
+      put(
+        key,
+        keyspace.gift.encode({
+          balanceMinor,
+          issuedMinor: 0,
+          currency: order.currency,
+          orderId: order.orderId,
+        }),
+      ),
+    ],
+    refused: () => new Refusal('CODE_TAKEN', { code }),
+  }
+  const paid = paying(order, due, own => ({
+    ...asPaid(own, by, numbers, { method: 'gift', code }),
+    ...(own === due[0] && newGiftMinor > 0 && { newGiftMinor }),
+  }))
+  return { ...paid, others: due.length > 0 ? [card] : [] }
+}

@@ -1,0 +1,117 @@
+import { useState } from 'react'
+import { bookedAtOnce, type ConcernedParty } from '#shared/cancelling/contract'
+import { amountOf } from '#shared/drawers/figures'
+import type { Event } from '#shared/events/event'
+import { createTryIds } from '../../stores/try-ids'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Button } from '../../ui/button'
+import { CheckBox } from '../../ui/check-box'
+import { Doubt, unlessDoubtful } from '../../ui/doubt'
+import { FailureCallout } from '../../ui/failure-callout'
+import { TextField } from '../../ui/field'
+import type { Column } from '../../ui/table'
+import { formatMoney } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { dueByBank } from './lists'
+
+const text = laterText.cancellingText.bank
+const tries = createTryIds()
+
+interface BankFormProps {
+  event: Event
+  listed: readonly ConcernedParty[]
+  /** Ids of orders. One that a till pays meanwhile stays here, so that the answer names it. */
+  ticked: readonly string[]
+  onTicked(orderIds: readonly string[]): void
+  onChanged(): Promise<void>
+}
+
+export const tickColumn = (
+  ticked: readonly string[],
+  onTicked: BankFormProps['onTicked'],
+): Column<ConcernedParty> => ({
+  id: 'tick',
+  title: '',
+  className: 'w-0',
+  cell: ({ orderId, number }) => (
+    <input
+      type="checkbox"
+      aria-label={text.tick(number)}
+      checked={ticked.includes(orderId)}
+      onChange={({ target }) =>
+        onTicked(target.checked ? [...ticked, orderId] : ticked.filter(own => own !== orderId))
+      }
+      className="block size-4 accent-accent-fill"
+    />
+  ),
+})
+
+/** Books the ticked orders as paid, once their money has left the account. */
+export function BankForm({
+  event: { eventId, currency },
+  listed,
+  ticked,
+  onTicked,
+  onChanged,
+}: BankFormProps) {
+  const [reference, setReference] = useState('')
+  const [isTried, setTried] = useState(false)
+  const [done, setDone] = useState<{ paid: number; paidBefore: string[] }>()
+  const isTicked = new Set(ticked)
+  const chosen = listed.filter(own => isTicked.has(own.orderId))
+  const isMissing = ticked.length === 0 || reference.trim() === ''
+  const booking = useAction(async () => {
+    const step = { eventId, reference, operationId: tries.idFor([ticked, reference]) }
+    const paidBefore: string[] = []
+    for (let at = 0; at < ticked.length; at += bookedAtOnce) {
+      const orderIds = ticked.slice(at, at + bookedAtOnce)
+      paidBefore.push(...(await terminal.cancelling.paidByBank({ ...step, orderIds })).paidBefore)
+    }
+    tries.done()
+    setDone({ paid: ticked.length - paidBefore.length, paidBefore })
+    onTicked([])
+    await onChanged()
+  })
+  return (
+    <form
+      className="grid gap-2 print:hidden"
+      onSubmit={submit => {
+        submit.preventDefault()
+        setTried(isMissing)
+        const sum = formatMoney(amountOf(chosen.flatMap(dueByBank)), currency)
+        if (!isMissing) unlessDoubtful(text.ask(chosen.length, sum), booking.run)
+      }}
+    >
+      {listed.length + ticked.length > 0 && (
+        <div className="flex items-start gap-3">
+          <CheckBox
+            label={text.all}
+            checked={chosen.length === listed.length}
+            onChecked={is => onTicked(is ? listed.map(own => own.orderId) : [])}
+          />
+          <TextField
+            label={text.reference}
+            labelShown={false}
+            placeholder={text.reference}
+            maxLength={80}
+            value={reference}
+            error={isTried && isMissing ? text.missing : undefined}
+            onValue={setReference}
+          />
+          <Button type="submit" busy={booking.busy}>
+            {text.book}
+          </Button>
+        </div>
+      )}
+      <Doubt answers={text.answers} />
+      <FailureCallout state={booking.state} />
+      {done && (
+        <Callout tone={done.paidBefore.length > 0 ? 'warn' : 'ok'} title={text.did(done.paid)}>
+          {done.paidBefore.length > 0 && text.paidBefore(done.paidBefore.join(', '))}
+        </Callout>
+      )}
+    </form>
+  )
+}

@@ -1,0 +1,64 @@
+import { Link } from 'wouter'
+import type { ConcernedParty, MoneyPart } from '#shared/cancelling/contract'
+import { Tag } from '../../ui/chip'
+import { shortDay } from '../../ui/dates'
+import { orderPath } from '../../ui/paths'
+import type { Column } from '../../ui/table'
+import { count, formatMoney } from '../../ui/text'
+import { laterText, ordersText } from '../../ui/text/later'
+import { dueByBank, type ListName } from './lists'
+
+const { columns: titles, states } = laterText.cancellingText
+
+const shown = {
+  all: ['name', 'number', 'tickets', 'money', 'state'],
+  phone: ['name', 'phone', 'email', 'number', 'tickets', 'money'],
+  bank: ['name', 'number', 'payment', 'money'],
+} as const
+
+export function columnsOf(list: ListName, currency: string, timeZone: string): Column<ConcernedParty>[] {
+  const payment = ({ paidAt, cardLastFour, reference }: MoneyPart) =>
+    [paidAt && shortDay(paidAt, timeZone), cardLastFour && ordersText.lastFour(cardLastFour), reference]
+      .filter(Boolean)
+      .join(' · ')
+  const columns: Record<(typeof shown)[ListName][number], Omit<Column<ConcernedParty>, 'id' | 'title'>> = {
+    name: {
+      className: 'wrap-anywhere min-w-32',
+      cell: ({ name }) => (
+        <bdi className={name ? 'text-label' : 'text-ink-soft'}>{name ?? ordersText.noBuyer}</bdi>
+      ),
+    },
+    phone: { className: 'select-text whitespace-nowrap', cell: own => own.phone },
+    email: { className: 'wrap-anywhere select-text', cell: own => own.email },
+    number: {
+      className: 'whitespace-nowrap',
+      cell: ({ orderId, number }) => (
+        <Link href={orderPath(orderId)} className="text-accent underline print:text-ink print:no-underline">
+          {number}
+        </Link>
+      ),
+    },
+    tickets: { align: 'end', cell: own => count(own.tickets) },
+    payment: {
+      className: 'select-text whitespace-pre-line',
+      cell: own => dueByBank(own).map(payment).join('\n'),
+    },
+    money: {
+      align: 'end',
+      className: 'whitespace-pre',
+      cell: own =>
+        (list === 'bank' ? dueByBank(own) : own.money)
+          .map(
+            ({ amountMinor, method }) =>
+              `${own.state === 'other-date' ? '' : ordersText.methods[method]}  ${formatMoney(amountMinor, currency)}`,
+          )
+          .join('\n'),
+    },
+    state: {
+      cell: ({ state }) => (
+        <Tag tone={state === 'due' || state === 'paying' ? 'warn' : 'neutral'}>{states[state]}</Tag>
+      ),
+    },
+  }
+  return shown[list].map(id => ({ id, title: titles[id], ...columns[id] }))
+}

@@ -1,0 +1,133 @@
+import { useState } from 'react'
+import { instantAt, localAt } from '#shared/base/local-time'
+import type { Concerned } from '#shared/cancelling/contract'
+import { sum } from '#shared/orders/worth'
+import { useTimeZone } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { Button } from '../../ui/button'
+import { DateTimeField } from '../../ui/date-time-field'
+import { dayAndYear, timeOfDay, weekday } from '../../ui/dates'
+import { FailureCallout } from '../../ui/failure-callout'
+import { KeyedButton } from '../../ui/keyed-button'
+import { momentProblem } from '../../ui/moment-problem'
+import { formatMoney } from '../../ui/text'
+import { laterText, ordersText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+import { whenOf } from '../events/production/overlap-question'
+import { sumsOf } from './lists'
+import { Question } from './question'
+
+const { cancel, postpone } = laterText.cancellingText
+
+interface DecisionProps {
+  concerned: Concerned
+  onDone(): Promise<void>
+}
+type ActProps = DecisionProps & { onLeave(): void }
+
+/** A manager's two acts. */
+export function Decision(props: DecisionProps) {
+  const [act, setAct] = useState<'cancel' | 'postpone'>()
+  const onLeave = () => setAct(undefined)
+  if (act === 'cancel') return <Cancel {...props} onLeave={onLeave} />
+  if (act === 'postpone') return <Postpone {...props} onLeave={onLeave} />
+  return (
+    <div className="flex gap-2">
+      <KeyedButton keys="Alt+V" onPress={() => setAct('postpone')}>
+        {postpone.open}
+      </KeyedButton>
+      <KeyedButton kind="danger" keys="Alt+X" onPress={() => setAct('cancel')}>
+        {cancel.open}
+      </KeyedButton>
+    </div>
+  )
+}
+
+function Cancel({ concerned, onDone, onLeave }: ActProps) {
+  const { eventId, currency } = concerned.event
+  const { run, busy, state } = useAction(() => terminal.events.cancel({ eventId }).then(() => onDone()))
+  const tickets = sum(concerned.parties.map(own => own.keptTickets))
+  const ask = cancel.ask(tickets, formatMoney(sumsOf(concerned).openMinor, currency))
+  return (
+    <>
+      <Question ask={ask} answers={cancel.answers} busy={busy} onYes={() => void run()} onNo={onLeave} />
+      <FailureCallout state={state} />
+    </>
+  )
+}
+
+function Postpone({ concerned: { event }, onDone, onLeave }: ActProps) {
+  const { eventId } = event
+  const timeZone = useTimeZone()
+  const [seenStart] = useState(event.start)
+  const [typed, setTyped] = useState('')
+  const [problem, setProblem] = useState<string>()
+  const [asked, setAsked] = useState<{ start: string; warnings: string[] }>()
+  const checking = useAction(async () => {
+    const start = new Date(instantAt(typed, timeZone) ?? seenStart).toISOString()
+    const wrong =
+      momentProblem(typed, timeZone) ??
+      (Date.parse(start) === Date.parse(seenStart) ? postpone.same : undefined)
+    setProblem(wrong)
+    if (wrong) return
+    const { overlaps, otherPlan } = await terminal.cancelling.checkDate({ eventId, start })
+    const warnings = [
+      overlaps && postpone.overlaps(overlaps.name, whenOf(overlaps, timeZone)),
+      otherPlan && postpone.otherPlan(otherPlan.name),
+    ]
+    setAsked({ start, warnings: warnings.filter(own => own !== undefined) })
+  })
+  const postponing = useAction(async (start: string) => {
+    await terminal.cancelling.postpone({ eventId, seenStart, start })
+    await onDone()
+    onLeave()
+  })
+  if (asked) {
+    const { start, warnings } = asked
+    return (
+      <>
+        <Question
+          ask={postpone.ask(
+            `${weekday(start, timeZone)} ${dayAndYear(start, timeZone)}, ${timeOfDay(start, timeZone)}`,
+          )}
+          warnings={warnings}
+          answers={postpone.answers}
+          busy={postponing.busy}
+          onYes={() => void postponing.run(start)}
+          onNo={() => setAsked(undefined)}
+        />
+        <FailureCallout state={postponing.state} />
+      </>
+    )
+  }
+  return (
+    <form
+      className="grid gap-2"
+      onSubmit={submit => {
+        submit.preventDefault()
+        void checking.run()
+      }}
+    >
+      <div className="max-w-xs">
+        <DateTimeField
+          label={postpone.start}
+          autoFocus
+          timeZone={timeZone}
+          near={localAt(Date.parse(seenStart), timeZone)}
+          value={typed}
+          error={problem}
+          onValue={setTyped}
+        />
+      </div>
+      <div className="flex gap-2">
+        <Button type="submit" kind="primary" keys="Enter" busy={checking.busy}>
+          {ordersText.goOn}
+        </Button>
+        <KeyedButton keys="Escape" onPress={onLeave}>
+          {ordersText.leave}
+        </KeyedButton>
+      </div>
+      <FailureCallout state={checking.state} />
+    </form>
+  )
+}

@@ -1,0 +1,87 @@
+import type { ConcernedParty } from '#shared/cancelling/contract'
+import type { Recording } from '../../gallery/recording'
+import type { State } from '../../gallery/state'
+import { refused } from '../../gallery/troubles'
+
+const names = ['Maeve Brennan', 'Tomás Costa', 'Priya Desai', 'Jon Eklund', 'Ruth Tansey', undefined]
+const at = '2026-03-12T10:00:00.000Z'
+const cancellation = { operationId: 'off', terminalId: 'T01', by: 'manager', at, done: true }
+
+const guests =
+  (isCancelled: boolean) =>
+  ({ answers, seated }: Recording) => {
+    const parties = names.map(
+      (name, n): ConcernedParty => ({
+        orderId: `order-${n}`,
+        number: `T01-00012${n}`,
+        name,
+        phone: name && `087 555 01${n}2`,
+        tickets: n + 1,
+        keptTickets: isCancelled ? 0 : n + 1,
+        state: isCancelled ? 'due' : 'has-tickets',
+        knowsDate: false,
+        money: [
+          {
+            method: n % 3 ? 'card' : 'cash',
+            amountMinor: (n + 1) * 29_00,
+            state: isCancelled ? 'due' : 'taken',
+            paidAt: at,
+            cardLastFour: `441${n}`,
+          },
+        ],
+      }),
+    )
+    const event = { ...seated.value.event, ...(isCancelled && { status: 'cancelled', cancellation }) }
+    Object.assign(answers, { 'cancelling.concerned': { event, parties } })
+  }
+
+function moneyDue({ answers }: Recording) {
+  const view = answers['orders.view'].value
+  const { orderId, lines, totalMinor: amountMinor, refunds } = view.order
+  const lostIn = `off.${orderId}`
+  refunds.push({
+    refundId: `${lostIn}.1`,
+    operationId: lostIn,
+    method: 'cash',
+    status: 'due',
+    amountMinor,
+    lines,
+    at,
+    by: 'manager',
+  })
+  view.losses = lines
+    .slice(0, 1)
+    .map(({ eventId, eventName: name, eventStart: start }) => ({
+      eventId,
+      name,
+      start,
+      lostIn,
+      isCancelled: true,
+      mayRebook: true,
+    }))
+}
+
+export const states: Record<string, State> = {
+  'cancelling/asking': {
+    path: '/tonight/:seated/cancel',
+    change: guests(false),
+    keys: ['Alt+x'],
+    shows: ({ cancellingText }) => cancellingText.cancel.answers.no,
+  },
+  'cancelling/bank': {
+    path: '/manage/events/cancel/:seated',
+    change: guests(true),
+    keys: ['Alt+k'],
+    shows: ({ cancellingText }) => cancellingText.bank.book,
+  },
+  'cancelling/window': {
+    path: '/orders/:order',
+    change: moneyDue,
+    shows: ({ ordersText }) => ordersText.acts['gift-card'],
+  },
+  'cancelling/failing': {
+    path: '/tonight/:seated/cancel',
+    answers: { 'cancelling.concerned': refused },
+    shows: ({ refusalText }) => refusalText.NO_QUORUM({}).what,
+  },
+}

@@ -1,0 +1,117 @@
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { searchText, seeker } from '#shared/base/folded'
+import { localAt } from '#shared/base/local-time'
+import type { Concerned } from '#shared/cancelling/contract'
+import { useTimeZone } from '../../stores/terminal'
+import { Card } from '../../ui/card'
+import { saveFile } from '../../ui/documents'
+import { TextField } from '../../ui/field'
+import { KeyedButton } from '../../ui/keyed-button'
+import { orderPath } from '../../ui/paths'
+import { Table } from '../../ui/table'
+import { laterText, ordersText } from '../../ui/text/later'
+import { useIsPrinting } from '../../ui/use-printing'
+import { useBooksWords } from '../halls/files/save'
+import { BankForm, tickColumn } from './bank-form'
+import { columnsOf } from './columns'
+import { isOn, type ListName, listAsCsv, mustBeTold } from './lists'
+
+const text = laterText.cancellingText
+const shownAtMost = 200
+const listKeys = [
+  ['all', 'Alt+A'],
+  ['phone', 'Alt+T'],
+  ['bank', 'Alt+K'],
+] as const
+
+interface GuestListsProps {
+  concerned: Concerned
+  isManager: boolean
+  onChanged(): Promise<void>
+}
+
+/** Everybody, those to call, and those whom the bank pays: on the screen, on paper and as a file. */
+export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps) {
+  const { event, parties } = concerned
+  const [, navigate] = useLocation()
+  const timeZone = useTimeZone()
+  const booksWords = useBooksWords()
+  const isPrinting = useIsPrinting()
+  const [list, setList] = useState<ListName>('all')
+  const [typed, setTyped] = useState('')
+  const [ticked, setTicked] = useState<readonly string[]>([])
+  const listed = parties.filter(isOn[list])
+  const sought = typed.trim()
+  const answers = seeker(sought)
+  const found = listed.filter(
+    ({ name = '', phone, number }) =>
+      number.includes(sought.toUpperCase()) || answers(searchText(name, { phone })),
+  )
+  const unreachable = parties.filter(own => mustBeTold(own) && !own.phone && !own.email).length
+  const isBooking = list === 'bank' && isManager
+  const save = async () =>
+    saveFile(
+      listAsCsv(list, concerned, await booksWords(), timeZone),
+      `${text.lists[list]} ${event.slug} ${localAt(Date.parse(event.start), timeZone).slice(0, 10)}.csv`,
+    )
+  return (
+    <>
+      <div className="flex flex-wrap items-center gap-1.5 print:hidden">
+        <form
+          className="min-w-28 grow basis-0"
+          onSubmit={submit => {
+            submit.preventDefault()
+            if (sought && found[0]) navigate(orderPath(found[0].orderId))
+          }}
+        >
+          <TextField
+            label={text.find}
+            labelShown={false}
+            placeholder={text.find}
+            autoFocus
+            value={typed}
+            onValue={setTyped}
+          />
+        </form>
+        {listKeys.map(([name, keys]) => (
+          <KeyedButton
+            key={name}
+            keys={keys}
+            kind={name === list ? 'primary' : 'plain'}
+            aria-pressed={name === list}
+            onPress={() => setList(name)}
+          >
+            {text.lists[name]}
+          </KeyedButton>
+        ))}
+        <KeyedButton kind="quiet" keys="Alt+P" onPress={() => window.print()}>
+          {text.print}
+        </KeyedButton>
+        <KeyedButton kind="quiet" keys="Alt+S" onPress={save}>
+          {text.save}
+        </KeyedButton>
+      </div>
+      <h2 className="hidden pb-2 text-panel print:block">{text.lists[list]}</h2>
+      <Card className="min-h-28 overflow-hidden print:block print:overflow-visible print:border-0 print:shadow-none print:*:overflow-visible print:[&_:is(td,th)]:px-1.5">
+        <Table
+          caption={text.lists[list]}
+          columns={[
+            ...(isBooking ? [tickColumn(ticked, setTicked)] : []),
+            ...columnsOf(list, event.currency, timeZone),
+          ]}
+          rows={isPrinting ? listed : found.slice(0, shownAtMost)}
+          rowKey={own => own.orderId}
+          empty={listed.length > 0 ? ordersText.nothing(sought) : text.empty[list]}
+        />
+      </Card>
+      {found.length > shownAtMost && (
+        <p className="text-ink-soft text-meta print:hidden">{text.more(found.length - shownAtMost)}</p>
+      )}
+      {list === 'phone' && unreachable > 0 && (
+        <p className="text-meta text-warn">{text.unreachable(unreachable)}</p>
+      )}
+      {isBooking && <BankForm {...{ event, listed, ticked, onChanged }} onTicked={setTicked} />}
+    </>
+  )
+}

@@ -1,0 +1,83 @@
+import { csvFile, csvText } from '#shared/base/csv'
+import { localAt } from '#shared/base/local-time'
+import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/contract'
+import { amountOf } from '#shared/drawers/figures'
+import type { Catalogue } from '#shared/languages/index'
+import { sum } from '#shared/orders/worth'
+import { inCash } from '../../stores/terminal'
+
+export type ListName = 'all' | 'phone' | 'bank'
+
+const goesByBank = ({ method }: MoneyPart) => method === 'card' || method === 'transfer'
+
+export const dueByBank = ({ money }: ConcernedParty): MoneyPart[] =>
+  money.filter(own => own.state === 'due' && goesByBank(own))
+
+/** Whoever has been at the window since, or booked for the new date, knows already. */
+export const mustBeTold = ({ state, knowsDate }: ConcernedParty): boolean =>
+  !knowsDate && state !== 'paid-back' && state !== 'other-date'
+
+export const isOn: Record<ListName, (party: ConcernedParty) => boolean> = {
+  all: () => true,
+  phone: party => party.phone !== undefined && mustBeTold(party),
+  bank: party => dueByBank(party).length > 0,
+}
+
+/** The money that has not gone back, by its way, and the money that has. Cash is rounded as the window will pay it. */
+export function sumsOf({ event, parties }: Concerned) {
+  const money = parties.flatMap(party => party.money)
+  const open = money.filter(own => own.state !== 'paid')
+  return {
+    openMinor: amountOf(open),
+    cashMinor: sum(
+      open.filter(own => own.method === 'cash').map(own => inCash(own.amountMinor, event.currency)),
+    ),
+    bankMinor: amountOf(open.filter(goesByBank)),
+    giftMinor: amountOf(open.filter(own => own.method === 'gift')),
+    paidMinor: amountOf(money) - amountOf(open),
+  }
+}
+
+/** A list as a file. The bank's has a line for each sum, with what identifies its payment. */
+export function listAsCsv(
+  list: ListName,
+  { event: { currency }, parties }: Concerned,
+  words: Catalogue,
+  timeZone: string,
+): string {
+  const {
+    cancellingText: { columns, states },
+    methodWords,
+    format,
+  } = words
+  const listed = parties.filter(isOn[list])
+  const who = ({ number, name = '', phone = '', email = '' }: ConcernedParty) =>
+    [number, name, phone, email].map(csvText)
+  const head = [columns.number, columns.name, columns.phone, columns.email, columns.amount, columns.currency]
+  const money = (minor: number) => [format.amountText(minor, currency), currency]
+  const lines =
+    list === 'bank'
+      ? [
+          [...head, columns.method, columns.paidAt, columns.card, columns.reference],
+          ...listed.flatMap(party =>
+            dueByBank(party).map(({ amountMinor, method, paidAt, cardLastFour = '', reference = '' }) => [
+              ...who(party),
+              ...money(amountMinor),
+              methodWords[method],
+              paidAt ? localAt(Date.parse(paidAt), timeZone).replace('T', ' ') : '',
+              cardLastFour,
+              csvText(reference),
+            ]),
+          ),
+        ]
+      : [
+          [...head, columns.tickets, columns.state],
+          ...listed.map(party => [
+            ...who(party),
+            ...money(amountOf(party.money)),
+            String(party.tickets),
+            states[party.state],
+          ]),
+        ]
+  return csvFile(lines, format)
+}

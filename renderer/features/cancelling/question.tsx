@@ -1,0 +1,32 @@
+import { Callout } from '../../ui/banner'
+import { KeyedButton } from '../../ui/keyed-button'
+
+interface QuestionProps {
+  ask: string
+  warnings?: readonly string[]
+  answers: { yes: string; no: string }
+  busy: boolean
+  onYes(): void
+  onNo(): void
+}
+
+/** The last question before an act that cannot be undone. Unlike a `Doubt`, it stays while the list is read, and its sum stays live. */
+export function Question({ ask, warnings = [], answers, busy, onYes, onNo }: QuestionProps) {
+  return (
+    <Callout tone="warn" title={ask}>
+      {warnings.map(warning => (
+        <p key={warning} className="text-ink">
+          {warning}
+        </p>
+      ))}
+      <span className="mt-1.5 flex flex-wrap gap-1.5">
+        <KeyedButton kind="danger" keys="Alt+Y" busy={busy} onPress={onYes}>
+          {answers.yes}
+        </KeyedButton>
+        <KeyedButton keys="Escape" onPress={onNo}>
+          {answers.no}
+        </KeyedButton>
+      </span>
+    </Callout>
+  )
+}

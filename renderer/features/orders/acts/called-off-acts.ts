@@ -1,0 +1,48 @@
+import { dueCalledOff } from '#shared/cancelling/called-off'
+import { amountOf } from '#shared/drawers/figures'
+import type { Order, PaymentMethod } from '#shared/orders/order'
+import { sum } from '#shared/orders/worth'
+import { drivesCards } from '../../../stores/card-terminal'
+import { inCash } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { drawGiftCode } from '../../../ui/draw-code'
+import { laterText, ordersText } from '../../../ui/text/later'
+import { steps } from './steps'
+
+/* The acts that one key does for a guest whose performance was cancelled or postponed. */
+
+/** Everything that is due on an order, by method. Cash is rounded as it will be paid. */
+function dueByMethod({ payments, refunds, currency }: Order): [PaymentMethod, number][] {
+  const due = [...payments, ...refunds].filter(({ status }) => status === 'due' || status === 'refund-due')
+  return [...new Set(due.map(own => own.method))].map(method => {
+    const amounts = due.filter(own => own.method === method).map(own => own.amountMinor)
+    return [method, sum(method === 'cash' ? amounts.map(minor => inCash(minor, currency)) : amounts)]
+  })
+}
+
+export const dueInWords = (order: Order): string =>
+  dueByMethod(order)
+    .map(([method, minor]) => ordersText.detail.money(minor, order.currency, method))
+    .join(', ')
+
+/** A transfer, or a refund at a terminal that the till does not drive, must be made before it is booked. */
+export const leavesAtOnce = (order: Order): boolean =>
+  dueByMethod(order).every(([method]) => method === 'cash' || (method === 'card' && drivesCards()))
+
+export function payBack(order: Order): void {
+  const { orderId, currency } = order
+  const next = dueByMethod(order)
+    .map(([method, minor]) => ordersText[method === 'cash' ? 'handOut' : 'toDrivenCard'](minor, currency))
+    .join(' ')
+  void steps.run({ orderId, act: 'paid-back', did: ordersText.did['paid-back'], next }, ids =>
+    terminal.orders.paidBack(ids),
+  )
+}
+
+export function giveGiftCard(order: Order): void {
+  const code = drawGiftCode()
+  const did = laterText.cancellingText.window.gaveGift(amountOf(dueCalledOff(order)), order.currency)
+  void steps.run({ orderId: order.orderId, act: 'gift-card', did, next: code }, ids =>
+    terminal.cancelling.toGiftCard({ ...ids, code }),
+  )
+}

@@ -1,0 +1,107 @@
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { calledOffMinor } from '#shared/cancelling/called-off'
+import { isSamePlace } from '#shared/orders/order-rules'
+import { useTimeZone } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { shortDay, timeOfDay } from '../../../ui/dates'
+import { drawGiftCode } from '../../../ui/draw-code'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { orderPath } from '../../../ui/paths'
+import { formatMoney } from '../../../ui/text'
+import { laterText, ordersText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { useRead } from '../../../ui/use-latest'
+import { placesOf } from '../rules/refund'
+import type { ActFormProps } from './act-form-props'
+import { Choices, Form, Sum } from './form'
+import { leaveWhenDone, steps } from './steps'
+
+const text = laterText.cancellingText.window
+
+/** Takes back a postponed performance's tickets: the chosen ones, or all. */
+export function GiveUpForm({ view: { order, postponed = [] }, chosen, busy, onLeave }: ActFormProps) {
+  const { orderId, currency } = order
+  const performance = postponed.find(own => own.eventId === chosen[0]?.eventId) ?? postponed[0]
+  if (!performance) return null
+  const lines = order.lines
+    .filter((_, n) => performance.lines.includes(n))
+    .filter(line => chosen.length === 0 || chosen.some(own => isSamePlace(own, line)))
+  const did = ordersText.did.returned(ordersText.tickets(lines.length))
+  const confirm = () =>
+    void steps
+      .run({ orderId, act: 'give-up', did }, ids =>
+        terminal.cancelling.giveUp({ ...ids, eventId: performance.eventId, places: placesOf(lines) }),
+      )
+      .then(leaveWhenDone(onLeave))
+  return (
+    <Form
+      title={ordersText.acts['give-up']}
+      confirm={text.takeBack(lines.length)}
+      disabled={lines.length === 0}
+      {...{ busy, onLeave }}
+      onConfirm={confirm}
+    >
+      <Sum name={ordersText.dueBackSum}>{formatMoney(calledOffMinor(order, lines), currency)}</Sum>
+      <p className="text-ink-soft">{text.thenChoose}</p>
+    </Form>
+  )
+}
+
+/** Offers the production's other dates, and opens the new order. */
+export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps) {
+  const [, navigate] = useLocation()
+  const timeZone = useTimeZone()
+  const { eventId = '', lostIn = '' } = losses?.find(own => own.mayRebook) ?? {}
+  const loss = { orderId: order.orderId, eventId, lostIn }
+  const { answer, state } = useRead(() => terminal.cancelling.otherDates(loss), lostIn)
+  const [chosenId, setChosenId] = useState<string>()
+  const options = (answer?.dates ?? []).flatMap(({ eventId: value, start, places }) =>
+    places === 'none'
+      ? []
+      : {
+          value,
+          label: `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`,
+          hint: text.places[places],
+        },
+  )
+  const chosen = options.find(own => own.value === chosenId) ?? options[0]
+  const rebooking = useAction(async () => {
+    if (!chosen) return
+    const made = await terminal.cancelling.rebook({ ...loss, toEventId: chosen.value, code: drawGiftCode() })
+    const step = { orderId: made.orderId, operationId: '', did: text.rebooked(order.number) }
+    steps.store.setState({ is: 'done', step, order: made, checked: false }, true)
+    navigate(orderPath(made.orderId))
+  })
+  return (
+    <Form
+      // The first date gets the focus when the dates arrive.
+      key={options.length}
+      title={ordersText.acts['other-date']}
+      confirm={chosen ? text.book(chosen.label) : ordersText.goOn}
+      disabled={!chosen}
+      busy={rebooking.busy}
+      onConfirm={() => void rebooking.run()}
+      onLeave={onLeave}
+    >
+      {chosen && (
+        <div className="-m-1 max-h-64 overflow-y-auto p-1">
+          <Choices
+            label={text.date}
+            columns={1}
+            value={chosen.value}
+            options={options}
+            onValue={setChosenId}
+          />
+        </div>
+      )}
+      {answer && (
+        <p className="text-ink-soft">
+          {chosen ? text.samePrice : answer.dates.length > 0 ? text.noPlaces : text.noDate}
+        </p>
+      )}
+      <FailureCallout state={state} />
+      <FailureCallout state={rebooking.state} />
+    </Form>
+  )
+}

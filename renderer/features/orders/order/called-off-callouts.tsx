@@ -1,0 +1,49 @@
+import { Link } from 'wouter'
+import type { OrderView } from '#shared/orders/find-orders'
+import { useTimeZone } from '../../../stores/terminal'
+import { Callout } from '../../../ui/banner'
+import { shortDay, timeOfDay } from '../../../ui/dates'
+import { orderPath } from '../../../ui/paths'
+import { laterText, ordersText } from '../../../ui/text/later'
+
+const text = laterText.cancellingText.window
+
+/** Says which of the order's performances were cancelled or postponed, and what has become of their money. */
+export function CalledOffCallouts({ view: { order, losses, postponed } }: { view: OrderView }) {
+  const timeZone = useTimeZone()
+  const when = (start: string) => `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`
+  return (
+    <>
+      {postponed?.map(({ eventId, name, start }) => (
+        <Callout key={eventId} tone="warn" title={text.postponed(name, when(start))}>
+          {text.stayValid}
+        </Callout>
+      ))}
+      {losses?.map(({ lostIn, name, start, isCancelled, rebookedIn }) => (
+        <Callout
+          key={lostIn}
+          tone="warn"
+          title={text[isCancelled ? 'cancelled' : 'gaveUp'](name, when(start))}
+        >
+          {rebookedIn ? (
+            <Link href={orderPath(rebookedIn.orderId)} className="text-accent underline">
+              {text.hasOtherDate(rebookedIn.number)}
+            </Link>
+          ) : (
+            order.refunds
+              .filter(own => own.operationId === lostIn && own.amountMinor > 0)
+              .map(({ refundId, status, amountMinor, method }) => (
+                <p key={refundId} className="text-ink text-title">
+                  {(status === 'due' ? ordersText.isDueBack : ordersText.did.refund)(
+                    amountMinor,
+                    order.currency,
+                    method,
+                  )}
+                </p>
+              ))
+          )}
+        </Callout>
+      ))}
+    </>
+  )
+}

@@ -1,0 +1,76 @@
+import { leftForTicketsMinor } from '../codes/goods'
+import type { Event } from '../events/event'
+import type { Order, Payment, Refund, TicketLine } from '../orders/order'
+import { feesBorneMinor, isSamePlace, keptLines, refundableMinor } from '../orders/order-rules'
+import { dueFor } from '../orders/way-back'
+
+/* What a cancelled or postponed performance, one that was "called off", means for an order. */
+
+/** The id of the step that a cancellation takes on an order. It is the same at every till. */
+export const cancellingStep = (cancellation: { operationId: string }, orderId: string): string =>
+  `${cancellation.operationId}.${orderId}`
+
+const isCalledOff = ({ orderId }: Order, { operationId, postponedEventId }: Refund) =>
+  postponedEventId !== undefined || operationId.endsWith(`.${orderId}`)
+
+/** The money that is still due because a performance was called off. */
+export const dueCalledOff = (order: Order): Refund[] =>
+  order.refunds.filter(own => own.status === 'due' && isCalledOff(order, own))
+
+/** Whether such money is due to this card. Booking the payment as cash would let it leave the drawer. */
+export const isDueToCard = (order: Order, payment: Payment): boolean =>
+  payment.method === 'card' && dueFor(order, payment).some(own => isCalledOff(order, own))
+
+/** What goes back for these tickets when the house calls their performance off: their price and their fees. */
+export const calledOffMinor = (order: Order, lines: readonly TicketLine[]): number =>
+  Math.min(refundableMinor(order, lines) + feesBorneMinor(order, lines), leftForTicketsMinor(order))
+
+/** The tickets that one step took from an order because their performance was called off, and their money. */
+export interface Loss {
+  operationId: string
+  lines: TicketLine[]
+  refunds: Refund[]
+  /** The order that was begun for another date. It may never have been made. */
+  rebookedIn: string | undefined
+}
+
+export function lossesAt(order: Order, { eventId, cancellation }: Event): Loss[] {
+  const cancelledIn = cancellation && cancellingStep(cancellation, order.orderId)
+  return order.operations.flatMap(operationId => {
+    const refunds = order.refunds.filter(own => own.operationId === operationId)
+    if (operationId !== cancelledIn && refunds[0]?.postponedEventId !== eventId) return []
+    const returned = refunds
+      .flatMap(own => own.lines)
+      .flatMap(place => order.lines.findLast(line => isSamePlace(line, place)) ?? [])
+    const unpaid =
+      order.cancelled?.find(own => own.operationId === operationId)?.lines ??
+      order.lines.filter(line => line.eventId === eventId)
+    const rebookedIn = order.rebooked?.findLast(own => own.lostIn === operationId)?.orderId
+    return { operationId, lines: returned.length > 0 ? returned : unpaid, refunds, rebookedIn }
+  })
+}
+
+/** Whether the tickets were paid, and their money is still in the house, so that it can pay for another date. */
+export const canPayAgain = ({ refunds }: Pick<Loss, 'refunds'>): boolean =>
+  refunds.some(own => own.lines.length > 0) &&
+  refunds.every(own => own.status === 'due' || own.method === 'gift' || own.amountMinor === 0)
+
+/**
+ * The tickets that were bought for a postponed performance's earlier date.
+ * @param order as it is stored, with the starts at the time of the sale
+ */
+export const forOldDate = (order: Order, { eventId, start, postponement }: Event): TicketLine[] =>
+  postponement
+    ? keptLines(order).filter(
+        line => line.eventId === eventId && ![start, postponement.to].includes(line.eventStart),
+      )
+    : []
+
+/** Those of them that a cashier takes back without a PIN, which she does until the new date's doors open. */
+export function mayGiveUp(order: Order, event: Event, nowMs: number): TicketLine[] {
+  const isOpen = !event.cancellation && nowMs < Date.parse(event.doors ?? event.start)
+  const isCardAsCash = order.payments.some(
+    own => own.method === 'cash' && own.corrected?.[0]?.method === 'card',
+  )
+  return order.status === 'sold' && isOpen && !isCardAsCash ? forOldDate(order, event) : []
+}

@@ -1,0 +1,118 @@
+import type { Catalogue } from '..'
+import { count, counted, formatMoney, isOne, tickets } from './format'
+
+const orders = (n: number) => counted(n, 'Auftrag', 'Aufträge')
+
+export const cancellingText: Catalogue['cancellingText'] = {
+  topic: 'Ausfall',
+  title: 'Absagen oder verschieben',
+  back: 'Zurück zur Veranstaltung',
+  summary: {
+    due: (sum, cash) => `zu erstatten: ${sum}, davon ${cash} bar`,
+    settled: 'Nichts ist mehr zu erstatten',
+  },
+  standing: {
+    managerOnly: 'Nur die Leitung kann absagen oder verschieben.',
+    going: n => `Abgesagt. Noch zurückzunehmen: ${orders(n)}.`,
+    waitsForCard: 'Eine offene Kartenzahlung muss erst geklärt werden.',
+    done: 'Abgesagt. Alle Tickets sind zurückgenommen.',
+    next: 'Scannen Sie ein Ticket, oder suchen Sie unten den Namen.',
+    postponed: (from, to) => `Verschoben von ${from} auf ${to}.`,
+    stayValid: 'Tickets und Plätze bleiben gültig. Wer nicht kann, bekommt sein Geld zurück.',
+    otherPlan: 'Auf einen anderen Plan umziehen',
+  },
+  figures: {
+    tickets: n => `Tickets, ${orders(n)}`,
+    taken: 'Wenn alle Geld bekommen',
+    due: 'Noch zu erstatten',
+    cash: 'Nötiges Bargeld',
+    ofItCash: 'Davon bar',
+    bank: 'Karte, Überweisung',
+    gift: 'Geschenkkarten',
+    paid: 'Erledigt',
+  },
+  cancel: {
+    open: 'Vorstellung absagen…',
+    ask: (n, sum) =>
+      `Endgültig absagen? ${tickets(n)} ${isOne(n) ? 'verfällt' : 'verfallen'}, und ${sum} gehen zurück: auf Geschenkkarten sofort, der Rest, wenn Sie ihn auszahlen.`,
+    answers: { yes: 'Vorstellung absagen', no: 'Behalten' },
+  },
+  postpone: {
+    open: 'Verschieben…',
+    start: 'Neuer Beginn',
+    same: 'Geben Sie einen neuen Termin ein.',
+    ask: when => `Auf ${when} verschieben? Die Tickets bleiben gültig; wer möchte, bekommt sein Geld zurück.`,
+    overlaps: (name, when) => `${name} braucht den Saal am ${when}.`,
+    otherPlan: name =>
+      `An diesem Tag hat der Saal für ${name} einen anderen Plan. Diese Vorstellung behält Plan und Plätze, bis Sie sie umziehen.`,
+    answers: { yes: 'Verschieben', no: 'Termin ändern' },
+  },
+  lists: { all: 'Alle', phone: 'Telefonliste', bank: 'Bankliste' },
+  empty: {
+    all: 'Niemand hat ein Ticket.',
+    phone: 'Von den Betroffenen hat niemand eine Telefonnummer hinterlassen.',
+    bank: 'Auf Karten und Konten ist nichts zu erstatten.',
+  },
+  find: 'Name, Telefon oder Nummer',
+  more: n => `${count(n)} weitere. Suchen Sie danach; Ausdruck und Datei enthalten alle.`,
+  unreachable: n => `${orders(n)} ohne Telefon und E-Mail: Machen Sie einen Aushang.`,
+  print: 'Drucken',
+  save: 'CSV',
+  columns: {
+    name: 'Name',
+    phone: 'Telefon',
+    email: 'E-Mail',
+    number: 'Auftrag',
+    tickets: 'Tickets',
+    money: 'Geld',
+    state: 'Stand',
+    payment: 'Zahlung',
+    method: 'Zahlart',
+    amount: 'Betrag',
+    currency: 'Währung',
+    paidAt: 'Bezahlt am',
+    card: 'Karte',
+    reference: 'Referenz',
+  },
+  states: {
+    'has-tickets': 'Hat Tickets',
+    reserved: 'Reserviert',
+    paying: 'Kartenzahlung offen',
+    due: 'Zu erstatten',
+    'paid-back': 'Zurückgezahlt',
+    'gift-card': 'Geschenkkarte',
+    'other-date': 'Anderer Termin',
+    released: 'Nichts bezahlt',
+  },
+  bank: {
+    all: 'Alle ankreuzen',
+    tick: number => `Die Bank hat ${number} bezahlt`,
+    reference: 'Referenz der Bank',
+    missing: 'Kreuzen Sie Zeilen an, und geben Sie die Referenz ein.',
+    book: 'Die Bank hat gezahlt…',
+    ask: (n, sum) => `Sind ${sum} für ${orders(n)} vom Konto abgegangen?`,
+    answers: { yes: 'Als bezahlt buchen', no: 'Noch nicht' },
+    did: n => `${orders(n)} als bezahlt gebucht.`,
+    paidBefore: numbers => `Schon an einer Kasse erledigt; prüfen Sie, ob doppelt gezahlt wurde: ${numbers}`,
+  },
+  window: {
+    cancelled: (name, when) => `${name}, ${when}, ist abgesagt.`,
+    postponed: (name, when) => `${name} ist auf ${when} verschoben.`,
+    gaveUp: (name, when) => `Tickets für ${name} wurden wegen der Verschiebung auf ${when} zurückgegeben.`,
+    stayValid: 'Die Tickets und ihre Plätze bleiben gültig.',
+    takeBack: n => `${tickets(n)} zurücknehmen`,
+    thenChoose:
+      'Die Plätze gehen in den Verkauf. Der Gast wählt dann Geld, Geschenkkarte oder einen anderen Termin.',
+    gaveGift: (minor, currency) => `${formatMoney(minor, currency)} sind auf einer neuen Geschenkkarte`,
+    date: 'Termin',
+    places: { same: 'Dieselben Plätze', other: 'Andere Plätze derselben Art' },
+    book: when => `${when} buchen`,
+    samePrice: 'Der Gast zahlt nichts dazu. Ist der Termin günstiger, kommt der Rest auf eine Geschenkkarte.',
+    noDate:
+      'Diese Produktion hat keinen anderen Termin im Verkauf. Eine Geschenkkarte gilt für jede Veranstaltung.',
+    noPlaces:
+      'Kein anderer Termin hat solche Plätze. Geben Sie eine Geschenkkarte aus, und wählen Sie Plätze an der Kasse.',
+    rebooked: number => `Diese Tickets ersetzen die von ${number}. Es ist nichts zu zahlen.`,
+    hasOtherDate: number => `Der Gast hat einen anderen Termin: ${number}`,
+  },
+}

@@ -1,0 +1,118 @@
+import { count, counted, formatMoney, isOne, tickets } from './format'
+
+const orders = (n: number) => counted(n, 'order')
+
+/** Cancelling and postponing a performance, and serving its guests afterwards. */
+export const cancellingText = {
+  topic: 'Call off',
+  title: 'Cancel or postpone',
+  back: 'Back to the event',
+  summary: {
+    due: (sum: string, cash: string) => `to pay back: ${sum}, of it ${cash} in cash`,
+    settled: 'Nothing is due back',
+  },
+  standing: {
+    managerOnly: 'Only a manager can cancel or postpone.',
+    going: (n: number) => `Cancelled. Still to take back: ${orders(n)}.`,
+    waitsForCard: 'An open card payment must be settled first.',
+    done: 'Cancelled. All tickets are taken back.',
+    next: 'Scan a guest’s ticket, or find the name below.',
+    postponed: (from: string, to: string) => `Postponed from ${from} to ${to}.`,
+    stayValid: 'Tickets and seats stay valid. Whoever cannot come gets the money back.',
+    otherPlan: 'Move to another plan',
+  },
+  figures: {
+    tickets: (n: number) => `Tickets, in ${orders(n)}`,
+    taken: 'If all get their money',
+    due: 'Still due back',
+    cash: 'Cash the window needs',
+    ofItCash: 'Of it in cash',
+    bank: 'Cards and transfers',
+    gift: 'Gift cards',
+    paid: 'Settled',
+  },
+  cancel: {
+    open: 'Cancel the performance…',
+    ask: (n: number, sum: string) =>
+      `Cancel it for good? ${tickets(n)} ${isOne(n) ? 'ends' : 'end'}, and ${sum} goes back: to gift cards at once, the rest when you pay it.`,
+    answers: { yes: 'Cancel the performance', no: 'Keep it' },
+  },
+  postpone: {
+    open: 'Postpone…',
+    start: 'New start',
+    same: 'Type a new date or time.',
+    ask: (when: string) =>
+      `Postpone to ${when}? Tickets stay valid, and their owners may have their money back.`,
+    overlaps: (name: string, when: string) => `${name} needs the hall on ${when}.`,
+    otherPlan: (name: string) =>
+      `On that day the hall has another plan, for ${name}. This performance keeps its own plan and seats until you move it.`,
+    answers: { yes: 'Postpone', no: 'Change the date' },
+  },
+  lists: { all: 'Everybody', phone: 'Telephone list', bank: 'List for the bank' },
+  empty: {
+    all: 'Nobody has a ticket.',
+    phone: 'Nobody who must be told has left a telephone number.',
+    bank: 'Nothing is due to a card or an account.',
+  },
+  find: 'Name, telephone or number',
+  more: (n: number) => `${count(n)} more. Search for them; paper and file have all.`,
+  unreachable: (n: number) => `${orders(n)} without telephone or e-mail: put up a notice.`,
+  print: 'Print',
+  save: 'CSV',
+  columns: {
+    name: 'Name',
+    phone: 'Telephone',
+    email: 'E-mail',
+    number: 'Order',
+    tickets: 'Tickets',
+    money: 'Money',
+    state: 'State',
+    payment: 'Payment',
+    method: 'Method',
+    amount: 'Amount',
+    currency: 'Currency',
+    paidAt: 'Paid on',
+    card: 'Card',
+    reference: 'Reference',
+  },
+  states: {
+    'has-tickets': 'Has tickets',
+    reserved: 'Reserved',
+    paying: 'Card payment open',
+    due: 'Due back',
+    'paid-back': 'Paid back',
+    'gift-card': 'Gift card',
+    'other-date': 'Another date',
+    released: 'Paid nothing',
+  },
+  bank: {
+    all: 'Tick all',
+    tick: (number: string) => `The bank has paid ${number}`,
+    reference: 'The bank’s reference',
+    missing: 'Tick the orders, and type the reference.',
+    book: 'The bank has paid…',
+    ask: (n: number, sum: string) => `Has ${sum} left the account, for ${orders(n)}?`,
+    answers: { yes: 'Book as paid', no: 'Not yet' },
+    did: (n: number) => `${orders(n)} booked as paid.`,
+    paidBefore: (numbers: string) =>
+      `Already settled at a till, so check that they were not paid twice: ${numbers}`,
+  },
+  window: {
+    cancelled: (name: string, when: string) => `${name}, ${when}, is cancelled.`,
+    postponed: (name: string, when: string) => `${name} is postponed to ${when}.`,
+    gaveUp: (name: string, when: string) =>
+      `Tickets for ${name} were given back, because it moved to ${when}.`,
+    stayValid: 'The tickets and their seats stay valid.',
+    takeBack: (n: number) => `Take back ${tickets(n)}`,
+    thenChoose: 'The places go on sale. The guest then chooses the money, a gift card or another date.',
+    gaveGift: (minor: number, currency: string) => `${formatMoney(minor, currency)} is on a new gift card`,
+    date: 'Date',
+    places: { same: 'The same places', other: 'Other seats of the same kind' },
+    book: (when: string) => `Book ${when}`,
+    samePrice: 'The guest pays nothing more. If the date is cheaper, the rest goes on a gift card.',
+    noDate: 'This production has no other date on sale. A gift card pays for any event.',
+    noPlaces: 'No other date has such places. Give a gift card, and choose places at the counter.',
+    rebooked: (number: string) => `These tickets replace those of ${number}. Nothing is to pay.`,
+    hasOtherDate: (number: string) => `The guest has another date: ${number}`,
+  },
+}

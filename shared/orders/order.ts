@@ -268,6 +268,8 @@ export const order = z.looseObject({
   isForCollection: z.boolean().optional(),
   /** The number of the blank ticket that was written out for it while the system was down. */
   blank: z.number().int().optional(),
+  /** The event of that blank, which may have got no place. */
+  blankOf: id.optional(),
   /** What a cashier has noted for the other cashiers. */
   note: z.string().max(500).optional(),
   /** Set on the orders of a guest list: whose guests they are. It may be empty. */

@@ -75,6 +75,8 @@ export async function admitSale(
 ): Promise<void> {
   const choice = post.current()?.choice
   if (!choice?.admitsSales || isUnattended || !hasValidTickets(order)) return
+  // Neither guest stands at this till.
+  if (order.isForCollection || order.blank) return
   const step = order.steps?.findLast(own => own.operationId === operationId)
   if (operationId && !isAction(step?.action, 'sale', 'card-charged', 'card-replaced')) return
   const { orderId } = order

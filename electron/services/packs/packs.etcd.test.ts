@@ -6,6 +6,7 @@ import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import { createApp } from '../../app'
 import { auditKeyspace } from '../../audit/audit-keyspace'
+import { allUnder } from '../../cluster/all-under'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
@@ -26,6 +27,7 @@ import {
 import { cash, newSale, seats } from '../../testing/terminal'
 import { told } from '../../testing/told'
 import { workerCluster } from '../../testing/worker-cluster'
+import { readNow } from '../../warehouse/read-now'
 import { savedPacksIn } from '.'
 
 const { eventId } = smallHouse
@@ -169,6 +171,24 @@ it('gives a blank its seat after sales have ended, and books only its money if t
   expect(race.map(({ hasPlace }) => hasPlace).sort()).toEqual([false, true])
   expect((await told(page.paper.jobs({}))).value.jobs).toEqual([])
   await expect(enter(page, 121, 'B 1')).rejects.toMatchObject({ code: 'BLANK_UNKNOWN' })
+})
+
+it('counts a head for each blank, and a door that admits sales admits neither a blank nor a telephone sale', async () => {
+  const { page } = till
+  await startIn(30)
+  await expect.poll(() => page.door.open({ eventId, admitsSales: true })).toEqual({})
+  const sale = newSale()
+  await page.selling.hold({ ...sale, wanted: seats(0) })
+  await page.selling.commit({ ...sale, payments: cash(seatMinor), collector: { customerName: 'Young' } })
+  await enter(page, 101, 'A 1')
+  await enter(page, 102, 'A 2')
+  const { order } = await sellSeats(page, 5)
+  const entered = async () => (await allUnder(keys, keyspace.entry.prefix())).map(({ key }) => key)
+  await expect.poll(entered, { timeout: 20_000 }).toEqual([expect.stringContaining(order.orderId)])
+  const filter = { from: '2000-01-01', until: '2100-01-01' }
+  const { reports } = await readNow(keys, { names: ['attendance'], filter }, quietLog)
+  const [guests, came, noShows] = reports[0]?.rows[0]?.slice(3) ?? []
+  expect({ guests, came, noShows }).toEqual({ guests: 4, came: 3, noShows: 1 })
 })
 
 it('books the same blank once, also at two tills at once, unless its order is voided', async () => {

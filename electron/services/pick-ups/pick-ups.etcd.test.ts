@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { auditKeyspace } from '../../audit/audit-keyspace'
+import { makeKey, programAt, serveApi } from '../../testing/api-house'
 import { startApp } from '../../testing/app'
 import { bringToTonight, enrolSigner } from '../../testing/door'
 import { smallHouse } from '../../testing/house'
@@ -90,6 +91,30 @@ it('lists reservations and uncollected orders by surname, live, and prints no ti
   expect(await states()).toEqual(['unprinted'])
   await page.pickUps.leave({ orderId })
   expect(await states()).toEqual(['printed', 'unprinted'])
+})
+
+it('lists a shop’s order, which the shop cannot take back once its envelope is printed', async () => {
+  const { page } = till
+  await page.users.create({
+    operationId: newId(),
+    username: 'max',
+    name: 'Max Moor',
+    role: 'customer',
+    password: admin.password,
+  })
+  const shop = programAt(await serveApi(page), await makeKey(page, 'sell'))
+  const payments = [{ method: 'card', amountMinor: seatMinor, reference: 'paid' }]
+  const { body } = await shop('POST /orders', {
+    tickets: [{ ...place(0), ticketType: 'hall', priceType: 'adult' }],
+    payments,
+    customerId: 'max',
+  })
+  expect(body).toMatchObject({ status: 'sold' })
+  expect(await states()).toEqual(['unprinted'])
+  await page.pickUps.print({ eventId })
+  await batchEnded()
+  expect([paper(), await states()]).toEqual([['Moor, Max', 'A 1'], ['printed']])
+  expect((await shop(`POST /orders/${body.orderId}/cancel`)).body.code).toBe('APPROVAL_NEEDED')
 })
 
 it('prints from A to Z with a header slip each, and goes on where the printer stopped', async () => {

@@ -80,6 +80,7 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
     phone: order.customerPhone,
     mischarged_minor: dueBackMinor({ payments: order.payments, refunds: [] }),
     invoice: order.invoice?.number,
+    blank_of: order.blankOf,
   }
 }
 

@@ -78,6 +78,7 @@ export const orders = table('orders', 'order_id', {
   phone: optional(text),
   mischarged_minor: minor,
   invoice: optional(text),
+  blank_of: optional(text),
 })
 export type OrderRow = RowOf<typeof orders.columns>
 
@@ -260,4 +261,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 14
+export const schemaVersion = 15

@@ -91,7 +91,7 @@ async function bookingOf(options: SalesOptions, sale: BlankSale) {
   const sold = isFree ? { lines: [line] } : { lines: [], goods: [money] }
   return {
     ...sold,
-    blank: sale.blank,
+    blank: { blank: sale.blank, blankOf: event.eventId },
     currency,
     startedAt: instantOf(clock),
     making,

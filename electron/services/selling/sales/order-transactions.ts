@@ -57,7 +57,7 @@ export interface Sale {
   buyer?: string | undefined
   isListedWithoutEvent?: boolean
   collector?: Collector | undefined
-  blank?: number
+  blank?: Pick<Order, 'blank' | 'blankOf'>
   language?: string | undefined
   startedAt: string
   at: string
@@ -110,7 +110,7 @@ export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Le
     ...('customerName' in making && making.customerName && { customerName: making.customerName }),
     ...('customerPhone' in making && making.customerPhone && { customerPhone: making.customerPhone }),
     ...(sale.collector && { ...sale.collector, isForCollection: true }),
-    ...(sale.blank && { blank: sale.blank }),
+    ...sale.blank,
     ...(invoice && { invoice }),
     ...('guest' in making && making.guest),
     lines,

@@ -144,6 +144,7 @@ export const tablesText: Catalogue['tablesText'] = {
       reserved_until: 'Wann die Reservierung endet.',
       name: 'Der Name auf Reservierung oder Rechnung.',
       phone: 'Die Telefonnummer auf der Reservierung.',
+      blank_of: 'Bei einem erfassten Blankoticket: seine Veranstaltung.',
       mischarged_minor: 'Kartenzahlungen ohne Ticket, die noch nicht erstattet sind.',
       invoice: 'Die Rechnungsnummer.',
     },

@@ -144,6 +144,7 @@ export const tablesText = {
       reserved_until: 'When its reservation ends.',
       name: 'The name on its reservation or invoice.',
       phone: 'The telephone number on its reservation.',
+      blank_of: 'For a blank ticket that was typed in: its event.',
       mischarged_minor: 'What cards paid for no ticket, and has not gone back yet.',
       invoice: 'The number of its invoice.',
     },

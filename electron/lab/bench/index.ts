@@ -22,6 +22,10 @@ const benches: Record<string, { summary: string; load(): Promise<Command['run']>
     summary: 'revenue by type of event from the reporting copy, beside adding up the orders’ keys',
     load: async () => (await import('./report')).benchReport,
   },
+  door: {
+    summary: 'a door’s time for a verdict; then doors scan every ticket twice while nodes and links die',
+    load: async () => (await import('./door')).benchDoor,
+  },
   start: {
     summary: 'a second npm start to a counter that answers, beside bare etcd and a bare page',
     load: async () => (await import('./start')).benchStart,
@@ -49,7 +53,7 @@ ${Object.entries(benches)
   --pairs N          how many pairs, at least 12 for a figure to be quoted (12)
   --nodes N          how many nodes, where that can be chosen: 1, 3 or 5 (3)
   --sold N           for slope: how many orders the fullest cluster has (500000); for report: how many there are (100000)
-  --tickets N        for report: over how many tickets each is read (5000000)`,
+  --tickets N        for report: over how many tickets each is read (5000000); for door: how many are sold (10000)`,
   options: {
     clients: { type: 'string' },
     pairs: { type: 'string' },

@@ -226,7 +226,7 @@ const floors = {
   'electron/services': [
     ...['settings', 'users', 'halls', 'orders', 'codes', 'customers'],
     ...['drawers', 'selling', 'signing', 'paper', 'cards', 'door'],
-    ...['events', 'moves', 'cancelling', 'holds', 'demonstration', 'training', 'imports'],
+    ...['events', 'moves', 'holds', 'cancelling', 'demonstration', 'training', 'imports'],
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['backups', 'cluster', 'tills', 'computers', 'logs'],
     ...['organisers', 'audience', 'api'],

@@ -26,6 +26,14 @@ export const nativeLevel = ({ terminals }: Pick<ReplicaState, 'terminals'>): num
 export const reaches = (state: ReplicaState, level: number): boolean =>
   Math.max(houseLevel(state), nativeLevel(state)) >= level
 
+/** The same as the cluster has it now, for a command, which has no replica. */
+export async function reachesNow(connection: Connection, level: number): Promise<boolean> {
+  const terminals: ReplicaState['terminals'] = new Map()
+  for await (const { kvs } of connection.pages(keyspace.terminal.prefix()))
+    for (const kv of kvs) terminals.set(kv.key, keyspace.terminal.read(kv))
+  return Math.max(await readLevel(connection), nativeLevel({ terminals })) >= level
+}
+
 /**
  * The same connection, but it sends no value above the house's level, and no transaction at all once the house is above
  * this release. So a till that was cut off while the house was raised holds no seat and writes no tombstone when it is

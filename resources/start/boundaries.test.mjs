@@ -67,7 +67,7 @@ describe('the import rules', () => {
       'electron/services/selling imports only from lower floors',
     ],
     [
-      'electron/services/door/scan.ts',
+      'electron/services/novelty/scan.ts',
       'shared/base/money.ts',
       'every part of electron/services has its floor',
     ],

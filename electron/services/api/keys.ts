@@ -3,10 +3,11 @@ import { type ApiKey, actorOf, apiKeysAtMost } from '#shared/api/api-keys'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
-import { keyspace } from '../../keyspace'
+import { keyspace, levels } from '../../keyspace'
 import { type ReplicaState, settingOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { editRecord } from '../../terminal/edit-record'
+import { reachesNow } from '../../terminal/house-level'
 import type { Uses } from '../../terminal/uses'
 import type { Approved, Unattended } from '../selling'
 
@@ -33,13 +34,16 @@ export const basketsOf = (state: ReplicaState, key: ApiKey) =>
 const kind = keyspace.config.apiKeys
 const record = { kind, key: kind.key(), what: kind.key() }
 
-/** @throws Refusal `EDITED_MEANWHILE` with the name, if another key has it; `LIMIT_EXCEEDED` */
+/** @throws Refusal `EDITED_MEANWHILE` with the name, if another key has it; `LIMIT_EXCEEDED`; `HOUSE_NOT_RAISED` */
 export async function makeApiKey(
   options: Uses<'connection' | 'book' | 'clock'>,
   by: { username: string },
   wish: Input<'apiKeys', 'create'>,
   onWritten = async (_revision: number) => {},
 ) {
+  // Beside a task that it does not know, an older till could revoke no key.
+  if (wish.task === 'door' && !(await reachesNow(options.connection, levels.changes)))
+    throw new Refusal('HOUSE_NOT_RAISED', {})
   const secret = `tcd_${randomBytes(32).toString('base64url')}`
   const key = { ...wish, madeAt: instantOf(options.clock), madeBy: by.username }
   await editRecord(options, { ...record, by }, now => {

@@ -12,6 +12,7 @@ import { quietLog } from '../../testing/log'
 import { refusedWith } from '../../testing/refused'
 import { storedIn } from '../../testing/stored-in'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
+import { heldPlaces } from '../holds'
 import { readOrder } from '../orders'
 import { stepPaper } from '../paper/step-paper'
 import { placeOf } from '../selling'
@@ -284,6 +285,27 @@ describe('a postponement', () => {
     expect(await stored(order)).toMatchObject({ lines: order.lines, operations: [] })
     expect((await stored(forTheNight)).reservedUntil).toBe('2099-05-01T17:30:00.000Z')
     expect((await stored(forToday)).reservedUntil).toBe(forToday.reservedUntil)
+  })
+
+  it('takes along the end of a hold for the night, once, and leaves an earlier deadline', async () => {
+    const deadlines = ['2099-03-01T18:00:00.000Z', '2099-02-01T12:00:00.000Z']
+    for (const [slot, releaseAt] of deadlines.entries()) {
+      const ranges = [{ areaId, first: slot, last: slot }]
+      await till.selling.blocks.block(till.seller, {
+        operationId: newId(),
+        eventId,
+        ranges,
+        kind: 'house',
+        reason: '',
+        releaseAt,
+      })
+    }
+    for (let tries = 0; tries < 2; tries++) await postpone('2099-03-01T20:30:00.000Z')
+    await till.caughtUp()
+    expect(heldPlaces(till.replica.state, eventId).map(({ why }) => why.releaseAt)).toEqual([
+      '2099-03-01T19:00:00.000Z',
+      deadlines[1],
+    ])
   })
 
   it('refunds without a PIN those who bought for the old date, until the doors open', async () => {

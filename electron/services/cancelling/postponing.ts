@@ -3,12 +3,15 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import type { Event } from '#shared/events/event'
 import { isSameHall, overlapsOf } from '#shared/events/schedule'
+import { rangesOf } from '#shared/selling/block'
 import { venueOf } from '../../replica'
+import { caughtUp } from '../../terminal/caught-up'
 import { movingWith, openEvents, postponeEvent } from '../events'
+import { heldPlaces } from '../holds'
 import type { Approved } from '../selling'
 import { type Parts, readEvent } from './parts'
 
-/** A reservation that ends within this time before the start was meant to be collected on the night. */
+/** A reservation or a hold that ends within this time before the start was meant to last until the night. */
 const onTheNightMs = 86_400_000
 
 export async function checkDate(parts: Parts, { eventId, start }: Input<'cancelling', 'checkDate'>) {
@@ -34,7 +37,7 @@ export async function checkDate(parts: Parts, { eventId, start }: Input<'cancell
   }
 }
 
-/** Postpones the event, and then the reservations that would end on its old date. Asked again, it does what is left. */
+/** Postpones the event, and then the reservations and holds that would end on its old date. Asked again, it does what is left. */
 export async function postpone(
   parts: Parts,
   by: Approved,
@@ -45,20 +48,28 @@ export async function postpone(
   if (!event.postponement) return event
   const { from, to } = event.postponement
   const { time } = movingWith(from, to, venueOf(replica.state)?.timeZone)
-  for (const { order, lines } of await orders.partiesAt(event.eventId)) {
-    const { orderId, status, reservedUntil } = order
-    if (status !== 'reserved' || !reservedUntil || lines.length < order.lines.length) continue
-    if (Date.parse(reservedUntil) < Date.parse(from) - onTheNightMs) continue
-    const operationId = `${orderId}.postponed-${event.rescheduled?.times}`
+  const isOnTheNight = (until: string) => Date.parse(until) >= Date.parse(from) - onTheNightMs
+  const stepOf = (id: string) => `${id}.postponed-${event.rescheduled?.times}`
+  // What was collected, sold or released meanwhile must not hold up the rest.
+  const passOver = (err: unknown) => {
+    if (!isRefusal(err)) throw err
+    log.info({ 'event.action': 'deadline-not-postponed', err }, 'could not move a deadline with its event')
+  }
+  const { eventId } = event
+  for (const { order, lines } of await orders.partiesAt(eventId)) {
+    const { orderId, status, reservedUntil: until } = order
+    if (status !== 'reserved' || !until || !isOnTheNight(until) || lines.length < order.lines.length) continue
     await selling
-      .extendReservation(by, { orderId, operationId, until: time(reservedUntil) })
-      .catch((error: unknown) => {
-        if (!isRefusal(error)) throw error
-        log.info(
-          { 'event.action': 'reservation-not-postponed', 'order.id': orderId, err: error },
-          'could not extend a reservation for a postponed event',
-        )
-      })
+      .extendReservation(by, { orderId, operationId: stepOf(orderId), until: time(until) })
+      .catch(passOver)
+  }
+  const held = heldPlaces(await caughtUp(parts), eventId)
+  const deadlines = new Set(held.flatMap(({ why }) => why.releaseAt ?? []).filter(isOnTheNight))
+  for (const until of deadlines) {
+    const ranges = rangesOf(held.filter(({ why }) => why.releaseAt === until))
+    await selling.blocks
+      .change(by, { operationId: stepOf('hold'), eventId, ranges, releaseAt: time(until) })
+      .catch(passOver)
   }
   return event
 }

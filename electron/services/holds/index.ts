@@ -7,6 +7,8 @@ import { createGuestLists } from './guest-lists'
 import { createRules, releaseByRules } from './rules'
 import { createRuns } from './runs'
 
+export { heldPlaces } from './held-places'
+
 export const holdsCapability = capability({
   alsoIn: ['training'],
   start: (terminal: Terminal & { selling: Selling; orders: Orders; settings: Settings }) => ({

@@ -62,7 +62,9 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
     },
     blocks: {
       ...blocks,
-      unblockIntoBasket: (by, input) => blocks.unblockIntoBasket(by, { ...input, role: by.role }).then(view),
+      // An older till would sell a place that is on its way back to its hold.
+      unblockIntoBasket: (by, input) =>
+        onceSwitchedOn(settings, blocks.unblockIntoBasket)(by, { ...input, role: by.role }).then(view),
     },
     orders: {
       ...selling,

@@ -49,16 +49,14 @@ function moneyDue({ answers }: Recording) {
     at,
     by: 'manager',
   })
-  view.losses = lines
-    .slice(0, 1)
-    .map(({ eventId, eventName: name, eventStart: start }) => ({
-      eventId,
-      name,
-      start,
-      lostIn,
-      isCancelled: true,
-      mayRebook: true,
-    }))
+  view.losses = lines.slice(0, 1).map(({ eventId, eventName: name, eventStart: start }) => ({
+    eventId,
+    name,
+    start,
+    lostIn,
+    isCancelled: true,
+    mayRebook: true,
+  }))
 }
 
 export const states: Record<string, State> = {

@@ -4,6 +4,8 @@ import pino from 'pino'
 /** Read by the application, line by line. */
 export const log = pino({ level: 'info' }, pino.destination(2))
 
+const closesWithinMs = 10_000
+
 /**
  * Sets up a child process to handle the application's messages. The process exits when the application ends or
  * disconnects.
@@ -15,7 +17,11 @@ export function workFor<To, From>(
   close: () => Promise<void>,
 ): (message: From) => void {
   process.on('message', message => onMessage(message as To))
-  process.once('disconnect', () => void close().finally(() => process.exit()))
+  process.once('disconnect', () => {
+    // An application that was killed cannot end a process which waits for the dead cluster.
+    setTimeout(() => process.kill(process.pid, 'SIGKILL'), closesWithinMs)
+    void close().finally(() => process.exit())
+  })
   // Among the dozen busy processes of a test run, a lowered one would wait for minutes.
   if (!process.env.TICKETCD_TEST_SCRIPTS) setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
   return message => void process.send?.(message)

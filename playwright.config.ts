@@ -1,6 +1,9 @@
 import { defineConfig } from '@playwright/test'
 import { type Host, outsideHost, outsideTier } from './e2e/hosts'
 
+// No test serves phones, guests or programs beyond this computer.
+process.env.TICKETCD_SERVE_AT = '127.0.0.1'
+
 const gallery = '**/looks/*.spec.ts'
 
 /** The scripts of `npm test` and `npm run test:long` name their tier, and the host that runs most of it. */

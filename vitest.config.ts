@@ -1,6 +1,9 @@
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
+// No test serves phones, guests or programs beyond this computer.
+process.env.TICKETCD_SERVE_AT = '127.0.0.1'
+
 const campaign = 'electron/lab/campaign/**/*.{etcd,long}.test.ts'
 const named = (suffix: string) => `{shared,electron,renderer,resources,e2e}/**/*.${suffix}.test.ts`
 /** What takes milliseconds can take seconds on a busy machine. */

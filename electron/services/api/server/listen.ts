@@ -39,8 +39,9 @@ export async function listen(
     await closed
     for (const site of sites) await site.close()
   }
+  const only = reach === 'computer' ? '127.0.0.1' : process.env.TICKETCD_SERVE_AT || undefined
   try {
-    await once(server.listen(port, reach === 'computer' ? '127.0.0.1' : '0.0.0.0'), 'listening')
+    await once(server.listen(port, only ?? '0.0.0.0'), 'listening')
   } catch (cause) {
     await close()
     return { problem: problems[(cause as NodeJS.ErrnoException).code ?? ''] ?? 'failed', cause }
@@ -48,7 +49,7 @@ export async function listen(
   server.on('error', error => {
     log.warn({ 'event.action': 'house-server-refused', err: error }, 'could not accept a connection')
   })
-  const hosts = [...(reach === 'network' ? ownAddresses() : []), '127.0.0.1']
+  const hosts = only ? [only] : [...ownAddresses(), '127.0.0.1']
   const bound = (server.address() as AddressInfo).port
   return { addresses: hosts.map(host => `${tls ? 'https' : 'http'}://${host}:${bound}`), close }
 }

@@ -23,7 +23,7 @@ export const verdict = z.object({
   result: doorResult,
   /** For `ask`: the house's question for this price, or else what only the cluster could tell. */
   question: z.string().optional(),
-  doubt: z.enum(['key', 'paid', 'left', 'gone']).optional(),
+  doubt: z.enum(['key', 'paid', 'left', 'gone', 'old-paper']).optional(),
   /** The ticket is genuine, and newer than the door's list. */
   isUnlisted: z.boolean().optional(),
   /** The seat that the guest has now, whatever the paper shows. */

@@ -23,6 +23,8 @@ export interface ListedOrder {
   number: string
   name: string | undefined
   isPaid: boolean
+  /** It was sold on paper, and its guest gets in without a scan. */
+  isBlank?: true
   /** Tells the later of two readings. */
   steps: number
   tickets: ListedTicket[]
@@ -44,7 +46,15 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
   for (const [at, { from }] of exchanges.entries())
     for (const line of from)
       tickets.push(listedTicket(order, line, firstPlace(order, line, exchanges.slice(0, at)), 'replaced'))
-  return { orderId, number, name, isPaid: hasValidTickets(order), steps: order.operations.length, tickets }
+  return {
+    orderId,
+    number,
+    name,
+    isPaid: hasValidTickets(order),
+    steps: order.operations.length,
+    tickets,
+    ...(order.blank !== undefined && { isBlank: true }),
+  }
 }
 
 function firstPlace(order: Order, line: TicketLine, exchanges: readonly Exchange[]): string {

@@ -113,7 +113,9 @@ it('records whom the usher lets in anyway, but only despite what the screen said
   await refund(sold, 0)
   expect(await resultOf(door, codeOf(await sellSeats(till, 0), 0))).toBe('admitted')
   await door.link.handingIn.look()
-  await expect.poll(exceptions(door)).toEqual(['already-in', 'unreadable'])
+  await till.caughtUp()
+  await door.following.look()
+  await expect.poll(exceptions(door)).toEqual(['already-in', 'refunded-since', 'unreadable'])
 })
 
 it('alone refuses nothing that may be valid, and afterwards names what was not', async () => {
@@ -147,7 +149,17 @@ it('alone refuses nothing that may be valid, and afterwards names what was not',
   await alone.link.handingIn.look()
   expect((await entries()).flat()).toHaveLength(7)
   await expect.poll(exceptions(other)).toEqual(['already-in', 'refunded', 'replaced'])
-  expect(await resultOf(other, codeOf(sold, 2, 2))).toBe('admitted')
+  expect(await other.scan(codeOf(sold, 2, 2))).toMatchObject({ result: 'ask', doubt: 'old-paper' })
+  expect(await resultOf(other, codeOf(sold, 2, 2), { despite: 'ask' })).toBe('admitted')
+})
+
+it('shows on an order which of its tickets have come in', async () => {
+  const sold = await sellSeats(till, 0, 1)
+  await (await doorAt()).scan(codeOf(sold, 1))
+  const views = till.orders.follow(sold.orderId, undefined)[Symbol.asyncIterator]()
+  const first = await views.next()
+  await views.return?.()
+  expect(first.value).toMatchObject({ value: { used: [{ placeLabel: 'Row A, seat 2' }] } })
 })
 
 it('hands its scans in again to a cluster that has forgotten them', async () => {

@@ -8,7 +8,6 @@ import { createLink } from './link'
 import type { Door } from './outpost'
 
 export { scanForProgram } from './entries'
-export { hasCome } from './has-come'
 export { type Door, type DoorOptions, openDoor } from './outpost'
 
 /** Connects the door, which is an outpost, with the cluster. */

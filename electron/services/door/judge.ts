@@ -109,6 +109,10 @@ function objectionTo({
   if (!isItsDay) return { result: 'other-day' }
   if (doubt) return { result: 'ask', doubt }
   if (wish.how === 'sale') return undefined
+  // Somebody came in with the paper that this one replaces, and may sit there. A turnstile can ask nobody.
+  const last = passages.at(-1)
+  if (last?.way === 'in' && wish.how !== 'program')
+    return { result: 'ask', doubt: 'old-paper', used: list.passed(last) }
   const asked = list.house.questions.find(({ priceType }) => priceType === ticket?.priceType)
   const question = passages.length === 0 ? asked?.question : undefined
   if (wish.door && ticket?.door && ticket.door !== wish.door) return { result: 'other-door', question }

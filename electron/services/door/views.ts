@@ -29,8 +29,8 @@ export function tallyOf({ list, own }: Knowledge, performances: readonly Perform
         if (!isValid) continue
         const last = own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })).at(-1)
         tally.sold++
-        if (last) tally.came++
-        if (last?.way === 'in') tally.inside++
+        if (last || order.isBlank) tally.came++
+        if (last ? last.way === 'in' : order.isBlank) tally.inside++
       }
   }
   return tally
@@ -84,15 +84,21 @@ export function findParties({ list, own }: Knowledge, performances: readonly Per
   return { parties, more: found.length > partiesShown }
 }
 
-/** Everybody who got in twice or without a valid ticket, as far as the cluster has heard. */
+/** Everybody who got in twice or without a valid ticket, or was paid back afterwards, as far as the cluster has heard. */
 export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
   const prefix = keyspace.entry.prefix(eventId)
+  const isCancelled = list.performance(eventId)?.isCancelled
   const found: DoorException[] = []
-  for (const [key, { passages }] of list.entries)
-    for (const { passage, why, before } of key.startsWith(prefix) ? exceptionsIn(passages) : []) {
-      const [, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
-      const { number, name, tickets } = list.orders.get(orderId) ?? {}
-      const seat = tickets?.find(one => one.eventId === eventId && one.ticketId === ticketId)
+  for (const [key, { passages }] of list.entries) {
+    if (!key.startsWith(prefix)) continue
+    const [, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
+    const { number, name, tickets } = list.orders.get(orderId) ?? {}
+    const seat = tickets?.find(one => one.eventId === eventId && one.ticketId === ticketId)
+    const exceptions = exceptionsIn(passages)
+    const [first] = passages
+    if (first && seat?.gone === 'refunded' && exceptions[0]?.passage !== first && !isCancelled)
+      exceptions.push({ passage: first, why: 'refunded-since', before: undefined })
+    for (const { passage, why, before } of exceptions) {
       const { scanId, by, despite } = passage
       const isOverruled = despite !== undefined && despite !== 'ask'
       found.push({
@@ -108,5 +114,6 @@ export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
         seat,
       })
     }
+  }
   return found.sort((one, other) => other.at.localeCompare(one.at))
 }

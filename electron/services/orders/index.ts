@@ -1,6 +1,7 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import { createOrders } from './service'
 
+export { readEntries } from './entries'
 export { orderIdsOf, type Party } from './of-event'
 export { openBooks, orderEntries, type PastSale, saleEntries, type TillBooks } from './past-sales'
 export {

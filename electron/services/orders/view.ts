@@ -7,6 +7,7 @@ import { type FeedItem, type ReplicaState, withEventsNow } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { changeLimits } from '../settings'
 import { calledOffIn } from './called-off'
+import { usedTickets } from './entries'
 import type { Buyers } from './find'
 import { readOrder } from './read'
 import { recordAt } from './trail'
@@ -43,6 +44,7 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
         }),
       ),
       ...(await calledOffIn({ connection, replica, clock }, order)),
+      used: await usedTickets({ connection, replica, clock }, order),
       priceLists: priceListsOf(replica.state, order),
       limits: { ...changeLimits(replica) },
     }

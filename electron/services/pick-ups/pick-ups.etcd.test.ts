@@ -154,7 +154,7 @@ it('hands an envelope out at one of two tills, and prints anew what has changed 
   expect(answers.map(({ from }) => from).sort()).toEqual(['envelope', 'gone'])
   await other.orders.refund({ ...step(moor), places: [place(1)], amountMinor: seatMinor })
   await other.paper.reprint({ ...step(young), places: [place(3)] })
-  expect(await states()).toEqual(['collected', 'outdated'])
+  expect(await states()).toEqual(['collected', 'outdated', 'collected'])
 
   const retried = step(moor)
   expect([await page.pickUps.handOut(retried), await page.pickUps.handOut(retried)]).toEqual([
@@ -165,7 +165,7 @@ it('hands an envelope out at one of two tills, and prints anew what has changed 
   await printer.printed(2)
   expect(paper()).toEqual(['A 3', 'A 10'])
   await page.pickUps.leave(abel)
-  expect(await states()).toEqual(['printed', 'collected'])
+  expect(await states()).toEqual(['printed', 'collected', 'collected'])
 })
 
 it('counts an envelope as collected at its first scan, but not while a part of the party came by name', async () => {

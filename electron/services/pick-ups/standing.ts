@@ -12,12 +12,10 @@ import { withEventsNow } from '../../replica'
 import type { Terminal } from '../../terminal/capability'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { wasHandedOut } from '../audience'
-import { type Door, hasCome } from '../door'
-import type { Orders, Party } from '../orders'
+import { type Orders, type Party, readEntries } from '../orders'
 import type { Paper } from '../paper'
 
-/** A training has no door. */
-export type Needs = { orders: Orders; paper: Paper; door?: Door }
+export type Needs = { orders: Orders; paper: Paper }
 export type Parts = Terminal & Needs
 
 /** Changes whenever an envelope's tickets must be printed anew. */
@@ -62,19 +60,28 @@ export async function stateOf(
       : 'unpaid'
   if (envelope?.collected) return 'collected'
   if (!(await wasLeft(parts, order, envelope))) return 'delivered'
-  if (parts.door && (await hasCome(parts.connection, parts.door.list, order))) return 'in'
+  if (await hasCome(parts, order)) return 'in'
+  if (wasReprinted(order, envelope?.leftAt)) return 'collected'
   if (!envelope?.printed) return 'unprinted'
   return envelope.printed === ticketsHash(parts, order) ? 'printed' : 'outdated'
 }
 
 async function wasLeft(parts: Parts, order: Order, envelope: Envelope | undefined): Promise<boolean> {
-  if (wasReprinted(order, envelope?.leftAt)) return false
   if (envelope?.printed !== undefined || order.isForCollection) return true
   return (
     isPaidUnattended(parts.replica.state, order) &&
     !(await wasHandedOut(parts, order)) &&
     !(await wasMailed(parts, order))
   )
+}
+
+/** Whether an order's people need no tickets any more: a door has scanned one of them, or let all in by name. */
+async function hasCome(parts: Parts, order: Order): Promise<boolean> {
+  const entries = await readEntries(parts, order)
+  const isScanned = entries.some(({ passages }) =>
+    passages.some(({ how }) => how === 'scan' || how === 'program'),
+  )
+  return isScanned || (entries.length > 0 && entries.length >= keptLines(order).length)
 }
 
 /** A reprint of all tickets is for a guest at the window, except after a move, which reprints for everybody. */

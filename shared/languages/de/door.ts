@@ -37,6 +37,7 @@ export const doorText: Catalogue['doorText'] = {
   doubts: {
     key: 'Die Kasse, die es gedruckt hat, lässt sich hier nicht prüfen. Sieht es aus wie Ihre Tickets?',
     paid: 'Laut Liste ist es nicht bezahlt. Hat der Gast inzwischen bezahlt?',
+    'old-paper': 'Dieses Ticket gilt, aber jemand kam mit dem alten herein. Ist der Platz frei?',
     left: 'Ist der Gast an einer anderen Tür hinausgegangen?',
     gone: 'Es ist älter als die Liste und steht nicht darauf. Wurde es erstattet oder umgetauscht?',
   },
@@ -47,6 +48,7 @@ export const doorText: Catalogue['doorText'] = {
   atDoor: (time, door) => `${time} an Tür ${door}`,
   atTill: (time, till) => `${time} an ${till}`,
   used: whenAndWhere => `Benutzt um ${whenAndWhere}`,
+  usedTickets: n => `${counted(n, 'Ticket wurde', 'Tickets wurden')} am Einlass benutzt`,
   ready: { in: 'Ticket scannen', out: 'Scannen, wer hinausgeht' },
   anyway: 'Trotzdem einlassen',
   letIn: 'Einlassen',
@@ -113,6 +115,7 @@ export const doorText: Catalogue['doorText'] = {
     when: 'Wann',
     what: 'Was',
     who: 'Ticket',
+    refundedSince: 'Eingelassen und danach erstattet',
     twice: 'Doppelt eingelassen',
     unknown: 'Unbekanntes Ticket',
     before: whenAndWhere => `zuvor: ${whenAndWhere}`,

@@ -36,6 +36,7 @@ export const doorText = {
   doubts: {
     key: 'This door cannot check the till that printed it. Does it look like your tickets?',
     paid: 'The list has it as not paid. Has the guest paid since?',
+    'old-paper': 'This ticket is valid, but somebody came in with the old one. Is the seat free?',
     left: 'Did the guest go out at another door?',
     gone: 'It is older than the list, and not on it. Was it refunded or exchanged?',
   },
@@ -46,6 +47,7 @@ export const doorText = {
   atDoor: (time: string, door: string) => `${time} at door ${door}`,
   atTill: (time: string, till: string) => `${time} at ${till}`,
   used: (whenAndWhere: string) => `Used at ${whenAndWhere}`,
+  usedTickets: (n: number) => `${counted(n, 'ticket was', 'tickets were')} used at the door`,
   ready: { in: 'Scan a ticket', out: 'Scan those who go out' },
   anyway: 'Let in anyway',
   letIn: 'Let in',
@@ -110,6 +112,7 @@ export const doorText = {
     when: 'When',
     what: 'What',
     who: 'Ticket',
+    refundedSince: 'Came in, and was refunded afterwards',
     twice: 'In twice',
     unknown: 'Unknown ticket',
     before: (whenAndWhere: string) => `before: ${whenAndWhere}`,

@@ -42,6 +42,7 @@ export function EntriesSummary({ event }: { event: EventSummary }) {
 const reasons: Partial<Record<string, string>> = {
   ...text.results,
   'already-in': words.twice,
+  'refunded-since': words.refundedSince,
   unreadable: words.unknown,
 }
 

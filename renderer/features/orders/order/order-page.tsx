@@ -29,6 +29,7 @@ import { TicketsCard } from './tickets-card'
 import { Timeline } from './timeline'
 import { useChoice } from './use-choice'
 import { useOrder } from './use-order'
+import { UsedCallout } from './used-callout'
 
 const minuteMs = 60_000
 
@@ -82,6 +83,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         <CalledOffCallouts view={view} />
         <GivenUp orderId={order.orderId} />
         {!isLocked && <MayLackSteps order={order} />}
+        <UsedCallout used={view.used} />
         <MailCallout mail={mail} />
         {!isLocked && order.status === 'sold' && (view.buyer || nameOn(order) || order.isForCollection) && (
           <Slot name="order" />

@@ -1,0 +1,56 @@
+import { dayNumber, dayText } from '#shared/base/business-day'
+import type { Passage } from '#shared/door/entry'
+import { listedOrder } from '#shared/door/listed-order'
+import type { OrderView } from '#shared/orders/find-orders'
+import type { Order } from '#shared/orders/order'
+import { getPrefix, maxOps, rangeAt } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { dayAt } from '../../terminal/house-day'
+import type { Uses } from '../../terminal/uses'
+
+type Reading = Uses<'connection' | 'replica' | 'clock'>
+
+const { entry } = keyspace
+
+/** What the doors have recorded of an order's tickets, day by day. */
+export async function readEntries(
+  { connection, replica: { state }, clock }: Reading,
+  { orderId, lines }: Order,
+): Promise<{ eventId: string; ticketId: string; passages: Passage[] }[]> {
+  const dayOf = (at: number) => dayNumber(dayAt(state, at))
+  const prefixes = [...new Set(lines.map(({ eventId }) => eventId))]
+    .flatMap(eventId => state.houses.get(eventId)?.event?.value ?? [])
+    .flatMap(({ eventId, start, end = start }) => {
+      // A door can be opened for tomorrow's performance.
+      const [first, last] = [
+        dayOf(Date.parse(start)),
+        Math.min(dayOf(Date.parse(end)), dayOf(clock.now()) + 1),
+      ]
+      return Array.from({ length: last - first + 1 }, (_, n) =>
+        entry.prefix(eventId, dayText(first + n), orderId),
+      )
+    })
+    .slice(-maxOps)
+  if (prefixes.length === 0) return []
+  const { results } = await connection.txn({
+    compare: [],
+    success: prefixes.map(prefix => getPrefix(prefix)),
+  })
+  return prefixes
+    .flatMap((_, at) => rangeAt(results, at).kvs)
+    .flatMap(({ key, value }) => {
+      const [eventId = '', , , ticketId = ''] = entry.parts(key) ?? []
+      const decoded = entry.decode(value)
+      return decoded.ok ? { eventId, ticketId, passages: decoded.value.passages } : []
+    })
+}
+
+/** The tickets that somebody has come in with, also those that were refunded afterwards. */
+export async function usedTickets(reading: Reading, order: Order): Promise<NonNullable<OrderView['used']>> {
+  const entries = await readEntries(reading, order)
+  if (entries.length === 0) return []
+  return listedOrder(order, undefined).tickets.flatMap(({ eventId, ticketId, placeLabel, gone }) => {
+    const at = entries.find(own => own.eventId === eventId && own.ticketId === ticketId)?.passages[0]?.at
+    return at && gone !== 'replaced' ? { placeLabel, at } : []
+  })
+}

@@ -36,7 +36,7 @@ export function refundedOf(
 ): Refunded {
   const isAllBack = row.keptTickets + (row.keptGoods ?? 0) === 0
   if (isAllBack && row.dueBackMinor > 0) return 'due'
-  return row.returnedMinor === 0 ? undefined : isAllBack ? 'all' : 'partly'
+  return isAllBack ? 'all' : row.returnedMinor === 0 ? undefined : 'partly'
 }
 
 export const refundedIn = (order: Order): Refunded =>

@@ -9,6 +9,11 @@ it.each([
   ['Ada\t\tStudio 4', 'Ada', 1, 'Studio 4'],
   ['Radio 1; 2', 'Radio 1', 2, 'Band'],
   ['3. Ada +1, Director', 'Ada', 2, 'Director'],
+  ['Ann Lee plus one', 'Ann Lee', 2, 'Band'],
+  ['Ann Lee plus 2; Director', 'Ann Lee', 3, 'Director'],
+  ['Liz Orr + guest', 'Liz Orr', 2, 'Band'],
+  ['Uwe Ott mit Begleitung', 'Uwe Ott', 2, 'Band'],
+  ['Ben & Jo, 2', 'Ben & Jo', 2, 'Band'],
   ['Ada (4)', 'Ada', 4, 'Band'],
 ])('reads %j', (line, name, count, host) => {
   expect(readGuestLines(line, 'Band')).toEqual({ guests: [{ name, count, host }], wrong: [] })
@@ -16,11 +21,11 @@ it.each([
 
 it('skips a heading and empty lines, and names each line that is wrong', () => {
   const { guests, wrong } = readGuestLines(
-    'Name;Count\r\n\r\nZoë;2\nzoe;1\n;2\nBo;0\nCy;21\nDi;1.5\nEd;-1',
+    'Name;Count\r\n\r\nZoë;2\nzoe;1\n;2\nBo;0\nCy;21\nDi;1.5\nEd;-1\nBen & Jo\nAl + family',
     '',
   )
   expect(guests).toEqual([{ name: 'Zoë', count: 2, host: '' }])
   expect(wrong.map(({ line, problem }) => `${line} ${problem}`).join()).toBe(
-    '4 twice,5 name,6 count,7 count,8 count,9 count',
+    '4 twice,5 name,6 count,7 count,8 count,9 count,10 count,11 count',
   )
 })

@@ -24,8 +24,13 @@ export const guestKey = ({ name, host }: Pick<ListedGuest, 'name' | 'host'>): st
 const looksLikeCount = /^[+-]?\s*\d[\d.]*\s*[x×]?$/i
 const countAtEnd = /\s*(\+\s*\d+)$|\s+[x×(]?(\d+)[x×)]?$/i
 const heading = /^(names?|namen|guests?|gast|gäste)$/i
+const companions =
+  /\s*(?:[+&]|\b(?:plus|and|with|und|mit)\s)\s*(?:one|guest|eins|gast|begleitung)\s*(?=$|[\t,;])|\splus\s+(\d+)/i
+/** Such a name stands for several people, and does not say how many. */
+const several = /[+&]|\s(plus|and|with|und|mit)\s/i
 
-function guestIn(line: string): ListedGuest {
+function guestIn(written: string): ListedGuest {
+  const line = written.replace(companions, (_, count = 1) => ` +${count}`)
   const hasColumns = /[\t;]/.test(line)
   const cells = line.split(hasColumns ? /[\t;]/ : ',').map(cell => cell.replaceAll('"', '').trim())
   const at = cells.findIndex(
@@ -35,7 +40,8 @@ function guestIn(line: string): ListedGuest {
   if (at < 0) {
     // A comma alone may be that of `Lovelace, Ada`.
     const end = hasColumns ? 1 : cells.length
-    return { name: joined(cells.slice(0, end)), count: 1, host: joined(cells.slice(end)) }
+    const name = joined(cells.slice(0, end))
+    return { name, count: several.test(name) ? 0 : 1, host: joined(cells.slice(end)) }
   }
   const own = cells.findIndex(cell => looksLikeCount.test(cell))
   const end = own < 0 ? at : own

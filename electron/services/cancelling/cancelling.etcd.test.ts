@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { cancellingStep } from '#shared/cancelling/called-off'
 import type { Event } from '#shared/events/event'
+import type { Seat } from '#shared/halls/venue'
 import type { Order } from '#shared/orders/order'
 import { checkFigures } from '../../book-keeper'
 import { put } from '../../cluster/txn'
@@ -213,6 +214,32 @@ describe('another date', () => {
     expect(new Set(lines.map(line => Math.floor(line.slot / 3))).size).toBe(1)
     expect(await giftBalance('NEW')).toBe(10_00)
     expect((await stored(order)).refunds).toMatchObject([{ newGiftMinor: 10_00 }])
+  })
+
+  it('keeps a wheelchair place, also for a ticket that does not name its seat’s kind', async () => {
+    const order = await sold('cash', [0])
+    const wheelchairAt = (at: number) => (seat: Seat) =>
+      seat.slot === at ? { kind: 'wheelchair' as const } : {}
+    await openHall(house.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(0) })
+    await otherDate({ change: wheelchairAt(11) })
+    const { lines } = await till.cancelling.rebook(cashier, (await cancelled())(order))
+    expect(lines).toMatchObject([{ slot: 11, seatKind: 'wheelchair' }])
+  })
+
+  it('that is called off too prints the gift card which gets the money', async () => {
+    await otherDate()
+    const order = await sold('card', [0])
+    const made = await till.cancelling.rebook(cashier, (await cancelled())(order, 'NEW'))
+    const { start: seenStart } = await readEvent(till, toEventId)
+    await till.cancelling.postpone(till.seller, {
+      eventId: toEventId,
+      seenStart,
+      start: '2099-05-01T18:30:00.000Z',
+    })
+    const step = { ...on(made), eventId: toEventId, places: made.lines.map(placeOf) }
+    const after = await till.cancelling.giveUp(cashier, step)
+    expect(after.refunds).toMatchObject([{ reference: 'NEW', newGiftMinor: priceMinor }])
+    expect(stepPaper(after, step.operationId)).toMatchObject({ gifts: [-1] })
   })
 
   it('takes no place and moves no money if it is too full, or the money is gone', async () => {

@@ -23,6 +23,11 @@ export function likePlaces(
   lines: readonly TicketLine[],
   nowMs: number,
 ): { places: 'same' | 'other'; wanted: Wanted[] } | undefined {
+  // An imported ticket, or one of an early release, does not name its seat's kind.
+  const kindOf = (line: TicketLine) => {
+    const old = state.houses.get(line.eventId)
+    return line.seatKind ?? (old && placeAt(state, old, line)?.kind) ?? 'seat'
+  }
   const isFree = (line: TicketLine) => {
     // On another plan, the same slot is another seat.
     const place = placeAt(state, house, line)
@@ -30,7 +35,7 @@ export function likePlaces(
     const isSame =
       place?.placeLabel === line.placeLabel &&
       place.area.name === line.areaName &&
-      (place.kind ?? 'seat') === (line.seatKind ?? 'seat')
+      (place.kind ?? 'seat') === kindOf(line)
     return isSame && area !== undefined && shownState(area, line.slot) === slotState.free
   }
   const isSold = (wanted: Wanted[]) => {
@@ -54,7 +59,7 @@ export function likePlaces(
       other.push(...any)
       continue
     }
-    const accessible = own.filter(line => line.seatKind === 'wheelchair').length
+    const accessible = own.filter(line => kindOf(line) === 'wheelchair').length
     areFree &&= own.every(isFree)
     same.push(
       ...own.map(({ areaId, slot, priceType }): Wanted => ({ pick: 'slot', ...of, areaId, slot, priceType })),

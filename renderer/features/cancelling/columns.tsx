@@ -38,7 +38,13 @@ export function columnsOf(list: ListName, currency: string, timeZone: string): C
         </Link>
       ),
     },
-    tickets: { align: 'end', cell: own => count(own.tickets) },
+    tickets: {
+      align: 'end',
+      cell: ({ tickets, keptTickets }) =>
+        keptTickets > 0 && keptTickets < tickets
+          ? laterText.cancellingText.keptOf(keptTickets, tickets)
+          : count(tickets),
+    },
     payment: {
       className: 'select-text whitespace-pre-line',
       cell: own => dueByBank(own).map(payment).join('\n'),
@@ -47,7 +53,10 @@ export function columnsOf(list: ListName, currency: string, timeZone: string): C
       align: 'end',
       className: 'whitespace-pre',
       cell: own =>
-        (list === 'bank' ? dueByBank(own) : own.money)
+        (list === 'bank'
+          ? dueByBank(own)
+          : own.money.filter(({ state }) => own.keptTickets === 0 || state !== 'paid')
+        )
           .map(
             ({ amountMinor, method }) =>
               `${own.state === 'other-date' ? '' : ordersText.methods[method]}  ${formatMoney(amountMinor, currency)}`,

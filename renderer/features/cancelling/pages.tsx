@@ -99,12 +99,13 @@ function Figures({ concerned }: { concerned: Concerned }) {
     parties,
   } = concerned
   const { figures } = text
+  const counts = parties.map(own => (cancellation ? own.tickets : own.keptTickets)).filter(n => n > 0)
   const { openMinor, cashMinor, bankMinor, giftMinor, paidMinor } = sumsOf(concerned)
   const tile = (name: string, minor: number) => ({ name, value: formatMoney(minor, currency) })
   return (
     <Tiles
       tiles={[
-        { name: figures.tickets(parties.length), value: count(sum(parties.map(own => own.tickets))) },
+        { name: figures.tickets(counts.length), value: count(sum(counts)) },
         tile(cancellation ? figures.due : figures.taken, openMinor),
         tile(cancellation ? figures.cash : figures.ofItCash, cashMinor),
         tile(figures.bank, bankMinor),

@@ -58,6 +58,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
   unreachable: n => `${orders(n)} ohne Telefon und E-Mail: Machen Sie einen Aushang.`,
   print: 'Drucken',
   save: 'CSV',
+  keptOf: (kept, all) => `${kept} von ${all} behalten`,
   columns: {
     name: 'Name',
     phone: 'Telefon',

@@ -109,7 +109,7 @@ export const guestListsText: Catalogue['guestListsText'] = {
   tooMany: n => `Tragen Sie höchstens ${names(n)} auf einmal ein.`,
   wrong: {
     name: line => `Zeile ${line}: Der Name fehlt oder ist zu lang.`,
-    count: line => `Zeile ${line}: Ein Name hat 1 bis 20 Plätze.`,
+    count: line => `Zeile ${line}: Schreiben Sie hinter den Namen die Zahl der Plätze, 1 bis 20.`,
     twice: line => `Zeile ${line}: Dieser Name steht schon weiter oben.`,
   },
   reason: 'Gästeliste',

@@ -59,6 +59,7 @@ export const cancellingText = {
   unreachable: (n: number) => `${orders(n)} without telephone or e-mail: put up a notice.`,
   print: 'Print',
   save: 'CSV',
+  keptOf: (kept: number, all: number) => `${kept} of ${all} kept`,
   columns: {
     name: 'Name',
     phone: 'Telephone',

@@ -107,7 +107,7 @@ export const guestListsText = {
   tooMany: (n: number) => `Add at most ${count(n)} names at a time.`,
   wrong: {
     name: (line: number) => `Line ${line}: the name is missing or too long.`,
-    count: (line: number) => `Line ${line}: a name has 1 to 20 places.`,
+    count: (line: number) => `Line ${line}: write how many places after the name, from 1 to 20.`,
     twice: (line: number) => `Line ${line}: this name stands above already.`,
   },
   reason: 'Guest list',

@@ -64,9 +64,11 @@ export function MoneyCard({ order }: { order: Order }) {
         {payments.filter(isSomething).map(payment => (
           <PaymentRow key={payment.paymentId} payment={payment} currency={currency} />
         ))}
-        {refunds.map(refund => (
-          <RefundRow key={refund.refundId} refund={refund} currency={currency} />
-        ))}
+        {refunds
+          .filter(own => own.amountMinor > 0)
+          .map(refund => (
+            <RefundRow key={refund.refundId} refund={refund} currency={currency} />
+          ))}
         {roundingMinor !== 0 && <Row name={ordersText.rounding} minor={roundingMinor} currency={currency} />}
         {isOpen && (
           <Row

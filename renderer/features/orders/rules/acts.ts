@@ -192,5 +192,5 @@ export function correctable({ payments }: Order): Payment[] {
 
 /** Payments in cash: what was handed over may have been typed wrong. */
 export function tenderedOf(order: Order): Payment[] {
-  return correctable(order).filter(({ method }) => method === 'cash')
+  return correctable(order).filter(({ method, amountMinor }) => method === 'cash' && amountMinor > 0)
 }

@@ -8,7 +8,15 @@ import type { Configuration } from 'electron-builder'
 const configuration: Configuration = {
   appId: 'org.ticketcd.box-office',
   directories: { output: 'dist', buildResources: 'resources/icons' },
-  files: ['package.json', 'out/main/**/*', 'out/preload/**/*', 'out/renderer/**/*', '!**/*.{map,ts,mts,cts}'],
+  files: [
+    'package.json',
+    'out/main/**/*',
+    'out/preload/**/*',
+    'out/renderer/**/*',
+    '!**/*.{map,ts,mts,cts}',
+    // Its bundles for browsers.
+    '!node_modules/protobufjs/dist/**',
+  ],
   // The operating system loads native libraries and the icon, and cannot read them from an archive.
   asarUnpack: [
     'out/main/**/*.png',

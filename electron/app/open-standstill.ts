@@ -3,7 +3,7 @@ import { keptIn } from '../data-folder'
 import type { Standstill } from '../router'
 import type { Restorer } from '../services/backups/rescue'
 import { houseOf, type Whereabouts } from '../services/computers/house'
-import { savedPacksIn } from '../services/packs'
+import { addressNear } from '../services/tills/invitations/own-addresses'
 import type { Clock } from '../terminal/clock'
 import type { Home } from '../terminal/home'
 import type { Running } from '../terminal/running'
@@ -39,12 +39,13 @@ export function openStandstill(
       inviter: options.hosts?.find(host => !/^[\d.]+$/.test(host)),
       own: up?.terminalId,
       first: nodesAt?.terminalId,
+      addressNear,
     }
   }
 
   return {
     keeper,
-    packs: savedPacksIn(options.dataDir),
+    packs: async () => (await import('../services/packs')).savedPacksIn(options.dataDir),
     house: () => houseOf(keeper()?.state().house, services()?.replica.state, whereabouts()),
     async checkManager(given) {
       check ??= import('../services/computers/managers').then(({ checkingManagers }) =>

@@ -34,7 +34,7 @@ export interface Standstill {
   checkManager(given: { username: string; password: string }): Promise<void>
   takeOver(by: string): Promise<void>
   restorer(): Promise<Restorer>
-  packs: SavedPacks
+  packs(): Promise<SavedPacks>
 }
 
 export interface RouterOptions {

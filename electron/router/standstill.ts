@@ -23,11 +23,13 @@ export function standstillRoutes(base: Base, options: RouterOptions): Implemente
   const keeper = () => requireKeeper(options.standstill.keeper())
   const packsFor = (context: Parameters<typeof signedInAs>[0]) => {
     if (!isDown(options.status.current, options.standstill.house())) signedInAs(context, 'cashier')
-    return options.standstill.packs
+    return options.standstill.packs()
   }
   return base.standstill.router({
-    packs: base.standstill.packs.handler(({ context }) => packsFor(context).list()),
-    pack: base.standstill.pack.handler(({ context, input }) => packsFor(context).document(input)),
+    packs: base.standstill.packs.handler(async ({ context }) => (await packsFor(context)).list()),
+    pack: base.standstill.pack.handler(async ({ context, input }) =>
+      (await packsFor(context)).document(input),
+    ),
     house: base.standstill.house.handler(async function* ({ signal }) {
       for (
         let told: House | undefined;

@@ -3,7 +3,6 @@ import type { House, HouseComputer } from '#shared/computers/house'
 import { computerName } from '#shared/computers/name'
 import { levels } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
-import { addressNear } from '../tills'
 
 export type Tills = Pick<ReplicaState, 'terminals' | 'presences'>
 
@@ -18,6 +17,8 @@ export interface Whereabouts {
   /** The ids of this till, and of the one that runs the nodes. */
   own?: string | undefined
   first?: string | undefined
+  /** This computer's address in the network of another one. */
+  addressNear?(other: string | undefined): string
 }
 
 /** @param shared what this computer's keeper says, if it has one */
@@ -30,7 +31,7 @@ export function houseOf(shared: House | undefined, tills: Tills | undefined, at:
       !shared.computers.some(({ till }) => till === id)
     const apart = tills && shared.canSell ? tillsOf(tills, at, undefined).filter(isApart) : []
     // The keeper knows only where it has heard the others.
-    const address = addressNear(shared.computers.find(other => other.address)?.address)
+    const address = at.addressNear?.(shared.computers.find(other => other.address)?.address)
     const kept = shared.computers.map(own => (own.isThis ? { ...own, address } : own))
     return {
       ...shared,

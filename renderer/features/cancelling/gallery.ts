@@ -47,7 +47,7 @@ function moneyDue({ answers }: Recording) {
     amountMinor,
     lines,
     at,
-    by: 'manager',
+    by: view.order.seller,
   })
   view.losses = lines.slice(0, 1).map(({ eventId, eventName: name, eventStart: start }) => ({
     eventId,

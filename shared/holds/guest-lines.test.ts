@@ -29,3 +29,13 @@ it('skips a heading and empty lines, and names each line that is wrong', () => {
     '4 twice,5 name,6 count,7 count,8 count,9 count,10 count,11 count',
   )
 })
+
+it.each(['2 Bob Lee', 'Ann Poe, two', 'Ann Lee, The band, 2'])('does not guess at %j', line => {
+  expect(readGuestLines(line, '').wrong).toEqual([{ line: 1, problem: 'count' }])
+})
+
+it('knows a name again under another host', () => {
+  expect(readGuestLines('Ada Byrne;2;Board\nByrne, Ada;2;Press', '').wrong).toEqual([
+    { line: 2, problem: 'twice' },
+  ])
+})

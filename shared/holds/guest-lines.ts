@@ -1,4 +1,5 @@
 import { folded } from '../base/folded'
+import { surnameFirst } from '../customers/surname'
 
 export const guestsAtOnce = 200
 export const placesOfGuest = 20
@@ -17,17 +18,16 @@ export interface WrongLine {
   problem: 'name' | 'count' | 'twice'
 }
 
-/** One host lists a name once. */
-export const guestKey = ({ name, host }: Pick<ListedGuest, 'name' | 'host'>): string =>
-  `${folded(name)}\n${folded(host)}`
+/** A performance's lists have a name once, whoever invites. */
+export const guestKey = ({ name }: Pick<ListedGuest, 'name'>): string => folded(surnameFirst(name))
 
 const looksLikeCount = /^[+-]?\s*\d[\d.]*\s*[x×]?$/i
 const countAtEnd = /\s*(\+\s*\d+)$|\s+[x×(]?(\d+)[x×)]?$/i
 const heading = /^(names?|namen|guests?|gast|gäste)$/i
 const companions =
   /\s*(?:[+&]|\b(?:plus|and|with|und|mit)\s)\s*(?:one|guest|eins|gast|begleitung)\s*(?=$|[\t,;])|\splus\s+(\d+)/i
-/** Such a name stands for several people, and does not say how many. */
-const several = /[+&]|\s(plus|and|with|und|mit)\s/i
+/** Such a name may stand for several people, so it needs a number after it. */
+const several = /[+&]|^\d|\b(two|three|four|five|six|zwei|drei|vier|fünf|sechs)$|\s(plus|and|with|und|mit)\s/i
 
 function guestIn(written: string): ListedGuest {
   const line = written.replace(companions, (_, count = 1) => ` +${count}`)
@@ -45,6 +45,9 @@ function guestIn(written: string): ListedGuest {
   }
   const own = cells.findIndex(cell => looksLikeCount.test(cell))
   const end = own < 0 ? at : own
+  // In `Ann Lee, The band, 2`, nobody can tell where the name ends.
+  if (own > 1 && !line.includes('"') && cells.slice(0, 2).every(cell => cell.includes(' ')))
+    return { name: line, count: 0, host: '' }
   const cell = cells[end] ?? ''
   const typed = own < 0 ? (countAtEnd.exec(cell)?.[0] ?? '') : cell
   return {

@@ -100,6 +100,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     cancelled: (name, when) => `${name}, ${when}, ist abgesagt.`,
     postponed: (name, when) => `${name} ist auf ${when} verschoben.`,
     gaveUp: (name, when) => `Tickets für ${name} wurden wegen der Verschiebung auf ${when} zurückgegeben.`,
+    inAMoment: 'Die Aufträge werden nacheinander zurückgenommen. Danach steht hier, was zu erstatten ist.',
     stayValid: 'Die Tickets und ihre Plätze bleiben gültig.',
     takeBack: n => `${tickets(n)} zurücknehmen`,
     thenChoose:

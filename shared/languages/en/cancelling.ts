@@ -103,6 +103,7 @@ export const cancellingText = {
     postponed: (name: string, when: string) => `${name} is postponed to ${when}.`,
     gaveUp: (name: string, when: string) =>
       `Tickets for ${name} were given back, because it moved to ${when}.`,
+    inAMoment: 'The orders are being taken back one by one. This page then shows what is due.',
     stayValid: 'The tickets and their seats stay valid.',
     takeBack: (n: number) => `Take back ${tickets(n)}`,
     thenChoose: 'The places go on sale. The guest then chooses the money, a gift card or another date.',

@@ -1,5 +1,7 @@
 import { Link } from 'wouter'
 import type { OrderView } from '#shared/orders/find-orders'
+import { keptLines } from '#shared/orders/order-rules'
+import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { shortDay, timeOfDay } from '../../../ui/dates'
@@ -12,8 +14,17 @@ const text = laterText.cancellingText.window
 export function CalledOffCallouts({ view: { order, losses, postponed } }: { view: OrderView }) {
   const timeZone = useTimeZone()
   const when = (start: string) => `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`
+  // A cancellation goes order by order, and may not have reached this one.
+  const ahead = useEvents(({ byId }) =>
+    keptLines(order).find(line => byId.get(line.eventId)?.status === 'cancelled'),
+  )
   return (
     <>
+      {ahead && (
+        <Callout tone="warn" title={text.cancelled(ahead.eventName, when(ahead.eventStart))}>
+          {text.inAMoment}
+        </Callout>
+      )}
       {postponed?.map(({ eventId, name, start }) => (
         <Callout key={eventId} tone="warn" title={text.postponed(name, when(start))}>
           {text.stayValid}

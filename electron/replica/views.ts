@@ -38,6 +38,7 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
     start,
     end,
     salesUntil,
+    postponedFrom: event.postponement?.from,
     status,
     currency,
     fromMinor,

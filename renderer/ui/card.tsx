@@ -3,6 +3,8 @@ import { classes } from './classes'
 
 export interface CardProps {
   title?: string
+  /** Makes the title a button. */
+  onTitle?: () => void
   /** Shown to the right of the title. */
   aside?: ReactNode
   children: ReactNode
@@ -10,7 +12,7 @@ export interface CardProps {
 }
 
 /** A surface with a line around it. With a title it is a region that screen readers can jump to. */
-export function Card({ title, aside, children, className }: CardProps) {
+export function Card({ title, onTitle, aside, children, className }: CardProps) {
   return (
     <section
       aria-label={title}
@@ -18,7 +20,15 @@ export function Card({ title, aside, children, className }: CardProps) {
     >
       {title && (
         <header className="flex min-h-11 shrink-0 items-center justify-between gap-3 border-line border-b px-4">
-          <h2 className="text-panel">{title}</h2>
+          <h2 className="text-panel">
+            {onTitle ? (
+              <button type="button" className="min-h-10 text-left hover:text-accent" onClick={onTitle}>
+                {title}
+              </button>
+            ) : (
+              title
+            )}
+          </h2>
           {aside}
         </header>
       )}

@@ -24,6 +24,8 @@ export const eventSummary = z.looseObject({
   start: z.string(),
   end: z.string().optional(),
   salesUntil: z.string().optional(),
+  /** Its start before the last postponement. */
+  postponedFrom: z.string().optional(),
   status: eventStatus,
   currency: z.string(),
   fromMinor: z.number().optional(),

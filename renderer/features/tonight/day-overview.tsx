@@ -1,10 +1,12 @@
-import { useMemo } from 'react'
+import { useLayoutEffect, useMemo } from 'react'
 import { useLocation } from 'wouter'
+import { create } from 'zustand'
 import { businessDays, dayText } from '#shared/base/business-day'
 import type { EventSummary } from '#shared/events/contract'
 import type { EveningTopic } from '../../declared/feature'
 import { inOrder, useEvents } from '../../stores/events'
 import { useTerminal, useTimeZone } from '../../stores/terminal'
+import { Button } from '../../ui/button'
 import { longDay } from '../../ui/dates'
 import { Page } from '../../ui/page'
 import { tonightPath } from '../../ui/paths'
@@ -13,14 +15,16 @@ import { appText } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useNow } from '../../ui/use-now'
 import { usePageKeys } from '../../ui/use-page-keys'
-import { byDay, shownDayOf, upcoming } from './days'
-import { PerformanceCard } from './performance-card'
+import { byDay, shownDayOf, upcoming, wasPostponedFrom } from './days'
+import { PerformanceCard, PostponedCard } from './performance-card'
 
 const text = laterText.tonightText
 const minuteMs = 60_000
 const dayInWords = (day: number) => longDay(dayText(day), 'UTC')
+/** The day that was shown last. It counts only `on` that business day. */
+const useLastShown = create<{ day: number; on?: number }>(() => ({ day: 0 }))
 
-/** Today's performances, or those on the day of the chosen one. */
+/** The performances on the day of the chosen one, or else on the day shown last, or else today's. */
 export function DayOverview({
   chosen,
   topics,
@@ -35,20 +39,27 @@ export function DayOverview({
   const dayOf = (at: number) => momentOf(at).day
   const now = useNow(minuteMs)
   const today = dayOf(now)
-  const days = byDay(inOrder(useEvents()), today, dayOf)
-  const day = chosen ? shownDayOf(chosen, today, dayOf) : today
+  const all = inOrder(useEvents())
+  const days = byDay(all, today, dayOf)
+  const lastShown = useLastShown(last => (last.on === today && days.has(last.day) ? last.day : today))
+  const day = chosen ? shownDayOf(chosen, today, dayOf) : lastShown
+  useLayoutEffect(() => useLastShown.setState({ day, on: today }), [day, today])
+  const nextDay = [...days.keys()].find(other => other > day)
   const events = days.get(day) ?? []
   const current = chosen ?? upcoming(events, now)
 
   const choose = (event: EventSummary | undefined) =>
     navigate(event ? tonightPath(event.eventId) : '/tonight', { replace: true })
-  const showDay = (wanted = day) => choose(upcoming(days.get(wanted) ?? [], now))
+  function showDay(wanted = day) {
+    useLastShown.setState({ day: wanted })
+    choose(upcoming(days.get(wanted) ?? [], now))
+  }
   const beside = (step: number) => current && choose(events[events.indexOf(current) + step] ?? current)
   usePageKeys({
     ArrowLeft: () => beside(-1),
     ArrowRight: () => beside(1),
     'Alt+PageUp': () => showDay([...days.keys()].findLast(other => other < day)),
-    'Alt+PageDown': () => showDay([...days.keys()].find(other => other > day)),
+    'Alt+PageDown': () => showDay(nextDay),
     ...(current &&
       Object.fromEntries(
         topics.map(({ path }, at) => [at + 1, () => navigate(tonightPath(current.eventId, path))]),
@@ -69,12 +80,32 @@ export function DayOverview({
         />
       }
     >
-      {events.length === 0 && <p className="m-auto text-ink-soft">{text.nothing}</p>}
       <div className="-m-1 grid min-h-0 grid-cols-[repeat(auto-fit,minmax(24rem,1fr))] items-start gap-3 overflow-y-auto p-1">
         {events.map(event => (
-          <PerformanceCard key={event.eventId} event={event} topics={topics} hasKeys={event === current} />
+          <PerformanceCard
+            key={event.eventId}
+            event={event}
+            topics={topics}
+            hasKeys={event === current}
+            onChoose={() => choose(event)}
+          />
         ))}
+        {all
+          .filter(event => wasPostponedFrom(day, event, dayOf))
+          .map(event => (
+            <PostponedCard key={event.eventId} event={event} />
+          ))}
       </div>
+      {events.length === 0 && (
+        <div className="m-auto grid justify-items-center gap-3">
+          <p className="text-ink-soft">{text.nothing}</p>
+          {nextDay !== undefined && (
+            <Button kind="primary" size="touch" keys="Alt+PageDown" onClick={() => showDay(nextDay)}>
+              {text.next(dayInWords(nextDay))}
+            </Button>
+          )}
+        </div>
+      )}
     </Page>
   )
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { businessDays, dayNumber, dayText } from '#shared/base/business-day'
-import { byDay, upcoming } from './days'
+import { byDay, upcoming, wasPostponedFrom } from './days'
 
 const momentOf = businessDays('UTC')
 const at = (time: string) => `2026-11-${time}:00Z`
@@ -23,6 +23,17 @@ it('counts a show after midnight and a running festival as today’s', () => {
     ['2026-11-20', [festival, matinee, late]],
     ['2026-11-21', [next]],
   ])
+})
+
+it('keeps a postponed performance on its old day, unless it only begins later or is cancelled', () => {
+  const kept = [next, late, { ...next, status: 'cancelled' as const }].map(one =>
+    wasPostponedFrom(
+      dayNumber('2026-11-20'),
+      { ...one, postponedFrom: evening.start },
+      ms => momentOf(ms).day,
+    ),
+  )
+  expect(kept).toEqual([true, false, false])
 })
 
 it('turns to the evening when the matinée has stopped selling', () => {

@@ -1,7 +1,7 @@
 import type { EventSummary } from '#shared/events/contract'
 import { salesEndMs } from '#shared/events/event'
 
-type Timed = Pick<EventSummary, 'start' | 'end' | 'salesUntil' | 'status'>
+type Timed = Pick<EventSummary, 'start' | 'end' | 'salesUntil' | 'status' | 'postponedFrom'>
 type DayOf = (at: number) => number
 
 /** The day under which an event is opened: today while a festival lasts, and otherwise its first day. */
@@ -23,6 +23,18 @@ export function byDay<Row extends Timed>(
   }
   return new Map([...days].sort(([one], [other]) => one - other))
 }
+
+/** Whether the performance was to be on this day, and will be on another. */
+export const wasPostponedFrom = (
+  day: number,
+  { postponedFrom, start, status }: Timed,
+  dayOf: DayOf,
+): boolean =>
+  postponedFrom !== undefined &&
+  status !== 'archived' &&
+  status !== 'cancelled' &&
+  dayOf(Date.parse(postponedFrom)) === day &&
+  dayOf(Date.parse(start)) !== day
 
 /** The performance that the staff are working for: the first that still sells, or else the day's last. */
 export function upcoming<Row extends Timed>(events: readonly Row[], nowMs: number): Row | undefined {

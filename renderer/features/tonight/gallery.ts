@@ -2,6 +2,19 @@ import type { State } from '../../gallery/state'
 
 export const states: Record<string, State> = {
   'tonight/full': { path: '/tonight/:seated', shows: ({ tonightText }) => tonightText.sold },
+  'tonight/postponed': {
+    path: '/tonight',
+    change({ answers }) {
+      const feed = answers['events.feed'].value
+      const postponedFrom = new Date().toISOString()
+      Object.assign(feed, {
+        events: feed.events
+          .slice(0, 1)
+          .map(one => ({ ...one, start: '2031-05-09T18:30:00Z', end: undefined, postponedFrom })),
+      })
+    },
+    shows: ({ tonightText }) => tonightText.nothing,
+  },
   'tonight/empty': {
     path: '/tonight',
     change: ({ answers }) => Object.assign(answers['events.feed'].value, { events: [] }),

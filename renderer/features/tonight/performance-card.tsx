@@ -5,7 +5,7 @@ import type { EveningTopic } from '../../declared/feature'
 import { useTimeZone } from '../../stores/terminal'
 import { Card } from '../../ui/card'
 import { classes } from '../../ui/classes'
-import { timeOfDay } from '../../ui/dates'
+import { shortDay, timeOfDay } from '../../ui/dates'
 import { EveningFigure } from '../../ui/evening-figure'
 import { Kbd } from '../../ui/kbd'
 import { counterPath, tonightPath } from '../../ui/paths'
@@ -21,13 +21,15 @@ export function PerformanceCard(props: {
   event: EventSummary
   topics: readonly EveningTopic[]
   hasKeys: boolean
+  onChoose(): void
 }) {
-  const { event, topics, hasKeys } = props
+  const { event, topics, hasKeys, onChoose } = props
   const { eventId, name, start, location, status, sold, capacity, left } = event
   return (
     <div ref={hasKeys ? reveal : undefined} className="max-w-3xl scroll-m-1">
       <Card
         title={`${timeOfDay(start, useTimeZone())} ${name}`}
+        onTitle={onChoose}
         aside={<span className="text-right text-ink-soft text-meta">{location}</span>}
         className={classes(hasKeys && 'outline-2 outline-accent')}
       >
@@ -48,5 +50,21 @@ export function PerformanceCard(props: {
         ))}
       </Card>
     </div>
+  )
+}
+
+/** A performance on the day that it was postponed from, when guests may still turn up for it. */
+export function PostponedCard({ event }: { event: EventSummary }) {
+  const { eventId, name, start, postponedFrom = start } = event
+  const timeZone = useTimeZone()
+  return (
+    <Card title={`${timeOfDay(postponedFrom, timeZone)} ${name}`} className="max-w-3xl">
+      <Link
+        href={tonightPath(eventId)}
+        className="rounded-b-card px-4 py-3 text-accent text-label hover:bg-hover"
+      >
+        {text.postponedTo(`${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`)}
+      </Link>
+    </Card>
   )
 }

@@ -4,7 +4,9 @@ import { count } from './format'
 export const tonightText: Catalogue['tonightText'] = {
   day: 'Tag',
   choosing: '← und → wählen eine Vorstellung, eine Ziffer öffnet ihre Liste.',
-  nothing: 'Heute ist spielfrei. Wählen Sie oben einen anderen Tag.',
+  nothing: 'Heute ist spielfrei.',
+  next: day => `Weiter zu ${day}`,
+  postponedTo: start => `Verschoben auf ${start}`,
   sold: 'Verkauft',
   ofCapacity: (capacity, left) => `von ${count(capacity)}, ${left > 0 ? count(left) : 'nichts'} frei`,
   cancelled: 'Die Vorstellung ist abgesagt',

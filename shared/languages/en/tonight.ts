@@ -4,7 +4,9 @@ import { count } from './format'
 export const tonightText = {
   day: 'Day',
   choosing: '← and → choose a performance, and a digit opens its list.',
-  nothing: 'Nothing is on today. Choose another day above.',
+  nothing: 'Nothing is on today.',
+  next: (day: string) => `Go to ${day}`,
+  postponedTo: (start: string) => `Postponed to ${start}`,
   sold: 'Sold',
   ofCapacity: (capacity: number, left: number) =>
     `of ${count(capacity)}, ${left > 0 ? count(left) : 'none'} free`,

@@ -1,11 +1,14 @@
 import type { Page } from '@playwright/test'
+import { doorText } from '#shared/languages/en/door'
 import { keptLines } from '#shared/orders/order-rules'
+import { allUnder } from '../../electron/cluster/all-under'
 import { connect } from '../../electron/cluster/connection'
 import { keptIn } from '../../electron/data-folder'
-import { defaultNamespace } from '../../electron/keyspace'
+import { defaultNamespace, keyspace } from '../../electron/keyspace'
 import { createSigner } from '../../electron/services/codes'
 import { allOrders } from '../../electron/services/orders'
 import { quietLog } from '../../electron/testing/log'
+import { brokenLine } from '../drivers/broken-line'
 import { launchLightBrowser } from '../drivers/browser-host'
 import { scan } from '../drivers/scanner'
 import type { Till } from '../drivers/till'
@@ -50,6 +53,55 @@ async function greenAfterMs(code: string): Promise<number> {
   return performance.now() - begun
 }
 
+async function timeScans(page: Page, parties: { codes: string[] }[], how: string): Promise<void> {
+  const took: number[] = []
+  for (const code of parties.flatMap(({ codes }) => codes).slice(0, 20)) {
+    await page.keyboard.press('Escape')
+    await shows(page, 'Scan a ticket')
+    took.push(Math.round(await page.evaluate(greenAfterMs, code)))
+  }
+  const p95 = took.sort((a, b) => a - b)[Math.ceil(took.length * 0.95) - 1]
+  process.stdout.write(`From scan to colour ${how}: p95 ${p95} ms, of ${took.join(' ')}\n`)
+}
+
+/** Scans in the moment in which the door's screen appears. */
+function scanAtFirstSight(code: string): void {
+  new MutationObserver((_, observer) => {
+    if (!document.querySelector('[data-light=ready]')) return
+    observer.disconnect()
+    for (const key of [...code, 'Enter'])
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))
+  }).observe(document.body, { childList: true, subtree: true })
+}
+
+test('a door keeps a question that F8 leaves, takes a scan as it opens, and goes on without the cluster', async ({
+  till,
+  startTill,
+}) => {
+  await using line = await brokenLine(till.endpoints)
+  const counter = await openCounter(await startTill({ endpoints: [line.proxy.address] }), 'manager')
+  const { page } = counter
+  await counter.openEvent('Night Freight')
+  const eventId = page.url().split('/').at(-1) ?? ''
+  const [first, ...others] = (await partiesAt(till, eventId)).reverse()
+  await page.evaluate(hash => location.assign(hash), `#/tonight/${eventId}/door`)
+  await expect(page.getByText(/of \d+ came/)).toBeVisible()
+  await page.getByPlaceholder('No question').last().fill('Proof?')
+  await page.keyboard.press('F8')
+  await expect
+    .poll(async () => (await allUnder(line.keys, keyspace.doorQuestion.prefix())).map(({ value }) => value))
+    .toContainEqual(expect.stringContaining('Proof?'))
+
+  await expect(page.getByRole('button', { name: 'Open the door' })).toBeFocused()
+  line.proxy.refuse()
+  line.proxy.cut()
+  await page.evaluate(scanAtFirstSight, first?.codes[0] ?? '')
+  await page.keyboard.press('Enter')
+  await shows(page, 'In')
+  await expect(page.getByText(doorText.alone.title)).toBeVisible()
+  await timeScans(page, others, 'without the cluster')
+})
+
 test('an usher scans, overrules and finds a party by keyboard, and a phone helps until the door closes', async ({
   till,
 }) => {
@@ -82,13 +134,7 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await press('1')
   await expect(page.getByText(/^2 of \d+ came/)).toBeVisible()
 
-  const took: number[] = []
-  for (const next of others.flatMap(({ codes }) => codes).slice(0, 20)) {
-    await press('Escape')
-    await shows(page, 'Scan a ticket')
-    took.push(Math.round(await page.evaluate(greenAfterMs, next)))
-  }
-  process.stdout.write(`From scan to colour, in ms: ${took.sort((a, b) => a - b).join(' ')}\n`)
+  await timeScans(page, others, 'with the cluster')
 
   await press('F7')
   await page.getByRole('button', { name: 'Show a code for phones' }).click()
@@ -108,5 +154,5 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await page.getByRole('button', { name: 'Close the door' }).click()
   await shows(phone, 'No connection')
   await page.goBack()
-  await expect(page.getByRole('row', { name: /In twice.*let in anyway · nora/ })).toBeVisible()
+  await expect(page.getByRole('row', { name: /In twice.*let in anyway · Nora / })).toBeVisible()
 })

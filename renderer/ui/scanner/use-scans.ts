@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react'
+import { useLayoutEffect, useRef } from 'react'
 import { hearKeys, pressAgain, withdraw } from '../heard-keys'
 import { createBursts, longestStallMs, type Scan, type Verdict } from './bursts'
 import { type Field, focusedField, remember } from './field'
@@ -16,7 +16,8 @@ type IsScanIn = (field: Field, scan: Scan) => boolean
 export function useScans(isScanIn: IsScanIn, onScan: OnScan, { atOnce = false } = {}): void {
   const latest = useRef(onScan)
   latest.current = onScan
-  useEffect(() => listen(isScanIn, scan => latest.current(scan), atOnce), [isScanIn, atOnce])
+  // A busy page handles keys before its passive effects, which would cut off the beginning of a code.
+  useLayoutEffect(() => listen(isScanIn, scan => latest.current(scan), atOnce), [isScanIn, atOnce])
 }
 
 /** Keys that wait for their verdict. In a field they have gone on already, and `restore` takes them out again. */

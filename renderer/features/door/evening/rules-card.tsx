@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffect } from 'react'
 import type { Entries } from '#shared/door/contract'
 import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../../stores/session'
@@ -9,9 +9,11 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { named } from '../../../ui/text'
 import { useAction } from '../../../ui/use-action'
+import { unsavedDrafts } from '../../../ui/use-unsaved'
 import { text } from '../words'
 
 const words = text.rules
+const useUnsaved = unsavedDrafts<string>()
 
 export function RulesCard({ eventId, entries }: { eventId: string; entries: Entries }) {
   const isManager = mayCall('manager', useUser()?.role)
@@ -40,19 +42,21 @@ export function RulesCard({ eventId, entries }: { eventId: string; entries: Entr
   )
 }
 
-/** It is saved with Enter, or when the focus leaves it. */
+/** It is saved with Enter, and when the user leaves the field or the page. What could not be saved stays in the field. */
 function Question({
   priceType,
   name,
   question,
   isManager,
 }: Entries['prices'][number] & { isManager: boolean }) {
-  const [draft, setDraft] = useState<string>()
+  const [typed, setDraft] = useUnsaved(priceType)
+  const draft = isManager ? typed : undefined
   const save = useAction(async () => {
     if (draft === undefined) return
     await terminal.entries.setQuestion({ priceType, question: draft })
     setDraft(now => (now === draft ? undefined : now))
   })
+  useEffect(() => () => void save.run(), [save.run])
   return (
     <>
       <TextField
@@ -61,7 +65,7 @@ function Question({
         maxLength={60}
         readOnly={!isManager}
         value={draft ?? question}
-        onValue={setDraft}
+        onValue={value => setDraft(() => value)}
         onBlur={() => save.run()}
         onKeyDown={({ key }) => key === 'Enter' && save.run()}
       />

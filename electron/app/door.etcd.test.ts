@@ -123,7 +123,7 @@ it('opens at a till that is switched on without the network, and hands its scans
   await expect
     .poll(rows, untilReportsStart)
     .toEqual([
-      [[5, 3, 2, 0.6, 3, 1]],
+      [[5, 3, null, 0.6, 3, 1]],
       [[expect.anything(), 'in-twice', null, expect.any(String), 'api:Gate']],
     ])
 }, 90_000)

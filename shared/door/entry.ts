@@ -56,6 +56,10 @@ export const withPassages = (known: readonly Passage[], more: readonly Passage[]
     (one, other) => Date.parse(one.at) - Date.parse(other.at),
   )
 
+/** The passage by which a ticket counts as having come. A door without the network also lets out whom nobody let in. */
+export const arrivalIn = (passages: readonly Passage[]): Passage | undefined =>
+  passages.find(one => one.way === 'in')
+
 /** The passage by which the ticket's holder is inside. A replaced paper that got in keeps nobody out. */
 export function insideSince(passages: readonly Passage[]): Passage | undefined {
   return passages

@@ -23,8 +23,8 @@ export interface ListedOrder {
   number: string
   name: string | undefined
   isPaid: boolean
-  /** It was sold on paper, and its guest gets in without a scan. */
-  isBlank?: true
+  /** It was sold on paper, and its guest gets in without a scan. After a clash that guest has no place, and so no ticket. */
+  blank?: { eventId: string; isWithoutPlace: boolean }
   /** Tells the later of two readings. */
   steps: number
   tickets: ListedTicket[]
@@ -33,13 +33,15 @@ export interface ListedOrder {
 export const placeId = ({ areaId, slot }: Pick<Place, 'areaId' | 'slot'>): string => `${areaId}.${slot}`
 
 export function listedOrder(order: Order, name: string | undefined): ListedOrder {
-  const { orderId, number, exchanges = [] } = order
+  const { orderId, number, exchanges = [], goods = [], blankOf } = order
   const kept = new Set(keptLines(order))
-  const taken = new Set<string>()
+  const taken = new Set(
+    order.lines.flatMap(({ eventId, ticketId }) => (ticketId ? `${eventId} ${ticketId}` : [])),
+  )
   const tickets = order.lines.map(line => {
     let ticketId = firstPlace(order, line, exchanges)
     // The order has bought a place again that another of its tickets began on.
-    while (taken.has(`${line.eventId} ${ticketId}`)) ticketId += '_'
+    while (!line.ticketId && taken.has(`${line.eventId} ${ticketId}`)) ticketId += '_'
     taken.add(`${line.eventId} ${ticketId}`)
     return listedTicket(order, line, ticketId, kept.has(line) ? undefined : 'refunded')
   })
@@ -53,17 +55,24 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     isPaid: hasValidTickets(order),
     steps: order.operations.length,
     tickets,
-    ...(order.blank !== undefined && { isBlank: true }),
+    ...(blankOf && { blank: { eventId: blankOf, isWithoutPlace: goods.some(one => !one.returnedIn) } }),
   }
+}
+
+/** The tickets that the order no longer has, each once. One that only changed its seat is not among them. */
+export function goneTickets({ tickets }: ListedOrder): ListedTicket[] {
+  const latest = new Map(tickets.toReversed().map(one => [`${one.eventId} ${one.ticketId}`, one]))
+  return [...latest.values()].filter(({ gone }) => gone)
 }
 
 function firstPlace(order: Order, line: TicketLine, exchanges: readonly Exchange[]): string {
   let first = line
   for (const { from, to } of exchanges.toReversed()) {
+    if (first.ticketId) break
     const given = from[to.findIndex(place => isSamePlace(place, first))]
     if (given?.eventId === line.eventId) first = given
   }
-  return placeId(movesOf(order, first)[0]?.from ?? first)
+  return first.ticketId ?? placeId(movesOf(order, first)[0]?.from ?? first)
 }
 
 function listedTicket(

@@ -35,6 +35,8 @@ export const ticketLine = place.extend({
   isComp: z.boolean().optional(),
   /** Which printing of this ticket is valid at the door. Absent: the first. */
   issue: z.number().int().min(2).max(255).optional(),
+  /** What the doors know it by. Only a swap stores it, because the order then forgets the earlier place. */
+  ticketId: z.string().optional(),
   /** Absent for an ordinary seat. */
   seatKind: seatKind.exclude(['seat']).optional(),
   /** The door that leads to the place. */

@@ -12,6 +12,7 @@ import { bringToTonight, enrolSigner, startDoor, type TestDoor } from '../../tes
 import { changeTicketType, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { cash, type TestTerminal } from '../../testing/terminal'
+import { readNow } from '../../warehouse/read-now'
 import { createSigner, newPrivateKey, type Signer } from '../codes'
 import { readOrder } from '../orders'
 import { admitSale, entriesRoutes } from './entries'
@@ -240,6 +241,50 @@ it('follows a ticket through an exchange and a move, and names the right door', 
     result: 'other-door',
     seat: { door: '4', areaName: 'Loft' },
   })
+})
+
+it('keeps a ticket in through swaps and an exchange, and still admits the other guest', async () => {
+  const [early, late] = [await sellSeats(till, 0), await sellSeats(till, 1, 2)]
+  const swap = (mine: number, theirs: number) =>
+    till.selling.swap(till.seller, {
+      ...step(early),
+      place: place(mine),
+      with: { orderId: late.orderId, place: place(theirs) },
+    })
+  const door = await doorAt()
+  await door.scan(codeOf(early, 0))
+  await swap(0, 1)
+  expect(await resultOf(door, codeOf(early, 1, 2))).toBe('already-in')
+  expect(await resultOf(door, codeOf(early, 0))).toBe('replaced')
+  expect(await resultOf(door, codeOf(late, 0, 2))).toBe('admitted')
+  await swap(1, 2)
+  expect(await resultOf(door, codeOf(late, 1, 3))).toBe('admitted')
+  const { basketId } = await holdSeats(till, 5)
+  await till.selling.exchange(till.seller, { ...step(early), from: [place(2)], basketId, payments: [] })
+  expect(await resultOf(door, codeOf(early, 5, 4))).toBe('already-in')
+})
+
+it('counts and lists as the reports do', async () => {
+  const sold = await sellSeats(till, 0, 1, 2, 3)
+  const door = await doorAt()
+  await rules(door).setReentry(till.seller, { eventId, isAllowed: true })
+  for (const slot of [0, 1]) await door.scan(codeOf(sold, slot))
+  await refund(sold, 1)
+  door.connect(undefined)
+  expect(await resultOf(door, codeOf(sold, 2), { way: 'out' })).toBe('out')
+  await door.link.handingIn.look()
+  expect(tallyOf(door, door.list.near())).toEqual({ sold: 3, came: 1, inside: 1 })
+  await expect.poll(exceptions(door)).toEqual(['refunded-since'])
+
+  await bringToTonight(house.keys, eventId, { start: new Date(Date.now() - hourMs).toISOString() })
+  const filter = { from: '2000-01-01', until: '2100-01-01' }
+  const { reports } = await readNow(
+    house.keys,
+    { names: ['attendance', 'door-exceptions'], filter },
+    till.log,
+  )
+  expect(reports[0]?.rows[0]?.slice(3)).toEqual([3, 1, 2, expect.closeTo(1 / 3), 2, 1])
+  expect(reports[1]?.rows.map(row => row[4])).toEqual(['refunded-since'])
 })
 
 it('finds a party by three letters or a seat, lets a part of it in, and forgets an erased name', async () => {

@@ -30,7 +30,10 @@ export function entriesRoutes(
     )
     return {
       tally: performance && list.whole?.eventIds.includes(eventId) ? tallyOf(door, [performance]) : undefined,
-      exceptions: exceptionsAt(list, eventId),
+      exceptions: exceptionsAt(list, eventId).map(one => ({
+        ...one,
+        by: replica.state.staff.get(one.by ?? '')?.name ?? one.by,
+      })),
       allowsReentry: performance?.allowsReentry ?? false,
       prices: [...names].map(([priceType, name]) => ({
         priceType,

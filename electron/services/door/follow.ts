@@ -17,7 +17,7 @@ export interface FollowOptions extends Uses<'connection' | 'replica' | 'terminal
   door: Door
 }
 
-const { entry, event, ticketType, terminal, venue, reentry, doorQuestion } = keyspace
+const { blank, entry, event, ticketType, terminal, venue, reentry, doorQuestion } = keyspace
 const kindsOfHouse = [event, ticketType, terminal, venue, reentry, doorQuestion].map(({ name }) => name)
 /** Heartbeats are seconds old, so they cannot show a smaller difference between clocks. */
 const sameClockMs = 60_000
@@ -70,7 +70,7 @@ export function followCluster(options: FollowOptions): Duty {
     for (const left = [...orderIds]; left.length > 0; )
       for (const { order, name } of await orders.partiesAt(followed[0] ?? '', left.splice(0, ordersAtOnce))) {
         const listed = listedOrder(order, name)
-        if (listed.tickets.some(({ eventId }) => followed.includes(eventId))) yield listed
+        if ([...listed.tickets, listed.blank].some(one => one && followed.includes(one.eventId))) yield listed
       }
   }
 
@@ -81,8 +81,12 @@ export function followCluster(options: FollowOptions): Duty {
       const where = ({ value }: { value: string }) => followed.some(eventId => value.includes(`"${eventId}"`))
       for await (const { order } of allOrders(connection, { where })) orderIds.add(order.orderId)
     } else
-      for (const eventId of followed)
+      for (const eventId of followed) {
         for (const one of await orderIdsOf(connection, eventId)) orderIds.add(one)
+        for await (const { kvs } of connection.pages(blank.prefix(eventId)))
+          for (const decoded of kvs.map(({ value }) => blank.decode(value)))
+            if (decoded.ok) orderIds.add(decoded.value.orderId)
+      }
     const next = new Map<string, ListedOrder>()
     for await (const order of read(orderIds)) next.set(order.orderId, order)
     list.orders = next

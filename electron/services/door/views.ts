@@ -1,7 +1,7 @@
 import { joined, searchText, seeker } from '#shared/base/folded'
 import { bySurname } from '#shared/customers/surname'
 import type { DoorException, DoorParty, Tally } from '#shared/door/contract'
-import { exceptionsIn, insideSince } from '#shared/door/entry'
+import { arrivalIn, exceptionsIn, insideSince, type Passage } from '#shared/door/entry'
 import type { ListedOrder, ListedTicket } from '#shared/door/listed-order'
 import { seatOf } from '#shared/halls/place-label'
 import { keyspace } from '../../keyspace'
@@ -18,20 +18,26 @@ export const ticketsAt = ({ tickets }: ListedOrder, { eventId }: Performance): L
 
 export function tallyOf({ list, own }: Knowledge, performances: readonly Performance[]): Tally {
   const tally = { sold: 0, came: 0, inside: 0 }
+  function count(passages: readonly Passage[], isBlank: boolean): void {
+    tally.sold++
+    if (!isBlank && !arrivalIn(passages)) return
+    tally.came++
+    if (passages.at(-1)?.way !== 'out') tally.inside++
+  }
   for (const performance of performances) {
     const days = new Map(
       performance.passes.map(({ ticketType }) => [ticketType, list.dayOf(performance, ticketType)]),
     )
     const usual = list.dayOf(performance)
-    for (const order of list.orders.values())
-      for (const { eventId, ticketId, ticketType } of order.isPaid ? ticketsAt(order, performance) : []) {
+    for (const order of list.orders.values()) {
+      if (!order.isPaid) continue
+      const isBlank = order.blank?.eventId === performance.eventId
+      if (isBlank && order.blank?.isWithoutPlace) count([], true)
+      for (const { eventId, ticketId, ticketType } of ticketsAt(order, performance)) {
         const { day, isValid } = days.get(ticketType) ?? usual
-        if (!isValid) continue
-        const last = own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })).at(-1)
-        tally.sold++
-        if (last || order.isBlank) tally.came++
-        if (last ? last.way === 'in' : order.isBlank) tally.inside++
+        if (isValid) count(own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })), isBlank)
       }
+    }
   }
   return tally
 }
@@ -95,7 +101,7 @@ export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
     const { number, name, tickets } = list.orders.get(orderId) ?? {}
     const seat = tickets?.find(one => one.eventId === eventId && one.ticketId === ticketId)
     const exceptions = exceptionsIn(passages)
-    const [first] = passages
+    const first = arrivalIn(passages)
     if (first && seat?.gone === 'refunded' && exceptions[0]?.passage !== first && !isCancelled)
       exceptions.push({ passage: first, why: 'refunded-since', before: undefined })
     for (const { passage, why, before } of exceptions) {

@@ -1,5 +1,5 @@
 import { dayNumber, dayText } from '#shared/base/business-day'
-import type { Passage } from '#shared/door/entry'
+import { arrivalIn, type Passage } from '#shared/door/entry'
 import { listedOrder } from '#shared/door/listed-order'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
@@ -12,7 +12,7 @@ type Reading = Uses<'connection' | 'replica' | 'clock'>
 
 const { entry } = keyspace
 
-/** What the doors have recorded of an order's tickets, day by day. */
+/** What the doors have recorded of an order's tickets that came, day by day. */
 export async function readEntries(
   { connection, replica: { state }, clock }: Reading,
   { orderId, lines }: Order,
@@ -41,7 +41,9 @@ export async function readEntries(
     .flatMap(({ key, value }) => {
       const [eventId = '', , , ticketId = ''] = entry.parts(key) ?? []
       const decoded = entry.decode(value)
-      return decoded.ok ? { eventId, ticketId, passages: decoded.value.passages } : []
+      return decoded.ok && arrivalIn(decoded.value.passages)
+        ? { eventId, ticketId, passages: decoded.value.passages }
+        : []
     })
 }
 
@@ -50,7 +52,8 @@ export async function usedTickets(reading: Reading, order: Order): Promise<NonNu
   const entries = await readEntries(reading, order)
   if (entries.length === 0) return []
   return listedOrder(order, undefined).tickets.flatMap(({ eventId, ticketId, placeLabel, gone }) => {
-    const at = entries.find(own => own.eventId === eventId && own.ticketId === ticketId)?.passages[0]?.at
+    const first = entries.find(own => own.eventId === eventId && own.ticketId === ticketId)
+    const at = arrivalIn(first?.passages ?? [])?.at
     return at && gone !== 'replaced' ? { placeLabel, at } : []
   })
 }

@@ -187,8 +187,13 @@ it('counts a head for each blank, and a door that admits sales admits neither a 
   await expect.poll(entered, { timeout: 20_000 }).toEqual([expect.stringContaining(order.orderId)])
   const filter = { from: '2000-01-01', until: '2100-01-01' }
   const { reports } = await readNow(keys, { names: ['attendance'], filter }, quietLog)
-  const [guests, came, noShows] = reports[0]?.rows[0]?.slice(3) ?? []
-  expect({ guests, came, noShows }).toEqual({ guests: 4, came: 3, noShows: 1 })
+  const [guests, came, , , entries] = reports[0]?.rows[0]?.slice(3) ?? []
+  expect({ guests, came, entries }).toEqual({ guests: 4, came: 3, entries: 3 })
+  async function tally() {
+    for await (const now of await other.entries.of({ eventId })) return now.tally
+    return undefined
+  }
+  await expect.poll(tally, { timeout: 20_000 }).toEqual({ sold: 4, came: 3, inside: 3 })
 })
 
 it('books the same blank once, also at two tills at once, unless its order is voided', async () => {

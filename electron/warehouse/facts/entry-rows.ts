@@ -1,9 +1,14 @@
 import { dayNumber } from '#shared/base/business-day'
-import { exceptionsIn, type Passage } from '#shared/door/entry'
+import { arrivalIn, exceptionsIn, type Passage } from '#shared/door/entry'
+import { goneTickets, listedOrder } from '#shared/door/listed-order'
+import type { Order } from '#shared/orders/order'
 import type { RowOf } from '../schema/column'
-import type { passages as table } from '../schema/tables'
+import type * as tables from '../schema/tables'
 
-export function passageRows(passages: readonly Passage[], key: string): RowOf<typeof table.columns>[] {
+export function passageRows(
+  passages: readonly Passage[],
+  key: string,
+): RowOf<typeof tables.passages.columns>[] {
   const [eventId = '', day = '', orderId = '', ticket = ''] = key.split(':')
   const exceptions = exceptionsIn(passages)
   return passages.map(passage => ({
@@ -18,5 +23,15 @@ export function passageRows(passages: readonly Passage[], key: string): RowOf<ty
     door: passage.door,
     usher: passage.by,
     objection: exceptions.find(one => one.passage === passage)?.why,
+    is_arrival: passage === arrivalIn(passages),
+  }))
+}
+
+export function goneTicketRows(order: Order): RowOf<typeof tables.goneTickets.columns>[] {
+  return goneTickets(listedOrder(order, undefined)).map(({ eventId, ticketId, gone }) => ({
+    order_id: order.orderId,
+    event_id: eventId,
+    ticket: ticketId,
+    is_refunded: gone === 'refunded',
   }))
 }

@@ -5,6 +5,7 @@ import { flowsOf, type TicketFlow } from '#shared/orders/ticket-flows'
 import { deposits, goods } from '../schema/books'
 import type { RowOf } from '../schema/column'
 import {
+  goneTickets,
   type OrderRow,
   orders,
   payments,
@@ -13,12 +14,22 @@ import {
   type TicketRow,
   tickets,
 } from '../schema/tables'
+import { goneTicketRows } from './entry-rows'
 import { depositRows, soldGoodsRows } from './goods-rows'
 import { type MomentOf, momentIn, sellerOf, shiftOf, stepOf, tillOf } from './occasions'
 import { paymentRows, strayChargeRows } from './payment-rows'
 
 /** The tables in which an order has rows. */
-export const orderTables = { orders, tickets, payments, strayCharges, goods, deposits, reservations }
+export const orderTables = {
+  orders,
+  tickets,
+  payments,
+  strayCharges,
+  goods,
+  deposits,
+  reservations,
+  goneTickets,
+}
 type Name = keyof typeof orderTables
 
 /** An order's rows in the warehouse. */
@@ -45,6 +56,7 @@ export function factsOf(order: Order, momentOf: MomentOf): OrderFacts {
     strayCharges: strayChargeRows(order, momentOf),
     goods: soldGoodsRows(order, momentOf),
     deposits: depositRows(order, momentOf),
+    goneTickets: kept.length < order.lines.length || order.exchanges ? goneTicketRows(order) : [],
     reservations: (!isRevenue && stateOf(order).keepsPlacesAs === 'reservation' ? kept : []).map(line => ({
       order_id: order.orderId,
       currency: order.currency,

@@ -1,35 +1,45 @@
-/** The queries of the reports about the door; see queries.ts. */
+/** The passages, each with what Tonight lists it for. A cancellation refunds everybody, which is no exception. */
+const judged = `judged AS (
+        SELECT passages.* REPLACE (coalesce(objection,
+            CASE WHEN is_arrival AND is_refunded AND status <> 'cancelled' THEN 'refunded-since' END) AS objection),
+          is_refunded IS NOT NULL AS is_gone
+        FROM passages JOIN chosen_events USING (event_id) LEFT JOIN gone_tickets USING (event_id, order_id, ticket))`
+
+/** The queries of the reports about the door; see queries.ts. The door's own rules fill `is_arrival` and `gone_tickets`. */
 export const doorQueries = {
-  // Counted order by order, so that a ticket which came and was refunded hides nobody else's absence.
   // A blank ticket gets in without a scan. One without a place is an article, and counts as a guest all the same.
   attendance: `
-    , scanned AS (
-        SELECT event_id, count(DISTINCT entry_key) AS entries, count(objection) AS exceptions
-        FROM passages GROUP BY event_id),
+    , ${judged},
+      scanned AS (
+        SELECT event_id, count(*) FILTER (is_arrival) AS entries, count(objection) AS exceptions
+        FROM judged GROUP BY event_id),
       bought AS (
         SELECT event_id, order_id, sum(quantity) AS kept FROM ever SEMI JOIN scanned USING (event_id) GROUP BY ALL),
       seen AS (
-        SELECT event_id, order_id, count(DISTINCT ticket) AS seen FROM passages
-        WHERE objection IS DISTINCT FROM 'refunded' GROUP BY ALL),
+        SELECT event_id, order_id, count(DISTINCT ticket) AS seen FROM judged
+        WHERE is_arrival AND NOT is_gone GROUP BY ALL),
       blanks AS (SELECT blank_of AS event_id, order_id, 1 AS blank FROM orders WHERE blank_of IS NOT NULL),
       guests AS (
         FROM bought
         UNION ALL SELECT blanks.event_id, order_id, sum(quantity) FROM blanks JOIN goods USING (order_id) GROUP BY ALL),
       heads AS (
-        SELECT event_id, sum(kept) AS kept, sum(least(kept, coalesce(blank, seen.seen, 0))) AS came
+        SELECT event_id, sum(kept) AS kept, sum(least(kept, coalesce(blank, seen.seen, 0))) AS came,
+          sum(kept) FILTER (blank = 1 AND seen.seen IS NULL) AS unscanned
         FROM guests LEFT JOIN seen USING (event_id, order_id) LEFT JOIN blanks USING (event_id, order_id)
         GROUP BY event_id)
-    SELECT event_id, name, starts_at, coalesce(kept, 0), coalesce(came, 0), coalesce(kept - came, 0),
-      came / nullif(kept, 0), entries, exceptions
+    SELECT event_id, name, starts_at, coalesce(kept, 0), coalesce(came, 0),
+      CASE WHEN starts_at <= $now::TIMESTAMP THEN coalesce(kept - came, 0) END,
+      came / nullif(kept, 0), entries + coalesce(unscanned, 0), exceptions
     FROM chosen_events JOIN scanned USING (event_id) LEFT JOIN heads USING (event_id)
     ORDER BY starts_at DESC, name`,
   'door-exceptions': `
-    SELECT orders.order_id, orders.number, chosen_events.name, passages.happened_at,
-      CASE WHEN objection = 'already-in' THEN 'in-twice'
+    , ${judged}
+    SELECT orders.order_id, orders.number, chosen_events.name, judged.happened_at,
+      CASE WHEN objection = 'already-in' THEN 'in-twice' WHEN objection = 'refunded-since' THEN objection
         WHEN objection IN ('refunded', 'replaced', 'unpaid') THEN 'ticket-' || objection
         WHEN objection = 'other-door' THEN 'at-another-door' ELSE 'no-valid-ticket' END,
-      door, coalesce(terminals.name, passages.terminal_id), coalesce(people.name, usher)
-    FROM passages JOIN chosen_events USING (event_id) LEFT JOIN orders ON orders.order_id = passages.order_id
-      LEFT JOIN terminals ON terminals.terminal_id = passages.terminal_id LEFT JOIN people ON username = usher
-    WHERE objection IS NOT NULL ORDER BY passages.happened_at DESC, entry_key`,
+      door, coalesce(terminals.name, judged.terminal_id), coalesce(people.name, usher)
+    FROM judged JOIN chosen_events USING (event_id) LEFT JOIN orders ON orders.order_id = judged.order_id
+      LEFT JOIN terminals ON terminals.terminal_id = judged.terminal_id LEFT JOIN people ON username = usher
+    WHERE objection IS NOT NULL ORDER BY judged.happened_at DESC, entry_key`,
 }

@@ -194,6 +194,14 @@ export const passages = table('passages', 'entry_key', {
   door: optional(text),
   usher: optional(text),
   objection: optional(text),
+  is_arrival: flag,
+})
+
+export const goneTickets = table('gone_tickets', 'order_id', {
+  order_id: text,
+  event_id: text,
+  ticket: text,
+  is_refunded: flag,
 })
 
 export const people = table('people', 'username', {
@@ -231,6 +239,7 @@ export const tables: readonly AnyTable[] = [
     offers,
     blocks,
     passages,
+    goneTickets,
     people,
     terminals,
     movements,
@@ -261,4 +270,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 15
+export const schemaVersion = 16

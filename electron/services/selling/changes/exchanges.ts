@@ -1,4 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
+import { listedOrder } from '#shared/door/listed-order'
 import { requirePricesMet, withSharesOf } from '#shared/events/price-terms'
 import { coded } from '#shared/languages/coded'
 import { placeNow } from '#shared/moves/moved-tickets'
@@ -147,7 +148,8 @@ function withPlaceOf(order: Order, mine: TicketLine, theirs: TicketLine): Order 
   const { areaId, slot, areaName, placeLabel, seatKind, door, viewNote } = theirs
   const seat = { areaId, slot, areaName, placeLabel, seatKind, door, viewNote }
   const at = order.lines.findLastIndex(line => isSamePlace(line, mine))
-  const moved = withHigherIssue(order, { ...mine, ...seat })
+  const ticketId = listedOrder(order, undefined).tickets[at]?.ticketId
+  const moved = withHigherIssue(order, { ...mine, ...seat, ticketId })
   // If the order gave this place back before, the later of its two lines is the valid one.
   const lines = order.lines.some(line => isSamePlace(line, theirs))
     ? [...order.lines.toSpliced(at, 1), moved]

@@ -281,6 +281,7 @@ export const booksText: Catalogue['booksText'] = {
     'ticket-refunded': 'Ticket erstattet',
     'ticket-replaced': 'Ticket ersetzt',
     'ticket-unpaid': 'Ticket unbezahlt',
+    'refunded-since': 'Danach erstattet',
     'at-another-door': 'An anderer Tür',
     'no-valid-ticket': 'Kein gültiges Ticket',
     ...methodWords,

@@ -268,6 +268,16 @@ export const tablesText: Catalogue['tablesText'] = {
       door: 'Die Tür des Plans, falls eine gewählt war.',
       usher: 'Wer angemeldet war oder den Einlass geöffnet hat.',
       objection: 'Was dagegen sprach, etwa ein zweiter Eintritt.',
+      is_arrival: 'Ob es der erste Eintritt des Tickets an diesem Tag ist.',
+    },
+  },
+  gone_tickets: {
+    about: 'Abgegebene Tickets, wie der Einlass sie kennt.',
+    columns: {
+      order_id: 'Die Kennung des Auftrags.',
+      event_id: 'Die Kennung der Veranstaltung.',
+      ticket: 'Der erste Platz des Tickets in seinem Auftrag.',
+      is_refunded: 'Ob es zurückgegeben und nicht umgetauscht wurde.',
     },
   },
   people: {

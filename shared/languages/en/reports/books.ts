@@ -285,6 +285,7 @@ export const booksText = {
     'ticket-refunded': 'Ticket refunded',
     'ticket-replaced': 'Ticket replaced',
     'ticket-unpaid': 'Ticket unpaid',
+    'refunded-since': 'Refunded afterwards',
     'at-another-door': 'At another door',
     'no-valid-ticket': 'No valid ticket',
     ...methodWords,

@@ -267,6 +267,16 @@ export const tablesText = {
       door: 'The door of the plan, if one was chosen.',
       usher: 'Who was signed in, or had opened the door.',
       objection: 'What spoke against it, such as already-in or refunded.',
+      is_arrival: 'Whether it is the ticket’s first way in on that day.',
+    },
+  },
+  gone_tickets: {
+    about: 'Tickets that left their order, as the doors know them.',
+    columns: {
+      order_id: 'The order’s id.',
+      event_id: 'The event’s id.',
+      ticket: 'The ticket’s first place in its order.',
+      is_refunded: 'Whether it was given back, and not exchanged.',
     },
   },
   people: {

@@ -28,6 +28,8 @@ export function TypedDay({ written, read, day, least, most, ...field }: TypedDay
     <TextField
       {...field}
       value={typed ?? written}
+      // A busy computer may deliver a typed date in one burst, like a scan.
+      data-keeps-fast-keys
       autoComplete="off"
       spellCheck={false}
       onValue={text => {

@@ -36,6 +36,7 @@ const party = z.looseObject({
     'gift-card',
     'other-date',
     'released',
+    'waiting',
   ]),
   /** They booked after the postponement, and so know the date. */
   knowsDate: z.boolean(),
@@ -43,7 +44,12 @@ const party = z.looseObject({
 })
 export type ConcernedParty = z.infer<typeof party>
 
-const concerned = z.looseObject({ event, parties: z.array(party) })
+/** Somebody on the waiting list who has had no offer, and so has no order. */
+const waiting = party
+  .pick({ name: true, phone: true, email: true, tickets: true })
+  .extend({ username: z.string() })
+
+const concerned = z.looseObject({ event, parties: z.array(party), waiting: z.array(waiting) })
 export type Concerned = z.infer<typeof concerned>
 
 /** How many orders one call books as paid by the bank. */
@@ -92,6 +98,7 @@ export const cancellingContract = {
             eventId: z.string(),
             start: z.string(),
             places: z.enum(['same', 'other', 'none']),
+            seats: z.array(z.looseObject({ areaName: z.string(), placeLabel: z.string() })),
           }),
         ),
       }),

@@ -146,6 +146,8 @@ export const refund = z.looseObject({
   postponedEventId: id.optional(),
   /** The gift card was made for this money. The till prints it with this sum. */
   newGiftMinor: amountMinor.optional(),
+  /** The method by which the money was due before it went onto a new gift card. */
+  dueBy: paymentMethod.optional(),
   /** Set when a due refund is paid: the time at which it became due. */
   dueSince: instant.optional(),
   /** The shift in which the money was paid out. */

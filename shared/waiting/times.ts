@@ -1,3 +1,4 @@
+import { dayLater, instantAt, localAt } from '../base/local-time'
 import type { Event } from '../events/event'
 
 const minuteMs = 60_000
@@ -13,9 +14,23 @@ type Timed = Pick<Event, 'start' | 'doors'>
 export const doorsMs = ({ start, doors }: Timed): number =>
   doors ? Date.parse(doors) : Date.parse(start) - 30 * minuteMs
 
-export function offerEnd(event: Timed, offer: { nowMs: number; minutes: number; isHere: boolean }): string {
-  const { nowMs, minutes, isHere } = offer
-  const endMs = Math.min(nowMs + minutes * minuteMs, doorsMs(event))
+/** Between these times on the house's clock, nobody is expected to answer an offer. */
+const night = { from: '21:00', until: '09:00' }
+
+/** An offer that would end at night starts again in the morning, for the usual time at most. */
+function pastTheNight(endMs: number, minutes: number, timeZone: string): number {
+  const [day, time = ''] = localAt(endMs, timeZone).split('T')
+  const thatMorningMs = instantAt(`${day}T${night.until}`, timeZone) ?? endMs
+  const morningMs = time > night.from ? dayLater(thatMorningMs, timeZone) : thatMorningMs
+  return Math.max(endMs, morningMs + Math.min(minutes, usualOfferMinutes) * minuteMs)
+}
+
+export function offerEnd(
+  event: Timed,
+  offer: { nowMs: number; minutes: number; timeZone: string; isHere: boolean },
+): string {
+  const { nowMs, minutes, timeZone, isHere } = offer
+  const endMs = Math.min(pastTheNight(nowMs + minutes * minuteMs, minutes, timeZone), doorsMs(event))
   return new Date(isHere ? Math.max(endMs, nowMs + foyerMinutes * minuteMs) : endMs).toISOString()
 }
 

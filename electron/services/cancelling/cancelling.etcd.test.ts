@@ -14,7 +14,9 @@ import { refusedWith } from '../../testing/refused'
 import { storedIn } from '../../testing/stored-in'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
 import { heldPlaces } from '../holds'
+import { newsWriter } from '../notifications/letter'
 import { readOrder } from '../orders'
+import { calledOffIn } from '../orders/called-off'
 import { stepPaper } from '../paper/step-paper'
 import { placeOf } from '../selling'
 import { readEvent } from './parts'
@@ -85,13 +87,13 @@ async function otherDate(plan: Partial<HallPlan> = {}, adultMinor = priceMinor) 
 }
 
 /** @returns how to ask for another date for an order */
-async function cancelled() {
-  const { cancellation = { operationId: '' } } = await till.events.cancel(till.seller, { eventId })
+async function cancelled(at = eventId) {
+  const { cancellation = { operationId: '' } } = await till.events.cancel(till.seller, { eventId: at })
   await till.caughtUp()
-  await expect.poll(async () => (await readEvent(till, eventId)).cancellation?.done).toBe(true)
+  await expect.poll(async () => (await readEvent(till, at)).cancellation?.done).toBe(true)
   return ({ orderId }: Order, code = newId()) => ({
     orderId,
-    eventId,
+    eventId: at,
     toEventId,
     code,
     lostIn: cancellingStep(cancellation, orderId),
@@ -207,10 +209,10 @@ describe('another date', () => {
     await otherDate({ rows: 4, blocks: [3] }, 25_00)
     const order = await sold('card', [2, 3])
     const wish = await cancelled()
-    expect((await till.cancelling.otherDates(wish(order))).dates).toMatchObject([
-      { eventId: toEventId, places: 'other' },
-    ])
+    const { dates } = await till.cancelling.otherDates(wish(order))
     const { lines } = await till.cancelling.rebook(cashier, wish(order, 'NEW'))
+    const seats = lines.map(({ placeLabel }) => ({ placeLabel }))
+    expect(dates).toMatchObject([{ eventId: toEventId, places: 'other', seats }])
     expect(new Set(lines.map(line => Math.floor(line.slot / 3))).size).toBe(1)
     expect(await giftBalance('NEW')).toBe(10_00)
     expect((await stored(order)).refunds).toMatchObject([{ newGiftMinor: 10_00 }])
@@ -226,20 +228,38 @@ describe('another date', () => {
     expect(lines).toMatchObject([{ slot: 11, seatKind: 'wheelchair' }])
   })
 
-  it('that is called off too prints the gift card which gets the money', async () => {
+  it('is offered, on the order and in the e-mail, only if the production has one', async () => {
+    const order = await sold('cash', [0])
+    await cancelled()
+    const { name, start } = await readEvent(till, eventId)
+    const offered = async () => {
+      const letter = await newsWriter(till).write([{ is: 'cancelled', eventId, name, start }], {
+        language: 'en',
+        timeZone: 'UTC',
+      })
+      return [(await calledOffIn(till, await stored(order))).losses?.[0]?.mayRebook, letter?.body.at(-1)]
+    }
+    expect(await offered()).toEqual([false, expect.stringContaining('or a gift card')])
     await otherDate()
-    const order = await sold('card', [0])
-    const made = await till.cancelling.rebook(cashier, (await cancelled())(order, 'NEW'))
-    const { start: seenStart } = await readEvent(till, toEventId)
-    await till.cancelling.postpone(till.seller, {
-      eventId: toEventId,
-      seenStart,
-      start: '2099-05-01T18:30:00.000Z',
-    })
-    const step = { ...on(made), eventId: toEventId, places: made.lines.map(placeOf) }
-    const after = await till.cancelling.giveUp(cashier, step)
-    expect(after.refunds).toMatchObject([{ reference: 'NEW', newGiftMinor: priceMinor }])
-    expect(stepPaper(after, step.operationId)).toMatchObject({ gifts: [-1] })
+    expect(await offered()).toEqual([true, expect.stringContaining('another date')])
+  })
+
+  it('that is called off too, and the next one as well, owes the money the way it first came', async () => {
+    await otherDate()
+    await openHall(house.keys, { eventId: 'sunday', rows: 2, blocks: [6] })
+    const payments = [{ method: 'card' as const, amountMinor: 40_00, cardLastFour: '4242' }, ...cash(20_00)]
+    const { order } = await till.selling.commit(till.seller, { ...(await held([0, 1])), payments })
+    const second = await till.cancelling.rebook(cashier, (await cancelled())(order, 'FIRST'))
+    const wish = (await cancelled(toEventId))(second, 'SECOND')
+    const third = await till.cancelling.rebook(cashier, { ...wish, toEventId: 'sunday' })
+    await cancelled('sunday')
+    expect((await till.cancelling.concerned({ eventId: 'sunday' })).parties[0]?.money).toMatchObject([
+      { state: 'due', method: 'card', amountMinor: 40_00, cardLastFour: '4242' },
+      { state: 'due', method: 'cash', amountMinor: 20_00 },
+    ])
+    await till.selling.paidBack(cashier, on(third))
+    expect(await Promise.all(['FIRST', 'SECOND'].map(giftBalance))).toEqual([0, 0])
+    expect(await checkFigures(house.keys, quietLog)).toMatchObject({ differences: [] })
   })
 
   it('takes no place and moves no money if it is too full, or the money is gone', async () => {

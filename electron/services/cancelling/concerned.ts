@@ -5,7 +5,8 @@ import { depositedMinor } from '#shared/orders/deposits'
 import type { Order, PaymentMethod } from '#shared/orders/order'
 import { isSomething, withoutLines } from '#shared/orders/order-rules'
 import { waysBack } from '#shared/orders/way-back'
-import { allOrders, orderIdsOf, type Party } from '../orders'
+import { allOrders, asFirstPaid, orderIdsOf, type Party } from '../orders'
+import { wishesAt } from '../selling'
 import { type Parts, readEvent } from './parts'
 
 /** A search is repeated after this time, because a recovery may have brought orders back. */
@@ -38,8 +39,28 @@ export function createConcerned(parts: Parts): (asked: { eventId: string }) => P
     const seated = await orderIdsOf(connection, eventId)
     const earlier = event.cancellation || event.postponement ? await everAt(event) : []
     const parties = await orders.partiesAt(eventId, new Set([...seated, ...earlier]))
-    return { event, parties: parties.map(party => rowOf(party, event)).filter(row => row.tickets > 0) }
+    const rows = await Promise.all(
+      parties.map(async party =>
+        rowOf({ ...party, order: await asFirstPaid(connection, party.order) }, event),
+      ),
+    )
+    return { event, parties: rows.filter(row => row.tickets > 0), waiting: await waitingAt(parts, eventId) }
   }
+}
+
+async function waitingAt({ replica, customers }: Parts, eventId: string): Promise<Concerned['waiting']> {
+  const wishes = wishesAt(replica.state, eventId).filter(wish => !wish.orderId)
+  const people = await customers.named(wishes.map(wish => wish.username))
+  return wishes.map(({ username, count, phone }) => {
+    const person = people.get(username)
+    return {
+      username,
+      name: person?.name,
+      phone: phone ?? person?.phone,
+      email: person?.email,
+      tickets: count,
+    }
+  })
 }
 
 function rowOf(party: Party, event: Event): ConcernedParty {

@@ -6,7 +6,7 @@ import { createCancelling } from './service'
 
 export const cancellingCapability = capability({
   alsoIn: ['training'],
-  start: (terminal: Terminal & Pick<Parts, 'orders' | 'selling'> & { settings: Settings }) => ({
+  start: (terminal: Terminal & Pick<Parts, 'customers' | 'orders' | 'selling'> & { settings: Settings }) => ({
     cancelling: createCancelling(terminal),
   }),
   // An older till would not know that the guests may have their money back.

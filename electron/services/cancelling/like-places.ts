@@ -22,7 +22,7 @@ export function likePlaces(
   house: HouseState,
   lines: readonly TicketLine[],
   nowMs: number,
-): { places: 'same' | 'other'; wanted: Wanted[] } | undefined {
+): { places: 'same' | 'other'; wanted: Wanted[]; lines: readonly TicketLine[] } | undefined {
   // An imported ticket, or one of an early release, does not name its seat's kind.
   const kindOf = (line: TicketLine) => {
     const old = state.houses.get(line.eventId)
@@ -38,11 +38,13 @@ export function likePlaces(
       (place.kind ?? 'seat') === kindOf(line)
     return isSame && area !== undefined && shownState(area, line.slot) === slotState.free
   }
-  const isSold = (wanted: Wanted[]) => {
+  const linesFor = (wanted: Wanted[]) => {
     try {
-      return !unmetPrice(choose(state, wanted, { nowMs, taken: [], already: [], random: Math.random }).lines)
+      // Nothing is drawn, so that the guest gets the seats that the cashier has named.
+      const chosen = choose(state, wanted, { nowMs, taken: [], already: [], random: () => 0 }).lines
+      return unmetPrice(chosen) ? undefined : chosen
     } catch (error) {
-      if (isRefusal(error)) return false
+      if (isRefusal(error)) return undefined
       throw error
     }
   }
@@ -72,6 +74,16 @@ export function likePlaces(
       ...(accessible > 0 && { accessible }),
     })
   }
-  if (areFree && isSold(same)) return { places: 'same', wanted: same }
-  return isSold(other) ? { places: 'other', wanted: other } : undefined
+  const kept = areFree && linesFor(same)
+  if (kept) return { places: 'same', wanted: same, lines: kept }
+  const best = linesFor(other)
+  return best && { places: 'other', wanted: best.map(line => wantedFor(house, line)), lines: best }
 }
+
+const wantedFor = (
+  house: HouseState,
+  { eventId, ticketType, priceType, areaId, slot }: TicketLine,
+): Wanted =>
+  house.ticketTypes.get(ticketType)?.value.sells.by === 'area'
+    ? { pick: 'any', eventId, ticketType, priceType, count: 1 }
+    : { pick: 'slot', eventId, ticketType, priceType, areaId, slot }

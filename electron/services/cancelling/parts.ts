@@ -2,10 +2,11 @@ import type { Event } from '#shared/events/event'
 import { keyspace } from '../../keyspace'
 import { found } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
+import type { Customers } from '../customers'
 import type { Orders } from '../orders'
 import type { Selling } from '../selling'
 
-export type Parts = TerminalParts & { orders: Orders; selling: Selling }
+export type Parts = TerminalParts & { customers: Customers; orders: Orders; selling: Selling }
 
 /** The event as the cluster has it now. @throws Refusal `NOT_FOUND` */
 export const readEvent = async ({ connection }: Parts, eventId: string): Promise<Event> =>

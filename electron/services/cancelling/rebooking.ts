@@ -4,12 +4,12 @@ import { type Loss, lossesAt } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { amountOf } from '#shared/drawers/figures'
-import { type Event, salesEndMs } from '#shared/events/event'
+import { salesEndMs } from '#shared/events/event'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { nameOn, refundableMinor } from '#shared/orders/order-rules'
 import type { HouseState } from '../../replica'
 import { found } from '../../terminal/edit-record'
-import { readOrder, readOrders } from '../orders'
+import { otherDatesOf, readOrder, readOrders } from '../orders'
 import { type Approved, giftsSpent, placeOf } from '../selling'
 import { likePlaces, likeType } from './like-places'
 import { type Parts, readEvent } from './parts'
@@ -28,28 +28,13 @@ async function readLoss(parts: Parts, { eventId, orderId, lostIn }: Asked) {
   return { event, order, loss }
 }
 
-/** The dates of the same production, or of the same name, that are on sale; the next first. */
-function datesOf({ replica, clock }: Parts, { productionId, name, currency }: Event) {
-  return [...replica.state.houses.values()]
-    .flatMap(house => (house.event ? [{ house, event: house.event.value }] : []))
-    .filter(({ event }) => event.name === name || (productionId && event.productionId === productionId))
-    .filter(
-      ({ event }) =>
-        event.status === 'on-sale' && event.currency === currency && salesEndMs(event) > clock.now(),
-    )
-    .sort((one, other) => Date.parse(one.event.start) - Date.parse(other.event.start))
-}
-
 export async function otherDates(parts: Parts, asked: Asked) {
   const { event, loss } = await readLoss(parts, asked)
-  const dates = datesOf(parts, event)
-    .filter(own => own.event.eventId !== event.eventId)
-    .map(({ house, event: { eventId, start } }) => ({
-      eventId,
-      start,
-      places:
-        likePlaces(parts.replica.state, house, loss.lines, parts.clock.now())?.places ?? ('none' as const),
-    }))
+  const dates = otherDatesOf(parts, event).map(({ house, event: { eventId, start } }) => {
+    const like = likePlaces(parts.replica.state, house, loss.lines, parts.clock.now())
+    const seats = (like?.lines ?? []).map(({ areaName, placeLabel }) => ({ areaName, placeLabel }))
+    return { eventId, start, places: like?.places ?? ('none' as const), seats }
+  })
   return { dates }
 }
 
@@ -80,7 +65,7 @@ export async function rebook(
   if (begun) return collected(begun, order)
 
   const to = found(
-    datesOf(parts, event).find(own => own.event.eventId === toEventId),
+    otherDatesOf(parts, event).find(own => own.event.eventId === toEventId),
     'event',
     toEventId,
   )

@@ -1,4 +1,5 @@
 import { canPayAgain, lossesAt, mayGiveUp } from '#shared/cancelling/called-off'
+import { type Event, salesEndMs } from '#shared/events/event'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import type { Uses } from '../../terminal/uses'
@@ -23,10 +24,25 @@ export async function calledOffIn(
         ...about,
         lostIn: loss.operationId,
         isCancelled: event.cancellation !== undefined,
-        mayRebook: next ? next.status === 'reserved' : canPayAgain(loss),
+        mayRebook: next
+          ? next.status === 'reserved'
+          : canPayAgain(loss) && otherDatesOf({ replica, clock }, event).length > 0,
         rebookedIn: next && { orderId: next.orderId, number: next.number },
       })
     }
   }
   return { ...(losses.length > 0 && { losses }), ...(postponed.length > 0 && { postponed }) }
+}
+
+/** The other dates of the same production, or of the same name, that are on sale; the next first. */
+export function otherDatesOf(
+  { replica, clock }: Uses<'replica' | 'clock'>,
+  { eventId, productionId, name, currency }: Event,
+) {
+  return [...replica.state.houses.values()]
+    .flatMap(house => (house.event ? [{ house, event: house.event.value }] : []))
+    .filter(({ event }) => event.name === name || (productionId && event.productionId === productionId))
+    .filter(({ event }) => event.eventId !== eventId && event.currency === currency)
+    .filter(({ event }) => event.status === 'on-sale' && salesEndMs(event) > clock.now())
+    .sort((one, other) => Date.parse(one.event.start) - Date.parse(other.event.start))
 }

@@ -1,7 +1,9 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import { createOrders } from './service'
 
+export { otherDatesOf } from './called-off'
 export { readEntries } from './entries'
+export { asFirstPaid } from './first-paid'
 export { orderIdsOf, type Party } from './of-event'
 export { openBooks, orderEntries, type PastSale, saleEntries, type TillBooks } from './past-sales'
 export {

@@ -5,7 +5,7 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import { doorsMs, offerEnd } from '#shared/waiting/times'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { claimKey, keyspace } from '../../keyspace'
-import { keptOf, settingOf } from '../../replica'
+import { keptOf, settingOf, venueOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { type Duty, duty } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
@@ -59,7 +59,13 @@ async function offerNext(parts: Parts, eventId: string): Promise<boolean> {
   const customer = (await customers.named([wish.username])).get(wish.username)
   const { username = wish.username, language, email } = customer ?? {}
   const orderId = newId()
-  const until = offerEnd(event, { nowMs, minutes: offerMinutesOf(state), isHere: isHere(wish, event) })
+  const { timeZone = 'UTC' } = venueOf(state) ?? {}
+  const until = offerEnd(event, {
+    nowMs,
+    timeZone,
+    minutes: offerMinutesOf(state),
+    isHere: isHere(wish, event),
+  })
   const ops = [put(kv.key, keyspace.wish.encode({ ...wish, orderId }))]
   if (email && settingOf(state, 'mail') && nowMs < doorsMs(event))
     ops.push(
@@ -110,12 +116,12 @@ async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
     await selling.overdue.release({ username: terminalId, name: terminalId }, order)
 }
 
-/** Removes the lists of performances that are over, cancelled or deleted, and each bypass whose time is up. */
+/** Removes the lists of performances that are over or deleted, and each bypass whose time is up. */
 async function forgetEnded({ connection, replica: { state }, clock }: Parts): Promise<void> {
   const nowMs = slowestClockMs(state.presences, clock.now())
   const isOver = (eventId: string) => {
     const event = state.houses.get(eventId)?.event?.value
-    return event ? event.status === 'cancelled' || !isListed(event, nowMs) : !state.houses.has(eventId)
+    return event ? !isListed(event, nowMs) : !state.houses.has(eventId)
   }
   for (const [key, { eventId }] of [...keptOf(state, keyspace.wish)]) {
     if (!isOver(eventId)) continue

@@ -20,9 +20,10 @@ export const houseNow = ({ replica, clock }: Parts) => houseClockMs(replica.stat
 export const offerMinutesOf = (state: ReplicaState): number =>
   settingOf(state, 'waiting')?.offerMinutes ?? usualOfferMinutes
 
-/** The ids of the events that have a list. */
-export const listedEvents = (state: ReplicaState): string[] => [
-  ...new Set([...keptOf(state, keyspace.wish).values()].map(({ eventId }) => eventId)),
-]
+/** The ids of the events that have a list to serve. A cancelled event keeps its list only so that its people are told. */
+export const listedEvents = (state: ReplicaState): string[] =>
+  [...new Set([...keptOf(state, keyspace.wish).values()].map(({ eventId }) => eventId))].filter(
+    eventId => state.houses.get(eventId)?.event?.value.status !== 'cancelled',
+  )
 
 export const refused = (reason: WaitingReason) => new Refusal('WAITING_REFUSED', { reason })

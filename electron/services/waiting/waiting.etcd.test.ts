@@ -51,7 +51,8 @@ async function start(id: string, options?: Parameters<typeof house.start>[1]) {
 }
 
 beforeEach(async () => {
-  nowMs = Date.now()
+  // The coming noon, because an offer lasts longer at night.
+  nowMs = new Date(Date.now() + 12 * 60 * minuteMs).setUTCHours(12, 0, 0, 0)
   meanwhile = undefined
   till = await start('T01', { connection: (...given) => interrupted(house.cluster.connection(...given)) })
   startMs = Date.parse(till.replica.state.houses.get(eventId)?.event?.value.start ?? '')
@@ -287,7 +288,7 @@ it('takes a repeated step once, and refuses a second wish, a hopeless one, and s
   expect(await served()).toEqual(['Ada waiting'])
 })
 
-it('exports and erases a wish with its customer, and ends the list of a cancelled night', async () => {
+it('exports and erases a wish with its customer, and keeps a cancelled night’s list for the telephone', async () => {
   const username = await enter('Ada')
   await enter('Ben')
   expect((await till.customers.exportOf(till.seller, { username })).others).toMatchObject([{ kind: 'wish' }])
@@ -295,5 +296,11 @@ it('exports and erases a wish with its customer, and ends the list of a cancelle
   expect(await served()).toEqual(['Ben waiting'])
   await till.events.cancel(till.seller, { eventId })
   await expect.poll(() => house.claims(), patient).toEqual([])
+  expect(await served()).toEqual(['Ben waiting'])
+  expect(await readFigures(till)).toEqual({ lists: [] })
+  expect((await till.cancelling.concerned({ eventId })).waiting).toMatchObject([
+    { name: 'Ben', phone: '020 912 0000', tickets: 1 },
+  ])
+  nowMs = startMs + 7 * 24 * 60 * minuteMs
   expect(await served()).toEqual([])
 })

@@ -32,11 +32,14 @@ export function columnsOf(list: ListName, currency: string, timeZone: string): C
     email: { className: 'wrap-anywhere select-text', cell: own => own.email },
     number: {
       className: 'whitespace-nowrap',
-      cell: ({ orderId, number }) => (
-        <Link href={orderPath(orderId)} className="text-accent underline print:text-ink print:no-underline">
-          {number}
-        </Link>
-      ),
+      cell: ({ orderId, number, state }) =>
+        state === 'waiting' ? (
+          states.waiting
+        ) : (
+          <Link href={orderPath(orderId)} className="text-accent underline print:text-ink print:no-underline">
+            {number}
+          </Link>
+        ),
     },
     tickets: {
       align: 'end',

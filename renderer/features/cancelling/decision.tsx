@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { flushSync } from 'react-dom'
 import { instantAt, localAt } from '#shared/base/local-time'
 import type { Concerned } from '#shared/cancelling/contract'
 import { sum } from '#shared/orders/worth'
@@ -10,6 +11,7 @@ import { dayAndYear, timeOfDay, weekday } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeyedButton } from '../../ui/keyed-button'
 import { momentProblem } from '../../ui/moment-problem'
+import { keysWaitFor } from '../../ui/next-screen'
 import { formatMoney } from '../../ui/text'
 import { laterText, ordersText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -70,12 +72,20 @@ function Postpone({ concerned: { event }, onDone, onLeave }: ActProps) {
       (Date.parse(start) === Date.parse(seenStart) ? postpone.same : undefined)
     setProblem(wrong)
     if (wrong) return
-    const { overlaps, otherPlan } = await terminal.cancelling.checkDate({ eventId, start })
+    const check = terminal.cancelling.checkDate({ eventId, start })
+    // A yes that was typed ahead counts, unless there is a warning to read.
+    keysWaitFor(
+      check.then(
+        found => !found.overlaps && !found.otherPlan,
+        () => false,
+      ),
+    )
+    const { overlaps, otherPlan } = await check
     const warnings = [
       overlaps && postpone.overlaps(overlaps.name, whenOf(overlaps, timeZone)),
       otherPlan && postpone.otherPlan(otherPlan.name),
     ]
-    setAsked({ start, warnings: warnings.filter(own => own !== undefined) })
+    flushSync(() => setAsked({ start, warnings: warnings.filter(own => own !== undefined) }))
   })
   const postponing = useAction(async (start: string) => {
     await terminal.cancelling.postpone({ eventId, seenStart, start })

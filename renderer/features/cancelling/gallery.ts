@@ -32,7 +32,16 @@ const guests =
       }),
     )
     const event = { ...seated.value.event, ...(isCancelled && { status: 'cancelled', cancellation }) }
-    Object.assign(answers, { 'cancelling.concerned': { event, parties } })
+    const waiting = [
+      {
+        username: 'nora',
+        name: 'Nora Galvin',
+        phone: '087 555 0199',
+        email: 'nora.galvin@example.org',
+        tickets: 2,
+      },
+    ]
+    Object.assign(answers, { 'cancelling.concerned': { event, parties, waiting } })
   }
 
 function moneyDue({ answers }: Recording) {
@@ -59,6 +68,13 @@ function moneyDue({ answers }: Recording) {
   }))
 }
 
+/** The performance was broken off after the guests came in, and the cancellation has not reached their order. */
+function notReached({ answers }: Recording) {
+  const view = answers['orders.view'].value
+  view.used = view.order.lines.map(({ placeLabel }) => ({ placeLabel, at }))
+  for (const event of answers['events.feed'].value.events) event.status = 'cancelled'
+}
+
 export const states: Record<string, State> = {
   'cancelling/asking': {
     path: '/tonight/:seated/cancel',
@@ -72,10 +88,21 @@ export const states: Record<string, State> = {
     keys: ['Alt+k'],
     shows: ({ cancellingText }) => cancellingText.bank.book,
   },
+  'cancelling/telephone': {
+    path: '/tonight/:seated/cancel',
+    change: guests(true),
+    keys: ['Alt+t'],
+    shows: () => 'Nora Galvin',
+  },
   'cancelling/window': {
     path: '/orders/:order',
     change: moneyDue,
     shows: ({ ordersText }) => ordersText.acts['gift-card'],
+  },
+  'cancelling/not-reached': {
+    path: '/orders/:order',
+    change: notReached,
+    shows: ({ cancellingText }) => cancellingText.window.inAMoment,
   },
   'cancelling/failing': {
     path: '/tonight/:seated/cancel',

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { searchText, seeker } from '#shared/base/folded'
 import { localAt } from '#shared/base/local-time'
@@ -8,14 +8,16 @@ import { Card } from '../../ui/card'
 import { saveFile } from '../../ui/documents'
 import { TextField } from '../../ui/field'
 import { KeyedButton } from '../../ui/keyed-button'
+import { useAsOrderOrigin } from '../../ui/order-origin'
 import { orderPath } from '../../ui/paths'
 import { Table } from '../../ui/table'
 import { laterText, ordersText } from '../../ui/text/later'
+import { usePageKeys } from '../../ui/use-page-keys'
 import { useIsPrinting } from '../../ui/use-printing'
 import { useBooksWords } from '../halls/files/save'
 import { BankForm, tickColumn } from './bank-form'
 import { columnsOf } from './columns'
-import { isOn, type ListName, listAsCsv, mustBeTold } from './lists'
+import { type ListName, listAsCsv, mustBeTold, rowsOn } from './lists'
 
 const text = laterText.cancellingText
 const shownAtMost = 200
@@ -41,13 +43,27 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
   const [list, setList] = useState<ListName>('all')
   const [typed, setTyped] = useState('')
   const [ticked, setTicked] = useState<readonly string[]>([])
-  const listed = parties.filter(isOn[list])
+  const listed = rowsOn(list, concerned)
   const sought = typed.trim()
   const answers = seeker(sought)
   const found = listed.filter(
     ({ name = '', phone, number }) =>
       number.includes(sought.toUpperCase()) || answers(searchText(name, { phone })),
   )
+  const orders = sought ? found.filter(own => own.state !== 'waiting') : []
+  const table = useRef<HTMLDivElement>(null)
+  const search = useRef<HTMLFormElement>(null)
+  /** Moves the focus between the search field and the links of the orders. */
+  function step(by: 1 | -1) {
+    const stops = [search.current?.querySelector('input'), ...(table.current?.querySelectorAll('a') ?? [])]
+    const at = stops.findIndex(own => own?.matches(':focus'))
+    stops[at + by]?.focus()
+  }
+  usePageKeys(
+    { ArrowDown: orders.length > 0 && (() => step(1)), ArrowUp: orders.length > 0 && (() => step(-1)) },
+    { keepsFocus: true },
+  )
+  useAsOrderOrigin(text.topic)
   const unreachable = parties.filter(own => mustBeTold(own) && !own.phone && !own.email).length
   const isBooking = list === 'bank' && isManager
   const save = async () =>
@@ -59,10 +75,12 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
     <>
       <div className="flex flex-wrap items-center gap-1.5 print:hidden">
         <form
+          ref={search}
           className="min-w-28 grow basis-0"
           onSubmit={submit => {
             submit.preventDefault()
-            if (sought && found[0]) navigate(orderPath(found[0].orderId))
+            if (orders.length > 1) step(1)
+            else if (orders[0]) navigate(orderPath(orders[0].orderId))
           }}
         >
           <TextField
@@ -92,19 +110,26 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
           {text.save}
         </KeyedButton>
       </div>
+      {orders.length > 1 && (
+        <p role="status" className="text-ink-soft text-meta print:hidden">
+          {text.several(orders.length)}
+        </p>
+      )}
       <h2 className="hidden pb-2 text-panel print:block">{text.lists[list]}</h2>
-      <Card className="min-h-28 overflow-hidden print:block print:overflow-visible print:border-0 print:shadow-none print:*:overflow-visible print:[&_:is(td,th)]:px-1.5">
-        <Table
-          caption={text.lists[list]}
-          columns={[
-            ...(isBooking ? [tickColumn(ticked, setTicked)] : []),
-            ...columnsOf(list, event.currency, timeZone),
-          ]}
-          rows={isPrinting ? listed : found.slice(0, shownAtMost)}
-          rowKey={own => own.orderId}
-          empty={listed.length > 0 ? ordersText.nothing(sought) : text.empty[list]}
-        />
-      </Card>
+      <div ref={table} className="contents [&_tr:focus-within]:bg-accent-soft">
+        <Card className="min-h-28 overflow-hidden print:block print:overflow-visible print:border-0 print:shadow-none print:*:overflow-visible print:[&_:is(td,th)]:px-1.5">
+          <Table
+            caption={text.lists[list]}
+            columns={[
+              ...(isBooking ? [tickColumn(ticked, setTicked)] : []),
+              ...columnsOf(list, event.currency, timeZone),
+            ]}
+            rows={isPrinting ? listed : found.slice(0, shownAtMost)}
+            rowKey={own => own.orderId}
+            empty={listed.length > 0 ? ordersText.nothing(sought) : text.empty[list]}
+          />
+        </Card>
+      </div>
       {found.length > shownAtMost && (
         <p className="text-ink-soft text-meta print:hidden">{text.more(found.length - shownAtMost)}</p>
       )}

@@ -17,10 +17,26 @@ export const dueByBank = ({ money }: ConcernedParty): MoneyPart[] =>
 export const mustBeTold = ({ state, knowsDate }: ConcernedParty): boolean =>
   !knowsDate && state !== 'paid-back' && state !== 'other-date'
 
-export const isOn: Record<ListName, (party: ConcernedParty) => boolean> = {
+const isOn: Record<ListName, (party: ConcernedParty) => boolean> = {
   all: () => true,
   phone: party => party.phone !== undefined && mustBeTold(party),
   bank: party => dueByBank(party).length > 0,
+}
+
+/** A list's rows. The telephone list ends with the waiting list, whose people get no e-mail and have no order's number. */
+export function rowsOn(list: ListName, { parties, waiting }: Concerned): ConcernedParty[] {
+  const waiters = (list === 'phone' ? waiting : []).map(
+    (own): ConcernedParty => ({
+      ...own,
+      orderId: own.username,
+      number: '',
+      state: 'waiting',
+      keptTickets: 0,
+      knowsDate: false,
+      money: [],
+    }),
+  )
+  return [...parties.filter(isOn[list]), ...waiters]
 }
 
 /** The money that has not gone back, by its way, and the money that has. Cash is rounded as the window will pay it. */
@@ -39,18 +55,14 @@ export function sumsOf({ event, parties }: Concerned) {
 }
 
 /** A list as a file. The bank's has a line for each sum, with what identifies its payment. */
-export function listAsCsv(
-  list: ListName,
-  { event: { currency }, parties }: Concerned,
-  words: Catalogue,
-  timeZone: string,
-): string {
+export function listAsCsv(list: ListName, concerned: Concerned, words: Catalogue, timeZone: string): string {
   const {
     cancellingText: { columns, states },
     methodWords,
     format,
   } = words
-  const listed = parties.filter(isOn[list])
+  const { currency } = concerned.event
+  const listed = rowsOn(list, concerned)
   const who = ({ number, name = '', phone = '', email = '' }: ConcernedParty) =>
     [number, name, phone, email].map(csvText)
   const head = [columns.number, columns.name, columns.phone, columns.email, columns.amount, columns.currency]

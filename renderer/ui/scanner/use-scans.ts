@@ -10,7 +10,8 @@ type IsScanIn = (field: Field, scan: Scan) => boolean
 /**
  * Listens for a barcode scanner on every screen, ahead of all other key listeners. Keys that turn out to be a person's
  * are passed on a moment later, in order. In a field, characters appear at once and are removed if they were a scan.
- * @param isScanIn judges fast keys in a field that no Enter or Tab follows: password managers type as fast as scanners
+ * @param isScanIn judges fast keys in a field that no Enter or Tab follows: password managers type as fast as scanners.
+ * In a field with `data-keeps-fast-keys` it judges all fast keys
  * @param options.atOnce a scan ends with its Enter or Tab, without the wait for a further code
  */
 export function useScans(isScanIn: IsScanIn, onScan: OnScan, { atOnce = false } = {}): void {
@@ -39,10 +40,18 @@ function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void
     waiting = undefined
     if (verdict === 'typed') {
       if (!field) for (const key of keys) pressAgain(key, 'scanner')
-    } else if (!field || verdict.isEnded || isScanIn(field, verdict)) {
+    } else if (
+      !field ||
+      (verdict.isEnded && field.dataset.keepsFastKeys === undefined) ||
+      isScanIn(field, verdict)
+    ) {
       withdraw(keys)
       restore?.()
       onScan(verdict)
+    } else if (verdict.isEnded) {
+      // Enter or Tab was held back, so all keys are pressed again in their order.
+      restore?.()
+      for (const key of keys) pressAgain(key, 'scanner')
     }
   }
 

@@ -54,6 +54,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     bank: 'Auf Karten und Konten ist nichts zu erstatten.',
   },
   find: 'Name, Telefon oder Nummer',
+  several: n => `${orders(n)} passen. Wählen Sie mit ↑ und ↓, und drücken Sie Enter.`,
   more: n => `${count(n)} weitere. Suchen Sie danach; Ausdruck und Datei enthalten alle.`,
   unreachable: n => `${orders(n)} ohne Telefon und E-Mail: Machen Sie einen Aushang.`,
   print: 'Drucken',
@@ -83,6 +84,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     'paid-back': 'Zurückgezahlt',
     'gift-card': 'Geschenkkarte',
     'other-date': 'Anderer Termin',
+    waiting: 'Warteliste',
     released: 'Nichts bezahlt',
   },
   bank: {
@@ -103,11 +105,10 @@ export const cancellingText: Catalogue['cancellingText'] = {
     inAMoment: 'Die Aufträge werden nacheinander zurückgenommen. Danach steht hier, was zu erstatten ist.',
     stayValid: 'Die Tickets und ihre Plätze bleiben gültig.',
     takeBack: n => `${tickets(n)} zurücknehmen`,
-    thenChoose:
-      'Die Plätze gehen in den Verkauf. Der Gast wählt dann Geld, Geschenkkarte oder einen anderen Termin.',
+    thenChoose: 'Die Plätze gehen in den Verkauf. Der Gast wählt dann, was mit dem Geld geschieht.',
     gaveGift: (minor, currency) => `${formatMoney(minor, currency)} sind auf einer neuen Geschenkkarte`,
     date: 'Termin',
-    places: { same: 'Dieselben Plätze', other: 'Andere Plätze derselben Art' },
+    places: { same: 'Dieselben Plätze', other: 'Andere Plätze' },
     book: when => `${when} buchen`,
     samePrice: 'Der Gast zahlt nichts dazu. Ist der Termin günstiger, kommt der Rest auf eine Geschenkkarte.',
     noDate:

@@ -52,6 +52,7 @@ export const doorText: Catalogue['doorText'] = {
   ready: { in: 'Ticket scannen', out: 'Scannen, wer hinausgeht' },
   anyway: 'Trotzdem einlassen',
   letIn: 'Einlassen',
+  noTurn: 'Hier wird kein Auslass gescannt: Wer geht, kommt nicht wieder herein.',
   turn: { in: 'Auslass scannen', out: 'Einlass scannen' },
   tally: (came, sold) => `${count(came)} von ${count(sold)} gekommen`,
   outside: n => `${count(n)} draußen`,

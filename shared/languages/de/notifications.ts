@@ -12,6 +12,15 @@ export const newsText: Catalogue['newsText'] = {
   reseated: event =>
     `Ihre Plätze für ${event} haben sich geändert. Ihre neuen Tickets erhalten Sie an der Kasse.`,
   cancelled: event => `${event} ist abgesagt.`,
+  choices: {
+    cancelled: choices =>
+      `Wenn Sie Tickets bezahlt haben, sagen Sie der Kasse bitte, was Sie möchten: ${choices}.`,
+    rescheduled: choices =>
+      `Tickets und Plätze bleiben gültig. Wenn Sie nicht kommen können, sagen Sie der Kasse bitte vor dem Einlass, was Sie möchten: ${choices}.`,
+    withDate:
+      'Ihr Geld auf demselben Weg zurück, eine Geschenkkarte oder, solange Plätze frei sind, einen anderen Termin ohne Aufpreis',
+    withoutDate: 'Ihr Geld auf demselben Weg zurück oder eine Geschenkkarte',
+  },
   reservationEnds: (number, event, when) => `Ihre Reservierung ${number} für ${event} läuft am ${when} ab.`,
   cardPending: (number, event) =>
     `Die Kartenzahlung zum Auftrag ${number} für ${event} ist noch offen. Bitte fragen Sie an der Kasse nach.`,

@@ -51,6 +51,7 @@ export const doorText = {
   ready: { in: 'Scan a ticket', out: 'Scan those who go out' },
   anyway: 'Let in anyway',
   letIn: 'Let in',
+  noTurn: 'Nobody is scanned out here: guests who leave cannot come in again.',
   turn: { in: 'Scan out', out: 'Scan in' },
   tally: (came: number, sold: number) => `${count(came)} of ${count(sold)} came`,
   outside: (n: number) => `${count(n)} outside`,

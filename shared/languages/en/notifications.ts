@@ -12,6 +12,15 @@ export const newsText = {
   rescheduled: (name: string, from: string, to: string) => `${name} has moved from ${from} to ${to}.`,
   reseated: (event: string) => `Your seats for ${event} have changed. The box office has your new tickets.`,
   cancelled: (event: string) => `${event} is cancelled.`,
+  choices: {
+    cancelled: (choices: string) =>
+      `If you have paid for tickets, tell the box office what you would like: ${choices}.`,
+    rescheduled: (choices: string) =>
+      `Tickets and seats stay valid. If you cannot come, tell the box office before the doors open what you would like: ${choices}.`,
+    withDate:
+      'your money back the way you paid, a gift card, or another date at no extra cost while seats last',
+    withoutDate: 'your money back the way you paid, or a gift card',
+  },
   reservationEnds: (number: string, event: string, when: string) =>
     `Your reservation ${number} for ${event} runs out on ${when}.`,
   cardPending: (number: string, event: string) =>

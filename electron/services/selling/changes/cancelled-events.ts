@@ -4,7 +4,7 @@ import type { Event } from '#shared/events/event'
 import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
 import { keptLines, withoutLines } from '#shared/orders/order-rules'
 import type { Connection } from '../../../cluster/model'
-import { keyspace } from '../../../keyspace'
+import { asFirstPaid } from '../../orders'
 import type { Seller } from '../seller'
 import { withDepositsBack } from './deposits'
 import { placeOf, requireKept, requireStatus } from './refunds'
@@ -85,9 +85,8 @@ async function takenBack(
   }: { eventId: string; lines: TicketLine[]; why: Pick<Refund, 'reason' | 'postponedEventId'> },
 ): Promise<StepPlan> {
   const amountMinor = calledOffMinor(order, lines)
-  const due = await dueBack(connection, by, order, amountMinor, numbers)
+  const due = await dueBack(connection, by, await asFirstPaid(connection, order), amountMinor, numbers)
   const refunds = due.refunds.map((own, n) => ({ ...own, lines: n === 0 ? lines.map(placeOf) : [], ...why }))
-  for (const own of refunds) if (await goesToUnseenCard(connection, own)) own.newGiftMinor = own.amountMinor
   return {
     order: { ...order, refunds: [...order.refunds, ...refunds] },
     action: 'refund',
@@ -95,10 +94,4 @@ async function takenBack(
     isUnattended: why.postponedEventId === undefined,
     others: due.others,
   }
-}
-
-/** A guest who took another date has never seen the gift card that paid for it. Nothing was issued on such a card. */
-async function goesToUnseenCard(connection: Connection, { method, reference }: Refund): Promise<boolean> {
-  const kv = method === 'gift' && reference ? await connection.get(keyspace.gift.key(reference)) : undefined
-  return kv !== undefined && keyspace.gift.read(kv).issuedMinor === 0
 }

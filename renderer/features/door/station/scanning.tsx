@@ -30,12 +30,14 @@ export function Scanning({ state, lost, children }: ScanningProps) {
   const { choice, performances, timeZone, tally, isAlone, listAt, waiting, allowsReentry } = state
   const performance = performances.find(({ eventId }) => eventId === choice?.eventId)
   const [isLeaving, setIsLeaving] = useState(false)
+  const [isTurnRefused, setTurnRefused] = useState(false)
   const way: Way = isLeaving && allowsReentry ? 'out' : 'in'
   const [search, setSearch] = useState({ round: 0, begunWith: '' })
   const searchAnew = (begunWith = '') => setSearch(({ round }) => ({ round: round + 1, begunWith }))
   const { answer, ask, overrule, clear } = useAnswers()
 
   async function check(who: Who) {
+    setTurnRefused(false)
     searchAnew()
     const verdict = await ask(way, who)
     if (verdict && isOfNumber(verdict)) searchAnew(verdict.number)
@@ -47,7 +49,9 @@ export function Scanning({ state, lost, children }: ScanningProps) {
     { atOnce: true },
   )
   usePageKeys({
+    F4: !allowsReentry && (() => setTurnRefused(true)),
     Escape() {
+      setTurnRefused(false)
       clear()
       searchAnew()
     },
@@ -91,6 +95,7 @@ export function Scanning({ state, lost, children }: ScanningProps) {
         )}
         {children}
       </header>
+      {isTurnRefused && !allowsReentry && <Banner tone="warn" title={text.noTurn} />}
       {isAlone && !lost && (
         <Banner tone="warn" title={text.alone.title}>
           {listAt && text.alone.list(momentWords(listAt, timeZone))}{' '}

@@ -13,6 +13,7 @@ import { classes } from '../../../ui/classes'
 import { focusPlace } from '../../../ui/focus-place'
 import { Kbd } from '../../../ui/kbd'
 import { LockedCallout } from '../../../ui/locked-callout'
+import { orderOrigin } from '../../../ui/order-origin'
 import { isPaletteOpen } from '../../../ui/overlay'
 import { askedForm, counterPath } from '../../../ui/paths'
 import { noteIgnoredKey } from '../../../ui/stray-enter'
@@ -108,7 +109,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
       } else if (chord === 'Escape') {
         event.preventDefault()
         if (opened) setOpen(undefined)
-        else navigate('/orders')
+        else navigate(orderOrigin()?.path ?? '/orders')
       }
     }
     window.addEventListener('keydown', onKeyDown)

@@ -8,11 +8,12 @@ import { shortDay, timeOfDay } from '../../../ui/dates'
 import { drawGiftCode } from '../../../ui/draw-code'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { orderPath } from '../../../ui/paths'
-import { formatMoney } from '../../../ui/text'
+import { formatMoney, named } from '../../../ui/text'
 import { laterText, ordersText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
 import { placesOf } from '../rules/refund'
+import { placesInWords } from '../rules/row-seats'
 import type { ActFormProps } from './act-form-props'
 import { Choices, Form, Sum } from './form'
 import { leaveWhenDone, steps } from './steps'
@@ -48,6 +49,16 @@ export function GiveUpForm({ view: { order, postponed = [] }, chosen, busy, onLe
   )
 }
 
+function seatsInWords(seats: readonly { areaName: string; placeLabel: string }[]): string {
+  const inArea = (area: string) => {
+    const labels = seats
+      .filter(own => own.areaName === area && own.placeLabel !== area)
+      .map(own => own.placeLabel)
+    return [named(area), placesInWords(labels, labels.length)].filter(Boolean).join(', ')
+  }
+  return [...new Set(seats.map(own => own.areaName))].map(inArea).join('; ')
+}
+
 /** Offers the production's other dates, and opens the new order. */
 export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps) {
   const [, navigate] = useLocation()
@@ -56,13 +67,13 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
   const loss = { orderId: order.orderId, eventId, lostIn }
   const { answer, state } = useRead(() => terminal.cancelling.otherDates(loss), lostIn)
   const [chosenId, setChosenId] = useState<string>()
-  const options = (answer?.dates ?? []).flatMap(({ eventId: value, start, places }) =>
+  const options = (answer?.dates ?? []).flatMap(({ eventId: value, start, places, seats }) =>
     places === 'none'
       ? []
       : {
           value,
           label: `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`,
-          hint: text.places[places],
+          hint: `${text.places[places]}: ${seatsInWords(seats)}`,
         },
   )
   const chosen = options.find(own => own.value === chosenId) ?? options[0]

@@ -10,6 +10,7 @@ import { useTimeZone } from '../../../stores/terminal'
 import { dayAndTime, shortDay } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { KeysWait } from '../../../ui/next-screen'
+import { orderOrigin } from '../../../ui/order-origin'
 import { personPath } from '../../../ui/paths'
 import { refundedIn, StatusTag } from '../../../ui/status-tag'
 import { customersText, ordersText } from '../../../ui/text/later'
@@ -38,15 +39,16 @@ export function OrderPage({ orderId, code }: { orderId: string; code: string | u
   const isLocked = useIsLocked('order', orderId)
   const isGivenUp = useGivenUp(orderId).length > 0
   const state = useOrder(orderId, isLocked)
+  const back = orderOrigin() ?? { path: '/orders', name: ordersText.back }
   return (
     <div className="flex h-full min-h-0 flex-col">
       <header className="flex h-15 shrink-0 items-center gap-4 border-line border-b bg-surface px-[max(--spacing(4),50%_-_--spacing(136))]">
         <Link
-          href="/orders"
+          href={back.path}
           className="flex h-8 items-center gap-1.5 rounded-control px-2 text-label text-ink-soft transition-colors hover:bg-hover hover:text-ink"
         >
           <ArrowLeft size={16} aria-hidden />
-          {ordersText.back}
+          {back.name}
         </Link>
         <SearchBar />
       </header>

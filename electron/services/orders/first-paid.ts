@@ -1,0 +1,44 @@
+import { amountOf } from '#shared/drawers/figures'
+import type { Order, Payment } from '#shared/orders/order'
+import type { Connection } from '../../cluster/model'
+import { keyspace } from '../../keyspace'
+import { orderIn, orderKey } from './read'
+
+/**
+ * The order with its payments as the guest made them; never store it. An order for another date is paid by a gift card
+ * that only carried the money over, so the earlier order's payments take that card's place.
+ */
+export async function asFirstPaid(connection: Connection, order: Order): Promise<Order> {
+  const payments = await Promise.all(order.payments.map(own => paymentsBehind(connection, order, own)))
+  return { ...order, payments: payments.flat() }
+}
+
+async function paymentsBehind(connection: Connection, order: Order, payment: Payment): Promise<Payment[]> {
+  const code = payment.method === 'gift' && payment.reference
+  const earlier = code ? await orderOfCard(connection, code) : undefined
+  if (!earlier?.rebooked?.some(own => own.orderId === order.orderId)) return [payment]
+  const isOfCard = (own: Pick<Payment, 'method' | 'reference'>) =>
+    own.method === 'gift' && own.reference === code
+  const carried = earlier.refunds
+    .filter(isOfCard)
+    .flatMap(({ dueBy, amountMinor }) => (dueBy ? { method: dueBy, amountMinor } : []))
+  const spent = order.payments.filter(isOfCard)
+  let leftMinor = amountOf(spent) - amountOf(order.refunds.filter(isOfCard))
+  // A card that has paid more than it carried is an ordinary gift card by now.
+  if (leftMinor > amountOf(carried)) return [payment]
+  // The card's first payment stands for all of them.
+  if (payment !== spent[0]) return []
+  const { payments } = await asFirstPaid(connection, earlier)
+  return carried.map(({ method, amountMinor: atMostMinor }) => {
+    const amountMinor = Math.max(0, Math.min(leftMinor, atMostMinor))
+    leftMinor -= amountMinor
+    const first = payments.find(own => own.method === method && own.status === 'captured')
+    return { ...(first ?? payment), method, amountMinor }
+  })
+}
+
+async function orderOfCard(connection: Connection, code: string): Promise<Order | undefined> {
+  const kv = await connection.get(keyspace.gift.key(code))
+  const orderId = kv && keyspace.gift.read(kv).orderId
+  return orderId ? orderIn(await connection.get(orderKey(orderId))) : undefined
+}

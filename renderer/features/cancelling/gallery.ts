@@ -99,6 +99,24 @@ export const states: Record<string, State> = {
     change: moneyDue,
     shows: ({ ordersText }) => ordersText.acts['gift-card'],
   },
+  'cancelling/other-date': {
+    path: '/orders/:order',
+    change: moneyDue,
+    answers: {
+      'cancelling.otherDates': {
+        dates: [
+          {
+            eventId: 'later',
+            start: '2026-03-20T19:30:00.000Z',
+            places: 'other',
+            seats: [7, 8, 9].map(seat => ({ areaName: 'Stalls centre', placeLabel: `Row G, seat ${seat}` })),
+          },
+        ],
+      },
+    },
+    keys: ['Alt+o'],
+    shows: () => '7–9',
+  },
   'cancelling/not-reached': {
     path: '/orders/:order',
     change: notReached,

@@ -3,6 +3,7 @@ import { useLocation } from 'wouter'
 import { searchText, seeker } from '#shared/base/folded'
 import { localAt } from '#shared/base/local-time'
 import type { Concerned } from '#shared/cancelling/contract'
+import { amountOf } from '#shared/drawers/figures'
 import { useTimeZone } from '../../stores/terminal'
 import { Card } from '../../ui/card'
 import { saveFile } from '../../ui/documents'
@@ -11,13 +12,14 @@ import { KeyedButton } from '../../ui/keyed-button'
 import { useAsOrderOrigin } from '../../ui/order-origin'
 import { orderPath } from '../../ui/paths'
 import { Table } from '../../ui/table'
+import { formatMoney } from '../../ui/text'
 import { laterText, ordersText } from '../../ui/text/later'
 import { usePageKeys } from '../../ui/use-page-keys'
 import { useIsPrinting } from '../../ui/use-printing'
 import { useBooksWords } from '../halls/files/save'
 import { BankForm, tickColumn } from './bank-form'
 import { columnsOf } from './columns'
-import { type ListName, listAsCsv, mustBeTold, rowsOn } from './lists'
+import { dueByBank, type ListName, listAsCsv, mustBeTold, rowsOn } from './lists'
 
 const text = laterText.cancellingText
 const shownAtMost = 200
@@ -76,7 +78,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
       <div className="flex flex-wrap items-center gap-1.5 print:hidden">
         <form
           ref={search}
-          className="min-w-28 grow basis-0"
+          className="min-w-56 grow basis-0"
           onSubmit={submit => {
             submit.preventDefault()
             if (orders.length > 1) step(1)
@@ -135,6 +137,11 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
       )}
       {list === 'phone' && unreachable > 0 && (
         <p className="text-meta text-warn">{text.unreachable(unreachable)}</p>
+      )}
+      {list === 'bank' && listed.length > 0 && (
+        <p className="figures px-4 text-right text-label print:p-1.5">
+          {text.bank.total(listed.length, formatMoney(amountOf(listed.flatMap(dueByBank)), event.currency))}
+        </p>
       )}
       {isBooking && <BankForm {...{ event, listed, ticked, onChanged }} onTicked={setTicked} />}
     </>

@@ -88,6 +88,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     released: 'Nichts bezahlt',
   },
   bank: {
+    total: (n, sum) => `Zusammen ${sum} für ${orders(n)}`,
     all: 'Alle ankreuzen',
     tick: number => `Die Bank hat ${number} bezahlt`,
     reference: 'Referenz der Bank',
@@ -102,7 +103,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     cancelled: (name, when) => `${name}, ${when}, ist abgesagt.`,
     postponed: (name, when) => `${name} ist auf ${when} verschoben.`,
     gaveUp: (name, when) => `Tickets für ${name} wurden wegen der Verschiebung auf ${when} zurückgegeben.`,
-    inAMoment: 'Die Aufträge werden nacheinander zurückgenommen. Danach steht hier, was zu erstatten ist.',
+    inAMoment: 'Erstatten Sie nicht von Hand. Sobald dieser Auftrag an der Reihe ist, steht hier der Betrag.',
     stayValid: 'Die Tickets und ihre Plätze bleiben gültig.',
     takeBack: n => `${tickets(n)} zurücknehmen`,
     thenChoose: 'Die Plätze gehen in den Verkauf. Der Gast wählt dann, was mit dem Geld geschieht.',

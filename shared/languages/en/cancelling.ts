@@ -89,6 +89,7 @@ export const cancellingText = {
     released: 'Paid nothing',
   },
   bank: {
+    total: (n: number, sum: string) => `${sum} in all, for ${orders(n)}`,
     all: 'Tick all',
     tick: (number: string) => `The bank has paid ${number}`,
     reference: 'The bank’s reference',
@@ -105,7 +106,7 @@ export const cancellingText = {
     postponed: (name: string, when: string) => `${name} is postponed to ${when}.`,
     gaveUp: (name: string, when: string) =>
       `Tickets for ${name} were given back, because it moved to ${when}.`,
-    inAMoment: 'The orders are being taken back one by one. This page then shows what is due.',
+    inAMoment: 'Do not refund by hand. This page shows what is due as soon as this order has its turn.',
     stayValid: 'The tickets and their seats stay valid.',
     takeBack: (n: number) => `Take back ${tickets(n)}`,
     thenChoose: 'The places go on sale. The guest then chooses what becomes of the money.',

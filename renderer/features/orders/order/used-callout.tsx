@@ -2,21 +2,24 @@ import type { OrderView } from '#shared/orders/find-orders'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { shortDay, timeOfDay } from '../../../ui/dates'
-import { named } from '../../../ui/text'
 import { laterText } from '../../../ui/text/later'
+import { placesInWords } from '../rules/row-seats'
 
-const namedAtMost = 6
+const timesAtMost = 4
 
 /** Tells a cashier, before she pays anything back, that these guests have come in. */
 export function UsedCallout({ used = [] }: Pick<OrderView, 'used'>) {
   const timeZone = useTimeZone()
   if (used.length === 0) return null
-  const first = used
-    .slice(0, namedAtMost)
-    .map(({ placeLabel, at }) => `${named(placeLabel)}: ${shortDay(at, timeZone)} ${timeOfDay(at, timeZone)}`)
+  const when = ({ at }: { at: string }) => `${shortDay(at, timeZone)} ${timeOfDay(at, timeZone)}`
+  const times = [...new Set(used.map(when))]
   return (
     <Callout tone="warn" title={laterText.doorText.usedTickets(used.length)}>
-      {[...first, ...(used.length > namedAtMost ? ['…'] : [])].join(' · ')}
+      {times.slice(0, timesAtMost).map(time => {
+        const labels = used.filter(own => when(own) === time).map(own => own.placeLabel)
+        return <p key={time}>{`${placesInWords(labels, labels.length)}: ${time}`}</p>
+      })}
+      {times.length > timesAtMost && '…'}
     </Callout>
   )
 }

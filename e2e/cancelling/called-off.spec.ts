@@ -53,6 +53,7 @@ test('a night is postponed, then cancelled within twenty keys, and a cashier ser
     await goTo(office, '/cancel')
     await expect(main).toContainText('If all get their money€72.00')
     await office.keyboard.press('Alt+v')
+    await expect(office.getByLabel('New start')).toBeFocused()
     await office.keyboard.type(inDays(205, '19:30'))
     await office.keyboard.press('Enter')
     await office.keyboard.press('Alt+y')

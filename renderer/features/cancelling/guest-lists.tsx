@@ -78,7 +78,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
       <div className="flex flex-wrap items-center gap-1.5 print:hidden">
         <form
           ref={search}
-          className="min-w-56 grow basis-0"
+          className="min-w-28 grow basis-0"
           onSubmit={submit => {
             submit.preventDefault()
             if (orders.length > 1) step(1)

@@ -156,3 +156,18 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await page.goBack()
   await expect(page.getByRole('row', { name: /In twice.*let in anyway · Nora / })).toBeVisible()
 })
+
+test('Tonight chooses a card by its title, and keeps its day', async ({ counter: { page } }) => {
+  const tonight = page.getByRole('link', { name: 'Tonight' })
+  const day = page.getByRole('heading', { level: 1, name: /\d/ })
+  await tonight.click()
+  await expect(page.getByRole('heading', { level: 1, name: 'Tonight' })).toBeVisible()
+  await page.keyboard.press('Alt+PageDown')
+  const chosen = await day.innerText()
+  await page.getByRole('link', { name: /^Sold/ }).first().click()
+  await expect(page).toHaveURL(/#\/counter/)
+  await tonight.click()
+  await expect(day).toHaveText(chosen)
+  await page.getByRole('heading', { level: 2 }).getByRole('button').last().click()
+  await expect(page).toHaveURL(/#\/tonight\/./)
+})

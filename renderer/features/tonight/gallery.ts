@@ -6,7 +6,7 @@ export const states: Record<string, State> = {
     path: '/tonight',
     change({ answers }) {
       const feed = answers['events.feed'].value
-      const postponedFrom = new Date().toISOString()
+      const postponedFrom = `${answers['readiness.look'].at.slice(0, 10)}T19:30:00Z`
       Object.assign(feed, {
         events: feed.events
           .slice(0, 1)

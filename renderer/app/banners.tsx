@@ -7,6 +7,7 @@ import { useStandstill } from '../features/computers/standstill/use-standstill'
 import { useComputers } from '../stores/computers'
 import { useTerminal, useTimeZone } from '../stores/terminal'
 import { terminal } from '../transport'
+import { trainingId } from '../transport/training-memory'
 import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { clockTime } from '../ui/dates'
@@ -22,12 +23,21 @@ const StopBanner = loadedLater(
   Nothing,
 )
 
+const PackHint = trainingId
+  ? Nothing
+  : loadedLater('PackHint', () => import('../features/packs/saved-packs'), Nothing)
+
 /** Shows the worst current problem under the top bar, if there is one. The other problems follow from it. */
 export function Banners() {
   const state = useClusterState()
   const standstill = useStandstill()
   const isStarting = useComputers(({ house }) => house?.stop?.is === 'starting')
-  if (standstill && state.is !== 'disconnected') return <StopBanner {...standstill} />
+  if (standstill && state.is !== 'disconnected')
+    return (
+      <StopBanner {...standstill}>
+        <PackHint />
+      </StopBanner>
+    )
   switch (state.is) {
     case 'disconnected':
       return <Disconnected since={state.since} />
@@ -110,6 +120,7 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
       <Banner tone="danger" title={runner.isClosed ? text.closed(runner.terminalId) : text.title(up, all)}>
         {text.since(clockTime(status.since, timeZone))}{' '}
         {runner.isClosed ? text.startAgain(runner.terminalId) : text.runsAt(runner.terminalId)} {text.resumes}
+        <PackHint />
       </Banner>
     )
   const missing = shared
@@ -128,6 +139,7 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
       )}
       {isShort && all > 0 && `${text.needed(majorityOf(all))} `}
       {up > 0 && text.promise}
+      <PackHint />
     </Banner>
   )
 }

@@ -1,9 +1,9 @@
 import { folded } from '../base/folded'
 
-/** A name as a list from A to Z has it: `Ada Lovelace` is `Lovelace, Ada`. One with a comma stays as it was typed. */
+/** A name as a list from A to Z has it: `Ada Lovelace` is `Lovelace, Ada`. One with a comma, or like `Radio 1`, stays as it was typed. */
 export function surnameFirst(name: string): string {
   const words = name.trim().split(/\s+/)
-  return name.includes(',') || words.length < 2
+  return /,|\s\d+\s*$/.test(name) || words.length < 2
     ? words.join(' ')
     : `${words.at(-1)}, ${words.slice(0, -1).join(' ')}`
 }

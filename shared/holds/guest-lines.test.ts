@@ -12,6 +12,9 @@ it.each([
   ['Ann Lee plus one', 'Ann Lee', 2, 'Band'],
   ['Ann Lee plus 2; Director', 'Ann Lee', 3, 'Director'],
   ['Liz Orr + guest', 'Liz Orr', 2, 'Band'],
+  ['Liz Orr + 2 guests', 'Liz Orr', 3, 'Band'],
+  ['Liz Orr and two guests, Director', 'Liz Orr', 3, 'Director'],
+  ['Uwe Ott mit 3 Gästen', 'Uwe Ott', 4, 'Band'],
   ['Uwe Ott mit Begleitung', 'Uwe Ott', 2, 'Band'],
   ['Ben & Jo, 2', 'Ben & Jo', 2, 'Band'],
   ['Ada (4)', 'Ada', 4, 'Band'],
@@ -30,9 +33,12 @@ it('skips a heading and empty lines, and names each line that is wrong', () => {
   )
 })
 
-it.each(['2 Bob Lee', 'Ann Poe, two', 'Ann Lee, The band, 2'])('does not guess at %j', line => {
-  expect(readGuestLines(line, '').wrong).toEqual([{ line: 1, problem: 'count' }])
-})
+it.each(['2 Bob Lee', 'Liz Orr + guests', 'Ann Poe, two', 'Ann Lee, The band, 2'])(
+  'does not guess at %j',
+  line => {
+    expect(readGuestLines(line, '').wrong).toEqual([{ line: 1, problem: 'count' }])
+  },
+)
 
 it('knows a name again under another host', () => {
   expect(readGuestLines('Ada Byrne;2;Board\nByrne, Ada;2;Press', '').wrong).toEqual([

@@ -24,13 +24,22 @@ export const guestKey = ({ name }: Pick<ListedGuest, 'name'>): string => folded(
 const looksLikeCount = /^[+-]?\s*\d[\d.]*\s*[x×]?$/i
 const countAtEnd = /\s*(\+\s*\d+)$|\s+[x×(]?(\d+)[x×)]?$/i
 const heading = /^(names?|namen|guests?|gast|gäste)$/i
-const companions =
-  /\s*(?:[+&]|\b(?:plus|and|with|und|mit)\s)\s*(?:one|guest|eins|gast|begleitung)\s*(?=$|[\t,;])|\splus\s+(\d+)/i
+const numerals = ['one|ein|eine|eins|einem', 'two|zwei', 'three|drei', 'four|vier', 'five|fünf', 'six|sechs']
+const numeral = `\\d+|${numerals.join('|')}`
+const companion = 'guest|friend|gast|begleitung'
+const companionsWord = `${companion}|guests|friends|others|gästen?|begleitungen|personen`
+/** Such as `+ guest`, `plus two` or `and 2 guests`. */
+const companions = new RegExp(
+  `\\s*(?:[+&]|\\b(?:plus|and|with|und|mit)\\s)\\s*(?:(${numeral})(?: *(?:${companionsWord}))?|(?:a )?(?:${companion})) *(?=$|[\\t,;])`,
+  'i',
+)
+const inDigits = (count: string) =>
+  numerals.findIndex(words => words.split('|').includes(count.toLowerCase())) + 1 || count
 /** Such a name may stand for several people, so it needs a number after it. */
 const several = /[+&]|^\d|\b(two|three|four|five|six|zwei|drei|vier|fünf|sechs)$|\s(plus|and|with|und|mit)\s/i
 
 function guestIn(written: string): ListedGuest {
-  const line = written.replace(companions, (_, count = 1) => ` +${count}`)
+  const line = written.replace(companions, (_, count = '1') => ` +${inDigits(count)}`)
   const hasColumns = /[\t;]/.test(line)
   const cells = line.split(hasColumns ? /[\t;]/ : ',').map(cell => cell.replaceAll('"', '').trim())
   const at = cells.findIndex(

@@ -8,6 +8,7 @@ import { packRules } from './pack'
 
 const ofEvent = z.strictObject({ eventId: id })
 const done = z.looseObject({})
+const method = z.enum(['cash', 'card'])
 const named = z.looseObject({ terminalId: z.string(), name: z.string() })
 
 /** What this till knows of a performance's pack without the cluster. */
@@ -36,6 +37,7 @@ const enteredBlank = z.looseObject({
   areaName: z.string(),
   placeLabel: z.string(),
   totalMinor: z.number(),
+  method,
   state: z.enum(['seated', 'clash', 'back']),
   /** The order that had the seat. */
   takenBy: z.looseObject({ orderId: z.string(), number: z.string() }).optional(),
@@ -86,7 +88,7 @@ export const packsContract = {
         orderId: id,
         blank: z.number().int().min(1).max(99_999),
         choice,
-        method: z.enum(['cash', 'card']),
+        method,
       }),
     )
     .output(z.looseObject({ number: z.string(), hasPlace: z.boolean() }))

@@ -34,7 +34,18 @@ export async function readBlanks({ connection }: Parts, eventId: string): Promis
     if (!order) return []
     const { blank = 0, number, totalMinor } = order
     const rival = other && { orderId: takenBy, number: other.number }
-    return { blank, orderId, number, areaName, placeLabel, totalMinor, state: stateOf(order), takenBy: rival }
+    const method = order.payments[0]?.method === 'card' ? ('card' as const) : ('cash' as const)
+    return {
+      blank,
+      orderId,
+      number,
+      method,
+      areaName,
+      placeLabel,
+      totalMinor,
+      state: stateOf(order),
+      takenBy: rival,
+    }
   })
   return blanks.sort((one, other) => one.blank - other.blank)
 }
@@ -92,11 +103,13 @@ export function createBlanks(parts: Parts) {
       const division = await readDivision(parts, eventId)
       if (division?.series.every(till => !blanksOf(division, till).includes(blank)))
         throw new Refusal('BLANK_UNKNOWN', { blank })
+      const text = catalogues[paperHouse(replica.state).language].packsText
       const { order } = await selling.sellBlank(by, {
         orderId,
         blank,
         method,
-        clashName: catalogues[paperHouse(replica.state).language].packsText.clashArticle,
+        name: text.paper.blank(blank),
+        clashName: text.clashArticle,
         wanted: () => ({ pick: 'slot', eventId, ...choice, slot: slotOf(typed) }),
         mark: line => mark(typed, line),
       })

@@ -6,6 +6,7 @@ import { isToHandOut, isToPay } from '#shared/pick-ups/pick-up'
 import { slotState } from '#shared/selling/occupancy'
 import { claimKey, type Division } from '../../keyspace'
 import { type AreaState, shownState } from '../../replica'
+import { instantOf } from '../../terminal/clock'
 import { type Bundle, paperHouse, whereabouts, wordingOf } from '../paper'
 import { standingsOf } from '../pick-ups'
 import { readBlanks } from './blanks'
@@ -15,9 +16,16 @@ import { type Parts, performanceOf, tillName } from './parts'
 
 const gap = '______'
 
-async function gathered(parts: Parts, eventId: string, division: Division) {
+/** What a pack needs from the cluster. The rest, and so which seats are free, comes from the replica. */
+export async function readRecords(parts: Parts, eventId: string, division: Division) {
+  const at = instantOf(parts.clock)
   const parties = await standingsOf(parts, await parts.orders.partiesAt(eventId))
   const used = new Set((await readBlanks(parts, eventId)).map(({ blank }) => blank))
+  return { eventId, at, division, parties, used }
+}
+export type Records = Awaited<ReturnType<typeof readRecords>>
+
+function gathered(parts: Parts, { eventId, division, parties, used }: Records) {
   const { event, house } = performanceOf(parts, eventId)
   const issuer = paperHouse(parts.replica.state, event.venueId)
   const isWindow = division.windows.includes(parts.terminalId)
@@ -25,11 +33,12 @@ async function gathered(parts: Parts, eventId: string, division: Division) {
   const words = { ...wordingOf(issuer), text: catalogues[issuer.language].packsText.paper }
   return { parts, division, parties, event, house, issuer, isWindow, blanks, words }
 }
-type Gathered = Awaited<ReturnType<typeof gathered>>
+type Gathered = ReturnType<typeof gathered>
 
 /** This till's pack for a performance, in the language of the house's books. */
-export async function packOf(parts: Parts, eventId: string, division: Division, at: string): Promise<Bundle> {
-  const all = await gathered(parts, eventId, division)
+export function packOf(parts: Parts, records: Records): Bundle {
+  const { at, division } = records
+  const all = gathered(parts, records)
   const { event, issuer: house, blanks, isWindow } = all
   const { text, named, shortDate, longDate, timeOfDay } = all.words
   const moment = (instant: string) => `${shortDate(instant)} ${timeOfDay(instant)}`
@@ -41,7 +50,7 @@ export async function packOf(parts: Parts, eventId: string, division: Division, 
   const head = { house, issuer: [], number: till, facts, signers: [], keepsSize: true }
   const record = blanks.map(blank => ({
     title: text.blank(blank),
-    lines: [{ label: text.record(gap + gap) }],
+    lines: text.record.map(label => ({ label })),
   }))
   const selling = [
     { ...head, title: text.free, remarks: [title, text.onlyThese], sections: freeSeats(all) },

@@ -8,7 +8,7 @@ import { type Parts, rulesOf } from './parts'
 
 const everyMs = 60_000
 /** A very large house is saved less often, so that packs take at most a fiftieth of the till's time. */
-const restFactor = 50
+export const restFactor = 50
 /** What a pack says follows from these. Every erasure writes a setting. */
 const kinds = ['order', 'claim', 'event', 'ticket', 'envelope', 'pack', 'user', 'config']
 

@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createRouterClient } from '@orpc/server'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import { createApp } from '../../app'
@@ -149,6 +149,29 @@ it('saves and prints a pack before the start, gives each free seat to one window
   await inTime(() => readdir(join(till.dataDir, 'packs'))).toEqual([])
 })
 
+it('strikes a seat that was sold just before the cluster went', async () => {
+  const cluster = await workerCluster()
+  const proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
+  onTestFinished(() => proxy.close())
+  await using third = await startApp(cluster, {
+    namespace: till.namespace,
+    endpoints: [proxy.address],
+    clock,
+  })
+  const page = third.page()
+  await page.session.signIn({ username: admin.username, password: admin.password })
+  await page.packs.setRules({ notWindows: ['T01', 'T02'] })
+  await page.packs.save({ eventId })
+  expect((await packAt(third)).free).toContain('A1')
+  await sellSeats(other, 0)
+  const { revision } = await keys.txn({ compare: [], success: [] })
+  await expect
+    .poll(async () => (await told(page.events.feed({}))).revision, { timeout: 20_000 })
+    .toBeGreaterThanOrEqual(revision)
+  proxy.refuse()
+  await expect.poll(async () => (await packAt(third)).free, { timeout: 20_000 }).not.toContain('A1')
+})
+
 it('gives a blank its seat after sales have ended, and books only its money if the seat is taken', async () => {
   const { page } = till
   const { order } = await sellSeats(other, 0)
@@ -159,11 +182,12 @@ it('gives a blank its seat after sales have ended, and books only its money if t
   await Promise.all([enter(page, 103, ''), enter(other, 104, '')])
   expect((await told(page.packs.blanks({ eventId }))).blanks).toMatchObject([
     { blank: 101, state: 'seated', placeLabel: 'Row A, seat 2', totalMinor: 40_00 },
-    { blank: 102, state: 'clash', totalMinor: 40_00, takenBy: { number: order.number } },
+    { blank: 102, state: 'clash', method: 'card', totalMinor: 40_00, takenBy: { number: order.number } },
     { blank: 103, state: 'seated', totalMinor: 15_00 },
     { blank: 104, state: 'seated' },
   ])
   expect(await page.orders.get({ orderId: clash.orderId })).toMatchObject({
+    customerName: 'Blank 102',
     lines: [],
     payments: [{ method: 'card', status: 'captured', amountMinor: 40_00 }],
   })

@@ -5,23 +5,26 @@ import type { PackState } from '#shared/packs/contract'
 import { packRules, usualPackRules } from '#shared/packs/pack'
 import { type Division, keyspace } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
-import { instantOf } from '../../terminal/clock'
 import { editRecord, found } from '../../terminal/edit-record'
 import { readingAgain } from '../../terminal/read-again'
-import { packOf } from './contents'
+import { packOf, type Records, readRecords } from './contents'
 import { blanksOf, nextDivision, shareOf } from './division'
 import { type SavedPack, savedPacksIn } from './files'
 import { keepPacks } from './keeping'
 import { type Parts, performanceOf, rulesOf, tillName } from './parts'
+import { strikeSoldSeats } from './striking'
 
 type OfEvent = { eventId: string }
 
 export function createPacks(parts: Parts) {
-  const { replica, terminalId, clock, paper, computer, signal: ending, log } = parts
+  const { replica, terminalId, paper, computer, signal: ending, log } = parts
   const files = savedPacksIn(computer.dataDir)
   const { follow, refresh } = readingAgain(parts)
   /** An earlier state must never be written over a later one. */
   const turns = bulkhead(1, Number.MAX_SAFE_INTEGER)
+  /** Reads have their own queue, so that one which waits for a lost cluster holds up no writing. */
+  const reads = bulkhead(1, Number.MAX_SAFE_INTEGER)
+  const lastRead = new Map<string, Records>()
 
   const divisionOf = (by: Actor, eventId: string) => ({
     kind: keyspace.pack,
@@ -54,17 +57,31 @@ export function createPacks(parts: Parts) {
       return pack
     })
 
-  /** The first till to save divides the seats, and all others find its division. */
-  const save = (eventId: string) =>
+  /** Needs no cluster. */
+  const write = (eventId: string) =>
     change(eventId, async before => {
-      const division = await editRecord(parts, divisionOf({ username: terminalId }, eventId), now =>
-        now ? { value: now } : { value: nextDivision(parts, eventId), unrecorded: true },
-      )
-      const [at, { edition }] = [instantOf(clock), division]
-      const bundle = await packOf(parts, eventId, division, at)
+      const records = found(lastRead.get(eventId), 'event', eventId)
+      const { at, division } = records
+      const { edition } = division
+      const bundle = packOf(parts, records)
       const printed = before?.edition === edition ? before.paper : undefined
       return { v: 1, eventId, at, edition, bundle, windows: windowsOf(eventId, division), paper: printed }
     })
+
+  /** The first till to save divides the seats, and all others find its division. */
+  const save = (eventId: string) =>
+    reads.execute(async () => {
+      const division = await editRecord(parts, divisionOf({ username: terminalId }, eventId), now =>
+        now ? { value: now } : { value: nextDivision(parts, eventId), unrecorded: true },
+      )
+      lastRead.set(eventId, await readRecords(parts, eventId, division))
+      return write(eventId)
+    })
+
+  function remove(eventId: string) {
+    lastRead.delete(eventId)
+    return turns.execute(() => files.remove(eventId))
+  }
 
   /** It is noted before it is sent, so that a restart prints no second set of blanks. */
   async function print({ eventId }: OfEvent) {
@@ -90,7 +107,12 @@ export function createPacks(parts: Parts) {
 
   return {
     print,
-    keeping: keepPacks(parts, files, async (eventId, isDue) => {
+    striking: strikeSoldSeats(parts, async eventId => {
+      if (lastRead.has(eventId)) await write(eventId)
+      // The pack is from before a restart.
+      else if (!computer.isInFoyer && (await files.read(eventId))) await save(eventId)
+    }),
+    keeping: keepPacks(parts, { ...files, remove }, async (eventId, isDue) => {
       // A computer in the foyer belongs to the guests, who must not find each other's names on it.
       if (computer.isInFoyer) return
       const pack = await save(eventId)

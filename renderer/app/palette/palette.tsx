@@ -70,6 +70,7 @@ function Content({ screens }: { screens: readonly Screen[] }) {
       else if (search === 'old' && activeId === undefined) useOverlay.setState({ isEntered: true })
       else active?.run()
     } else if (event.key.toLowerCase() === 'k' && (event.ctrlKey || event.metaKey)) closeOverlay()
+    else if (event.key.toLowerCase() === 'h' && (event.ctrlKey || event.metaKey)) active?.holdForHouse?.()
     else return
     event.preventDefault()
   }
@@ -178,6 +179,11 @@ function Option(props: { id: string; entry: Entry; isActive: boolean; onPoint: (
       <span className="max-w-3/4 shrink-0 truncate text-label">{entry.title}</span>
       {entry.detail && <span className="min-w-0 truncate text-ink-soft text-meta">{entry.detail}</span>}
       {entry.aside && <span className="ml-auto shrink-0 text-label tabular-nums">{entry.aside}</span>}
+      {isActive && entry.holdForHouse && (
+        <span className="ml-auto shrink-0 text-ink-soft text-meta">
+          {paletteText.forHouse} <Kbd>Ctrl+H</Kbd>
+        </span>
+      )}
       {entry.keys && (
         <span className="ml-auto shrink-0">
           <Kbd>{entry.keys}</Kbd>

@@ -19,6 +19,8 @@ export interface Entry {
   aside?: string | undefined
   keys?: string | undefined
   run: () => void
+  /** What Ctrl+H does with typed seats. */
+  holdForHouse?: (() => void) | undefined
 }
 
 export interface Group {
@@ -50,11 +52,16 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
   const isCounter = location.startsWith('/counter')
   const onlyFinds = useOverlay(state => state.onlyFinds)
   const seats = (isCounter ? seatsNamed(text) : []).map(
-    ({ name, area, taken, hold }): Entry => ({
+    ({ name, area, taken, hasBlocked, hold, holdForHouse }): Entry => ({
       id: `seats-${area}`.replaceAll(/\W+/g, '-'),
-      title: taken ? paletteText.notFree(taken) : paletteText.hold(name),
+      title: taken
+        ? paletteText.notFree(taken)
+        : hasBlocked
+          ? paletteText.houseSeats(name)
+          : paletteText.hold(name),
       detail: area,
       run: then(hold),
+      holdForHouse: holdForHouse && then(holdForHouse),
     }),
   )
   const actions =

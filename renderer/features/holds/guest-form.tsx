@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { EventSummary } from '#shared/events/contract'
 import type { Hold } from '#shared/holds/contract'
 import { guestsAtOnce, longestName, readGuestLines } from '#shared/holds/guest-lines'
@@ -25,10 +25,13 @@ const keyOf = ({ why }: Hold) => JSON.stringify(why)
 export function GuestForm({ event: { eventId, blocked }, onDone }: { event: EventSummary; onDone(): void }) {
   const { answer: list } = useRead(() => terminal.holds.list({ eventId }), blocked)
   const holds = list?.holds.filter(({ why }) => maySell(ruleOf(list.rules, why), 'manager')) ?? []
-  const holdFor = (from: string) =>
-    holds.find(own => keyOf(own) === from) ?? holds.find(({ why }) => why.kind === 'artist') ?? holds[0]
+  // The choice outlasts a list, and its hold: the next guests must not get somebody else's places unasked.
+  const [from, setFrom] = useState<string>()
+  const usual = holds.find(({ why }) => why.kind === 'artist') ?? holds[0]
+  if (from === undefined && usual) setFrom(keyOf(usual))
+  const hold = holds.find(own => keyOf(own) === from)
   const { draft, field, problems, submit, action, made } = useForm({
-    blank: () => ({ lines: '', from: '', host: '' }),
+    blank: () => ({ lines: '', host: '' }),
     keptAs: `guests ${eventId}`,
     problemsOf({ lines, host }) {
       const { guests, wrong } = readGuestLines(lines, host)
@@ -41,10 +44,10 @@ export function GuestForm({ event: { eventId, blocked }, onDone }: { event: Even
         }
       if (guests.length === 0) return { lines: text.noLines }
       if (guests.length > guestsAtOnce) return { lines: text.tooMany(guestsAtOnce) }
-      return holds.length === 0 ? { from: text.noHold } : {}
+      return hold ? {} : { from: text.usedUp }
     },
-    async send({ lines, from, host }) {
-      const why = holdFor(from)?.why
+    async send({ lines, host }) {
+      const why = hold?.why
       if (!why) return
       const { guests } = readGuestLines(lines, host.trim() || (why.holder ?? ''))
       return terminal.holds.addGuests({ eventId, from: why, reason: text.reason, guests }).finally(onDone)
@@ -55,7 +58,10 @@ export function GuestForm({ event: { eventId, blocked }, onDone }: { event: Even
   usePageKeys({ 'Ctrl+Enter': () => form.current?.requestSubmit() }, { keepsFocus: true })
   const { guests } = readGuestLines(draft.lines, draft.host)
   const needed = guests.reduce((sum, { count }) => sum + count, 0)
-  const hold = holdFor(draft.from)
+  const options = holds.map(own => ({
+    value: keyOf(own),
+    label: `${slotCount(own.ranges)} × ${holdName(own.why)}`,
+  }))
   return (
     <Card title={text.add} className="w-80 shrink-0">
       <form
@@ -77,19 +83,18 @@ export function GuestForm({ event: { eventId, blocked }, onDone }: { event: Even
           rows={6}
           hint={needed > 0 ? text.read(guests.length, needed) : text.linesHint}
         />
-        {hold ? (
+        {holds.length > 0 ? (
           <Select
-            {...field('from')}
+            name="from"
             label={text.from}
-            value={keyOf(hold)}
-            options={holds.map(own => ({
-              value: keyOf(own),
-              label: `${slotCount(own.ranges)} × ${holdName(own.why)}`,
-            }))}
+            value={hold ? keyOf(hold) : ''}
+            options={hold ? options : [{ value: '', label: text.chooseHold }, ...options]}
+            onValue={setFrom}
           />
         ) : (
           list && !made && <Callout tone={problems.from ? 'danger' : 'warn'} title={text.noHold} />
         )}
+        {problems.from && holds.length > 0 && <Callout tone="danger" title={problems.from} />}
         <TextField
           {...field('host')}
           label={text.host}

@@ -17,28 +17,31 @@ import { useOwnKeys } from '../../ui/use-own-keys'
 import { useAnswer } from '../customers/use-answer'
 
 const text = laterText.packsText.blanks
-const empty = { number: '', seat: '', price: '' }
+const empty = { number: '', seat: '', area: '', price: '' }
 const keyOf = ({ choice }: BlankOffer) => `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
 
-/** The first price is meant, unless the seat's name fits several areas. */
-const meant = (offers: readonly BlankOffer[], price: string) =>
-  offers.find(own => keyOf(own) === price) ??
-  (new Set(offers.map(own => own.choice.areaId)).size === 1 ? offers[0] : undefined)
+/** The areas that have the typed place, the prices in the chosen or only one, and the chosen or first of these. */
+function narrowed(offers: readonly BlankOffer[], { area, price }: typeof empty) {
+  const areas = new Map(offers.map(own => [own.choice.areaId, own.areaName]))
+  const prices = offers.filter(own => areas.size === 1 || own.choice.areaId === area)
+  return { areas, prices, meant: prices.find(own => keyOf(own) === price) ?? prices[0] }
+}
 
 export function BlankForm({
   event: { eventId, currency },
 }: {
   event: Pick<EventSummary, 'eventId' | 'currency'>
 }) {
-  const [{ number, seat, price }, setDraft] = useState(empty)
+  const [draft, setDraft] = useState(empty)
+  const { number, seat } = draft
   const [said, setSaid] = useState<{ tone: 'ok' | 'warn'; title: string }>()
   const ask = useCallback(() => terminal.packs.offers({ eventId, seat }), [eventId, seat])
   const offers = useAnswer(ask).answer?.offers ?? []
-  const shown = meant(offers, price)
+  const { areas, prices, meant } = narrowed(offers, draft)
   /** The order of each blank whose outcome is not known, so that another try is the same booking. */
   const unanswered = useRef(new Map<number, string>()).current
   const edit = (field: keyof typeof empty) => (value: string) =>
-    setDraft(draft => ({ ...draft, [field]: value }))
+    setDraft(before => ({ ...before, [field]: value }))
   const fieldOf = (name: keyof typeof empty) => root.current?.querySelector<HTMLElement>(`[name=${name}]`)
   function tell(tone: 'ok' | 'warn', title: string, next: keyof typeof empty) {
     setSaid({ tone, title })
@@ -50,9 +53,9 @@ export function BlankForm({
     if (!/^[1-9]\d{0,4}$/.test(number.trim())) return tell('warn', text.noNumber, 'number')
     // Enter may come before the offers for the last letter.
     const now = (await ask()).offers
-    const choice = meant(now, price)?.choice
+    const choice = narrowed(now, draft).meant?.choice
     if (!choice)
-      return now.length > 0 ? tell('warn', text.whichArea, 'price') : tell('warn', text.noSeat, 'seat')
+      return now.length > 0 ? tell('warn', text.whichArea, 'area') : tell('warn', text.noSeat, 'seat')
     const blank = Number(number)
     const orderId = unanswered.get(blank) ?? newId()
     unanswered.set(blank, orderId)
@@ -78,13 +81,14 @@ export function BlankForm({
     F9: (): void => book('card'),
   })
 
-  const options = offers.map(own => ({
+  const areaOptions = [...areas].map(([value, name]) => ({ value, label: named(name) }))
+  const priceOptions = prices.map(own => ({
     value: keyOf(own),
-    label: `${formatMoney(own.totalMinor, currency)} ${[...new Set([own.priceName, own.areaName, own.ticketName])].map(part => named(part)).join(', ')}`,
+    label: `${formatMoney(own.totalMinor, currency)} ${[...new Set([own.priceName, own.ticketName])].map(part => named(part)).join(', ')}`,
   }))
   return (
     <div ref={root} className="grid shrink-0 gap-2 px-4 py-3">
-      <div className="grid grid-cols-[5rem_7rem_minmax(0,1fr)] gap-2">
+      <div className="grid grid-cols-[4rem_6.5rem_minmax(0,2fr)_minmax(0,3fr)] gap-2">
         <TextField
           name="number"
           autoFocus
@@ -103,10 +107,19 @@ export function BlankForm({
           onValue={edit('seat')}
         />
         <Select
+          name="area"
+          label={text.area}
+          value={meant?.choice.areaId ?? ''}
+          options={
+            meant ? areaOptions : [{ value: '', label: areas.size > 1 ? text.choose : '' }, ...areaOptions]
+          }
+          onValue={edit('area')}
+        />
+        <Select
           name="price"
           label={text.price}
-          value={shown ? keyOf(shown) : ''}
-          options={shown ? options : [{ value: '', label: text.choose }, ...options]}
+          value={meant ? keyOf(meant) : ''}
+          options={priceOptions}
           onValue={edit('price')}
         />
       </div>

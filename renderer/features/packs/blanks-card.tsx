@@ -34,6 +34,7 @@ const columnsIn = (currency: string): Column<EnteredBlank>[] => [
     ),
   },
   { id: 'order', title: text.order, cell: link },
+  { id: 'method', title: text.paid, cell: own => text.methods[own.method] },
   { id: 'price', title: text.price, align: 'end', cell: own => formatMoney(own.totalMinor, currency) },
 ]
 

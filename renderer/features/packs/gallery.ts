@@ -17,6 +17,7 @@ const blanks = ['seated', 'clash', 'back'].map((state, n) => ({
   areaName: 'Stalls',
   placeLabel: `Row K, seat ${n + 1}`,
   totalMinor: 38_00,
+  method: n === 1 ? 'card' : 'cash',
   state,
   ...(state === 'clash' && { takenBy: { orderId: 'other', number: 'T02-000087' } }),
 }))

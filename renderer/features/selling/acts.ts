@@ -41,7 +41,7 @@ import { typedCount } from './keys/typed-count'
 import { letGo } from './letting-go'
 import { retypedWith, ticketsToAdd } from './prices/parties'
 import { checkTerms } from './prices/terms-met'
-import { sellBlocked, unblock } from './seat-map/blocked-seats'
+import { unblock } from './seat-map/blocked-seats'
 import { finder } from './seating/find-seats'
 import {
   addSeats,
@@ -304,10 +304,10 @@ export function remedy(offered: Remedy): void {
       void places.toggleSeat(offered.seat)
       break
     case 'sell-blocked':
-      sellBlocked(offered.seat)
+      offered.sell()
       break
     case 'unblock':
-      unblock(offered.place)
+      unblock(offered.places)
       break
     case 'sell-at':
       sellAt(offered)

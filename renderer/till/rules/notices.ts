@@ -33,8 +33,8 @@ export type Remedy =
   | ({ does: 'add'; typed?: string } & Adding)
   | { does: 'hold-again'; lines: readonly TicketLine[]; besides?: Besides }
   | { does: 'hold-seat'; seat: SeatChoice }
-  | { does: 'sell-blocked'; seat: SeatChoice }
-  | { does: 'unblock'; place: PlaceId }
+  | { does: 'sell-blocked'; sell: () => void }
+  | { does: 'unblock'; places: readonly PlaceId[] }
   | { does: 'take-elsewhere'; wish: Elsewhere }
   | { does: 'settle-exchange'; settle: () => void }
   | { does: 'sell-at'; totalMinor: number; tenderedMinor: number; currency: string }

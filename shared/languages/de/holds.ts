@@ -105,6 +105,8 @@ export const guestListsText: Catalogue['guestListsText'] = {
   read: (n, places) => `${names(n)}, ${seats(places)}`,
   from: 'Plätze aus',
   noHold: 'Gäste bekommen gesperrte Plätze. Sperren Sie zuerst welche unter Hausplätze.',
+  chooseHold: 'Aufgebraucht: andere Sperre wählen',
+  usedUp: 'Die gewählte Sperre hat keine Plätze mehr. Wählen Sie eine andere.',
   noLines: 'Geben Sie mindestens einen Namen ein.',
   tooMany: n => `Tragen Sie höchstens ${names(n)} auf einmal ein.`,
   wrong: {

@@ -20,6 +20,8 @@ export const paletteText: Catalogue['paletteText'] = {
   seats: 'Plätze',
   notFree: seats => `Nicht frei: ${seats}`,
   hold: seats => `${seats} halten`,
+  houseSeats: seats => `Hausplätze: ${seats}`,
+  forHouse: 'fürs Haus',
   screens: 'Bereiche',
   reservations: 'Reservierungen',
   reserved: sum => `${sum} · reserviert`,

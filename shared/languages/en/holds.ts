@@ -103,6 +103,8 @@ export const guestListsText = {
   read: (names: number, n: number) => `${counted(names, 'name')}, ${places(n)}`,
   from: 'Places from',
   noHold: 'Guests take held places. Hold some under House seats first.',
+  chooseHold: 'Used up: choose another hold',
+  usedUp: 'The chosen hold has no places left. Choose another.',
   noLines: 'Paste or type at least one name.',
   tooMany: (n: number) => `Add at most ${count(n)} names at a time.`,
   wrong: {

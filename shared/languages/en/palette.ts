@@ -19,6 +19,8 @@ export const paletteText = {
   seats: 'Seats',
   notFree: (seats: string) => `Not free: ${seats}`,
   hold: (seats: string) => `Hold ${seats}`,
+  houseSeats: (seats: string) => `House seats: ${seats}`,
+  forHouse: 'for the house',
   screens: 'Screens',
   reservations: 'Reservations',
   reserved: (sum: string) => `${sum} · reserved`,

@@ -186,6 +186,7 @@ const week = z.strictObject({
   movements: z.array(atTill.extend({ kind: madeKind, reason: z.string() })),
   differences: z.array(atTill.extend({ note: z.string() })),
   reservations: z.array(z.strictObject({ eventId: id, name: z.string(), phone: z.string() })),
+  guestLists: z.array(z.strictObject({ eventId: id, host: z.string(), names: z.array(z.string()) })),
   refund: z.strictObject({ eventId: id, buyer: nameId, soldDaysAgo: daysAgo, daysAgo, reason: z.string() }),
   exchange: z.strictObject({ from: id, to: id, buyer: nameId, daysAgo }),
   voucher: z.strictObject({ code: id, name: z.string(), percent: count }),

@@ -123,6 +123,11 @@ describe('its past', () => {
     expect(addresses.filter(address => !/^[a-z.\d]+@example\.(org|com|net)$/.test(address))).toEqual([])
   })
 
+  it('has guest lists, whose tickets are free', () => {
+    const guests = house.orders.filter(({ guestOf }) => guestOf)
+    expect(guests.map(({ totalMinor }) => totalMinor)).toEqual(Array(7).fill(0))
+  })
+
   it.each([
     ['2027-01-01T00:05:00.000Z', 7],
     ['2026-11-23T04:00:00.000Z', 7],

@@ -23,6 +23,8 @@ export interface Visit {
   pays: { method: 'cash'; notes: number } | { method: 'card'; cardLastFour: string }
   /** They have paid by telephone, and will collect their tickets. */
   collects?: boolean
+  /** They are on a guest list. */
+  guest?: { customerName: string; guestOf: string; isForCollection: true }
   /** They pay nothing yet. */
   reserves?: { until: string; customerName: string; customerPhone: string }
 }
@@ -35,7 +37,7 @@ export function sale(visit: Visit): Happening {
   const sellerName = demoHouse.users.find(({ username }) => username === seller)?.name ?? seller
   const making: Making = reserves
     ? { status: 'reserved', ...reserves }
-    : { status: 'sold', payments: [tenderOf(visit)] }
+    : { status: 'sold', payments: [tenderOf(visit)], ...(visit.guest && { guest: visit.guest }) }
   const made = { orderId, terminalId, seller, sellerName, startedAt: new Date(startedMs).toISOString(), at }
   const bought = { buyer, currency, lines, discounts, making, charges: {}, others: [] }
   return {

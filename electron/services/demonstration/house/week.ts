@@ -20,7 +20,7 @@ interface Week {
 }
 
 /**
- * What the last week had beside plain sales: reservations, a refund, an exchange, a voucher and gift cards.
+ * What the last week had beside plain sales: reservations, guest lists, a refund, an exchange, a voucher and gift cards.
  * It changes the audiences' visits. In the end the same places are taken as without it. Nobody buys goods: they would
  * raise the house's level, and older tills could no longer join.
  */
@@ -32,7 +32,9 @@ export function lastWeeksTrade(week: Week): Happening[] {
   const plain = [...week.audiences.values()]
     .flatMap(({ visits }) => visits)
     .filter(({ atMs, buyer, reserves }) => atMs >= fromMs && !buyer && !reserves)
-  return [...steps, voucherGiven(week, plain, fromMs - hourMs), giftCardsIssued(fromMs - hourMs)]
+  const voucher = voucherGiven(week, plain, fromMs - hourMs)
+  invite(week)
+  return [...steps, voucher, giftCardsIssued(fromMs - hourMs)]
 }
 
 function audienceOf({ audiences }: Week, eventId: string): Audience {
@@ -56,6 +58,27 @@ function leaveForCollection({ audiences }: Week): void {
   for (const { visits } of audiences.values())
     for (const visit of visits.filter(({ buyer, pays }) => buyer && pays.method === 'card').slice(-6))
       visit.collects = true
+}
+
+/** The last nameless parties who would have paid by card are the manager's guests instead. */
+function invite(week: Week): void {
+  const given = { reason: 'Guest list', approvedBy: managersTill.seller }
+  for (const { eventId, host: guestOf, names } of demoWeek.guestLists)
+    for (const customerName of names) {
+      const visit = audienceOf(week, eventId).visits.findLast(
+        ({ buyer, reserves, discounts, pays }) =>
+          !buyer && !reserves && discounts.length === 0 && pays.method === 'card',
+      )
+      if (!visit) throw new Error(`resources/demo: ${eventId} has too few sales for its guest list`)
+      visit.guest = { customerName, guestOf, isForCollection: true }
+      visit.till = managersTill
+      visit.pays = { method: 'cash', notes: 0 }
+      visit.lines = visit.lines.map(line => ({
+        ...line,
+        priceMinor: 0,
+        repriced: { listedMinor: line.priceMinor, ...given },
+      }))
+    }
 }
 
 function refunded(week: Week): Happening {

@@ -20,6 +20,8 @@ export interface BlankSale {
   orderId: string
   blank: number
   method: 'cash' | 'card'
+  /** The order goes by this name, such as `Blank 101`. */
+  name?: string
   /** What the books call the money if the place cannot be had. */
   clashName: string
   wanted(): Wanted & { pick: 'slot' }
@@ -70,6 +72,7 @@ async function bookingOf(options: SalesOptions, sale: BlankSale) {
   const tenderedMinor = inCoins(amountMinor, coinOf(currency, charges))
   const making: Making = {
     status: 'sold',
+    guest: { customerName: sale.name },
     payments: [
       sale.method === 'cash'
         ? { method: 'cash', amountMinor, tenderedMinor }

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type PropsWithChildren, useState } from 'react'
 import { setRepair } from '../../../stores/computers'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
@@ -17,13 +17,14 @@ import type { Standstill } from './use-standstill'
 const text = standstillText
 
 /** The stop, above the sign-in and above every screen of the staff. */
-export function StopBanner({ house, stop }: Standstill) {
+export function StopBanner({ house, stop, children }: PropsWithChildren<Standstill>) {
   const { says, more, link } = stopWords({ house, stop }, useTimeZone())
   return (
     <Banner tone={isPassing(stop) ? 'warn' : 'danger'} title={says}>
       <p>
         {text.stopped} {more} {link && <RepairLink words={link} />}
       </p>
+      {children}
       {stop.is === 'asking' && <Answers names={stop.names} />}
     </Banner>
   )

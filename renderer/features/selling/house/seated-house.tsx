@@ -1,7 +1,6 @@
 import { useCallback, useMemo } from 'react'
-import { ruleOf } from '#shared/holds/rules'
 import { gridIndexOf } from '../../../seat-map/grid-index'
-import { blockOf, createBoard } from '../../../seat-map/occupancy/board'
+import { createBoard } from '../../../seat-map/occupancy/board'
 import { look } from '../../../seat-map/occupancy/looks'
 import { zoneColour } from '../../../seat-map/palette'
 import { areaOf } from '../../../seat-plan/plan'
@@ -59,13 +58,7 @@ export function SeatedHouse({ house }: { house: HouseFacts }) {
     const zone = plan.zones[plan.zone[index] ?? 0] ?? ''
     behindKeys(() => {
       if (board.looks[index] !== look.blocked) toggleSeat(place, zone)
-      else if (canChange())
-        askAboutBlocked(
-          place,
-          zone,
-          describe(index),
-          ruleOf(board.holdRules, blockOf(board, index) ?? { kind: 'other' }),
-        )
+      else if (canChange()) askAboutBlocked(event.eventId, { board, describe }, [index])
     })
   }
   return (

@@ -1,7 +1,9 @@
 import { newId } from '#shared/base/ids'
-import { type HoldRule, maySell } from '#shared/holds/rules'
+import { maySell, ruleOf } from '#shared/holds/rules'
+import { rangesOf } from '#shared/selling/block'
 import { mayCall } from '#shared/users/roles'
-import type { SeatWords } from '../../../seat-map/seat-words'
+import { blockOf } from '../../../seat-map/occupancy/board'
+import { areaOf } from '../../../seat-plan/plan'
 import { useSession } from '../../../stores/session'
 import { notify, places } from '../../../till/page-till'
 import { noticeOf, type SeatChoice } from '../../../till/rules/notices'
@@ -11,39 +13,65 @@ import { terminal } from '../../../transport'
 import { answersQuestion } from '../../../ui/one-press'
 import { mapText } from '../../../ui/text'
 import { currentChoice } from '../choice'
-import { wantedNext } from '../exchange'
+import { stillWantedNow } from '../exchange'
+import { seatsInWords } from './choosing'
+import type { ShownSeats } from './current-map'
 
-/** Says why a chosen seat is blocked. Enter then takes it into the basket, if its kind allows that. A manager can also free it. */
+/**
+ * Says why chosen seats are blocked. Enter then takes them into the basket, if their kinds allow that. A manager can also
+ * free them.
+ * @param takeRest takes the free seats that were chosen with them
+ */
 export function askAboutBlocked(
-  place: PlaceId,
-  zone: string,
-  { title, state, isLocked }: SeatWords,
-  rule: HoldRule | undefined,
+  eventId: string,
+  { board, describe }: ShownSeats,
+  indexes: readonly number[],
+  takeRest?: () => void,
 ): void {
   const text = mapText.blocked
-  const notice = { tone: 'warn', what: text.what(title, state) } as const
+  const { plan, holdRules } = board
+  const words = indexes.map(describe)
+  const title = (words.length === 1 && words[0]?.title) || text.several(seatsInWords(plan, indexes))
+  const why = [...new Set(words.map(({ state }) => state))].join('. ')
+  const notice = { tone: 'warn', what: text.what(title, why) } as const
   const session = useSession.getState()
   const role = session.status === 'signed-in' ? session.user.role : undefined
   const isManager = mayCall('manager', role)
-  if (isLocked || !(isManager || maySell(rule, role))) {
+  const isLocked = words.some(own => own.isLocked)
+  const isAllowed = indexes.every(index =>
+    maySell(ruleOf(holdRules, blockOf(board, index) ?? { kind: 'other' }), role),
+  )
+  if (isLocked || !(isManager || isAllowed)) {
     notify({ ...notice, next: isLocked ? text.kept : text.managersOnly, stopsEnter: true })
     return
   }
   // Enter must answer the question instead of choosing the seat again, and a double press must not answer it.
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
   answersQuestion()
-  const others = isManager ? [{ does: 'unblock', place, label: text.release } as const] : []
-  const offer = offerForZone(currentChoice()?.offers ?? [], zone)
-  if (!offer || offer.whyNot || !maySell(rule, role)) {
+  const placeOf = (index: number) => ({
+    eventId,
+    areaId: areaOf(plan, index).areaId,
+    slot: plan.slot[index] ?? 0,
+  })
+  const others = isManager
+    ? [{ does: 'unblock', places: indexes.map(placeOf), label: text.release } as const]
+    : []
+  const [offers, instead] = [currentChoice()?.offers ?? [], stillWantedNow()]
+  const seats = indexes.flatMap((index, n) => {
+    const offer = offerForZone(offers, plan.zones[plan.zone[index] ?? 0] ?? '')
+    if (!offer || offer.whyNot) return []
+    const { priceType } = priceFor(offer.type, instead[n])
+    return { ...placeOf(index), ticketType: offer.type.type, priceType }
+  })
+  if (seats.length < indexes.length || !isAllowed) {
     notify({ ...notice, next: '', others, stopsEnter: true })
     return
   }
-  const seat = {
-    ...place,
-    ticketType: offer.type.type,
-    priceType: priceFor(offer.type, wantedNext()).priceType,
+  function sell() {
+    sellBlocked(...seats)
+    takeRest?.()
   }
-  notify({ ...notice, next: text.next, remedy: { does: 'sell-blocked', seat, label: text.sell }, others })
+  notify({ ...notice, next: text.next, remedy: { does: 'sell-blocked', sell, label: text.sell }, others })
 }
 
 /** Takes blocked places into the basket, so that nobody else can have them in between. */
@@ -53,9 +81,10 @@ export function sellBlocked(...wanted: SeatChoice[]): void {
   )
 }
 
-/** Puts a blocked seat on sale. */
-export function unblock({ eventId, areaId, slot }: PlaceId): void {
+/** Puts blocked seats of one event on sale. */
+export function unblock(seats: readonly PlaceId[]): void {
+  const eventId = seats[0]?.eventId ?? ''
   terminal.blocks
-    .unblock({ operationId: newId(), eventId, ranges: [{ areaId, first: slot, last: slot }] })
+    .unblock({ operationId: newId(), eventId, ranges: rangesOf(seats) })
     .catch((failure: unknown) => notify(noticeOf({ failure, lines: [] })))
 }

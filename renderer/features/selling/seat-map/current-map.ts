@@ -1,6 +1,13 @@
 import type { MapActs } from '../../../seat-map/map-acts'
+import type { Board } from '../../../seat-map/occupancy/board'
+import type { SeatWords } from '../../../seat-map/seat-words'
 
-let current: (MapActs & { looks(): Uint8Array }) | undefined
+export interface ShownSeats {
+  board: Board
+  describe(index: number): SeatWords
+}
+
+let current: (MapActs & ShownSeats) | undefined
 
 /** Registers the map that the keys control. @returns a function that unregisters it */
 export function offerMap(acts: NonNullable<typeof current>): () => void {
@@ -17,5 +24,5 @@ export function zoomMap(key: string): void {
   else current?.nearer()
 }
 
-/** How each seat of the map on the screen looks now. */
-export const currentLooks = (): Uint8Array | undefined => current?.looks()
+/** The seats of the map on the screen. */
+export const currentSeats = (): ShownSeats | undefined => current

@@ -86,7 +86,7 @@ export function SeatMap(props: SeatMapProps) {
     () => view && mapActs({ plan, outlines, view, size, cursor }),
     [plan, outlines, view, size, cursor],
   )
-  useEffect(() => acts && offerMap({ ...acts, looks: () => board.looks }), [acts, board])
+  useEffect(() => acts && offerMap({ ...acts, board, describe }), [acts, board, describe])
   useEffect(() => clearFilter, [])
   useEffect(() => {
     // Hide the tip on a key press: the pointer was just left there.

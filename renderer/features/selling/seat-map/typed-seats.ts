@@ -2,8 +2,12 @@ import { look } from '../../../seat-map/occupancy/looks'
 import { areaOf } from '../../../seat-plan/plan'
 import { useHouse } from '../../../stores/house'
 import { named } from '../../../ui/text'
+import { canChange } from '../acts'
+import { carryOut, situationNow } from '../keys/commands'
+import { inTurn } from '../keys/in-turn'
+import { askAboutBlocked } from './blocked-seats'
 import { seatsInWords } from './choosing'
-import { currentLooks } from './current-map'
+import { currentSeats } from './current-map'
 import { notesOf } from './describe'
 import { typedSeats } from './seat-list'
 import { takeSeats } from './take-seats'
@@ -11,27 +15,50 @@ import { takeSeats } from './take-seats'
 export interface NamedSeats {
   name: string
   area: string
-  /** Those of them that are not free, in words. */
+  /** Those of them that are neither free nor house seats, in words. */
   taken: string | undefined
-  /** Holds all of the seats, or none and says why. */
+  hasBlocked: boolean
+  /** Holds all of the seats, or none and says why. It asks before it takes house seats. */
   hold(): void
+  /** For a manager and free seats: takes them, and opens the form that makes house seats of the basket. */
+  holdForHouse: (() => void) | undefined
 }
 
 /** The seats of the event on the screen that a text names. Sections where all of them are free come first. */
 export function seatsNamed(text: string): NamedSeats[] {
-  const [shown, looks] = [useHouse.getState(), currentLooks()]
-  if (shown.status !== 'shown' || !looks) return []
-  const { plan } = shown.house
+  const [shown, map] = [useHouse.getState(), currentSeats()]
+  if (shown.status !== 'shown' || !map) return []
+  const { eventId } = shown
+  const { plan, looks } = map.board
   return typedSeats(plan, text)
-    .map(seats => ({ seats, notFree: seats.filter(index => looks[index] !== look.free) }))
-    .toSorted((one, other) => one.notFree.length - other.notFree.length)
-    .map(({ seats, notFree }) => ({
-      name: seatsInWords(plan, seats),
-      area: [
-        named(areaOf(plan, seats[0] ?? 0).name),
-        ...new Set(seats.flatMap(index => notesOf(plan, index))),
-      ].join(' · '),
-      taken: notFree.length > 0 ? seatsInWords(plan, notFree) : undefined,
-      hold: () => takeSeats(shown.eventId, plan, { free: notFree.length > 0 ? [] : seats, notFree }),
+    .map(seats => ({
+      seats,
+      free: seats.filter(index => looks[index] === look.free),
+      blocked: seats.filter(index => looks[index] === look.blocked),
+      notFree: seats.filter(index => looks[index] !== look.free && looks[index] !== look.blocked),
     }))
+    .toSorted(
+      (one, other) => one.notFree.length - other.notFree.length || one.blocked.length - other.blocked.length,
+    )
+    .map(({ seats, free, blocked, notFree }) => {
+      const take = () => takeSeats(eventId, plan, { free: notFree.length > 0 ? [] : free, notFree })
+      function holdForHouse() {
+        take()
+        inTurn(() => carryOut({ does: 'houseSeats', key: '', at: 0 }))
+      }
+      return {
+        name: seatsInWords(plan, seats),
+        area: [
+          named(areaOf(plan, seats[0] ?? 0).name),
+          ...new Set(seats.flatMap(index => notesOf(plan, index))),
+        ].join(' · '),
+        taken: notFree.length > 0 ? seatsInWords(plan, notFree) : undefined,
+        hasBlocked: blocked.length > 0,
+        hold() {
+          if (notFree.length > 0 || blocked.length === 0) take()
+          else if (canChange()) askAboutBlocked(eventId, map, blocked, take)
+        },
+        holdForHouse: free.length === seats.length && situationNow().isManager ? holdForHouse : undefined,
+      }
+    })
 }

@@ -11,9 +11,10 @@ export const mapText: Catalogue['mapText'] = {
   notFree: places => `Nicht frei: ${places}.`,
   blocked: {
     what: (seat, why) => `${seat}. ${why}.`,
+    several: seats => `Plätze in ${seats}`,
     kept: 'Wählen Sie einen anderen Platz. Über diesen entscheidet ein Admin unter Cluster → Sicherungen.',
     managersOnly: 'Nur die Leitung kann ihn verkaufen oder freigeben.',
-    next: 'Kommt er zurück, ist er wieder gesperrt.',
+    next: 'Kommt ein Platz zurück, ist er wieder gesperrt.',
     untilReleased: 'bis zur Freigabe durch die Leitung',
     until: (ends, goesByItself) => `${goesByItself ? '' : 'mindestens '}bis ${ends.join(' oder ')}`,
     soldOut: {

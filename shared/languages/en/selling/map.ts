@@ -17,9 +17,10 @@ export const mapText = {
   /** When a blocked seat is chosen. */
   blocked: {
     what: (seat: string, why: string) => `${seat}. ${why}.`,
+    several: (seats: string) => `Seats in ${seats}`,
     kept: 'Choose another seat. An admin decides about this one under Cluster → Backups.',
     managersOnly: 'Only a manager can sell or release it.',
-    next: 'If it comes back, it is held again.',
+    next: 'A seat that comes back is held again.',
     untilReleased: 'until a manager releases it',
     until: (ends: readonly string[], goesByItself: boolean) =>
       `${goesByItself ? '' : 'at least '}until ${ends.join(' or ')}`,

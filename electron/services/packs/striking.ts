@@ -1,0 +1,33 @@
+import { type Duty, duty } from '../../terminal/duty'
+import { restFactor } from './keeping'
+import type { Parts } from './parts'
+
+const pause = { leastMs: 1_000, mostMs: 5_000 }
+
+/** Writes a pack again soon after its seats change, so that it offers none that were sold just before the system went down. */
+export function strikeSoldSeats(parts: Parts, rewrite: (eventId: string) => Promise<void>): Duty {
+  const { replica, clock } = parts
+  const changed = new Set<string>()
+  let pauseMs = pause.leastMs
+  const stop = replica.onChange(({ anew, slots }) => {
+    for (const eventId of (anew ? replica.state.houses : slots).keys()) changed.add(eventId)
+    if (changed.size > 0) striking.soon(pauseMs)
+  })
+  const striking = duty(parts, {
+    name: 'pack-seats',
+    does: 'strike sold seats from the emergency packs',
+    everyMs: Number.POSITIVE_INFINITY,
+    againMs: pause.leastMs,
+    atOnce: true,
+    async work() {
+      const began = clock.monotonic()
+      for (const eventId of [...changed]) {
+        changed.delete(eventId)
+        await rewrite(eventId)
+      }
+      pauseMs = Math.min(pause.mostMs, Math.max(pause.leastMs, (clock.monotonic() - began) * restFactor))
+    },
+    onClose: stop,
+  })
+  return striking
+}

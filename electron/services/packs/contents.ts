@@ -96,7 +96,7 @@ export function packOf(parts: Parts, records: Records): Bundle {
 
 function guests({ parties, issuer, words: { text, formatMoney } }: Gathered): PaperSection[] {
   const named = parties.filter(({ name, row }) => name || isToPay(row) || isToHandOut(row))
-  const lines = named.flatMap(({ name, lines: own, row }): PaperLine[] => [
+  const lines = named.flatMap(({ name, lines: own, order, row }): PaperLine[] => [
     {
       label: `[ ] ${name ? surnameFirst(name) : row.number} (${own.length})`,
       value: isToPay(row)
@@ -106,8 +106,11 @@ function guests({ parties, issuer, words: { text, formatMoney } }: Gathered): Pa
           : text.paid,
       look: 'head',
     },
+    { label: whereabouts(own, issuer), look: 'text' },
     {
-      label: [whereabouts(own, issuer), row.number, row.phone, row.note].filter(Boolean).join(' · '),
+      label: [row.number, row.phone, order.guestOf && text.guestOf(order.guestOf), row.note]
+        .filter(Boolean)
+        .join(' · '),
       look: 'text',
     },
   ])
@@ -173,22 +176,25 @@ function seatsByRow(all: Gathered): PaperSection[] {
 function freeSeats(all: Gathered): PaperSection[] {
   const { parts, division, house, event } = all
   const { text, named, formatMoney } = all.words
-  return byArea(all, (areaId, area) => {
+  /** Each ticket's prices stand once, after the seats. */
+  const prices = new Map<string, Map<string, PaperLine>>()
+  const areas = byArea(all, (areaId, area) => {
     const own = new Set(shareOf(division, area, parts.terminalId))
-    const prices = (place: { zone?: string }) =>
-      offersAt(parts.replica.state, house, { areaId, ...place }).map(
-        ({ ticketName, priceName, totalMinor }): PaperLine => ({
-          label: `${named(ticketName)}, ${named(priceName)}`,
-          value: formatMoney(totalMinor, event.currency),
-          look: 'head',
-        }),
-      )
+    function heading(place: { zone?: string }): PaperLine {
+      const offers = offersAt(parts.replica.state, house, { areaId, ...place })
+      for (const { choice, ticketName, priceName, totalMinor } of offers) {
+        const line = { label: named(priceName), value: formatMoney(totalMinor, event.currency) }
+        const lines = prices.get(ticketName) ?? new Map<string, PaperLine>()
+        prices.set(ticketName, lines.set(`${choice.ticketType} ${choice.priceType}`, line))
+      }
+      return { label: [...new Set(offers.map(offer => named(offer.ticketName)))].join(', '), look: 'head' }
+    }
     const rows = area.section?.rows ?? []
     const zones = new Set(
       rows.flatMap(({ seats }) => seats.flatMap(({ slot, zone }) => (own.has(slot) ? zone : []))),
     )
     const seats = [...zones].flatMap(zone => [
-      ...prices({ zone }),
+      heading({ zone }),
       ...rows
         .flatMap(row =>
           runsOf(row.seats, seat => (seat.zone === zone && own.has(seat.slot) ? row.label : undefined)),
@@ -196,8 +202,12 @@ function freeSeats(all: Gathered): PaperSection[] {
         .map(({ said, labels }) => ({ label: `${said}: ${labels.map(label => `[${label}]`).join(' ')}` })),
     ])
     return [
-      ...(area.section ? seats : prices({})),
+      ...(area.section ? seats : [heading({})]),
       { label: text.places, value: String(own.size), look: 'sum' },
     ]
   })
+  return [
+    ...areas,
+    ...[...prices].map(([name, lines]) => ({ title: text.prices(named(name)), lines: [...lines.values()] })),
+  ]
 }

@@ -77,6 +77,8 @@ export const packsText: Catalogue['packsText'] = {
     freeAt: till => `frei, bei ${till}`,
     held: 'vom Haus gesperrt',
     notFree: 'nicht frei',
+    prices: ticket => `Preise: ${ticket}`,
+    guestOf: host => `eingeladen von ${host}`,
     places: 'Ihre Plätze',
   },
 }

@@ -75,6 +75,8 @@ export const packsText = {
     freeAt: (till: string) => `free, at ${till}`,
     held: 'held by the house',
     notFree: 'not free',
+    prices: (ticket: string) => `Prices: ${ticket}`,
+    guestOf: (host: string) => `invited by ${host}`,
     places: 'Your places',
   },
 }

@@ -3,6 +3,8 @@ import { likelyTenders } from '#shared/base/money'
 import type { Action } from '#shared/contract/actions'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { owedMinor, withLinesInstead } from '#shared/orders/order-rules'
+import { sum } from '#shared/orders/worth'
+import { keyspace } from '../../../keyspace'
 import { actionOf, type Making, numbered, placeOf, type Tender } from '../../selling'
 import { demoHouse, type Till } from './content'
 import { type Happening, type Occasion, type Office, occasionAt } from './office'
@@ -43,6 +45,7 @@ export function sale(visit: Visit): Happening {
   return {
     at,
     happen(office) {
+      recordComps(office, occasion, visit)
       const { state } = office.booksOf(terminalId)
       const { order, ledger } = numbered(
         { ...made, ...bought, ...(visit.collects && { collector: {} }) },
@@ -54,6 +57,28 @@ export function sale(visit: Visit): Happening {
       office.book(occasion, { after }, { action: actionOf(making), detail })
     },
   }
+}
+
+/** A till records that tickets are given away before it sells them. */
+function recordComps(office: Office, occasion: Occasion, { orderId, lines }: Visit): void {
+  const given = lines.flatMap(({ repriced }) => repriced ?? [])
+  if (!given[0]) return
+  const { reason, approvedBy } = given[0]
+  const fromMinor = sum(given.map(({ listedMinor }) => listedMinor))
+  const detail = {
+    operationId: orderId,
+    reason,
+    approvedBy,
+    places: given.length,
+    fromMinor,
+    toMinor: 0,
+    currency,
+  }
+  office.record(occasion, {
+    subject: keyspace.basket.key(occasion.terminalId, orderId),
+    action: 'comp',
+    detail,
+  })
 }
 
 function tenderOf({ pays, lines, discounts }: Visit): Tender {

@@ -24,6 +24,10 @@ export type Subject =
   | { does: 'close-shift'; shift: string }
   | { does: 'make-customer' | 'erase-customer'; username: string }
   | { does: 'open-basket' | 'change-basket' | 'close-basket'; basketId: string }
+  /** It may reach the store long after its answer. */
+  | { does: 'admit'; scanId: string }
+  /** Identified by the step that took the old tickets. */
+  | { does: 'rebook'; lostIn: string }
   /** Such as an edit: only its effects on others are checked. */
   | { does: 'nothing-checked' }
 
@@ -44,7 +48,7 @@ export interface Attempt {
   endedAt: number | undefined
   outcome: Outcome
   code: string | undefined
-  /** The mark that an acknowledged change of a basket left in it, or the hash of a Z report. */
+  /** The mark that an acknowledged change of a basket left in it, a Z report's hash, a door's result, or another date's order. */
   stepId: string | undefined
 }
 

@@ -24,6 +24,10 @@ export const house = {
   second: { eventId: 'matinee', floor: { areaId: 'floor', ticketType: 'floor' } },
   /** A small event that gets cancelled. */
   calledOff: { eventId: 'reading', floor: { areaId: 'floor', ticketType: 'floor' } },
+  /** Another date of the matinee, which gets postponed. */
+  postponed: { eventId: 'preview' },
+  /** Both dates have it. No spent money keeps its guests from a second other date. */
+  freeTicketType: 'guest',
   /** So small that it has a waiting list. */
   soldOut: { eventId: 'cabaret', floor: { areaId: 'floor', ticketType: 'floor' } },
   /** The first voucher has three uses, the second has no limit. A refund gives a use back. */
@@ -53,11 +57,12 @@ export async function openHouse(connection: Connection, orders: number): Promise
     })),
   }))
   const capacity = rows.length * seatsPerRow
-  const { eventId, hall, floor, second, calledOff } = house
+  const { eventId, hall, floor, second, calledOff, postponed } = house
   const [hallType, clubType] = hall.ticketTypes
   const nights = [
     { id: eventId, places: standing },
     { id: second.eventId, places: standing },
+    { id: postponed.eventId, places: standing },
     { id: calledOff.eventId, places: Math.max(30, Math.floor(orders / 5)) },
     { id: house.soldOut.eventId, places: 3 },
   ]
@@ -91,6 +96,7 @@ export async function openHouse(connection: Connection, orders: number): Promise
       ...layouts({ venueId, sectionId, version: 1, name: 'Hall', rows }),
       event(eventId, 'A Gala'),
       event(second.eventId, 'A Matinee'),
+      event(postponed.eventId, 'A Matinee'),
       event(calledOff.eventId, 'A Reading'),
       event(house.soldOut.eventId, 'A Cabaret'),
       voucher(lastThree, { maxUses: 3, discount: { kind: 'amount', amountMinor: 5_00 } }),
@@ -112,6 +118,9 @@ export async function openHouse(connection: Connection, orders: number): Promise
       ticketType(eventId, hallType, { by: 'zones', zones: ['A'] }, pricesMinor[3]),
       ticketType(eventId, clubType, { by: 'zones', zones: ['A'] }, pricesMinor[2]),
       ...floors,
+      ...[second, postponed].map(night =>
+        ticketType(night.eventId, house.freeTicketType, { by: 'area', areaId: floor.areaId }, 0),
+      ),
     ],
   })
 }

@@ -5,6 +5,7 @@ import { type FaultProxy, startFaultProxy } from '../../testing/fault-proxy'
 import { bundled } from '../bench/bundled'
 import { startProcess, type TaskProcess } from '../bench/processes'
 import type { Attempt, Picture } from './history'
+import { withEdits } from './mutants/edits'
 import type { LateMessage, Weather } from './till/network'
 import { readAttempts } from './till/recorder'
 import type { StartInput, TerminalTasks } from './till/terminal-process'
@@ -41,7 +42,7 @@ let bundle: Promise<string> | undefined
 
 /** A campaign starts its terminals again and again, and a bundle starts in a quarter of the time. */
 function ownScript(): Promise<string> {
-  bundle ??= bundled(join(import.meta.dirname, 'till', 'terminal-process.ts'))
+  bundle ??= bundled(join(import.meta.dirname, 'till', 'terminal-process.ts'), [withEdits])
   return bundle
 }
 

@@ -4,8 +4,10 @@ import { Cash } from './cash'
 import { codeViolations } from './codes'
 import { noEffects, noteEffects } from './effects'
 import { Ends } from './ends'
+import { admissionViolations, entryViolations } from './entries'
 import { lentViolations } from './lent'
 import { Places, priceViolations } from './orders'
+import { postponementViolations, rebookingViolations } from './other-dates'
 import { judgeOutcomes, orderViolations } from './outcomes'
 import { planViolations } from './plans'
 import { slotViolations } from './slots'
@@ -48,6 +50,8 @@ export function check(history: History): Verdict {
       ...priceViolations(step, before, after),
       ...planViolations(step, before, after),
       ...codeViolations(step, before, after),
+      ...entryViolations(step, before, after),
+      ...postponementViolations(step, before, after),
       ...ends.violations(step, after),
       ...waiting.violations(step, before, after),
       ...cancelled.violations(step, after),
@@ -61,6 +65,8 @@ export function check(history: History): Verdict {
     ...outcomes,
     ...orderViolations(acknowledged),
     ...cash.toldViolations(attempts),
+    ...admissionViolations(attempts, after),
+    ...rebookingViolations(attempts, after),
     ...forgottenViolations(history),
     ...endViolations(history, after),
   )

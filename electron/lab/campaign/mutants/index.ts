@@ -1,8 +1,10 @@
 import { cardMutants } from './cards'
 import { codeAndClockMutants } from './codes-and-clocks'
+import { doorMutants } from './door'
 import { drawerMutants } from './drawers'
 import { messageMutants } from './messages'
 import type { Mutant } from './mutant'
+import { otherDateMutants } from './other-dates'
 import { recoveryMutants } from './recovery'
 import { silenceMutants } from './silence'
 import { startMutants } from './start'
@@ -17,6 +19,8 @@ export const mutants: Readonly<Record<string, Mutant>> = {
   ...codeAndClockMutants,
   ...cardMutants,
   ...waitingMutants,
+  ...doorMutants,
+  ...otherDateMutants,
   ...drawerMutants,
   ...startMutants,
   ...recoveryMutants,

@@ -6,7 +6,7 @@ import type { Mutant } from './mutant'
 /* Mutants that change what transactions compare or write. */
 
 /** A mutant that sends only the compares that `keep` accepts. */
-const compares = (breaks: string, keep: (compare: Compare, txn: Txn) => boolean): Mutant => ({
+export const compares = (breaks: string, keep: (compare: Compare, txn: Txn) => boolean): Mutant => ({
   breaks,
   wrap: connection => ({
     ...connection,
@@ -15,7 +15,7 @@ const compares = (breaks: string, keep: (compare: Compare, txn: Txn) => boolean)
   }),
 })
 
-const isAbout = (kind: string, { key }: Compare) => key.startsWith(`${kind}:`)
+export const isAbout = (kind: string, { key }: Compare) => key.startsWith(`${kind}:`)
 const isAbsence = (compare: Compare) =>
   compare.target !== 'value' && compare.is === '=' && compare.revision === 0
 export const puts = (kind: string, ops: readonly Op[]): boolean =>

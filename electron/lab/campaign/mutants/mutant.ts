@@ -16,6 +16,6 @@ export interface Mutant {
   hunting?: Hunting
   wrap?(connection: Connection, life: Life): Connection
   start?: Partial<StartRule>
-  /** For a run with restores: an expression that stands once in a file under `electron/`, and what takes its place. */
+  /** An expression that stands once in a file under `electron/`, and what takes its place. */
   edit?: { file: string; right: string; wrong: string }
 }

@@ -16,6 +16,7 @@ import { serveTasks } from '../../bench/processes'
 import type { Picture, Subject } from '../history'
 import { mutants } from '../mutants'
 import type { Life } from '../mutants/mutant'
+import { type CampaignDoor, openCampaignDoor } from './door'
 import { throughWeather, type Weather } from './network'
 import { operations } from './operations'
 import { openRecorder, type Recorder } from './recorder'
@@ -48,6 +49,7 @@ let weather: Weather = 'fair'
 let working = true
 let terminal: TestTerminal | undefined
 let presence: Presence | undefined
+let door: CampaignDoor | undefined
 let recorder: Recorder
 let work: Promise<void>[] = []
 
@@ -124,16 +126,18 @@ async function recordRecovery(before: ReadonlyMap<string, Entry>, dataDir: strin
 const tasks = {
   async start(input: StartInput): Promise<void> {
     const { seed, id, life, windows, thinkMs } = input
+    process.env.CAMPAIGN_MUTANT = input.mutant ?? ''
     recorder = openRecorder(input.recordPath)
     const open = await journalled(input.dataDir)
     const started = await startUntilReady(input, seededRandom(seed, id, life, 'network'))
     terminal = started
+    door = await openCampaignDoor(started)
     await recordRecovery(open, input.dataDir)
     const known = operations.filter(({ name }) => input.operations?.includes(name) ?? true)
     work = Array.from({ length: windows }, (_, n) => {
       const random = seededRandom(seed, id, life, n)
       const own = { random, held: [], unsettled: [], sold: [] }
-      const window = { terminal: started, clock: clockOf(input), recorder, ...own }
+      const window = { terminal: started, door, clock: clockOf(input), recorder, ...own }
       return runWindow(window, known, thinkMs, () => working)
     })
   },
@@ -146,6 +150,7 @@ const tasks = {
   async stop(): Promise<void> {
     working = false
     await Promise.all(work)
+    await door?.handedIn()
     await terminal?.drawers.stop()
     terminal?.expiry.close()
     terminal?.events.cancellations.close()

@@ -7,6 +7,7 @@ import type { Random } from '../../../services/demonstration/house/random'
 import type { Clock } from '../../../terminal/clock'
 import type { TestTerminal } from '../../../testing/terminal'
 import { house } from '../house'
+import type { CampaignDoor } from './door'
 import type { Recorder } from './recorder'
 
 /** A basket as the cashier at a window knows it. */
@@ -30,7 +31,10 @@ export interface Window {
     | 'events'
     | 'moves'
     | 'waiting'
+    | 'cancelling'
   >
+  /** A run with restores has none. */
+  door?: CampaignDoor | undefined
   /** The terminal's clock, which may be wrong. */
   clock: Pick<Clock, 'now'>
   random: Random

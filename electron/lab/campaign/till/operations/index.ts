@@ -3,12 +3,14 @@ import { basketOperations } from './baskets'
 import { blankOperations } from './blanks'
 import { blockOperations } from './blocks'
 import { customerOperations } from './customers'
+import { doorOperations } from './door'
 import { drawerOperations } from './drawers'
 import { goodsOperations } from './goods'
 import { houseOperations } from './house'
 import { moveOperations } from './moves'
 import type { Operation } from './operation'
 import { orderOperations } from './orders'
+import { otherDateOperations } from './other-dates'
 import { planOperations } from './plans'
 import { saleOperations } from './sales'
 import { waitingOperations } from './waiting'
@@ -26,6 +28,8 @@ export const operations: readonly Operation[] = [
   ...blockOperations,
   ...houseOperations,
   ...planOperations,
+  ...doorOperations,
+  ...otherDateOperations,
   ...drawerOperations,
   ...goodsOperations,
 ]

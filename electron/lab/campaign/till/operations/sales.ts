@@ -122,7 +122,7 @@ export async function sellAtOnce(window: Window, wanted: Wanted[]): Promise<void
   const { terminal, recorder } = window
   const { orderId } = newIds()
   const expectedMinor = priceMinor(window, wanted)
-  const payments = await tendersFor(window, expectedMinor)
+  const payments = expectedMinor > 0 ? await tendersFor(window, expectedMinor) : cash(0)
   const sell = async () => {
     const told = await recorder.attempt('sell at once', { does: 'make-order', orderId }, () =>
       terminal.selling.sellAtOnce(terminal.seller, { orderId, wanted, expectedMinor, payments }),

@@ -12,16 +12,25 @@ export const aSale = ({ sold, random }: Window): Sold =>
 /** How many orders are searched for a suitable one. */
 const lookedAt = 12
 
+/** The orders from this id on, or none if the cluster does not answer. */
+export async function ordersFrom(
+  { connection }: Window['terminal'],
+  orderId: string,
+  limit: number,
+): Promise<Order[]> {
+  const { kvs } = await connection
+    .range(`order:${orderId}`, 'order;', { limit })
+    .catch((): { kvs: KeyValue[] } => ({ kvs: [] }))
+  return kvs.map(kv => keyspace.order.read(kv)).filter(order => order.status !== 'abandoned')
+}
+
 /** Picks an order, of any till, that was begun right after an order of this window: ids sort by time. */
 export async function recentOrder(
   { terminal, sold, random }: Window,
   isWanted: (order: Order) => boolean,
 ): Promise<Order | undefined> {
   if (sold.length === 0) return undefined
-  const { kvs } = await terminal.connection
-    .range(`order:${random.pick(sold).order.orderId}`, 'order;', { limit: lookedAt })
-    .catch((): { kvs: KeyValue[] } => ({ kvs: [] }))
-  const orders = kvs.map(kv => keyspace.order.read(kv)).filter(order => order.status !== 'abandoned')
+  const orders = await ordersFrom(terminal, random.pick(sold).order.orderId, lookedAt)
   return random.shuffled(orders.filter(isWanted))[0]
 }
 

@@ -1,0 +1,40 @@
+import type { Attempt, Step } from '../history'
+import { isKind, type Violation, type World } from './world'
+
+interface Passage {
+  scanId: string
+  isAlone?: boolean
+  despite?: string
+}
+
+const passagesAt = (world: World, key: string) =>
+  (isKind('entry', key) ? (world.get(key)?.value.passages ?? []) : []) as Passage[]
+const notIn = (others: Passage[]) => (one: Passage) => others.every(({ scanId }) => scanId !== one.scanId)
+
+/** An entry only grows. Nobody leaves in a campaign, so a second passage needs an usher's word, or a door that was alone. */
+export function entryViolations({ revision, changes }: Step, before: World, after: World): Violation[] {
+  return changes.flatMap(({ key }) => {
+    const [was, is] = [passagesAt(before, key), passagesAt(after, key)]
+    const say =
+      (rule: string, counts: Violation['counts']) =>
+      ({ scanId }: Passage): Violation => ({ rule, counts, revision, about: `${key}: ${scanId}` })
+    const seconds = was.length > 0 ? is.filter(notIn(was)) : []
+    return [
+      ...was.filter(notIn(is)).map(say('passage-forgotten', 'lost')),
+      ...seconds.filter(({ isAlone, despite }) => !isAlone && !despite).map(say('in-twice', 'duplicated')),
+    ]
+  })
+}
+
+/** At the end, whoever was let in is recorded once, and whoever was turned away is not. */
+export function admissionViolations(attempts: readonly Attempt[], world: World): Violation[] {
+  const recorded = [...world.keys()].flatMap(key => passagesAt(world, key))
+  return attempts.flatMap(({ id, subject, outcome, stepId: result }): Violation[] => {
+    if (subject.does !== 'admit') return []
+    const times = recorded.filter(({ scanId }) => scanId === subject.scanId).length
+    const about = `scan ${subject.scanId} by ${id}: ${result ?? outcome}, recorded ${times} times`
+    if (result === 'admitted' && times === 0) return [{ rule: 'in-and-not-recorded', counts: 'lost', about }]
+    const most = result === 'admitted' || outcome === 'unknown' ? 1 : 0
+    return times > most ? [{ rule: 'recorded-too-often', counts: 'duplicated', about }] : []
+  })
+}

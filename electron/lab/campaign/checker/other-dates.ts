@@ -1,0 +1,37 @@
+import type { Attempt, Step } from '../history'
+import { isKind, type Violation, type World } from './world'
+
+/** A postponement begins at the start that its event had, and changes no place and no order. */
+export function postponementViolations(
+  { revision, changes }: Step,
+  before: World,
+  after: World,
+): Violation[] {
+  return changes.flatMap(({ key }): Violation[] => {
+    const [was, is] = [before.get(key)?.value, after.get(key)?.value]
+    if (!isKind('event', key) || !was || !is || was.start === is.start) return []
+    const { from } = (is.postponement ?? {}) as { from?: string }
+    const touchesPlaces = changes.some(other => isKind('claim', other.key) || isKind('order', other.key))
+    if (from === was.start && !touchesPlaces) return []
+    return [
+      { rule: 'postponed-wrongly', counts: 'other', revision, about: `${key}: ${was.start} → ${is.start}` },
+    ]
+  })
+}
+
+/** At the end, at most one order replaces the tickets that a step took, and it is the one that every guest was given. */
+export function rebookingViolations(attempts: readonly Attempt[], world: World): Violation[] {
+  const made = new Map<string, string[]>()
+  for (const { value } of world.values())
+    for (const { lostIn, orderId } of (value.rebooked ?? []) as { lostIn: string; orderId: string }[])
+      if ((world.get(`order:${orderId}`)?.value.status ?? 'abandoned') !== 'abandoned')
+        made.set(lostIn, [...(made.get(lostIn) ?? []), `order:${orderId}`])
+  const violations: Violation[] = []
+  for (const keys of made.values())
+    if (keys.length > 1)
+      violations.push({ rule: 'two-other-dates', counts: 'duplicated', about: keys.join(', ') })
+  for (const { id, subject, stepId: orderId } of attempts)
+    if (subject.does === 'rebook' && orderId && !made.get(subject.lostIn)?.includes(`order:${orderId}`))
+      violations.push({ rule: 'other-date-lost', counts: 'lost', about: `order:${orderId}, given by ${id}` })
+  return violations
+}

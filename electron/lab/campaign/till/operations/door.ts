@@ -1,0 +1,44 @@
+import { newId } from '#shared/base/ids'
+import { type ListedOrder, listedOrder } from '#shared/door/listed-order'
+import { byName } from '../../../../services/door/comers'
+import type { DoorList } from '../../../../services/door/list'
+import type { Window } from '../window'
+import type { Operation } from './operation'
+import { ordersFrom } from './steps'
+
+/** The guests of the newest few orders crowd at every door. Without the cluster, a door knows only older ones. */
+async function crowdAt({ terminal }: Window, list: DoorList): Promise<ListedOrder[]> {
+  const newest = [...list.orders.keys()].at(-1) ?? ''
+  const reading = ordersFrom(terminal, newest, 100).then(orders => {
+    for (const order of orders) if (order.lines.length > 0) list.takeOrder(listedOrder(order, undefined))
+  })
+  if (!newest) await reading
+  return [...list.orders.values()].slice(-2)
+}
+
+export const doorOperations: readonly Operation[] = [
+  {
+    name: 'let a guest in',
+    weight: 3,
+    can: ({ door }) => door !== undefined,
+    async run(window) {
+      const { door, random, recorder } = window
+      if (!door) return
+      const [guest] = random.shuffled(
+        (await crowdAt(window, door.list)).flatMap(({ orderId, tickets }) =>
+          tickets.map(({ eventId, ticketId }) => ({ orderId, eventId, ticketIds: [ticketId] })),
+        ),
+      )
+      if (!guest) return
+      const scanId = newId()
+      const despite = random.next() < 0.3 ? 'already-in' : undefined
+      const wish = { scanId, eventId: guest.eventId, way: 'in', how: 'name', by: 'usher', despite } as const
+      await recorder.attempt(
+        'let a guest in',
+        { does: 'admit', scanId: `${scanId}.0` },
+        () => door.decide(wish, byName(door.list, guest)),
+        ([verdict]) => verdict?.result,
+      )
+    },
+  },
+]

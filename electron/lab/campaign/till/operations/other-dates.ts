@@ -1,0 +1,87 @@
+import { newId } from '#shared/base/ids'
+import { forOldDate, lossesAt } from '#shared/cancelling/called-off'
+import type { Order } from '#shared/orders/order'
+import { placeOf } from '../../../../services/selling'
+import { house } from '../../house'
+import type { Window } from '../window'
+import { isRaised } from './goods'
+import type { Operation } from './operation'
+import { sellAtOnce } from './sales'
+import { change } from './steps'
+
+const { eventId } = house.postponed
+const dayMs = 86_400_000
+
+const eventAt = ({ terminal }: Window, id: string) => terminal.replica.state.houses.get(id)?.event?.value
+
+function oldTickets(window: Window, order: Order) {
+  const event = eventAt(window, eventId)
+  return event && order.status === 'sold' ? forOldDate(order, event) : []
+}
+const withOldTickets = (window: Window) =>
+  window.sold.filter(({ order }) => oldTickets(window, order).length > 0)
+
+/** Also those that have their other date already: a guest may ask again. */
+function losses(window: Window) {
+  const event = eventAt(window, eventId)
+  return window.sold.flatMap(({ order }) =>
+    (event ? lossesAt(order, event) : []).map(loss => ({ orderId: order.orderId, lostIn: loss.operationId })),
+  )
+}
+
+/** One night is postponed again and again, and its guests go to the matinee instead. */
+export const otherDateOperations: readonly Operation[] = [
+  {
+    name: 'sell for an uncertain date',
+    weight: 2,
+    run(window) {
+      const ticketType = window.random.pick([house.floor.ticketType, house.freeTicketType])
+      return sellAtOnce(window, [{ pick: 'any', eventId, count: 2, ticketType, priceType: 'adult' }])
+    },
+  },
+  {
+    name: 'postpone',
+    weight: 1,
+    can: isRaised,
+    async run(window) {
+      const { cancelling, seller } = window.terminal
+      const seenStart = eventAt(window, eventId)?.start
+      if (!seenStart) return
+      const start = new Date(Date.parse(seenStart) + dayMs).toISOString()
+      await window.recorder.attempt('postpone', { does: 'nothing-checked' }, () =>
+        cancelling.postpone(seller, { eventId, seenStart, start }),
+      )
+    },
+  },
+  {
+    name: 'give up the old date',
+    weight: 4,
+    can: window => withOldTickets(window).length > 0,
+    async run(window) {
+      const { cancelling, seller } = window.terminal
+      const { order } = window.random.pick(withOldTickets(window))
+      const places = oldTickets(window, order).map(placeOf)
+      await change(window, 'give up the old date', order.orderId, step =>
+        cancelling.giveUp(seller, { ...step, eventId, places }),
+      )
+    },
+  },
+  {
+    name: 'take another date',
+    weight: 3,
+    can: window => losses(window).length > 0,
+    async run(window) {
+      const { terminal, recorder, random } = window
+      const asked = { ...random.pick(losses(window)), eventId, toEventId: house.second.eventId }
+      const rebook = () =>
+        recorder.attempt(
+          'take another date',
+          { does: 'rebook', lostIn: asked.lostIn },
+          () => terminal.cancelling.rebook(terminal.seller, { ...asked, code: newId() }),
+          ({ orderId }) => orderId,
+        )
+      // Two of a party may ask at the same moment.
+      await Promise.all(Array.from({ length: 1 + random.below(2) }, rebook))
+    },
+  },
+]

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { usualHoldRules } from '#shared/holds/rules'
 import { startDrawerHouse } from '../testing/drawer-house'
 import { enrolOlderTill } from '../testing/older-till'
+import { cash, newSale } from '../testing/terminal'
 
 it('keeps back what an older till would misread, until the house is switched on', async () => {
   await using house = await startDrawerHouse({ isRaised: false })
@@ -10,11 +12,17 @@ it('keeps back what an older till would misread, until the house is switched on'
   await expect.poll(async () => (await manager.system.welcome()).isSwitchedOn).toBe(false)
   const key = { keyId: newId(), name: 'Turnstile', perMinute: 60 }
   const place = { eventId: 'any', areaId: 'any', slot: 0, ticketType: 'any', priceType: 'any' }
+  const { eventId, ...choice } = place
+  const guests = [{ name: 'Ada', count: 1, host: '' }]
   const ids = { operationId: newId(), basketId: newId(), orderId: newId() }
   const start = '2099-01-01T20:00:00.000Z'
   for (const step of [
     () => manager.apiKeys.create({ ...key, task: 'door' }),
     () => manager.blocks.unblockIntoBasket({ ...ids, wanted: [place] }),
+    () => manager.holds.setRules({ operationId: newId(), seen: usualHoldRules, wanted: usualHoldRules }),
+    () => manager.holds.addGuests({ eventId, from: { kind: 'press', reason: '' }, reason: 'Press', guests }),
+    () => manager.packs.enter({ eventId, orderId: newId(), blank: 101, choice, method: 'cash' }),
+    () => manager.selling.commit({ ...newSale(), payments: cash(1), collector: { customerName: 'Ada' } }),
     () => manager.cancelling.postpone({ eventId: 'any', seenStart: start, start }),
     () => manager.waiting.enter({ operationId: newId(), eventId: 'any', username: 'any', count: 1 }),
   ])

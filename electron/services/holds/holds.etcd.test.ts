@@ -131,6 +131,25 @@ describe('a held seat', () => {
     await refusedWith('SEAT_TAKEN', held(south, 0))
   })
 
+  it.each(['release', 'sale'])('goes to the %s alone, if that overtakes the other', async first => {
+    await block(band, 0)
+    await Promise.all([north.caughtUp(), south.caughtUp()])
+    const release = () => south.selling.blocks.unblock(south.seller, step(0))
+    const sell = () => take(0).then(sold)
+    const [fast, slow, { connection }] = first === 'sale' ? [sell, release, south] : [release, sell, north]
+    const send = connection.txn.bind(connection)
+    const late = vi.spyOn(connection, 'txn').mockImplementation(async (txn, options) => {
+      if (txn.compare.some(({ key }) => keyspace.claim.parts(key))) {
+        late.mockRestore()
+        await fast()
+      }
+      return send(txn, options)
+    })
+    await refusedWith('NOT_BLOCKED', slow())
+    await look()
+    expect((await house.claimOf(0))?.state).toBe(first === 'sale' ? 'sale' : undefined)
+  })
+
   it('is sold by those whom its kind allows', async () => {
     for (const [slot, kind] of (['house', 'press', 'technical'] as const).entries())
       await block({ kind, reason: '' }, slot)

@@ -46,6 +46,7 @@ export function apply(state: ReplicaState, change: Change, touched: Touched): vo
   if (state.unreadable.size > 0 && state.unreadable.delete(change.key)) touched.unreadable = true
   if (kind) touched.kinds.add(kind.name)
   if (kind === keyspace.conflict || kind === keyspace.era) touched.lostSales = true
+  if (kind === keyspace.user) touched.users.add(parts[0] ?? '')
   if (kind === keyspace.mail) touched.mail.add(parts[0] ?? '')
   if (change.type === 'delete') {
     if (kind === keyspace.order) state.reservations.delete(change.key)

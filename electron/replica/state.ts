@@ -156,6 +156,8 @@ export interface Touched {
   baskets: Set<string>
   /** Keys of orders. */
   orders: Set<string>
+  /** Usernames whose records changed. */
+  users: Set<string>
   /** Usernames whose notifications changed. */
   inboxes: Set<string>
   /** The orders and users whose e-mails changed. */
@@ -187,6 +189,7 @@ export function nothingTouched(): Touched {
     rebuilt: new Set(),
     baskets: new Set(),
     orders: new Set(),
+    users: new Set(),
     inboxes: new Set(),
     mail: new Set(),
     subscriptions: new Set(),

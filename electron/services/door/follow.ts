@@ -28,6 +28,8 @@ export function followCluster(options: FollowOptions): Duty {
   const { connection, replica, terminalId, log, orders, door } = options
   const { list, own } = door
   const changed = new Set<string>()
+  /** By order. A buyer who is renamed or merged changes the name on the list, but no order. */
+  const buyers = new Map<string, string>()
   let followed: string[] = []
   /** What the list was last read whole for. */
   let readFor: string | undefined
@@ -57,6 +59,8 @@ export function followCluster(options: FollowOptions): Duty {
       queueMicrotask(takeHouse)
     }
     if (followed.length === 0) return
+    if (touched.users.size > 0)
+      for (const [orderId, buyer] of buyers) if (touched.users.has(buyer)) changed.add(orderId)
     // One sale's places say which event it is for. A reprint has none, and an import may bring them in another batch.
     const mayBeListed =
       touched.orders.size > 1 ||
@@ -69,6 +73,7 @@ export function followCluster(options: FollowOptions): Duty {
   async function* read(orderIds: Iterable<string>): AsyncGenerator<ListedOrder> {
     for (const left = [...orderIds]; left.length > 0; )
       for (const { order, name } of await orders.partiesAt(followed[0] ?? '', left.splice(0, ordersAtOnce))) {
+        if (order.buyer) buyers.set(order.orderId, order.buyer)
         const listed = listedOrder(order, name)
         if ([...listed.tickets, listed.blank].some(one => one && followed.includes(one.eventId))) yield listed
       }
@@ -88,6 +93,7 @@ export function followCluster(options: FollowOptions): Duty {
             if (decoded.ok) orderIds.add(decoded.value.orderId)
       }
     const next = new Map<string, ListedOrder>()
+    buyers.clear()
     for await (const order of read(orderIds)) next.set(order.orderId, order)
     list.orders = next
   }

@@ -27,7 +27,7 @@ export function keepPacks(
   let fresh = new Map<string, boolean>()
   const stop = replica.onChange(touched => {
     if (touched.anew || kinds.some(kind => touched.kinds.has(kind))) fresh = new Map()
-    if (touched.kinds.has(keyspace.pack.name)) keeping.soon()
+    if (touched.kinds.has(keyspace.pack.name) || touched.kinds.has('config')) keeping.soon()
   })
   const isDue = (event: Event, nowMs: number) =>
     Date.parse(event.start) - rulesOf(parts).minutesBefore * 60_000 <= nowMs &&

@@ -64,10 +64,20 @@ export function createWaiting(parts: Parts): Waiting {
   const againIfLapsed = async (wish: StoredWish) =>
     (await offerOf(wish))?.status === 'released' ? waitingAgain : {}
 
+  /** A wish stays with its record when that is merged into another. */
+  async function wishesOfDoubles({ username, eventId }: WishStep): Promise<StoredWish[]> {
+    const kv = await connection.get(keyspace.user.key(username))
+    if (!kv || !keyspace.user.read(kv).doubles?.length) return []
+    const others = wishesAt(replica.state, eventId).filter(wish => wish.username !== username)
+    const people = await parts.customers.named(others.map(wish => wish.username))
+    return others.filter(wish => people.get(wish.username)?.username === username)
+  }
+
   const enter: Waiting['enter'] = (by, step) =>
     editWish(parts, by, step, async (before, event) => {
       const { operationId: _, isHere, ...wish } = step
-      if (before && (!before.orderId || (await hasOpenOffer(before)))) throw refused('listed')
+      for (const earlier of [before, ...(await wishesOfDoubles(wish))])
+        if (earlier && (!earlier.orderId || (await hasOpenOffer(earlier)))) throw refused('listed')
       if (typesFor(replica.state, wish, houseNow(parts)).length === 0) throw refused('no-ticket')
       const kv = found(await connection.get(keyspace.user.key(wish.username)), 'customer', wish.username)
       const { erasedAt, phone, email } = keyspace.user.read(kv)

@@ -136,8 +136,8 @@ function followExchange({ useTill, useExchange, exchanging, places }: Till, orde
     if (exchange?.stands.is === 'waiting' && isFree(till) && till.underWay === 0)
       useExchange.setState({ exchange: { ...exchange, stands: { is: 'choosing' } } })
   }
-  const show = (order: Order) => {
-    useExchange.setState(state => withOrder(state, order))
+  const show = (order: Order, payments = order.payments) => {
+    useExchange.setState(state => withOrder(state, { ...order, payments }))
     exchanging.follow(order)
   }
   return [
@@ -164,7 +164,7 @@ function followOrder<State>(
   orders: Orders,
   store: StoreApi<State>,
   idIn: (state: State) => string | undefined,
-  show: (order: Order) => void,
+  show: (order: Order, firstPayments?: Order['payments']) => void,
 ) {
   let followed: { orderId: string; stop(): void } | undefined
   const follow = () => {
@@ -175,8 +175,8 @@ function followOrder<State>(
     if (orderId === undefined) return
     const stop = followFeed({
       open: (_resume, signal) => orders.view({ orderId }, { signal }),
-      onSnapshot: ({ order }) => show(order),
-      onChange: ({ order }) => show(order),
+      onSnapshot: ({ order, firstPayments }) => show(order, firstPayments),
+      onChange: ({ order, firstPayments }) => show(order, firstPayments),
       onRefused: feedRefused,
     })
     followed = { orderId, stop }

@@ -108,6 +108,8 @@ export const orderView = z.looseObject({
   said: z.record(z.string(), z.record(z.string(), z.unknown())),
   /** The tickets that have come in at a door, and when each first did. */
   used: z.array(z.looseObject({ placeLabel: z.string(), at: z.string() })).optional(),
+  /** The payments that money goes back to. For another date, they are those of the date that was called off. */
+  firstPayments: order.shape.payments.optional(),
   /** The prices that its ticket types have now. */
   priceLists: z.array(z.looseObject({ eventId: id, ticketType: id, prices: z.array(price) })).optional(),
   /** Each step that took tickets because their performance was cancelled or postponed. */

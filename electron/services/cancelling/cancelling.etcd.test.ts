@@ -262,6 +262,19 @@ describe('another date', () => {
     expect(await checkFigures(house.keys, quietLog)).toMatchObject({ differences: [] })
   })
 
+  it('is refunded to the card that paid for the first date', async () => {
+    await otherDate()
+    const order = await sold('card', [0])
+    const made = await till.cancelling.rebook(cashier, (await cancelled())(order, 'NEW'))
+    await till.selling.refund(till.seller, {
+      ...on(made),
+      places: made.lines.map(placeOf),
+      amountMinor: priceMinor,
+    })
+    expect((await stored(made)).refunds).toMatchObject([{ method: 'card', amountMinor: priceMinor }])
+    expect(await giftBalance('NEW')).toBe(0)
+  })
+
   it('takes no place and moves no money if it is too full, or the money is gone', async () => {
     await otherDate({ rows: 1, blocks: [2] })
     await openGift('OWN', 30_00)

@@ -9,6 +9,7 @@ import { changeLimits } from '../settings'
 import { calledOffIn } from './called-off'
 import { usedTickets } from './entries'
 import type { Buyers } from './find'
+import { asFirstPaid } from './first-paid'
 import { readOrder } from './read'
 import { recordAt } from './trail'
 
@@ -45,6 +46,7 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
       ),
       ...(await calledOffIn({ connection, replica, clock }, order)),
       used: await usedTickets({ connection, replica, clock }, order),
+      firstPayments: (await asFirstPaid(connection, order)).payments,
       priceLists: priceListsOf(replica.state, order),
       limits: { ...changeLimits(replica) },
     }

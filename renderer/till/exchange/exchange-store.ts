@@ -47,7 +47,7 @@ const kept = z.object({
 
 /** The exchange at this page's counter, with the live state of its order. */
 export interface Exchange extends z.infer<typeof kept> {
-  /** Undefined after a reload, until it is read. */
+  /** Undefined after a reload, until it is read. Its payments are those that money goes back to. */
   order: Order | undefined
 }
 

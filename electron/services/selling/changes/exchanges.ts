@@ -9,6 +9,7 @@ import { waysBack } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/model'
 import { put, remove } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
+import { asFirstPaid } from '../../orders'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'
 import type { Seller } from '../seller'
 import { withoutAsked } from './asked-cards'
@@ -74,7 +75,12 @@ export function exchangePlan(
       next.payments = [...withoutAsked(order, payments), ...paymentsOf(payments, operationId, money)]
     }
     const backMinor = -differenceMinor
-    const back = backMinor <= 0 ? [] : to ? [{ to, amountMinor: backMinor }] : waysBack(order, backMinor)
+    const back =
+      backMinor <= 0
+        ? []
+        : to
+          ? [{ to, amountMinor: backMinor }]
+          : waysBack(await asFirstPaid(connection, order), backMinor)
     next.refunds = [...order.refunds, ...refundsOf(back, [], { by, numbers })]
     return {
       order: next,

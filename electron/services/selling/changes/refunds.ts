@@ -5,6 +5,7 @@ import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/orders
 import { goodsMinor, isSamePlace, keptLines, refundableMinor } from '#shared/orders/order-rules'
 import { wayBack, waysBack } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/model'
+import { asFirstPaid } from '../../orders'
 import type { AgoMs } from '../../settings'
 import type { Seller } from '../seller'
 import { giftMoves } from './gifts'
@@ -70,7 +71,7 @@ export function refundPlan(
     const goods = requireGoods(order, step.goods ?? [])
     requireLeft(order, step.amountMinor, refundableMinor(order, lines))
     const amountMinor = step.amountMinor + goodsMinor(goods)
-    const back = to ? [{ to, amountMinor }] : waysBack(order, amountMinor)
+    const back = to ? [{ to, amountMinor }] : waysBack(await asFirstPaid(connection, order), amountMinor)
     const refunds = [...order.refunds, ...refundsOf(back, lines, { by, reason, numbers })]
     const method = back.length === 1 && { method: back[0]?.to.method }
     return {
@@ -97,7 +98,8 @@ export function voidPlan(
   return async (order, numbers): Promise<StepPlan> => {
     requireStatus(order, 'sold')
     if (order.refunds.length > 0 || order.exchanges) throw notPlain(order)
-    const captured = order.payments.filter(({ status }) => status === 'captured')
+    const { payments } = await asFirstPaid(connection, order)
+    const captured = payments.filter(({ status }) => status === 'captured')
     const back = captured.map(payment => ({ to: wayBack(payment), amountMinor: payment.amountMinor }))
     const refunds = refundsOf(back, order.lines, { by, reason, numbers })
     return {

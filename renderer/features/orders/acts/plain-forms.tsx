@@ -21,14 +21,14 @@ const { whole } = ordersText
 /** Voids the whole sale: within minutes of it, or later with a supervisor's approval. */
 export function VoidForm(props: ActFormProps) {
   const { view, busy, onLeave } = props
-  const { order, limits } = view
+  const { order, limits, firstPayments = order.payments } = view
   const isPickUp = beganUnpaid(order)
   const depositMinor = depositedMinor(order)
   const { orderId, number, currency } = order
   // This computer's clock may be wrong, so the terminal has the final say on lateness.
   const [wasLate, setWasLate] = useState(false)
   const supervisor = useSupervisor('void', { isLate: isLate(order, limits, useNow(minuteMs)) || wasLate })
-  const parts = order.payments
+  const parts = firstPayments
     .filter(({ status }) => status === 'captured')
     .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor }))
   const confirm = () =>

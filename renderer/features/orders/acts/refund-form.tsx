@@ -17,7 +17,7 @@ import { useWayBack } from './use-way-back'
 
 /** Refunds the chosen tickets for at most their cost and goods at their price, by default the way they were paid. */
 export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActFormProps) {
-  const { order } = view
+  const { order, firstPayments: payments = order.payments } = view
   const { orderId, currency } = order
   const supervisor = useSupervisor('refund')
   const mostMinor = Math.min(refundableMinor(order, chosen), leftForTicketsMinor(order))
@@ -31,7 +31,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const forGoodsMinor = goodsMinor(order.goods?.filter((_, n) => chosenGoods.includes(n)))
   const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
   const hasGoods = chosenGoods.length > 0
-  const back = useWayBack(waysBack(order, amountMinor), currency)
+  const back = useWayBack(waysBack({ ...order, payments }, amountMinor), currency)
   const { way, to } = back
   const feesMinor = feesBorneMinor(order, chosen)
 

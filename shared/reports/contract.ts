@@ -20,6 +20,7 @@ export const reportFilter = z.strictObject({
   until: day,
   /** Defaults to the currency with the highest takings. */
   currency: currency.optional(),
+  productionId: id.optional(),
   eventId: id.optional(),
   eventType: z.string().max(60).optional(),
   /** The name of a ticket type, in whichever event. Only the report `stock` heeds it. */

@@ -4,6 +4,7 @@ import type { Movement } from '#shared/drawers/movement'
 import type { Closing } from '#shared/drawers/report'
 import type { Settlement } from '#shared/drawers/settlement'
 import { type Area, type Event, placeCount, type TicketType } from '#shared/events/event'
+import { productionOf } from '#shared/events/production-of'
 import type { Section, Venue } from '#shared/halls/venue'
 import { orderStates } from '#shared/orders/order-states'
 import { rivalsIn } from '#shared/selling/rivals'
@@ -72,7 +73,9 @@ const all: readonly Telling[] = [
       const { eventId, name, presenter, type, venueId, location, status, currency, start } = value as Event
       const { at, ...day } = momentOf(Date.parse(start))
       const own = { event_id: eventId, name, presenter, type, venue_id: venueId, location, status, currency }
-      return [[tables.events, [{ ...own, starts_at: at, ...day }]]]
+      return [
+        [tables.events, [{ ...own, production_id: productionOf(value as Event), starts_at: at, ...day }]],
+      ]
     },
   },
   {

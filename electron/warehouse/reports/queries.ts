@@ -10,6 +10,7 @@ const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(
 
 /** The SQL condition on tickets and payments for each part of a filter. */
 const conditions = {
+  productionId: 'event_id IN (SELECT event_id FROM events WHERE production_id = $productionId)',
   eventId: 'event_id = $eventId',
   eventType: 'event_id IN (SELECT event_id FROM events WHERE type = $eventType)',
   priceKey: 'price_key = $priceKey',
@@ -35,7 +36,7 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
   const asked = (...parts: Part[]) =>
     parts.filter(part => filter[part] !== undefined).map(part => conditions[part])
   const where = (...all: string[]) => (all.length > 0 ? `WHERE ${all.join(' AND ')}` : '')
-  const ofEvent = asked('eventId', 'eventType')
+  const ofEvent = asked('productionId', 'eventId', 'eventType')
   const ofTicket = [...ofEvent, ...asked('priceKey')]
   const ofBoth = asked('seller', 'terminalId', 'weekday', 'hour')
   const ofPayment = asked('method')

@@ -25,7 +25,7 @@ export function readReports(
     const pages: ReportPage[] = []
     for (const { names, filter } of questions) {
       const currency = filter.currency ?? currencies[0] ?? noCurrency
-      const parameters: Parameters = { eventId: null, ...filter, currency, now: at }
+      const parameters: Parameters = { productionId: null, eventId: null, ...filter, currency, now: at }
       const beginning = chosen(
         filter,
         currencies.some(name => name !== currency),

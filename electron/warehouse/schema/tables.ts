@@ -114,6 +114,7 @@ export type HoldRow = RowOf<typeof holds.columns>
 
 export const events = table('events', 'event_id', {
   event_id: text,
+  production_id: text,
   name: text,
   presenter: optional(text),
   type: text,
@@ -270,4 +271,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 16
+export const schemaVersion = 17

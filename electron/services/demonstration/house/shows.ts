@@ -52,6 +52,7 @@ function programmeShows(
       const day = start.toZonedDateTimeISO(demoHouse.venue.timeZone).toPlainDate()
       const event: Event = {
         eventId,
+        ...(production.performances.length > 1 && { productionId: production.id }),
         name: production.name,
         slug: `${production.id}-${day}`,
         description: production.description,

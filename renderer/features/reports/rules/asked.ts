@@ -3,7 +3,7 @@ import { daysOf, type NamedPeriod, namedPeriods, type Period } from './days'
 
 /** The filter fields that appear in the address under their own names. */
 const parts = [
-  ...(['eventId', 'eventType', 'currency', 'seller', 'terminalId', 'method'] as const),
+  ...(['productionId', 'eventId', 'eventType', 'currency', 'seller', 'terminalId', 'method'] as const),
   ...(['ticket', 'priceKey', 'weekday', 'hour'] as const),
 ]
 type Part = (typeof parts)[number]

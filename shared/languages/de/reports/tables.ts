@@ -172,6 +172,7 @@ export const tablesText: Catalogue['tablesText'] = {
     about: 'Die Veranstaltungen mit ihren aktuellen Namen.',
     columns: {
       event_id: 'Die Kennung der Veranstaltung.',
+      production_id: 'Die Produktion. Bei einem einzelnen Termin steht hier dessen Kennung.',
       name: 'Der Name.',
       presenter: 'Der Veranstalter.',
       type: 'Konzert, Theater…',

@@ -171,6 +171,7 @@ export const tablesText = {
     about: 'What tickets are sold for, as it is called now.',
     columns: {
       event_id: 'The event’s id.',
+      production_id: 'Its production. An event of one date has its own id here.',
       name: 'Its name.',
       presenter: 'Who presents it.',
       type: 'Concert, theatre…',

@@ -32,6 +32,7 @@ export const checks: Record<ReportName, Checked | null> = {
   'by-terminal': { by: ['terminal'] },
   'by-event': { by: ['eventId'] },
   'by-event-type': {},
+  performances: null,
   'with-comps': { by: ['eventId'] },
   'by-ticket-type': { by: ['priceKey'] },
   'by-method': { by: ['method'] },

@@ -60,6 +60,15 @@ export const reports = {
     ...taken,
     sold: { heading: 'houseSold', kind: 'share' },
   },
+  /** What the filter offers. */
+  performances: {
+    productionId: id('productionId'),
+    eventId: id('eventId'),
+    event: text('event'),
+    starts: { heading: 'performance', kind: 'instant' },
+    type: text('type'),
+    sold: sum('sold', 'count'),
+  },
   /** The figures that organisers get. */
   'with-comps': {
     eventId: id('eventId'),

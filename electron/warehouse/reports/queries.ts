@@ -135,6 +135,9 @@ export const queries: Record<ReportName, string | ((filter: ReportFilter) => str
     'LEFT JOIN events USING (event_id) LEFT JOIN house USING (event_id) LEFT JOIN sold USING (event_id)',
     ', sold / nullif(capacity, 0)',
   ),
+  performances: `
+    SELECT coalesce(production_id, event_id), event_id, coalesce(name, event_id), starts_at, type, coalesce(sold, 0)
+    FROM chosen_events FULL JOIN sold USING (event_id) ORDER BY starts_at DESC NULLS LAST, 2`,
   'with-comps': `
     SELECT event_id, sum(quantity), coalesce(sum(quantity) FILTER (is_comp), 0), sum(paid_minor) + sum(due_minor)
     FROM chosen GROUP BY event_id ORDER BY event_id`,

@@ -14,7 +14,6 @@ export interface ChartPlan {
 
 /** What a report's page adds to its definition in shared/reports/reports.ts. */
 export interface ReportPage {
-  group: 'today' | 'sales' | 'house' | 'corrections'
   chart?: ChartPlan
   /** The default period; `none` for a report of the current state, regardless of when tickets were sold. */
   period?: NamedPeriod | 'none'
@@ -34,141 +33,106 @@ export interface ReportPage {
   leadsTo?: { report: ReportName; by: Partial<Record<keyof Asked | 'day', string>> } | { order: string }
 }
 
-/** The reports that are drawn as parts of a page with a layout of its own. */
-type PartOfPage =
-  | 'overview'
-  | 'seats-packed'
-  | 'by-shift'
-  | 'card-payments'
-  | 'safe'
-  | 'bookings'
-  | 'owed'
-  | 'with-comps'
-  | 'by-order'
+const planned = <Name extends ReportName>(pages: Record<Name, ReportPage>) => pages
 
-/** Every report with a page of its own, in the order of the navigation. */
-export const reportPages: Record<Exclude<ReportName, PartOfPage>, ReportPage> = {
+/** The reports that are shown as a chart above a table. views.ts gives each its place. */
+export const reportPages = planned({
   load: {
-    group: 'today',
     period: 'today',
     chart: { as: 'columns', by: ['hour'], value: 'orders' },
     leadsTo: { report: 'orders', by: { hour: 'hour' } },
   },
   'by-hour': {
-    group: 'today',
     chart: { as: 'heat', by: ['hour'], value: 'tickets' },
     leadsTo: { report: 'orders', by: { weekday: 'weekday', hour: 'hour' } },
   },
   'by-event': {
-    group: 'sales',
     chart: { as: 'bars', by: ['event'], value: 'net' },
     leadsTo: { report: 'by-ticket-type', by: { eventId: 'eventId' } },
   },
   'by-event-type': {
-    group: 'sales',
     chart: { as: 'bars', by: ['type'], value: 'net' },
     leadsTo: { report: 'by-event', by: { eventType: 'type' } },
   },
   'by-ticket-type': {
-    group: 'sales',
     chart: { as: 'bars', by: ['event', 'ticket', 'price'], value: 'net' },
     leadsTo: { report: 'orders', by: { priceKey: 'priceKey' } },
   },
   'by-day': {
-    group: 'sales',
     chart: { as: 'line', by: ['day'], value: 'net' },
     leadsTo: { report: 'by-event', by: { day: 'day' } },
   },
   'by-seller': {
-    group: 'sales',
     chart: { as: 'bars', by: ['name'], value: 'net' },
     leadsTo: { report: 'orders', by: { seller: 'seller' } },
   },
   'by-terminal': {
-    group: 'sales',
     chart: { as: 'bars', by: ['name'], value: 'net' },
     leadsTo: { report: 'orders', by: { terminalId: 'terminal' } },
   },
   'by-method': {
-    group: 'sales',
     chart: { as: 'bars', by: ['method'], value: 'net' },
     leadsTo: { report: 'orders', by: { method: 'method' } },
   },
   'by-goods': {
     none: reportsText.none.goods,
-    group: 'sales',
     chart: { as: 'bars', by: ['what'], value: 'net' },
   },
-  orders: { isCut: true, group: 'sales', leadsTo: { order: 'orderId' } },
+  orders: { isCut: true, leadsTo: { order: 'orderId' } },
   occupancy: {
-    group: 'house',
     period: 'none',
     chart: { as: 'bars', by: ['event', 'starts'], value: 'full' },
     leadsTo: { report: 'pace', by: { eventId: 'eventId' } },
   },
   stock: {
-    group: 'house',
     period: 'none',
     choosesTicket: true,
     chart: { as: 'bars', by: ['event', 'starts', 'area'], value: 'left', of: 'capacity' },
     leadsTo: { report: 'seats', by: { eventId: 'eventId' } },
   },
   seats: {
-    group: 'house',
     period: 'none',
     needsEvent: true,
     showsHouse: true,
   },
   pace: {
-    group: 'house',
     period: 'none',
     needsEvent: true,
     comparesEvents: true,
     chart: { as: 'line', by: ['days'], value: 'full' },
   },
   attendance: {
-    group: 'house',
     period: 'none',
     none: reportsText.none.attendance,
     chart: { as: 'bars', by: ['event', 'starts'], value: 'came', of: 'sold' },
     leadsTo: { report: 'door-exceptions', by: { eventId: 'eventId' } },
   },
   settlement: {
-    group: 'house',
     period: 'none',
     needsEvent: true,
     chart: { as: 'bars', by: ['ticket', 'price'], value: 'gross' },
   },
-  statement: {
-    group: 'house',
-    period: 'none',
-  },
   'due-back': {
-    group: 'corrections',
     period: 'none',
     leadsTo: { order: 'orderId' },
     none: reportsText.none.dueBack,
   },
-  corrections: {
-    group: 'corrections',
-  },
+  corrections: {},
   'door-exceptions': {
-    group: 'corrections',
     period: 'none',
     none: reportsText.none.doorExceptions,
     leadsTo: { order: 'orderId' },
   },
   abandoned: {
-    group: 'corrections',
     chart: { as: 'bars', by: ['event', 'step'], value: 'tickets' },
     none: reportsText.none.abandoned,
   },
-}
+})
+
+export type PlainReport = keyof typeof reportPages
 
 /** A report's default period. */
 export const usualPeriod = ({ period }: ReportPage): NamedPeriod =>
   period === undefined ? '28-days' : period === 'none' ? 'everything' : period
 
-export type PageName = ReportName | 'day'
-
-export const pathOf = (report: PageName) => `/reports/${report}`
+export const pathOf = (view: string) => `/reports/${view}`

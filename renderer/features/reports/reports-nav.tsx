@@ -1,55 +1,65 @@
-import { Link, useRoute } from 'wouter'
+import { Link } from 'wouter'
 import { classes } from '../../ui/classes'
 import { reportsText } from '../../ui/text/later'
-import { type PageName, pathOf, reportPages } from './pages'
+import { pathOf } from './pages'
 import { addressOf } from './rules/asked'
 import { useAsked } from './use-asked'
+import { type Topic, topics, type View } from './views'
 
-const first = [
-  ['overview', reportsText.overview],
-  ['day', reportsText.pages.day],
-  ['bookings', reportsText.pages.bookings],
-] as const
-const groups = Object.entries(reportsText.groups).map(([group, title]) => {
-  const own = Object.entries(reportPages).filter(([, page]) => page.group === group)
-  const names = own.map(
-    ([name]) => [name as PageName, reportsText.pages[name as keyof typeof reportPages]] as const,
-  )
-  return { title, names: group === 'today' ? [...first, ...names] : names }
-})
+/** The filter carries over from one view to the next. What a view compares with does not. */
+function useAddressOf() {
+  const [{ against: _against, ...asked }] = useAsked()
+  return ({ path }: View) => addressOf(pathOf(path), asked)
+}
 
-/** Lists every report by its short name. The filter carries over from one report to the next. */
-export function ReportsNav() {
+/** Lists the pages, each with the question that it answers. */
+export function ReportsNav({ here }: { here: Topic }) {
+  const hrefOf = useAddressOf()
   return (
     <nav
       aria-label={reportsText.navigation}
-      className="overflow-y-auto border-line border-r bg-surface p-2 print:hidden"
+      className="space-y-0.5 overflow-y-auto border-line border-r bg-surface p-2 print:hidden"
     >
-      {groups.map(({ title, names }) => (
-        <section key={title} aria-label={title} className="pb-2">
-          <h2 className="px-2 pt-1.5 pb-1 font-semibold text-ink-faint text-meta">{title}</h2>
-          {names.map(([name, shown]) => (
-            <NavLink key={name} name={name} shown={shown} />
-          ))}
-        </section>
+      {topics.map(topic => (
+        <Link
+          key={topic.name}
+          href={hrefOf(topic.views[0])}
+          aria-current={topic === here ? 'page' : undefined}
+          className={classes(
+            'block rounded-control px-2 py-2 -outline-offset-2 transition-colors',
+            topic === here ? 'bg-accent-soft text-accent' : 'hover:bg-hover',
+          )}
+        >
+          <span className="block text-label">{topic.name}</span>
+          <span className="block narrow:hidden text-ink-soft text-meta">{topic.question}</span>
+        </Link>
       ))}
     </nav>
   )
 }
 
-function NavLink({ name, shown }: { name: PageName; shown: string }) {
-  const [isHere] = useRoute(pathOf(name))
-  const [asked] = useAsked()
+/** The views of a page that has several. */
+export function ViewTabs({ topic, here }: { topic: Topic; here: View }) {
+  const hrefOf = useAddressOf()
+  if (topic.views.length < 2) return null
   return (
-    <Link
-      href={addressOf(pathOf(name), asked)}
-      aria-current={isHere ? 'page' : undefined}
-      className={classes(
-        'flex h-7 items-center rounded-control px-2 -outline-offset-2 transition-colors',
-        isHere ? 'bg-accent-soft font-[550] text-accent' : 'text-ink-soft hover:bg-hover hover:text-ink',
-      )}
+    <nav
+      aria-label={reportsText.views}
+      className="flex shrink-0 overflow-x-auto border-line border-b bg-surface px-1.5 print:hidden"
     >
-      {shown}
-    </Link>
+      {topic.views.map(view => (
+        <Link
+          key={view.path}
+          href={hrefOf(view)}
+          aria-current={view === here ? 'page' : undefined}
+          className={classes(
+            'flex h-9 items-center whitespace-nowrap border-b-2 px-2.5 pt-0.5 text-label -outline-offset-2 transition-colors',
+            view === here ? 'border-accent text-accent' : 'border-transparent text-ink-soft hover:text-ink',
+          )}
+        >
+          {view.name}
+        </Link>
+      ))}
+    </nav>
   )
 }

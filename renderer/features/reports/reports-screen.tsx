@@ -1,65 +1,39 @@
 import { useEffect } from 'react'
-import { Redirect, Route, Switch } from 'wouter'
-import type { ReportName } from '#shared/reports/reports'
+import { Redirect, useLocation } from 'wouter'
 import { followReportingCopy, useReportingCopy } from '../../stores/reporting-copy'
-import { BookingsPage } from './books/bookings-page'
-import { ChooseEvent } from './choose-event'
 import { CopyState } from './copy-state'
-import { DayPage } from './day/day-page'
-import { OnDayWithSales } from './on-day-with-sales'
-import { Overview } from './overview/overview'
-import { type ReportPage as PageOfReport, pathOf, reportPages } from './pages'
-import { ReportPage } from './report-page'
-import { ReportsNav } from './reports-nav'
-import { StatementPage } from './statement/statement-page'
-import { useAsked } from './use-asked'
+import { pathOf } from './pages'
+import { PlainView } from './plain-view'
+import { ReportsNav, ViewTabs } from './reports-nav'
+import { topics } from './views'
 
-const pages = Object.entries(reportPages) as [ReportName, PageOfReport][]
+const places = topics.flatMap(topic => topic.views.map(view => ({ topic, view })))
 
-/** Sales reports for managers: an overview of today, and one page per report. */
+/** The reports for managers: a page for each question, with its views as tabs. */
 export function ReportsScreen() {
   const copy = useReportingCopy()
+  const [path] = useLocation()
   useEffect(followReportingCopy, [])
+  const here = places.find(({ view }) => pathOf(view.path) === path)
+  if (!here) return path.startsWith('/reports') && <Redirect to={pathOf('overview')} replace />
+  const { topic, view } = here
   return (
-    <div className="grid h-full grid-cols-[--spacing(49)_minmax(0,1fr)] print:block print:h-auto print:pr-px">
-      <ReportsNav />
-      {copy.phase === 'live' ? <Pages /> : <CopyState state={copy} />}
-    </div>
-  )
-}
-
-function Pages() {
-  const [{ eventId }] = useAsked()
-  return (
-    <Switch>
-      <Route path={pathOf('overview')}>
-        <OnDayWithSales usual="today">{opening => <Overview opening={opening} />}</OnDayWithSales>
-      </Route>
-      <Route path={pathOf('day')}>
-        <DayPage />
-      </Route>
-      <Route path={pathOf('bookings')}>
-        <OnDayWithSales usual="yesterday">{opening => <BookingsPage opening={opening} />}</OnDayWithSales>
-      </Route>
-      <Route path={pathOf('statement')}>
-        <StatementPage />
-      </Route>
-      {pages.map(([name, page]) => (
-        <Route key={name} path={pathOf(name)}>
-          {page.needsEvent && !eventId ? (
-            <ChooseEvent name={name} />
-          ) : page.period === 'today' ? (
-            <OnDayWithSales usual="today">
-              {opening => <ReportPage {...{ name, page, opening }} />}
-            </OnDayWithSales>
+    <div className="grid h-full grid-cols-[--spacing(54)_minmax(0,1fr)] narrow:grid-cols-[--spacing(36)_minmax(0,1fr)] print:block print:h-auto print:pr-px">
+      <ReportsNav here={topic} />
+      <div className="flex min-h-0 flex-col print:block">
+        <ViewTabs topic={topic} here={view} />
+        <div key={path} className="min-h-0 flex-1">
+          {copy.phase === 'live' ? (
+            view.Component ? (
+              <view.Component />
+            ) : (
+              <PlainView name={view.path} />
+            )
           ) : (
-            <ReportPage name={name} page={page} />
+            <CopyState state={copy} />
           )}
-        </Route>
-      ))}
-      <Route>
-        <Redirect to={pathOf('overview')} replace />
-      </Route>
-    </Switch>
+        </div>
+      </div>
+    </div>
   )
 }

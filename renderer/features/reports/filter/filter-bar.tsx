@@ -3,12 +3,14 @@ import { Select } from '../../../ui/select'
 import { named } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
 import type { Asked } from '../rules/asked'
+import { chosenIn } from '../rules/choices'
 import { daysOf, type NamedPeriod, namedPeriods, type Period } from '../rules/days'
 import { daysText } from '../rules/period-text'
 import { CurrencyField } from './currency-field'
 import { DayField } from './day-field'
 import { EventField } from './event-field'
 import { Narrowed } from './narrowed'
+import { ProductionField } from './production-field'
 import type { Choices } from './use-choices'
 
 export interface FilterBarProps {
@@ -26,11 +28,12 @@ export interface FilterBarProps {
 const text = reportsText.filter
 const all = ''
 
-/** Chooses the page's days, events and currency. Every choice is stored in the address. */
+/** Chooses the page's days, production, date and currency. Every choice is stored in the address. */
 export function FilterBar({ asked, onAsk, usual, today, currency, choices, children }: FilterBarProps) {
-  const { events, types, currencies } = choices
-  const { eventId: _event, ...anyEvent } = asked
+  const { productions, types, currencies } = choices
+  const { production } = chosenIn(choices, asked)
   const { eventType: _type, ...anyType } = asked
+  const { productionId: _production, eventId: _event, priceKey: _price, ...anyProduction } = anyType
   return (
     <fieldset className="flex min-h-8 max-w-full shrink-0 flex-wrap items-center gap-2 print:hidden">
       <legend className="sr-only">{text.label}</legend>
@@ -43,14 +46,26 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
           onPeriod={period => onAsk({ ...asked, period })}
         />
       )}
-      <EventField
-        label={text.event}
-        none={text.allEvents}
-        events={events}
-        eventId={asked.eventId}
-        onEvent={eventId => onAsk(eventId === undefined ? anyEvent : { ...anyType, eventId })}
+      <ProductionField
+        label={text.production}
+        none={text.allProductions}
+        productions={productions}
+        productionId={production?.productionId}
+        onProduction={productionId => onAsk({ ...anyProduction, ...(productionId && { productionId }) })}
       />
-      {types.length > 1 && asked.eventId === undefined && (
+      {production && production.dates.length > 1 && (
+        <EventField
+          isShort
+          label={text.date}
+          none={text.allDates(production.dates.length)}
+          events={production.dates}
+          eventId={asked.eventId}
+          onEvent={eventId =>
+            onAsk({ ...anyProduction, productionId: production.productionId, ...(eventId && { eventId }) })
+          }
+        />
+      )}
+      {types.length > 1 && !production && (
         <div className="w-36">
           <Select
             label={text.type}

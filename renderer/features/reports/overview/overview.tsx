@@ -12,7 +12,7 @@ import { pathOf, reportPages } from '../pages'
 import { ReportHead } from '../report-head'
 import { addressOf, filterOf } from '../rules/asked'
 import { comparisonOf } from '../rules/compare'
-import { daysOf, type Period } from '../rules/days'
+import { daysOf } from '../rules/days'
 import { leadOf } from '../rules/leads'
 import { narrowedTo } from '../rules/narrowed'
 import { daysText, nameOfComparison, nameOfPeriod, periodText } from '../rules/period-text'
@@ -24,14 +24,14 @@ import { rowsOf, useReports } from '../use-reports'
 import { BesideTickets, Figures } from './figures'
 import { OverviewCharts } from './overview-charts'
 
-const usual = 'today'
+const usual = '28-days'
 const comparedReports: ReportName[] = ['overview', 'by-event-type', 'by-hour']
 
 /** The house at a glance. By default it compares today with the same weekday last week. */
-export function Overview({ opening }: { opening: Period }) {
-  const [asked, ask] = useAsked(opening)
+export function Overview() {
+  const [asked, ask] = useAsked()
   const moment = useHouseMoment()
-  const period = asked.period ?? opening
+  const period = asked.period ?? usual
   const choices = useChoices(moment.day, asked.currency)
   const filter = filterOf(asked, usual, moment.day)
   const before = comparisonOf(period, filter, moment)

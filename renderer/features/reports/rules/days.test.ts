@@ -11,6 +11,8 @@ describe('a period', () => {
     ['week', '2026-11-16', today],
     ['28-days', '2026-10-24', today],
     ['month', '2026-11-01', today],
+    ['last-month', '2026-10-01', '2026-10-31'],
+    ['year', '2026-01-01', today],
   ] as const)('%s goes from %s until %s', (period, from, until) => {
     expect(daysOf(period, today)).toEqual({ from, until })
   })

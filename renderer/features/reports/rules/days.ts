@@ -7,7 +7,16 @@ export interface Days {
 }
 
 /** The named periods. They are relative: a page that shows `today` moves on to the new day tomorrow. */
-export const namedPeriods = ['today', 'yesterday', 'week', '28-days', 'month', 'everything'] as const
+export const namedPeriods = [
+  'today',
+  'yesterday',
+  'week',
+  '28-days',
+  'month',
+  'last-month',
+  'year',
+  'everything',
+] as const
 export type NamedPeriod = (typeof namedPeriods)[number]
 export type Period = NamedPeriod | Days
 
@@ -59,12 +68,14 @@ export const weekdayOf = (day: string) => new Date(day).getUTCDay() || 7
 /** The days that a period has, when `today` is the business day. */
 export function daysOf(period: Period, today: string): Days {
   if (typeof period === 'object') return period
+  if (period === 'last-month') return daysOf('month', plusDays(daysOf('month', today).from, -1))
   const from = {
     today,
     yesterday: plusDays(today, -1),
     week: plusDays(today, 1 - weekdayOf(today)),
     '28-days': plusDays(today, -27),
     month: `${today.slice(0, 8)}01`,
+    year: `${today.slice(0, 4)}-01-01`,
     everything: firstDay,
   }[period]
   return { from, until: period === 'yesterday' ? from : today }

@@ -1,9 +1,9 @@
-import type { EventChoice } from '../filter/use-choices'
 import type { ReportPage } from '../pages'
 import type { Asked } from './asked'
+import type { EventChoice } from './choices'
 
 /**
- * The best event to compare with: the latest earlier one with the same name, or else of the same type.
+ * The best event to compare with: the latest earlier one of its production, or else of the same type.
  *
  * @param events the latest first
  */
@@ -14,8 +14,11 @@ export function lastLike(
   const at = events.findIndex(event => event.eventId === eventId)
   const event = events[at]
   if (!event) return undefined
-  const earlier = events.slice(at + 1).filter(({ starts }) => starts < event.starts)
-  return earlier.find(({ name }) => name === event.name) ?? earlier.find(({ type }) => type === event.type)
+  const earlier = events.slice(at + 1).filter(({ starts, sold }) => sold > 0 && starts < event.starts)
+  return (
+    earlier.find(({ productionId }) => productionId === event.productionId) ??
+    earlier.find(({ type }) => type === event.type)
+  )
 }
 
 /** The event that a page is about, and the one that is shown beside it. */

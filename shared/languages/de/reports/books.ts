@@ -22,6 +22,11 @@ export const booksText: Catalogue['booksText'] = {
       question: 'Welche Veranstaltungen bringen am meisten?',
       about: takenAbout,
     },
+    performances: {
+      sheet: 'Vorstellungen',
+      question: 'Welche Termine hat jede Produktion?',
+      about: 'Jede Vorstellung, die späteste zuerst.',
+    },
     'by-order': {
       sheet: 'Nach Auftrag',
       question: 'Was hat jeder Auftrag an welchem Tag gebracht?',
@@ -178,6 +183,8 @@ export const booksText: Catalogue['booksText'] = {
     type: 'Sparte',
     eventId: 'Veranstaltungs-ID',
     event: 'Veranstaltung',
+    productionId: 'Produktions-ID',
+    production: 'Produktion',
     performance: 'Vorstellung',
     houseSold: 'Auslastung',
     priceId: 'Preis-ID',

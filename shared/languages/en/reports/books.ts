@@ -23,6 +23,11 @@ export const booksText = {
       question: 'Which events earn most?',
       about: takenAbout,
     },
+    performances: {
+      sheet: 'Performances',
+      question: 'Which dates does each production have?',
+      about: 'Every performance, the latest first.',
+    },
     'by-order': {
       sheet: 'By order',
       question: 'What did each order bring, day by day?',
@@ -180,6 +185,8 @@ export const booksText = {
     type: 'Type',
     eventId: 'Event id',
     event: 'Event',
+    productionId: 'Production id',
+    production: 'Production',
     performance: 'Performance',
     houseSold: 'House sold',
     priceId: 'Price id',

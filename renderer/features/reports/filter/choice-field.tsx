@@ -1,0 +1,91 @@
+import { Combobox } from '@base-ui/react/combobox'
+import { ChevronDown, X } from 'lucide-react'
+import { classes } from '../../../ui/classes'
+import { controlLook } from '../../../ui/field'
+import { floatingLook } from '../../../ui/floating-look'
+import { reportsText } from '../../../ui/text/later'
+
+/** How many choices are listed; typing finds the others. */
+const mostListed = 60
+const text = reportsText.filter
+
+interface Choice {
+  id: string
+  /** In the field, once it is chosen. */
+  label: string
+  /** In the list, at the left and at the right. */
+  name: string
+  when?: string
+}
+
+interface ChoiceFieldProps {
+  label: string
+  /** The text shown while nothing is chosen. */
+  none: string
+  choices: readonly Choice[]
+  id: string | undefined
+  onId(id: string | undefined): void
+  isShort?: boolean
+}
+
+/** Picks one of a long list, by typing. */
+export function ChoiceField({ label, none, choices, id, onId, isShort }: ChoiceFieldProps) {
+  const chosen = choices.find(choice => choice.id === id) ?? null
+  return (
+    <Combobox.Root
+      items={choices}
+      value={chosen}
+      onValueChange={choice => onId(choice?.id)}
+      itemToStringLabel={choice => choice.label}
+      isItemEqualToValue={(one, other) => one.id === other.id}
+      limit={mostListed}
+      autoHighlight
+    >
+      <div title={chosen?.label} className={classes('relative', isShort ? 'w-52' : 'w-72')}>
+        <Combobox.Input
+          aria-label={label}
+          placeholder={none}
+          className={classes(controlLook, 'h-8 truncate pr-8 placeholder:text-ink!')}
+        />
+        {chosen ? (
+          <Combobox.Clear aria-label={text.clear(label)} className={buttonLook}>
+            <X size={14} aria-hidden />
+          </Combobox.Clear>
+        ) : (
+          <Combobox.Trigger aria-label={text.list(label)} className={buttonLook}>
+            <ChevronDown size={14} aria-hidden />
+          </Combobox.Trigger>
+        )}
+      </div>
+      <Combobox.Portal>
+        <Combobox.Positioner align="start" sideOffset={4} className="z-20">
+          <Combobox.Popup
+            className={classes(floatingLook, 'max-h-80 overflow-y-auto p-1', isShort ? 'w-52' : 'w-112')}
+          >
+            <Combobox.Empty className="px-2 py-1.5 text-ink-soft empty:hidden">{text.noMatch}</Combobox.Empty>
+            <Combobox.List>
+              {(choice: Choice) => (
+                <Combobox.Item
+                  key={choice.id}
+                  value={choice}
+                  className="flex h-8 cursor-default items-center justify-between gap-3 rounded-control px-2 data-[highlighted]:bg-hover"
+                >
+                  <span dir="auto" className="truncate">
+                    {choice.name}
+                  </span>
+                  <span className="figures shrink-0 text-ink-faint text-meta">{choice.when}</span>
+                </Combobox.Item>
+              )}
+            </Combobox.List>
+            {choices.length > mostListed && (
+              <p className="px-2 py-1.5 text-ink-faint text-meta">{text.typeForMore}</p>
+            )}
+          </Combobox.Popup>
+        </Combobox.Positioner>
+      </Combobox.Portal>
+    </Combobox.Root>
+  )
+}
+
+const buttonLook =
+  'absolute inset-y-0 right-0 grid w-8 place-items-center rounded-control text-ink-faint outline-offset-0 hover:text-ink'

@@ -1,0 +1,16 @@
+import { ChooseEvent } from './choose-event'
+import { OnDayWithSales } from './on-day-with-sales'
+import { type PlainReport, reportPages } from './pages'
+import { ReportPage } from './report-page'
+import { useAsked } from './use-asked'
+
+/** A report of pages.ts, once it has the performance or the day that it needs. */
+export function PlainView({ name }: { name: PlainReport }) {
+  const [{ eventId }] = useAsked()
+  const page = reportPages[name]
+  if (page.needsEvent && !eventId) return <ChooseEvent name={name} />
+  if (page.period !== 'today') return <ReportPage {...{ name, page }} />
+  return (
+    <OnDayWithSales usual="today">{opening => <ReportPage {...{ name, page, opening }} />}</OnDayWithSales>
+  )
+}

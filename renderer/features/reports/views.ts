@@ -1,0 +1,56 @@
+import type { ComponentType } from 'react'
+import { reportsText } from '../../ui/text/later'
+import { BookingsView } from './books/bookings-view'
+import { DayPage } from './day/day-page'
+import { Overview } from './overview/overview'
+import type { PlainReport } from './pages'
+import { StatementPage } from './statement/statement-page'
+
+/** A tab of a page, at `/reports/PATH`: a report of pages.ts, or a component of its own. */
+export type View = {
+  name: string
+  /** Further words by which the palette finds it. */
+  words?: string
+} & ({ path: PlainReport; Component?: undefined } | { path: string; Component: ComponentType })
+
+const names = reportsText.pages
+const plain = (path: PlainReport): View => ({ path, name: names[path] })
+
+const views: Record<keyof typeof reportsText.topics, readonly [View, ...View[]]> = {
+  sales: [
+    { path: 'overview', name: reportsText.overview, Component: Overview },
+    plain('by-event'),
+    plain('by-event-type'),
+    plain('by-day'),
+    plain('by-goods'),
+    plain('orders'),
+  ],
+
+  production: [plain('occupancy'), plain('stock'), plain('pace'), plain('seats')],
+
+  prices: [plain('by-ticket-type')],
+
+  audience: [plain('attendance'), plain('door-exceptions')],
+
+  counter: [
+    plain('by-hour'),
+    plain('load'),
+    plain('by-seller'),
+    plain('by-terminal'),
+    plain('by-method'),
+    plain('abandoned'),
+  ],
+
+  day: [{ path: 'day', name: names.day, Component: DayPage }, plain('corrections'), plain('due-back')],
+
+  accountant: [{ path: 'bookings', name: names.bookings, Component: BookingsView }],
+
+  promoter: [{ path: 'statement', name: names.statement, Component: StatementPage }, plain('settlement')],
+}
+
+/** The pages of the reports, in the order of the navigation. Each answers a question, and opens on its first view. */
+export const topics = (Object.keys(views) as (keyof typeof views)[]).map(key => ({
+  ...reportsText.topics[key],
+  views: views[key],
+}))
+export type Topic = (typeof topics)[number]

@@ -1,4 +1,4 @@
-import { leftForTicketsMinor } from '../codes/goods'
+import { keptGoods, leftForTicketsMinor } from '../codes/goods'
 import type { Event } from '../events/event'
 import type { Order, Payment, Refund, TicketLine } from '../orders/order'
 import { feesBorneMinor, isSamePlace, keptLines, refundableMinor } from '../orders/order-rules'
@@ -24,6 +24,10 @@ export const isDueToCard = (order: Order, payment: Payment): boolean =>
 /** What goes back for these tickets when the house calls their performance off: their price and their fees. */
 export const calledOffMinor = (order: Order, lines: readonly TicketLine[]): number =>
   Math.min(refundableMinor(order, lines) + feesBorneMinor(order, lines), leftForTicketsMinor(order))
+
+/** Whether the order is a paid blank of this performance that got no place, and has not been given back. */
+export const isClashAt = (order: Order, eventId: string): boolean =>
+  order.blankOf === eventId && keptGoods(order).length > 0
 
 /** The tickets that one step took from an order because their performance was called off, and their money. */
 export interface Loss {

@@ -27,6 +27,8 @@ const party = z.looseObject({
   /** With those that they lost or gave up. */
   tickets: z.number(),
   keptTickets: z.number(),
+  /** Given up after a postponement. Others may have bought those places since. */
+  givenUpTickets: z.number().optional(),
   state: z.enum([
     'has-tickets',
     'reserved',
@@ -49,7 +51,12 @@ const waiting = party
   .pick({ name: true, phone: true, email: true, tickets: true })
   .extend({ username: z.string() })
 
-const concerned = z.looseObject({ event, parties: z.array(party), waiting: z.array(waiting) })
+const concerned = z.looseObject({
+  event,
+  parties: z.array(party),
+  waiting: z.array(waiting),
+  sendsMail: z.boolean().optional(),
+})
 export type Concerned = z.infer<typeof concerned>
 
 /** How many orders one call books as paid by the bank. */

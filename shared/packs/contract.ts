@@ -91,10 +91,11 @@ export const packsContract = {
         method,
       }),
     )
-    .output(z.looseObject({ number: z.string(), hasPlace: z.boolean() }))
+    .output(z.looseObject({ number: z.string(), hasPlace: z.boolean(), isDueBack: z.boolean() }))
     .errors(
       refusing(
         'BLANK_ENTERED',
+        'BLANK_IN_BASKET',
         'BLANK_UNKNOWN',
         'NOT_FOUND',
         'NO_SHIFT',

@@ -7,6 +7,7 @@ export const paperRefusals = {
   /** The blank ticket was typed in before, and became the order `number`. */
   BLANK_ENTERED: { status: 409, data: z.looseObject({ blank: z.number(), number: z.string() }) },
   /** No pack of this performance has a blank ticket with that number. */
+  BLANK_IN_BASKET: { status: 409, data: z.looseObject({ till: z.string() }) },
   BLANK_UNKNOWN: { status: 404, data: z.looseObject({ blank: z.number() }) },
   /** This till signs no tickets until an admin generates a new key for it. */
   TICKET_KEY_REVOKED: { status: 409, data: none },

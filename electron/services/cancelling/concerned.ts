@@ -1,11 +1,13 @@
-import { calledOffMinor, forOldDate, type Loss, lossesAt } from '#shared/cancelling/called-off'
+import { calledOffMinor, forOldDate, isClashAt, type Loss, lossesAt } from '#shared/cancelling/called-off'
 import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/contract'
 import type { Event } from '#shared/events/event'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order, PaymentMethod } from '#shared/orders/order'
 import { isSomething, withoutLines } from '#shared/orders/order-rules'
 import { waysBack } from '#shared/orders/way-back'
-import { allOrders, asFirstPaid, orderIdsOf, type Party } from '../orders'
+import { sum } from '#shared/orders/worth'
+import { settingOf } from '../../replica'
+import { allOrders, asFirstPaid, blankOrderIds, orderIdsOf, type Party } from '../orders'
 import { wishesAt } from '../selling'
 import { type Parts, readEvent } from './parts'
 
@@ -38,13 +40,20 @@ export function createConcerned(parts: Parts): (asked: { eventId: string }) => P
     const event = await readEvent(parts, eventId)
     const seated = await orderIdsOf(connection, eventId)
     const earlier = event.cancellation || event.postponement ? await everAt(event) : []
-    const parties = await orders.partiesAt(eventId, new Set([...seated, ...earlier]))
+    // A blank may be typed in after the search.
+    const blanks = await blankOrderIds(connection, eventId)
+    const parties = await orders.partiesAt(eventId, new Set([...seated, ...earlier, ...blanks]))
     const rows = await Promise.all(
       parties.map(async party =>
         rowOf({ ...party, order: await asFirstPaid(connection, party.order) }, event),
       ),
     )
-    return { event, parties: rows.filter(row => row.tickets > 0), waiting: await waitingAt(parts, eventId) }
+    return {
+      event,
+      parties: rows.filter(row => row.tickets > 0),
+      waiting: await waitingAt(parts, eventId),
+      sendsMail: Boolean(settingOf(replica.state, 'mail')),
+    }
   }
 }
 
@@ -66,8 +75,12 @@ async function waitingAt({ replica, customers }: Parts, eventId: string): Promis
 function rowOf(party: Party, event: Event): ConcernedParty {
   const { order, lines, name, phone, email } = party
   const losses = lossesAt(order, event)
+  // A blank without a place counts as one ticket.
+  const isClash = isClashAt(order, event.eventId)
+  const keptTickets = isClash ? 1 : lines.length
+  const lost = (some: Loss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
-    ...waysBack(order, wouldGetMinor(party)).map(
+    ...waysBack(order, isClash ? order.totalMinor : wouldGetMinor(party)).map(
       ({ to, amountMinor }): MoneyPart => ({ method: to.method, amountMinor, state: 'taken' }),
     ),
     ...losses
@@ -85,11 +98,15 @@ function rowOf(party: Party, event: Event): ConcernedParty {
     name,
     phone,
     email,
-    tickets: lines.length + losses.flatMap(loss => loss.lines).length,
-    keptTickets: lines.length,
-    state: stateOf(party, losses, money),
+    tickets: keptTickets + lost(losses),
+    keptTickets,
+    givenUpTickets: lost(losses.filter(loss => loss.refunds[0]?.postponedEventId)),
+    state: isClash ? 'has-tickets' : stateOf(party, losses, money),
     knowsDate:
-      event.postponement !== undefined && !event.cancellation && forOldDate(order, event).length === 0,
+      event.postponement !== undefined &&
+      !isClash &&
+      !event.cancellation &&
+      forOldDate(order, event).length === 0,
     money,
   }
 }

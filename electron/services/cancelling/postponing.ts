@@ -4,11 +4,12 @@ import type { Input } from '#shared/contract/service'
 import type { Event } from '#shared/events/event'
 import { isSameHall, overlapsOf } from '#shared/events/schedule'
 import { rangesOf } from '#shared/selling/block'
+import { acceptedEndMs } from '#shared/waiting/times'
 import { venueOf } from '../../replica'
 import { caughtUp } from '../../terminal/caught-up'
 import { movingWith, openEvents, postponeEvent } from '../events'
 import { heldPlaces } from '../holds'
-import type { Approved } from '../selling'
+import { type Approved, wishesAt } from '../selling'
 import { type Parts, readEvent } from './parts'
 
 /** A reservation or a hold that ends within this time before the start was meant to last until the night. */
@@ -56,9 +57,12 @@ export async function postpone(
     log.info({ 'event.action': 'deadline-not-postponed', err }, 'could not move a deadline with its event')
   }
   const { eventId } = event
+  const offers = new Set(wishesAt(replica.state, eventId).map(wish => wish.orderId))
   for (const { order, lines } of await orders.partiesAt(eventId)) {
     const { orderId, status, reservedUntil: until } = order
     if (status !== 'reserved' || !until || !isOnTheNight(until) || lines.length < order.lines.length) continue
+    // An offer that nobody has accepted keeps its time, so that the next in line get their turn.
+    if (offers.has(orderId) && Date.parse(until) < acceptedEndMs({ start: from })) continue
     await selling
       .extendReservation(by, { orderId, operationId: stepOf(orderId), until: time(until) })
       .catch(passOver)

@@ -7,7 +7,7 @@ import { keyspace, slotPart } from '../../keyspace'
 import { type Duty, duty } from '../../terminal/duty'
 import { editTries } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
-import { orderIdsOf } from '../orders'
+import { orderIdsToRefund } from '../orders'
 
 /** Refunds one order of a cancelled event. Sent again with its `operationId` it is the same step, at any terminal. */
 export type RefundEvent = (
@@ -48,7 +48,7 @@ export function createCancellations(options: CancellationsOptions): Cancellation
     const by = { username: cancellation.by, name: cancellation.by }
     let refunded = 0
     // No new orders can appear, because the event's ticket types are closed.
-    for (const orderId of await orderIdsOf(connection, eventId)) {
+    for (const orderId of await orderIdsToRefund(connection, eventId)) {
       if (signal.aborted) return
       try {
         await refundEvent(by, { orderId, eventId, operationId: cancellingStep(cancellation, orderId) })
@@ -67,7 +67,7 @@ export function createCancellations(options: CancellationsOptions): Cancellation
         { 'event.action': 'event-refunded', 'order.event_id': eventId, 'order.count': refunded },
         'refunded orders of a cancelled event',
       )
-    if ((await orderIdsOf(connection, eventId)).size === 0)
+    if ((await orderIdsToRefund(connection, eventId)).size === 0)
       await finish(options, eventId, cancellation.operationId)
   }
 

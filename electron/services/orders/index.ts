@@ -4,7 +4,7 @@ import { createOrders } from './service'
 export { otherDatesOf } from './called-off'
 export { readEntries } from './entries'
 export { asFirstPaid } from './first-paid'
-export { orderIdsOf, type Party } from './of-event'
+export { blankOrderIds, orderIdsOf, orderIdsToRefund, type Party } from './of-event'
 export { openBooks, orderEntries, type PastSale, saleEntries, type TillBooks } from './past-sales'
 export {
   allOrders,

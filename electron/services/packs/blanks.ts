@@ -1,3 +1,4 @@
+import { cancellingStep } from '#shared/cancelling/called-off'
 import { keptGoods } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
@@ -15,7 +16,7 @@ import { paperHouse } from '../paper'
 import type { Approved } from '../selling'
 import { blanksOf, readDivision } from './division'
 import { offersFor } from './offers'
-import { type Parts, performanceOf } from './parts'
+import { type Parts, performanceOf, tillName } from './parts'
 
 type Typed = Input<'packs', 'enter'>
 
@@ -72,6 +73,9 @@ export function createBlanks(parts: Parts) {
     if (before && before.status !== 'void')
       throw new Refusal('BLANK_ENTERED', { blank, number: before.number })
     const claim = claimKv && choice.slot !== undefined ? keyspace.claim.read(claimKv) : undefined
+    // That is often the very sale that the outage interrupted.
+    if (claim?.state === 'hold')
+      throw new Refusal('BLANK_IN_BASKET', { till: tillName(parts, claim.terminalId) })
     const takenBy = claim?.state === 'sale' || claim?.state === 'reservation' ? claim.orderId : undefined
     const text = keyspace.blank.encode({
       orderId,
@@ -113,7 +117,14 @@ export function createBlanks(parts: Parts) {
         wanted: () => ({ pick: 'slot', eventId, ...choice, slot: slotOf(typed) }),
         mark: line => mark(typed, line),
       })
-      return { number: order.number, hasPlace: order.lines.length > 0 }
+      const { cancellation } = performanceOf(parts, eventId).event
+      if (cancellation)
+        await selling.refundEvent(by, {
+          orderId,
+          eventId,
+          operationId: cancellingStep(cancellation, orderId),
+        })
+      return { number: order.number, hasPlace: order.lines.length > 0, isDueBack: cancellation !== undefined }
     },
   }
 }

@@ -176,6 +176,9 @@ function seatsByRow(all: Gathered): PaperSection[] {
 function freeSeats(all: Gathered): PaperSection[] {
   const { parts, division, house, event } = all
   const { text, named, formatMoney } = all.words
+  const { seatKind } = catalogues[all.issuer.language].counterText
+  const withKind = (row: string, { kind = 'seat' }: Seat) =>
+    kind === 'seat' ? row : `${row} (${seatKind[kind]})`
   /** Each ticket's prices stand once, after the seats. */
   const prices = new Map<string, Map<string, PaperLine>>()
   const areas = byArea(all, (areaId, area) => {
@@ -197,7 +200,9 @@ function freeSeats(all: Gathered): PaperSection[] {
       heading({ zone }),
       ...rows
         .flatMap(row =>
-          runsOf(row.seats, seat => (seat.zone === zone && own.has(seat.slot) ? row.label : undefined)),
+          runsOf(row.seats, seat =>
+            seat.zone === zone && own.has(seat.slot) ? withKind(row.label, seat) : undefined,
+          ),
         )
         .map(({ said, labels }) => ({ label: `${said}: ${labels.map(label => `[${label}]`).join(' ')}` })),
     ])

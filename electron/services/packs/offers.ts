@@ -40,12 +40,16 @@ function isNamed(typed: string, row: string, seat: string): boolean {
   return joined(words.slice(0, -1).join('')) === joined(row) && joined(words.at(-1) ?? '') === joined(seat)
 }
 
-/** The offers for a typed seat in every section that has it, or without a seat those of the standing areas. */
+/** The offers for a typed seat in every section that has it or that is typed before it, or without a seat those of the standing areas. */
 export function offersFor(state: ReplicaState, house: HouseState, typed: string): BlankOffer[] {
-  return [...house.areas].flatMap(([areaId, { section }]) => {
+  return [...house.areas].flatMap(([areaId, { area, section }]) => {
     if (!section) return typed.trim() === '' ? offersAt(state, house, { areaId }) : []
     return section.rows
-      .flatMap(row => row.seats.filter(seat => isNamed(typed, row.label, seat.label)))
+      .flatMap(row =>
+        row.seats.filter(seat =>
+          [row.label, `${area?.value.name} ${row.label}`].some(name => isNamed(typed, name, seat.label)),
+        ),
+      )
       .flatMap(({ slot, zone }) => offersAt(state, house, { areaId, slot, zone }))
   })
 }

@@ -4,8 +4,10 @@ import { createRouterClient } from '@orpc/server'
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
+import { dueBackMinor } from '#shared/orders/order-rules'
 import { createApp } from '../../app'
 import { auditKeyspace } from '../../audit/audit-keyspace'
+import { checkFigures } from '../../book-keeper'
 import { allUnder } from '../../cluster/all-under'
 import type { Connection } from '../../cluster/model'
 import { put } from '../../cluster/txn'
@@ -234,6 +236,34 @@ it('books the same blank once, also at two tills at once, unless its order is vo
   ])
   await page.orders.void({ orderId: first.orderId, operationId: newId() })
   expect(await enter(other, 101, 'A 2')).toMatchObject({ hasPlace: true })
+})
+
+it('refunds no card when a blank is voided, and books no blank whose seat is in a basket', async () => {
+  const { page } = till
+  const { orderId } = await enter(page, 101, 'A 2', 'card')
+  await page.orders.void({ orderId, operationId: newId() })
+  expect(dueBackMinor(await page.orders.get({ orderId }))).toBe(0)
+  await page.selling.hold({ ...newSale(), wanted: seats(0) })
+  await expect(enter(page, 101, 'A 1')).rejects.toMatchObject({ code: 'BLANK_IN_BASKET' })
+})
+
+it('owes the money of a cancelled night’s blanks, also of a clash and of one that is typed in later', async () => {
+  const { page } = till
+  await enter(page, 101, 'A 1')
+  const { orderId } = await enter(page, 102, 'A 1')
+  const listed = async () =>
+    (await page.cancelling.concerned({ eventId })).parties.map(({ tickets, money: [part] }) => [
+      tickets,
+      part?.state,
+      part?.amountMinor,
+    ])
+  expect(await listed()).toEqual(Array(2).fill([1, 'taken', 40_00]))
+  await page.events.cancel({ eventId })
+  await expect.poll(listed).toEqual(Array(2).fill([1, 'due', 40_00]))
+  expect(await enter(page, 103, 'B 1')).toMatchObject({ isDueBack: true })
+  await page.orders.paidBack({ orderId, operationId: newId() })
+  expect(await listed()).toEqual(['due', 'paid', 'due'].map(state => [1, state, 40_00]))
+  expect(await checkFigures(keys, quietLog)).toMatchObject({ differences: [] })
 })
 
 it('opens a pack without a sign-in at a till that starts while the cluster is gone', async () => {

@@ -6,7 +6,7 @@ import type { Actor } from '../../terminal/book'
 import type { Routes } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
 import { buyerNamed } from '../customers'
-import { type Orders, readOrder } from '../orders'
+import { asFirstPaid, type Orders, readOrder } from '../orders'
 import { onceSwitchedOn, type Settings } from '../settings'
 import type { Selling } from './service'
 
@@ -122,7 +122,10 @@ const givingBack =
     act: (by: By & { refundsByHand: boolean }, step: Step) => Promise<Done>,
   ) =>
   async (by: By, step: Step) => {
-    const ways = async () => (step.to ? [step.to] : (await readOrder(connection, step.orderId)).payments)
+    const ways = async () =>
+      step.to
+        ? [step.to]
+        : (await asFirstPaid(connection, await readOrder(connection, step.orderId))).payments
     const refundsByHand =
       cardDeviceOf(replica.state.terminals.get(terminalId)) === 'manual' &&
       (await ways()).some(({ method }) => method === 'card') &&

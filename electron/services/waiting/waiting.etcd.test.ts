@@ -126,6 +126,17 @@ it('sells what fits no wish, and lets a party that was passed over keep its turn
   expect(await served()).toEqual(['Pair to-call', 'Wheelchair waiting', 'Apart to-call', 'Single waiting'])
 })
 
+it('keeps the time of an unanswered offer when the night is postponed', async () => {
+  nowMs = startMs - 180 * minuteMs
+  await enter('Ada')
+  await refund('hall', [3])
+  expect(await served()).toEqual(['Ada to-call'])
+  const before = await rows()
+  const seenStart = till.replica.state.houses.get(eventId)?.event?.value.start ?? ''
+  await till.cancelling.postpone(till.seller, { eventId, seenStart, start: inMinutes(10_080, startMs) })
+  expect(await rows()).toEqual(before)
+})
+
 it('stops a hold that was planned before the wish, or before the seat came back', async () => {
   const south = await start('T02')
   await refund('hall', [3])

@@ -135,6 +135,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
       {found.length > shownAtMost && (
         <p className="text-ink-soft text-meta print:hidden">{text.more(found.length - shownAtMost)}</p>
       )}
+      {list === 'phone' && !concerned.sendsMail && <p className="text-meta text-warn">{text.noMail}</p>}
       {list === 'phone' && unreachable > 0 && (
         <p className="text-meta text-warn">{text.unreachable(unreachable)}</p>
       )}

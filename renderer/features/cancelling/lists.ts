@@ -17,14 +17,14 @@ export const dueByBank = ({ money }: ConcernedParty): MoneyPart[] =>
 export const mustBeTold = ({ state, knowsDate }: ConcernedParty): boolean =>
   !knowsDate && state !== 'paid-back' && state !== 'other-date'
 
-const isOn: Record<ListName, (party: ConcernedParty) => boolean> = {
+const isOn: Record<ListName, (party: ConcernedParty, sendsMail: boolean) => boolean> = {
   all: () => true,
-  phone: party => party.phone !== undefined && mustBeTold(party),
+  phone: (party, sendsMail) => Boolean(party.phone || (party.email && !sendsMail)) && mustBeTold(party),
   bank: party => dueByBank(party).length > 0,
 }
 
 /** A list's rows. The telephone list ends with the waiting list, whose people get no e-mail and have no order's number. */
-export function rowsOn(list: ListName, { parties, waiting }: Concerned): ConcernedParty[] {
+export function rowsOn(list: ListName, { parties, waiting, sendsMail = false }: Concerned): ConcernedParty[] {
   const waiters = (list === 'phone' ? waiting : []).map(
     (own): ConcernedParty => ({
       ...own,
@@ -36,7 +36,7 @@ export function rowsOn(list: ListName, { parties, waiting }: Concerned): Concern
       money: [],
     }),
   )
-  return [...parties.filter(isOn[list]), ...waiters]
+  return [...parties.filter(party => isOn[list](party, sendsMail)), ...waiters]
 }
 
 /** The money that has not gone back, by its way, and the money that has. Cash is rounded as the window will pay it. */

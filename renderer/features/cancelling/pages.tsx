@@ -99,7 +99,9 @@ function Figures({ concerned }: { concerned: Concerned }) {
     parties,
   } = concerned
   const { figures } = text
-  const counts = parties.map(own => (cancellation ? own.tickets : own.keptTickets)).filter(n => n > 0)
+  const counts = parties
+    .map(own => (cancellation ? own.tickets - (own.givenUpTickets ?? 0) : own.keptTickets))
+    .filter(n => n > 0)
   const { openMinor, cashMinor, bankMinor, giftMinor, paidMinor } = sumsOf(concerned)
   const tile = (name: string, minor: number) => ({ name, value: formatMoney(minor, currency) })
   return (

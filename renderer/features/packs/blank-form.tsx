@@ -70,7 +70,7 @@ export function BlankForm({
     setDraft(empty)
     tell(
       made.hasPlace ? 'ok' : 'warn',
-      (made.hasPlace ? text.seated : text.clashed)(blank, made.number),
+      (made.isDueBack ? text.dueBack : made.hasPlace ? text.seated : text.clashed)(blank, made.number),
       'number',
     )
   })

@@ -1,4 +1,4 @@
-import { currentBasket, notify, places, useNotice, useTill } from '../../till/page-till'
+import { currentBasket, currentBill, notify, places, useNotice, useTill } from '../../till/page-till'
 import { letGoNotice } from '../../till/rules/notices'
 import { answersQuestion } from '../../ui/one-press'
 import { chooseUsual } from './choice'
@@ -17,7 +17,8 @@ export function letGo(): void {
   useDesk.setState({ group: undefined })
   isLetGo = released.then(() => {
     isLetGo = undefined
-    if (useNotice.getState().notice) return false
+    // A basket stays while its sale is on the way.
+    if (useNotice.getState().notice || currentBill().itemCount > 0) return false
     chooseUsual()
     notify(letGoNotice(lines, { picks, goods, vouchers, buyer }))
     return true

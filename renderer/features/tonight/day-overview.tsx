@@ -38,8 +38,10 @@ export function DayOverview({
   const momentOf = useMemo(() => businessDays(timeZone, startsAt), [timeZone, startsAt])
   const dayOf = (at: number) => momentOf(at).day
   const now = useNow(minuteMs)
-  const today = dayOf(now)
   const all = inOrder(useEvents())
+  // After midnight the evening goes on only while it has a performance.
+  const isEvening = byDay(all, dayOf(now), dayOf).get(dayOf(now))?.length
+  const today = isEvening ? dayOf(now) : businessDays(timeZone, '00:00')(now).day
   const days = byDay(all, today, dayOf)
   const lastShown = useLastShown(last => (last.on === today && days.has(last.day) ? last.day : today))
   const day = chosen ? shownDayOf(chosen, today, dayOf) : lastShown

@@ -92,6 +92,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   TICKET_KEY_REVOKED: {},
   NO_MAIL_ADDRESS: {},
   BLANK_ENTERED: { blank: 101, number: 'T01-000007' },
+  BLANK_IN_BASKET: { till: 'Window 1' },
   BLANK_UNKNOWN: { blank: 901 },
   MAIL_PASSWORD_NEEDED: {},
   STORAGE_FULL: {},

@@ -56,6 +56,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
   find: 'Name, Telefon oder Nummer',
   several: n => `${orders(n)} passen. Wählen Sie mit ↑ und ↓, und drücken Sie Enter.`,
   more: n => `${count(n)} weitere. Suchen Sie danach; Ausdruck und Datei enthalten alle.`,
+  noMail: 'Das Haus verschickt keine E-Mails. Schreiben Sie selbst an alle, die kein Telefon haben.',
   unreachable: n => `${orders(n)} ohne Telefon und E-Mail: Machen Sie einen Aushang.`,
   print: 'Drucken',
   save: 'CSV',

@@ -48,6 +48,8 @@ export const packsText: Catalogue['packsText'] = {
     seated: (blank, order) => `Blankoticket ${blank} hat seinen Platz, als ${order}.`,
     clashed: (blank, order) =>
       `Blankoticket ${blank} ist ohne Platz gebucht, als ${order}: Er war nicht frei.`,
+    dueBack: (blank, order) =>
+      `Blankoticket ${blank} ist als ${order} gebucht. Die Vorstellung fällt aus, also ist das Geld zurückzuzahlen.`,
     states: { seated: 'Hat den Platz', clash: 'Konflikt', back: 'Zurückgenommen' },
     none: 'Kein Blankoticket ist erfasst.',
     sum: (heads, money) => `${counted(heads, 'Gast', 'Gäste')}, ${money}`,

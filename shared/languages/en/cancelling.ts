@@ -57,6 +57,7 @@ export const cancellingText = {
   find: 'Name, telephone or number',
   several: (n: number) => `${orders(n)} match. Choose with ↑ and ↓, then press Enter.`,
   more: (n: number) => `${count(n)} more. Search for them; paper and file have all.`,
+  noMail: 'The house has not set up e-mail, so nobody gets one. Write to those who have no telephone.',
   unreachable: (n: number) => `${orders(n)} without telephone or e-mail: put up a notice.`,
   print: 'Print',
   save: 'CSV',

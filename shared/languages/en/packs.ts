@@ -46,6 +46,8 @@ export const packsText = {
     seated: (blank: number, order: string) => `Blank ${blank} has its place, as ${order}.`,
     clashed: (blank: number, order: string) =>
       `Blank ${blank} is booked without a place, as ${order}: it was not free.`,
+    dueBack: (blank: number, order: string) =>
+      `Blank ${blank} is booked as ${order}. The performance is cancelled, so its money is due back.`,
     states: { seated: 'Has its place', clash: 'Clash', back: 'Taken back' },
     none: 'No blank has been typed in.',
     sum: (heads: number, money: string) => `${counted(heads, 'guest')}, ${money}`,

@@ -1,4 +1,4 @@
-import { calledOffMinor, mayGiveUp } from '#shared/cancelling/called-off'
+import { calledOffMinor, isClashAt, mayGiveUp } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import type { Event } from '#shared/events/event'
 import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
@@ -7,7 +7,7 @@ import type { Connection } from '../../../cluster/model'
 import { asFirstPaid } from '../../orders'
 import type { Seller } from '../seller'
 import { withDepositsBack } from './deposits'
-import { placeOf, requireKept, requireStatus } from './refunds'
+import { placeOf, requireKept, requireStatus, withReturned } from './refunds'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
 import { dueBack } from './ways-back'
 
@@ -27,6 +27,11 @@ export function cancelledEventPlan(
   const { operationId, eventId } = step
   return async (order, numbers) => {
     requireStatus(order, 'sold', 'reserved')
+    if (isClashAt(order, eventId)) {
+      const returned = withReturned(order, order.goods ?? [], operationId)
+      const all = { eventId, lines: [], amountMinor: order.totalMinor, why: { reason } }
+      return takenBack(connection, by, returned, numbers, all)
+    }
     const kept = keptLines(order)
     const lines = kept.filter(line => line.eventId === eventId)
     if (lines.length === 0) throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
@@ -81,10 +86,15 @@ async function takenBack(
   {
     eventId,
     lines,
+    amountMinor = calledOffMinor(order, lines),
     why,
-  }: { eventId: string; lines: TicketLine[]; why: Pick<Refund, 'reason' | 'postponedEventId'> },
+  }: {
+    eventId: string
+    lines: TicketLine[]
+    amountMinor?: number
+    why: Pick<Refund, 'reason' | 'postponedEventId'>
+  },
 ): Promise<StepPlan> {
-  const amountMinor = calledOffMinor(order, lines)
   const due = await dueBack(connection, by, await asFirstPaid(connection, order), amountMinor, numbers)
   const refunds = due.refunds.map((own, n) => ({ ...own, lines: n === 0 ? lines.map(placeOf) : [], ...why }))
   return {

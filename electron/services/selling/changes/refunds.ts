@@ -46,7 +46,7 @@ function requireGoods({ goods = [], number }: Order, positions: readonly number[
   return found
 }
 
-const withReturned = (order: Order, back: readonly GoodsLine[], returnedIn: string): Order =>
+export const withReturned = (order: Order, back: readonly GoodsLine[], returnedIn: string): Order =>
   order.goods
     ? { ...order, goods: order.goods.map(line => (back.includes(line) ? { ...line, returnedIn } : line)) }
     : order
@@ -100,7 +100,12 @@ export function voidPlan(
     if (order.refunds.length > 0 || order.exchanges) throw notPlain(order)
     const { payments } = await asFirstPaid(connection, order)
     const captured = payments.filter(({ status }) => status === 'captured')
-    const back = captured.map(payment => ({ to: wayBack(payment), amountMinor: payment.amountMinor }))
+    // Typing a blank in charged no card, so its void refunds none.
+    const onPaper = order.blank !== undefined && { reference: `#${order.blank}` }
+    const back = captured.map(payment => ({
+      to: { ...wayBack(payment), ...onPaper },
+      amountMinor: payment.amountMinor,
+    }))
     const refunds = refundsOf(back, order.lines, { by, reason, numbers })
     return {
       order: { ...withReturned(order, order.goods ?? [], operationId), status: 'void', refunds },

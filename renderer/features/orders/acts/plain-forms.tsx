@@ -60,7 +60,9 @@ export function VoidForm(props: ActFormProps) {
           {depositMinor > 0 && whole.withDeposit(depositMinor, currency)}
         </Callout>
       )}
-      <p className="text-ink-soft">{ordersText.voidWay}</p>
+      <p className="text-ink-soft">
+        {order.blank === undefined ? ordersText.voidWay : ordersText.voidOfBlank}
+      </p>
       <Parts parts={parts} currency={currency} />
     </Form>
   )

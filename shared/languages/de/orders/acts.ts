@@ -113,6 +113,8 @@ export const actsText = {
       `Auch die Anzahlung von ${formatMoney(minor, currency)} wird ausgezahlt.`,
     ask: 'Den ganzen Auftrag beenden?',
   },
+  voidOfBlank:
+    'Das nimmt nur die Eingabe zurück. Zahlen Sie nichts aus, und erfassen Sie das Blankoticket neu.',
   voidWay: 'Jede Zahlung geht auf ihrem Weg zurück:',
   needsYes: 'Eine Aufsicht muss zustimmen.',
   exchangeThese: tickets => `${tickets} umtauschen…`,

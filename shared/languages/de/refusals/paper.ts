@@ -18,6 +18,10 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
       `Blankoticket ${blank} ist schon erfasst, als ${number}.`,
       'Nichts wurde doppelt gebucht. Ist der Eintrag falsch, stornieren Sie zuerst seinen Auftrag.',
     ),
+  BLANK_IN_BASKET: ({ till }) => ({
+    what: `Dieser Platz liegt bei ${till} im Warenkorb.`,
+    next: 'Leeren Sie diesen Warenkorb, und erfassen Sie das Blankoticket noch einmal.',
+  }),
   BLANK_UNKNOWN: ({ blank }) =>
     says(
       `Diese Vorstellung hat kein Blankoticket ${blank}.`,

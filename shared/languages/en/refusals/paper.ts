@@ -14,6 +14,10 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
     what: `Blank ${blank} is already typed in, as ${number}.`,
     next: 'Nothing was booked again. If that entry is wrong, void its order first.',
   }),
+  BLANK_IN_BASKET: ({ till }) => ({
+    what: `This seat is in a basket at ${till}.`,
+    next: 'Empty that basket, and type the blank again.',
+  }),
   BLANK_UNKNOWN: ({ blank }) => ({
     what: `This performance has no blank ${blank}.`,
     next: 'Check the number, and the date on the paper.',

@@ -22,7 +22,11 @@ export class ManagePage {
 
   async openEvent(name: string): Promise<void> {
     await this.open('Events')
-    await this.page.getByRole('link', { name, exact: true }).first().click()
+    // The row's date leads to the performance, where its name may lead to a production.
+    const rows = this.page
+      .getByRole('row')
+      .filter({ has: this.page.getByRole('link', { name, exact: true }) })
+    await rows.getByRole('link').first().click()
     await expect(this.page.getByRole('heading', { level: 1, name })).toBeVisible()
     await expect(this.changes).toBeVisible()
   }

@@ -38,6 +38,7 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
     start,
     end,
     salesUntil,
+    productionId: event.productionId,
     postponedFrom: event.postponement?.from,
     status,
     currency,

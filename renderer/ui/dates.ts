@@ -37,6 +37,11 @@ export function dayAndYear(instant: string | number, timeZone: string): string {
   return date(instant, timeZone, { day: 'numeric', month: 'short', year: 'numeric' })
 }
 
+/** `Fri 20 Nov 2026, 19:30` */
+export function fullMoment(instant: string | number, timeZone: string): string {
+  return `${weekday(instant, timeZone)} ${dayAndYear(instant, timeZone)}, ${timeOfDay(instant, timeZone)}`
+}
+
 /** `2026-11-20`: the same text for two instants of one day. */
 export function dayKey(instant: string | number, timeZone: string): string {
   const parts = { year: 'numeric', month: '2-digit', day: '2-digit' } as const

@@ -10,6 +10,9 @@ export const tonightPath = (eventId: string, topic?: string) =>
 /** The address at which a manager cancels or postpones a performance, and finds its guests even when it is long over. */
 export const cancellingPath = (eventId: string) => `/manage/events/cancel/${encodeURIComponent(eventId)}`
 
+export const productionPath = (productionId: string) =>
+  `/manage/productions/${encodeURIComponent(productionId)}`
+
 /** The address of an order's page. Scans, the command palette and the counter lead there by it. */
 export const orderPath = (orderId: string) => `/orders/${encodeURIComponent(orderId)}`
 

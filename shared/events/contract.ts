@@ -17,6 +17,7 @@ import { makeEventsContract } from './make-events'
  */
 export const eventSummary = z.looseObject({
   eventId: z.string(),
+  productionId: z.string().optional(),
   name: z.string(),
   presenter: z.string().optional(),
   type: z.string(),

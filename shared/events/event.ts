@@ -164,6 +164,10 @@ type Timed = Pick<Event, 'start' | 'end' | 'salesUntil'>
 export const salesEndMs = ({ start, end, salesUntil = end }: Timed): number =>
   salesUntil ? Date.parse(salesUntil) : Date.parse(start) + salesAfterStartMs
 
+/** Whether an event's sale would close before it opens. */
+export const isNeverSold = (event: Timed & Pick<Event, 'salesFrom'>): boolean =>
+  event.salesFrom !== undefined && Date.parse(event.salesFrom) >= salesEndMs(event)
+
 /**
  * Why `type` of `event` cannot be sold at `nowMs` (epoch milliseconds), or undefined when it can.
  * @param timeZone the house's, in which a pass's day may have 23 or 25 hours

@@ -15,6 +15,7 @@ export * from './new-event'
 /** An event in a manager's list, which includes drafts and past events. */
 const managedEvent = z.looseObject({
   eventId: z.string(),
+  productionId: z.string().optional(),
   name: z.string(),
   type: z.string(),
   location: z.string(),

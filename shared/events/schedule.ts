@@ -3,6 +3,18 @@ import { isSameName } from './house-lists'
 /** How many dates one pattern may make. */
 export const performancesAtMost = 400
 
+/** A greater number is rather a time of day, such as 1900. */
+export const doorsMinutesAtMost = 600
+export const closesMinutesAtMost = 366 * 24 * 60
+
+/** How many minutes before `start` an instant is. */
+export const minutesBefore = (start: string, instant: string): number =>
+  Math.round((Date.parse(start) - Date.parse(instant)) / 60_000)
+
+/** The instant so many minutes before `start`. */
+export const instantBefore = (start: string, minutes: number): string =>
+  new Date(Date.parse(start) - minutes * 60_000).toISOString()
+
 /** Events have no duration. One without an end is taken to need its hall for so many hours. */
 export const usualHours = 3
 

@@ -12,8 +12,9 @@ export const knownEvents = (state: ReplicaState): KnownEvent[] =>
     event ? [{ event: event.value, types: [...ticketTypes.values()].map(({ value }) => value) }] : [],
   )
 
-/** The events that are neither over nor cancelled, drafts included. */
+/** Whether an event is neither over nor cancelled. A draft can be open. */
+export const isOpen = (event: Event, nowMs: number): boolean =>
+  event.status !== 'cancelled' && event.status !== 'archived' && isListed(event, nowMs)
+
 export const openEvents = (state: ReplicaState, nowMs: number): KnownEvent[] =>
-  knownEvents(state).filter(
-    ({ event }) => event.status !== 'cancelled' && event.status !== 'archived' && isListed(event, nowMs),
-  )
+  knownEvents(state).filter(({ event }) => isOpen(event, nowMs))

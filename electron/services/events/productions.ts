@@ -1,8 +1,10 @@
 import { isRefusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
-import type { Event } from '#shared/events/event'
-import { freeId } from '#shared/events/event-details'
-import type { productionsContract } from '#shared/events/productions'
+import { type Event, isNeverSold } from '#shared/events/event'
+import { detailsOf, type EventDetails, freeId } from '#shared/events/event-details'
+import { productionOf } from '#shared/events/production-of'
+import type { productionsContract, RunTimes } from '#shared/events/productions'
+import { instantBefore } from '#shared/events/schedule'
 import { keyspace } from '../../keyspace'
 import type { ReplicaState } from '../../replica'
 import type { Actor } from '../../terminal/book'
@@ -13,11 +15,11 @@ import { openEvents } from './known-events'
 import { createEvent, type MakingOptions } from './making'
 import { createEventParts } from './parts'
 import { changePrice } from './prices'
-import { setEventWords, setTypeWords } from './words'
+import { detailsChange, setEventWords, setTypeWords } from './words'
 
 export function createProductions(
   options: MakingOptions,
-): Service<'events', keyof typeof productionsContract> {
+): Service<'events', Exclude<keyof typeof productionsContract, 'production'>> {
   const { clock } = options
   const parts = createEventParts(options)
   return {
@@ -34,6 +36,18 @@ export function createProductions(
                 detail: { productionId: { from: null, to: productionId } },
               },
         )
+    },
+
+    async timeProduction(by, { productionId, times }) {
+      const skipped = new Set<string>()
+      for (const { event } of performancesOf(await caughtUp(options), productionId, clock.now()))
+        await editEvent(options, by, event.eventId, value => {
+          const change = detailsChange(value, withTimes(detailsOf(value), times))
+          if (!isNeverSold(change.value)) return change
+          skipped.add(value.start)
+          return { value }
+        })
+      return { skipped: [...skipped].sort() }
     },
 
     async editProduction(by, { productionId, words, tickets }) {
@@ -65,9 +79,20 @@ export function createProductions(
   }
 }
 
+function withTimes(details: EventDetails, times: RunTimes): EventDetails {
+  const { salesFrom = details.salesFrom, doorsMinutesBefore: doors, closesMinutesBefore: closes } = times
+  const before = (minutes: number | null) => (minutes === null ? null : instantBefore(details.start, minutes))
+  return {
+    ...details,
+    salesFrom,
+    ...(doors !== undefined && { doors: before(doors) }),
+    ...(closes !== undefined && { salesUntil: before(closes) }),
+  }
+}
+
 /** The performances that are neither over nor cancelled. */
 const performancesOf = (state: ReplicaState, productionId: string, nowMs: number) =>
-  openEvents(state, nowMs).filter(({ event }) => event.productionId === productionId)
+  openEvents(state, nowMs).filter(({ event }) => productionOf(event) === productionId)
 
 /**
  * The performance's id comes from its production and its start. So two tills that add one date, or a try and its
@@ -88,7 +113,7 @@ async function addPerformance(
     if (existing) return existing.event
     // A performance that was cancelled, or moved to another date, still has the id.
     const taken = [...state.houses].flatMap(([eventId, { event }]) => (event ? eventId : []))
-    const eventId = freeId(`${step.productionId}-${stamp}`, taken)
+    const eventId = freeId(`${step.productionId.slice(0, 80)}-${stamp}`, taken)
     try {
       return await createEvent(options, by, { ...step, eventId })
     } catch (error) {

@@ -1,16 +1,19 @@
+import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { Routes } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
 import { eventChoices } from './choices'
 import { listEvents } from './listing'
 import { houseLists } from './lists/entries'
+import { readProduction } from './read-production'
 import type { Events } from './service'
 
 export const eventRoutes = ({
   events,
+  connection,
   replica,
   clock,
-}: Uses<'replica' | 'clock'> & { events: Events }): Routes<'events'> => ({
+}: Uses<'connection' | 'replica' | 'clock'> & { events: Events }): Routes<'events'> => ({
   events: {
     ...events,
     feed: ({ resume }, signal) => replica.events.follow(resume, signal),
@@ -20,6 +23,8 @@ export const eventRoutes = ({
     search: replica.search,
     list: input => listEvents(replica.state, input, clock.now()),
     choices: () => eventChoices(replica.state, clock.now()),
+    production: async ({ productionId }) =>
+      readProduction(await caughtUp({ connection, replica }), productionId, clock.now()),
     lists: () => houseLists(replica.state, clock.now()),
   },
 })

@@ -8,16 +8,19 @@ import { Card } from '../../ui/card'
 import { CheckBox } from '../../ui/check-box'
 import { CurrencySelect } from '../../ui/currency-select'
 import { DateTimeField } from '../../ui/date-time-field'
+import { timeOfDay } from '../../ui/dates'
 import { TextField } from '../../ui/field'
+import { typedCount } from '../../ui/number-field'
 import { SuggestField } from '../../ui/suggest-field'
 import { eventsText, productionText } from '../../ui/text/later'
 import { TextArea } from '../../ui/text-area'
 import type { EventDraft } from './draft'
+import { doorsProblem } from './field-kinds'
 import type { Problems } from './problems'
 
 const text = eventsText.details
 
-const inSight: readonly EventField[] = ['name', 'type', 'location', 'start', 'doors']
+const inSight: readonly EventField[] = ['name', 'type', 'start', 'doors', 'location']
 
 type Details = EventDraft['details']
 
@@ -32,6 +35,8 @@ export interface DetailsFieldsProps {
   problems: Problems
   /** Places are claimed, so the currency cannot change. */
   currencyFixed: boolean
+  /** The event is on a hall's plan, which says where it is. */
+  hasPlan: boolean
   /** Shown beside the name. */
   hall?: ReactNode
   dates: SeveralDates | undefined
@@ -40,7 +45,7 @@ export interface DetailsFieldsProps {
 
 /** The event's details and times. Rarely changed fields are in a collapsed section. */
 export function DetailsFields(props: DetailsFieldsProps) {
-  const { details, choices, problems, currencyFixed, hall, dates, onDetails } = props
+  const { details, choices, problems, currencyFixed, hasPlan, hall, dates, onDetails } = props
   const timeZone = useTimeZone()
   const field = (name: keyof Details) => ({
     name,
@@ -49,20 +54,25 @@ export function DetailsFields(props: DetailsFieldsProps) {
     error: problems[name],
     onValue: (value: string) => onDetails({ ...details, [name]: value }),
   })
-  const ofFirst = dates?.isSeveral ? productionText.firstDoors : undefined
-  const near = instantAt(details.start, timeZone) === undefined ? '' : details.start
+  const ofFirst = dates?.isSeveral ? productionText.ofFirst : undefined
+  const startMs = instantAt(details.start, timeZone)
+  const near = startMs === undefined ? '' : details.start
+  const doorsMinutes = doorsProblem(details.doors) ? undefined : typedCount(details.doors)
+  const doorsHint =
+    startMs === undefined || doorsMinutes === undefined
+      ? text.doorsHint
+      : text.doorsAt(timeOfDay(startMs - doorsMinutes * 60_000, timeZone))
   const time = (name: keyof Details, hint: string) => (
     <DateTimeField
       {...field(name)}
       {...{ timeZone, near }}
-      // The hints of the sale's times say what an empty field means.
-      hint={details[name] === '' ? hint : (ofFirst ?? (name.startsWith('sales') ? undefined : hint))}
+      hint={details[name] === '' ? hint : name === 'salesFrom' ? undefined : ofFirst}
     />
   )
   const controls: Record<EventField, ReactNode> = {
     name: (
       <>
-        <div className={hall ? undefined : 'col-span-2'}>
+        <div className={hall ? '@xl:col-span-2' : 'col-span-full'}>
           <TextField
             {...field('name')}
             autoComplete="off"
@@ -74,7 +84,9 @@ export function DetailsFields(props: DetailsFieldsProps) {
       </>
     ),
     type: <SuggestField {...field('type')} offers={choices.types} hint={text.typeHint} />,
-    location: <SuggestField {...field('location')} offers={choices.locations} hint={text.locationHint} />,
+    location: !hasPlan && (
+      <SuggestField {...field('location')} offers={choices.locations} hint={text.locationHint} />
+    ),
     start: (
       <DateTimeField
         {...field('start')}
@@ -82,7 +94,7 @@ export function DetailsFields(props: DetailsFieldsProps) {
         {...(dates?.isSeveral && { disabled: true, hint: productionText.firstStart })}
       />
     ),
-    doors: time('doors', ofFirst ?? text.doorsHint),
+    doors: <TextField {...field('doors')} inputMode="numeric" unit={text.minutesBefore} hint={doorsHint} />,
     presenter: <TextField {...field('presenter')} autoComplete="off" dir="auto" />,
     currency: (
       <div className="grid content-start gap-1">
@@ -107,15 +119,16 @@ export function DetailsFields(props: DetailsFieldsProps) {
   const hidden = (Object.keys(controls) as EventField[]).filter(name => !inSight.includes(name))
   const control = (name: EventField) => <Fragment key={name}>{controls[name]}</Fragment>
   return (
-    <Card title={text.title}>
-      <div className="grid grid-cols-2 gap-x-3 gap-y-3 p-4">
-        {inSight.map(control)}
-        {dates && (
-          <div className="-my-2 col-span-2 justify-self-start">
-            <CheckBox label={productionText.several} checked={dates.isSeveral} onChecked={dates.onSeveral} />
-          </div>
-        )}
-      </div>
+    <Card
+      title={text.title}
+      className="@container"
+      aside={
+        dates && (
+          <CheckBox label={productionText.several} checked={dates.isSeveral} onChecked={dates.onSeveral} />
+        )
+      }
+    >
+      <div className="grid @xl:grid-cols-[3fr_4fr_3fr] grid-cols-2 gap-3 p-4">{inSight.map(control)}</div>
       <details
         className="group border-line border-t"
         // The section opens if one of its fields has a problem.

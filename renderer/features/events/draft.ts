@@ -38,6 +38,8 @@ export interface EventDraft {
   /** The price types that the tickets may use. */
   columns: PriceKind[]
   tickets: TicketDraft[]
+  /** The tickets of the halls that were chosen before, the latest first. Their prices come back with their hall. */
+  formerTickets?: TicketDraft[]
 }
 
 /** How many price types the form of a new event begins with. */
@@ -76,7 +78,7 @@ export function draftOf({ event, areas, ticketTypes }: House, timeZone: string):
     for (const { priceType, name, party, fromCount } of prices)
       if (!columns.has(priceType)) columns.set(priceType, { priceType, name, party, fromCount })
   return {
-    details: byField(field => fieldKinds[field].typed(details[field], timeZone)),
+    details: byField(field => fieldKinds[field].typed(details[field], timeZone, event.start)),
     plan: plan && { hallId: plan.hallId, layoutId: plan.layoutId, version: plan.version },
     areas: areas
       .filter(({ area }) => !plan || area.kind !== 'seated')
@@ -109,7 +111,7 @@ export function copyOf(draft: EventDraft, { priceTypes }: EventChoices): EventDr
     ...draft,
     columns: draft.columns.map(column => ({ ...column, name: nameOf(column) })),
     tickets: draft.tickets.map(ticket => ({ ...ticket, validOn: undefined })),
-    details: { ...draft.details, start: '', end: '', doors: '', salesFrom: '', salesUntil: '' },
+    details: { ...draft.details, start: '', end: '', salesFrom: '', salesUntil: '' },
   }
 }
 

@@ -80,6 +80,7 @@ export function EventForm(props: EventFormProps) {
               {...{ choices, problems }}
               details={draft.details}
               dates={dates}
+              hasPlan={draft.plan !== undefined}
               currencyFixed={standing.hasBuyers === true}
               hall={
                 isNew && hasHalls && <HallField {...{ draft, choices, onDraft }} problem={problems.plan} />

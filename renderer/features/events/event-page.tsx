@@ -96,6 +96,7 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
           {!showsHolders && totals.sold + totals.reserved > 0 && (
             <Button onClick={() => setAsked(true)}>{text.holders.all}</Button>
           )}
+          <ProductionCard {...{ event, others }} />
           <SaleCard house={house} />
           {Date.parse(event.start) < Date.now() && (
             <Link
@@ -105,7 +106,6 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
               {laterText.packsText.blanks.title}
             </Link>
           )}
-          {others.length > 0 && <ProductionCard {...{ event, others }} onChanged={reload} />}
         </div>
       }
       bar={

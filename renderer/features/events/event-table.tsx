@@ -1,12 +1,13 @@
 import { ChevronRight } from 'lucide-react'
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { ManagedEvent, Scheduled } from '#shared/events/make-events'
+import type { ManagedEvent } from '#shared/events/make-events'
 import { useTimeZone } from '../../stores/terminal'
 import { Tag } from '../../ui/chip'
 import { classes } from '../../ui/classes'
 import { dayName, shortDay, timeOfDay } from '../../ui/dates'
 import { Meter } from '../../ui/meter'
+import { productionPath } from '../../ui/paths'
 import { Table } from '../../ui/table'
 import { eventsText, productionText } from '../../ui/text/later'
 import { useNow } from '../../ui/use-now'
@@ -18,21 +19,19 @@ const text = eventsText
 
 interface EventTableProps {
   events: readonly ManagedEvent[]
-  /** Says which events are performances of one production. */
-  schedule: readonly Scheduled[]
   empty: string
   isOver: boolean
 }
 
 /** A list of events. A production is one row, which opens to show its performances. */
-export function EventTable({ events, schedule, empty, isOver }: EventTableProps) {
+export function EventTable({ events, empty, isOver }: EventTableProps) {
   const [open, setOpen] = useState<string[]>([])
   const zone = useTimeZone()
   const now = useNow(60_000)
   return (
     <Table<EventRow>
       caption={text.title}
-      rows={grouped(events, schedule, open)}
+      rows={grouped(events, open)}
       rowKey={({ eventId, production }) => (production ? `${eventId} and later` : eventId)}
       empty={empty}
       columns={[
@@ -40,11 +39,15 @@ export function EventTable({ events, schedule, empty, isOver }: EventTableProps)
           id: 'start',
           title: text.columns.start,
           className: 'figures whitespace-nowrap',
-          cell: ({ start }) => (
-            <span className="flex gap-2">
+          cell: ({ eventId, start, production }) => (
+            <Link
+              href={`/manage/events/${eventId}`}
+              tabIndex={production ? 0 : -1}
+              className="flex gap-2 rounded-key hover:underline"
+            >
               <span className="w-24">{isOver ? shortDay(start, zone) : dayName(start, now, zone)}</span>
               <span className="text-ink-soft">{timeOfDay(start, zone)}</span>
-            </span>
+            </Link>
           ),
         },
         {
@@ -102,7 +105,7 @@ function NameCell({ row, onOpen }: { row: EventRow; onOpen(productionId: string,
       )}
     >
       <Link
-        href={`/manage/events/${eventId}`}
+        href={production ? productionPath(production.productionId) : `/manage/events/${eventId}`}
         dir="auto"
         title={name}
         className={classes(

@@ -11,7 +11,6 @@ import { TextField } from '../../ui/field'
 import { Page } from '../../ui/page'
 import { eventsText } from '../../ui/text/later'
 import { EventTable } from './event-table'
-import { useChoices } from './use-choices'
 import { useEventList, type Which } from './use-event-list'
 
 const text = eventsText
@@ -24,7 +23,6 @@ export function EventsPage() {
   const [, navigate] = useLocation()
   const coming = useEvents(state => state.ids.length)
   const { events, state, more, showMore } = useEventList(which)
-  const { choices, state: reading } = useChoices(String(coming))
   const sought = wanted.trim()
   const rows = events?.filter(({ name, location, type }) => answersTo(sought, `${name} ${location} ${type}`))
   return (
@@ -69,10 +67,9 @@ export function EventsPage() {
         </div>
       </div>
       <Card className="min-h-0 overflow-hidden">
-        {rows && (choices || reading.status === 'failed') && (
+        {rows && (
           <EventTable
             events={rows}
-            schedule={choices?.schedule ?? []}
             empty={sought === '' ? text.none[which] : text.none.found(wanted.trim())}
             isOver={which === 'over'}
           />

@@ -1,14 +1,16 @@
 import { instantAt, localAt } from '#shared/base/local-time'
 import { type EventDetails, type EventField, eventDetails, eventFields } from '#shared/events/event-details'
+import { doorsMinutesAtMost, instantBefore, minutesBefore } from '#shared/events/schedule'
 import { momentProblem } from '../../ui/moment-problem'
+import { typedCount } from '../../ui/number-field'
 import { eventsText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
 
-/** Converts a value to the text of its field, and back. */
+/** Converts a value to the text of its field, and back. `start` is the instant at which the event starts. */
 interface FieldKind<Value> {
-  typed: (value: Value, timeZone: string) => string
+  typed: (value: Value, timeZone: string, start: string) => string
   /** Only called with a text that has no `problem`. */
-  read: (typed: string, timeZone: string) => Value
+  read: (typed: string, timeZone: string, start: string) => Value
   problem: (typed: string, timeZone: string) => string | undefined
 }
 
@@ -18,13 +20,28 @@ const words = (shape: Parameters<typeof textProblem>[0]): FieldKind<string> => (
   problem: typed => textProblem(shape, typed, eventsText.problems),
 })
 
-const moment: FieldKind<string | null> = {
+export const moment = {
   typed: (instant, timeZone) => (instant ? localAt(Date.parse(instant), timeZone) : ''),
   read(typed, timeZone) {
     const instant = instantAt(typed, timeZone)
     return instant === undefined ? null : new Date(instant).toISOString()
   },
   problem: momentProblem,
+} satisfies FieldKind<string | null>
+
+export const doorsProblem = (typed: string): string | undefined =>
+  typed.trim() === '' || (typedCount(typed) ?? Infinity) <= doorsMinutesAtMost
+    ? undefined
+    : eventsText.problems.doors(doorsMinutesAtMost)
+
+/** Doors are typed as minutes before the start, so they follow it. */
+const doors: FieldKind<string | null> = {
+  typed: (instant, _, start) => (instant ? String(minutesBefore(start, instant)) : ''),
+  read(typed, _, start) {
+    const minutes = typedCount(typed)
+    return minutes === undefined ? null : instantBefore(start, minutes)
+  },
+  problem: doorsProblem,
 }
 
 const { shape } = eventDetails
@@ -38,7 +55,7 @@ export const fieldKinds: { [Field in EventField]: FieldKind<EventDetails[Field]>
   description: words(shape.description),
   start: { ...moment, read: (typed, timeZone) => moment.read(typed, timeZone) ?? '' },
   end: moment,
-  doors: moment,
+  doors,
   salesFrom: moment,
   salesUntil: moment,
   currency: words(shape.currency),

@@ -10,6 +10,11 @@ export const feature: Feature = {
       Component: loadedLater('EventRoutes', () => import('./event-routes')),
     },
     {
+      path: '/manage/productions/:productionId',
+      help: 'office/events#see-a-production',
+      Component: loadedLater('ProductionPage', () => import('./production/page/production-page')),
+    },
+    {
       path: '/manage/lists',
       help: 'office/events#keep-the-lists',
       entry: { place: 30, name: words => words.manageText.pages.lists },

@@ -95,7 +95,14 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
       onDraft={next => change({ edited: next })}
       onSend={how => {
         const status = how === 'draft' ? 'draft' : 'on-sale'
-        void send({ drafts, isProduction, status, original: original?.event, blocksOf })
+        void send({
+          drafts,
+          isProduction,
+          isApart: series?.isApart === true,
+          status,
+          original: original?.event,
+          blocksOf,
+        })
       }}
       dates={{
         isSeveral,

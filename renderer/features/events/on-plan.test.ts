@@ -66,6 +66,18 @@ describe('the form of an event in a hall', () => {
     expect(tickets.map(({ name }) => name)).toEqual(['Front', 'Pit'])
   })
 
+  it('keeps the typed prices in another hall, without a hall, and on the way back', () => {
+    const other = { ...studio, zones: [zone('Stalls')] }
+    const choices = choicesWith(first, other)
+    let draft = firstDraft(choices, first)
+    draft.tickets = draft.tickets.map((one, n) => ({ ...one, prices: { adult: String(40 - n) } }))
+    const prices = [other, undefined, first].map(plan => {
+      draft = onPlan(draft, plan, choices)
+      return draft.tickets.map(ticket => ticket.prices.adult).join()
+    })
+    expect(prices).toEqual(['40,37', '40', '40,39,38,37'])
+  })
+
   it('takes nothing of the hall along when the hall is taken away', () => {
     const choices = choicesWith(first)
     const draft = onPlan(firstDraft(choices), undefined, choices)

@@ -44,7 +44,7 @@ export function fittingItsPlan(draft: EventDraft, choices: EventChoices): EventD
 
 /**
  * The draft in another hall, or on another of its plans. Tickets that still sell something stay, and each new zone and
- * standing area gets one, with the prices of an earlier ticket of its name.
+ * standing area gets one, with the prices that were typed: see `withPricesOf`.
  */
 export function onPlan(draft: EventDraft, plan: PlanChoice | undefined, choices: EventChoices): EventDraft {
   const before = planIn(choices, draft.plan)
@@ -52,7 +52,7 @@ export function onPlan(draft: EventDraft, plan: PlanChoice | undefined, choices:
   const isFilledIn = draft.details.location === before?.hallName
   const location = isSameHall || !(plan || isFilledIn) ? draft.details.location : (plan?.hallName ?? '')
   const details = { ...draft.details, location }
-  if (!plan) return { ...emptyDraft(choices), details, columns: draft.columns }
+  if (!plan) return withPricesOf(draft, { ...emptyDraft(choices), details, columns: draft.columns })
 
   const { hallId, layoutId, version } = plan
   const asDrawn = standingOf(before)
@@ -63,7 +63,19 @@ export function onPlan(draft: EventDraft, plan: PlanChoice | undefined, choices:
   const moved = { ...draft, details, plan: { hallId, layoutId, version }, areas, tickets }
   const leftOut = new Set(isSameHall ? unsoldIn(draft, choices).map(({ id }) => id) : [])
   const added = unsoldIn(moved, choices).filter(({ id }) => !leftOut.has(id))
-  return { ...moved, tickets: withTicketsFor(added, tickets, draft.tickets) }
+  const complete = { ...moved, tickets: withTicketsFor(added, tickets, draft.tickets) }
+  return isSameHall ? complete : withPricesOf(draft, complete)
+}
+
+/** In another hall, a ticket gets the prices that were last typed under its name, or else those in its row. */
+function withPricesOf(before: EventDraft, draft: EventDraft): EventDraft {
+  const priced = before.tickets.filter(({ prices }) => Object.values(prices).some(Boolean))
+  const formerTickets = [...priced, ...(before.formerTickets ?? [])]
+  const tickets = draft.tickets.map((ticket, n) => ({
+    ...ticket,
+    prices: (formerTickets.find(({ name }) => name === ticket.name) ?? before.tickets[n])?.prices ?? {},
+  }))
+  return { ...draft, tickets, formerTickets }
 }
 
 const standingOf = (plan: PlanChoice | undefined): AreaDraft[] =>

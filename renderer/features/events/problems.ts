@@ -38,14 +38,16 @@ export function draftProblems(
 
   const at = (local: string) => instantAt(local, timeZone)
   const start = at(details.start)
-  const [doors, from, until] = [at(details.doors), at(details.salesFrom), at(details.salesUntil)]
+  const [from, until] = [at(details.salesFrom), at(details.salesUntil)]
   if (start === undefined) say('start', text.start)
   else if (start <= nowMs && details.start !== standing.start) say('start', text.past)
-  if (start !== undefined && doors !== undefined && doors > start) say('doors', text.doors)
   if (start !== undefined && (at(details.end) ?? Infinity) <= start) say('end', text.end)
   const days = daysOf(details, timeZone)
   if (tickets.some(({ validOn }) => validOn?.some(day => !days.includes(day)))) say('end', text.passDays)
   if (from !== undefined && until !== undefined && until <= from) say('salesUntil', text.window)
+  const last = at(details.end) ?? start
+  if (until === undefined && from !== undefined && last !== undefined && last < from)
+    say('salesFrom', text.window)
 
   for (const [n, { areaId, kind, name, capacity }] of areas.entries()) {
     if (kind === 'seated') continue

@@ -4,11 +4,14 @@ import { type EventDetails, eventDetails } from '#shared/events/event-details'
 import type { NewArea, NewPrice, NewTicketType } from '#shared/events/make-events'
 import { typedCount } from '../../ui/number-field'
 import type { AreaDraft, EventDraft, TicketDraft } from './draft'
-import { byField, fieldKinds } from './field-kinds'
+import { byField, fieldKinds, moment } from './field-kinds'
 
 /** Converts a draft that passes `draftProblems` into an event's details. */
 export function detailsFrom({ details }: EventDraft, timeZone: string): EventDetails {
-  return eventDetails.parse(byField<unknown>(field => fieldKinds[field].read(details[field], timeZone)))
+  const start = moment.read(details.start, timeZone) ?? ''
+  return eventDetails.parse(
+    byField<unknown>(field => fieldKinds[field].read(details[field], timeZone, start)),
+  )
 }
 
 export function areaFrom({ kind, areaId, name, capacity }: AreaDraft): NewArea {

@@ -5,15 +5,14 @@ import { startingAt } from './production/series'
 
 const isTime = (local: string) => instantAt(local, 'UTC') !== undefined
 
-/** When the start of an event is edited, its doors, its end and the close of its sale move with it. The sale's opening stays. */
+/** When the start of an event is edited, its end and the close of its sale move with it. The sale's opening stays. */
 export function usePostponing(shown: EventDraft): (wanted: EventDraft) => EventDraft {
   // While a start is being typed, it may be no time at all.
   const lastStart = useRef(shown.details.start)
   return wanted => {
     if (isTime(shown.details.start)) lastStart.current = shown.details.start
-    const { start, salesFrom } = wanted.details
+    const { start } = wanted.details
     if (start === lastStart.current || !isTime(start)) return wanted
-    const moved = startingAt({ ...wanted, details: { ...wanted.details, start: lastStart.current } }, start)
-    return { ...moved, details: { ...moved.details, salesFrom } }
+    return startingAt({ ...wanted, details: { ...wanted.details, start: lastStart.current } }, start)
   }
 }

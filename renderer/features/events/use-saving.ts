@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import type { Event } from '#shared/events/event'
 import type { Scheduled } from '#shared/events/make-events'
+import { productionOf } from '#shared/events/production-of'
 import { overlapsOf } from '#shared/events/schedule'
 import { useHouse } from '../../stores/house'
 import { useTimeZone } from '../../stores/terminal'
@@ -23,7 +24,8 @@ const useUnsaved = unsavedDrafts<Edited>(({ seen, wanted }) => !saysTheSame(seen
 /** The edits of an event's form, and their saving: to the event, and to `others` of its production. */
 export function useSaving(event: Event, others: readonly Scheduled[], onSaved: () => void) {
   const timeZone = useTimeZone()
-  const { eventId, productionId } = event
+  const { eventId } = event
+  const productionId = productionOf(event)
   const [edited, setEdited] = useUnsaved(eventId)
   const [reach, setReach] = useState<Reach>(usualReach)
   const [overlaps, setOverlaps] = useState<Overlap[]>([])
@@ -48,7 +50,7 @@ export function useSaving(event: Event, others: readonly Scheduled[], onSaved: (
   const share = async ({ seen, wanted }: Edited) => {
     const { words, tickets, prices, newTickets, hasTexts, hasPrices } = sharedChanges(seen, wanted)
     const eventIds = pricedBy(reach, event, others)
-    if (!productionId) return []
+    if (others.length === 0) return []
     if (hasTexts && reach.words) await terminal.events.editProduction({ productionId, words, tickets })
     if (!hasPrices || eventIds.length === 0) return []
     const { currency } = wanted.details

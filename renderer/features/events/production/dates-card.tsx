@@ -1,6 +1,7 @@
 import type { KeyboardEvent } from 'react'
 import { readPattern } from '#shared/events/read-pattern'
 import { Card } from '../../../ui/card'
+import { CheckBox } from '../../../ui/check-box'
 import { dayAndYear, weekday } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { typedCount } from '../../../ui/number-field'
@@ -21,13 +22,15 @@ interface DatesCardProps {
   problems: Problems
   /** On the venue's clock. */
   today: string
-  /** How many performances the production has already. */
-  earlier: number
+  /** How many coming performances the production of this name has. Undefined if there is no such production. */
+  earlier: number | undefined
+  /** The form says when the sale opens. */
+  hasOpening: boolean
   onSeries(series: Series): void
 }
 
 /** The pattern of a production's dates, typed or clicked, and the dates that it makes. */
-export function DatesCard({ series, dates, problems, today, earlier, onSeries }: DatesCardProps) {
+export function DatesCard({ series, dates, problems, today, earlier, hasOpening, onSeries }: DatesCardProps) {
   const pattern = readPattern(series.pattern)
   const isRead = !('problem' in pattern)
   const set = (part: Partial<Series>) => onSeries({ ...series, ...part })
@@ -88,7 +91,23 @@ export function DatesCard({ series, dates, problems, today, earlier, onSeries }:
           </>
         )}
         {overlapping > 0 && <p className="text-warn">{text.overlapping(overlapping)}</p>}
-        {earlier > 0 && <p className="text-ink-soft">{text.joins(earlier)}</p>}
+        {hasOpening && (
+          <CheckBox
+            label={text.rolling}
+            checked={series.isRolling === true}
+            onChecked={isRolling => set({ isRolling })}
+          />
+        )}
+        {earlier !== undefined && (
+          <>
+            <CheckBox
+              label={text.joins(earlier)}
+              checked={!series.isApart}
+              onChecked={joins => set({ isApart: !joins })}
+            />
+            {series.isApart && <p className="text-ink-soft">{text.apart}</p>}
+          </>
+        )}
       </fieldset>
     </Card>
   )

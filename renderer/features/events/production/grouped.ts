@@ -1,4 +1,5 @@
-import type { ManagedEvent, Scheduled } from '#shared/events/make-events'
+import type { ManagedEvent } from '#shared/events/make-events'
+import { productionOf } from '#shared/events/production-of'
 
 /** A row of the events list: an event, a production with the sums of its `performances`, or one of those. */
 export type EventRow = ManagedEvent & {
@@ -7,16 +8,10 @@ export type EventRow = ManagedEvent & {
 }
 
 /** Puts the performances of each production into one row, where its next one is. Those of an `open` one follow it. */
-export function grouped(
-  events: readonly ManagedEvent[],
-  schedule: readonly Scheduled[],
-  open: readonly string[],
-): EventRow[] {
-  const productions = new Map(schedule.map(({ eventId, productionId }) => [eventId, productionId]))
-  const groups = groupedBy(events, event => productions.get(event.eventId) ?? event)
-  return [...groups].flatMap(([productionId, performances]): EventRow[] => {
+export function grouped(events: readonly ManagedEvent[], open: readonly string[]): EventRow[] {
+  return [...groupedBy(events, productionOf)].flatMap(([productionId, performances]): EventRow[] => {
     const [next, second] = performances
-    if (typeof productionId !== 'string' || !next || !second) return performances
+    if (!next || !second) return performances
     const sum = (of: 'sold' | 'capacity') => performances.reduce((total, one) => total + one[of], 0)
     const status = performances.some(one => one.status === 'on-sale') ? 'on-sale' : next.status
     const isOpen = open.includes(productionId)

@@ -2,6 +2,7 @@ import { instantAt } from '#shared/base/local-time'
 import type { Event } from '#shared/events/event'
 import { isSameName } from '#shared/events/house-lists'
 import type { Scheduled } from '#shared/events/make-events'
+import { productionOf } from '#shared/events/production-of'
 import { type Booking, isSameHall } from '#shared/events/schedule'
 import type { EventDraft } from '../draft'
 
@@ -18,7 +19,7 @@ export function bookingOf({ details, plan }: EventDraft, timeZone: string): Name
   return start ? [{ name, location, hallId: plan?.hallId, start, end, local: details.start }] : []
 }
 
-/** The production that new dates join. It has no id yet if none of its events was made by a pattern. */
+/** The production that new dates join. It has no id if they begin a new one. */
 export interface Kin {
   productionId: string | undefined
   performances: Scheduled[]
@@ -27,21 +28,28 @@ export interface Kin {
 }
 
 /**
- * Finds the production that a draft joins: that of its original, else the events with the same name in the same hall.
+ * Finds the production that a draft joins: that of its original, else the latest with the same name in the same hall.
  * So a pattern that is typed again after a crash continues the production that it began.
  */
 export function kinOf({ details, plan }: EventDraft, schedule: readonly Scheduled[], original?: Event): Kin {
   const where = { location: details.location, hallId: plan?.hallId }
   const alike = schedule.filter(one => isSameName(one.name, details.name) && isSameHall(one, where))
-  const source = original && isSameName(original.name, details.name) ? [original] : []
-  const related = [...source, ...alike]
-  const productionId = related.find(one => one.productionId)?.productionId
-  const loners = [...new Set(related.flatMap(one => (one.productionId ? [] : one.eventId)))]
-  const performances = schedule.filter(one =>
-    one.productionId ? one.productionId === productionId : loners.includes(one.eventId),
-  )
-  return { productionId, performances, loners }
+  const model =
+    original && isSameName(original.name, details.name)
+      ? original
+      : (alike.findLast(one => one.productionId) ?? alike.at(-1))
+  return {
+    ...kinWith(model && productionOf(model), schedule),
+    loners: model && !model.productionId ? [model.eventId] : [],
+  }
 }
+
+/** The production with this id, whatever it is called. */
+export const kinWith = (productionId: string | undefined, schedule: readonly Scheduled[]): Kin => ({
+  productionId,
+  performances: schedule.filter(one => productionOf(one) === productionId),
+  loners: [],
+})
 
 export const hasStart = ({ performances }: Kin, { start }: Booking): boolean =>
   performances.some(one => Date.parse(one.start) === Date.parse(start))

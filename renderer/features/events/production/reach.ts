@@ -1,5 +1,6 @@
 import type { Event } from '#shared/events/event'
 import type { Scheduled } from '#shared/events/make-events'
+import { productionOf } from '#shared/events/production-of'
 import { type PriceChange, productionWords } from '#shared/events/productions'
 import type { EventDraft } from '../draft'
 import { ticketFrom } from '../reading'
@@ -17,9 +18,7 @@ export const usualReach: Reach = { words: true, prices: 'none', chosen: [] }
 
 /** The performances of an event's production that have not begun, the next first. */
 export const stillToCome = (event: Event, schedule: readonly Scheduled[], nowMs: number): Scheduled[] =>
-  schedule.filter(
-    one => one.productionId && one.productionId === event.productionId && Date.parse(one.start) > nowMs,
-  )
+  schedule.filter(one => productionOf(one) === productionOf(event) && Date.parse(one.start) > nowMs)
 
 /** The ids of those of `others` that get the new prices of `event`. */
 export function pricedBy({ prices, chosen }: Reach, event: Event, others: readonly Scheduled[]): string[] {

@@ -56,13 +56,14 @@ describe('a series of dates', () => {
     expect(of(part)).toEqual({ dates: [], problems: { [field]: expect.any(String) } })
   })
 
-  it('keeps start, doors and sales at their time of day across a change of clocks', () => {
+  it('goes on sale on one day unless it is rolling, and keeps its times of day across a change of clocks', () => {
     const first = hamlet({
       start: '2027-03-20T19:30',
-      doors: '2027-03-20T19:00',
+      doors: '30',
       salesFrom: '2027-03-06T10:00',
     })
-    expect(detailsFrom(startingAt(first, '2027-04-03T19:30'), timeZone)).toMatchObject({
+    expect(startingAt(first, '2027-04-03T19:30').details.salesFrom).toBe('2027-03-06T10:00')
+    expect(detailsFrom(startingAt(first, '2027-04-03T19:30', true), timeZone)).toMatchObject({
       start: '2027-04-03T17:30:00.000Z',
       doors: '2027-04-03T17:00:00.000Z',
       salesFrom: '2027-03-20T09:00:00.000Z',
@@ -111,8 +112,12 @@ describe('a new date', () => {
     ]
     expect(kinOf(hamlet({ name: 'hamlet ' }), schedule)).toMatchObject({
       productionId: 'hamlet',
+      loners: [],
+      performances: [{ eventId: 'begun' }],
+    })
+    expect(kinOf(hamlet({}), schedule.slice(3))).toMatchObject({
+      productionId: 'preview',
       loners: ['preview'],
-      performances: [{ eventId: 'begun' }, { eventId: 'preview' }],
     })
   })
 })

@@ -19,6 +19,10 @@ export interface Series {
   until: string
   /** The dates that were taken out one by one. */
   dropped: string[]
+  /** Each date goes on sale as long before its start as the first does. Otherwise all go on sale together. */
+  isRolling?: boolean
+  /** The dates form a new production, although one of this name is on. */
+  isApart?: boolean
 }
 
 export const isDay = (typed: string): boolean => /^\d{4}-\d\d-\d\d$/.test(typed)
@@ -53,19 +57,19 @@ export function datesIn(
 }
 
 /**
- * The draft with another start. Its other times keep their distance on the venue's clock, so a sale that opens at ten
- * does so after a change of clocks too.
+ * The draft with another start. Its end and the close of its sale keep their distance on the venue's clock, also across a
+ * change of clocks. The sale's opening does so only if it `isRolling`.
  */
-export function startingAt(draft: EventDraft, start: string): EventDraft {
+export function startingAt(draft: EventDraft, start: string, isRolling = false): EventDraft {
   const { details } = draft
   const laterMs = onClock(start) - onClock(details.start)
   const moved = (local: string) => {
     const at = onClock(local) + laterMs
     return Number.isNaN(at) ? local : new Date(at).toISOString().slice(0, 16)
   }
-  const [end, doors] = [moved(details.end), moved(details.doors)]
-  const [salesFrom, salesUntil] = [moved(details.salesFrom), moved(details.salesUntil)]
-  return { ...draft, details: { ...details, start, end, doors, salesFrom, salesUntil } }
+  const [end, salesUntil] = [moved(details.end), moved(details.salesUntil)]
+  const salesFrom = isRolling ? moved(details.salesFrom) : details.salesFrom
+  return { ...draft, details: { ...details, start, end, salesFrom, salesUntil } }
 }
 
 /** A local time as milliseconds on a clock that never changes; NaN for any other text. */

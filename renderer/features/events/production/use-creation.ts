@@ -11,13 +11,15 @@ import { useAction } from '../../../ui/use-action'
 import type { EventDraft } from '../draft'
 import { makeEvent } from '../steps'
 import type { Overlap } from './overlap-question'
-import { bookingOf, hasStart, type Kin, kinOf } from './placing'
+import { bookingOf, hasStart, type Kin, kinOf, kinWith } from './placing'
 
 /** What a new event's form asks for: a draft for each date. */
 export interface Wish {
   drafts: EventDraft[]
   /** They are performances of a production. Otherwise there is one draft. */
   isProduction: boolean
+  /** That production is a new one, even if another has its name. */
+  isApart: boolean
   status: 'draft' | 'on-sale'
   original: Event | undefined
   blocksOf: string | undefined
@@ -67,7 +69,9 @@ export function useCreation(onMade: () => void) {
     if (!first) return
     setQuestion(undefined)
     const { schedule } = await terminal.events.choices()
-    const kin = kinOf(first, schedule, wish.original)
+    const kin = wish.isApart
+      ? kinWith(tried.id || undefined, schedule)
+      : kinOf(first, schedule, wish.original)
     const overlaps = isAnswered ? [] : overlapsIn(wish, schedule, kin)
     if (overlaps.length > 0) return setQuestion({ overlaps, wish })
     tried.id ||= readableId(first.details.name)

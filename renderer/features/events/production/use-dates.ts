@@ -8,7 +8,7 @@ import { productionText } from '../../../ui/text/later'
 import type { EventDraft } from '../draft'
 import type { Problems } from '../problems'
 import type { GridDate } from './date-grid'
-import { bookingOf, hasStart, kinOf } from './placing'
+import { bookingOf, hasStart, kinOf, kinWith } from './placing'
 import { datesIn, type Series, startingAt } from './series'
 
 const text = productionText
@@ -27,18 +27,21 @@ interface DatesOptions {
 export function useDates({ typed, series, schedule, original, hasSent }: DatesOptions) {
   const timeZone = useTimeZone()
   const made = useMemo(() => series && datesIn(series, Date.now(), timeZone), [series, timeZone])
-  const kin = kinOf(typed, schedule, original)
+  const namesake = kinOf(typed, schedule, original)
+  const kin = series?.isApart ? kinWith(undefined, schedule) : namesake
   const isProduction =
     series !== undefined ||
     (original?.productionId !== undefined && isSameName(original.name, typed.details.name))
   // The days of a pass belong to one date.
   const anyDay = { ...typed, tickets: typed.tickets.map(ticket => ({ ...ticket, validOn: undefined })) }
-  const all = (made ? made.dates.map(date => startingAt(anyDay, date)) : [typed]).map(draft => {
-    const local = draft.details.start
-    const bookings = bookingOf(draft, timeZone)
-    const isThere = isProduction && !hasSent(local) && bookings.some(booking => hasStart(kin, booking))
-    return { draft, local, bookings, isThere, isChosen: isThere || !series?.dropped.includes(local) }
-  })
+  const all = (made ? made.dates.map(date => startingAt(anyDay, date, series?.isRolling)) : [typed]).map(
+    draft => {
+      const local = draft.details.start
+      const bookings = bookingOf(draft, timeZone)
+      const isThere = isProduction && !hasSent(local) && bookings.some(booking => hasStart(kin, booking))
+      return { draft, local, bookings, isThere, isChosen: isThere || !series?.dropped.includes(local) }
+    },
+  )
   const wanted = all.filter(date => date.isChosen && !date.isThere)
   const fresh = wanted.flatMap(date => date.bookings).filter(booking => !hasStart(kin, booking))
   const others = new Map(overlapsOf(fresh, schedule).map(({ own, other }) => [own.local, other.name]))
@@ -54,6 +57,7 @@ export function useDates({ typed, series, schedule, original, hasSent }: DatesOp
     dates,
     problems,
     isProduction,
-    earlier: kin.performances.length,
+    earlier: namesake.productionId === undefined ? undefined : namesake.performances.length,
+    hasOpening: typed.details.salesFrom !== '',
   }
 }

@@ -6,7 +6,7 @@ const performances = (n: number) => counted(n, 'Vorstellung', 'Vorstellungen')
 export const productionText: Catalogue['productionText'] = {
   several: 'Mehrere Termine, nach einem Muster',
   firstStart: 'Der erste der Termine unten',
-  firstDoors: 'Für den ersten Termin; verschiebt sich mit jedem weiteren',
+  ofFirst: 'Für den ersten Termin; verschiebt sich mit jedem weiteren',
   addDates: 'Termine hinzufügen',
   addTitle: name => `Weitere Termine für ${name}`,
   performances,
@@ -27,8 +27,9 @@ export const productionText: Catalogue['productionText'] = {
     overlaps: name => `Überschneidet sich mit ${name}`,
     overlapping: n =>
       `${counted(n, 'Termin überschneidet', 'Termine überschneiden')} sich mit einer anderen Vorstellung in diesem Saal.`,
-    joins: n =>
-      `Dieses Stück hat schon ${performances(n)}. Alte und neue Termine bilden eine Produktion, keiner entsteht doppelt.`,
+    joins: n => `Zur Produktion dieses Namens hinzufügen, die noch ${performances(n)} hat`,
+    apart: 'Sie bilden eine zweite Produktion dieses Namens, mit eigenen Zahlen.',
+    rolling: 'Jeden Termin mit demselben Vorlauf wie den ersten verkaufen, nicht alle ab einem Tag',
   },
   words: {
     to: 'bis',
@@ -77,7 +78,39 @@ export const productionText: Catalogue['productionText'] = {
     },
     priced: n => `${performances(n)}. Was verkauft oder reserviert ist, behält seinen Preis.`,
   },
+  page: {
+    report: 'Wie läuft der Verkauf?',
+    net: 'Nettoumsatz',
+    sold: 'Verkaufte Plätze',
+    coming: 'Kommende Termine',
+    over: 'vorbei',
+    notYet: 'öffnet später',
+  },
+  times: {
+    title: 'Verkaufszeiten',
+    differs: 'Je nach Termin verschieden. Eine Eingabe gilt für alle.',
+    noMinutes: 'Minuten, etwa 60, oder -15 für nach dem Beginn.',
+    skipped: n =>
+      `${counted(n, 'Vorstellung behält', 'Vorstellungen behalten')} die alten Zeiten, weil der Verkauf sonst vor seinem Beginn endet.`,
+  },
+  prices: {
+    title: 'Preise',
+    of: 'Die Termine haben verschiedene Preise. Gezeigt für',
+    dates: (first, more) => (more > 0 ? `${first} und ${count(more)} weitere` : first),
+    hint: 'Was verkauft oder reserviert ist, behält seinen Preis. Für neue Tickets oder Preisarten öffnen Sie einen Termin.',
+    over: 'Es kommt kein Termin mehr.',
+  },
+  namesakes: {
+    found: n =>
+      `${counted(n, 'Einzeltermin', 'Einzeltermine')} dieses Namens ${isOne(n) ? 'gehört' : 'gehören'} nicht zu dieser Produktion.`,
+    choose: 'Termine aufnehmen…',
+    leave: 'Getrennt lassen',
+    follows:
+      'Sie behalten Tickets und Preise und zählen zu dieser Produktion. Das lässt sich nicht zurücknehmen.',
+    join: n => `${counted(n, 'Termin', 'Termine')} aufnehmen`,
+  },
   card: {
+    page: 'Alle Termine, Preise, Verkäufe',
     title: 'Produktion',
     coming: n => counted(n, 'kommende Vorstellung', 'kommende Vorstellungen'),
     open: n => `${counted(n, 'Entwurf', 'Entwürfe')} in den Verkauf`,

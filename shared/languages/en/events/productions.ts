@@ -9,7 +9,7 @@ const ordinal = (day: number) =>
 export const productionText = {
   several: 'Several dates, by a pattern',
   firstStart: 'The first of the dates below',
-  firstDoors: 'For the first date; it shifts with each later one',
+  ofFirst: 'For the first date; it shifts with each later one',
   addDates: 'Add dates',
   addTitle: (name: string) => `More dates for ${name}`,
   performances,
@@ -31,8 +31,9 @@ export const productionText = {
     overlaps: (name: string) => `Overlaps with ${name}`,
     overlapping: (n: number) =>
       `${counted(n, 'date')} ${isOne(n) ? 'overlaps' : 'overlap'} with another performance in this hall.`,
-    joins: (n: number) =>
-      `This show has ${performances(n)} already. Old and new dates form one production, and none is made twice.`,
+    joins: (n: number) => `Add them to the production of this name, which has ${performances(n)} to come`,
+    apart: 'They form a second production of this name, with figures of its own.',
+    rolling: 'Open each date’s sale as long before it as the first’s, and not all on one day',
   },
   /** A pattern that is clicked is written with these. `readPattern` must know them. */
   words: {
@@ -84,7 +85,38 @@ export const productionText = {
     },
     priced: (n: number) => `${performances(n)}. What is sold or reserved keeps its price.`,
   },
+  page: {
+    report: 'How is it selling?',
+    net: 'Net sales',
+    sold: 'Places sold',
+    coming: 'Dates to come',
+    over: 'over',
+    notYet: 'opens later',
+  },
+  times: {
+    title: 'Sale times',
+    differs: 'Differs by date. Type here to set it for all.',
+    noMinutes: 'Minutes, such as 60, or -15 for after the start.',
+    skipped: (n: number) =>
+      `${performances(n)} kept the old times, since the sale would close before it opens.`,
+  },
+  prices: {
+    title: 'Prices',
+    of: 'The dates have different prices. Show those of',
+    dates: (first: string, more: number) => (more > 0 ? `${first} and ${count(more)} more` : first),
+    hint: 'What is sold or reserved keeps its price. To add a ticket or a price type, open a date.',
+    over: 'No date is to come.',
+  },
+  namesakes: {
+    found: (n: number) =>
+      `${counted(n, 'single event')} of this name ${isOne(n) ? 'is' : 'are'} not part of this production.`,
+    choose: 'Join dates…',
+    leave: 'Leave them apart',
+    follows: 'They keep their tickets and prices, and count as this production. This cannot be undone.',
+    join: (n: number) => `Join ${counted(n, 'date')}`,
+  },
   card: {
+    page: 'All dates, prices and sales',
     title: 'Production',
     coming: (n: number) => `${performances(n)} to come`,
     open: (n: number) => `Put ${counted(n, 'draft')} on sale`,

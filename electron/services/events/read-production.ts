@@ -1,0 +1,48 @@
+import { isSameName } from '#shared/events/house-lists'
+import { productionOf } from '#shared/events/production-of'
+import type { PriceList, Production } from '#shared/events/productions'
+import { eventRow, type ReplicaState } from '../../replica'
+import { found } from '../../terminal/edit-record'
+import { isOpen, type KnownEvent, knownEvents } from './known-events'
+
+/** A production with all its dates, past and cancelled ones too. @throws Refusal `NOT_FOUND` */
+export function readProduction(state: ReplicaState, productionId: string, nowMs: number): Production {
+  const all = knownEvents(state).sort((a, b) => Date.parse(a.event.start) - Date.parse(b.event.start))
+  const own = all.filter(({ event }) => productionOf(event) === productionId)
+  const open = own.filter(({ event }) => isOpen(event, nowMs))
+  const next = open.find(({ event }) => Date.parse(event.start) > nowMs) ?? own.at(-1)
+  const { name } = found(next, 'event', productionId).event
+  return {
+    productionId,
+    name,
+    dates: own.map(({ event }) => {
+      const { eventId, start, doors, salesFrom, salesUntil, location, status, currency } = event
+      const { capacity = 0, sold = 0 } = eventRow(state.houses.get(eventId)) ?? {}
+      const times = { start, doors, salesFrom, salesUntil, isOpen: isOpen(event, nowMs) }
+      return { eventId, location, status, currency, capacity, sold, ...times }
+    }),
+    priceLists: priceListsOf(open.length > 0 ? open : own),
+    namesakes: all
+      .filter(
+        ({ event }) => !event.productionId && event.eventId !== productionId && isSameName(event.name, name),
+      )
+      .map(({ event: { eventId, start, location } }) => ({ eventId, start, location })),
+  }
+}
+
+function priceListsOf(performances: readonly KnownEvent[]): PriceList[] {
+  const lists = new Map<string, PriceList>()
+  for (const { event, types } of performances) {
+    const tickets = types
+      .toSorted((a, b) => a.rank - b.rank)
+      .map(({ type, name, prices }) => ({ type, name, prices }))
+    const amounts = tickets.flatMap(({ type, prices }) =>
+      prices.map(price => `${type} ${price.priceType} ${price.priceMinor}`),
+    )
+    const key = [event.currency, ...amounts.sort()].join()
+    const list: PriceList = lists.get(key) ?? { eventIds: [], currency: event.currency, tickets }
+    list.eventIds.push(event.eventId)
+    lists.set(key, list)
+  }
+  return [...lists.values()].sort((a, b) => b.eventIds.length - a.eventIds.length)
+}

@@ -1,0 +1,67 @@
+import type { PriceKind } from '#shared/events/event'
+import type { PriceList } from '#shared/events/productions'
+import { TextField } from '../../../../ui/field'
+import { ruleOf } from '../../price-kinds'
+import type { Problems } from '../../problems'
+
+/** The name of a price's field. */
+export const cellOf = (type: string, { priceType }: PriceKind) => `${type}:${priceType}`
+
+interface PriceTableProps {
+  tickets: PriceList['tickets']
+  typed: Record<string, string>
+  problems: Problems
+  onTyped(part: Record<string, string>): void
+}
+
+/** A field for each price that is offered: tickets down, price types across. */
+export function PriceTable({ tickets, typed, problems, onTyped }: PriceTableProps) {
+  const kinds = [
+    ...new Map(tickets.flatMap(({ prices }) => prices.map(one => [one.priceType, one] as const))).values(),
+  ]
+  return (
+    <div className="-m-1 relative overflow-x-auto contain-inline-size">
+      <table className="w-full border-separate border-spacing-1">
+        <thead>
+          <tr>
+            <td />
+            {kinds.map(kind => (
+              <th key={kind.priceType} scope="col" className="w-20 min-w-18 text-right text-label">
+                {kind.name}
+                <span className="block text-ink-faint text-meta">{ruleOf(kind)}</span>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {tickets.map(ticket => (
+            <tr key={ticket.type}>
+              <th scope="row" className="text-left text-label">
+                {ticket.name}
+              </th>
+              {kinds.map(kind => {
+                const name = cellOf(ticket.type, kind)
+                const value = typed[name]
+                return (
+                  <td key={name} className="align-top">
+                    {value !== undefined && (
+                      <TextField
+                        {...{ name, value }}
+                        label={`${ticket.name}, ${kind.name}`}
+                        labelShown={false}
+                        inputMode="decimal"
+                        className="figures text-right"
+                        error={problems[name]}
+                        onValue={next => onTyped({ [name]: next })}
+                      />
+                    )}
+                  </td>
+                )
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}

@@ -1,0 +1,83 @@
+import { useLocation, useParams } from 'wouter'
+import { productionOf } from '#shared/events/production-of'
+import type { Production } from '#shared/events/productions'
+import { useEvents } from '../../../../stores/events'
+import { useTimeZone } from '../../../../stores/terminal'
+import { terminal } from '../../../../transport'
+import { Button } from '../../../../ui/button'
+import { dayAndYear } from '../../../../ui/dates'
+import { FailureCallout } from '../../../../ui/failure-callout'
+import { Page } from '../../../../ui/page'
+import { decodedPart } from '../../../../ui/paths'
+import { eventsText, productionText } from '../../../../ui/text/later'
+import { useRead } from '../../../../ui/use-latest'
+import { BackLink } from '../../../settings/parts/back-link'
+import { Namesakes } from './namesakes'
+import { PricesCard } from './prices-card'
+import { RunCard } from './run-card'
+import { SalesTiles } from './sales-tiles'
+import { TimesCard } from './times-card'
+import { useTakings } from './use-takings'
+
+/** A production: its sales, dates, sale times and prices. */
+export function ProductionPage() {
+  const productionId = decodedPart(useParams<{ productionId: string }>().productionId)
+  // The live list says when there is something new to read.
+  const version = useEvents(({ byId }) =>
+    [...byId.values()]
+      .filter(event => productionOf(event) === productionId)
+      .map(({ start, status, sold }) => start + status + sold)
+      .join(),
+  )
+  const { answer, state, run } = useRead(
+    () => terminal.events.production({ productionId }),
+    productionId + version,
+  )
+  const production = answer?.productionId === productionId ? answer : undefined
+  const timeZone = useTimeZone()
+  const [, navigate] = useLocation()
+  const [first, last] = [production?.dates[0], production?.dates.at(-1)]
+  const days = first && last ? [first, last].map(({ start }) => dayAndYear(start, timeZone)) : []
+  return (
+    <Page
+      title={production?.name ?? productionText.card.title}
+      intro={[...new Set(days)].join(' – ')}
+      before={<BackLink href="/manage/events" label={eventsText.back} />}
+      actions={
+        last && (
+          <>
+            <Button
+              onClick={() => navigate(`/reports/production?productionId=${encodeURIComponent(productionId)}`)}
+            >
+              {productionText.page.report}
+            </Button>
+            <Button onClick={() => navigate(`/manage/events/dates/${last.eventId}`)}>
+              {productionText.addDates}
+            </Button>
+          </>
+        )
+      }
+    >
+      <FailureCallout state={state} />
+      {production && <Cards key={productionId} production={production} onChanged={run} />}
+    </Page>
+  )
+}
+
+function Cards(props: { production: Production; onChanged(): Promise<void> }) {
+  const { production } = props
+  const takings = useTakings(production)
+  return (
+    <div className="-m-4 mt-0 grid min-h-0 grid-cols-1 content-start gap-3 overflow-y-auto px-4 pb-4">
+      {production.namesakes.length > 0 && <Namesakes {...props} />}
+      <SalesTiles dates={production.dates} takings={takings} />
+      <div className="grid grid-cols-2 narrow:grid-cols-1 items-start gap-3">
+        <RunCard {...props} takings={takings} />
+        <div className="grid grid-cols-1 gap-3">
+          {production.dates.some(date => date.isOpen) && <TimesCard {...props} />}
+          <PricesCard {...props} />
+        </div>
+      </div>
+    </div>
+  )
+}

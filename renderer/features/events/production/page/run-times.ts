@@ -1,0 +1,52 @@
+import type { ProductionDate, RunTimes } from '#shared/events/productions'
+import { closesMinutesAtMost, minutesBefore } from '#shared/events/schedule'
+import { typedCount } from '../../../../ui/number-field'
+import { productionText } from '../../../../ui/text/later'
+import { doorsProblem, moment } from '../../field-kinds'
+import type { Problems } from '../../problems'
+
+/** The times of a run as they are typed. A time in which its dates differ is undefined. */
+export type TypedTimes = Record<'salesFrom' | 'doors' | 'closes', string | undefined>
+
+export function typedTimesOf(dates: readonly ProductionDate[], timeZone: string): TypedTimes {
+  const shared = (of: (date: ProductionDate) => string) => {
+    const [one, other] = new Set(dates.map(of))
+    return other === undefined ? one : undefined
+  }
+  const before = (start: string, at?: string) => (at ? String(minutesBefore(start, at)) : '')
+  return {
+    salesFrom: shared(({ salesFrom = null }) => moment.typed(salesFrom, timeZone)),
+    doors: shared(({ start, doors }) => before(start, doors)),
+    closes: shared(({ start, salesUntil }) => before(start, salesUntil)),
+  }
+}
+
+/** Null for an empty text, and NaN for one that is no whole number. */
+function minutesIn(typed: string): number | null {
+  const digits = typed.trim().replace(/^[-−]/, '')
+  return typed.trim() === '' ? null : (typedCount(digits) ?? Number.NaN) * (digits === typed.trim() ? 1 : -1)
+}
+
+export function timesProblems(
+  { salesFrom = '', doors = '', closes = '' }: TypedTimes,
+  timeZone: string,
+): Problems {
+  const problems = {
+    salesFrom: moment.problem(salesFrom, timeZone),
+    doors: doorsProblem(doors),
+    closes:
+      Math.abs(minutesIn(closes) ?? 0) <= closesMinutesAtMost ? undefined : productionText.times.noMinutes,
+  }
+  return Object.fromEntries(Object.entries(problems).filter(([, problem]) => problem))
+}
+
+/** Only what was changed, so that a date keeps its own doors when the sale's opening moves. */
+export const changedTimes = (
+  seen: TypedTimes,
+  { salesFrom, doors, closes }: TypedTimes,
+  timeZone: string,
+): RunTimes => ({
+  ...(salesFrom !== seen.salesFrom && { salesFrom: moment.read(salesFrom ?? '', timeZone) }),
+  ...(doors !== seen.doors && { doorsMinutesBefore: minutesIn(doors ?? '') }),
+  ...(closes !== seen.closes && { closesMinutesBefore: minutesIn(closes ?? '') }),
+})

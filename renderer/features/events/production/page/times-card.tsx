@@ -1,0 +1,86 @@
+import { useState } from 'react'
+import type { Production } from '#shared/events/productions'
+import { useTimeZone } from '../../../../stores/terminal'
+import { terminal } from '../../../../transport'
+import { Callout } from '../../../../ui/banner'
+import { DateTimeField } from '../../../../ui/date-time-field'
+import { TextField } from '../../../../ui/field'
+import { eventsText, productionText } from '../../../../ui/text/later'
+import { useAction } from '../../../../ui/use-action'
+import { SettingsCard } from '../../../settings/parts/settings-card'
+import { useDraft } from '../../../settings/parts/use-draft'
+import { whenOf } from '../overlap-question'
+import { changedTimes, type TypedTimes, timesProblems, typedTimesOf } from './run-times'
+
+const text = productionText.times
+const { details } = eventsText
+const namedAtMost = 5
+
+/** When the sale opens and closes, and when the doors open: one change for the whole run. */
+export function TimesCard({ production, onChanged }: { production: Production; onChanged(): Promise<void> }) {
+  const { productionId } = production
+  const timeZone = useTimeZone()
+  const dates = production.dates.filter(date => date.isOpen)
+  const { draft, seen, isDirty, set, forget } = useDraft(
+    `times ${productionId}`,
+    typedTimesOf(dates, timeZone),
+  )
+  const [skipped, setSkipped] = useState<string[]>([])
+  const { state, run } = useAction(async () => {
+    const times = changedTimes(seen, draft, timeZone)
+    setSkipped((await terminal.events.timeProduction({ productionId, times })).skipped)
+    await onChanged()
+    forget()
+  })
+  const field = (name: keyof TypedTimes, ifEmpty: string) => ({
+    name,
+    value: draft[name] ?? '',
+    hint: draft[name] === undefined ? text.differs : draft[name] === '' ? ifEmpty : '',
+    onValue: (value: string) => set({ [name]: value }),
+  })
+  return (
+    <SettingsCard
+      {...{ isDirty, state }}
+      title={text.title}
+      aside={<p className="text-ink-soft">{productionText.performances(dates.length)}</p>}
+      findProblems={() => timesProblems(draft, timeZone)}
+      onSave={run}
+    >
+      {problems => (
+        <>
+          <div className="col-span-2">
+            <DateTimeField
+              {...field('salesFrom', details.salesFromHint)}
+              label={details.salesFrom}
+              error={problems.salesFrom}
+              timeZone={timeZone}
+            />
+          </div>
+          <TextField
+            {...field('closes', details.salesUntilHint)}
+            label={details.salesUntil}
+            unit={details.minutesBefore}
+            error={problems.closes}
+          />
+          <TextField
+            {...field('doors', details.doorsHint)}
+            label={details.doors}
+            unit={details.minutesBefore}
+            error={problems.doors}
+          />
+          {skipped.length > 0 && (
+            <div className="col-span-2">
+              <Callout tone="warn" title={text.skipped(skipped.length)}>
+                {skipped
+                  .slice(0, namedAtMost)
+                  .map(start => whenOf({ start }, timeZone))
+                  .join(' · ')}
+                {skipped.length > namedAtMost && ' …'}
+              </Callout>
+            </div>
+          )}
+        </>
+      )}
+    </SettingsCard>
+  )
+}

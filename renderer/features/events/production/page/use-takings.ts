@@ -1,0 +1,20 @@
+import type { Production } from '#shared/events/productions'
+import { terminal } from '../../../../transport'
+import { useRead } from '../../../../ui/use-latest'
+
+/** The net sales of each date by its id, in its own currency. Undefined until the reports answer. */
+export type Takings = ReadonlyMap<unknown, number> | undefined
+
+export function useTakings(production: Production): Takings {
+  const { productionId, dates } = production
+  return useRead(async () => {
+    const takings = new Map<unknown, number>()
+    for (const currency of new Set(dates.map(date => date.currency))) {
+      const filter = { from: '1970-01-01', until: '9999-12-31', productionId, currency }
+      const [page] = await terminal.reports.read([{ names: ['with-comps'], filter }])
+      for (const [eventId, _tickets, _comps, net] of page?.reports[0]?.rows ?? [])
+        takings.set(eventId, Number(net))
+    }
+    return takings
+  }, production).answer
+}

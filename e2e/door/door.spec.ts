@@ -131,7 +131,14 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await page.keyboard.type(second?.number ?? '')
   await press('Enter')
   await expect(page.getByRole('button', { name: `Let ${second?.codes.length} in` })).toBeFocused()
+  // The next search lets nobody in.
+  await page.keyboard.type('1F')
+  await expect(page.getByLabel(doorText.find.label)).toHaveValue('1F')
+  await page.getByLabel(doorText.find.label).fill(second?.number ?? '')
+  await press('Enter')
+  await expect(page.getByRole('button', { name: `Let ${second?.codes.length} in` })).toBeFocused()
   await press('1')
+  await press('Enter')
   await expect(page.getByText(/^2 of \d+ came/)).toBeVisible()
 
   await timeScans(page, others, 'with the cluster')

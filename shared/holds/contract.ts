@@ -34,6 +34,8 @@ const guest = z.looseObject({
   byName: z.string(),
   places: z.array(namedPlace),
   isFree: z.boolean(),
+  /** How many of them a door has let in. */
+  came: z.number().optional(),
 })
 export type Guest = z.infer<typeof guest>
 

@@ -17,6 +17,10 @@ it.each([
   ['Uwe Ott mit 3 Gästen', 'Uwe Ott', 4, 'Band'],
   ['Uwe Ott mit Begleitung', 'Uwe Ott', 2, 'Band'],
   ['Ben & Jo, 2', 'Ben & Jo', 2, 'Band'],
+  ['Sue Bell - 2 tickets', 'Sue Bell', 2, 'Band'],
+  ['Sue Bell, two comps, Press', 'Sue Bell', 2, 'Press'],
+  ['Sue Bell (2 seats)', 'Sue Bell', 2, 'Band'],
+  ['Sue Bell: 3', 'Sue Bell', 3, 'Band'],
   ['Ada (4)', 'Ada', 4, 'Band'],
 ])('reads %j', (line, name, count, host) => {
   expect(readGuestLines(line, 'Band')).toEqual({ guests: [{ name, count, host }], wrong: [] })
@@ -33,12 +37,16 @@ it('skips a heading and empty lines, and names each line that is wrong', () => {
   )
 })
 
-it.each(['2 Bob Lee', 'Liz Orr + guests', 'Ann Poe, two', 'Ann Lee, The band, 2'])(
-  'does not guess at %j',
-  line => {
-    expect(readGuestLines(line, '').wrong).toEqual([{ line: 1, problem: 'count' }])
-  },
-)
+it.each([
+  '2 Bob Lee',
+  'Al Dunn, Irish Times',
+  'Sue Bell 2 in the stalls',
+  'Liz Orr + guests',
+  'Ann Poe, two',
+  'Ann Lee, The band, 2',
+])('does not guess at %j', line => {
+  expect(readGuestLines(line, '').wrong).toEqual([{ line: 1, problem: 'count' }])
+})
 
 it('knows a name again under another host', () => {
   expect(readGuestLines('Ada Byrne;2;Board\nByrne, Ada;2;Press', '').wrong).toEqual([

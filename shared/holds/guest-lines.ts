@@ -33,13 +33,21 @@ const companions = new RegExp(
   `\\s*(?:[+&]|\\b(?:plus|and|with|und|mit)\\s)\\s*(?:(${numeral})(?: *(?:${companionsWord}))?|(?:a )?(?:${companion})) *(?=$|[\\t,;])`,
   'i',
 )
+/** Such as `- 2 tickets` or `(two comps)`. */
+const places = new RegExp(
+  `[ (:–-]*\\b(${numeral}) *(?:tickets?|tix|comps?|seats?|places?|(?:frei)?karten?|platz|plätze)\\)? *(?=$|[\\t,;])`,
+  'i',
+)
 const inDigits = (count: string) =>
   numerals.findIndex(words => words.split('|').includes(count.toLowerCase())) + 1 || count
 /** Such a name may stand for several people, so it needs a number after it. */
-const several = /[+&]|^\d|\b(two|three|four|five|six|zwei|drei|vier|fünf|sechs)$|\s(plus|and|with|und|mit)\s/i
+const several = /[+&\d]|\b(two|three|four|five|six|zwei|drei|vier|fünf|sechs)\b|\s(plus|and|with|und|mit)\s/i
 
 function guestIn(written: string): ListedGuest {
-  const line = written.replace(companions, (_, count = '1') => ` +${inDigits(count)}`)
+  const line = written
+    .replace(companions, (_, count = '1') => ` +${inDigits(count)}`)
+    .replace(places, (_, count) => ` ${inDigits(count)}`)
+    .replace(/ *[:–-] +(?=\d)/, ' ')
   const hasColumns = /[\t;]/.test(line)
   const cells = line.split(hasColumns ? /[\t;]/ : ',').map(cell => cell.replaceAll('"', '').trim())
   const at = cells.findIndex(
@@ -50,7 +58,8 @@ function guestIn(written: string): ListedGuest {
     // A comma alone may be that of `Lovelace, Ada`.
     const end = hasColumns ? 1 : cells.length
     const name = joined(cells.slice(0, end))
-    return { name, count: several.test(name) ? 0 : 1, host: joined(cells.slice(end)) }
+    const mayHaveHost = !hasColumns && cells.length > 1 && cells[0]?.includes(' ') && !line.includes('"')
+    return { name, count: mayHaveHost || several.test(name) ? 0 : 1, host: joined(cells.slice(end)) }
   }
   const own = cells.findIndex(cell => looksLikeCount.test(cell))
   const end = own < 0 ? at : own

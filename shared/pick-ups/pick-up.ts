@@ -22,6 +22,8 @@ export const pickUp = z.looseObject({
    */
   state: z.enum(['reserved', 'unpaid', 'unprinted', 'outdated', 'printed', 'collected', 'in', 'delivered']),
   reservedUntil: instant.optional(),
+  /** How many of them a door has let in. */
+  came: z.number().optional(),
   called: deed.optional(),
   collected: deed.optional(),
 })

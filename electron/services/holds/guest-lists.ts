@@ -12,7 +12,7 @@ import { type ReplicaState, typesSelling } from '../../replica'
 import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
-import type { Orders } from '../orders'
+import { cameOf, type Orders, type Party } from '../orders'
 import type { Approved, Selling } from '../selling'
 import { heldPlaces } from './held-places'
 import { seatParties } from './seat-guests'
@@ -25,24 +25,22 @@ export function createGuestLists(options: Options): Service<'holds', 'guests' | 
   const { orders, book } = options
   const oneAtATime = bulkhead(1, Number.MAX_SAFE_INTEGER)
 
+  async function guestOf(party: Party): Promise<Guest> {
+    const { order, name = '', lines } = party
+    return {
+      orderId: order.orderId,
+      name,
+      host: order.guestOf ?? '',
+      byName: order.sellerName,
+      places: lines.map(({ areaId, slot, areaName, placeLabel }) => ({ areaId, slot, areaName, placeLabel })),
+      isFree: lines.every(line => line.priceMinor === 0),
+      came: await cameOf(options, party),
+    }
+  }
+
   const guestsAt = async (eventId: string): Promise<Guest[]> =>
-    (await orders.partiesAt(eventId)).flatMap(
-      ({ order: { orderId, guestOf, sellerName }, name = '', lines }) =>
-        guestOf === undefined
-          ? []
-          : {
-              orderId,
-              name,
-              host: guestOf,
-              byName: sellerName,
-              places: lines.map(({ areaId, slot, areaName, placeLabel }) => ({
-                areaId,
-                slot,
-                areaName,
-                placeLabel,
-              })),
-              isFree: lines.every(line => line.priceMinor === 0),
-            },
+    Promise.all(
+      (await orders.partiesAt(eventId)).filter(({ order }) => order.guestOf !== undefined).map(guestOf),
     )
 
   async function add(

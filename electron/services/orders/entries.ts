@@ -7,6 +7,7 @@ import { getPrefix, maxOps, rangeAt } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
 import { dayAt } from '../../terminal/house-day'
 import type { Uses } from '../../terminal/uses'
+import type { Party } from './of-event'
 
 type Reading = Uses<'connection' | 'replica' | 'clock'>
 
@@ -45,6 +46,12 @@ export async function readEntries(
         ? { eventId, ticketId, passages: decoded.value.passages }
         : []
     })
+}
+
+/** How many of a party have come to its performance. */
+export async function cameOf(reading: Reading, { order, lines }: Party): Promise<number> {
+  const entries = await readEntries(reading, { ...order, lines })
+  return Math.min(lines.length, new Set(entries.map(own => `${own.eventId} ${own.ticketId}`)).size)
 }
 
 /** The tickets that somebody has come in with, also those that were refunded afterwards. */

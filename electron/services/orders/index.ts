@@ -2,7 +2,7 @@ import { capability, type Terminal } from '../../terminal/capability'
 import { createOrders } from './service'
 
 export { otherDatesOf } from './called-off'
-export { readEntries } from './entries'
+export { cameOf, readEntries } from './entries'
 export { asFirstPaid } from './first-paid'
 export { blankOrderIds, orderIdsOf, orderIdsToRefund, type Party } from './of-event'
 export { openBooks, orderEntries, type PastSale, saleEntries, type TillBooks } from './past-sales'

@@ -177,6 +177,7 @@ it('counts an envelope as collected at its first scan, but not while a part of t
   const young = await left('Ada Young', 0, 1, 2)
   await told(door.state(), ({ tally }) => tally.sold === 3)
   await door.admit({ ...young, scanId: 'named', way: 'in', eventId, ticketIds: ['hall.0'] })
+  await told(till.page.pickUps.list({ eventId }), ({ rows }) => rows[0]?.came === 1)
   await told(door.state(), ({ waiting }) => waiting === 0)
   const live = await list()
   expect((await live.next()).value).toMatchObject({ rows: [{ state: 'unprinted' }] })

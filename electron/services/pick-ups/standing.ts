@@ -12,7 +12,7 @@ import { withEventsNow } from '../../replica'
 import type { Terminal } from '../../terminal/capability'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { wasHandedOut } from '../audience'
-import { type Orders, type Party, readEntries } from '../orders'
+import { cameOf, type Orders, type Party, readEntries } from '../orders'
 import type { Paper } from '../paper'
 
 export type Needs = { orders: Orders; paper: Paper }
@@ -40,10 +40,9 @@ export async function standingsOf(
   for (const party of parties) {
     const decoded = keyspace.envelope.decode(stored.get(keyOf(party))?.value ?? '{}')
     const envelope = decoded.ok ? decoded.value : undefined
-    standings.push({
-      ...party,
-      row: rowOf(parts, party, envelope, await stateOf(parts, party.order, envelope)),
-    })
+    const state = await stateOf(parts, party.order, envelope)
+    const came = state === 'delivered' ? 0 : await cameOf(parts, party)
+    standings.push({ ...party, row: { ...rowOf(parts, party, envelope, state), ...(came > 0 && { came }) } })
   }
   return standings
 }

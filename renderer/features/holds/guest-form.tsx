@@ -38,7 +38,7 @@ export function GuestForm({ event: { eventId, blocked }, onDone }: { event: Even
       if (wrong.length > 0)
         return {
           lines: wrong
-            .slice(0, 3)
+            .slice(0, 8)
             .map(({ line, problem }) => text.wrong[problem](line))
             .join(' '),
         }
@@ -56,7 +56,7 @@ export function GuestForm({ event: { eventId, blocked }, onDone }: { event: Even
   const form = useRef<HTMLFormElement>(null)
   useEffect(() => form.current?.querySelector('textarea')?.focus(), [])
   usePageKeys({ 'Ctrl+Enter': () => form.current?.requestSubmit() }, { keepsFocus: true })
-  const { guests } = readGuestLines(draft.lines, draft.host)
+  const { guests, wrong } = readGuestLines(draft.lines, draft.host)
   const needed = guests.reduce((sum, { count }) => sum + count, 0)
   const options = holds.map(own => ({
     value: keyOf(own),
@@ -81,7 +81,13 @@ export function GuestForm({ event: { eventId, blocked }, onDone }: { event: Even
           {...field('lines')}
           label={text.lines}
           rows={6}
-          hint={needed > 0 ? text.read(guests.length, needed) : text.linesHint}
+          hint={
+            wrong[0]
+              ? text.wrong[wrong[0].problem](wrong[0].line)
+              : needed > 0
+                ? text.read(guests.length, needed)
+                : text.linesHint
+          }
         />
         {holds.length > 0 ? (
           <Select

@@ -47,11 +47,16 @@ export function GuestsPage({ event }: { event: EventSummary }) {
     answer?.guests.filter(({ name, host }) =>
       words.every(word => folded(`${name} ${host}`).includes(word)),
     ) ?? []
+  const nobody = typed ? text.nobodyFound : text.none
   const striking = useAction(async ({ orderId, places }: Guest) => {
     const back = places.map(({ areaId, slot }) => ({ eventId, areaId, slot }))
     await tries.send(terminal.orders.refund, { orderId, places: back, amountMinor: 0 }).finally(read)
   })
-  const strike = (guest: Guest) => unlessDoubtful(text.askStrike(guest.name), () => striking.run(guest))
+  const strike = (guest: Guest) =>
+    unlessDoubtful(
+      `${text.askStrike(guest.name)} ${guest.came ? laterText.pickUpsText.areIn : ''}`.trim(),
+      () => striking.run(guest),
+    )
   return (
     <div className="flex min-h-0 grow gap-3">
       <Card className="min-w-0 grow overflow-hidden">
@@ -72,7 +77,7 @@ export function GuestsPage({ event }: { event: EventSummary }) {
           caption={text.title}
           rows={rows}
           rowKey={guest => guest.orderId}
-          empty={answer && (typed ? text.nobodyFound : text.none)}
+          empty={answer ? nobody : <span className="animate-appear">{text.reading}</span>}
           columns={[
             {
               id: 'name',
@@ -98,7 +103,9 @@ export function GuestsPage({ event }: { event: EventSummary }) {
               title: text.places,
               cell: guest => (
                 <>
-                  {laterText.holdsText.places(guest.places.length)}
+                  {guest.came
+                    ? laterText.doorText.find.inside(guest.came, guest.places.length)
+                    : laterText.holdsText.places(guest.places.length)}
                   <p className="text-ink-faint text-meta">{seatsOf(guest)}</p>
                 </>
               ),

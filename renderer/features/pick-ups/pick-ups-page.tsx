@@ -127,7 +127,10 @@ function RowActs({
   run(act: Act): void
 }) {
   const [, navigate] = useLocation()
-  const doubt = row.otherTickets > 0 && text.releaseAll(row.otherTickets)
+  const doubt =
+    [row.came && text.areIn, row.otherTickets && text.releaseAll(row.otherTickets)]
+      .filter(Boolean)
+      .join(' ') || false
   return (
     <>
       {isAwaited(row) && (

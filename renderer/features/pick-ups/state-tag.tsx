@@ -26,6 +26,7 @@ export function StateTag({ row, now }: { row: PickUp; now: number }) {
           ? (isLate ? text.ranOut : text.until)(when(reservedUntil))
           : text.states[state]}
       </Tag>{' '}
+      {row.came && <Tag tone="ok">{laterText.doorText.find.inside(row.came, row.places.length)}</Tag>}
       <span className="block text-ink-soft text-meta">
         {collected
           ? `${when(collected.at)}, ${collected.byName}`

@@ -78,7 +78,7 @@ export const doorText: Catalogue['doorText'] = {
     noName: 'Ohne Namen',
     inside: (inside, all) => `${count(inside)} von ${count(all)} im Haus`,
     all: { in: n => `${count(n)} einlassen`, out: n => `${count(n)} hinauslassen` },
-    part: 'Für einen Teil der Gruppe: Ziffer drücken oder Platz wählen.',
+    part: 'Für einen Teil der Gruppe: vor Enter die Anzahl tippen oder einen Platz wählen.',
     back: 'Zurück',
   },
   setup: {

@@ -97,6 +97,7 @@ export const guestListsText: Catalogue['guestListsText'] = {
   places: 'Plätze',
   listedBy: name => `eingetragen von ${name}`,
   strike: name => `${name} von der Liste streichen`,
+  reading: 'Die Namen werden geholt… Bei einem Ausfall stehen sie am Einlass und in der Notfallmappe.',
   askStrike: name =>
     `${name} von der Liste streichen? Die Tickets werden ungültig, die Plätze wieder gesperrt.`,
   add: 'Gäste eintragen',

@@ -14,7 +14,7 @@ export const pickUpsText: Catalogue['pickUpsText'] = {
     outdated: 'Umschlag veraltet',
     printed: 'Im Umschlag',
     collected: 'Abgeholt',
-    in: 'Abgeholt und eingelassen',
+    in: 'Abgeholt',
     delivered: 'Nicht hinterlegt',
   },
   until: time => `Bis ${time}`,
@@ -53,6 +53,7 @@ export const pickUpsText: Catalogue['pickUpsText'] = {
   released: name => `Freigegeben: ${name}`,
   left: name => `Tickets in einen Umschlag legen: ${name}`,
   releaseAll: n => `Das gibt auch ${tickets(n)} für andere Vorstellungen frei.`,
+  areIn: 'Sie wurden schon eingelassen, ihre Plätze sind also besetzt.',
   keep: 'Behalten',
   header: { title: n => `Hinterlegt: ${tickets(n)}`, noTicket: 'Kein Ticket' },
 }

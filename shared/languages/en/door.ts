@@ -75,7 +75,7 @@ export const doorText = {
     noName: 'No name',
     inside: (inside: number, all: number) => `${count(inside)} of ${count(all)} in`,
     all: { in: (n: number) => `Let ${count(n)} in`, out: (n: number) => `Let ${count(n)} out` },
-    part: 'For a part of the party, press a digit or choose a seat.',
+    part: 'For a part of the party, type how many before Enter, or choose a seat.',
     back: 'Back',
   },
   setup: {

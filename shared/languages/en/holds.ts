@@ -95,6 +95,7 @@ export const guestListsText = {
   places: 'Places',
   listedBy: (name: string) => `listed by ${name}`,
   strike: (name: string) => `Take ${name} off the list`,
+  reading: 'Fetching the names… While the system is down, the door and the emergency pack have them.',
   askStrike: (name: string) =>
     `Take ${name} off the list? The tickets become invalid, and the places are held again.`,
   add: 'Add guests',

@@ -13,7 +13,7 @@ export const pickUpsText = {
     outdated: 'Envelope out of date',
     printed: 'In its envelope',
     collected: 'Collected',
-    in: 'Collected and in',
+    in: 'Collected',
     delivered: 'Not left for collection',
   },
   until: (time: string) => `Until ${time}`,
@@ -52,6 +52,7 @@ export const pickUpsText = {
   released: (name: string) => `Released: ${name}`,
   left: (name: string) => `Put the tickets into an envelope: ${name}`,
   releaseAll: (n: number) => `This also releases ${tickets(n)} for other performances.`,
+  areIn: 'The door has let them in, so their seats are in use.',
   keep: 'Keep it',
   header: { title: (n: number) => `To collect: ${tickets(n)}`, noTicket: 'Not a ticket' },
 }

@@ -1,4 +1,5 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import type { DoorParty } from '#shared/door/contract'
 import type { Way } from '#shared/door/entry'
 import { terminal } from '../../../transport'
@@ -25,6 +26,9 @@ const plainRow = 'border-line bg-surface'
 const typingMs = 60
 const reveal = (element: HTMLElement | null) => void element?.scrollIntoView({ block: 'nearest' })
 
+const isWriting = ({ key, ctrlKey, metaKey }: KeyboardEvent) =>
+  /^[\p{L}\d]$/u.test(key) && !ctrlKey && !metaKey
+
 /** Finds people without a ticket in their hand. The field takes the focus at the first letter, and not before. */
 export function PartySearch({
   begunWith,
@@ -50,12 +54,12 @@ export function PartySearch({
   }, [typed])
   useEffect(() => {
     if (party) return
-    const onKey = ({ key, ctrlKey, metaKey }: KeyboardEvent) => {
-      if (/^[\p{L}\d]$/u.test(key) && !ctrlKey && !metaKey) field.current?.focus()
-    }
+    const onKey = (event: KeyboardEvent) => isWriting(event) && field.current?.focus()
     window.addEventListener('keydown', onKey)
     return () => window.removeEventListener('keydown', onKey)
   }, [party])
+  // Typing replaces a scanned number.
+  useEffect(() => void (begunWith && field.current?.select()), [begunWith])
   const isListed = !party && typed !== ''
   usePageKeys(
     {
@@ -65,7 +69,17 @@ export function PartySearch({
     { keepsFocus: true },
   )
 
-  if (party) return <Party {...props} party={party} onBack={() => setIsOpened(false)} />
+  /** The field must be there before the key that is being pressed arrives. */
+  function searchInstead(begun: string) {
+    flushSync(() => {
+      setTyped(begun)
+      setIsOpened(false)
+    })
+    field.current?.focus()
+  }
+
+  if (party)
+    return <Party {...props} party={party} onBack={() => setIsOpened(false)} onOther={searchInstead} />
   return (
     <>
       <TextField
@@ -125,14 +139,31 @@ export function PartySearch({
   )
 }
 
-function Party({ party, way, timeZone, onChosen, onBack }: Props & { party: DoorParty; onBack(): void }) {
+interface PartyProps extends Props {
+  party: DoorParty
+  onBack(): void
+  /** The usher types something that is no number of these people. `begun` is what she typed before this key. */
+  onOther(begun: string): void
+}
+
+function Party({ party, way, timeZone, onChosen, onBack, onOther }: PartyProps) {
   const { orderId, eventId, name, number, isPaid, tickets } = party
   const awaited = tickets.filter(({ used }) => (way === 'in') === !used)
   const choose = (some: typeof tickets) =>
     onChosen({ orderId, eventId, ticketIds: some.map(({ ticketId }) => ticketId) })
-  usePageKeys(
-    Object.fromEntries(awaited.slice(0, 9).map((_, n) => [n + 1, () => choose(awaited.slice(0, n + 1))])),
-  )
+  const [digits, setDigits] = useState('')
+  const meant = digits ? awaited.slice(0, Number(digits)) : awaited
+  useLayoutEffect(() => {
+    function onKey(event: KeyboardEvent) {
+      if (event.key === 'Backspace') setDigits('')
+      if (!isWriting(event)) return
+      const count = Number(digits + event.key)
+      if (count >= 1 && count <= awaited.length) setDigits(digits + event.key)
+      else onOther(digits)
+    }
+    window.addEventListener('keydown', onKey)
+    return () => window.removeEventListener('keydown', onKey)
+  })
   return (
     <>
       <h2 className="text-title">{name ?? text.find.noName}</h2>
@@ -146,9 +177,9 @@ function Party({ party, way, timeZone, onChosen, onBack }: Props & { party: Door
             keys="Enter"
             autoFocus
             onKeyDown={event => event.repeat && event.preventDefault()}
-            onClick={() => choose(awaited)}
+            onClick={() => choose(meant)}
           >
-            {text.find.all[way](awaited.length)}
+            {text.find.all[way](meant.length)}
           </Button>
         )}
         <Button size="touch" onClick={onBack}>

@@ -208,17 +208,17 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
     openEvent: () => one.openEvent(name),
   }))) {
     await openEvent()
-    await page.getByText('Organiser, description, sales window, currency').click()
+    await page.getByText('Promoter, description, sales window, currency').click()
   }
   await second.page.getByLabel('Description').fill('By candle light')
-  await second.page.getByLabel('Organiser', { exact: true }).fill('Second')
-  await first.page.getByLabel('Organiser', { exact: true }).fill('First')
+  await second.page.getByLabel('Promoter', { exact: true }).fill('Second')
+  await first.page.getByLabel('Promoter', { exact: true }).fill('First')
   // What is typed outlasts a look at another screen.
   await first.page.getByRole('link', { name: 'Counter', exact: true }).first().click()
   await expect(first.changes).toBeHidden()
   await first.page.goBack()
   await expect(first.changes).toContainText('unsaved changes')
-  await first.page.getByText('Organiser, description, sales window, currency').click()
+  await first.page.getByText('Promoter, description, sales window, currency').click()
   await first.save()
   await expect(first.changes.getByText('Saved.')).toBeVisible()
 
@@ -226,16 +226,16 @@ test('row 7: two people edit the same event: both changes stay, and the same fie
   await second.save()
   await expect(second.changes.getByRole('alert')).toContainText('Somebody else changed')
   await second.changes.getByRole('button', { name: 'Discard' }).click()
-  await expect(second.page.getByLabel('Organiser', { exact: true })).toHaveValue('First')
+  await expect(second.page.getByLabel('Promoter', { exact: true })).toHaveValue('First')
   await second.page.getByLabel('Description').fill('By candle light')
   await second.save()
   await expect(second.changes.getByText('Saved.')).toBeVisible()
   await expect(first.page.getByLabel('Description')).toHaveValue('By candle light')
 
-  // Later specs on this till search for the event by its organiser.
-  await first.page.getByLabel('Organiser', { exact: true }).fill('Shandon Chamber Players')
+  // Later specs on this till search for the event by its promoter.
+  await first.page.getByLabel('Promoter', { exact: true }).fill('Shandon Chamber Players')
   await first.save()
-  await expect(second.page.getByLabel('Organiser', { exact: true })).toHaveValue('Shandon Chamber Players')
+  await expect(second.page.getByLabel('Promoter', { exact: true })).toHaveValue('Shandon Chamber Players')
   await end(first.page)
   await end(second.page)
 })

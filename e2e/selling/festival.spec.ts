@@ -5,7 +5,7 @@ import { inDays, ManagePage } from '../pages/manage-page'
 import { ReportsPage } from '../pages/reports-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('a festival is made smaller, moved, sold on its second day, and settled with its organiser', async ({
+test('a festival is made smaller, moved, sold on its second day, and settled with its promoter', async ({
   till,
   counter,
 }) => {
@@ -14,8 +14,8 @@ test('a festival is made smaller, moved, sold on its second day, and settled wit
   await new SignInPage(page).signInAs('manager')
   const manage = new ManagePage(page)
   await manage.fillNewEvent({ name, start: inDays(40, '12:00'), adult: '30', child: '10' })
-  await page.getByText('Organiser, description').click()
-  await page.getByLabel('Organiser', { exact: true }).fill('Folk Ltd')
+  await page.getByText('Promoter, description').click()
+  await page.getByLabel('Promoter', { exact: true }).fill('Folk Ltd')
   await page.getByLabel('Ends', { exact: true }).fill(inDays(42, '22:00'))
   const secondDay = page.getByRole('region', { name: 'Valid on' }).getByRole('button').nth(1)
   await secondDay.click()
@@ -50,10 +50,10 @@ test('a festival is made smaller, moved, sold on its second day, and settled wit
 
   const reports = new ReportsPage(page)
   await reports.open()
-  await reports.openReport('Organiser’s statement', 'Organiser’s statement')
+  await reports.openReport('Promoter’s statement', 'Promoter’s statement')
   await page.getByLabel('Tick the events').fill('ceili')
   await page.getByRole('checkbox', { name }).check()
-  await page.getByLabel('Organiser’s share').fill('70')
+  await page.getByLabel('Promoter’s share').fill('70')
   await page.getByLabel('Costs', { exact: true }).fill('9')
   await expect(page.getByRole('main')).toContainText('to Folk Ltd')
   await expect.poll(() => reports.figure('To pay out')).toBe(40)
@@ -62,7 +62,7 @@ test('a festival is made smaller, moved, sold on its second day, and settled wit
   await expect(reports.heading('Settlement 1')).toBeVisible()
   expect(await reports.figure('To pay out')).toBe(40)
   await page.emulateMedia({ media: 'print' })
-  await expect(page.getByText('For the organiser: date, signature')).toBeVisible()
+  await expect(page.getByText('For the promoter: date, signature')).toBeVisible()
   await page.emulateMedia({ media: 'screen' })
   await page.keyboard.press('Escape')
   await expect(page.getByRole('main')).toContainText('Nothing has changed in its events since')

@@ -33,7 +33,7 @@ export const askedAs: Record<string, string[]> = {
   'office/events#create-an-event': ['new event', 'presale'],
   'office/events#change-an-event-or-a-production': ['change price', 'raise prices'],
   'office/accounts#check-the-day': ['end of day', 'daily closing'],
-  'office/accounts#settle-with-an-organiser': ['commission'],
+  'office/accounts#settle-with-a-promoter': ['commission'],
   'office/codes#create-a-voucher': ['delete voucher'],
   'office/events#add-a-price-type': ['concession'],
   'operating/tills#shut-a-till-out': ['ticket keys'],

@@ -64,7 +64,7 @@ it.each([
   ['delete event', 'Close, remove or cancel an event'],
   ['duplicate event', 'Copy an event'],
   ['closing the sale', 'Close, remove or cancel an event'],
-  ['settling organizer', 'Settle with an organiser'],
+  ['settling organizer', 'Settle with a promoter'],
   ['concession', 'Add a price type'],
   ['postponing', 'Cancel or postpone a performance'],
   ['promo code', 'Create a voucher'],

@@ -19,8 +19,9 @@ const synonyms = new Map(
     show: 'event',
     delete: 'remove',
     duplicate: 'copy',
-    organizer: 'organiser',
-    promoter: 'organiser',
+    organizer: 'promoter',
+    organiser: 'promoter',
+    presenter: 'promoter',
   }).map(([theirs, ours]) => [stemmer(theirs), ours]),
 )
 

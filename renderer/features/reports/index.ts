@@ -11,7 +11,7 @@ export const feature: Feature = {
       helpAt: {
         '/reports/day': 'office/accounts',
         '/reports/bookings': 'office/accounts#give-the-accountant-booking-lines',
-        '/reports/statement': 'office/accounts#settle-with-an-organiser',
+        '/reports/statement': 'office/accounts#settle-with-a-promoter',
       },
       name: appText.screens.reports,
       needs: 'manager',

@@ -219,7 +219,7 @@ export const appText = {
     'Use the window that the application opened, or copy the whole address it printed, including everything after the question mark.',
   noScreens: {
     title: (role: string) => `There is nothing here for the role ${role}`,
-    body: 'This screen is for staff and organisers. Customers sign in at the audience’s window.',
+    body: 'This screen is for staff and promoters. Customers sign in at the audience’s window.',
   },
   connecting: { title: 'Connecting to the till' },
 }

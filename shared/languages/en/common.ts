@@ -11,7 +11,7 @@ export const commonText = {
     Role,
     string
   >,
-  organiser: 'Organiser',
+  organiser: 'Promoter',
   placesLeft: (left: number) => (left === 0 ? 'Sold out' : `${count(left)} left`),
   loading: 'Loading',
   close: 'Close',

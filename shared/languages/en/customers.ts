@@ -25,7 +25,7 @@ export const customersText = {
     consents: 'Consents',
     household: 'Household',
     passwordHash: 'Password',
-    presenter: 'Organiser for',
+    presenter: 'Promoter for',
     createdAt: 'Customer since',
   },
   kinds: {
@@ -39,7 +39,7 @@ export const customersText = {
   notesHint: 'The customer can ask to read these.',
   tooLong: (most: number) => `Use at most ${count(most)} characters.`,
   sellTo: 'Sell to this customer',
-  organiser: 'Organiser',
+  organiser: 'Promoter',
   erased: 'Erased customer',
   erasedOn: (day: string) => `This customer was erased on ${day}.`,
   ordersStay: 'Their orders stay in the books, without a name.',
@@ -54,7 +54,7 @@ export const customersText = {
       newsletter: 'News by e-mail',
       post: 'Programme by post',
       telephone: 'Offers by telephone',
-      presenters: 'Contact details for organisers',
+      presenters: 'Contact details for promoters',
     },
     sources: {
       counter: 'at the counter',
@@ -135,6 +135,6 @@ export const customersText = {
     years: 'Years for an invoice’s address',
     yearsHint: 'From the end of its year. Ask your accountant.',
     badYears: 'Type a number from 1 to 30.',
-    how: 'Once a day, a till erases the customers whose last order, performance or consent is longer ago. This cannot be undone. It never erases an organiser, or anybody with an open reservation, invoice or refund, or with a ticket for a coming performance.',
+    how: 'Once a day, a till erases the customers whose last order, performance or consent is longer ago. This cannot be undone. It never erases a promoter, or anybody with an open reservation, invoice or refund, or with a ticket for a coming performance.',
   },
 }

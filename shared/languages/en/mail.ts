@@ -72,7 +72,7 @@ export const mailText = {
     kinds: {
       news: 'Notification',
       offer: 'Offer from the waiting list',
-      'organiser-page': 'Sales for an organiser',
+      'organiser-page': 'Sales for a promoter',
     },
     read: 'Read',
     print: 'Print',

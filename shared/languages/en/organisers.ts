@@ -2,29 +2,29 @@ import { count, counted } from './format'
 
 /** The managers' page. */
 export const organisersText = {
-  title: 'Organisers',
+  title: 'Promoters',
   intro: 'They get their sales by e-mail, and can sign in to see their own events.',
-  none: 'Nobody is an organiser yet.',
+  none: 'Nobody is a promoter yet.',
   person: 'Person',
   noAddress: 'no e-mail address',
   noPassword: 'cannot sign in',
   noEvents: 'no such event',
   dismiss: 'Remove',
   dismissOne: (name: string) => `Remove ${name}`,
-  newOne: 'New organiser',
+  newOne: 'New promoter',
   personHint: 'Search the customers by name or e-mail address.',
   nobody: 'Nobody matches. Add the person under Customers first.',
   personMissing: 'Search for the person, and choose them below.',
-  presenterMissing: 'Choose an organiser. An event names one under “Organiser”.',
+  presenterMissing: 'Choose a promoter. An event names one under “Promoter”.',
   password: 'New password',
   passwordHint:
     'They sign in with it and their e-mail address. A password that they chose as a customer stops working.',
-  appoint: 'Make organiser',
+  appoint: 'Make promoter',
   made: (presenter: string) => `Saved. This person now sees the events of ${presenter}.`,
   quotas: {
     title: (presenter: string) => `Quota of ${presenter}`,
-    about: 'Only the organiser sells these places. They are the last free ones of each ticket type.',
-    none: 'This organiser has no coming event.',
+    about: 'Only the promoter sells these places. They are the last free ones of each ticket type.',
+    none: 'This promoter has no coming event.',
     places: 'Quota',
     placesOf: (event: string, ticket: string) => `Quota for ${event}, ${ticket}`,
     wrong: (most: number) => `Type a number from 0 to ${count(most)}.`,
@@ -32,7 +32,7 @@ export const organisersText = {
   },
 }
 
-/** What an organiser reads, on the screen and by e-mail. */
+/** What a promoter reads, on the screen and by e-mail. */
 export const organiserText = {
   title: 'My events',
   meaning: 'Sold includes comps. Kept is what people paid, with fees and tax, less refunds.',

@@ -80,7 +80,7 @@ export const toDecideText = {
     },
     settlement: {
       name: 'Settlement',
-      next: 'Do not pay the organiser again. Open the event’s statement under Reports. If it is still open, close it as on the paper, but pay nothing. If it was settled and paid again, ask for the money back.',
+      next: 'Do not pay the promoter again. Open the event’s statement under Reports. If it is still open, close it as on the paper, but pay nothing. If it was settled and paid again, ask for the money back.',
     },
     movement: {
       name: 'Cash movement',

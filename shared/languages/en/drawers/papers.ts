@@ -92,7 +92,7 @@ export const drawerPaperText = {
     'correction-out': 'Correction, out',
     'from-bank': 'From the bank',
     'bank-bag': 'Bank bag',
-    promoter: 'Settled with an organiser',
+    promoter: 'Settled with a promoter',
     float: 'Float of a drawer',
     'no-shift': 'Cash without a shift',
     takings: 'Takings to the safe',

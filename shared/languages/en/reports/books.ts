@@ -132,7 +132,7 @@ export const booksText = {
     },
     statement: {
       sheet: 'Statement',
-      question: 'What does the organiser get?',
+      question: 'What does the promoter get?',
       about:
         'All sales up to now. Net is what was kept, without the fees and without the tax in the tickets.',
     },
@@ -232,7 +232,7 @@ export const booksText = {
     taxInKept: 'Tax in what was kept',
     taxInTickets: 'Tax in tickets',
     net: 'Net',
-    presentedBy: 'Organiser',
+    presentedBy: 'Promoter',
     buyer: 'Buyer',
     telephone: 'Telephone',
     cancelled: 'Cancelled',

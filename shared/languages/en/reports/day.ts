@@ -217,7 +217,7 @@ export const accountsText = {
     giftsOwed: 'Gift cards',
     deposits: 'Deposits',
     dueBack: 'Money due back',
-    promoters: 'Organisers',
+    promoters: 'Promoters',
     tickets: 'Tickets earned',
     fees: 'Fees',
     articles: 'Articles',

@@ -42,7 +42,7 @@ export const reportsText = {
     seats: 'Seats',
     pace: 'Pace',
     settlement: 'Event takings',
-    statement: 'Organiser’s statement',
+    statement: 'Promoter’s statement',
     'due-back': 'Due back',
     corrections: 'Refunds and comps',
     abandoned: 'Abandoned baskets',
@@ -188,21 +188,21 @@ export const reportsText = {
   },
 
   statement: {
-    title: 'Organiser’s statement',
+    title: 'Promoter’s statement',
     between: (house: string, presenters: string) =>
       presenters ? `From ${house} to ${presenters}` : `From ${house}`,
     print: 'Print',
     choose: 'Tick the events',
-    chooseHint: 'Name or organiser',
+    chooseHint: 'Name or promoter',
     none: 'No such event has sold a ticket.',
-    share: 'Organiser’s share',
+    share: 'Promoter’s share',
     noShare: 'From 0 to 100.',
     costs: 'Costs',
     costsFor: 'What the costs are for',
     noAmount: 'Type an amount such as 250.',
     net: 'Net',
     payOut: 'To pay out',
-    owed: 'The organiser owes the house',
+    owed: 'The promoter owes the house',
     moreCosts: 'Further costs',
     mixed:
       'Some of these events are settled already. Tick only unsettled events, or only those of one settlement.',
@@ -225,7 +225,7 @@ export const reportsText = {
     paidByTransfer: 'To be paid by transfer.',
     seal: (hash: string) => `Hash ${hash}`,
     back: 'Back',
-    signatures: ['For the house: date, signature', 'For the organiser: date, signature'],
+    signatures: ['For the house: date, signature', 'For the promoter: date, signature'],
   },
   figures: {
     label: 'Figures',

@@ -173,7 +173,7 @@ export const tablesText = {
       event_id: 'The event’s id.',
       production_id: 'Its production. An event of one date has its own id here.',
       name: 'Its name.',
-      presenter: 'Who presents it.',
+      presenter: 'Its promoter.',
       type: 'Concert, theatre…',
       venue_id: 'The venue it is in: venues has its name.',
       location: 'Where it is, as the ticket says it.',

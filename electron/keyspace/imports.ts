@@ -20,6 +20,7 @@ export const importRun = aggregate(
       venueId: id,
       timeZone: z.string(),
       currency,
+      dates: z.string().optional(),
       priceType: id,
       priceName: z.string(),
     }),

@@ -21,3 +21,6 @@ export interface Outcome {
 export interface Imported extends Outcome {
   result: Outcome['result'] & { read: number; written: number; rejected: number }
 }
+
+/** A terminal would carry out the control characters of a file's text. */
+export const harmless = (text: string): string => text.replace(/\p{Cc}/gu, '?')

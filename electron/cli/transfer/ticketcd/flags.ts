@@ -6,6 +6,7 @@ export const shopOptions = {
   'allow-rejected': { type: 'boolean' },
   currency: { type: 'string' },
   'time-zone': { type: 'string' },
+  dates: { type: 'string' },
   'full-hashes': { type: 'boolean' },
   'take-back': { type: 'boolean' },
 } satisfies Command['options']
@@ -21,6 +22,8 @@ export function shopFlags({ values }: Invocation) {
     throw new CommandFailure('--currency takes a code such as EUR.', 2)
   if (locale.timeZone !== undefined && !isTimeZone(locale.timeZone))
     throw new CommandFailure('--time-zone takes a name such as Europe/Lisbon.', 2)
+  if (values.dates === 'day-first' || values.dates === 'month-first') locale.dates = values.dates
+  else if ('dates' in values) throw new CommandFailure('--dates takes day-first or month-first.', 2)
   if (values.trial && values['take-back']) throw new CommandFailure('--take-back has no --trial.', 2)
   return {
     locale,

@@ -22,6 +22,7 @@ import { CommandFailure, type Invocation } from '../../command'
 import { whyNot } from '../../file-argument'
 import { commandActor, commandBook } from '../../trail'
 import type { Imported, Kind } from '../kind'
+import { datesAsRead } from './as-read'
 import { type ShopFlags, shopFlags, shopOptions } from './flags'
 import { type Checked, plainReport, reportOf } from './report'
 
@@ -36,6 +37,7 @@ If the command is stopped, run it again to continue. What the house has already 
   --allow-rejected   brings the rest in although some lines do not add up
   --currency CODE    of the prices (default: the house's)
   --time-zone ZONE   of the dates (default: the house's)
+  --dates ORDER      day-first or month-first, for dates such as 7/4/2024
   --full-hashes      gives more than ${fullHashesAtMost} passwords their full hash now, instead of at each first sign-in
   --take-back        removes the import of FILE, unless something was built on it. FILE may be its id, such as TCD1
 
@@ -86,15 +88,27 @@ const importerAt = (connection: Connection) => ({
 
 const mustAsk = ({ questions }: Checked, flags: ShopFlags) => questions.length > 0 && !flags.allowsRejected
 
-function unwritten(checked: Checked, flags: ShopFlags): Imported {
+function unwritten(checked: Checked, flags: ShopFlags, asRead: string[] = []): Imported {
   const ok = !mustAsk(checked, flags)
-  const advice = ok ? [] : ['Mend these lines, or add --allow-rejected to bring the rest in.']
-  return reportOf(checked, { sentences: [...advice, 'Nothing was written.'], isWritten: false, ok })
+  const advice =
+    ok || checked.questions.every(({ id }) => id === 'date-order')
+      ? []
+      : ['Mend these lines, or add --allow-rejected to bring the rest in.']
+  return reportOf(checked, {
+    sentences: [...asRead, ...advice, 'Nothing was written.'],
+    isWritten: false,
+    ok,
+  })
 }
 
 function trialOf(lines: readonly Line[], flags: ShopFlags): Imported {
-  const shop = readShop(lines, { currency: 'EUR', timeZone: 'UTC', ...flags.locale })
-  return unwritten({ read: lines.length, shop, questions: shop.questions }, flags)
+  const locale = { currency: 'EUR', timeZone: 'UTC', ...flags.locale }
+  const shop = readShop(lines, locale)
+  return unwritten(
+    { read: lines.length, shop, questions: shop.questions },
+    flags,
+    datesAsRead(shop, locale.timeZone),
+  )
 }
 
 /** The stored import that `isIt` and was not taken back, and the id that a new one would get. */
@@ -120,7 +134,9 @@ async function importInto(
   const run = openRun(importerAt(connection), kv ? { kv } : { fresh }, signal)
   const shop = readShop(lines, run.record.terms)
   const missing = await missingOf(shop, run)
-  const checked = { read: lines.length, shop, questions: [...shop.questions, ...missing.questions] }
+  // An import that has begun keeps its reading of the dates.
+  const asked = shop.questions.filter(({ id }) => !kv || id !== 'date-order')
+  const checked = { read: lines.length, shop, questions: [...asked, ...missing.questions] }
   if (mustAsk(checked, flags)) return unwritten(checked, flags)
   if (kv ? run.record.state === 'done' : isNothing(missing))
     return reportOf(checked, { sentences: ['The house has all of it already.'], isWritten: false, ok: true })

@@ -1,6 +1,6 @@
 import { counted } from '#shared/languages/en/format'
 import type { Question, Shop } from '../../../services/imports/file/shop'
-import type { Imported } from '../kind'
+import { harmless, type Imported } from '../kind'
 
 /** A file, and all that does not add up in it or beside the house. */
 export interface Checked {
@@ -9,17 +9,17 @@ export interface Checked {
   questions: Question[]
 }
 
-/** A terminal would carry out the control characters of a key. */
-export const harmless = (text: string): string => text.replace(/\p{Cc}/gu, '?')
-
 /** @param end what has become of the file */
 export function reportOf(
   { read, shop, questions: all }: Checked,
   end: { sentences: string[]; isWritten: boolean; ok: boolean },
 ): Imported {
   const questions = all.toSorted((a, b) => a.line - b.line)
-  const rejected = new Set(questions.map(({ line, key, id }) => (id === 'twice' ? `${line} ${key}` : key)))
-    .size
+  const rejected = new Set(
+    questions
+      .filter(({ id }) => id !== 'date-order')
+      .map(({ line, key, id }) => (id === 'twice' ? `${line} ${key}` : key)),
+  ).size
   const [users, events] = [shop.users.length, shop.events.length]
   const ticketTypes = shop.events.reduce((sum, { offers }) => sum + offers.size, 0)
   const purchases = shop.sales.filter(sale => sale.purchase).length
@@ -33,6 +33,9 @@ export function reportOf(
     lines: [
       `Read ${counted(read, 'aggregate')}: ${found.join(', ')}.`,
       ...questions.map(({ line, key, text }) => `Line ${line}, ${key}: ${text}`),
+      ...(shop.unreadFields.length > 0
+        ? [`TickETCD has no such fields, so they are not read: ${shop.unreadFields.join(', ')}.`]
+        : []),
       ...end.sentences,
     ].map(harmless),
     result: {

@@ -55,7 +55,11 @@ export function oldEventsOf(stored: Stored): Map<string, OldEvent> {
 /** A date keeps its spelling until the event is moved. */
 function dateOf({ start, imported }: Event, { timeZone, importZones }: Stored): string {
   const readings = (date: string) =>
-    importZones.flatMap(zone => [dateIn(date, zone), dateIn(date, zone, 'month')])
+    importZones.flatMap(zone => [
+      dateIn(date, zone),
+      dateIn(date, zone, 'day-first'),
+      dateIn(date, zone, 'month-first'),
+    ])
   const isKept = imported && readings(imported.date).some(read => read?.atMs === Date.parse(start))
   return isKept ? imported.date : oldDate(start, timeZone)
 }

@@ -11,16 +11,38 @@ export interface Dated {
   hasTime: boolean
 }
 
-/** What stands first in a date with slashes, and without AM or PM. */
-export type SlashOrder = 'day' | 'month' | 'either'
+/** What stands first in a date with slashes: as the file's other dates show it, or, with `-first`, as somebody has said. */
+export type SlashOrder = 'day' | 'month' | 'either' | 'day-first' | 'month-first'
 
-/** The order that the dates in this JSON show by their days from the 13th on. Without such a date it is the day. */
-export function slashOrderIn(json: string): SlashOrder {
-  const dates = [...json.matchAll(/"(\d\d?)\/(\d\d?)\/\d{4}[\d\s,:]*"/g)]
+const slashDatesIn = (json: string) => [...json.matchAll(/"\s*(\d\d?)\/(\d\d?)\/\d{4}[^"m]{0,24}"/gi)]
+
+/** The order that the dates in this JSON show by their days from the 13th on; undefined without such a date. */
+export function slashOrderIn(json: string): SlashOrder | undefined {
+  const dates = slashDatesIn(json)
   const hasDayAt = (place: 1 | 2) => dates.some(date => Number(date[place]) > 12)
-  if (!hasDayAt(2)) return 'day'
-  return hasDayAt(1) ? 'either' : 'month'
+  if (hasDayAt(1)) return hasDayAt(2) ? 'either' : 'day'
+  return hasDayAt(2) ? 'month' : undefined
 }
+
+const months = 'January February March April May June July August September October November December'.split(
+  ' ',
+)
+
+/** The question about the first date in this JSON that can mean two days. */
+export function doubtIn(json: string): string | undefined {
+  const [text, a, b] = slashDatesIn(json).find(date => Number(date[1]) !== Number(date[2])) ?? []
+  const named = (day = '', month = '') => `${Number(day)} ${months[Number(month) - 1]}`
+  return text && `Is ${text} ${named(a, b)} or ${named(b, a)}? Add --dates day-first or --dates month-first.`
+}
+
+/** `4 Jul 2024` and `July 4, 2024` as `4-7-2024`. */
+const inDigits = (text: string) =>
+  text
+    .replace(/^([a-z]{3,9})\.? (\d\d?),? /i, '$2 $1 ')
+    .replace(/^(\d\d?)\.?[ -]([a-z]{3,9})\.?[ -]/i, (all, day: string, name: string) => {
+      const month = months.findIndex(one => one.toLowerCase().startsWith(name.toLowerCase())) + 1
+      return month > 0 ? `${day}-${month}-` : all
+    })
 
 /**
  * Reads a date as TickETCD's generator, its forms and `toLocaleString` write it. The day stands before the month,
@@ -28,14 +50,15 @@ export function slashOrderIn(json: string): SlashOrder {
  * @returns undefined for a date that does not exist, or that can mean two days, such as `04/05/2024`
  */
 export function dateIn(text: string, timeZone: string, order: SlashOrder = 'day'): Dated | undefined {
-  const trimmed = text.trim()
+  const trimmed = inDigits(text.trim())
   const date = yearFirst.exec(trimmed) ?? yearLast.exec(trimmed)
   const rest = trimmed.slice(date?.[0].length)
   const time = clock.exec(rest || ' 12:00')?.groups
   if (!date?.groups || !time) return undefined
   const { year, mark } = date.groups
   let [day, month] = [Number(date.groups.day), Number(date.groups.month)]
-  if (mark === '/') {
+  if (mark === '/' && order === 'month-first') [day, month] = [month, day]
+  else if (mark === '/' && order !== 'day-first') {
     const first = time.half ? 'month' : rest ? order : 'either'
     if (first === 'either' && day !== month && Math.max(day, month) <= 12) return undefined
     if (month > 12 || (first === 'month' && day <= 12)) [day, month] = [month, day]

@@ -68,6 +68,8 @@ it.each([
   ['04/05/2024', undefined],
   ['30-02-2024 10:00', undefined],
   ['2024-03-14 25:00', undefined],
+  ['4 Jul 2024', '2024-07-04T10:00:00'],
+  ['July 4, 2024 7:30 PM', '2024-07-04T17:30:00'],
   ['soon', undefined],
 ])('the date %s in Berlin is %s', (text, utc) => {
   expect(dateIn(text, 'Europe/Berlin')?.atMs).toBe(utc && Date.parse(`${utc}Z`))

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { ticketTypesAtMost } from '#shared/events/event'
-import { slashOrderIn } from './dates'
+import { doubtIn, type SlashOrder, slashOrderIn } from './dates'
 import { eventIdOf, typeIdOf, usernameOf } from './ids'
 import type { Line } from './lines'
 import { type Known, salesOf } from './sales'
@@ -24,7 +24,7 @@ const leftOut = 'The line is left out.'
 export function readShop(lines: readonly Line[], locale: Locale): Shop {
   const questions: Question[] = []
   const ask = askingInto(questions)
-  const all = byKind(lines, locale, ask)
+  const { all, unreadFields } = byKind(lines, locale, ask)
   const users = usersOf(all('user'), ask)
   const events = eventsOf(all, ask)
   const known: Known = (where, oldName, oldId) => {
@@ -51,11 +51,35 @@ export function readShop(lines: readonly Line[], locale: Locale): Shop {
       ticketTypes: listed('ticketTypes'),
     },
     questions,
+    unreadFields,
   }
 }
 
-function byKind(lines: readonly Line[], locale: Locale, ask: Ask): All {
-  const shapes = shapesIn(locale, slashOrderIn(JSON.stringify(lines)))
+/** Asks once if neither the flags nor the file say which of day and month stands first. */
+function slashOrderOf(lines: readonly Line[], { dates }: Locale, ask: Ask): SlashOrder {
+  const order = dates === 'day-first' || dates === 'month-first' ? dates : slashOrderIn(JSON.stringify(lines))
+  if (order) return order
+  for (const line of lines) {
+    // The question quotes the date, and a password can look like one.
+    const doubt = /^(event|purchase):/.test(line.key) && doubtIn(JSON.stringify(line))
+    if (!doubt) continue
+    ask(line, 'date-order', doubt)
+    break
+  }
+  return 'day'
+}
+
+/** The names of the fields of `given`, at any depth, that `read` lacks. */
+function droppedFields(given: unknown, read: unknown): string[] {
+  if (!(given instanceof Object && read instanceof Object) || given === read) return []
+  return Object.entries(given).flatMap(([name, value]) =>
+    Object.hasOwn(read, name) ? droppedFields(value, Reflect.get(read, name)) : name,
+  )
+}
+
+function byKind(lines: readonly Line[], locale: Locale, ask: Ask): { all: All; unreadFields: string[] } {
+  const shapes = shapesIn(locale, slashOrderOf(lines, locale, ask))
+  const unread = new Set<string>()
   const read = new Map(Object.keys(shapes).map(kind => [kind, [] as Read<Kind>[]]))
   for (const { value, isReplaced, ...where } of lines) {
     const { kind, parts = [] } = kindOfKey(where.key) ?? {}
@@ -67,9 +91,10 @@ function byKind(lines: readonly Line[], locale: Locale, ask: Ask): All {
       const what = issue?.path.length ? `"${z.core.toDotPath(issue.path)}"` : 'The value'
       if (issue) ask(where, 'unreadable', `${what} ${issue.message}. ${leftOut}`)
       else read.get(kind)?.push({ where, parts, value: data })
+      for (const name of droppedFields(value, data)) unread.add(name)
     }
   }
-  return <K extends Kind>(kind: K) => read.get(kind) as Read<K>[]
+  return { all: <K extends Kind>(kind: K) => read.get(kind) as Read<K>[], unreadFields: [...unread] }
 }
 
 export const withoutAddress = 'The person comes in without an address, and cannot sign in.'

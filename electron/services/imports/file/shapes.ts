@@ -5,10 +5,12 @@ import { event } from '#shared/events/event'
 import { listedNames } from '#shared/events/house-lists'
 import { dateIn, type SlashOrder } from './dates'
 
-/** TickETCD stores neither. */
+/** TickETCD stores none of these. */
 export interface Locale {
   currency: string
   timeZone: string
+  /** `day-first` or `month-first`, if somebody has said how to read `7/4/2024`. */
+  dates?: string | undefined
 }
 
 /** A field that `read` understands, whether the file has it in quotes or not. */

@@ -16,6 +16,7 @@ export interface Question extends Where {
     | 'unknown-type'
     | 'oversold'
     | 'count'
+    | 'date-order'
     | 'known-event'
   text: string
 }
@@ -69,4 +70,6 @@ export interface Shop {
   notifications: ({ user: ShopUser; event: ShopEvent } & Value<'notification'>)[]
   lists: Record<keyof typeof listKeys, string[]>
   questions: Question[]
+  /** The names of the fields that TickETCD does not have. */
+  unreadFields: string[]
 }

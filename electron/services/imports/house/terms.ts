@@ -33,6 +33,7 @@ export function termsOf(house: ReplicaState, given: Partial<Locale>): Terms {
     venueId: venue?.venueId ?? 'house',
     timeZone: given.timeZone ?? venue?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone,
     currency: given.currency ?? houseCurrency(house),
+    ...(given.dates && { dates: given.dates }),
     priceType: usual?.priceType ?? 'adult',
     priceName: usual?.name ?? firstNames(house).adult,
   }

@@ -97,6 +97,8 @@ test('a second manager reads a hall that is being edited, takes it over, and the
   await lines(first).fill('A-B 1-5\nB-A 3')
   await first.keyboard.press('Control+Enter')
   await expect(first.getByText('Line 2: the rows B–A do not follow each other.')).toBeVisible()
+  await expect(first.getByText('10 places. 1 line is not fully read.')).toBeVisible()
+  await expect(first.getByRole('button', { name: 'Use this plan' })).toBeDisabled()
   await lines(first).fill('A-B 1-5')
   await first.keyboard.press('Control+Enter')
   await places(first, 10)

@@ -29,9 +29,7 @@ test('a manager draws a hall with keys and the pointer, and each edit is one ste
     await editor.press('Control+a')
     await editor.enter('<b>Front</b>')
     await editor.press('Home h')
-    await expect(editor.seat('15')).toHaveAccessibleName(
-      'Stalls, row A, seat 15, Held back: House, <b>Front</b>',
-    )
+    await expect(editor.seat('15')).toHaveAccessibleName('Stalls, row A, seat 15, Held: House, <b>Front</b>')
     await editor.press('ArrowDown w Escape')
     await expect(problem).toContainText('1 wheelchair place has no companion seat: Stalls, row B, seat 15.')
     await editor.press('e Shift+ArrowRight w')
@@ -49,6 +47,20 @@ test('a manager draws a hall with keys and the pointer, and each edit is one ste
     await expect(heading).toHaveText('2 seats in Stalls, row B')
     await editor.press('Delete')
     await expect(problem).toHaveText('78 places. Nothing is wrong.')
+  })
+
+  await test.step('a pillar and a sound desk take the room of seats, and a caption is typed at once', async () => {
+    await editor.find('D 9')
+    await editor.press('Shift+P Enter')
+    await expect(problem).toHaveText('77 places. Nothing is wrong.')
+    await editor.find('E 1')
+    await editor.press('Shift+ArrowLeft Shift+ArrowLeft Shift+ArrowLeft Shift+D Enter')
+    await expect(problem).toHaveText('73 places. Nothing is wrong.')
+    await editor.press('Shift+T Enter')
+    await editor.enter('To the bar')
+    await editor.press('Escape')
+    await expect(panel).toContainText(/Pillar.*Sound desk.*To the bar/)
+    await page.screenshot({ path: 'out/s1.png' })
   })
 
   await test.step('a picture lies underneath, and another file is refused', async () => {

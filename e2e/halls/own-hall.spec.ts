@@ -85,12 +85,12 @@ test('the counter sells a house’s own hall: parties, groups, restricted views,
       kind: 'artist',
       reason: '',
     })
-    await expect(counter.seat('3')).toHaveAccessibleName(/Blocked for the artists/)
+    await expect(counter.seat('3')).toHaveAccessibleName(/Held for the artists/)
     await counter.clickSeat('3')
     await press('Alt+j')
     await expect(counter.seat('3')).toHaveAccessibleName(/Adult €20/)
     await counter.clickSeat('4')
-    await expect(notice).toContainText('Blocked for the artists')
+    await expect(notice).toContainText('Held for the artists')
     await press('Enter')
     await counter.expectTotal('€20.00')
     await page.keyboard.type('50')

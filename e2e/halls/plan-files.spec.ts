@@ -30,13 +30,16 @@ test('a manager pastes a hall, answers its question, exports it, and imports tha
 
   await page.evaluate(() => {
     const clipboardData = new DataTransfer()
-    clipboardData.setData('text/plain', 'Row\tFirst\tLast\nA\t1\t9\nB\t1\t9\nC\tone\t9')
+    clipboardData.setData('text/plain', 'Row\tFirst\tLast\tType\nA\t1\t9\tRV\nB\t1\t9\tSofa\nC\tone\t9')
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
   })
   await expect(page.getByText('18 seats in 1 section')).toBeVisible()
   await expect(page.getByText('Line 4: “one” is not a whole number.')).toBeVisible()
   await page.getByLabel('Which numbers lie between?').selectOption('Every other number')
-  await expect(page.getByText('10 places. Nothing is wrong.')).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Use this plan' })).toBeDisabled()
+  await page.screenshot({ path: 'out/s2.png' })
+  await page.getByLabel('5 seats are marked “Sofa”').selectOption('A price zone')
+  await expect(page.getByText('10 places. 1 part of the file is not read.')).toBeVisible()
   await page.keyboard.press('Control+Enter')
 
   await page.getByRole('button', { name: 'Export' }).click()

@@ -34,9 +34,16 @@ export function paintFixtures(ctx: Context, scene: Scene): void {
   }
   for (const { kind, label, points } of plan.fixtures) {
     if (kind !== 'aisle') paintShape(ctx, scene, points, kind === 'door' ? palette.door : solid)
-    if (hasLabels && label) write(ctx, scene, points, [named(label)])
+    if (hasLabels && label && !(kind === 'other' && isNarrow(points)))
+      write(ctx, scene, points, [named(label)])
   }
   ctx.restore()
+}
+
+/** The label of a shape as narrow as a pillar would cover the seats beside it. */
+function isNarrow(points: Corners): boolean {
+  const { left, right } = boxAround(pointsOf(points))
+  return points.length > 2 && right - left < 2.5
 }
 
 function trace(ctx: Context, { camera }: Scene, points: Corners) {

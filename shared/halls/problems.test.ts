@@ -41,3 +41,17 @@ it('finds a section that is too large to store, and more held seats than a new p
   const plan = gridPlan({ rows: 51, seats: 100, change: () => ({ heldFor: 'house' }) })
   expect(found(plan)).toEqual(['section-too-large 5100', 'too-many-held 5100'])
 })
+
+it('refuses to hold both a wheelchair place and a seat that it replaces', () => {
+  const holding = (heldFor: 'press' | undefined) =>
+    problemsOf(
+      gridPlan({
+        rows: 1,
+        seats: 2,
+        change: ({ label }) =>
+          label === '1' ? { kind: 'wheelchair', insteadOf: ['s1-1-2'], heldFor: 'access' } : { heldFor },
+      }),
+    ).map(({ kind }) => kind)
+  expect(holding('press')).toContain('held-twice')
+  expect(holding(undefined)).not.toContain('held-twice')
+})

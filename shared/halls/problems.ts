@@ -25,6 +25,7 @@ export const stopsPublishing = {
   'no-zone': true,
   'no-wheelchair': true,
   'too-many-held': true,
+  'held-twice': true,
   'over-capacity': true,
   'no-companion': false,
 }
@@ -79,6 +80,7 @@ export function problemsOf(plan: HallPlan, licensed?: number): PlanProblem[] {
     ),
     ofSeats('no-wheelchair', inSections(withoutWheelchair)),
     over('too-many-held', all.filter(({ seat }) => seat.heldFor).length, blockedAtOnce),
+    ofSeats('held-twice', inSections(heldWithItsSeats)),
     over('over-capacity', places, licensed ?? Number.POSITIVE_INFINITY),
     ofSeats('no-companion', inSections(withoutCompanion)),
   ]
@@ -126,6 +128,13 @@ const withoutCompanion = oncePerSection(seats => {
 const withoutWheelchair = oncePerSection(seats => {
   const places = new Set(seats.map(({ seat }) => seat.kind === 'wheelchair' && seat.seatId))
   return seats.filter(({ seat }) => seat.kind === 'companion' && !places.has(seat.companionOf ?? ''))
+})
+
+/** Neither could be sold from its hold, because each hold would keep the other's spot. */
+const heldWithItsSeats = oncePerSection(seats => {
+  const held = seats.filter(({ seat }) => seat.heldFor)
+  const ids = new Set(held.map(({ seat }) => seat.seatId))
+  return held.filter(({ seat }) => seat.insteadOf?.some(seatId => ids.has(seatId)))
 })
 
 /** A wheelchair place may stand on the seats that are taken out for it. */

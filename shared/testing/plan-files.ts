@@ -1,6 +1,6 @@
 import { strToU8 } from 'fflate'
 import { openPlanFile } from '../halls/files/open'
-import type { Answers } from '../halls/files/reading'
+import type { Answers, QuestionId } from '../halls/files/reading'
 import { type Trial, trialOf } from '../halls/files/trial'
 import { type HallPlan, hallPlan, seatsIn } from '../halls/plan'
 import { problemsOf } from '../halls/problems'
@@ -39,3 +39,9 @@ export const problemsIn = ({ plan }: Trial): string[] => problemsOf(plan).map(({
 /** The name of each seat's zone. */
 export const zonesIn = ({ plan }: Trial) =>
   [...seatsIn(plan)].map(({ seat }) => plan.zones.find(({ zoneId }) => zoneId === seat.zone)?.name)
+
+export const kindsIn = ({ plan }: Trial) => [...seatsIn(plan)].map(({ seat }) => seat.kind)
+
+/** What a question names. */
+export const examplesIn = ({ questions }: Trial, id: QuestionId) =>
+  questions.find(one => one.id === id)?.examples

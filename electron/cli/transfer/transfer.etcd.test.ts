@@ -23,9 +23,10 @@ async function saved(name: string, content: string): Promise<string> {
   return join(folder, name)
 }
 
+const where = () => ['--endpoints', house.cluster.endpoints.join(), '--namespace', house.namespace]
+
 async function run(...args: string[]) {
-  const cluster = ['--endpoints', house.cluster.endpoints.join(), '--namespace', house.namespace]
-  const { status, out, err } = await answerOf([args[0] ?? '', ...cluster, ...args.slice(1), '--json'])
+  const { status, out, err } = await answerOf([args[0] ?? '', ...where(), ...args.slice(1), '--json'])
   return { status, said: err.join('\n'), last: JSON.parse(out.at(-1) ?? 'null') }
 }
 
@@ -181,4 +182,41 @@ it.each([
     said: expect.stringContaining(sentence),
     last: null,
   })
+})
+
+it('shows the seats as a trial understood them, and waits for the meaning of an unknown kind', async () => {
+  const path = await saved('kinds.csv', 'Row,Seat,Type,Price\nAA,1,W/C,£25\nAA,2,Sofa,25.00\nA-B,1-4,,25')
+  const trial = (...more: string[]) => answerOf(['import', path, '--as', 'plan', '--trial', ...more])
+  expect(await trial()).toMatchObject({ status: 1 })
+  const { status, out } = await trial('--answers', 'kind:Sofa=house')
+  expect(status).toBe(0)
+  expect(out.join('\n')).toContain(
+    '  Hall, row AA: 1 (£25, Wheelchair place); 2 (£25, held: House)\n  Hall, rows A, B: 1–4 (£25)',
+  )
+})
+
+it('asks which day 7/4/2024 is, shows it in a trial, and imports it as answered', async () => {
+  const event = { name: 'Gala', location: 'Porto', type: 'magic', date: '7/4/2024 19:30:00', dress: 'black' }
+  const ticket = { total_quantity: 9, current_quantity: 9, price: 5 }
+  const path = await saved('shop.json', JSON.stringify({ 'event:e': event, 'ticket:e:red': ticket }))
+  const run = async (...more: string[]) => {
+    const { status, out, err } = await answerOf([
+      'import',
+      path,
+      '--as',
+      'ticketcd',
+      '--time-zone',
+      'UTC',
+      ...more,
+    ])
+    return [status, ...out, ...err].join('\n')
+  }
+  expect(await run('--trial')).toMatch(/^1.*7 April or 4 July\?.*not read: dress.*is 7 April 2024, 19:30/s)
+  expect(await run('--trial', '--dates', 'month-first')).toMatch(
+    /^0.*is 4 July 2024, 19:30; red: 0 of 9 sold/s,
+  )
+  expect(await run(...where())).toMatch(/^1.*Nothing was written/s)
+  expect(await run(...where(), '--dates', 'month-first')).toMatch(/^0/)
+  expect(await run(...where())).toMatch(/^0.*already/s)
+  expect((await house.all('event:')).map(kv => kv.value).join()).toContain('2024-07-04T19:30')
 })

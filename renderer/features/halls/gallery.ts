@@ -39,6 +39,7 @@ export const states: Record<string, State> = {
     shows: () => arabicTitle,
   },
   'plan/full': { path, shows: ({ editorText }) => editorText.select },
+  'plan/pillar': { path, keys: ['Shift+P'], shows: ({ editorText }) => editorText.tools.pillar.how },
   'plan/unfit': { path, change: loseZones, shows: ({ editorText }) => editorText.showProblem },
   'plan/taken': { path, change: editElsewhere, shows: ({ hallsText }) => hallsText.layout.youRead },
   'plan/failing': {
@@ -49,8 +50,10 @@ export const states: Record<string, State> = {
   'typing/full': {
     path,
     change: drawNothing,
-    keeps: typed('A-O 1-16 odd left, aisle in the middle\nBalcony: A-C 24 curved\nF-D 4'),
-    shows: ({ planText }) => planText.isFine(312),
+    keeps: typed(
+      'A-O 1-16 odd left, aisle in the middle\nH no seat 9 (pillar)\nN-O without 1-6 (sound desk)\nBox A: 4 seats, left\nBox B: right\n4 chairs\nBalcony: A-C 24 curved\nF-D 4',
+    ),
+    shows: ({ typingText }) => typingText.unread(1),
   },
   'import/empty': { path, keys: ['Alt+i'], shows: ({ planFilesText }) => planFilesText.invitation },
 }

@@ -2,10 +2,23 @@ import { newIdFor } from '../ids'
 import type { FoundSeat, HallPlan, StandingArea } from '../plan'
 import { distance } from '../seating-blocks'
 import type { Fixture } from '../venue'
-import { newArea } from './areas'
+import { newArea, removed } from './areas'
 import { withRows } from './change'
-import { behind, cornerAt, dot, heading, minus, type Point, placedAt, plus, usualStep } from './geometry'
-import { type Edited, selectionOf } from './selection'
+import {
+  behind,
+  boxAround,
+  cornerAt,
+  dot,
+  heading,
+  isWithin,
+  minus,
+  type Point,
+  placedAt,
+  plus,
+  pointsOf,
+  usualStep,
+} from './geometry'
+import { type Edited, seatsWhere, selectionOf } from './selection'
 
 export function withNewFixture(plan: HallPlan, fixture: Pick<Fixture, 'kind' | 'label' | 'points'>): Edited {
   const fixtureId = newIdFor(fixture.kind)
@@ -13,6 +26,13 @@ export function withNewFixture(plan: HallPlan, fixture: Pick<Fixture, 'kind' | '
     plan: { ...plan, fixtures: [...plan.fixtures, { fixtureId, ...fixture }] },
     selection: selectionOf([], [fixtureId]),
   }
+}
+
+/** Draws a pillar or a sound desk, and removes the seats under it. */
+export function withObstacle(plan: HallPlan, label: string, points: Fixture['points']): Edited {
+  const box = boxAround(pointsOf(points))
+  const under = seatsWhere(plan, seat => isWithin(box, seat))
+  return withNewFixture(removed(plan, under), { kind: 'other', label, points })
 }
 
 export function withStandingArea(

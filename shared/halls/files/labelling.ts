@@ -1,5 +1,6 @@
 import { type Numbering, rowLabels, seatLabels } from '../numbering'
 import { distance } from '../seating-blocks'
+import { nameOfColour } from './colours'
 import type { DraftSeat } from './draft'
 import { pairsOf } from './geometry'
 import type { AnswerTo, Reading } from './reading'
@@ -42,15 +43,26 @@ export function numberSeats(rows: readonly Row[], pitch: number, reading: Readin
 /** More colours than these are decoration. */
 const coloursAtMost = 20
 
-/** Where seats are painted in several colours, gives those of each colour a zone. @returns these zones */
-export function zonesByColour(fills: ReadonlyMap<DraftSeat, string | undefined>, reading: Reading) {
+/**
+ * Where seats are painted in several colours, gives those of each colour a zone.
+ * @param key what the drawing says that its colours mean
+ * @returns these zones
+ */
+export function zonesByColour(
+  fills: ReadonlyMap<DraftSeat, string | undefined>,
+  reading: Reading,
+  key?: ReadonlyMap<string | undefined, string>,
+) {
   const colours = [...new Set(fills.values())]
-  if (colours.length < 2 || colours.length > coloursAtMost) return undefined
+  if ((colours.length < 2 && !key?.size) || colours.length > coloursAtMost) return undefined
   const zones = colours.map((fill, n) => ({
-    name: `${reading.names.category} ${n + 1}`,
+    name: key?.get(fill) ?? `${reading.names.category} ${n + 1}`,
     colour: colourIn(fill),
   }))
-  const names = zones.map(({ name, colour }) => colour ?? name)
+  const names = zones.map(({ name, colour }, n) => {
+    const called = nameOfColour(colour ?? colours[n])
+    return called ? `${reading.names.colours[called]}: ${name}` : name
+  })
   if (reading.ask('colours', names) === 'ignore') return undefined
   for (const [seat, fill] of fills) seat.zone = zones[colours.indexOf(fill)]?.name
   return zones

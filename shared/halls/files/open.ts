@@ -1,5 +1,5 @@
 import type { HallPlan } from '../plan'
-import { drawnLines } from './drawn/drawn-lines'
+import { drawingOf } from './drawn/drawn-lines'
 import { readDrawing } from './drawn/read-drawing'
 import { typedDrawing } from './drawn/typed-drawing'
 import { columnsOf } from './lists/columns'
@@ -99,10 +99,7 @@ function openSheets(all: readonly Sheet[]): PlanFile {
       form: 'list',
       read: reading => planOf(readList(chosen(lists, sheets, reading), reading), reading),
     }
-  const drawings = sheets.flatMap(sheet => {
-    const lines = drawnLines(sheet)
-    return lines ? { name: sheet.name, lines } : []
-  })
+  const drawings = sheets.flatMap(sheet => drawingOf(sheet) ?? [])
   if (drawings.length === 0) throw new UnreadableFile('no-plan')
   return {
     form: 'drawing',

@@ -1,9 +1,15 @@
+import type { ColourName } from './colours'
 import type { DraftSeat, InRow } from './draft'
 
 /** Each question that a file can leave open, with its answers. The first is the usual default. */
 export const answersTo = {
   sheets: ['all', 'first'],
   'unread-columns': ['ignore'],
+  'unread-text': ['ignore'],
+  kind: ['open', 'seat', 'wheelchair', 'companion', 'restricted-view', 'house', 'zone', 'no-seat'],
+  'odd-labels': ['reject', 'keep'],
+  spellings: ['same', 'different'],
+  'row-order': ['counted', 'file'],
   blanks: ['above', 'reject'],
   standing: ['standing', 'reject'],
   'odd-only': ['every-other', 'all'],
@@ -31,18 +37,24 @@ export const answersTo = {
 export type QuestionId = keyof typeof answersTo
 export type AnswerTo<Id extends QuestionId> = (typeof answersTo)[Id][number]
 
-/** The answers that somebody has chosen. An answer that its question does not have counts as none. */
-export type Answers = Partial<Record<QuestionId, string>>
+/** The answers that somebody has chosen, by `keyOf` their questions. An answer that its question does not have counts as none. */
+export type Answers = Partial<Record<string, string>>
 
 /** One question covers everything in the file that it concerns. */
 export interface Question {
   id: QuestionId
+  /** The value that is asked about, where each value has a question of its own. */
+  about?: string | undefined
   /** The answer that the plan was made with. */
   answer: string
   /** How many seats, rows or sections it concerns, and the first of them. */
   count: number
   examples: string[]
 }
+
+/** Such as `gaps` or `kind:w/c`. An answer to `kind` alone counts for every value without an answer of its own. */
+export const keyOf = ({ id, about }: Pick<Question, 'id' | 'about'>): string =>
+  about ? `${id}:${about.toLowerCase().replace(/[\s,=]+/g, '-')}` : id
 
 export type RejectionReason =
   | 'no-row'
@@ -74,12 +86,22 @@ export interface Names {
   /** Followed by a number, for the zone of each colour. */
   category: string
   stage: string
+  colours: Record<ColourName, string>
   /** How a question names a row or a seat. */
   rowAt(section: string, row: string): string
   seatAt(section: string, row: string, seat: string): string
 }
 
-const examplesAtMost = 3
+/** These questions cannot be judged by a sample, so they name more of what they concern. */
+const listing: readonly QuestionId[] = [
+  'unread-columns',
+  'unread-text',
+  'odd-labels',
+  'spellings',
+  'colours',
+  'kinds',
+]
+const examplesAtMost = (id: QuestionId) => (listing.includes(id) ? 20 : 3)
 
 /** One pass through a file. It gives out the answers, and notes each question and everything that is rejected. */
 export class Reading {
@@ -94,17 +116,25 @@ export class Reading {
   /**
    * @param concerned the name of each thing that the question is about; with none, it is not asked
    * @param usual the default, where the file suggests another than the question's first answer
+   * @param about the value that this question is about
    */
-  ask<Id extends QuestionId>(id: Id, concerned: readonly string[], usual?: AnswerTo<Id>): AnswerTo<Id> {
+  ask<Id extends QuestionId>(
+    id: Id,
+    concerned: readonly string[],
+    usual?: AnswerTo<Id>,
+    about?: string,
+  ): AnswerTo<Id> {
     const offered: readonly AnswerTo<Id>[] = answersTo[id]
-    const asked = this.questions.find(question => question.id === id)
-    const chosen = asked?.answer ?? this.answers[id]
+    const key = keyOf({ id, about })
+    const asked = this.questions.find(question => keyOf(question) === key)
+    const chosen = asked?.answer ?? this.answers[key] ?? this.answers[id]
     const answer = offered.find(one => one === chosen) ?? usual ?? answersTo[id][0]
-    if (asked) asked.count += concerned.length
-    else if (concerned.length > 0) {
-      const examples = [...new Set(concerned)].slice(0, examplesAtMost).map(shortened)
-      this.questions.push({ id, answer, count: concerned.length, examples })
-    }
+    const examples = [...new Set([...(asked?.examples ?? []), ...concerned])]
+      .slice(0, examplesAtMost(id))
+      .map(shortened)
+    if (asked) Object.assign(asked, { count: asked.count + concerned.length, examples })
+    else if (concerned.length > 0)
+      this.questions.push({ id, about, answer, count: concerned.length, examples })
     return answer
   }
 

@@ -30,3 +30,15 @@ export function trialOf(file: PlanFile, { names, answers = {}, before = emptyPla
 /** The rejections that may be seats which the plan lacks although nobody chose so. */
 export const faultsOf = ({ rejected }: Trial): Rejection[] =>
   rejected.filter(({ reason }) => reason !== 'left-out' && reason !== 'sheet')
+
+/** The questions for which no answer is a safe guess, and which nobody has answered. */
+export const openQuestionsOf = ({ questions }: Trial): Question[] =>
+  questions.filter(({ answer }) => answer === 'open')
+
+/** How many lines, columns, sheets and texts of the file are not in the plan, although nobody chose so. */
+export const unreadIn = ({ rejected, questions }: Trial): number =>
+  rejected.filter(({ reason }) => reason !== 'left-out').length +
+  questions.reduce(
+    (sum, { id, count }) => sum + (id === 'unread-columns' || id === 'unread-text' ? count : 0),
+    0,
+  )

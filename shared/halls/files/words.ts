@@ -29,6 +29,19 @@ export function kindNamedBy(name: string): PlanSeat['kind'] | undefined {
   return kindWords.find(([, pattern]) => pattern.test(words))?.[0]
 }
 
+const kindHints: [PlanSeat['kind'], RegExp][] = [
+  ['wheelchair', /\b(w ?c|wch|whc|wheel chair|disabled|accessible|ada|behindert\w*|barrierefrei)\b/],
+  ['restricted-view', /\b(r ?v|restricted|obstructed|horplatz)\b/],
+]
+
+/** The kind of seat that a name tells of, or that an abbreviation such as `W/C` may mean. Ask before it counts. */
+export function kindHintedBy(name: string): PlanSeat['kind'] | undefined {
+  if (name.includes('♿')) return 'wheelchair'
+  const words = folded(name)
+  if (/\b(no|non|not|kein\w*|nicht)\b/.test(words)) return undefined
+  return kindNamedBy(name) ?? kindHints.find(([, pattern]) => pattern.test(words))?.[0]
+}
+
 /** Reads `1.5` and `1,5`. */
 export const numberIn = (text: string): number | undefined =>
   /^[-+]?(\d+[.,]?\d*|[.,]\d+)(e[-+]?\d+)?$/i.test(text) ? Number(text.replace(',', '.')) : undefined

@@ -1,26 +1,34 @@
 import { folded } from '../../base/folded'
 import { rounded } from '../coordinate'
 import { newIdFor, withIdsOf } from '../ids'
-import { type HallPlan, type PlanSection, type StandingArea, seatsIn } from '../plan'
+import type { Obstacle } from '../obstacles'
+import { fixturesAtMost, type HallPlan, type PlanSection, type StandingArea, seatsIn } from '../plan'
 import type { Fixture } from '../venue'
-import { lineReader, type Vocabulary } from './lines'
+import { lineReader } from './lines'
+import { withoutMissing } from './missing'
 import { type LineProblem, readHall, type TypedHall, type UsualNames } from './reading'
 import { laidOut, placed } from './rows'
+import type { Vocabulary } from './rules'
 
 export type { LineProblem } from './reading'
 
 /** The room between two areas, and between the stage and the first row, in seat widths. */
 const gap = 3.5
+/** The room between two sections side by side, with the row labels of both. */
+const sideGap = 5
 
 /**
  * Returns a function that draws typed lines into a plan. A typed area replaces the plan's area of the same name and
- * keeps its ids and its place; other typed areas go behind everything that is there.
+ * keeps its ids and its place; other typed areas go behind everything that is there, or to the side that they name.
  */
-export function hallTyper(vocabularies: readonly Vocabulary[], names: UsualNames & { stage: string }) {
+export function hallTyper(
+  vocabularies: readonly Vocabulary[],
+  names: UsualNames & Record<'stage' | Obstacle, string>,
+) {
   const readLine = lineReader(vocabularies)
   return (text: string, before: HallPlan): { plan: HallPlan; problems: LineProblem[] } => {
     const typed = readHall(text.split(/\r\n?|\n/).map(readLine), names)
-    const plan = withIdsOf(before, drawnInto(before, typed))
+    const plan = withIdsOf(before, drawnInto(before, typed, names))
     const used = new Set([...seatsIn(plan)].map(({ seat }) => seat.zone))
     const zones = [...before.zones, ...plan.zones.filter(({ zoneId }) => used.has(zoneId))]
     const needsStage =
@@ -29,7 +37,10 @@ export function hallTyper(vocabularies: readonly Vocabulary[], names: UsualNames
       plan: {
         ...plan,
         zones: zones.filter((zone, n) => zones.findIndex(({ zoneId }) => zoneId === zone.zoneId) === n),
-        fixtures: [...plan.fixtures, ...(needsStage ? stageBefore(plan, names.stage) : [])],
+        fixtures: [...(needsStage ? stageBefore(plan, names.stage) : []), ...plan.fixtures].slice(
+          0,
+          fixturesAtMost,
+        ),
       },
       problems: typed.problems,
     }
@@ -38,7 +49,7 @@ export function hallTyper(vocabularies: readonly Vocabulary[], names: UsualNames
 
 type Point = readonly [x: number, y: number]
 
-const seatPoints = (section: PlanSection): Point[] =>
+const seatPoints = (section: Pick<PlanSection, 'rows'>): Point[] =>
   section.rows.flatMap(row => row.seats.map(({ x, y }): Point => [x, y]))
 const corners = ({ points }: StandingArea | Fixture): Point[] => points
 
@@ -49,7 +60,7 @@ function boxOf(points: readonly Point[]) {
   return { middle: (left + right) / 2, width: right - left, top: end(1, Math.min), bottom: end(1, Math.max) }
 }
 
-function drawnInto(before: HallPlan, typed: TypedHall): HallPlan {
+function drawnInto(before: HallPlan, typed: TypedHall, names: Record<Obstacle, string>): HallPlan {
   const plan = {
     ...before,
     zones: typed.zones,
@@ -67,27 +78,60 @@ function drawnInto(before: HallPlan, typed: TypedHall): HallPlan {
     areas: Area[],
     pointsOf: (area: Area) => Point[],
     name: string,
-    draw: (x: number, y: number) => Area,
+    draw: (x: number, y: number, namesake?: Area) => Area,
+    spot?: Point,
   ) {
     const at = areas.findIndex(area => folded(area.name) === folded(name))
     const namesake = areas[at]
     if (namesake) {
       const box = boxOf(pointsOf(namesake))
-      areas[at] = draw(box.middle, box.top)
-    } else {
+      areas[at] = draw(box.middle, box.top, namesake)
+    } else if (spot) areas.push(draw(...spot))
+    else {
       const points = everything()
       areas.push(draw(middle, points.length > 0 ? boxOf(points).bottom + gap : 0))
     }
   }
 
-  for (const { zoneName: _, rows, ...section } of typed.sections.filter(({ rows }) => rows.length > 0))
-    put(plan.sections, seatPoints, section.name, (x, y) => ({
-      ...section,
-      rows: laidOut(rows).map(row => ({
-        ...row,
-        seats: row.seats.map(seat => placed(seat, seat.x + x, seat.y + y)),
-      })),
-    }))
+  /** The first free spot beside the first section, from its front row backwards. */
+  function beside(side: 'left' | 'right', width: number, depth: number): Point {
+    const { middle, top, ...main } = boxOf(plan.sections.slice(0, 1).flatMap(seatPoints))
+    const x = middle + (side === 'left' ? -1 : 1) * (main.width / 2 + sideGap + width / 2)
+    const inTheWay = everything().filter(point => Math.abs(point[0] - x) < width / 2 + 1)
+    const depths = inTheWay.map(point => point[1]).sort((a, b) => a - b)
+    return [
+      x,
+      depths.reduce((y, taken) => (taken > y - gap && taken < y + depth + gap ? taken + gap : y), top),
+    ]
+  }
+
+  const drawn = typed.sections.filter(({ rows }) => rows.length > 0)
+  for (const section of [...drawn.filter(({ side }) => !side), ...drawn.filter(({ side }) => side)]) {
+    const { areaId, name, level, door, side, missing } = section
+    const laid = laidOut(section.rows)
+    const draw = (x: number, y: number, namesake?: PlanSection): PlanSection => {
+      const { rows, obstacles } = withoutMissing(
+        laid.map(row => ({ ...row, seats: row.seats.map(seat => placed(seat, seat.x + x, seat.y + y)) })),
+        missing,
+      )
+      // The ids name the section, so that typing it again replaces its pillars too.
+      const prefix = `${(namesake?.areaId ?? areaId).slice(-100)}.typed.`
+      plan.fixtures = [
+        ...plan.fixtures.filter(({ fixtureId }) => !fixtureId.startsWith(prefix)),
+        ...obstacles.map(
+          ({ obstacle, points }, n): Fixture => ({
+            fixtureId: prefix + n,
+            kind: 'other',
+            label: names[obstacle],
+            points,
+          }),
+        ),
+      ]
+      return { areaId, name, ...(level && { level }), ...(door && { door }), rows }
+    }
+    const { width, bottom } = boxOf(seatPoints({ rows: laid }))
+    put(plan.sections, seatPoints, name, draw, side && beside(side, width, bottom))
+  }
   for (const { door, level, ...area } of typed.standing) {
     // Two people stand where one would sit.
     const depth = Math.min(200, Math.max(3, Math.sqrt(area.capacity / 4)))

@@ -1,20 +1,40 @@
 import { folded } from '../../base/folded'
-import { rounded } from '../coordinate'
 import { newIdFor, newSeatIds } from '../ids'
+import type { Obstacle } from '../obstacles'
 import { type PlanSeat, type PlanSection, seatsAtMost, zonesAtMost } from '../plan'
 import type { Zone } from '../venue'
+import { changesSeats, idleIn, marksSeats } from './effects'
 import type { Line } from './lines'
-import { labelsFrom, seatsFrom, type TypedRow } from './rows'
+import { mark } from './marking'
+import { labelsFrom, seatsFrom, type TypedRow, wholeOf } from './rows'
+import { isAmong, type Said, type Span } from './rules'
 
 /** Why a line, or a part of it, was left out. `line` counts from 1; `what` is the words or the row concerned. */
 export interface LineProblem {
   line: number
-  kind: 'unknown' | 'row-order' | 'no-seats' | 'row-twice' | 'no-such-seat' | 'no-rows' | 'too-many'
+  kind:
+    | 'unknown'
+    | 'row-order'
+    | 'no-seats'
+    | 'row-twice'
+    | 'no-such-seat'
+    | 'no-rows'
+    | 'too-many'
+    | 'no-effect'
+    | 'no-such-row'
+    | 'row-or-seat'
+    | 'empty-section'
   what: string
 }
 
 export interface TypedSection extends Pick<PlanSection, 'areaId' | 'name' | 'level' | 'door'> {
+  /** The line that begins it. */
+  line: number
+  side?: Said['side']
+  /** The rows still have their missing seats, so that these keep their room. */
   rows: TypedRow[]
+  /** The ids of the missing seats, with what stands there. */
+  missing: Map<string, Obstacle | undefined>
   zoneName?: string | undefined
 }
 
@@ -40,73 +60,126 @@ export function readHall(lines: readonly Line[], usual: UsualNames): TypedHall {
   let isAfterGap = false
   let seatCount = 0
 
-  function read(line: Line): Problem | undefined {
-    const { heading, standing, level, marks } = line
+  function read(line: Line, number: number): Problem | undefined {
+    const { heading, standing, level, door, side } = line
     if (line.isStageless) hall.hasStage = false
+    if (heading && heading.length > 80) return { kind: 'unknown', what: heading }
     if (standing !== undefined) {
       if (standing < 1 || standing > 1_000_000) return { kind: 'too-many', what: '' }
-      hall.standing.push({
-        name: heading?.slice(0, 80) || usual.standing,
-        capacity: standing,
-        door: marks.door,
-        level,
-      })
-      return undefined
+      hall.standing.push({ name: heading || usual.standing, capacity: standing, door, level })
+      return noEffect(idleIn(line, 'standing'))
     }
-    if (heading) section = sectionNamed(hall, heading)
-    if (!line.rows) {
-      isAfterGap ||= line.isGap === true
-      if (!heading || !section) return changesSeats(line) ? { kind: 'no-rows', what: '' } : undefined
-      Object.assign(section, level && { level }, marks.door && { door: marks.door })
-      section.zoneName = line.zoneName ?? section.zoneName
-      return line.seats.length > 0 ? { kind: 'no-rows', what: '' } : undefined
+    if (heading) section = sectionNamed(hall, heading, number)
+    const isBox = line.seats && section?.rows.every(({ label }) => label === boxRows[0])
+    const rows = line.rows ?? (isBox ? boxRows : undefined)
+    if (!rows) isAfterGap ||= line.isGap === true
+    if (!rows && (line.seats || (!heading && changesSeats(line)))) return { kind: 'no-rows', what: '' }
+    if (!rows && !heading) return noEffect(idleIn(line, 'alone'))
+    section ??= sectionNamed(hall, usual.section, number)
+    Object.assign(section, level && { level }, side && { side })
+    if (rows) return readRows(section, rows, line)
+    Object.assign(section, door && { door }, line.zoneName && { zoneName: line.zoneName })
+    return noEffect(idleIn(line, 'heading'))
+  }
+
+  function readRows(into: TypedSection, ends: [string, string], line: Line): Problem | undefined {
+    const { seats = [], without = [], withoutRows = [], withoutSeats = [], aisles } = line
+    const [all, kept] = [labelsFrom(ends, []), labelsFrom(ends, withoutRows)]
+    if (!all || !kept) return { kind: 'row-order', what: ends.join('–') }
+    const meansRows = all.length > 1 && all.some(label => isAmong(without, label))
+    const labels = kept.filter(label => !meansRows || !isAmong(without, label))
+    const rowsNow = () => into.rows.filter(row => labels.includes(row.label))
+    const [known] = rowsNow()
+    if (known && (!changesSeats(line) || aisles || line.isCurved))
+      return { kind: 'row-twice', what: known.label }
+    const undrawn = known ? undefined : draw(into, labels, line)
+    if (undrawn) return undrawn
+
+    const rows = rowsNow()
+    const absent = meansRows ? withoutSeats : [...withoutSeats, ...without]
+    const marksSome = known && marksSeats(line)
+    const isLeftOut = ({ label }: PlanSeat) =>
+      isAmong(absent, label) || (!known && seats.length > 1 && !isAmong(seats, label))
+    // "F press, except 5" spares a seat; "F without 5" takes it out.
+    const missing = marksSome ? [] : rows.flatMap(row => row.seats.filter(isLeftOut))
+    for (const { seatId } of missing) into.missing.set(seatId, line.obstacle)
+    const zoneName = line.zoneName ?? (known ? undefined : (into.zoneName ?? into.name))
+    const zone = zoneName && zoneNamed(hall, zoneName)
+    let marked = 0
+    for (const row of rows) {
+      const there = row.seats.filter(({ seatId }) => !into.missing.has(seatId))
+      const named = known ? there.filter(seat => isNamed(line, seat) && !isLeftOut(seat)) : there
+      mark(there, named, line, zone)
+      marked += named.length
     }
-    section ??= sectionNamed(hall, usual.section)
-    if (level) section.level = level
-    const labels = labelsFrom(line.rows, line.without)
-    if (!labels) return { kind: 'row-order', what: line.rows.join('–') }
-    const known = section.rows.filter(row => labels.includes(row.label))
-    if (known.length === 0)
-      return draw(section, labels, line.isGap ? { ...line, aisles: line.aisles ?? 'middle' } : line)
-    return changesSeats(line) && !drawsSeats(line)
-      ? markRows(hall, known, line)
-      : { kind: 'row-twice', what: known[0]?.label ?? '' }
+
+    const lacking = ends.find(end => labels.includes(end) && !rows.some(({ label }) => label === end))
+    if (lacking) return { kind: 'no-such-row', what: lacking }
+    if (meansRows && without.some(span => haveSeats(rows, span)))
+      return { kind: 'row-or-seat', what: String(without[0]?.first) }
+    if (marked === 0 || ![...absent, ...(known ? seats : [])].every(span => haveSeats(rows, span)))
+      return { kind: 'no-such-seat', what: ends[0] }
+    return noEffect(
+      idleIn(line, known ? 'marking' : 'drawing', {
+        without: meansRows && known !== undefined && !marksSome,
+        withoutRows: kept.length === all.length,
+        obstacle: missing.length === 0,
+        aisles: Array.isArray(aisles) && aisles.some(n => n < 1 || n >= (rows[0]?.seats.length ?? 0)),
+      }),
+    )
   }
 
   function draw(into: TypedSection, labels: string[], line: Line): Problem | undefined {
-    const row = seatsFrom(line)
-    if (line.seats.length !== 1 || line.seats[0]?.first === 0)
-      return { kind: 'no-seats', what: labels[0] ?? '' }
+    const whole = wholeOf(line.seats ?? [])
+    if (!whole || whole.first === 0) return { kind: 'no-seats', what: labels[0] ?? '' }
+    const row = seatsFrom(whole, line.isGap ? { aisles: 'middle', ...line } : line)
     if (row.length === 0 || seatCount + row.length * labels.length > seatsAtMost)
       return { kind: 'too-many', what: '' }
     seatCount += row.length * labels.length
-    const zone = zoneNamed(hall, line.zoneName ?? into.zoneName ?? into.name)
     for (const label of labels) {
-      const seats = row.map(
-        (at): PlanSeat => ({ seatId: newSeatId(), label: at.label, x: at.x, y: 0, zone, kind: 'seat' }),
-      )
+      const seats = row.map((at): PlanSeat => ({ seatId: newSeatId(), ...at, y: 0, kind: 'seat' }))
       into.rows.push({ label, seats, isCurved: line.isCurved === true, isAfterGap })
       isAfterGap = false
-      mark(seats, seats, line, zone)
     }
     return undefined
   }
 
+  const troubled = new Set<TypedSection | undefined>()
   for (const [n, line] of lines.entries()) {
-    const problem = read(line)
-    if (line.unknown.length > 0)
-      hall.problems.push({ line: n + 1, kind: 'unknown', what: line.unknown.join(' ') })
-    else if (problem) hall.problems.push({ line: n + 1, ...problem })
+    const found = read(line, n + 1)
+    const problem: Problem | undefined =
+      line.unknown.length > 0 ? { kind: 'unknown', what: line.unknown.join(' ') } : found
+    if (!problem) continue
+    hall.problems.push({ line: n + 1, ...problem })
+    troubled.add(section)
   }
+  for (const { line, name } of hall.sections.filter(one => one.rows.length === 0 && !troubled.has(one)))
+    hall.problems.push({ line, kind: 'empty-section', what: name })
+  hall.problems.sort((a, b) => a.line - b.line)
   return hall
 }
 
-const changesSeats = ({ marks, zoneName }: Line) => zoneName !== undefined || Object.keys(marks).length > 0
-const drawsSeats = ({ aisles, isCurved }: Line) => aisles !== undefined || isCurved === true
+/** Every seat is stored in a row. The seats of a box, which are typed without one, are in row 1. */
+const boxRows: [string, string] = ['1', '1']
 
-function sectionNamed({ sections }: TypedHall, name: string): TypedSection {
+const noEffect = (phrases: readonly string[]): Problem | undefined =>
+  phrases.length > 0 ? { kind: 'no-effect', what: phrases.join(', ') } : undefined
+
+const isNamed = ({ scheme, seats }: Line, { label }: PlanSeat) =>
+  scheme !== (Number(label) % 2 === 1 ? 'even' : 'odd') && (!seats || isAmong(seats, label))
+
+/** Whether the rows have seats of this span, and reach as far as it does. */
+function haveSeats(rows: readonly TypedRow[], span: Span): boolean {
+  const some = (has: (label: string) => boolean) => rows.some(row => row.seats.some(seat => has(seat.label)))
+  return (
+    some(label => isAmong([span], label)) &&
+    some(label => Number(label) >= Math.max(span.first, span.last ?? 0))
+  )
+}
+
+function sectionNamed({ sections }: TypedHall, name: string, line: number): TypedSection {
   const known = sections.find(section => folded(section.name) === folded(name))
-  const section = known ?? { areaId: newIdFor(name), name: name.slice(0, 80), rows: [] }
+  const section = known ?? { areaId: newIdFor(name), name, line, rows: [], missing: new Map() }
   if (!known) sections.push(section)
   return section
 }
@@ -115,41 +188,4 @@ function zoneNamed({ zones }: TypedHall, name: string): string | undefined {
   const known = zones.find(zone => folded(zone.name) === folded(name.slice(0, 60)))
   if (!known && zones.length < zonesAtMost) zones.push({ zoneId: newIdFor(name), name: name.slice(0, 60) })
   return (known ?? zones.at(-1))?.zoneId
-}
-
-function markRows(hall: TypedHall, rows: readonly TypedRow[], line: Line): Problem | undefined {
-  const { scheme } = line.numbering
-  const isNamed = ({ label }: PlanSeat, number = Number(label)) =>
-    (scheme === 'odd' ? number % 2 === 1 : scheme !== 'even' || number % 2 === 0) &&
-    (line.seats.length === 0 ||
-      line.seats.some(
-        ({ first, last = first }) => Math.min(first, last) <= number && number <= Math.max(first, last),
-      ))
-  const named = rows.map(row => row.seats.filter(seat => isNamed(seat)))
-  if (named.every(seats => seats.length === 0)) return { kind: 'no-such-seat', what: rows[0]?.label ?? '' }
-  const zone = line.zoneName && zoneNamed(hall, line.zoneName)
-  for (const [n, row] of rows.entries()) mark(row.seats, named[n] ?? [], line, zone)
-  return undefined
-}
-
-/** A wheelchair place gets the nearer neighbour as its companion, and of two equally near ones a seat that is named. */
-function mark(
-  row: readonly PlanSeat[],
-  named: readonly PlanSeat[],
-  line: Line,
-  zone: string | undefined,
-): void {
-  const { kind, ...marks } = line.marks
-  for (const seat of named) Object.assign(seat, marks, zone && { zone })
-  for (const seat of named) {
-    if (!kind || seat.kind === 'companion') continue
-    seat.kind = kind
-    if (kind !== 'wheelchair' || !line.hasCompanions) continue
-    const at = row.indexOf(seat)
-    const cost = (other: PlanSeat) => rounded(Math.abs(other.x - seat.x)) - Number(named.includes(other)) / 10
-    const [companion] = [row[at + 1], row[at - 1]]
-      .filter((other): other is PlanSeat => other?.kind === 'seat')
-      .sort((a, b) => cost(a) - cost(b))
-    if (companion) Object.assign(companion, { kind: 'companion', companionOf: seat.seatId })
-  }
 }

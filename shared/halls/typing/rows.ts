@@ -1,7 +1,7 @@
 import { rounded } from '../coordinate'
 import { rowLabels, seatLabels } from '../numbering'
 import type { PlanRow, PlanSeat } from '../plan'
-import type { Line } from './lines'
+import type { Said, Span } from './rules'
 
 /** A typed row before its section is laid out: `x` runs along the row, and `y` is still 0. */
 export interface TypedRow extends PlanRow {
@@ -25,9 +25,21 @@ export function labelsFrom([first, last]: [string, string], without: string[]): 
   return end < 0 ? undefined : all.slice(0, end + 1).filter(label => kept.has(label))
 }
 
+/**
+ * The whole row of which `1-4, 6-24` names the seats that are there.
+ * @returns undefined if the numbers do not run one way, or leave most of the row empty
+ */
+export function wholeOf(spans: readonly Span[]): Span | undefined {
+  if (spans.length < 2) return spans[0]
+  const ends = spans.flatMap(({ first, last }) => (last === undefined ? first : [first, last]))
+  const [first = 0, last = 0] = [ends[0], ends.at(-1)]
+  const isOneWay = ends.slice(1).every((end, n) => (end - (ends[n] ?? 0)) * (last - first) > 0)
+  const named = spans.reduce((sum, span) => sum + Math.abs((span.last ?? span.first) - span.first) + 1, 0)
+  return isOneWay && Math.abs(last - first) < 6 * named ? { first, last } : undefined
+}
+
 /** The label and the position along the row of each seat that a line draws, from left to right. */
-export function seatsFrom({ seats: [named], numbering, aisles }: Line): { label: string; x: number }[] {
-  if (!named) return []
+export function seatsFrom(named: Span, { aisles, ...numbering }: Said): { label: string; x: number }[] {
   const [from, until] = named.last === undefined ? [1, named.first] : [named.first, named.last]
   const { scheme = 'consecutive' } = numbering
   const isEveryOther = named.last !== undefined && (scheme === 'odd' || scheme === 'even')

@@ -39,6 +39,19 @@ it.each([
   ['Reihe 1 bis 3 mit 4 Plätzen, ungerade rechts, Mittelgang, gebogen', '4 2 | 1 3'],
   ['Upper Circle A-C 1-2', '1 2'],
   ['Box 1: A 1', '1'],
+  ['N 1-8, centre aisle, no seat 2 (pillar)', '1 | 3 4 | 5 6 7 8'],
+  ['N 1-6 without 5', '1 2 3 4 | 6'],
+  ['N 1-4, 6-7', '1 2 3 4 | 6 7'],
+  ['N 7-6, 4-1', '7 6 | 4 3 2 1'],
+  ['N 11-14 without seat 13', '11 12 | 14'],
+  ['M-N 1-6\nM without seats 2 and 4-5', '1 | 3 | 6'],
+  ['M 1-3\nM press, except 2', '1 2 3'],
+  ['1-3 1-3 without row 2', '1 2 3'],
+  ['Reihe 7 Plätze 1 bis 4, kein Platz 3 (Säule)', '1 2 | 4'],
+  ['Box A: 4 seats', '1 2 3 4'],
+  ['Box 2 4 seats\nseat 1 press', '1 2 3 4'],
+  ['Loge 1: rechts, oben\n3 Stühle', '1 2 3'],
+  ['Left Circle\nA 2', '1 2'],
   ['Pit\nAA-CC 2', '1 2'],
 ])('reads “%s” as %s', (text, row) => {
   const { plan, problems } = type(text)
@@ -87,13 +100,28 @@ it.each([english, german])(
   'understands its own examples, which make a plan without a fault',
   ({ examples }) => {
     const { plan, problems } = type(examples.map(([line]) => line).join('\n'))
-    expect([problems, problemsOf(plan), placesOf(plan)]).toEqual([[], [], 300 + 4 + 240 + 60 + 80])
+    expect([problems, problemsOf(plan), placesOf(plan)]).toEqual([[], [], 299 + 4 + 4 + 240 + 60 + 80])
   },
 )
 
 it.each([
   ['A-C 1-4 purple please', 'unknown', 12],
   ['C-A 1-4', 'row-order', 0],
+  ['A 1-4 without 5', 'no-such-seat', 4],
+  ['A 1-4\nA 1, 9 press', 'no-such-seat', 4],
+  ['A 1-4\nA-C zone Front', 'no-such-row', 4],
+  ['1-3 1-3 without 2', 'row-or-seat', 6],
+  ['A 1-4\nmind the step', 'empty-section', 4],
+  ['A 1-4\n4 chairs', 'no-rows', 4],
+  ['A 1-4, 3-8', 'no-seats', 0],
+  ['A-B 1-4 without I', 'no-effect', 8],
+  ['A 1-4 aisle after 9', 'no-effect', 4],
+  ['A 1-4 with companions', 'no-effect', 4],
+  ['A 1-4 press, artists', 'no-effect', 4],
+  ['A 1-4 (pillar)', 'no-effect', 4],
+  ['A 1-4\ncurved', 'no-effect', 4],
+  ['Circle: curved', 'no-effect', 0],
+  ['Floor: 80 standing, wheelchair', 'no-effect', 80],
   ['A-C', 'no-seats', 0],
   ['A-C 1-4\nC-D 1-4', 'row-twice', 12],
   ['A 1-4\nA 9 press', 'no-such-seat', 4],
@@ -106,6 +134,31 @@ it.each([
     [[text.split('\n').length, kind]],
     places,
   ])
+})
+
+it('sets boxes beside the stalls, one behind the other', () => {
+  const { plan, problems } = type(
+    'A-F 1-10\nBox A: left\n4 chairs\nBox B: right\n4 chairs\nBox C: 2 seats, left',
+  )
+  const firsts = plan.sections.map(({ name, rows }) => [
+    name,
+    Math.round(rows[0]?.seats[0]?.x ?? 0),
+    rows[0]?.seats[0]?.y,
+  ])
+  expect(firsts).toEqual([
+    ['Stalls', -5, 0],
+    ['Box A', -13, 0],
+    ['Box B', 10, 0],
+    ['Box C', -11, 3.5],
+  ])
+  expect([problems, problemsOf(plan)]).toEqual([[], []])
+})
+
+it('draws each pillar and the sound desk once, also when the section is typed again', () => {
+  const lines = 'A-F 1-12\nB no seats 2 and 11 (pillars)\nE-F without 5-8 (sound desk)'
+  const { plan } = type(lines, type(lines).plan)
+  expect(plan.fixtures.map(({ label }) => label)).toEqual(['Stage', 'Pillar', 'Pillar', 'Sound desk'])
+  expect(placesOf(hallPlan.parse(plan))).toBe(62)
 })
 
 it('draws a hall without a stage, one seat, and a curved row of 400', () => {

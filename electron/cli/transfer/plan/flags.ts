@@ -38,8 +38,9 @@ export function planFlags({ values }: Invocation) {
 function answersIn(text: string): Answers {
   const pairs = text
     .split(',')
-    .flatMap(pair => (pair.trim() ? [pair.split('=').map(part => part.trim())] : []))
-  for (const [id = '', answer = ''] of pairs) {
+    .flatMap(pair => (pair.trim() ? [pair.split('=').map(part => part.trim().toLowerCase())] : []))
+  for (const [key = '', answer = ''] of pairs) {
+    const id = key.replace(/^kind:.+/, 'kind')
     if (!Object.hasOwn(answersTo, id))
       throw new CommandFailure(
         `There is no question "${id}". The questions are ${Object.keys(answersTo).join(', ')}.`,

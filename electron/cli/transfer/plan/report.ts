@@ -1,9 +1,10 @@
-import { answersTo, type Question } from '#shared/halls/files/reading'
-import { faultsOf, type Trial } from '#shared/halls/files/trial'
+import { answersTo, keyOf, type Question } from '#shared/halls/files/reading'
+import { faultsOf, openQuestionsOf, type Trial } from '#shared/halls/files/trial'
 import { problemsOf, stopsPublishing } from '#shared/halls/problems'
 import { planFilesText as text } from '#shared/languages/en/halls/files'
 import { planText } from '#shared/languages/en/halls/plan'
-import type { Imported } from '../kind'
+import { harmless, type Imported } from '../kind'
+import { seatsAsRead } from './as-read'
 
 const rejectionsShown = 20
 
@@ -15,26 +16,31 @@ export function obstaclesOf(trial: Trial, capacity: number | undefined, allowsRe
       const where = one ? planText.seatAt(one.section.name, one.row.label, one.seat.label) : name
       return planText.problems[kind]({ count, limit, where })
     })
-  const lacksSeats = faultsOf(trial).length > 0 && !allowsRejected
-  return lacksSeats
-    ? [...problems, 'Parts of the file were rejected. Mend them, or add --allow-rejected.']
-    : problems
+  if (allowsRejected) return problems
+  return [
+    ...problems,
+    ...openQuestionsOf(trial).map(question => `Answer ${keyOf(question)} with --answers.`),
+    ...(faultsOf(trial).length > 0
+      ? ['Parts of the file were rejected. Mend them, or add --allow-rejected.']
+      : []),
+  ]
 }
 
-const inWords = ({ id, answer, count, examples }: Question) => ({
-  id,
-  text: text.questions[id].ask(count),
+const inWords = ({ id, about, answer, count, examples }: Question) => ({
+  id: keyOf({ id, about }),
+  text: text.questions[id].ask(count, about),
   count,
   examples,
   answer,
   answers: answersTo[id],
 })
 
-function questionLines({ id, text: question, examples, count, answer, answers }: ReturnType<typeof inWords>) {
-  const words: Record<string, string> = text.questions[id].answers
+function questionLines(asked: Question) {
+  const { id, text: question, examples, count, answer, answers } = inWords(asked)
+  const words: Record<string, string> = text.questions[asked.id].answers
   return [
     `${question} (${text.examples(examples, examples.length === count)})`,
-    ...answers.map(one => `  ${one === answer ? '*' : ' '} ${`${id}=${one}`.padEnd(28)}${words[one]}`),
+    ...answers.map(one => `  ${one === answer ? '*' : ' '} ${`${id}=${one}`.padEnd(27)} ${words[one]}`),
   ]
 }
 
@@ -54,12 +60,13 @@ export function reportOf(
   return {
     lines: [
       text.found(seats, sections),
-      ...questions.flatMap(questionLines),
+      ...(end.written === 0 ? seatsAsRead(trial.plan) : []),
+      ...trial.questions.flatMap(questionLines),
       ...rejections,
       ...unshown,
       ...obstacles,
       end.sentence,
-    ],
+    ].map(harmless),
     result: {
       read: seats + rejected.length,
       written: end.written,

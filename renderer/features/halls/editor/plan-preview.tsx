@@ -13,7 +13,11 @@ import { useHover } from './map/use-hover'
 import { ProblemLine, usePlanCheck } from './problem-line'
 
 /** A plan as the editor draws it, to look at only, above the line that says what is wrong. Fills its room. */
-export function PlanPreview(props: { plan: HallPlan; licensedCapacity: number | undefined }) {
+export function PlanPreview(props: {
+  plan: HallPlan
+  licensedCapacity: number | undefined
+  unread?: string | undefined
+}) {
   const drawn = useMemo(() => drawnPlanOf(props.plan), [props.plan])
   const drawing = useMemo(() => zoneDrawing(drawn), [drawn])
   const { plan, grid } = drawn
@@ -38,7 +42,7 @@ export function PlanPreview(props: { plan: HallPlan; licensedCapacity: number | 
         )}
       </div>
       <Legend plan={props.plan} />
-      <ProblemLine {...check} />
+      <ProblemLine {...check} unread={props.unread} />
     </div>
   )
 }

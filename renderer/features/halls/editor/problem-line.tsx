@@ -38,21 +38,29 @@ function lookOf(worst: PlanProblem | undefined) {
   return stopsPublishing[worst.kind] ? looks.error : looks.warning
 }
 
+interface ProblemLineProps extends PlanCheck {
+  /** Says what of the typed lines or the file is not in the plan. */
+  unread?: string | undefined
+  children?: ReactNode
+}
+
 /** The one line that says what is wrong: the worst problem, and how many others there are. */
-export function ProblemLine({ problems, places, children }: PlanCheck & { children?: ReactNode }) {
+export function ProblemLine({ problems, places, unread, children }: ProblemLineProps) {
   const [worst, ...others] = problems
-  const { Icon, look } = lookOf(worst)
+  const { Icon, look } = unread && !worst ? looks.warning : lookOf(worst)
+  const withoutProblem = unread ? `${planText.places(places)}.` : planText.isFine(places)
   return (
     <div className={classes('flex min-h-9 shrink-0 items-center gap-2 border-line border-t px-3 py-1', look)}>
       <Icon size={16} aria-hidden className="shrink-0" />
       <p role="status" aria-label={planText.check} className="min-w-0 grow text-label">
-        {worst ? sentenceOf(worst) : planText.isFine(places)}
+        {worst ? sentenceOf(worst) : withoutProblem}
         {others.length > 0 && (
           <span title={others.map(sentenceOf).join('\n')} className="font-normal">
             {' '}
             {editorText.moreProblems(others.length)}
           </span>
         )}
+        {unread && ` ${unread}`}
       </p>
       {children}
     </div>

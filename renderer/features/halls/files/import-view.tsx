@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from 'react'
 import type { PlanFile } from '#shared/halls/files/open'
 import type { Answers } from '#shared/halls/files/reading'
-import { trialOf } from '#shared/halls/files/trial'
+import { openQuestionsOf, type Trial, trialOf, unreadIn } from '#shared/halls/files/trial'
 import { type HallPlan, placesOf } from '#shared/halls/plan'
 import { Button } from '../../../ui/button'
 import { planFilesText as text } from '../../../ui/text/later'
@@ -29,7 +29,10 @@ export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportV
   const { trial, refusal } = useMemo(() => tried(file, plan, answers), [file, plan, answers])
   const input = useRef<HTMLInputElement>(null)
   const choose = () => input.current?.click()
-  const take = trial && placesOf(trial.plan) > 0 ? () => onDone(trial.plan) : undefined
+  const take =
+    trial && placesOf(trial.plan) > 0 && openQuestionsOf(trial).length === 0
+      ? () => onDone(trial.plan)
+      : undefined
   usePageKeys({ 'Ctrl+Enter': take, 'Ctrl+O': choose, Escape: onCancel })
 
   return (
@@ -51,7 +54,7 @@ export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportV
               {...{ name, trial }}
               form={file.form}
               before={plan}
-              onAnswer={(id, answer) => setGiven({ ...given, [name]: { ...answers, [id]: answer } })}
+              onAnswer={(key, answer) => setGiven({ ...given, [name]: { ...answers, [key]: answer } })}
               onChoose={choose}
             />
             <div className="flex shrink-0 justify-end gap-2 border-line border-t p-3">
@@ -63,7 +66,7 @@ export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportV
               </Button>
             </div>
           </div>
-          <PlanPreview plan={trial.plan} licensedCapacity={licensedCapacity} />
+          <PlanPreview plan={trial.plan} licensedCapacity={licensedCapacity} unread={unreadOf(trial)} />
         </div>
       ) : (
         <Invitation
@@ -75,6 +78,12 @@ export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportV
       )}
     </section>
   )
+}
+
+function unreadOf(trial: Trial): string | undefined {
+  const [open, unread] = [openQuestionsOf(trial).length, unreadIn(trial)]
+  if (open > 0) return text.unanswered(open)
+  return unread > 0 ? text.unread(unread) : undefined
 }
 
 function tried(file: PlanFile | undefined, before: HallPlan, answers: Answers = {}) {

@@ -1,10 +1,11 @@
 import { useMemo } from 'react'
 import type { PlanFile } from '#shared/halls/files/open'
-import { answersTo, type Question, type QuestionId } from '#shared/halls/files/reading'
+import { answersTo, keyOf, type Question } from '#shared/halls/files/reading'
 import { faultsOf, type Trial } from '#shared/halls/files/trial'
 import { type HallPlan, seatsIn } from '#shared/halls/plan'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
+import { classes } from '../../../ui/classes'
 import { Select } from '../../../ui/select'
 import { planFilesText as text } from '../../../ui/text/later'
 
@@ -15,7 +16,7 @@ interface TrialReportProps {
   form: PlanFile['form']
   trial: Trial
   before: HallPlan
-  onAnswer(id: QuestionId, answer: string): void
+  onAnswer(key: string, answer: string): void
   onChoose(): void
 }
 
@@ -52,7 +53,11 @@ export function TrialReport({ name, form, trial, before, onAnswer, onChoose }: T
         {hasFaults && <Rejections trial={trial} />}
         {questions.length === 0 && <p className="text-ink-soft">{text.noQuestions}</p>}
         {questions.map(question => (
-          <Asked key={question.id} question={question} onAnswer={answer => onAnswer(question.id, answer)} />
+          <Asked
+            key={keyOf(question)}
+            question={question}
+            onAnswer={answer => onAnswer(keyOf(question), answer)}
+          />
         ))}
         {!hasFaults && trial.rejected.length > 0 && <Rejections trial={trial} />}
       </div>
@@ -68,12 +73,12 @@ function comparison(before: HallPlan, { plan, seats }: Trial): string | undefine
 }
 
 function Asked({ question, onAnswer }: { question: Question; onAnswer(answer: string): void }) {
-  const { id, answer, count, examples } = question
+  const { id, about, answer, count, examples } = question
   const words: Record<string, string> = text.questions[id].answers
-  const label = text.questions[id].ask(count)
+  const label = text.questions[id].ask(count, about)
   const options = answersTo[id].map(value => ({ value, label: words[value] ?? value }))
   return (
-    <div className="grid grid-cols-1 gap-1">
+    <div className={classes('grid grid-cols-1 gap-1', answer === 'open' && 'border-warn border-l-2 pl-2')}>
       {options.length > 1 ? (
         <Select<string> label={label} value={answer} options={options} onValue={onAnswer} />
       ) : (

@@ -5,6 +5,7 @@ import { Callout } from '../../../ui/banner'
 import { Page } from '../../../ui/page'
 import { hallsText as text } from '../../../ui/text/later'
 import { BackLink } from '../../settings/parts/back-link'
+import { WidePage } from '../../settings/parts/wide-page'
 import { hallsPath, type LayoutId } from '../paths'
 import { VersionTag } from '../version-tag'
 
@@ -47,18 +48,10 @@ interface PlanPageProps {
 /** A page that gives a plan the whole window, below one line of header. */
 export function PlanPage({ title, state, actions, banners, children }: PlanPageProps) {
   return (
-    <div data-whole-width className="flex min-h-0 min-w-0 flex-col">
-      <header className="flex h-12 shrink-0 items-center gap-1.5 border-line border-b bg-surface px-4">
-        <BackLink href={hallsPath} label={text.back} />
-        <h1 dir="auto" title={title} className="min-w-12 truncate text-title">
-          {title}
-        </h1>
-        <div className="flex grow items-center gap-2 whitespace-nowrap px-1">{state}</div>
-        {actions}
-      </header>
+    <WidePage {...{ title, actions }} back={{ href: hallsPath, label: text.back }} about={state}>
       {banners}
       <div className="grid min-h-0 grow grid-cols-1 grid-rows-1">{children}</div>
-    </div>
+    </WidePage>
   )
 }
 

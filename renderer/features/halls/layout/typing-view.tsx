@@ -11,6 +11,7 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 import { PlanPreview } from '../editor/plan-preview'
 
 const typeHall = hallTyper([text.word, english.word], { ...text.usual, stage: planText.stage })
+const problemsShown = 50
 
 interface TypingViewProps {
   /** The plan that the lines are drawn into. */
@@ -35,6 +36,7 @@ export function TypingView({ plan, licensedCapacity, keptAs, onDone, onCancel }:
   const fieldId = useId()
   const field = useRef<HTMLTextAreaElement>(null)
   const isEmpty = lines.trim() === ''
+  const unread = typed.problems.length
   // Reads the lines again, because the preview may lag behind them. A line with a problem is selected, not dropped.
   function take() {
     const now = typeHall(lines, plan)
@@ -71,13 +73,13 @@ export function TypingView({ plan, licensedCapacity, keptAs, onDone, onCancel }:
           maxLength={100_000}
           className={classes(controlLook, 'min-h-24 flex-1 resize-none py-1.5 font-mono text-meta leading-5')}
         />
-        <div role="status" className="max-h-16 shrink-0 overflow-y-auto text-danger text-meta">
-          {typed.problems.slice(0, 3).map(({ line, kind, what }) => (
+        <div role="status" className="max-h-24 shrink-0 overflow-y-auto text-danger text-meta">
+          {typed.problems.slice(0, problemsShown).map(({ line, kind, what }) => (
             <button
               key={line}
               type="button"
               onClick={() => selectLine(line)}
-              className="block text-left hover:underline"
+              className="block min-h-6 text-left hover:underline"
             >
               {text.inLine(line, text.problems[kind](what))}
             </button>
@@ -101,12 +103,16 @@ export function TypingView({ plan, licensedCapacity, keptAs, onDone, onCancel }:
           <Button keys="Esc" onClick={onCancel}>
             {text.cancel}
           </Button>
-          <Button kind="primary" keys="Ctrl+Enter" disabled={isEmpty} onClick={take}>
+          <Button kind="primary" keys="Ctrl+Enter" disabled={isEmpty || unread > 0} onClick={take}>
             {text.take}
           </Button>
         </div>
       </div>
-      <PlanPreview plan={typed.plan} licensedCapacity={licensedCapacity} />
+      <PlanPreview
+        plan={typed.plan}
+        licensedCapacity={licensedCapacity}
+        unread={unread > 0 ? text.unread(unread) : undefined}
+      />
     </div>
   )
 }

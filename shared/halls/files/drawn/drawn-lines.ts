@@ -1,32 +1,27 @@
 import { pairsOf } from '../geometry'
 import { type Line, type Sheet, tidied } from '../sheets/sheet'
 import { isSumWord, rowNamedBy } from '../words'
+import { type Cell, type DrawnLine, numbered, type Part } from './cells'
+import { takeSideBlocks } from './side-blocks'
 
-export interface Cell {
-  column: number
-  text: string
-  fill: string | undefined
+/** A sheet in which a hall is drawn. */
+export interface Drawing extends Part {
+  sideBlocks: Part[]
 }
 
-/** A line of a drawing, with its cells sorted by what they are. */
-export interface DrawnLine {
-  number: number
-  row?: string | undefined
-  seats: Cell[]
-  /** Names of sections, the stage, doors. */
-  words: Cell[]
-  /** The column of the row's label or of its first seat. */
-  begins?: number
-}
-
-/** `12`, `12a`, `A12` or `A-12`: the row and the seat. */
-export const numbered = /^(?:([a-z]{1,2})[ -]?|(\d{1,3})[-/](?=\d))?(\d{1,4}[a-z]?)$/i
 const isMark = (text: string) => /^([a-z]{1,2}|\p{L}|[#♿●○■□*]\uFE0F?)$/iu.test(text)
 const isGap = (text: string) => /^[-_.|=–]*$/.test(text)
 
-/** @returns the lines of a sheet in which a hall is drawn; undefined if it is something else */
-export function drawnLines(sheet: Sheet): DrawnLine[] | undefined {
-  const lines = sheet.lines.filter(({ cells }) => !isSumWord(cells.find(Boolean) ?? '')).map(sorted)
+/** @returns undefined if the sheet is no drawing of a hall */
+export function drawingOf(sheet: Sheet): Drawing | undefined {
+  const lines = sheet.lines.map(sorted)
+  const sideBlocks = takeSideBlocks(lines)
+  for (const block of sideBlocks) takeLetters(block.lines)
+  for (const line of lines) {
+    line.begins ??= line.seats[0]?.column
+    // A key, such as `x`, `free seat`, or a title with a year.
+    if (!line.row && line.seats.length <= line.words.length) takeAsNotes(line)
+  }
   const withSeats = () => lines.filter(({ seats }) => seats.length > 0)
   const count = (part: 'seats' | 'words') => withSeats().reduce((sum, line) => sum + line[part].length, 0)
   if (count('seats') < 2 || count('seats') < 3 * count('words') || isList(withSeats())) return undefined
@@ -34,22 +29,36 @@ export function drawnLines(sheet: Sheet): DrawnLine[] | undefined {
   takeLabelColumn(withSeats())
   takeLetters(withSeats())
   dropCounts(withSeats())
-  return count('seats') > 0 ? lines : undefined
+  return count('seats') > 0 ? { name: sheet.name, lines, sideBlocks } : undefined
 }
+
+function takeAsNotes(line: DrawnLine): void {
+  const notes = line.seats.splice(0).map((cell): Cell => ({ ...cell, isNote: true }))
+  line.words = [...line.words, ...notes].sort((a, b) => a.column - b.column)
+  line.begins = undefined
+}
+
+const colourOf = (fill = '') => (/^(#f{6}|transparent|)$/i.test(fill) ? undefined : fill)
 
 function sorted({ number, cells, fills }: Line): DrawnLine {
   const line: DrawnLine = { number, seats: [], words: [] }
+  const filled = cells.filter(Boolean)
+  if (isSumWord(filled[0] ?? ''))
+    return { ...line, words: [{ column: 0, text: filled.join(' '), fill: undefined, isNote: true }] }
   for (const [column, raw] of cells.entries()) {
-    const cell = { column, text: tidied(raw), fill: fills?.[column] }
+    const cell = {
+      column,
+      text: tidied(raw),
+      fill: colourOf(fills?.[column]),
+      fillBefore: colourOf(fills?.[column - 1]),
+    }
     const row = rowNamedBy(cell.text)
     if (row) line.row = row
     else if (numbered.test(cell.text) || isMark(cell.text)) line.seats.push(cell)
     else if (!isGap(cell.text)) line.words.push(cell)
-    if (row || line.seats.length > 0) line.begins ??= column
+    if (row) line.begins ??= line.seats[0]?.column ?? column
   }
-  // A legend, such as `x`, `free seat`, or a title with a year.
-  const isLegend = !line.row && line.seats.length <= line.words.length
-  return isLegend ? { number, seats: [], words: line.words } : line
+  return line
 }
 
 /** A list without headings has few columns, and repeats the beginning of the line above. */

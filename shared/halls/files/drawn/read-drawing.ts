@@ -1,64 +1,106 @@
+import { outlineOver } from '../../obstacles'
+import type { Point } from '../../seating-blocks'
 import { checkSeatCount, type Draft, type DraftSeat, emptyDraft, groupsOf, sectionsOf } from '../draft'
-import { boxOf, medianOf, pairsOf, rectangle, rowPitch } from '../geometry'
+import { boxOf, rectangle, rowPitch } from '../geometry'
 import { letterRows, numberSeats, zonesByColour } from '../labelling'
 import type { Reading } from '../reading'
+import { settleKinds } from '../steps/kinds'
 import { isStageWord } from '../words'
-import { type Cell, type DrawnLine, numbered } from './drawn-lines'
+import {
+  blocksOf,
+  type Cell,
+  type DrawnLine,
+  isAisle,
+  isPillar,
+  isThing,
+  mayNameSection,
+  numbered,
+  type Part,
+  stepOf,
+} from './cells'
+import type { Drawing } from './drawn-lines'
+import { type Key, keyIn } from './key'
 
-export interface Drawing {
-  name: string
-  lines: readonly DrawnLine[]
+/** What the parts of one sheet share. */
+interface Grid {
+  step: number
+  yOf(line: DrawnLine): number
+  /** The words that have found a use. The others are reported. */
+  used: Set<Cell>
+  key: Key
 }
 
 /** Reads halls that are drawn in cells. Several sheets are laid one behind the other. */
 export function readDrawing(drawings: readonly Drawing[], reading: Reading): Draft {
   const draft = emptyDraft('seats')
   const cells = new Map<DraftSeat, Cell>()
+  const allLines = drawings.flatMap(sheet => [sheet, ...sheet.sideBlocks]).flatMap(({ lines }) => lines)
+  const key = keyIn(
+    drawings.flatMap(({ lines }) => lines),
+    allLines.flatMap(({ seats }) => seats),
+  )
+  const used = new Set(key.cells)
   let stageY: number | undefined
   let top = 0
-  for (const { name, lines } of drawings) {
+  for (const { name, lines, sideBlocks } of drawings) {
     const firstLine = lines[0]?.number ?? 0
     const yOf = ({ number }: DrawnLine) => top + (number - firstLine) * rowPitch
+    const grid = { step: stepOf(lines), yOf, used, key }
     const stage = lines.find(
       line => line.seats.length === 0 && line.words.some(({ text }) => isStageWord(text)),
     )
     stageY ??= stage && yOf(stage)
-    const usualSection = drawings.length > 1 ? name : reading.names.section
-    for (const [seat, cell] of seatsOf(lines, usualSection, yOf, reading)) cells.set(seat, cell)
+    for (const part of [{ name: drawings.length > 1 ? name : reading.names.section, lines }, ...sideBlocks])
+      for (const [seat, cell] of seatsOf(part, grid, reading)) cells.set(seat, cell)
+    for (const line of lines)
+      for (const cell of line.words) {
+        if (used.has(cell) || isAisle(cell) || (line === stage && isStageWord(cell.text))) continue
+        if (isThing(cell)) draft.fixtures.push(thingAt(cell, { x: cell.column / grid.step, y: yOf(line) }))
+        else if (isAmongSeats(cell, line)) reading.reject('not-a-seat', cell.text, line.number)
+        else reading.ask('unread-text', [cell.text])
+      }
     checkSeatCount(cells.size)
     top = Math.max(...lines.slice(-1).map(yOf)) + 3 * rowPitch
   }
   draft.seats = [...cells.keys()]
-  if (stageY !== undefined) draft.fixtures.push(stageAt(stageY, draft.seats, reading))
+  if (stageY !== undefined) draft.fixtures.unshift(stageAt(stageY, draft.seats, reading))
   label(draft.seats, stageY, reading)
-  const zones = zonesByColour(new Map([...cells].map(([seat, { fill }]) => [seat, fillOf(fill)])), reading)
-  // Without colours, different marks are different zones, as in `aaaa__bbbb`.
-  const marked = [...cells].filter(([seat, { text }]) => !numbered.test(text) && !seat.marks)
+  const zones = zonesByColour(
+    new Map([...cells].map(([seat, { fill }]) => [seat, fill])),
+    reading,
+    key.colours,
+  )
   if (zones) draft.zones = zones
-  else if (new Set(marked.map(([, { text }]) => text.toLowerCase())).size > 1)
-    for (const [seat, { text }] of marked) seat.zone = text
+  const marked = [...cells].filter(([seat, { text }]) => !numbered.test(text) && !seat.marks)
+  if (new Set(marked.map(([, { text }]) => text.toLowerCase())).size < 2) return draft
+  const meanings = new Map(
+    marked.map(([seat, { text }]) => [seat, key.marks.get(text.toLowerCase()) ?? text]),
+  )
+  // Without colours, different marks are different zones, as in `aaaa__bbbb`.
+  if (zones) settleKinds(draft, meanings, reading)
+  else for (const [seat, meaning] of meanings) seat.zone = meaning
   return draft
 }
 
-const fillOf = (fill = '') => (/^(#f{6}|transparent|)$/i.test(fill) ? undefined : fill)
+function thingAt(cell: Cell, at: Point): Draft['fixtures'][number] {
+  const points = isPillar(cell) ? outlineOver('pillar', [at]).map(([x, y]) => ({ x, y })) : [at]
+  return { kind: 'other', label: cell.text, points }
+}
 
 function* seatsOf(
-  lines: readonly DrawnLine[],
-  usualSection: string,
-  yOf: (line: DrawnLine) => number,
+  { name, lines }: Part,
+  { step, yOf, used, key }: Grid,
   reading: Reading,
 ): Generator<[DraftSeat, Cell]> {
   const all = lines.flatMap(line => line.seats)
   const isNumbered = all.filter(({ text }) => numbered.test(text)).length > all.length / 2
   const hasRows =
     lines.filter(line => line.row).length > lines.filter(line => line.seats.length > 0).length / 2
-  // Some people leave every second column blank.
-  const step =
-    medianOf(lines.flatMap(({ seats }) => pairsOf(seats).map(([a, b]) => b.column - a.column))) ?? 1
+  const right = all.reduce((most, { column }) => Math.max(most, column), 0)
+  const isName = (cell: Cell) => mayNameSection(cell) && !key.cells.has(cell) && cell.column <= right + 1
   let headings: Cell[] = []
   for (const line of lines) {
-    headings = headingsOf(line) ?? headings
-    for (const { text } of straysOf(line)) reading.reject('not-a-seat', text, line.number)
+    headings = headingsOf(line, isName) ?? headings
     for (const block of blocksOf(line.seats, step))
       for (const cell of block) {
         const [, letters, digits, label = ''] = numbered.exec(cell.text) ?? []
@@ -66,7 +108,9 @@ function* seatsOf(
         if (isNumbered !== Boolean(label)) reading.reject('not-a-seat', cell.text, line.number)
         else if (hasRows && !row) reading.reject('no-row', cell.text, line.number)
         else {
-          const section = nearest(headings, block)?.text ?? usualSection
+          const heading = nearest(headings, block)
+          if (heading) used.add(heading)
+          const section = heading?.text ?? name
           const seat = { section, row, label, x: cell.column / step, y: yOf(line), line: line.number }
           yield [cell.text.startsWith('♿') ? { ...seat, marks: { kind: 'wheelchair' } } : seat, cell]
         }
@@ -74,27 +118,19 @@ function* seatsOf(
   }
 }
 
-const isNoSection =
-  /plan\b|\b(aisle|gang|door|exit|entrance|eingang|ausgang|tür|rows?|reihen?|seats?|platz|plätze)\b|[=:]/i
-
 /** The names of the sections that begin at this line. The stage ends the title above it. */
-function headingsOf({ seats, words, begins = Infinity }: DrawnLine): Cell[] | undefined {
-  const names = words.filter(({ text, column }) => !isNoSection.test(text) && column < begins)
+function headingsOf(
+  { seats, words, begins = Infinity }: DrawnLine,
+  isName: (cell: Cell) => boolean,
+): Cell[] | undefined {
+  const names = words.filter(cell => isName(cell) && cell.column < begins)
   if (seats.length === 0 && words.some(({ text }) => isStageWord(text))) return []
   return names.length > 0 ? names : undefined
 }
 
-/** Words that stand among a row's seats, and are not an aisle or a door. */
-const straysOf = ({ seats, words, begins = Infinity }: DrawnLine) =>
-  words.filter(
-    ({ text, column }) => column > begins && column < (seats.at(-1)?.column ?? 0) && !isNoSection.test(text),
-  )
-
-function blocksOf(seats: readonly Cell[], step: number): Cell[][] {
-  let block = 0
-  const numbers = seats.map((cell, n) => (cell.column - (seats[n - 1]?.column ?? 0) > step ? ++block : block))
-  return groupsOf(seats.keys(), n => numbers[n]).map(group => seats.slice(group[0], group[0] + group.length))
-}
+/** A failed formula at the end of a row was a seat too. */
+const isAmongSeats = ({ column, text }: Cell, { seats, begins = Infinity }: DrawnLine) =>
+  column > begins && (column < (seats.at(-1)?.column ?? 0) || text.startsWith('#'))
 
 function nearest(headings: readonly Cell[], block: readonly Cell[]): Cell | undefined {
   const away = ({ column }: Cell) => Math.min(...block.map(cell => Math.abs(cell.column - column)))

@@ -46,6 +46,12 @@ function rowsIn(text: string): string[] {
   return labels.includes(to) ? labels.slice(0, labels.indexOf(to) + 1) : [text]
 }
 
+/** A part of `1-4, 6-24`. */
+function labelsIn(text: string): string[] {
+  const [, from = 0, to = 0] = /^(\d{1,3}) ?[-–—] ?(\d{1,3})$/.exec(text)?.map(Number) ?? []
+  return to > from ? rowLabels(String(from), to - from + 1) : [text]
+}
+
 function seatsOf({ seat, first = seat, last, quantity }: Entry): Seats | Fault {
   // A column `Seats` holds quantities or ranges.
   const [spanned, counted] = !first && quantity && !isWhole(quantity) ? [quantity] : [first, quantity]
@@ -54,7 +60,14 @@ function seatsOf({ seat, first = seat, last, quantity }: Entry): Seats | Fault {
   if (given) return { reason: 'date', value: given }
   if (from === undefined && !counted) return { reason: 'no-seat', value: '' }
   if (seat && !last && (!to || !isWhole(from ?? '')) && (counted ?? '1') === '1')
-    return { labels: seat.split(/ ?[,;] ?/).filter(Boolean), first: 0, last: 0 }
+    return {
+      labels: seat
+        .split(/ ?[,;] ?/)
+        .filter(Boolean)
+        .flatMap(labelsIn),
+      first: 0,
+      last: 0,
+    }
   const wrong = [from, to, counted].find(text => text !== undefined && !isWhole(text))
   if (wrong) return { reason: 'not-a-number', value: wrong }
   const count = counted === undefined ? undefined : Number(counted)

@@ -16,8 +16,8 @@ export const headingLineOf = ({ lines }: Sheet): number =>
   lines.slice(0, titleLinesAtMost).findIndex(({ cells }) => columnsOf(cells))
 
 /**
- * The lines of a list that describe seats. Sums and repeated headings are passed over, and a line with nothing but a
- * name names the section of the lines below it.
+ * The lines of a list that describe seats. A line with nothing but a name names the section of the lines below it.
+ * Titles, sums and cells without a heading are reported as not read.
  */
 export function entriesOf(sheet: Sheet, usualSection: string, reading: Reading): Entry[] {
   const [heading, ...lines] = sheet.lines.slice(headingLineOf(sheet))
@@ -25,18 +25,46 @@ export function entriesOf(sheet: Sheet, usualSection: string, reading: Reading):
   if (!columns) return []
   reading.ask('unread-columns', columns.unread)
   const headingText = heading.cells.map(tidied).join().toLowerCase()
+  const hasHeading = heading.cells.map(cell => /[\p{L}\p{N}]/u.test(cell))
   const entries: Entry[] = []
   let section = 'section' in columns.at ? '' : (firstSectionOf(sheet, columns) ?? usualSection)
+  const unread = new Set(sheet.lines.slice(0, headingLineOf(sheet)).map(({ cells }) => textOf(cells)))
   for (const { number, cells: raw } of lines) {
     const cells = raw.map(tidied)
+    if (cells.join().toLowerCase() === headingText || !cells.some(cell => /[\p{L}\p{N}]/u.test(cell)))
+      continue
     const entry = entryOf(cells, columns, number)
-    if (isSum(cells, entry) || cells.join().toLowerCase() === headingText) continue
+    const fault = faultIn(cells, columns)
     const name = nameIn(cells)
-    if (name) section = name
-    else if (cells.some(cell => /[\p{L}\p{N}]/u.test(cell)))
+    if (isSum(cells, entry)) unread.add(textOf(cells))
+    else if (fault) reading.reject('bad-value', fault, number)
+    else if (name) {
+      section = name
+      unread.add(name)
+    } else {
       entries.push({ ...entry, section: entry.section || section })
+      for (const [n, cell] of cells.entries()) if (cell && !hasHeading[n]) unread.add(cell)
+    }
   }
+  for (const entry of entries) unread.delete(entry.section)
+  reading.ask('unread-text', [...unread])
   return withBlanksFilled(entries, usualSection, reading)
+}
+
+const textOf = (cells: readonly string[]) => cells.map(tidied).filter(Boolean).join(' ')
+
+/** What a spreadsheet shows for a formula that fails. */
+const isError = (cell: string) => /^(#[\p{L}/0_]+[!?]|#N\/?[AV]|#{3,}|(Err|Fehler):\d+)$/iu.test(cell)
+/** What people and programs write for "nothing". */
+const isNothing = (cell: string) => /^(n\/a|n\. ?a\.|k\. ?a\.|null|nan|undefined|tb[acd]|[-–—]+)$/i.test(cell)
+
+/** A failed formula in any column that is read, or "nothing" where a seat needs a name. */
+function faultIn(cells: readonly string[], { at }: Columns): string | undefined {
+  const cellsAt = (places: (number | undefined)[]) => places.map(n => cells[n ?? -1] ?? '')
+  return (
+    cellsAt(Object.values(at)).find(isError) ??
+    cellsAt([at.section, at.row, at.seat, at.first, at.last, at.quantity]).find(isNothing)
+  )
 }
 
 /** The text of a line that has only one, unless that is as short as a row's label. */
@@ -58,7 +86,8 @@ function firstSectionOf(sheet: Sheet, columns: Columns): string | undefined {
 
 function entryOf(cells: readonly string[], { at }: Columns, line: number): Entry {
   const entry: Entry = { line, section: '' }
-  for (const [column, n] of Object.entries(at)) if (cells[n]) entry[column as Column] = cells[n]
+  for (const [column, n] of Object.entries(at))
+    if (cells[n] && !isNothing(cells[n])) entry[column as Column] = cells[n]
   return entry
 }
 

@@ -2,7 +2,6 @@ import { folded } from '../../../base/folded'
 import { type HoldKind, holdKind } from '../../../selling/block'
 import type { Marks } from '../draft'
 import type { Reading } from '../reading'
-import { kindNamedBy } from '../words'
 import type { Entry } from './entries'
 
 const holdWords: Record<HoldKind, RegExp> = {
@@ -16,10 +15,9 @@ const holdWords: Record<HoldKind, RegExp> = {
 
 const isNo = (words: string) => /^(no|nein|0|false|falsch|none|keine|)$/.test(words)
 
-/** What a line says about its seats besides their place. @returns undefined if the line is rejected */
+/** What a line says about its seats besides their place and their kind. @returns undefined if the line is rejected */
 export function marksOf(entry: Entry, reading: Reading): Marks | undefined {
   const { door, note, hold, grade, line } = entry
-  const kind = entry.kind && kindNamedBy(entry.kind)
   const held = hold && folded(hold)
   const heldFor = held ? holdKind.options.findLast(one => holdWords[one].test(held)) : undefined
   const wrong = [held && !heldFor && !isNo(held) && hold, grade && !/^[1-5]$/.test(grade) && grade].find(
@@ -28,9 +26,8 @@ export function marksOf(entry: Entry, reading: Reading): Marks | undefined {
   if (wrong) return void reading.reject('bad-value', wrong, line)
   if (door && door.length > 20) return void reading.reject('too-long', door, line)
   return {
-    ...(kind && { kind }),
     ...(door && { door }),
-    ...(kind === 'restricted-view' && note && { viewNote: note.slice(0, 80) }),
+    ...(note && { viewNote: note.slice(0, 80) }),
     ...(grade && { grade: Number(grade) }),
     ...(heldFor && { heldFor }),
   }

@@ -1,11 +1,13 @@
-import { type Draft, emptyDraft } from '../draft'
+import { type Draft, type DraftSeat, emptyDraft } from '../draft'
 import type { Reading } from '../reading'
 import type { Sheet } from '../sheets/sheet'
+import { settleKinds } from '../steps/kinds'
 import { numberIn } from '../words'
 import { blocksOf, withLabels } from './blocks'
 import { type Entry, entriesOf } from './entries'
 import { marksOf } from './marks'
 import { partSharedNames } from './shared-names'
+import { settleOddLabels, settleSpellings } from './values'
 
 /** Reads lists with one line for each seat, each row or each block of a row. A list may mix the three. */
 export function readList(sheets: readonly Sheet[], reading: Reading): Draft {
@@ -14,6 +16,7 @@ export function readList(sheets: readonly Sheet[], reading: Reading): Draft {
   const seated = entries.filter(entry => !isStanding(entry))
   const isPlaced = seated.filter(entry => positionOf(entry)).length > seated.length / 2
   const draft = emptyDraft(isPlaced ? 'own' : 'none')
+  const kinds = new Map<DraftSeat, string>()
   const blocks = seated.flatMap(entry => blocksOf(entry, reading))
   for (const { entry, section, row, labels } of withLabels(blocks, reading)) {
     const { line, level, companionOf } = entry
@@ -24,8 +27,8 @@ export function readList(sheets: readonly Sheet[], reading: Reading): Draft {
     const zone = entry.zone ?? entry.price
     const guid = labels.length === 1 ? entry.guid : undefined
     const isAtTable = !entry.row && entry.table !== undefined
-    for (const label of labels)
-      draft.seats.push({
+    for (const label of labels) {
+      const seat = {
         section,
         row,
         label,
@@ -37,11 +40,33 @@ export function readList(sheets: readonly Sheet[], reading: Reading): Draft {
         isAtTable,
         marks,
         line,
-      })
+      }
+      draft.seats.push(seat)
+      if (entry.kind) kinds.set(seat, entry.kind)
+    }
   }
+  reading.ask('unread-text', [...new Set(entries.flatMap(entry => unusedIn(entry, isPlaced)))])
+  settleKinds(draft, kinds, reading)
+  settleOddLabels(draft, reading)
+  settleSpellings(draft.seats, reading)
   draft.standing = standingOf(entries.filter(isStanding), reading)
   partSharedNames(draft.seats, reading)
   return draft
+}
+
+/** The cells under known headings for which the plan has no use, such as a price beside a zone. */
+function unusedIn(entry: Entry, isPlaced: boolean): string[] {
+  const { zone, price, row, table, x, y, kind, companionOf, door, level, hold, note, grade } = entry
+  const cells = isStanding(entry)
+    ? [zone, price, x, y, kind, door, level, hold, note, grade]
+    : [
+        zone && price,
+        row && table,
+        entry.first && entry.seat,
+        !kind && !zone && companionOf,
+        ...(isPlaced ? [] : [x, y]),
+      ]
+  return cells.flatMap(cell => cell || [])
 }
 
 function positionOf(entry: Entry) {

@@ -13,15 +13,19 @@ export function odsSheets(content: XmlElement): Sheet[] {
   const styleOf = ({ attributes }: XmlElement) => styles.get(attributes['table:style-name'])
   return elementsIn(content, 'table')
     .filter(table => styleOf(table)?.['table:display'] !== 'false')
-    .map(table => sheetOf(table, cell => styleOf(cell)?.['fo:background-color']))
+    .map(table => sheetOf(table, style => styles.get(style)?.['fo:background-color']))
 }
 
-function sheetOf(table: XmlElement, fillOf: (cell: XmlElement) => string | undefined): Sheet {
+function sheetOf(table: XmlElement, fillOf: (style: string | undefined) => string | undefined): Sheet {
   const { sheet, add } = newSheet(table.attributes['table:name'])
+  // LibreOffice leaves out the style of a cell that has its column's.
+  const columns = repeated(elementsIn(table, 'table-column'))
+  const styleAt = ({ attributes }: XmlElement, n: number) =>
+    attributes['table:style-name'] ?? columns[n]?.attributes['table:default-cell-style-name']
   let number = 1
   for (const row of elementsIn(table, 'table-row')) {
     const elements = cellsOf(row)
-    const [cells, fills] = [elements.map(textIn), elements.map(fillOf)]
+    const [cells, fills] = [elements.map(textIn), elements.map(styleAt).map(fillOf)]
     const times = timesOf(row, 'rows')
     // The last row of a sheet is blank, and is repeated a million times.
     if (cells.some(cell => cell.trim()))
@@ -36,14 +40,20 @@ const timesOf = ({ attributes }: XmlElement, what: 'rows' | 'columns') =>
 
 function cellsOf(row: XmlElement): XmlElement[] {
   const written = childrenOf(row)
+  return repeated(written.slice(0, written.findLastIndex(one => textIn(one) !== '') + 1))
+}
+
+function repeated(written: readonly XmlElement[]): XmlElement[] {
   const cells: XmlElement[] = []
-  for (const cell of written.slice(0, written.findLastIndex(one => textIn(one) !== '') + 1))
+  for (const cell of written)
     for (let n = timesOf(cell, 'columns'); n > 0 && cells.length < columnsAtMost; n--) cells.push(cell)
   return cells
 }
 
 function textIn(cell: XmlElement): string {
   const { 'office:date-value': date, 'office:value': value } = cell.attributes
+  // A formula that fails has the value 0.
+  if (cell.attributes['calcext:value-type'] === 'error') return cell.text.trim()
   return date ?? value ?? childrenOf(cell, 'p').map(wordsIn).join('\n')
 }
 

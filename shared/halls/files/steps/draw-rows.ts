@@ -1,7 +1,8 @@
-import { type DraftSeat, groupsOf, rowsOf, sectionsOf } from '../draft'
+import { type DraftSeat, groupsOf, rowsOf } from '../draft'
 import { boxOf, move, pairsOf, rowPitch } from '../geometry'
 import type { AnswerTo, Reading } from '../reading'
 import { inNaturalOrder } from '../words'
+import { orderRows } from './order-rows'
 
 type Row = readonly DraftSeat[]
 
@@ -17,9 +18,7 @@ export function drawRows(seats: readonly DraftSeat[], reading: Reading): DraftSe
   const names = listed.flatMap(row => (row.length > 1 ? reading.rowName(row[0]) : []))
   const areSidesApart = listed.filter(hasSidesApart).length > listed.length / 2
   const numbering = reading.ask('numbering', names, areSidesApart ? 'odd-left' : 'from-left')
-  const sections = sectionsOf(seats).map(section =>
-    inNaturalOrder(rowsOf(section), ([seat]) => seat.row).map(row => runsOf(row, numbering)),
-  )
+  const sections = orderRows(seats, reading).map(rows => rows.map(row => runsOf(row, numbering)))
   const gapped = sections
     .flat()
     .filter(runs => runs.some(run => pairsOf(run).some(pair => missing(run, ...pair))))

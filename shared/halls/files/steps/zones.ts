@@ -4,7 +4,7 @@ import type { Zone } from '../../venue'
 import { type Draft, groupsOf } from '../draft'
 import type { Reading } from '../reading'
 import { UnreadableFile } from '../unreadable'
-import { inCountingOrder, kindNamedBy } from '../words'
+import { inCountingOrder, kindHintedBy } from '../words'
 
 export const zoneKey = (name = ''): string => name.trim().toLowerCase()
 
@@ -34,7 +34,7 @@ export function settleZones({ seats, zones: declared }: Draft, reading: Reading)
 function readKinds(seats: Draft['seats'], reading: Reading): void {
   const unmarked = seats.filter(seat => !seat.marks?.kind)
   const telling = groupsOf(unmarked, seat => seat.zone).flatMap(group => {
-    const kind = kindNamedBy(group[0].zone ?? '')
+    const kind = kindHintedBy(group[0].zone ?? '')
     return kind ? group.map(seat => ({ seat, kind })) : []
   })
   const names = telling.map(({ seat }) => seat.zone ?? '')

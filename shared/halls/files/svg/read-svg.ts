@@ -1,3 +1,4 @@
+import { joined } from '../../../base/folded'
 import type { Point } from '../../seating-blocks'
 import {
   checkSeatCount,
@@ -12,7 +13,7 @@ import { boxOf, isInside, middleOf, Nearby } from '../geometry'
 import { letterRows, numberSeats, zonesByColour } from '../labelling'
 import type { Reading } from '../reading'
 import { UnreadableFile } from '../unreadable'
-import { isStageWord } from '../words'
+import { isStageWord, rowNamedBy } from '../words'
 import { findRows, pitchOf } from './find-rows'
 import { addressOf, rowOfGroup, sectionNamer, withRowGroups } from './names'
 import { type Shape, sizeOf } from './shapes'
@@ -42,9 +43,24 @@ export function readSvg(shapes: readonly Shape[], reading: Reading): Draft {
   else draft.seats = byPosition(draft.seats, tables, size, stage && middleOf(stage), reading)
   for (const { table, around } of tables)
     draft.fixtures.push({ kind: 'table', label: around[0]?.row ?? '', points: table.points.map(copied) })
+  reading.ask('unread-text', unusedTexts(shapes, draft.seats))
   if (draft.seats.some(seat => seat.zone)) return draft
   const zones = zonesByColour(new Map(draft.seats.map(seat => [seat, seats.get(seat)?.fill])), reading)
   return zones ? { ...draft, zones } : draft
+}
+
+/** The drawing's texts, such as a key, that name nothing in the plan. */
+function unusedTexts(shapes: readonly Shape[], seats: readonly DraftSeat[]): string[] {
+  const names = seats.flatMap(({ section, row, label, zone = '' }) => [
+    section,
+    row,
+    label,
+    row + label,
+    zone,
+  ])
+  const used = new Set([...new Set(names)].map(joined))
+  const texts = new Set(shapes.flatMap(({ tag, name }) => (tag === 'text' ? name : [])))
+  return [...texts].filter(text => !isStageWord(text) && !used.has(joined(rowNamedBy(text) ?? text)))
 }
 
 const down = { x: 0, y: 1 }

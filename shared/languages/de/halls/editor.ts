@@ -16,6 +16,7 @@ export const editorText: Catalogue['editorText'] = {
   showProblem: 'Auswählen',
   panel: 'Auswahl und Werkzeuge',
   select: 'Auswahl',
+  object: 'Objekt',
   find: 'Nach Reihe und Platz auswählen',
   findExample: 'A-E oder F 12',
   usual: {
@@ -52,6 +53,9 @@ export const editorText: Catalogue['editorText'] = {
       name: 'Tür',
       how: 'Klicken Sie dorthin, wo die Tür ist. Tickets nennen die Tür, die für ihren Block eingetragen ist.',
     },
+    pillar: { name: 'Säule', how: 'Klicken Sie, wo die Säule steht. Ein Platz darunter entfällt.' },
+    desk: { name: 'Tonpult', how: 'Ziehen oder klicken Sie im Plan. Die Plätze darunter entfallen.' },
+    caption: { name: 'Text', how: 'Klicken Sie in den Plan und tippen Sie einen Text wie „Bar“.' },
     stage: {
       name: 'Bühne',
       how: 'Ziehen oder klicken Sie im Plan. Die besten Plätze richten sich nach der Bühne.',
@@ -167,7 +171,7 @@ export const editorText: Catalogue['editorText'] = {
     aisle: 'Gang',
     table: 'Tisch',
     door: 'Tür',
-    other: 'Form',
+    other: 'Objekt',
     standing: 'Stehbereich',
   },
   shape: {

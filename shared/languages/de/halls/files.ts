@@ -24,6 +24,35 @@ const questions: Text['questions'] = {
     ask: n => `${counted(n, 'Spalte', 'Spalten')} ${have(n)} eine unbekannte Überschrift.`,
     answers: { ignore: 'Nicht gelesen. Die Vorlage zeigt die üblichen Überschriften.' },
   },
+  'unread-text': {
+    ask: n => `${counted(n, 'Text', 'Texte')} der Datei ${are(n)} nicht im Plan.`,
+    answers: { ignore: 'Nicht gelesen. Ergänzen Sie Wichtiges im Editor.' },
+  },
+  kind: {
+    ask: (n, about) =>
+      `${seats(n)} ${are(n)} ${about ? `mit „${about}“` : 'noch anders'} gekennzeichnet. Was bedeutet das?`,
+    answers: {
+      open: 'Noch nicht beantwortet',
+      ...planText.kinds,
+      house: 'Hausplatz',
+      zone: 'Eine Preiszone',
+      'no-seat': 'Kein Platz; weglassen',
+    },
+  },
+  'odd-labels': {
+    ask: n => `${seats(n)} ${have(n)} eine ungewöhnliche Nummer. Soll sie so gedruckt werden?`,
+    answers: { reject: 'Nein, das ist ein Fehler', keep: 'Ja, wie geschrieben' },
+  },
+  spellings: {
+    ask: n =>
+      `${counted(n, 'Name oder Preis', 'Namen oder Preise')} ${are(n)} verschieden geschrieben. Ist dasselbe gemeint?`,
+    answers: { same: 'Ja, die erste Schreibweise gilt', different: 'Nein, getrennt halten' },
+  },
+  'row-order': {
+    ask: n =>
+      `Die Datei nennt die Reihen von ${inSections(n)} in eigener Folge. Wie liegen sie, von der Bühne aus?`,
+    answers: { counted: 'Wie gezählt: A bis Z, dann AA; 2 vor 10', file: 'Wie in der Datei' },
+  },
   blanks: {
     ask: n => `${lines(n)} ${have(n)} keinen Block oder keine Reihe. Gilt die Zeile darüber?`,
     answers: { above: 'Ja, wie in der Zeile darüber', reject: 'Nein, weglassen' },
@@ -205,6 +234,16 @@ export const planFilesText: Text = {
     zone: 'Standard',
     category: 'Kategorie',
     stage: planText.stage,
+    colours: {
+      red: 'rot',
+      orange: 'orange',
+      yellow: 'gelb',
+      green: 'grün',
+      blue: 'blau',
+      purple: 'lila',
+      grey: 'grau',
+      white: 'weiß',
+    },
     rowAt: (section, row) => `${section}, Reihe ${row}`,
     seatAt: planText.seatAt,
   },
@@ -252,6 +291,8 @@ export const planFilesText: Text = {
   standing: n => counted(n, 'Stehplatz', 'Stehplätze'),
   compared: (kept, added, gone) =>
     `Vom jetzigen Plan ${isOne(kept) ? 'bleibt' : 'bleiben'} ${seats(kept)}, ${count(gone)} ${isOne(gone) ? 'entfällt' : 'entfallen'}; ${count(added)} ${are(added)} neu.`,
+  unanswered: n => `${counted(n, 'Frage braucht', 'Fragen brauchen')} eine Antwort.`,
+  unread: n => `${counted(n, 'Teil', 'Teile')} der Datei ${are(n)} nicht gelesen.`,
   noQuestions: 'Die Datei lässt keine Fragen offen.',
   examples: (examples, isAll) => examples.join(' · ') + (isAll ? '' : ' …'),
   rejected: n => `${count(n)} nicht übernommen`,

@@ -78,7 +78,7 @@ export const hallsText: Catalogue['hallsText'] = {
       },
     },
     notRaised:
-      'Der Entwurf ist gespeichert, aber nicht freigegeben: Ältere Kassen würden sowohl einen Rollstuhlplatz als auch die Plätze verkaufen, die er ersetzt. Sind alle Kassen aktualisiert, hebt ein Admin die Stufe unter Cluster → Kassen an.',
+      'Der Entwurf ist gespeichert, aber nicht freigegeben: Ältere Kassen würden sowohl einen Rollstuhlplatz als auch die Plätze verkaufen, die er ersetzt. Bitten Sie einen Admin, die Aktualisierung aller Kassen abzuschließen.',
     takeOver: 'Übernehmen',
     youRead: 'Sie sehen jede gespeicherte Änderung. Wenn Sie übernehmen, kann das andere Fenster nur lesen.',
     published: version => `Fassung ${version} ist freigegeben.`,

@@ -41,6 +41,8 @@ export const planText: Catalogue['planText'] = {
     'no-wheelchair': of =>
       `${counted(of.count, 'Begleitplatz', 'Begleitplätze')} ${have(of.count)} keinen Rollstuhlplatz${first(of)}`,
     'too-many-held': of => `${seats(of.count)} sind gesperrt; höchstens ${count(of.limit)} sind möglich.`,
+    'held-twice': of =>
+      `Sperren Sie einen Rollstuhlplatz oder die Plätze, die er ersetzt, nicht beides: ${of.where}.`,
     'over-capacity': of => `${seats(of.count)}, aber der Saal ist für ${count(of.limit)} zugelassen.`,
     'no-companion': of =>
       `${counted(of.count, 'Rollstuhlplatz', 'Rollstuhlplätze')} ${have(of.count)} keinen Begleitplatz${first(of)}`,

@@ -1,12 +1,12 @@
 import type { Catalogue } from '../..'
-import { count } from '../format'
+import { count, counted } from '../format'
 
 export const typingText: Catalogue['typingText'] = {
   lines: 'Der Saal, Zeile für Zeile',
   take: 'Plan übernehmen',
   cancel: 'Abbrechen',
   keeps: 'Ein getippter Block ersetzt den Block gleichen Namens. Die anderen bleiben.',
-  usual: { section: 'Parkett', standing: 'Stehplätze' },
+  usual: { section: 'Parkett', standing: 'Stehplätze', pillar: 'Säule', desk: 'Tonpult' },
   help: 'Was Sie tippen können',
   examples: [
     ['Parkett: Tür 2', 'beginnt einen Block'],
@@ -15,6 +15,8 @@ export const typingText: Catalogue['typingText'] = {
     ['A-E Preiszone Vorn', 'eine Preiszone für gezeichnete Reihen'],
     ['F 1-4 Hausplätze', 'gesperrt; auch Presse, Mitwirkende, Technik, barrierefrei, Kontingent'],
     ['O 19-20 eingeschränkte Sicht: Säule', 'mit dem Grund'],
+    ['N ohne Platz 5 (Säule)', 'ein fehlender Platz; auch (Tonpult)'],
+    ['Loge A: 4 Plätze, links', 'eine Loge neben dem ersten Block'],
     ['Rang: Ebene 1. Stock', 'der nächste Block'],
     ['A-K 24 Plätze, gebogen, ohne I, von rechts', 'auch: ungerade, gerade, ausbaubar, Güte 1'],
     ['L-M 1-30 Gänge nach 8 und 22, Hunderter in der Mitte', 'drei Teile'],
@@ -23,7 +25,12 @@ export const typingText: Catalogue['typingText'] = {
   ],
   placeholder: 'A-O 1-20 ungerade links, Gang in der Mitte',
   inLine: (line, problem) => `Zeile ${count(line)}: ${problem}`,
+  unread: n => `${counted(n, 'Zeile ist', 'Zeilen sind')} nicht ganz gelesen.`,
   problems: {
+    'no-effect': words => `„${words}“ bewirkt hier nichts.`,
+    'no-such-row': row => `Reihe ${row} ist noch nicht gezeichnet.`,
+    'row-or-seat': n => `Schreiben Sie „ohne Reihe ${n}“ oder „ohne Platz ${n}“.`,
+    'empty-section': name => `„${name}“ beginnt einen Block, aber es folgen keine Plätze.`,
     unknown: words => `„${words}“ ist unbekannt.`,
     'row-order': rows => `Die Reihen ${rows} folgen nicht aufeinander.`,
     'no-seats': row => `Nennen Sie die Plätze der Reihe ${row}, etwa 1-20.`,
@@ -37,7 +44,14 @@ export const typingText: Catalogue['typingText'] = {
     rows: 'reihen|reihe',
     to: 'bis',
     and: 'und',
-    filler: 'plätze|plätzen|platz|sitze|sitzen|sitz|je|mit|pro reihe|von links',
+    seats: 'plätze|plätzen|platz|sitze|sitzen|sitz|stühle|stühlen|stuhl',
+    box: 'loge',
+    left: 'links',
+    right: 'rechts',
+    upstairs: 'oben|unten',
+    pillar: 'säule|säulen|pfeiler',
+    desk: 'tonpult|mischpult',
+    filler: 'für|personen|je|mit|pro reihe|von links',
     oddLeft: 'ungerade links|links ungerade|gerade rechts|rechts gerade',
     oddRight: 'ungerade rechts|rechts ungerade|gerade links|links gerade',
     odd: 'ungerade|nur ungerade',
@@ -48,7 +62,7 @@ export const typingText: Catalogue['typingText'] = {
     aislesAfter: 'gang nach|gänge nach|gang nach platz|gänge nach platz',
     aisle: 'gang|quergang',
     curved: 'gebogen|im bogen|geschwungen',
-    without: 'ohne|außer',
+    without: 'ohne|außer|kein|keine',
     noStage: 'keine bühne|ohne bühne',
     standing: 'stehplätze|stehplätzen|stehend',
     zone: 'preiszone|kategorie|preisgruppe',

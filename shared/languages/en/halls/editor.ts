@@ -7,8 +7,8 @@ export const editorText = {
   moreProblems: (n: number) => `And ${counted(n, 'more problem')}.`,
   marks: {
     insteadOf: (n: number) => `Instead of ${seats(n)}`,
-    held: 'Held back',
-    heldFor: (purpose: string) => `Held back: ${purpose}`,
+    held: 'Held',
+    heldFor: (purpose: string) => `Held: ${purpose}`,
     removable: 'Removable',
     grade: (grade: number) => `Grade ${grade}`,
     door: (door: string) => `Door ${door}`,
@@ -16,6 +16,7 @@ export const editorText = {
   showProblem: 'Select them',
   panel: 'Selection and tools',
   select: 'Select',
+  object: 'Object',
   find: 'Select by row and seat',
   findExample: 'A-E or F 12',
   /** The names that new things begin with. */
@@ -47,6 +48,9 @@ export const editorText = {
       name: 'Door',
       how: 'Click where the door is. Tickets name the door that is set for their section.',
     },
+    pillar: { name: 'Pillar', how: 'Click where the pillar stands. A seat under it is removed.' },
+    desk: { name: 'Sound desk', how: 'Drag over the plan, or click. The seats under it are removed.' },
+    caption: { name: 'Caption', how: 'Click on the plan, then type a text such as “Bar”.' },
     stage: { name: 'Stage', how: 'Drag over the plan, or click. The best seats are found from the stage.' },
   },
   options: {
@@ -161,7 +165,7 @@ export const editorText = {
     aisle: 'Aisle',
     table: 'Table',
     door: 'Door',
-    other: 'Shape',
+    other: 'Object',
     standing: 'Standing area',
   },
   shape: { label: 'Label', capacity: 'Capacity', width: 'Width in seats', height: 'Depth in seats' },

@@ -5,8 +5,10 @@ import type { Sentence } from '../../sentence'
 import { bytes, count, counted, isOne, seats } from '../format'
 import { planText } from './plan'
 
-/** `ask` takes the number of things that the question concerns. */
-type Questions = { [Id in QuestionId]: { ask(n: number): string; answers: Record<AnswerTo<Id>, string> } }
+/** `ask` takes the number of things that the question concerns, and the value that it is about. */
+type Questions = {
+  [Id in QuestionId]: { ask(n: number, about?: string): string; answers: Record<AnswerTo<Id>, string> }
+}
 
 const rows = (n: number) => counted(n, 'row')
 const sections = (n: number) => counted(n, 'section')
@@ -23,6 +25,35 @@ const questions: Questions = {
   'unread-columns': {
     ask: n => `${counted(n, 'column')} ${have(n)} a heading that is not known.`,
     answers: { ignore: 'Not read. The template shows the usual headings.' },
+  },
+  'unread-text': {
+    ask: n => `${counted(n, 'text')} in the file ${are(n)} not part of the plan.`,
+    answers: { ignore: 'Not read. Add what matters in the editor.' },
+  },
+  kind: {
+    ask: (n, about) =>
+      `${seats(n)} ${are(n)} marked ${about ? `“${about}”` : 'in yet other ways'}. What does that mean?`,
+    answers: {
+      open: 'Not answered yet',
+      ...planText.kinds,
+      house: 'House seat',
+      zone: 'A price zone',
+      'no-seat': 'No seat; leave it out',
+    },
+  },
+  'odd-labels': {
+    ask: n => `${seats(n)} ${have(n)} an unusual number. Should tickets show it?`,
+    answers: { reject: 'No, it is a mistake', keep: 'Yes, as it is written' },
+  },
+  spellings: {
+    ask: n =>
+      `${counted(n, 'name or price', 'names or prices')} ${are(n)} written in several ways. Do they mean the same?`,
+    answers: { same: 'Yes, use the first spelling', different: 'No, keep them apart' },
+  },
+  'row-order': {
+    ask: n =>
+      `The file lists the rows of ${sections(n)} in an order of its own. How do they run from the stage?`,
+    answers: { counted: 'As counted: A to Z, then AA; 2 before 10', file: 'As in the file' },
   },
   blanks: {
     ask: n => `${counted(n, 'line')} ${have(n)} no section or no row. Take it from the line above?`,
@@ -46,7 +77,7 @@ const questions: Questions = {
     answers: { nested: 'From its row', absolute: 'From the corner of the plan' },
   },
   taken: {
-    ask: n => `${seats(n)} ${are(n)} marked as taken. Should every performance hold them back?`,
+    ask: n => `${seats(n)} ${are(n)} marked as taken. Should every performance hold them?`,
     answers: { free: 'No, sell them', held: 'Yes, as house seats' },
   },
   ids: {
@@ -193,6 +224,16 @@ export const planFilesText = {
     zone: 'Standard',
     category: 'Category',
     stage: planText.stage,
+    colours: {
+      red: 'red',
+      orange: 'orange',
+      yellow: 'yellow',
+      green: 'green',
+      blue: 'blue',
+      purple: 'purple',
+      grey: 'grey',
+      white: 'white',
+    },
     rowAt: (section: string, row: string) => `${section}, row ${row}`,
     seatAt: planText.seatAt,
   },
@@ -234,12 +275,14 @@ export const planFilesText = {
   standing: (n: number) => counted(n, 'standing place'),
   compared: (kept: number, added: number, gone: number) =>
     `Of the present plan, ${seats(kept)} ${isOne(kept) ? 'stays' : 'stay'} and ${count(gone)} ${isOne(gone) ? 'goes' : 'go'}; ${count(added)} ${are(added)} new.`,
+  unanswered: (n: number) => `${counted(n, 'question')} ${isOne(n) ? 'needs' : 'need'} an answer.`,
+  unread: (n: number) => `${counted(n, 'part')} of the file ${are(n)} not read.`,
   noQuestions: 'The file leaves no questions open.',
   examples: (examples: readonly string[], isAll: boolean) => examples.join(' · ') + (isAll ? '' : '…'),
   rejected: (n: number) => `${count(n)} not taken`,
   inLine: (line: number | undefined, what: string) => (line ? `Line ${line}: ${what}` : what),
   more: (n: number) => `and ${count(n)} more`,
-  take: 'Take this plan',
+  take: 'Use this plan',
   cancel: 'Cancel',
   export: 'Export',
   asCsv: { name: 'CSV', how: 'Everything; comes back unchanged' },

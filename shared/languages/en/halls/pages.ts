@@ -74,7 +74,7 @@ export const hallsText = {
       },
     },
     notRaised:
-      'The draft is saved, but not published: older tills would sell both a wheelchair place and the seats that it replaces. When all tills are updated, an admin raises the level under Cluster → Tills.',
+      'The draft is saved, but not published: older tills would sell both a wheelchair place and the seats that it replaces. Ask an admin to finish updating all tills.',
     takeOver: 'Take over',
     youRead: 'You see each change that is saved. If you take over, the other window can only read.',
     published: (version: number) => `Version ${version} is published.`,

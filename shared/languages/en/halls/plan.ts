@@ -12,7 +12,7 @@ const first = (of: { count: number; where: string }) => `${isOne(of.count) ? ':'
 /** What is said about a plan wherever it is shown. */
 export const planText = {
   stage: 'Stage',
-  /** A level that is only a number gets its noun. */
+  /** A tier that is only a number gets its noun. */
   level: (name: string) => (/^-?\d+$/.test(name) ? `Tier ${name}` : name),
   places: (n: number) => counted(n, 'place'),
   seatAt: (section: string, row: string, seat: string) => `${section}, row ${row}, seat ${seat}`,
@@ -45,7 +45,8 @@ export const planText = {
     'no-zone': of => `${seats(of.count)} ${have(of.count)} no price zone${first(of)}`,
     'no-wheelchair': of =>
       `${counted(of.count, 'companion seat')} ${have(of.count)} no wheelchair place${first(of)}`,
-    'too-many-held': of => `${seats(of.count)} are held back; ${count(of.limit)} is the most.`,
+    'too-many-held': of => `${seats(of.count)} are held; ${count(of.limit)} is the most.`,
+    'held-twice': of => `Hold a wheelchair place or the seats that it replaces, not both: ${of.where}.`,
     'over-capacity': of => `${count(of.count)} places, but the hall is licensed for ${count(of.limit)}.`,
     'no-companion': of =>
       `${counted(of.count, 'wheelchair place')} ${have(of.count)} no companion seat${first(of)}`,

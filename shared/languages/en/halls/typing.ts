@@ -1,12 +1,12 @@
-import { count } from '../format'
+import { count, counted, isOne } from '../format'
 
 /** Typing a hall. */
 export const typingText = {
   lines: 'The hall, line by line',
-  take: 'Take this plan',
+  take: 'Use this plan',
   cancel: 'Cancel',
   keeps: 'A typed section replaces the section of the same name. The others stay.',
-  usual: { section: 'Stalls', standing: 'Standing' },
+  usual: { section: 'Stalls', standing: 'Standing', pillar: 'Pillar', desk: 'Sound desk' },
   help: 'What you can type',
   /** Each example is a line that can be typed, and what it does. */
   examples: [
@@ -14,8 +14,10 @@ export const typingText = {
     ['A-O 1-20 odd left, aisle in the middle', 'draws 15 rows'],
     ['P 1-4 wheelchairs with companions', 'two pairs'],
     ['A-E zone Front', 'gives earlier rows a price zone'],
-    ['F 1-4 house seats', 'held back; also press, artists, technical, access, quota'],
+    ['F 1-4 house seats', 'held; also press, artists, technical, access, quota'],
     ['O 19-20 restricted view: pillar', 'with its reason'],
+    ['N no seat 5 (pillar)', 'a missing seat; also (sound desk)'],
+    ['Box A: 4 seats, left', 'a box beside the first section'],
     ['Balcony: tier First floor', 'the next section'],
     ['A-K 24 seats, curved, without I, from the right', 'also: odd, even, removable, grade 1'],
     ['L-M 1-30 aisles after 8 and 22, hundreds in the middle', 'three blocks'],
@@ -24,7 +26,12 @@ export const typingText = {
   ],
   placeholder: 'A-O 1-20 odd left, aisle in the middle',
   inLine: (line: number, problem: string) => `Line ${count(line)}: ${problem}`,
+  unread: (n: number) => `${counted(n, 'line')} ${isOne(n) ? 'is' : 'are'} not fully read.`,
   problems: {
+    'no-effect': (words: string) => `“${words}” has no effect here.`,
+    'no-such-row': (row: string) => `row ${row} is not drawn yet.`,
+    'row-or-seat': (n: string) => `say “without row ${n}” or “without seat ${n}”.`,
+    'empty-section': (name: string) => `“${name}” begins a section, but no seats follow.`,
     unknown: (words: string) => `“${words}” is not understood.`,
     'row-order': (rows: string) => `the rows ${rows} do not follow each other.`,
     'no-seats': (row: string) => `say which seats row ${row} has, such as 1-20.`,
@@ -38,7 +45,14 @@ export const typingText = {
     rows: 'rows|row',
     to: 'to',
     and: 'and',
-    filler: 'seats|seat|places|place|each|with|a row|per row|from the left|from left|straight',
+    seats: 'seats|seat|places|place|chairs|chair',
+    box: 'box',
+    left: 'left|on the left|house left',
+    right: 'right|on the right|house right',
+    upstairs: 'upstairs|downstairs',
+    pillar: 'pillar|pillars|a pillar|column',
+    desk: 'sound desk|mixing desk|the sound desk',
+    filler: 'for|people|left to right|each|with|a row|per row|from the left|from left|straight',
     oddLeft: 'odd left|odd on the left|even right|even on the right',
     oddRight: 'odd right|odd on the right|even left|even on the left',
     odd: 'odd|odd only|odd numbers',
@@ -50,9 +64,9 @@ export const typingText = {
     aislesAfter: 'aisle after|aisles after|aisle after seat|aisles after seats',
     aisle: 'aisle|cross aisle|gap',
     curved: 'curved|curve',
-    without: 'without|skip|except',
+    without: 'without|skip|except|no|missing',
     noStage: 'no stage|without a stage|without stage',
-    standing: 'standing|standing places|standing room|unreserved',
+    standing: 'standing|standing places|standing room|standing area|unreserved',
     zone: 'zone|price zone|category',
     level: 'tier|level',
     door: 'door|entrance',

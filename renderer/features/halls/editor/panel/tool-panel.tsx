@@ -9,12 +9,14 @@ import {
   drawnAtMost,
   nearestSection,
   newSection,
+  objectTools,
   type Placing,
   sketchOf,
   type ToolOptions,
 } from '../tools/tools'
 import type { Editor } from '../use-editor'
-import { FigureField, Group, keyCap, Pair, pressing } from './controls'
+import { taking } from '../use-keys'
+import { CommandLine, FigureField, Group, keyCap, Lines, Pair, pressing } from './controls'
 import { Heading } from './heading'
 import { NumberingFields } from './labels-tab'
 import { CapacityField } from './shapes-panel'
@@ -88,6 +90,17 @@ export function ToolPanel({ editor, placing }: { editor: Editor; placing: Placin
             />
           </Pair>
           {section}
+        </Group>
+      )}
+      {objectTools.includes(tool) && (
+        <Group>
+          <Lines>
+            {objectTools.map(one => (
+              <CommandLine key={one} editor={editor} command={taking(one)} isOn={one === tool}>
+                {text.tools[one].name}
+              </CommandLine>
+            ))}
+          </Lines>
         </Group>
       )}
       {tool === 'standing' && (

@@ -27,10 +27,9 @@ function freeSpot({ drawn, seats, options }: Editor, tool: Tool): Point {
   const selected = seats.at(-1)?.seat
   const own = sketchOf(emptyPlan, { tool, at: origin }, options)
   const box = boxAround([...own.outline, ...own.rows.flat()])
-  if (tool === 'aisle') {
-    const amid = seats.length > 0 ? middleOf(boxAround(seats.map(({ seat }) => seat))) : middle
-    return plus(amid, { x: 0.1, y: 0 })
-  }
+  const amid = selected ? middleOf(boxAround(seats.map(({ seat }) => seat))) : middle
+  if (tool === 'aisle') return plus(amid, { x: 0.1, y: 0 })
+  if ((tool === 'pillar' || tool === 'desk') && selected) return amid
   if (tool === 'seat' && selected) return plus(selected, { x: usualStep.seat, y: 0 })
   if (tool === 'door') return { x: bounds.left - gap, y: selected?.y ?? middle.y }
   if (tool === 'stage') return { x: middle.x, y: bounds.top - gap / 2 - box.bottom }
@@ -48,12 +47,13 @@ export function setToolOptions(editor: Editor, changed: Partial<Editor['options'
 }
 
 /** These tools stay chosen after a click, because they are used many times in a row. */
-const repeated: readonly Tool[] = ['seat', 'table']
+const repeated: readonly Tool[] = ['seat', 'table', 'pillar']
 
 /** Draws what the tool shows, and selects it. */
 export function place(editor: Editor, placing: Placing): void {
   const { plan, selection } = sketchOf(editor.plan, placing, editor.options).draw()
-  editor.edit(plan, selection)
+  if (placing.tool === 'caption') editor.ask('name', () => editor.edit(plan, selection))
+  else editor.edit(plan, selection)
   if (repeated.includes(placing.tool) && !placing.isByKey)
     editor.setPlacing({ tool: placing.tool, at: placing.at })
 }

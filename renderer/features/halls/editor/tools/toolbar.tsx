@@ -8,6 +8,7 @@ import {
   MousePointer2,
   Presentation,
   SeparatorVertical,
+  Shapes,
   Users,
 } from 'lucide-react'
 import { useState } from 'react'
@@ -21,9 +22,9 @@ import { keyCap, pressing } from '../panel/controls'
 import type { Editor } from '../use-editor'
 import { taking } from '../use-keys'
 import { layUnder } from './picture'
-import type { Tool } from './tools'
+import { objectTools, type Tool } from './tools'
 
-const icons: Record<Tool, LucideIcon> = {
+const icons = {
   rows: Grip,
   seat: Armchair,
   table: CircleDot,
@@ -31,7 +32,7 @@ const icons: Record<Tool, LucideIcon> = {
   aisle: SeparatorVertical,
   door: DoorOpen,
   stage: Presentation,
-}
+} satisfies Partial<Record<Tool, LucideIcon>>
 
 /** The tools that draw, and the field that selects by label. */
 export function Toolbar({ editor, latest }: { editor: Editor; latest: () => Editor }) {
@@ -55,8 +56,14 @@ export function Toolbar({ editor, latest }: { editor: Editor; latest: () => Edit
       {!isReadOnly && (
         <>
           {button(text.select, MousePointer2, commands.leave, !placing && !isAtPicture)}
-          {(Object.keys(icons) as Tool[]).map(tool =>
+          {(Object.keys(icons) as (keyof typeof icons)[]).map(tool =>
             button(text.tools[tool].name, icons[tool], taking(tool), placing?.tool === tool),
+          )}
+          {button(
+            text.object,
+            Shapes,
+            taking('pillar'),
+            objectTools.some(tool => tool === placing?.tool),
           )}
           {button(text.picture.name, Image, commands.picture, isAtPicture)}
           <input

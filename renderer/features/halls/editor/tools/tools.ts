@@ -27,10 +27,12 @@ import {
   nextDoorLabel,
   withAisle,
   withNewFixture,
+  withObstacle,
   withStandingArea,
 } from '#shared/halls/edits/new-shapes'
 import { type Edited, nothing } from '#shared/halls/edits/selection'
 import type { Numbering } from '#shared/halls/numbering'
+import { outlineOver } from '#shared/halls/obstacles'
 import type { HallPlan, PlanSection } from '#shared/halls/plan'
 import { planText } from '../../../../ui/text'
 import { editorText } from '../../../../ui/text/later'
@@ -43,8 +45,14 @@ export const toolKeys = {
   aisle: 'A',
   door: 'D',
   stage: 'B',
+  pillar: 'Shift+P',
+  desk: 'Shift+D',
+  caption: 'Shift+T',
 } as const
 export type Tool = keyof typeof toolKeys
+
+/** These tools share one button of the toolbar. */
+export const objectTools: readonly Tool[] = ['pillar', 'desk', 'caption']
 
 /** A tool above the plan: it points at `at`, and has been dragged there if it has a `from`. */
 export interface Placing {
@@ -97,6 +105,7 @@ export interface Sketch {
 
 export function sketchOf(plan: HallPlan, placing: Placing, options: ToolOptions): Sketch {
   const { tool, at, from } = placing
+  const { name } = editorText.tools[tool]
   const dragged = from && boxAround([from, at])
   const shape = (width: number, height: number, draw: (points: [number, number][]) => Edited): Sketch => {
     const half = { x: width / 2, y: height / 2 }
@@ -120,6 +129,20 @@ export function sketchOf(plan: HallPlan, placing: Placing, options: ToolOptions)
       )
     case 'stage':
       return shape(14, 4, points => withNewFixture(plan, { kind: 'stage', label: planText.stage, points }))
+    case 'pillar': {
+      const points = outlineOver(tool, from ? [from, at] : [seatNear(plan, [at], 0.8)?.seat ?? at])
+      return { rows: [], outline: pointsOf(points), draw: () => withObstacle(plan, name, points) }
+    }
+    case 'desk':
+      return shape(4.1, 1.2, points => withObstacle(plan, name, points))
+    case 'caption':
+      return shape(4, 1, points =>
+        withNewFixture(plan, {
+          kind: 'other',
+          label: name,
+          points: [cornerAt(middleOf(boxAround(pointsOf(points))))],
+        }),
+      )
     case 'door':
       return shape(4, 1.4, points =>
         withNewFixture(plan, { kind: 'door', label: nextDoorLabel(plan, editorText.marks.door), points }),

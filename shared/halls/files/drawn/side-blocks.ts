@@ -1,0 +1,62 @@
+import { areasAtMost } from '../../plan'
+import { blocksOf, type Cell, type DrawnLine, mayNameSection, numbered, type Part, stepOf } from './cells'
+
+/** The cells that a block has in one line. */
+interface Run {
+  line: DrawnLine
+  cells: Cell[]
+}
+
+/** Takes out of `lines` the named blocks, such as boxes, that stand beside other seats without sharing their rows. */
+export function takeSideBlocks(lines: readonly DrawnLine[]): Part[] {
+  const step = stepOf(lines)
+  const names = lines.flatMap((line, at) =>
+    line.words.filter(mayNameSection).map(name => ({ name, line, at })),
+  )
+  // Boxes go first, so that the stalls between them no longer stand beside anything.
+  names.sort((a, b) => Number(isBox(b.name)) - Number(isBox(a.name)))
+  return names.slice(0, areasAtMost).flatMap(({ name, line, at }) => {
+    const runs = runsUnder(name, lines, at, step)
+    if (!standsApart(name, line, runs)) return []
+    line.words = line.words.filter(word => word !== name)
+    for (const run of runs) run.line.seats = run.line.seats.filter(cell => !run.cells.includes(cell))
+    return {
+      name: name.text,
+      lines: runs.map(run => ({ number: run.line.number, seats: run.cells, words: [] })),
+    }
+  })
+}
+
+const isBox = ({ text }: Cell) => /\bbox\b|loge\b/i.test(text)
+
+const reaches = (cells: readonly Cell[], { column }: Cell, by = 0) =>
+  cells.some(cell => Math.abs(cell.column - column) <= by)
+
+/** Follows the seats under a name in the line `at` down to the first line without any. */
+function runsUnder(name: Cell, lines: readonly DrawnLine[], at: number, step: number): Run[] {
+  const runs: Run[] = []
+  for (let n = at + 1, line = lines[n]; line; line = lines[++n]) {
+    const above = runs.at(-1)
+    const cells = blocksOf(line.seats, step).find(block => reaches(block, name, 1))
+    if (!cells || (above && line.number > above.line.number + step)) break
+    runs.push({ line, cells })
+  }
+  return runs
+}
+
+const isSeat = ({ text }: Cell) => numbered.test(text)
+const hasRowLabel = (cells: readonly Cell[]) => cells.some(isSeat) && !cells.every(isSeat)
+
+/** `Left` and `Right` above the halves of the same rows do not stand apart. */
+function standsApart(name: Cell, nameLine: DrawnLine, runs: readonly Run[]): boolean {
+  const [first] = runs
+  const others = ({ line, cells }: Run) => line.seats.filter(cell => !cells.includes(cell))
+  if (!first || !runs.some(run => others(run).length > 1)) return false
+  if (nameLine.seats.some(cell => reaches(first.cells, cell))) return false
+  if (isBox(name)) return true
+  const hasOwnRows = runs.every(({ cells }) => hasRowLabel(cells)) && hasRowLabel(others(first))
+  const isAtEnd = first.cells[0] === first.line.seats[0] || first.cells.at(-1) === first.line.seats.at(-1)
+  const isNarrow = isAtEnd && first.cells.length < others(first).length / 2
+  if (nameLine.seats.length > 0) return isNarrow || hasOwnRows
+  return nameLine.words.length > 1 && hasOwnRows
+}

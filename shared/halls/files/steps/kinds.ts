@@ -1,0 +1,56 @@
+import { folded } from '../../../base/folded'
+import { type Draft, type DraftSeat, groupsOf } from '../draft'
+import type { AnswerTo, Reading } from '../reading'
+import { kindHintedBy, kindNamedBy } from '../words'
+import { leaveOut } from './labels'
+
+/** So many values get a question each. The others share one. */
+const askedAtMost = 20
+
+const ordinary =
+  /^((ordinary|standard|std|normal|normaler|regular) ?)?(seat|chair|platz|sitz|sitzplatz|stuhl)?$/
+
+function plainMeaning(text: string): AnswerTo<'kind'> | undefined {
+  const words = folded(text)
+  return words && ordinary.test(words) ? 'seat' : kindHintedBy(text) && kindNamedBy(text)
+}
+
+const guessedMeaning = (text: string): AnswerTo<'kind'> | undefined =>
+  kindHintedBy(text) ?? (/^(house|haus|dienst)/i.test(text) ? 'house' : undefined)
+
+/**
+ * Marks seats after a list's column of kinds or a drawing's marks, and asks about each value that is not plain.
+ * @param written what the file says about each seat
+ */
+export function settleKinds(draft: Draft, written: ReadonlyMap<DraftSeat, string>, reading: Reading): void {
+  const noSeats: DraftSeat[][] = []
+  for (const [n, group] of groupsOf(written, ([, text]) => text.toLowerCase()).entries()) {
+    const [[, text]] = group
+    const seats = group.map(([seat]) => seat)
+    const about = n < askedAtMost ? text.slice(0, 60) : undefined
+    const meaning =
+      plainMeaning(text) ??
+      reading.ask('kind', seats.map(reading.seatName), guessedMeaning(about ?? ''), about)
+    if (meaning === 'no-seat') noSeats.push(seats)
+    else if (meaning !== 'open' && meaning !== 'seat')
+      for (const seat of seats) {
+        if (meaning === 'zone') seat.zone = [text, seat.zone].filter(Boolean).join(' ')
+        else
+          seat.marks = { ...seat.marks, ...(meaning === 'house' ? { heldFor: meaning } : { kind: meaning }) }
+      }
+  }
+  leaveOut(draft, noSeats.flat(), reading)
+  dropOtherNotes(draft.seats, reading)
+}
+
+/** A plan keeps a note only as the reason for a restricted view. */
+function dropOtherNotes(seats: readonly DraftSeat[], reading: Reading): void {
+  const dropped = new Set<string>()
+  for (const seat of seats) {
+    const { viewNote, ...marks } = seat.marks ?? {}
+    if (!viewNote || marks.kind === 'restricted-view') continue
+    dropped.add(viewNote)
+    seat.marks = marks
+  }
+  reading.ask('unread-text', [...dropped])
+}

@@ -1,0 +1,51 @@
+import type { Line } from './lines'
+import type { Topic } from './rules'
+
+const ofSection: Topic[] = ['isStageless', 'level', 'side', 'door', 'zoneName']
+const marks: Topic[] = ['door', 'zoneName', 'grade', 'heldFor', 'isRemovable', 'special']
+const changes: Topic[] = [...marks, 'without', 'withoutSeats']
+const ofSeats: Topic[] = [
+  ...ofSection,
+  ...changes,
+  'seats',
+  'withoutRows',
+  'obstacle',
+  'hasCompanions',
+  'scheme',
+]
+
+/** The topics that each kind of line uses. A phrase about any other topic is reported. */
+const used = {
+  alone: ['isStageless', 'isGap'],
+  standing: ['isStageless', 'level', 'door'],
+  heading: [...ofSection, 'isGap'],
+  marking: ofSeats,
+  drawing: [...ofSeats, 'isFromRight', 'aisles', 'isGap', 'isCurved'],
+} satisfies Record<string, Topic[]>
+
+export const marksSeats = ({ phrases }: Line): boolean => marks.some(topic => phrases.has(topic))
+export const changesSeats = ({ phrases }: Line): boolean => changes.some(topic => phrases.has(topic))
+
+/**
+ * The phrases of a line that were understood, but change nothing.
+ * @param missed the topics that found nothing to change in this line's rows
+ */
+export function idleIn(
+  line: Line,
+  kind: keyof typeof used,
+  missed: Partial<Record<Topic, boolean>> = {},
+): string[] {
+  const { scheme, special } = line
+  const topics: Topic[] = used[kind]
+  const isIdle: typeof missed = {
+    ...missed,
+    hasCompanions: special?.kind !== 'wheelchair',
+    isFromRight: scheme === 'odd-left' || scheme === 'odd-right',
+    isGap: line.aisles !== undefined,
+    scheme: kind === 'marking' && scheme !== 'odd' && scheme !== 'even',
+    // After the rows of a section, "left" could also mean their left half.
+    side: line.rows !== undefined && !line.heading,
+  }
+  const idle = [...line.phrases].filter(([topic]) => isIdle[topic] || !topics.includes(topic))
+  return [...line.overruled, ...idle.map(([, phrase]) => phrase)]
+}

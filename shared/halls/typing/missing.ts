@@ -1,0 +1,24 @@
+import { Nearby } from '../files/geometry'
+import { type Obstacle, outlineOver } from '../obstacles'
+import type { PlanRow } from '../plan'
+import type { TypedSection } from './reading'
+
+/** Missing seats within this distance, in seat widths, make room for one thing. A desk may reach across an aisle. */
+const reach: Record<Obstacle, number> = { pillar: 1.6, desk: 2.5 }
+
+/** Takes the missing seats out of rows that are laid out, and outlines what stands in their place. */
+export function withoutMissing(rows: readonly PlanRow[], missing: TypedSection['missing']) {
+  const obstacles = (['pillar', 'desk'] as const).flatMap(obstacle => {
+    const left = new Set(
+      rows.flatMap(row => row.seats.filter(({ seatId }) => missing.get(seatId) === obstacle)),
+    )
+    const nearby = new Nearby(reach[obstacle], [...left])
+    return Array.from(left, first => {
+      const under = [first]
+      for (const seat of under) under.push(...nearby.around(seat).filter(other => left.delete(other)))
+      return { obstacle, points: outlineOver(obstacle, under) }
+    })
+  })
+  const kept = rows.map(row => ({ ...row, seats: row.seats.filter(({ seatId }) => !missing.has(seatId)) }))
+  return { rows: kept.filter(({ seats }) => seats.length > 0), obstacles }
+}

@@ -1,0 +1,107 @@
+import type { Catalogue } from '../../languages'
+import type { Numbering } from '../numbering'
+import type { Obstacle } from '../obstacles'
+import type { PlanSeat } from '../plan'
+import { holdKinds } from '../venue'
+
+/** The phrases that a language has for each thing that can be typed, separated by `|`. */
+export type Vocabulary = Catalogue['typingText']['word']
+
+/** `5`, or `5-8`. */
+export interface Span {
+  first: number
+  last?: number
+}
+
+/** What the phrases of a line say, by topic. */
+export interface Said extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFor' | 'isRemovable'> {
+  /** A single number is a count if the rows are new. */
+  seats?: Span[]
+  withoutSeats?: Span[]
+  withoutRows?: string[]
+  /** Numbers to leave out, which may be rows or seats. */
+  without?: Span[]
+  /** What stands where seats are missing. */
+  obstacle?: Obstacle
+  scheme?: Numbering['scheme']
+  isFromRight?: true
+  /** After how many seats from the left there is an aisle. */
+  aisles?: number[] | 'middle'
+  /** An aisle across the hall, behind the rows so far. */
+  isGap?: true
+  isCurved?: true
+  isStageless?: true
+  side?: 'left' | 'right'
+  level?: string
+  zoneName?: string
+  special?: Pick<PlanSeat, 'kind' | 'viewNote'>
+  hasCompanions?: true
+}
+export type Topic = keyof Said
+
+type Rule = [pattern: string, says: (text: string) => Said]
+
+/**
+ * The first rule that fits is taken, so longer phrases come first. A line that begins with an `inner` phrase, such as
+ * `Left Circle`, names a section.
+ * @param any gives the pattern for the phrases of one thing
+ */
+export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'opening' | 'inner', Rule[]> {
+  const and = `\\s*[,+&/]\\s*|\\s+${any('and')}\\s+`
+  const list = (item: string) => `\\s*(${item}(?:(?:${and})${item})*)`
+  const itemsOf = (text: string) => text.toUpperCase().split(new RegExp(and, 'iu'))
+  const span = `\\d{1,6}(?:(?:\\s*[-–—]\\s*|\\s+${any('to')}\\s+)\\d{1,6})?(?!\\d)`
+  const spansOf = (text: string) => itemsOf(text).map(spanOf)
+  const letter = '\\p{L}(?![\\p{L}\\d])'
+  const untilComma = (most: number) => `[\\s:]*([^,;\\s][^,;\\u{10000}-\\u{10ffff}]{0,${most - 2}})`
+  const says = (name: keyof Vocabulary, said: Said): Rule => [any(name), () => said]
+  return {
+    opening: [
+      says('oddLeft', { scheme: 'odd-left' }),
+      says('oddRight', { scheme: 'odd-right' }),
+      says('odd', { scheme: 'odd' }),
+      says('even', { scheme: 'even' }),
+      says('hundreds', { scheme: 'hundreds' }),
+      says('fromRight', { isFromRight: true }),
+      [any('aislesAfter') + list('\\d+'), after => ({ aisles: itemsOf(after).map(Number) })],
+      says('aisleInMiddle', { aisles: 'middle' }),
+      says('aisle', { isGap: true }),
+      says('curved', { isCurved: true }),
+      says('noStage', { isStageless: true }),
+      says('companions', { hasCompanions: true }),
+      [`${any('without')}\\s*${any('seats')}${list(span)}`, text => ({ withoutSeats: spansOf(text) })],
+      [`${any('without')}\\s*${any('rows')}${list('\\d+')}`, text => ({ withoutRows: itemsOf(text) })],
+      [`${any('without')}(?:\\s*${any('rows')})?${list(letter)}`, text => ({ withoutRows: itemsOf(text) })],
+      [any('without') + list(span), text => ({ without: spansOf(text) })],
+      [any('zone') + untilComma(60), zoneName => ({ zoneName })],
+      [any('level') + untilComma(40), level => ({ level })],
+      [`${any('door')}[\\s:]*([^\\s,;\\u{10000}-\\u{10ffff}]{1,20})`, door => ({ door })],
+      [`${any('grade')}\\s*([1-5])(?!\\d)`, grade => ({ grade: Number(grade) })],
+      says('wheelchair', { special: { kind: 'wheelchair' } }),
+      [
+        `${any('restrictedView')}(?:\\s*[:(]([^,;)\\u{10000}-\\u{10ffff}]{1,80}))?`,
+        viewNote => ({ special: { kind: 'restricted-view', ...(viewNote && { viewNote }) } }),
+      ],
+      says('removable', { isRemovable: true }),
+      ...holdKinds.map(heldFor => says(heldFor, { heldFor })),
+    ],
+    inner: [
+      says('pillar', { obstacle: 'pillar' }),
+      says('desk', { obstacle: 'desk' }),
+      [`(${any('upstairs')})`, floor => ({ level: floor.replace(/^./, first => first.toUpperCase()) })],
+      [`(${span})`, text => ({ seats: [spanOf(text)] })],
+      [`${any('filler')}|${any('seats')}|${any('and')}`, () => ({})],
+      says('left', { side: 'left' }),
+      says('right', { side: 'right' }),
+    ],
+  }
+}
+
+function spanOf(text: string): Span {
+  const [first = 0, last] = text.split(/\D+/).map(Number)
+  return last === undefined ? { first } : { first, last }
+}
+
+/** Whether a row's or a seat's label is one of these numbers. */
+export const isAmong = (spans: readonly Span[], label: string): boolean =>
+  spans.some(({ first, last = first }) => (Number(label) - first) * (Number(label) - last) <= 0)

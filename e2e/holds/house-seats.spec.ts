@@ -34,7 +34,7 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await press('Control+h', 'h', 'Enter')
     await expect(manager.basket).toContainText('Nothing chosen yet')
     await expect(manager.notice).toBeHidden()
-    await expect(cashier.seat('1')).toHaveAccessibleName(/Blocked by the house · at least until/)
+    await expect(cashier.seat('1')).toHaveAccessibleName(/Held by the house · at least until/)
   })
 
   await test.step('one more key takes it, and it is held again when the basket is given up', async () => {
@@ -43,14 +43,14 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
     await cashier.page.keyboard.press('Enter')
     await cashier.expectTotal('€20.00')
     await cashier.empty()
-    await expect(cashier.seat('1')).toHaveAccessibleName(/Blocked by the house/)
+    await expect(cashier.seat('1')).toHaveAccessibleName(/Held by the house/)
   })
 
   await test.step('another till holds and releases 1,000 seats', async () => {
     const step = { eventId: 'gala', ranges: [{ areaId: 's1', first: 1, last: 1_000 }] }
     const { blocks } = office.selling
     const acts = {
-      Blocked: () => blocks.block(office.seller, { ...step, operationId: 'hold', kind: 'quota', reason: '' }),
+      Held: () => blocks.block(office.seller, { ...step, operationId: 'hold', kind: 'quota', reason: '' }),
       Adult: () => blocks.unblock(office.seller, { ...step, operationId: 'release' }),
     }
     const seat = await cashier.seat('2').elementHandle()

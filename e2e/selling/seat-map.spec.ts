@@ -132,10 +132,10 @@ test('a pointer on a blocked seat says why it is blocked, as a screen reader doe
   await counter.openEvent(event)
   await counter.goToRow('Stalls centre, row F')
   const seat = counter.seat('9')
-  await expect(seat).toHaveAccessibleName(/Blocked for the press: Reviewers, press night/)
+  await expect(seat).toHaveAccessibleName(/Held for the press: Reviewers, press night/)
   const { x, y } = await counter.middleOf('9')
   await counter.page.mouse.move(x, y)
-  const tip = counter.page.getByText('Blocked for the press: Reviewers, press night')
+  const tip = counter.page.getByText('Held for the press: Reviewers, press night')
   await expect(tip).toBeVisible()
   // A key press hides the tooltip.
   await counter.page.keyboard.press('Backspace')
@@ -145,7 +145,7 @@ test('a pointer on a blocked seat says why it is blocked, as a screen reader doe
 test('the legend brings seats out, and the map passes axe so', async ({ counter }) => {
   await openRow(counter)
   const { page } = counter
-  const blocked = page.getByRole('button', { name: 'Blocked' })
+  const blocked = page.getByRole('button', { name: /^Held/ })
   await blocked.click()
   await expect(blocked).toHaveAttribute('aria-pressed', 'true')
   await page.getByRole('button', { name: 'Zoom in' }).click()

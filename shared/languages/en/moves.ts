@@ -25,8 +25,8 @@ export const moveText = {
       `${guests(n)} ${verb(n, 'keeps a seat that gets', 'keep seats that get')} another name, door or view.`,
     displaced: (n: number) => `${guests(n)} ${verb(n, 'loses their seat', 'lose their seats')}.`,
     nobodyDisplaced: 'Nobody loses a seat.',
-    lifted: (n: number) => `${seats(n)} ${verb(n, 'is', 'are')} no longer blocked.`,
-    blocked: (n: number) => `The new plan holds back ${counted(n, 'more seat')}.`,
+    lifted: (n: number) => `${seats(n)} ${verb(n, 'is', 'are')} no longer held.`,
+    blocked: (n: number) => `The new plan holds ${counted(n, 'more seat')}.`,
     standing: (name: string, from: number, to: number) =>
       to === 0
         ? `${name} goes, with its ticket types.`
@@ -51,7 +51,7 @@ export const moveText = {
   map: {
     name: 'The new plan, and the seats that vanish',
     vanishes: 'Vanishes',
-    left: 'Guest leaves',
+    left: 'Must move',
     given: 'New seat',
     taken: 'Taken',
     free: 'Free',

@@ -56,14 +56,14 @@ describe('describeSeat', () => {
     expect([3, 4, 5].map(index => describeSeat(facts(), index).state)).toEqual([
       'Reserved',
       'Sold',
-      'Blocked by the house',
+      'Held by the house',
     ])
   })
 
   it('says why the house keeps a seat from sale, in its own words where it has some', () => {
     const whyOf = (reason: string) => describeSeat(facts({}, { 5: { kind: 'press', reason } }), 5).state
-    expect(whyOf('Reviewers, first night')).toBe('Blocked for the press: Reviewers, first night')
-    expect(whyOf('')).toBe('Blocked for the press')
+    expect(whyOf('Reviewers, first night')).toBe('Held for the press: Reviewers, first night')
+    expect(whyOf('')).toBe('Held for the press')
   })
 
   it('says why a free seat cannot be bought', () => {

@@ -14,7 +14,7 @@ const notMoved = ({ count: n, names }: RefusalData<'NOT_MOVED'>) => {
     ),
     'missing-sale': says(
       `${places} ${isOne(n) ? 'ist' : 'sind'} für einen fehlenden Verkauf zurückgelegt.`,
-      'Ein Admin muss zuerst unter Cluster → Sicherungen darüber entscheiden.',
+      'Ein Admin muss zuerst darüber entscheiden.',
     ),
     standing: says(
       `In ${whose} ${isOne(n) ? 'ist' : 'sind'} ${counted(n, 'Platz', 'Plätze')} vergeben, mehr als der neue Plan dort hat.`,

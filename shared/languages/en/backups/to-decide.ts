@@ -103,7 +103,7 @@ export const toDecideText = {
     },
     event: { name: 'Event', next: again('Manage → Events') },
     hall: { name: 'Hall', next: again('Manage → Halls') },
-    places: { name: 'Blocked places', next: again('Manage → Events') },
+    places: { name: 'Held places', next: again('Manage → Events') },
     setting: { name: 'Setting', next: again('Manage → Settings') },
     other: {
       name: 'Another change',

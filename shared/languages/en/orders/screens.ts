@@ -45,7 +45,7 @@ export const ordersText = {
   notSold: {
     free: (place: string) => `${place} is free: nobody has it.`,
     held: (place: string) => `${place} is in a basket right now, not sold.`,
-    blocked: (place: string) => `${place} is blocked by the house, not sold.`,
+    blocked: (place: string) => `${place} is held by the house, not sold.`,
   },
   keys: { slash: '/', enter: 'Enter', escape: 'Esc' },
 

@@ -5,21 +5,21 @@ import { count, isOne } from '../format'
 export const eventSentences: Sentences<typeof eventRefusals> = {
   NOT_BLOCKED: ({ places, done = [], left = [] }) => ({
     what: isOne(places.length)
-      ? 'One of these places is not blocked.'
-      : `${count(places.length)} of these places are not blocked.`,
+      ? 'One of these places is not held.'
+      : `${count(places.length)} of these places are not held.`,
     next:
       done.length === 0
         ? 'Nothing was changed. Check who has them now, then choose again.'
-        : `${count(done.length)} others were changed; ${count(left.length)} are still blocked as before. Check what is still blocked, then choose again.`,
+        : `${count(done.length)} others were changed; ${count(left.length)} are still held as before. Check what is still held, then choose again.`,
   }),
   CAPACITY_CLAIMED: ({ areaName, claimed }) => ({
-    what: `${count(claimed)} places in ${areaName} are sold, reserved, held or blocked.`,
+    what: `${count(claimed)} places in ${areaName} are sold, reserved, held or in a basket.`,
     next: `${areaName} cannot be made smaller than that. Enter a higher number.`,
   }),
   STILL_CLAIMED: ({ name, claimed }) => ({
     what: isOne(claimed)
-      ? `One place in ${name} is sold, reserved, held or blocked.`
-      : `${count(claimed)} places in ${name} are sold, reserved, held or blocked.`,
+      ? `One place in ${name} is sold, reserved, held or in a basket.`
+      : `${count(claimed)} places in ${name} are sold, reserved, held or in a basket.`,
     next: 'Nothing was changed. Close the sale instead.',
   }),
   STILL_SOLD_BY: ({ name, ticketNames }) => ({

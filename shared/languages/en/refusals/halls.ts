@@ -10,7 +10,7 @@ const notMoved = ({ count: n, names }: RefusalData<'NOT_MOVED'>) => {
     held: { what: `${places} being sold at ${whose}.`, next: 'Wait until that sale has ended.' },
     'missing-sale': {
       what: `${places} kept for a missing sale.`,
-      next: 'An admin must first decide about it under Cluster → Backups.',
+      next: 'An admin must first decide about it.',
     },
     standing: {
       what: `${counted(n, 'place')} in ${whose} ${isOne(n) ? 'is' : 'are'} taken, more than the new plan has there.`,
@@ -18,7 +18,7 @@ const notMoved = ({ count: n, names }: RefusalData<'NOT_MOVED'>) => {
     },
     'no-seats': {
       what: `No seats are left for ${counted(n, 'guest')}: ${whose}.`,
-      next: 'Unblock seats, or exchange or refund those tickets first.',
+      next: 'Release held seats, or exchange or refund those tickets first.',
     },
     changed: {
       what: 'A sale or another manager has changed this performance meanwhile.',

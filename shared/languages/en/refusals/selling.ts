@@ -136,7 +136,7 @@ function leftText(left: readonly PlacesLeft[]): string {
 
 function stateText({ state, terminalId, sellerName, reason }: TakenPlace): string {
   if (saleKeptFor(reason)) return `kept for ${saleKeptFor(reason)}, a sale that is missing since the restore`
-  if (state === 'block') return reason ? `blocked by the house: ${reason}` : 'blocked by the house'
+  if (state === 'block') return reason ? `held by the house: ${reason}` : 'held by the house'
   const what = { hold: 'held', reservation: 'reserved', sale: 'sold' }[state]
   if (!terminalId) return what
   return sellerName ? `${what} by ${terminalId} (${sellerName})` : `${what} by ${terminalId}`

@@ -84,7 +84,14 @@ const movedGuests = z.looseObject({
   owner,
   /** The id for the step that prints their new tickets, the same at every till. */
   printId: z.string(),
-  tickets: z.array(z.looseObject({ from: namedPlace, to: namedPlace, isOwed: z.boolean() })),
+  tickets: z.array(
+    z.looseObject({
+      from: namedPlace,
+      to: namedPlace,
+      isOwed: z.boolean(),
+      isViewRestricted: z.boolean().optional(),
+    }),
+  ),
 })
 export type MovedGuests = z.infer<typeof movedGuests>
 

@@ -79,9 +79,12 @@ export function placeNow(order: Order, place: Place): Place {
 
 /** The seat on the guest's valid paper, if that paper is older than a move and says something else than `line`. */
 export function seatOnPaper(order: Pick<Order, 'moves'>, line: TicketLine): NamedPlace | undefined {
-  const from = movesOf(order, line).find(({ issue }) => issue === (line.issue ?? 1))?.from
-  const isBack = from && isSameSeat(from, line)
-  return isBack && saySame(from, namedPlaceOf(line)) ? undefined : from
+  const moves = movesOf(order, line).filter(({ issue }) => issue === (line.issue ?? 1))
+  const from = moves[0]?.from
+  const isSame = (a: NamedPlace, b: NamedPlace) => isSameSeat(a, b) && saySame(a, b)
+  // A move does not record the view. One that changed nothing else has changed the view.
+  const hasLostView = line.seatKind === 'restricted-view' && moves.some(move => isSame(move.from, move.to))
+  return from && isSame(from, namedPlaceOf(line)) && !hasLostView ? undefined : from
 }
 
 /** What a scanned ticket of an order is worth now. `was`: the seat that it shows, if the guest was moved since. */

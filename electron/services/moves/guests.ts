@@ -51,6 +51,13 @@ function movedTickets(order: Order, eventId: string): MovedGuests['tickets'] {
     const last = moves.at(-1)
     if (!last || (!onPaper && last.issue === (line.issue ?? 1))) return []
     const from = onPaper ?? (hasValidTickets(order) ? last : (moves[0] ?? last)).from
-    return [{ from, to: namedPlaceOf(line), isOwed: onPaper !== undefined }]
+    return [
+      {
+        from,
+        to: namedPlaceOf(line),
+        isOwed: onPaper !== undefined,
+        ...(line.seatKind === 'restricted-view' && { isViewRestricted: true }),
+      },
+    ]
   })
 }

@@ -1,21 +1,22 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { scannedPaper } from '#shared/moves/moved-tickets'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { put } from '../../cluster/txn'
-import { keyspace } from '../../keyspace'
+import { keyspace, levels } from '../../keyspace'
 import { systemClock as clock } from '../../terminal/clock'
 import { begun } from '../../testing/begun'
 import { forgetfulFromNow } from '../../testing/forgetting'
 import { keptInMemory } from '../../testing/kept'
 import { quietLog as log } from '../../testing/log'
-import { grid, movingHouse, only, sell, withoutRows } from '../../testing/moving-house'
+import { at, grid, movingHouse, only, sell, withoutRows } from '../../testing/moving-house'
 import { refusedWith } from '../../testing/refused'
 import { createLostSales } from '../backups/lost-sales'
 import { journalName } from '../selling/journal'
 import { keepLostSales } from '../selling/journal/lost-sales'
 
-const { house, open, slotsOf } = movingHouse()
+const { house, open, orderOf, slotsOf } = movingHouse()
 
 describe('a sale that the cluster has lost', () => {
   async function lose(after = grid(withoutRows(1))) {
@@ -63,11 +64,23 @@ describe('a sale that the cluster has lost', () => {
     expect(await refusedWith('NOT_BROUGHT_BACK', bringBack())).toMatchObject({ why: 'event' })
   })
 
-  it('is brought back at its price onto a seat that has another zone since', async () => {
-    const { move, report, bringBack } = await lose(grid(only({ 's1-1-1': { zone: 'b' } })))
+  it('is brought back at its price onto a seat that has another zone, label and door since', async () => {
+    const { move, report, bringBack, lostId } = await lose(
+      grid(only({ 's1-1-1': { zone: 'b', label: '1a', door: '7' } })),
+    )
     await move()
+    const { level } = keyspace.config
+    await house.keys.txn({
+      compare: [],
+      success: [put(level.key(), level.encode({ level: levels.changes }))],
+    })
     await report()
     await bringBack()
+    expect(scannedPaper(await orderOf(lostId), { place: at(0), issue: 1 })).toMatchObject({
+      is: 'valid',
+      was: { placeLabel: 'Row 1, seat 1' },
+      line: { placeLabel: 'Row 1, seat 1a', door: '7' },
+    })
     expect((await auditKeyspace(house.keys)).violations).toEqual([])
   })
 })

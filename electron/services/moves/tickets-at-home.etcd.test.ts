@@ -2,7 +2,17 @@ import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { scannedPaper } from '#shared/moves/moved-tickets'
 import { publishPlan } from '../../testing/halls'
-import { at, eventId, grid, hold, movingHouse, refund, sell, withoutRows } from '../../testing/moving-house'
+import {
+  at,
+  eventId,
+  grid,
+  hold,
+  movingHouse,
+  only,
+  refund,
+  sell,
+  withoutRows,
+} from '../../testing/moving-house'
 
 const { open, orderOf } = movingHouse()
 
@@ -23,6 +33,16 @@ describe('a ticket that a guest has at home', () => {
     expect(await tickets()).toMatchObject([{ isOwed: false }])
     await refund(cashier, orderId, 20)
     expect(await scanned(0, 1)).toEqual({ is: 'given-up' })
+  })
+
+  it('is on the list of guests to tell while its seat has a restricted view that it does not show', async () => {
+    const { till, cashier, move, usual } = await open(grid(only({ 's1-1-1': { kind: 'restricted-view' } })))
+    await sell(cashier, 0, 1)
+    const tickets = async () => (await till.moves.guests({ eventId })).guests.flatMap(one => one.tickets)
+    await move()
+    expect(await tickets()).toMatchObject([{ to: { slot: 0 }, isOwed: true, isViewRestricted: true }])
+    await move(usual)
+    expect(await tickets()).toEqual([])
   })
 
   /** An order for seats 0 and 31. The first guest is moved to seat 10, and refunded. */

@@ -4,7 +4,7 @@ import { Button } from '../../ui/button'
 import { Tag } from '../../ui/chip'
 import { orderPath } from '../../ui/paths'
 import { type Column, Table } from '../../ui/table'
-import { stateWords } from '../../ui/text'
+import { planText, stateWords } from '../../ui/text'
 import { moveText } from '../../ui/text/later'
 import { owedOf } from './new-tickets'
 import { seatsText } from './words'
@@ -47,7 +47,7 @@ export function GuestTable(props: { guests: readonly MovedGuests[]; onPrint(gues
         seatsText(
           tickets.map(({ to }) => to),
           { inLines: true },
-        ),
+        ) + (tickets.some(one => one.isViewRestricted) ? `\n${planText.kinds['restricted-view']}` : ''),
     },
     {
       id: 'order',

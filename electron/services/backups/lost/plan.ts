@@ -13,6 +13,7 @@ import { type Behind, ledgersBehind, requireOwnNumbers } from './numbers'
 import { obstacle } from './obstacle'
 import { placesAgain } from './places'
 import { type Loss, type LostRecord, lostSteps, type OrderStates } from './records'
+import { relabelled } from './relabelled'
 import { onFreeStandingPlaces } from './standing'
 
 /** A recovery, without the writes of the order and of its records. */
@@ -50,7 +51,9 @@ export async function planned(parts: Uses<'connection' | 'replica'>, loss: Loss)
   const mayMove = reaches(replica.state, levels.changes)
   const states = {
     before,
-    after: mayMove ? onFreeStandingPlaces(replica.state, { before, after }, kept) : after,
+    after: mayMove
+      ? relabelled(replica.state, onFreeStandingPlaces(replica.state, { before, after }, kept))
+      : after,
   }
   const places = await placesAgain(parts, states, kept)
   const codes = await codesAgain(connection, states)

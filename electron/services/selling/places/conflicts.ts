@@ -5,7 +5,7 @@ import { slotState } from '#shared/selling/occupancy'
 import type { KeyValue, OpResult } from '../../../cluster/model'
 import { flattened } from '../../../cluster/txn'
 import { claimKey, keyspace } from '../../../keyspace'
-import { type NeededFree, type ReplicaState, rivalsOf, stateOf } from '../../../replica'
+import { type NeededFree, placeAt, type ReplicaState, rivalsOf, stateOf } from '../../../replica'
 
 /** What a refused transaction read back, one entry for each key. */
 export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[] {
@@ -54,7 +54,13 @@ export function holdExpired(
   const gone: TakenPlace[] = []
   for (const line of lines) {
     const { eventId, areaId, slot, placeLabel } = line
-    const taken = takenAsShown(state, { eventId, areaId, slot, placeLabel })
+    const place = { eventId, areaId, slot, placeLabel }
+    const house = state.houses.get(eventId)
+    // A seat that the performance's new plan lacks has no claim, but is not free.
+    const taken =
+      house && placeAt(state, house, place)
+        ? takenAsShown(state, place)
+        : { ...place, state: 'block' as const }
     if (taken) gone.push(taken)
     else stillFree.push({ eventId, areaId, slot })
   }

@@ -1,0 +1,22 @@
+import { newId } from '#shared/base/ids'
+import { saySame, withSeatsMoved } from '#shared/moves/moved-tickets'
+import type { Order } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import { placeAt, type ReplicaState } from '../../../replica'
+
+/** A lost order with today's labels and doors, where a performance has moved to another plan without it. */
+export function relabelled(state: ReplicaState, lost: Order): Order {
+  return [...new Set(lost.lines.map(({ eventId }) => eventId))].reduce((order, eventId) => {
+    const house = state.houses.get(eventId)
+    if (!house?.event?.value.move) return order
+    const changes = keptLines(order).flatMap(line => {
+      const found = line.eventId === eventId && placeAt(state, house, line)
+      if (!found) return []
+      const { area, slot, placeLabel, kind, door, viewNote } = found
+      const seatKind = kind === 'seat' ? undefined : kind
+      const to = { areaId: area.areaId, slot, areaName: area.name, placeLabel, seatKind, door, viewNote }
+      return saySame(line, to) ? [] : { from: line, to }
+    })
+    return changes.length > 0 ? withSeatsMoved(order, newId(), changes) : order
+  }, lost)
+}

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest'
+import { at, grid, movingHouse, refund, sell, withoutRows } from '../../../testing/moving-house'
+import { holdExpired } from './conflicts'
+
+const { open, orderOf } = movingHouse()
+
+it('does not offer a seat again that a new plan has taken away', async () => {
+  const { cashier, move } = await open(grid(withoutRows(1)))
+  const orderId = await sell(cashier, 0, 10)
+  const { lines } = await orderOf(orderId)
+  for (const { slot } of lines) await refund(cashier, orderId, slot)
+  await move()
+  expect(holdExpired(cashier.replica.state, lines, 'ran-out').data).toMatchObject({
+    stillFree: [at(10)],
+    gone: [at(0)],
+  })
+})

@@ -14,11 +14,13 @@ export class ReportsPage {
     await expect(this.heading('How are we doing?')).toBeVisible({ timeout: 30_000 })
   }
 
-  async openReport(name: string, question: string): Promise<void> {
-    await this.page
-      .getByRole('navigation', { name: 'Reports' })
-      .getByRole('link', { name, exact: true })
-      .click()
+  /** @param way a page, and perhaps one of its views: `Sales → Days` */
+  async openReport(way: string, question: string): Promise<void> {
+    for (const [at, name] of way.split(' → ').entries())
+      await this.page
+        .getByRole('navigation', { name: at === 0 ? 'Reports' : 'Views' })
+        .getByRole('link', { name, exact: true })
+        .click()
     await expect(this.heading(question)).toBeVisible()
   }
 

@@ -9,7 +9,7 @@ test('a settlement asks before it pays more cash than the safe holds, and its ow
   await new SignInPage(page).signInAs('manager')
   const reports = new ReportsPage(page)
   await reports.open()
-  await reports.openReport('Promoter’s statement', 'Promoter’s statement')
+  await reports.openReport('Promoter', 'Promoter’s statement')
   await page.getByLabel('Tick the events').fill('Homeward')
   await page
     .getByRole('checkbox', { name: /Songs for the Homeward Boat/ })

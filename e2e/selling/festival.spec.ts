@@ -50,7 +50,7 @@ test('a festival is made smaller, moved, sold on its second day, and settled wit
 
   const reports = new ReportsPage(page)
   await reports.open()
-  await reports.openReport('Promoter’s statement', 'Promoter’s statement')
+  await reports.openReport('Promoter', 'Promoter’s statement')
   await page.getByLabel('Tick the events').fill('ceili')
   await page.getByRole('checkbox', { name }).check()
   await page.getByLabel('Promoter’s share').fill('70')

@@ -79,6 +79,10 @@ test('row 29: a German house sets up its till, sells to an English guest, and ke
     await field('Passwort').fill('leuchtturm-7')
     await page.keyboard.press('Enter')
     await page.getByRole('link', { name: 'Reports' }).click()
+    await page
+      .getByRole('navigation', { name: 'Reports' })
+      .getByRole('link', { name: 'Staff and tills' })
+      .click()
     await page.getByRole('link', { name: 'Payment methods' }).click()
     await expect(page.getByRole('row', { name: /Cash.*€25.00/ })).toBeVisible({ timeout: 30_000 })
     await click('Export')

@@ -124,6 +124,16 @@ it('opens at a till that is switched on without the network, and hands its scans
     .poll(rows, untilReportsStart)
     .toEqual([
       [[5, 3, null, 0.6, 3, 1]],
-      [[expect.anything(), 'in-twice', null, expect.any(String), 'api:Gate']],
+      [
+        [
+          expect.anything(),
+          'in-twice',
+          null,
+          expect.any(String),
+          'api:Gate',
+          expect.any(String),
+          expect.any(String),
+        ],
+      ],
     ])
 }, 90_000)

@@ -12,6 +12,7 @@ import {
   wasPaid,
 } from './entries'
 import { depositEntries, goodsEntries, withoutGoods } from './goods'
+import { receivedEntries } from './received'
 import { addTo, type Figures } from './reported'
 
 type Amounts = Record<string, number>
@@ -50,6 +51,7 @@ export function figuresOf(
     add('overview', '', amounts, at)
     add('by-event-type', '', amounts, at)
     for (const report of ['by-day', 'by-order'] as const) add(report, dayName(when(at)), amounts, at)
+    add('by-time', String(when(at).hour), amounts, at)
     add('by-seller', seller, amounts, at)
     add('by-terminal', till, amounts, at)
     add('orders', orderId, amounts, at)
@@ -69,6 +71,7 @@ export function figuresOf(
   for (const order of orders) {
     add('overview', '', { reserved: order.status === 'reserved' ? order.totalMinor : 0 })
     bookMoney(order, books)
+    for (const { row, amounts, at } of receivedEntries(order)) add('received', row, amounts, at)
     const goods = [...(wasPaid(order) ? goodsEntries(order) : []), ...depositEntries(order, wasPaid(order))]
     for (const { what, pieces, net, ...booked } of goods) {
       add('by-goods', what, { pieces, net }, booked)
@@ -133,7 +136,9 @@ function bookMoney(order: Order, { add }: Books): void {
     add('by-method', 'rounding', { gross: roundingMinor, net: roundingMinor }, at)
   }
   for (const { method, status, amountMinor, roundingMinor = 0, ...at } of order.refunds) {
-    add('due-back', order.orderId, { due: status === 'due' ? amountMinor : 0 })
+    const due = status === 'due' ? amountMinor : 0
+    for (const report of ['due-back', 'due-by-date'] as const) add(report, order.orderId, { due })
+    add('due-by-production', '', { due })
     if (status === 'due') continue
     add('by-method', method, { refunds: -amountMinor, net: -amountMinor }, at)
     add('by-method', 'rounding', { refunds: -roundingMinor, net: -roundingMinor }, at)

@@ -4,11 +4,12 @@ import type { Connection } from '../cluster/model'
 import type { Log } from '../logging/log'
 import { type Copy, keepOnly, withCopyNow } from '../warehouse/read-now'
 import { summarySheets } from '../warehouse/summary/workbook'
-import { accountFigures, type House } from './accounts'
+import { accountFigures } from './accounts'
 import { type CashFigure, cashFigures } from './drawers'
 import type { Dated } from './entries'
 import { dayName, figuresOf } from './figures'
 import { checks, reported, type Scope } from './reported'
+import { withRuns } from './runs'
 import { storedAt } from './stored'
 
 /** A figure as a report shows it (`says`), and as computed from the orders (`right`). */
@@ -77,7 +78,7 @@ const isWrong = ({ says, right }: Compared | CashFigure) => says !== right
 
 async function compare(
   { store, momentOf }: Copy,
-  house: House,
+  house: Awaited<ReturnType<typeof storedAt>>,
   scope: Scope | Compared,
   orders: readonly Order[],
 ): Promise<Compared[]> {
@@ -88,7 +89,7 @@ async function compare(
   const said = await reported(store, scope, [...new Set(lines.map(line => line.eventId))])
   const dayOf = ({ at, shift }: Dated) => shift?.day ?? dayName(momentOf(Date.parse(at)))
   const right = new Map([
-    ...figuresOf(orders, momentOf, scope.day),
+    ...withRuns(figuresOf(orders, momentOf, scope.day), house.productionIds),
     ...accountFigures(orders, house, { currency: scope.currency, dayOf, until: scope.day }),
   ])
   const withoutRow = (name: string) => name.replace(/\t.*\t/, '\t')

@@ -20,6 +20,7 @@ export async function storedAt(connection: Connection, revision: number) {
   }
   return {
     orders: (await read(keyspace.order)).filter(order => order.status !== 'abandoned'),
+    productionIds: new Map((await read(keyspace.event)).map(own => [own.eventId, own.productionId])),
     movements: await read(keyspace.movement),
     closings: await read(keyspace.closing),
     drawers: await read(keyspace.drawer),

@@ -12,15 +12,17 @@ const ofOneEvent: readonly ReportName[] = ['settlement', 'pace', 'seats', 'seats
 
 /** `cli report NAME`: prints a report's rows for other programs to read. */
 export const reportCommand: Command = {
-  usage: 'NAME [--from DAY --until DAY] [--event ID] [--type NAME] [--currency CODE] [--fail-if-empty]',
+  usage:
+    'NAME [--from DAY --until DAY] [--production ID] [--event ID] [--type NAME] [--currency CODE] [--fail-if-empty]',
   help: `Reads the cluster and prints the rows of a report, one JSON object per line; with --json, one value with all rows and
 their revision. Amounts are in the currency's smallest unit.
 
-${reportNames.map(name => `  ${name.padEnd(16)}${booksText.reports[name].question}`).join('\n')}
+${reportNames.map(name => `  ${name.padEnd(26)}${booksText.reports[name].question}`).join('\n')}
 
   --from, --until    first and last business day, such as 2026-11-20 (default: first sale to today)
+  --production       all dates of a production, by its id; "report by-production" lists the ids
   --event, --type    one event by its id; one event type. These need --event: ${ofOneEvent.join(', ')}
-  --currency         default: the one with the highest sales
+  --currency         default: the production's, or else the one with the highest sales
 ${foundHelp}
 
 A business day ends at ${usualDayStart} the next morning by the house's clock, unless the house has set another hour: a sale at
@@ -31,6 +33,7 @@ With --json the last line is {"report","revision","currency","rows":[…]}.`,
     ...foundOptions,
     from: { type: 'string' },
     until: { type: 'string' },
+    production: { type: 'string' },
     event: { type: 'string' },
     type: { type: 'string' },
     currency: { type: 'string' },
@@ -59,7 +62,8 @@ With --json the last line is {"report","revision","currency","rows":[…]}.`,
       return statusOfFound(rows, undefined, invocation)
     }
     const days = `${given.from ? `from ${filter.from} ` : ''}until ${filter.until}`
-    const sentence = `Nothing was found for the business days ${days}. Sales after midnight belong to the day before.`
+    const production = given.productionId ? `the production "${given.productionId}" and ` : ''
+    const sentence = `Nothing was found for ${production}the business days ${days}. Sales after midnight belong to the day before.`
     return statusOfFound(rows, sentence, invocation)
   },
 }

@@ -56,6 +56,7 @@ describe('the command line', () => {
     [['--json', 'audit'], 'A command comes first, not "--json".'],
     [['help', 'audti'], 'There is no command "audti".'],
     [['report', 'orders', '--from', 'yesterday'], '--from takes a day such as 2026-11-20, not "yesterday".'],
+    [['report', 'orders', '--production', 'The Salt Road'], '--production takes a production’s id'],
     [['report', 'orders', '--until', '2026-02-30'], '--until takes a day such as'],
     [['report', 'orders', '--currency', 'euro'], '--currency takes a code such as EUR, not "euro".'],
     [

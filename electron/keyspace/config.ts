@@ -13,6 +13,7 @@ import { instant, priceKind } from '#shared/events/event'
 import { holdRules } from '#shared/holds/rules-shape'
 import { mailServer } from '#shared/mail/mail'
 import { packRules } from '#shared/packs/pack'
+import { targets } from '#shared/reports/targets'
 import { fee, tax } from '#shared/selling/charges'
 import { offerMinutes } from '#shared/waiting/wish'
 import { type Aggregate, aggregate, type Format } from './aggregate'
@@ -130,6 +131,12 @@ export const config = {
   holds: setting('holds', z.looseObject({ rules: holdRules }), {
     secrets: [],
     training: 'all',
+    comesBack: 'alone',
+    since: '0.11.0',
+  }),
+  targets: setting('targets', z.looseObject({ months: targets }), {
+    secrets: [],
+    training: 'none',
     comesBack: 'alone',
     since: '0.11.0',
   }),

@@ -41,6 +41,7 @@ export function answersIn(state: State): Record<string, unknown> {
     'reports.settlements': { settlements: [] },
     'standstill.house': houseOf('one', [{ ...leader, name: 'T01' }]),
     ...holdsAnswers(seated.value),
+    'reports.targets': { months: { 'EUR 2026-02': 80_000_00, 'EUR 2026-03': 90_000_00 } },
     'mail.server': { server: null },
     'mail.ofOrder': { hasServer: true, messages: [], count: 0 },
     'audienceDesk.rules': usualAudienceRules,

@@ -9,6 +9,7 @@ import { witness } from '../drawers/movement'
 import { draft, paidBy, settlement } from '../drawers/settlement'
 import { accounts } from './accounts'
 import { reportNames } from './reports'
+import { targets } from './targets'
 import { value } from './value'
 
 const day = z.iso.date()
@@ -18,7 +19,7 @@ export const reportFilter = z.strictObject({
   /** Business days of the house, inclusive. */
   from: day,
   until: day,
-  /** Defaults to the currency with the highest takings. */
+  /** Defaults to the production's currency, or else to the one with the highest takings. */
   currency: currency.optional(),
   productionId: id.optional(),
   eventId: id.optional(),
@@ -29,7 +30,9 @@ export const reportFilter = z.strictObject({
   seller: nameId.optional(),
   terminalId: id.optional(),
   method: z.string().max(20).optional(),
-  /** Event, ticket type and price type with colons between them. */
+  /** A row of `by-goods`. Only the report `orders` heeds it. */
+  extra: z.string().max(120).optional(),
+  /** Event, ticket type and price type with colons between them. Without the event: that price on every date. */
   priceKey: z.string().max(400).optional(),
   /** 1 is Monday; on the house's clock. */
   weekday: z.coerce.number().int().min(1).max(7).optional(),
@@ -117,6 +120,14 @@ export const reportsContract = {
       ...refusing('EDITED_MEANWHILE', 'REPORTS_NOT_READY', 'PAPER_NUMBERS_NEEDED', 'HOLDS_LESS'),
       ...refusing('WITNESS_NEEDED', 'PIN_WRONG', 'PIN_LOCKED', 'PIN_NOT_SET'),
     }),
+  targets: reads('manager')
+    .input(z.strictObject({}))
+    .output(z.looseObject({ months: targets })),
+  /** Changes the months in which `wanted` differs from `seen`. */
+  setTargets: writes('manager')
+    .input(z.strictObject({ seen: targets, wanted: targets }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
   /** Answers one SELECT over the copy, within ten seconds. */
   query: reads('admin')
     .input(z.strictObject({ sql: z.string().trim().min(1).max(20_000) }))

@@ -82,8 +82,8 @@ describe('a report as a sheet', () => {
 
   it('says above the rows what they answer, and keeps the names of the columns in sight', async () => {
     const { cells, sheet } = await opened({ ...told, rows: [row] })
-    expect(cells.get('A1')?.value).toBe('Which events earn most?')
-    expect(cells.get('A2')?.value).toBe('Today, Fri 20 Nov · Revision 1,284,907, read 2026-11-20 18:42')
+    expect(cells.get('A1')?.value).toBe('Which dates earn most?')
+    expect(cells.get('A2')?.value).toBe('Today, Fri 20 Nov · As of 2026-11-20 18:42')
     expect(cells.get('A4')?.value).toBe('Event')
     expect(sheet).toMatch(/<pane [^>]*ySplit="4"[^>]*state="frozen"/)
   })

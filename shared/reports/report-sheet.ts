@@ -4,9 +4,9 @@ import { localAt } from '../base/local-time'
 import { currencySymbol } from '../base/money'
 import type { Catalogue } from '../languages'
 import {
-  columnsOf,
   type ReportColumnKind,
   type ReportName,
+  shownColumnsOf,
   type TableColumn,
   totalRow,
   valueInWords,
@@ -47,13 +47,13 @@ const longestName = 48
  * scrolling. Ids are left out, since the sheet is for people.
  */
 export function sheetOf(told: ToldReport): Sheet<never> {
-  const columns = columnsOf(told.name).filter(({ isId }) => !isId)
+  const columns = shownColumnsOf(told.name)
   const { booksText: text } = told.books
   const { sheet, question, about } = text.reports[told.name]
   const read = exportedDay(localAt(Date.parse(told.at), told.timeZone), told.books)
   const above: CellObject[][] = [
     [{ value: question, fontWeight: 'bold', fontSize: 14 }],
-    [{ value: `${told.when} · ${text.stamp(told.revision, read)}` }],
+    [{ value: `${told.when} · ${text.stamp(read)}` }],
     [{ value: about, textColor: '#5b6472' }],
     columns.map(({ heading, kind }) => ({
       value: text.headings[heading],

@@ -23,6 +23,8 @@ export interface ReportColumn {
   isSummed?: boolean
   /** A page shows it only while some row has something in it. */
   isRare?: boolean
+  /** People see it after this column. In a row it comes last, so that programs find the others where they were. */
+  follows?: string
 }
 
 const text = (heading: Heading): ReportColumn => ({ heading, kind: 'text' })
@@ -44,6 +46,53 @@ const taken = {
 /** What came in for articles, gift cards and deposits: the balance of `by-goods`. */
 const beside = { ...sum('besideTickets', 'money'), isRare: true }
 
+const ofDate = {
+  eventId: id('eventId'),
+  starts: { heading: 'performance', kind: 'instant', follows: 'event' },
+} as const
+
+/** Names a row that adds up dates of one production. Its first date tells two productions of one name apart. */
+const ofProduction = {
+  productionId: id('productionId'),
+  production: text('production'),
+  first: { heading: 'firstDate', kind: 'day' },
+  dates: { heading: 'datesInRow', kind: 'count' },
+} as const
+
+const places = {
+  capacity: sum('places', 'count'),
+  sold: sum('sold', 'count'),
+  reserved: sum('reserved', 'count'),
+  held: sum('blocked', 'count'),
+}
+
+const atDoor = {
+  sold: sum('sold', 'count'),
+  came: sum('came', 'count'),
+  noShows: sum('noShows', 'count'),
+  share: { heading: 'attendance', kind: 'share' },
+  entries: sum('entries', 'count'),
+  exceptions: sum('exceptions', 'count'),
+} as const
+
+const givenUp = {
+  step: text('howItEnded'),
+  baskets: sum('baskets', 'count'),
+  tickets: { ...sum('tickets', 'count'), means: 'ticketsOfRow' },
+  worth: sum('worth', 'money'),
+} as const
+
+const buyer = {
+  orderId: id('orderId'),
+  number: text('order'),
+  buyer: text('buyer'),
+  phone: text('telephone'),
+}
+const toPayBack = {
+  due: sum('dueBack', 'money'),
+  mischarged: { ...sum('chargedInError', 'money'), isRare: true },
+}
+
 export const reports = {
   overview: {
     ...taken,
@@ -60,6 +109,36 @@ export const reports = {
     ...taken,
     sold: { heading: 'houseSold', kind: 'share' },
   },
+  'by-production': { ...ofProduction, ...taken, sold: { heading: 'houseSold', kind: 'share' } },
+  'tickets-by-production': {
+    ...ofProduction,
+    priceKey: id('priceId'),
+    ticket: text('ticket'),
+    price: text('price'),
+    ...taken,
+  },
+  'occupancy-by-production': {
+    ...ofProduction,
+    ...places,
+    left: sum('left', 'count'),
+    full: { heading: 'houseSold', kind: 'share' },
+  },
+  'stock-by-production': { ...ofProduction, area: text('partOfThe'), ...places, left: sum('left', 'count') },
+  'attendance-by-production': { ...ofProduction, ...atDoor },
+  'abandoned-by-production': { ...ofProduction, ...givenUp },
+  'due-by-production': { ...ofProduction, ...toPayBack },
+  /** `due-back`, with a row for each performance of an order. */
+  'due-by-date': { ...buyer, event: text('event'), ...toPayBack, ...ofDate },
+  /** `net` is what reached the drawers and the bank. A gift card brought its money when it was sold, so spending it stands apart. */
+  received: {
+    method: text('method'),
+    payments: sum('payments', 'count'),
+    gross: sum('taken', 'money'),
+    refunds: sum('givenBack', 'money'),
+    net: sum('received', 'money'),
+    spent: { ...sum('paidWithoutMoney', 'money'), isRare: true },
+  },
+  'by-time': { hour: { heading: 'hour', kind: 'hour' }, ...taken },
   /** What the filter offers. */
   performances: {
     productionId: id('productionId'),
@@ -82,6 +161,7 @@ export const reports = {
     ticket: text('ticket'),
     price: text('price'),
     ...taken,
+    ...ofDate,
   },
   'by-seller': { seller: id('username'), name: text('seller'), ...taken, beside },
   'by-terminal': { terminal: text('till'), name: text('name'), ...taken, beside },
@@ -150,21 +230,12 @@ export const reports = {
     till: text('till'),
     ...taken,
   },
-  abandoned: {
-    event: text('event'),
-    step: text('howItEnded'),
-    baskets: sum('baskets', 'count'),
-    tickets: { ...sum('tickets', 'count'), means: 'ticketsOfRow' },
-    worth: sum('worth', 'money'),
-  },
+  abandoned: { event: text('event'), ...givenUp, ...ofDate },
   occupancy: {
     eventId: id('eventId'),
     event: text('event'),
     starts: { heading: 'performance', kind: 'instant' },
-    capacity: sum('places', 'count'),
-    sold: sum('sold', 'count'),
-    reserved: sum('reserved', 'count'),
-    held: sum('blocked', 'count'),
+    ...places,
     left: sum('left', 'count'),
     full: { heading: 'houseSold', kind: 'share' },
   },
@@ -173,10 +244,7 @@ export const reports = {
     event: text('event'),
     starts: { heading: 'performance', kind: 'instant' },
     area: text('partOfThe'),
-    capacity: sum('places', 'count'),
-    sold: sum('sold', 'count'),
-    reserved: sum('reserved', 'count'),
-    held: sum('blocked', 'count'),
+    ...places,
     heldFor: text('blockedFor'),
     left: sum('left', 'count'),
   },
@@ -203,12 +271,7 @@ export const reports = {
     eventId: id('eventId'),
     event: text('event'),
     starts: { heading: 'performance', kind: 'instant' },
-    sold: sum('sold', 'count'),
-    came: sum('came', 'count'),
-    noShows: sum('noShows', 'count'),
-    share: { heading: 'attendance', kind: 'share' },
-    entries: sum('entries', 'count'),
-    exceptions: sum('exceptions', 'count'),
+    ...atDoor,
   },
   'door-exceptions': {
     orderId: id('orderId'),
@@ -219,6 +282,7 @@ export const reports = {
     door: text('door'),
     till: text('till'),
     usher: text('usher'),
+    ...ofDate,
   },
   settlement: {
     ticket: text('ticket'),
@@ -243,15 +307,7 @@ export const reports = {
     tax: sum('taxInTickets', 'money'),
     net: sum('net', 'money'),
   },
-  'due-back': {
-    orderId: id('orderId'),
-    number: text('order'),
-    buyer: text('buyer'),
-    phone: text('telephone'),
-    events: text('event'),
-    due: sum('dueBack', 'money'),
-    mischarged: { ...sum('chargedInError', 'money'), isRare: true },
-  },
+  'due-back': { ...buyer, events: text('event'), ...toPayBack },
   pace: {
     days: { heading: 'daysToGo', kind: 'count' },
     sold: { heading: 'sold', kind: 'count' },
@@ -286,6 +342,14 @@ export function columnsOf(name: ReportName): TableColumn[] {
     key,
     at,
   }))
+}
+
+/** The columns that people see, in the order in which they see them. */
+export function shownColumnsOf(name: ReportName): TableColumn[] {
+  const all = columnsOf(name).filter(({ isId }) => !isId)
+  return all.flatMap(column =>
+    column.follows ? [] : [column, ...all.filter(({ follows }) => follows === column.key)],
+  )
 }
 
 /** The last row of an exported table: the sums, with their label. Undefined if there is nothing to add up. */

@@ -11,6 +11,7 @@ const folder = z.object({ folder: text.nullable() })
 
 export const houseActions = {
   'languages-set': z.object({ books: text, tickets: text }),
+  'targets-set': z.object({ months: z.record(text, number.nullable()) }),
   'house-set': z.object({ from: houseSettings.nullable(), to: houseSettings }),
   /** One of the house's lists: event types, locations, ticket types or price types. */
   'list-set': z.object({ list: text, names: z.array(text) }),

@@ -9,6 +9,7 @@ import type { Pins } from '../users'
 import { createAccounts } from './accounts'
 import { reportRoutes } from './routes'
 import { keepSummaries } from './summaries'
+import { createTargets } from './targets'
 
 export { copyIsCurrent, copyReached } from './copy-reached'
 
@@ -31,6 +32,7 @@ export const reportsCapability = capability({
       warehouse,
       accounts: createAccounts(terminal),
       settlements: createSettlements({ ...parts, ...drawers.forSteps, witnesses: pins }),
+      targets: createTargets(terminal),
       summaries: keepSummaries({
         ...parts,
         written: keptIn(ownDir).summary,

@@ -12,6 +12,7 @@ interface Parts {
   settlements: Settlements
   summaries: Summaries
   settings: Settings
+  targets: Service<'reports', 'targets' | 'setTargets'>
 }
 
 export const reportRoutes = ({
@@ -20,11 +21,13 @@ export const reportRoutes = ({
   settlements,
   summaries,
   settings,
+  targets,
 }: Parts): Routes<'reports' | 'summaries'> => ({
   reports: {
     ...warehouse,
     ...accounts,
     ...settlements,
+    ...targets,
     state: (_, signal) => statesOf(warehouse, signal),
     query: ({ sql }) => warehouse.query(sql),
   },

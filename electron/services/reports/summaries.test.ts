@@ -24,7 +24,7 @@ const read: Warehouse['read'] = async questions =>
     const sold = currency === 'EUR' || filter.from === '2026-12-16'
     const rows = (name: ReportName) => {
       if (name === 'overview') return [[2, 2_000, 0, 2_000, 1, 0]]
-      return name === 'by-method' && sold ? [['cash', 1, 2_000, 0, 2_000]] : []
+      return name === 'received' && sold ? [['cash', 1, 2_000, 0, 2_000]] : []
     }
     return {
       revision: 7,
@@ -96,12 +96,13 @@ describe('the summary of a day', () => {
     )
     const questions = [
       'Overview',
+      'By production',
       'By event',
       'By ticket type',
       'By method',
       'By seller',
       'Corrections',
-      'Beside tickets',
+      'Extras',
     ]
     expect([...names].map(([, name]) => name)).toEqual([
       ...questions,

@@ -217,6 +217,14 @@ it('owes gift cards, deposits and the money of a cancelled event, and books an i
       ['cash', 1, 55_00, 0, 55_00],
       ['transfer', 2, 20_00, 0, 20_00],
     ])
+    const received = await read('received', 1)
+    expect(received.at(-1)).toEqual(['gift', 1, 0, 0, 0, 20_00])
+    const inDrawerAndBank = (await read('bookings', 1)).filter(([, account]) =>
+      ['cash', 'card', 'bank'].includes(String(account)),
+    )
+    expect(received.reduce((sum, row) => sum + Number(row[4]), 0)).toBe(
+      inDrawerAndBank.reduce((sum, row) => sum + Number(row[3]), 0),
+    )
     expect(await read('by-goods', 0)).toEqual([
       ['gift-cards', 1, 50_00, 0, 50_00],
       ['deposits', null, 20_00, 0, 20_00],

@@ -38,7 +38,7 @@ export const doorQueries = {
       CASE WHEN objection = 'already-in' THEN 'in-twice' WHEN objection = 'refunded-since' THEN objection
         WHEN objection IN ('refunded', 'replaced', 'unpaid') THEN 'ticket-' || objection
         WHEN objection = 'other-door' THEN 'at-another-door' ELSE 'no-valid-ticket' END,
-      door, coalesce(terminals.name, judged.terminal_id), coalesce(people.name, usher)
+      door, coalesce(terminals.name, judged.terminal_id), coalesce(people.name, usher), event_id, starts_at
     FROM judged JOIN chosen_events USING (event_id) LEFT JOIN orders ON orders.order_id = judged.order_id
       LEFT JOIN terminals ON terminals.terminal_id = judged.terminal_id LEFT JOIN people ON username = usher
     WHERE objection IS NOT NULL ORDER BY judged.happened_at DESC, entry_key`,

@@ -80,7 +80,7 @@ it('has whole amounts with their currency, and times as times', async () => {
     },
     expect.objectContaining({ event_id: 'gone', starts: null, gross_minor: 5_000_000_000n, sold: null }),
   ])
-  expect(about).toMatchObject({ question: 'Which events earn most?', revision: '1284907' })
+  expect(about).toMatchObject({ question: 'Which dates earn most?', revision: '1284907' })
 })
 
 it('has days as days, and no currency where there is no money', async () => {

@@ -4,16 +4,20 @@ import type { ReportName } from '#shared/reports/reports'
 import { bookQueries } from './book-queries'
 import { doorQueries } from './door-queries'
 import { houseQueries, lostToWheelchairs, usableAreas } from './house-queries'
+import { type Query, type RunName, runQueries } from './run-queries'
 
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
 const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(', ')})`
 
 /** The SQL condition on tickets and payments for each part of a filter. */
 const conditions = {
-  productionId: 'event_id IN (SELECT event_id FROM events WHERE production_id = $productionId)',
+  // A performance that was removed is a production of its own.
+  productionId: `event_id IN (
+    SELECT event_id FROM events WHERE production_id = $productionId
+    UNION ALL (SELECT $productionId EXCEPT SELECT event_id FROM events))`,
   eventId: 'event_id = $eventId',
   eventType: 'event_id IN (SELECT event_id FROM events WHERE type = $eventType)',
-  priceKey: 'price_key = $priceKey',
+  priceKey: '(price_key = $priceKey OR event_id || $priceKey = price_key)',
   seller: 'seller = $seller',
   terminalId: 'terminal_id = $terminalId',
   weekday: 'weekday = $weekday',
@@ -48,6 +52,9 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
       SELECT * FROM tickets ${where(...period, ...ofTicket, ...ofBoth, ...among('payments', ofPayment))}),
     chosen_payments AS NOT MATERIALIZED (
       SELECT * FROM payments ${where(...period, ...ofBoth, ...ofPayment, ...among('tickets', ofTicket))}),
+    chosen_strays AS NOT MATERIALIZED (
+      FROM (SELECT * REPLACE ('in-error' AS method) FROM stray_charges)
+      ${where(...period, ...ofBoth, ...ofPayment, ...among('tickets', ofTicket))}),
     chosen_orders AS NOT MATERIALIZED (
       SELECT * FROM orders
       ${where(isRevenue, ...period, ...ofBoth, ...among('payments', ofPayment), ...among('tickets', ofTicket))}),
@@ -60,7 +67,7 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     house AS (SELECT event_id, sum(capacity) AS capacity FROM usable_areas GROUP BY event_id),
     sold AS (SELECT event_id, sum(quantity) AS sold FROM ever GROUP BY event_id),
     -- What counts of orders, each time something came or went: of one way of paying, what was paid that way.
-    counted AS NOT MATERIALIZED (${filter.method === undefined ? countedTickets : countedPayments})`
+    counted AS NOT MATERIALIZED (${countedFor(filter)})`
 }
 
 /** The sums over `chosen` that every sales report shows. */
@@ -75,7 +82,20 @@ const countedTickets = `
 const countedPayments = `
       SELECT order_id, happened_at, NULL::INTEGER AS tickets, greatest(amount_minor, 0) AS gross,
         least(amount_minor, 0) AS refunds, 0 AS due, amount_minor AS net
-      FROM chosen_payments`
+      FROM (FROM chosen_payments UNION ALL FROM chosen_strays)`
+const countedExtras = `
+      SELECT order_id, happened_at, NULL::INTEGER AS tickets, greatest(net, 0) AS gross, least(net, 0) AS refunds, 0 AS due, net
+      FROM (
+        SELECT order_id, happened_at, paid_minor AS net FROM chosen_goods WHERE if(kind = 'gift', 'gift-cards', name) = $extra
+        UNION ALL SELECT order_id, happened_at, held_minor - due_minor FROM chosen_deposits WHERE $extra = 'deposits')`
+
+function countedFor({ method, extra }: ReportFilter): string {
+  if (extra !== undefined) return countedExtras
+  return method === undefined ? countedTickets : countedPayments
+}
+
+/** Deposits and cards charged in error belong to no performance, so only the whole house has them. */
+const isWholeHouse = '($eventId IS NULL AND $productionId IS NULL)'
 
 /** The orders of this many latest movements are listed individually; earlier ones are summed. */
 const mostListed = 5_000
@@ -84,6 +104,15 @@ const mostListed = 5_000
 const by = (columns: string, names: string, joins: string, more = '') => `
     SELECT ${names}, tickets, gross, refunds, due, net${more} FROM (SELECT ${columns}, ${summed} FROM chosen GROUP BY ALL) ${joins}
     ORDER BY net DESC, 1, 2`
+
+/** Payments and refunds by method, and cash rounding in a row of its own. */
+const byMethod = (payments: string) => `
+    SELECT method, count(*) FILTER (direction = 'in'), coalesce(sum(amount_minor) FILTER (direction = 'in'), 0),
+      coalesce(sum(amount_minor) FILTER (direction = 'out'), 0), sum(amount_minor)
+    FROM ${payments} GROUP BY method
+    UNION ALL SELECT 'rounding', NULL, coalesce(sum(rounding_minor) FILTER (direction = 'in'), 0),
+      coalesce(sum(rounding_minor) FILTER (direction = 'out'), 0), sum(rounding_minor)
+    FROM ${payments} WHERE rounding_minor <> 0 HAVING count(*) > 0`
 
 /** The money for articles, gift cards and deposits, with its day, order, seller and till. */
 const besideTickets = `(
@@ -114,7 +143,7 @@ const settled = `
         FROM (SELECT *, sum(gross - fees) OVER (PARTITION BY event_id, tax_rate ORDER BY price_key) AS so_far FROM priced))`
 
 /** The query of each report, after `chosen`. Its columns are in the order of shared/reports/reports.ts. */
-export const queries: Record<ReportName, string | ((filter: ReportFilter) => string)> = {
+const written: Record<Exclude<ReportName, RunName>, Query> = {
   ...houseQueries,
   ...doorQueries,
   ...bookQueries,
@@ -146,17 +175,17 @@ export const queries: Record<ReportName, string | ((filter: ReportFilter) => str
     "price_key, coalesce(events.name, split_part(price_key, ':', 1)), coalesce(ticket_types.name, split_part(price_key, ':', 2)), price",
     `LEFT JOIN events ON events.event_id = split_part(price_key, ':', 1)
       LEFT JOIN ticket_types ON type_key = split_part(price_key, ':', 1) || ':' || split_part(price_key, ':', 2)`,
+    ", split_part(price_key, ':', 1), starts_at",
   ),
   'by-seller': byWho('seller', 'LEFT JOIN people ON people.username = seller'),
   'by-terminal': byWho('terminal_id', 'LEFT JOIN terminals USING (terminal_id)'),
-  'by-method': `
-    SELECT method, count(*) FILTER (direction = 'in'), coalesce(sum(amount_minor) FILTER (direction = 'in'), 0),
-      coalesce(sum(amount_minor) FILTER (direction = 'out'), 0), sum(amount_minor)
-    FROM chosen_payments GROUP BY method
-    UNION ALL SELECT 'rounding', NULL, coalesce(sum(rounding_minor) FILTER (direction = 'in'), 0),
-      coalesce(sum(rounding_minor) FILTER (direction = 'out'), 0), sum(rounding_minor)
-    FROM chosen_payments WHERE rounding_minor <> 0 HAVING count(*) > 0
-    ORDER BY 5 DESC`,
+  'by-method': `${byMethod('chosen_payments')} ORDER BY 5 DESC`,
+  received: `
+    SELECT method, times, if(is_money, gross, 0), if(is_money, refunds, 0), if(is_money, net, 0), if(is_money, 0, net)
+    FROM (
+      SELECT *, method NOT IN ('gift', 'voucher') AS is_money
+      FROM (${byMethod('(FROM chosen_payments UNION ALL FROM chosen_strays)')}) AS own(method, times, gross, refunds, net))
+    ORDER BY is_money DESC, net DESC, method`,
   'by-goods': `
     SELECT * FROM (
       SELECT CASE kind WHEN 'gift' THEN 'gift-cards' ELSE name END, sum(quantity), sum(greatest(paid_minor, 0)),
@@ -167,6 +196,7 @@ export const queries: Record<ReportName, string | ((filter: ReportFilter) => str
       FROM chosen_deposits HAVING count(*) > 0)
     ORDER BY 5 DESC, 1`,
   'by-day': `SELECT day, ${summed} FROM chosen GROUP BY day ORDER BY day`,
+  'by-time': `SELECT hour, ${summed} FROM chosen GROUP BY hour ORDER BY hour`,
   'by-order': `
     SELECT day, order_id, number, coalesce(tickets, 0), coalesce(gross, 0), coalesce(refunds, 0), coalesce(due, 0),
       coalesce(net, 0), coalesce(fees, 0), coalesce(tax, 0), coalesce(beside, 0)
@@ -221,7 +251,7 @@ export const queries: Record<ReportName, string | ((filter: ReportFilter) => str
         SELECT * FROM holds ANTI JOIN holds AS later ON later.moved_from = holds.basket_key
         QUALIFY basket_key = last_value(basket_key) OVER (
           PARTITION BY order_id ORDER BY ended_at NULLS LAST ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING))
-    SELECT coalesce(name, event_id), step, count(DISTINCT order_id), sum(quantity), sum(price_minor)
+    SELECT coalesce(name, event_id), step, count(DISTINCT order_id), sum(quantity), sum(price_minor), event_id, starts_at
     FROM (
       SELECT order_id, event_id, quantity, price_minor, CASE
           WHEN status IS NULL AND ended_at < open_until THEN 'put-back'
@@ -258,12 +288,24 @@ export const queries: Record<ReportName, string | ((filter: ReportFilter) => str
         SELECT order_id, string_agg(DISTINCT name, ', ' ORDER BY name) AS events, -sum(due_minor) AS due
         FROM (
           SELECT order_id, event_id, due_minor FROM ever
-          UNION ALL SELECT order_id, NULL, due_minor FROM deposits WHERE $eventId IS NULL
+          UNION ALL SELECT order_id, NULL, due_minor FROM deposits WHERE ${isWholeHouse}
         ) LEFT JOIN events USING (event_id) WHERE due_minor <> 0 GROUP BY order_id)
     SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone), events,
       coalesce(due, 0), mischarged_minor
     FROM orders LEFT JOIN owed USING (order_id) LEFT JOIN people ON username = customer
-    WHERE currency = $currency AND (due > 0 OR (mischarged_minor > 0 AND $eventId IS NULL)) ORDER BY number`,
+    WHERE currency = $currency AND (due > 0 OR (mischarged_minor > 0 AND ${isWholeHouse})) ORDER BY number`,
+  'due-by-date': `
+    , owed AS (
+        SELECT order_id, event_id, -sum(due_minor) AS due, sum(wrong) AS wrong
+        FROM (
+          SELECT order_id, event_id, due_minor, 0 AS wrong FROM ever WHERE due_minor <> 0
+          UNION ALL SELECT order_id, NULL, due_minor, 0 FROM deposits WHERE ${isWholeHouse}
+          UNION ALL SELECT order_id, NULL, 0, mischarged_minor FROM orders WHERE mischarged_minor > 0 AND ${isWholeHouse})
+        GROUP BY ALL)
+    SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone),
+      coalesce(events.name, event_id), due, wrong, event_id, starts_at
+    FROM owed JOIN orders USING (order_id) LEFT JOIN people ON username = customer LEFT JOIN events USING (event_id)
+    WHERE orders.currency = $currency AND (due <> 0 OR wrong > 0) ORDER BY number, starts_at`,
   pace: `
     , days AS (
         SELECT greatest(0, events.day - tickets.day) AS days, sum(quantity) AS more
@@ -271,3 +313,5 @@ export const queries: Record<ReportName, string | ((filter: ReportFilter) => str
     SELECT days, sum(more) OVER later, sum(more) OVER later / nullif((SELECT capacity FROM house WHERE event_id = $eventId), 0)
     FROM days WINDOW later AS (ORDER BY days DESC) ORDER BY days DESC`,
 }
+
+export const queries: Record<ReportName, Query> = { ...written, ...runQueries(written) }

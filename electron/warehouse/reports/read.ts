@@ -24,7 +24,7 @@ export function readReports(
     const currencies = found.getRows().map(([name]) => String(name))
     const pages: ReportPage[] = []
     for (const { names, filter } of questions) {
-      const currency = filter.currency ?? currencies[0] ?? noCurrency
+      const currency = filter.currency ?? (await currencyOf(reader, filter)) ?? currencies[0] ?? noCurrency
       const parameters: Parameters = { productionId: null, eventId: null, ...filter, currency, now: at }
       const beginning = chosen(
         filter,
@@ -41,6 +41,16 @@ export function readReports(
     }
     return pages
   })
+}
+
+/** The currency of the filter's production, if it names one. */
+async function currencyOf(reader: DuckDBConnection, { productionId }: ReportFilter) {
+  if (productionId === undefined) return undefined
+  const found = await reader.runAndReadAll(
+    'SELECT arg_min(currency, starts_at) FROM events WHERE production_id = $1',
+    [productionId],
+  )
+  return found.getRows()[0]?.[0]?.toString()
 }
 
 type Parameters = Record<string, string | number | null | undefined>

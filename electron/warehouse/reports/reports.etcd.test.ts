@@ -101,6 +101,9 @@ it('row 14: tells revenue by type of event, and sales by ticket type', async () 
 
 it('lists the orders behind every bar, and their amounts come to the bar', async () => {
   const bars: [ReportName, (row: Record<string, unknown>) => Partial<ReportFilter>][] = [
+    ['by-production', ({ productionId }) => ({ productionId: String(productionId) })],
+    ['tickets-by-production', ({ priceKey }) => ({ priceKey: String(priceKey) })],
+    ['received', ({ method }) => ({ method: String(method) })],
     ['by-seller', ({ seller }) => ({ seller: String(seller) })],
     ['by-terminal', ({ terminal }) => ({ terminalId: String(terminal) })],
     ['by-method', ({ method }) => ({ method: String(method) })],
@@ -208,6 +211,7 @@ it('lets a cancelled event earn nothing, and lists who gets money back even when
   expect(await own.read('overview')).toMatchObject([{ gross: 40_00, refunds: 0, due: -40_00, net: 0 }])
   expect(await own.read('statement')).toMatchObject([{ tickets: 0, net: 0 }])
   expect(await own.read('due-back')).toMatchObject([{ number: order.number, due: 40_00 }])
+  expect(await own.read('due-by-production', { productionId: eventId })).toMatchObject([{ due: 40_00 }])
 })
 
 it('leaves nothing due back under a seller when a colleague has paid it out', async () => {

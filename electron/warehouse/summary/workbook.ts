@@ -8,9 +8,10 @@ import type { WarehouseCalls } from '../protocol'
 /** The sheets of a summary, in their order. */
 export const summarySheets: ReportName[] = [
   'overview',
+  'by-production',
   'by-event',
   'by-ticket-type',
-  'by-method',
+  'received',
   'by-seller',
   'corrections',
   'by-goods',
@@ -28,7 +29,7 @@ export async function readDay(read: WarehouseCalls['read'], day: string): Promis
     })),
   )
   const hasMoved = ({ reports }: ReportPage) =>
-    reports.some(({ name, rows }) => (name === 'by-method' || name === 'by-event') && rows.length > 0)
+    reports.some(({ name, rows }) => (name === 'received' || name === 'by-event') && rows.length > 0)
   return pages.filter((page, at) => at === 0 || hasMoved(page))
 }
 

@@ -1,35 +1,57 @@
+import { Redirect } from 'wouter'
 import type { ReportName } from '#shared/reports/reports'
 import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
 import { booksText, reportsText } from '../../ui/text/later'
+import { FilterBar } from './filter/filter-bar'
+import { useChoices } from './filter/use-choices'
 import { NothingToShow } from './nothing-to-show'
+import { pathOf } from './pages'
 import { ReportHead } from './report-head'
-import { filterOf } from './rules/asked'
+import { addressOf, filterOf } from './rules/asked'
+import { chosenIn } from './rules/choices'
 import { leadOf } from './rules/leads'
 import { ReportTable } from './table/report-table'
 import { useAsked } from './use-asked'
 import { useHouseMoment, useTelling } from './use-house'
 import { rowsOf, useReports } from './use-reports'
 
-/** Asks for the event, before a report that is about one event. */
+const steps = {
+  production: {
+    list: 'by-production',
+    by: { productionId: 'productionId' },
+    title: reportsText.empty.chooseProduction,
+  },
+  date: { list: 'by-event', by: { eventId: 'eventId' }, title: reportsText.empty.chooseEvent },
+} as const
+
+/** Asks for the production and then for its date, before a report that is about one performance. */
 export function ChooseEvent({ name }: { name: ReportName }) {
-  // This list has no filters to show, so it must not inherit one.
-  const [{ eventType: _type, ...asked }] = useAsked()
-  const { day } = useHouseMoment()
-  const filter = filterOf({ ...asked, period: 'everything' }, 'everything', day)
-  const { pages, state } = useReports([{ names: ['by-event'], filter }])
-  const answer = pages?.[0]
-  const rows = rowsOf(answer, 'by-event')
+  const [asked, ask] = useAsked()
+  const { day: today } = useHouseMoment()
+  const choices = useChoices(today, asked.currency)
+  const { list, by, title } = asked.productionId ? steps.date : steps.production
+  const filter = filterOf({ ...asked, period: 'everything' }, 'everything', today)
+  const { pages, state, isOld } = useReports([{ names: [list], filter }])
+  const answer = isOld ? undefined : pages?.[0]
+  const rows = rowsOf(answer, list)
   const told = useTelling(answer?.currency)
-  const leadsTo = { report: name, by: { eventId: 'eventId' } } as const
+  const [first, second] = chosenIn(choices, asked).production?.dates ?? []
+  if (first && !second)
+    return <Redirect to={addressOf(pathOf(name), { ...asked, eventId: first.eventId })} replace />
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 p-4">
       <ReportHead title={booksText.reports[name].question} about={booksText.reports[name].about} when="" />
+      <FilterBar {...{ asked, today, choices, currency: answer?.currency }} onAsk={ask} usual="none" />
       <FailureCallout state={state} />
       {answer && rows.length === 0 && <NothingToShow asked={asked} period="everything" isOfNow />}
       {rows.length > 0 && (
-        <Card title={reportsText.empty.chooseEvent} className="min-h-0 overflow-hidden">
-          <ReportTable name="by-event" {...{ rows, told }} hrefOf={leadOf('by-event', { leadsTo }, asked)} />
+        <Card title={title} className="min-h-0 overflow-hidden">
+          <ReportTable
+            name={list}
+            {...{ rows, told }}
+            hrefOf={leadOf(list, { leadsTo: { report: name, by } }, asked)}
+          />
         </Card>
       )}
     </div>

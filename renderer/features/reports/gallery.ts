@@ -18,6 +18,8 @@ function withoutSales({ answers, day }: Recording) {
 /** One report for each way of drawing, and those with words in their rows. */
 const reports = {
   'by-event': '',
+  'by-ticket-type': '?rows=dates',
+  orders: '',
   'by-hour': '',
   'by-method': '',
   corrections: '',
@@ -84,7 +86,7 @@ export const states: Record<string, State> = {
   },
   'reports/overview': {
     path: '/reports/overview?period=28-days',
-    shows: ({ reportsText }) => reportsText.cards.types,
+    shows: ({ reportsText }) => reportsText.running.title,
   },
   ...Object.fromEntries(reportStates),
   'reports/statement': { path: '/reports/statement', shows: () => 'Night Freight' },

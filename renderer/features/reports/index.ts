@@ -18,6 +18,14 @@ export const feature: Feature = {
       Component: loadedLater('ReportsScreen', () => import('./reports-screen')),
     },
   ],
+  finders: [
+    {
+      place: 70,
+      heading: appText.screens.reports,
+      screen: '/reports',
+      find: async typed => (await import('./finder')).findReports(typed),
+    },
+  ],
   pages: [
     {
       path: '/admin/sales',

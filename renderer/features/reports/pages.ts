@@ -14,7 +14,13 @@ export interface ChartPlan {
 
 /** What a report's page adds to its definition in shared/reports/reports.ts. */
 export interface ReportPage {
+  /** The report that it shows, if that is not the one of its address. */
+  shows?: ReportName
+  /** The report that adds up its dates. The page begins with that one. */
+  byProduction?: ReportName
   chart?: ChartPlan
+  /** Its figures are not made of orders, so its chart leads where its rows do. */
+  hasNoOrders?: true
   /** The default period; `none` for a report of the current state, regardless of when tickets were sold. */
   period?: NamedPeriod | 'none'
   /** The message for an empty report whose rows are not sales. */
@@ -47,7 +53,8 @@ export const reportPages = planned({
     leadsTo: { report: 'orders', by: { weekday: 'weekday', hour: 'hour' } },
   },
   'by-event': {
-    chart: { as: 'bars', by: ['event'], value: 'net' },
+    chart: { as: 'bars', by: ['event', 'starts'], value: 'net' },
+    byProduction: 'by-production',
     leadsTo: { report: 'by-ticket-type', by: { eventId: 'eventId' } },
   },
   'by-event-type': {
@@ -55,11 +62,12 @@ export const reportPages = planned({
     leadsTo: { report: 'by-event', by: { eventType: 'type' } },
   },
   'by-ticket-type': {
-    chart: { as: 'bars', by: ['event', 'ticket', 'price'], value: 'net' },
-    leadsTo: { report: 'orders', by: { priceKey: 'priceKey' } },
+    chart: { as: 'bars', by: ['event', 'starts', 'ticket', 'price'], value: 'net' },
+    byProduction: 'tickets-by-production',
+    leadsTo: { report: 'orders', by: { eventId: 'eventId', priceKey: 'priceKey' } },
   },
   'by-day': {
-    chart: { as: 'line', by: ['day'], value: 'net' },
+    chart: { as: 'columns', by: ['day'], value: 'net' },
     leadsTo: { report: 'by-event', by: { day: 'day' } },
   },
   'by-seller': {
@@ -71,20 +79,24 @@ export const reportPages = planned({
     leadsTo: { report: 'orders', by: { terminalId: 'terminal' } },
   },
   'by-method': {
+    shows: 'received',
     chart: { as: 'bars', by: ['method'], value: 'net' },
     leadsTo: { report: 'orders', by: { method: 'method' } },
   },
   'by-goods': {
     none: reportsText.none.goods,
     chart: { as: 'bars', by: ['what'], value: 'net' },
+    leadsTo: { report: 'orders', by: { extra: 'what' } },
   },
   orders: { isCut: true, leadsTo: { order: 'orderId' } },
   occupancy: {
+    byProduction: 'occupancy-by-production',
     period: 'none',
     chart: { as: 'bars', by: ['event', 'starts'], value: 'full' },
     leadsTo: { report: 'pace', by: { eventId: 'eventId' } },
   },
   stock: {
+    byProduction: 'stock-by-production',
     period: 'none',
     choosesTicket: true,
     chart: { as: 'bars', by: ['event', 'starts', 'area'], value: 'left', of: 'capacity' },
@@ -102,6 +114,7 @@ export const reportPages = planned({
     chart: { as: 'line', by: ['days'], value: 'full' },
   },
   attendance: {
+    byProduction: 'attendance-by-production',
     period: 'none',
     none: reportsText.none.attendance,
     chart: { as: 'bars', by: ['event', 'starts'], value: 'came', of: 'sold' },
@@ -113,6 +126,8 @@ export const reportPages = planned({
     chart: { as: 'bars', by: ['ticket', 'price'], value: 'gross' },
   },
   'due-back': {
+    shows: 'due-by-date',
+    byProduction: 'due-by-production',
     period: 'none',
     leadsTo: { order: 'orderId' },
     none: reportsText.none.dueBack,
@@ -124,7 +139,9 @@ export const reportPages = planned({
     leadsTo: { order: 'orderId' },
   },
   abandoned: {
-    chart: { as: 'bars', by: ['event', 'step'], value: 'tickets' },
+    byProduction: 'abandoned-by-production',
+    hasNoOrders: true,
+    chart: { as: 'bars', by: ['event', 'starts', 'step'], value: 'tickets' },
     none: reportsText.none.abandoned,
   },
 })

@@ -9,8 +9,8 @@ export function PlainView({ name }: { name: PlainReport }) {
   const [{ eventId }] = useAsked()
   const page = reportPages[name]
   if (page.needsEvent && !eventId) return <ChooseEvent name={name} />
-  if (page.period !== 'today') return <ReportPage {...{ name, page }} />
+  if (page.period !== 'today') return <ReportPage view={name} />
   return (
-    <OnDayWithSales usual="today">{opening => <ReportPage {...{ name, page, opening }} />}</OnDayWithSales>
+    <OnDayWithSales usual="today">{opening => <ReportPage view={name} opening={opening} />}</OnDayWithSales>
   )
 }

@@ -1,3 +1,4 @@
+import { useId } from 'react'
 import { Link } from 'wouter'
 import { classes } from '../../ui/classes'
 import { reportsText } from '../../ui/text/later'
@@ -6,15 +7,16 @@ import { addressOf } from './rules/asked'
 import { useAsked } from './use-asked'
 import { type Topic, topics, type View } from './views'
 
-/** The filter carries over from one view to the next. What a view compares with does not. */
+/** The filter carries over from one view to the next. What only one view heeds does not. */
 function useAddressOf() {
-  const [{ against: _against, ...asked }] = useAsked()
+  const [{ against: _against, rows: _rows, extra: _extra, ...asked }] = useAsked()
   return ({ path }: View) => addressOf(pathOf(path), asked)
 }
 
 /** Lists the pages, each with the question that it answers. */
 export function ReportsNav({ here }: { here: Topic }) {
   const hrefOf = useAddressOf()
+  const id = useId()
   return (
     <nav
       aria-label={reportsText.navigation}
@@ -24,6 +26,7 @@ export function ReportsNav({ here }: { here: Topic }) {
         <Link
           key={topic.name}
           href={hrefOf(topic.views[0])}
+          aria-describedby={`${id}-${topic.views[0].path}`}
           aria-current={topic === here ? 'page' : undefined}
           className={classes(
             'block rounded-control px-2 py-2 -outline-offset-2 transition-colors',
@@ -31,7 +34,13 @@ export function ReportsNav({ here }: { here: Topic }) {
           )}
         >
           <span className="block text-label">{topic.name}</span>
-          <span className="block narrow:hidden text-ink-soft text-meta">{topic.question}</span>
+          <span
+            aria-hidden
+            id={`${id}-${topic.views[0].path}`}
+            className="block narrow:hidden text-ink-soft text-meta"
+          >
+            {topic.question}
+          </span>
         </Link>
       ))}
     </nav>

@@ -25,10 +25,7 @@ export function Stamp(props: { page: ReportPage | undefined; isWaiting: boolean;
         </p>
       )}
       {page && (
-        <p
-          title={`${text.revision(page.revision)}. ${text.hint}`}
-          className="figures whitespace-nowrap text-ink-faint text-meta"
-        >
+        <p title={text.hint} className="figures whitespace-nowrap text-ink-faint text-meta">
           {text.asOf} <time dateTime={page.at}>{clockTime(page.at, timeZone)}</time>
         </p>
       )}

@@ -1,6 +1,7 @@
 import { Temporal } from 'temporal-polyfill'
 import { allEnglish } from '#shared/base/house-languages'
 import type { Section, Venue } from '#shared/halls/venue'
+import { targetKey } from '#shared/reports/targets'
 import translatedNames from '../../../../resources/demo/names.json' with { type: 'json' }
 import type { Entry } from '../../../cluster/bulk'
 import { keyspace, releaseLevel, slotPart } from '../../../keyspace'
@@ -126,6 +127,9 @@ function settings(shows: readonly Show[]): Entry[] {
   const eventTypes = [...new Set(shows.map(({ event }) => event.type))].sort()
   const locations = demoHouse.rooms.map(({ name }) => name)
   const holdTtlMs = 10 * 60_000
+  const months = Object.fromEntries(
+    shows.map(({ event }) => [targetKey(event.currency, event.start), 85_000_00]),
+  )
   return [
     { key: config.eventTypes.key(), value: config.eventTypes.encode({ names: eventTypes }) },
     { key: config.locations.key(), value: config.locations.encode({ names: locations }) },
@@ -135,6 +139,7 @@ function settings(shows: readonly Show[]): Entry[] {
       key: config.venue.key(),
       value: config.venue.encode({ venueId: venue.venueId, languages: { ...allEnglish, names: ownNames } }),
     },
+    { key: config.targets.key(), value: config.targets.encode({ months }) },
     { key: config.articles.key(), value: config.articles.encode({ articles: demoHouse.articles }) },
     { key: config.selling.key(), value: config.selling.encode({ holdTtlMs }) },
   ]

@@ -7,7 +7,7 @@ const valueWidth = 84
 const gap = 12
 const letterWidth = 7
 /** The share of the picture that names may take; longer ones are cut. */
-const mostForNames = 0.4
+const mostForNames = 0.48
 
 /** Names at the left, amounts at the right under each other, and between them the bars. */
 export function barsOption({ points, text, most }: Points, look: Look, width: number): EChartsOption {

@@ -62,7 +62,7 @@ describe('bars', () => {
 
   it('are described in words, with how many more there are', () => {
     const rows = Array.from({ length: 12 }, (_, at) => [`Type ${at}`, 1, 1_000, 0, 0, 1_000])
-    expect(drawn('by-event-type', rows)?.description).toMatch(/^Kept: Type 0 €10, .* 12 in all\.$/)
+    expect(drawn('by-event-type', rows)?.description).toMatch(/^Net sales: Type 0 €10, .* 12 in all\.$/)
   })
 })
 

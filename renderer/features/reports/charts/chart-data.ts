@@ -15,6 +15,8 @@ export interface HeatCell {
 }
 
 interface Described {
+  /** Which figure it shows, where no heading of the page says so. */
+  figure?: string
   /** What a screen reader says in place of the picture. */
   description: string
   /** Formats a value for a bar or an axis: amounts without their cents. */
@@ -57,11 +59,12 @@ export function chartOf(source: ChartSource): ChartData | undefined {
   const value = columnOf(name, plan.value)
   const exact = (amount: number) => valueText(amount, value.kind, told)
   const text = value.kind === 'money' ? (minor: number) => wholeMoneyText(minor, told.currency) : exact
-  if (plan.as === 'heat') return heatOf(source, value, { text, exact })
+  const figure = booksText.headings[value.heading]
+  if (plan.as === 'heat') return { ...heatOf(source, value, { text, exact }), figure }
   const all = pointsOf(source, value)
   const points = plan.as === 'bars' ? all.slice(0, mostBars) : all
   const described = points.map(point => `${point.label} ${text(point.value ?? 0)}`)
-  const description = reportsText.chart.described(booksText.headings[value.heading], described, all.length)
+  const description = reportsText.chart.described(figure, described, all.length)
   // A label that is a bare number needs its column's title.
   const [by] = plan.by.map(key => columnOf(name, key)).filter(({ kind }) => kind === 'count')
   const more = {
@@ -69,7 +72,7 @@ export function chartOf(source: ChartSource): ChartData | undefined {
     ...(points.length < all.length && { cut: reportsText.chart.mostOf(points.length, all.length) }),
     ...(by && { by: booksText.headings[by.heading] }),
   }
-  return { as: plan.as, points, text, exact, description, ...more }
+  return { as: plan.as, figure, points, text, exact, description, ...more }
 }
 
 /** By weekday and hour. The columns run from the first to the last hour with a sale on any day. */

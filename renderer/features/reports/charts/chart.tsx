@@ -57,12 +57,17 @@ export function Chart({ data, height }: { data: ChartData; height: number }) {
 
   // The table under it has the same links for the keyboard.
   useEffect(() => {
-    const open = (clicked: Parameters<typeof hrefAt>[1]) => {
-      const href = hrefAt(data, clicked)
+    if (!chart || chart.isDisposed()) return
+    // A line or a short bar is hard to hit, so the whole column or row of a point takes the click.
+    const open = ({ offsetX, offsetY }: { offsetX: number; offsetY: number }) => {
+      const value = chart.convertFromPixel({ seriesIndex: 0 }, [offsetX, offsetY])
+      const href = hrefAt(data, { dataIndex: value[data.as === 'bars' ? 1 : 0] ?? -1, value })
       if (href !== undefined) navigate(href)
     }
-    chart?.on('click', open)
-    return () => void chart?.off('click', open)
+    chart.getZr().on('click', open)
+    return () => {
+      if (!chart.isDisposed()) chart.getZr().off('click', open)
+    }
   }, [chart, data, navigate])
 
   return (
@@ -70,7 +75,11 @@ export function Chart({ data, height }: { data: ChartData; height: number }) {
       ref={box}
       role="img"
       aria-label={data.description}
-      className={classes('min-w-0', onPaper, !leadsOn(data) && '[&>div]:cursor-default!')}
+      className={classes(
+        'min-w-0',
+        onPaper,
+        leadsOn(data) ? '[&>div]:cursor-pointer!' : '[&>div]:cursor-default!',
+      )}
       style={{ height }}
     />
   )

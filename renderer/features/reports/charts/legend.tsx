@@ -2,15 +2,22 @@
 export interface LegendProps {
   now: string
   before: string
+  target?: string | undefined
 }
 
-export function Legend({ now, before }: LegendProps) {
+export function Legend({ now, before, target }: LegendProps) {
   return (
     <p className="flex min-w-0 items-center gap-1.5 text-ink-faint text-meta">
       <span aria-hidden className="size-2.5 shrink-0 rounded-[3px] bg-accent-fill" />
       <span className="truncate print:whitespace-normal">{now}</span>
       <span aria-hidden className="ml-1.5 size-2.5 shrink-0 rounded-[3px] bg-line-control" />
       <span className="truncate print:whitespace-normal">{before}</span>
+      {target && (
+        <>
+          <span aria-hidden className="ml-1.5 size-2.5 shrink-0 rounded-[3px] bg-ok" />
+          {target}
+        </>
+      )}
     </p>
   )
 }

@@ -12,6 +12,7 @@ export interface Look {
   accent: string
   /** The colour of the comparison series. */
   before: string
+  target: string
   /** From least to most, with growing contrast to the background, so that they work in greyscale. */
   steps: readonly string[]
   none: string
@@ -30,6 +31,7 @@ export function readLook(): Look {
     none: color('hover'),
     accent: color('accent-fill'),
     before: color('line-control'),
+    target: color('ok'),
     steps: ['accent-soft', 'accent-line', 'accent-fill'].map(color),
     font: getComputedStyle(document.body).fontFamily,
   }

@@ -15,7 +15,7 @@ export function optionOf(data: ChartData, look: Look, width: number): EChartsOpt
     tooltip: {
       ...tooltipLook,
       trigger: data.as === 'heat' ? 'item' : 'axis',
-      axisPointer: { type: 'none' },
+      axisPointer: { type: data.as === 'line' ? 'line' : 'none', lineStyle: { color: look.before } },
       formatter: (params: unknown) => tipOf(data, params),
     },
     ...drawnOption(data, look, width),

@@ -4,6 +4,7 @@ import type { ChartPlan } from '../pages'
 import { columnOf, inUsualOrder, type ReportRow, sortRows } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
 import { everyDay, everyDayToGo } from './gaps'
+import { labelsOf } from './labels'
 
 /** One bar, or one point of a line. */
 export interface ChartPoint {
@@ -14,6 +15,10 @@ export interface ChartPoint {
   before?: number | null
   /** The total that the value is a part of. */
   whole?: number
+  /** What the house wants the value to be. */
+  target?: number
+  /** A further line of the tooltip. */
+  note?: string
   /** The address that a click opens. */
   href?: string | undefined
 }
@@ -23,14 +28,9 @@ export function pointsOf(source: ChartSource, value: TableColumn): ChartPoint[] 
   const { name, plan, rows, before, told } = source
   const by = plan.by.map(key => columnOf(name, key))
   const [first] = by
-  if (plan.as === 'line' && first?.kind === 'day') return days(source, first, value)
+  if (plan.as !== 'bars' && first?.kind === 'day') return days(source, first, value)
   if (plan.as === 'line' && first) return daysToGo(source, first, value)
-  // Labels omit the columns that are the same in every row.
-  const telling = by.filter(({ at }) => rows.some(row => row[at] !== rows[0]?.[at]))
-  const labelOf = (row: ReportRow) =>
-    (telling.length > 0 ? telling : by)
-      .map(({ at, kind }) => valueText(row[at] ?? null, kind, told))
-      .join(', ')
+  const labelOf = labelsOf(name, by, rows, told)
   const earlier = before && new Map(before.map(row => [labelOf(row), Number(row[value.at])]))
   const whole = plan.of === undefined ? undefined : columnOf(name, plan.of)
   const shown = whole ? sortRows(rows, value, 'descending') : inUsualOrder(name, rows, told)
@@ -46,14 +46,24 @@ export function pointsOf(source: ChartSource, value: TableColumn): ChartPoint[] 
   })
 }
 
-function days({ rows, until, told }: ChartSource, by: TableColumn, value: TableColumn): ChartPoint[] {
+function days({ rows, until, told, hrefOf }: ChartSource, by: TableColumn, value: TableColumn): ChartPoint[] {
   const sold = everyDay(valuesBy<string>(rows, by, value), until)
-  return sold.map(([day, amount]) => ({ label: valueText(day, 'day', told), value: amount }))
+  const links = new Map(rows.map(row => [row[by.at], hrefOf?.(row)]))
+  return sold.map(([day, amount]) => ({
+    label: valueText(day, 'day', told),
+    value: amount,
+    href: links.get(day),
+  }))
 }
 
-function daysToGo({ rows, before = [] }: ChartSource, by: TableColumn, value: TableColumn): ChartPoint[] {
+function daysToGo(
+  { rows, before = [], hrefOf }: ChartSource,
+  by: TableColumn,
+  value: TableColumn,
+): ChartPoint[] {
   const sold = valuesBy<number>(rows, by, value)
   const earlier = valuesBy<number>(before, by, value)
+  const href = rows[0] && hrefOf?.(rows[0])
   const known = [...sold.keys(), ...earlier.keys()]
   const from = Math.max(...known)
   const to = Math.min(...known)
@@ -61,6 +71,7 @@ function daysToGo({ rows, before = [] }: ChartSource, by: TableColumn, value: Ta
   return everyDayToGo(sold, from, to).map((amount, at) => ({
     label: `${from - at}`,
     value: amount,
+    href,
     ...(then && { before: then[at] ?? null }),
   }))
 }

@@ -10,13 +10,13 @@ interface Pointed {
 /** The tooltip, built as an element so that event names are never parsed as markup. */
 export function tipOf(data: ChartData, params: unknown): HTMLElement {
   const [pointed] = [params].flat() as Pointed[]
-  const [name = '', value = '', before] = wordsOf(data, pointed)
+  const [name = '', value = '', ...more] = wordsOf(data, pointed)
   const tip = document.createElement('div')
   tip.className = 'grid gap-0.5 rounded-control border border-line bg-surface px-2.5 py-1.5 shadow-floating'
   tip.append(
     line('text-ink-soft text-meta', name),
     line('figures text-ink text-label', value),
-    ...(before ? [line('figures text-ink-faint text-meta', before)] : []),
+    ...more.map(words => line('figures text-ink-faint text-meta', words)),
   )
   return tip
 }
@@ -29,10 +29,12 @@ function wordsOf(data: ChartData, pointed: Pointed | undefined): string[] {
   }
   const point = data.points[pointed?.dataIndex ?? 0]
   if (!point) return []
-  const { label, value, before, whole } = point
+  const { label, value, before, whole, target, note } = point
   return [
     data.by ? `${data.by}: ${label}` : label,
     value === null ? reportsText.chart.notYet : data.exact(value),
+    ...(note ? [note] : []),
+    ...(target === undefined ? [] : [reportsText.target.of(data.exact(target))]),
     ...(whole === undefined ? [] : [reportsText.chart.of(data.exact(whole))]),
     ...(typeof before === 'number' ? [reportsText.chart.before(data.exact(before))] : []),
   ]

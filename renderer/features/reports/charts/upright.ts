@@ -47,10 +47,19 @@ const columns = (data: Values, look: Look) => ({
   itemStyle: { color: look.accent, borderRadius: [3, 3, 0, 0] },
 })
 
-/** The comparison line is dashed, so that it can be recognised without colour. */
+/** The comparison is dashed and the target dotted, so that they can be recognised without colour. */
 function lines(points: readonly ChartPoint[], now: Values, look: Look) {
-  const line = { type: 'line', symbolSize: 7, showSymbol: points.length === 1 } as const
-  const before = points.map(point => point.before ?? null)
+  const line = {
+    type: 'line',
+    symbolSize: 7,
+    showSymbol: now.filter(value => value !== null).length === 1,
+  } as const
+  const beside = (key: 'before' | 'target', type: 'dashed' | 'dotted') => ({
+    ...line,
+    data: points.map(point => point[key] ?? null),
+    itemStyle: { color: look[key] },
+    lineStyle: { color: look[key], width: 1.5, type },
+  })
   return [
     {
       ...line,
@@ -59,15 +68,8 @@ function lines(points: readonly ChartPoint[], now: Values, look: Look) {
       lineStyle: { color: look.accent, width: 2 },
       itemStyle: { color: look.accent },
     },
-    ...(before.some(value => value !== null)
-      ? [
-          {
-            ...line,
-            data: before,
-            itemStyle: { color: look.before },
-            lineStyle: { color: look.before, width: 1.5, type: 'dashed' as const },
-          },
-        ]
-      : []),
+    ...[beside('before', 'dashed'), beside('target', 'dotted')].filter(({ data }) =>
+      data.some(value => value !== null),
+    ),
   ]
 }

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest'
 import { catalogues } from '#shared/languages/all'
+import { sheetOf } from '#shared/reports/report-sheet'
+import { columnsOf, reportNames } from '#shared/reports/reports'
 import { daysOf } from '../rules/days'
 import { csvOf } from './csv'
 import { fileNameOf } from './file-name'
@@ -15,7 +17,7 @@ const linesOf = (csv: string) => csv.replace('\uFEFF', '').trimEnd().split('\r\n
 it('tells amounts as figures that can be added up, and times as the house’s clock shows them', () => {
   const row = ['ferry', 'Ferry', '2026-07-20T18:30:00.000Z', 'Theatre', 3, 9_050, -1_000, 0, 8_050, 0.5]
   expect(linesOf(csvOf('by-event', [row], told))).toEqual([
-    'Event id,Event,Performance,Type,Tickets,Taken (EUR),Given back (EUR),Due back (EUR),Kept (EUR),House sold',
+    'Event id,Event,Performance,Type,Tickets,Taken (EUR),Given back (EUR),Due back (EUR),Net sales (EUR),House sold',
     'ferry,Ferry,2026-07-20 19:30,Theatre,3,90.50,-10.00,0.00,80.50,0.5',
     'Total,,,,3,90.50,-10.00,0.00,80.50,',
   ])
@@ -34,16 +36,16 @@ it('keeps commas, quotes and lines of a name in its field', () => {
   expect(line).toBe('"Song, ""Dance""",1,0.00,0.00,0.00,0.00')
 })
 
-it('names a file by question, days and revision', () => {
+it('names a file by question and days', () => {
   const days = { from: '2026-11-14', until: '2026-11-20' }
-  expect(fileNameOf({ name: 'by-event', days, revision: 1_284_907 }, 'csv')).toBe(
-    'report-which-events-earn-most_2026-11-14_2026-11-20_r1284907.csv',
+  expect(fileNameOf({ name: 'by-event', days, readOn: '2026-11-21' }, 'csv')).toBe(
+    'report-which-dates-earn-most_2026-11-14_2026-11-20.csv',
   )
-  expect(fileNameOf({ name: 'by-event', days: daysOf('everything', days.until), revision: 7 }, 'csv')).toBe(
-    'report-which-events-earn-most_all-until_2026-11-20_r7.csv',
-  )
-  expect(fileNameOf({ name: 'occupancy', days: undefined, revision: 7 }, 'png')).toBe(
-    'report-how-full-will-each-house-be_r7.png',
+  expect(
+    fileNameOf({ name: 'by-event', days: daysOf('everything', days.until), readOn: '2026-11-21' }, 'csv'),
+  ).toBe('report-which-dates-earn-most_all-until_2026-11-20.csv')
+  expect(fileNameOf({ name: 'occupancy', days: undefined, readOn: '2026-11-21' }, 'png')).toBe(
+    'report-how-full-will-each-house-be_2026-11-21.png',
   )
 })
 
@@ -65,4 +67,14 @@ it('writes semicolons, decimal commas and German days for a German house', () =>
     'ferry;"Fähre; spät";20.07.2026 19:30;Tanz, neu;3;1234,50;-10,00;0,00;1224,50;0,5',
     'Summe;;;;3;1234,50;-10,00;0,00;1224,50;',
   ])
+})
+
+it('keeps a name that begins with = a text, in every column of every report, as CSV and as a sheet', () => {
+  for (const name of reportNames) {
+    const rows = [columnsOf(name).map(({ kind }) => (kind === 'text' ? '=1+1' : null))]
+    expect(csvOf(name, rows, told), name).not.toMatch(/(^|,)"?=/m)
+    const { data } = sheetOf({ ...told, name, rows, when: '', revision: 1, at: '2026-11-20T12:00:00Z' })
+    for (const cell of data[4]?.filter(Boolean) ?? [])
+      expect(cell, name).toEqual({ value: '=1+1', type: String, format: '@' })
+  }
 })

@@ -19,6 +19,7 @@ import { exportedDay } from '#shared/reports/report-sheet'
 import type { ReportName } from '#shared/reports/reports'
 import { useTerminal } from '../../../stores/terminal'
 import type { DesktopBridge } from '../../../transport/message-port'
+import { dayAndYear, dayKey } from '../../../ui/dates'
 import { saveFile } from '../../../ui/documents'
 import { MenuPanel, menuItemLook } from '../../../ui/menu'
 import { catalogueOf, language } from '../../../ui/text/language'
@@ -68,6 +69,7 @@ export function ExportMenu(props: ExportMenuProps) {
   const [asked] = useAsked()
   const [isMaking, setMaking] = useState(false)
   const { revision, at } = page
+  const readOn = dayKey(at, told.timeZone)
   const { sorted: rows } = useSorted(name, rowsOf(page, name), told)
   const house = useTerminal(state => state.welcome?.venueName)
   const booksLanguage = useTerminal(state => languageFor('books', state.welcome?.languages))
@@ -86,16 +88,22 @@ export function ExportMenu(props: ExportMenuProps) {
   }
   const about = [event, asked.eventType, ...narrowedTo(asked)].filter(Boolean).join(' ')
   const { state, run: save } = useAction(async (ending: FileEnding, content: BlobPart | Promise<BlobPart>) =>
-    saveFile(await content, fileNameOf({ name, event: about, days, revision }, ending)),
+    saveFile(
+      await content,
+      fileNameOf({ name: ending === 'png' ? pageName : name, event: about, days, readOn }, ending),
+    ),
   )
   const csv = async () => csvOf(name, rows, await report())
   const parquet = async () => parquetOf(await report())
   const picture = (data: ChartData) =>
     pictureOf(
       data,
-      booksText.reports[name].question,
-      [house, when, cutOf(data), reportsText.stamp.revision(revision)].filter(Boolean).join(' · ') +
-        (legend ? `\n—— ${legend.now}     - - - ${legend.before}` : ''),
+      booksText.reports[pageName].question,
+      [data.figure, house, when, cutOf(data), booksText.stamp(dayAndYear(at, told.timeZone))]
+        .filter(Boolean)
+        .join(' · ') +
+        (legend ? `\n—— ${legend.now}     - - - ${legend.before}` : '') +
+        (legend?.target ? `     · · · ${legend.target}` : ''),
     )
   const { ticketcd: desktop } = window
   const keepPage = async ({ pageAsPdf }: DesktopBridge) => {
@@ -103,7 +111,7 @@ export function ExportMenu(props: ExportMenuProps) {
     await menuClosed()
     await painted()
     const pdf = await pageAsPdf().finally(() => setMaking(false))
-    if (pdf) saveFile(pdf, fileNameOf({ name: pageName, event: about, days, revision }, 'pdf'))
+    if (pdf) saveFile(pdf, fileNameOf({ name: pageName, event: about, days, readOn }, 'pdf'))
   }
   return (
     <>

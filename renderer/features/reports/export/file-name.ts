@@ -10,20 +10,21 @@ interface Told {
   days: Days | undefined
   /** The event, and whatever else narrows the report. */
   event?: string | undefined
-  revision: number
+  /** The day on which it was read. */
+  readOn: string
 }
 
 /**
- * A file name with the report's question, days and revision:
- * `report-who-sells-how-much_2026-11-14_2026-11-20_r1284907.csv`.
+ * A file name with the report's question and days:
+ * `report-who-sells-how-much_2026-11-14_2026-11-20.csv`.
  */
-export function fileNameOf({ name, event, days, revision }: Told, ending: FileEnding): FileName {
+export function fileNameOf({ name, event, days, readOn }: Told, ending: FileEnding): FileName {
   const question = booksText.reports[name].question
     .toLowerCase()
     .replace(/\P{L}+/gu, '-')
     .replace(/^-|-$/g, '')
   const when = days
     ? [...new Set([days.from === firstDay ? booksText.fileOfAll : days.from, days.until])]
-    : []
-  return `${[`${booksText.fileName}-${question}`, ...namePartOf(event), ...when, `r${revision}`].join('_')}.${ending}`
+    : [readOn]
+  return `${[`${booksText.fileName}-${question}`, ...namePartOf(event), ...when].join('_')}.${ending}`
 }

@@ -34,6 +34,8 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
   const { production } = chosenIn(choices, asked)
   const { eventType: _type, ...anyType } = asked
   const { productionId: _production, eventId: _event, priceKey: _price, ...anyProduction } = anyType
+  // A production has its own currency, and opens into its dates.
+  const { currency: _currency, rows: _rows, ...anew } = anyProduction
   return (
     <fieldset className="flex min-h-8 max-w-full shrink-0 flex-wrap items-center gap-2 print:hidden">
       <legend className="sr-only">{text.label}</legend>
@@ -51,7 +53,7 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
         none={text.allProductions}
         productions={productions}
         productionId={production?.productionId}
-        onProduction={productionId => onAsk({ ...anyProduction, ...(productionId && { productionId }) })}
+        onProduction={productionId => onAsk({ ...anew, ...(productionId && { productionId }) })}
       />
       {production && production.dates.length > 1 && (
         <EventField

@@ -40,6 +40,9 @@ export function Figures({ now, earlier, upTo, told }: FiguresProps) {
       aria-label={text.label}
       className="grid shrink-0 grid-cols-[repeat(3,1.25fr)_repeat(3,1fr)] narrow:grid-cols-3 overflow-hidden rounded-card border border-line bg-surface shadow-raised print:mb-4 print:shadow-none"
     >
+      <Figure name={text.net} {...amount(net)}>
+        {tickets > 0 && text.perTicket(money(Math.round(net / tickets)))}
+      </Figure>
       <Figure name={text.gross} {...amount(gross)}>
         <Change now={sold.grossMinor} before={before?.grossMinor} text={money} upTo={upTo} />
       </Figure>
@@ -51,9 +54,6 @@ export function Figures({ now, earlier, upTo, told }: FiguresProps) {
             {due < 0 ? text.due(money(-due)) : text.wasDue(money(due))}
           </Link>
         )}
-      </Figure>
-      <Figure name={text.net} {...amount(net)}>
-        {tickets > 0 && text.perTicket(money(Math.round(net / tickets)))}
       </Figure>
       <Figure name={text.tickets} value={count(tickets)}>
         <Change now={sold.tickets} before={before?.tickets} text={count} upTo={upTo} />
@@ -68,24 +68,9 @@ export function Figures({ now, earlier, upTo, told }: FiguresProps) {
   )
 }
 
-/** Leads from the tickets' figures to all the money, as *The day* has it. */
-export function BesideTickets({ now, told, href }: Pick<FiguresProps, 'now' | 'told'> & { href: string }) {
-  const { gross, refunds, beside } = figuresOf(now)
-  if (beside === 0) return null
-  return (
-    <p className="shrink-0 text-ink-soft text-meta print:mb-4">
-      {text.ticketsOnly}{' '}
-      <Link href={href} className="text-accent underline">
-        {text.beside(moneyText(beside, told.currency))}
-      </Link>{' '}
-      {text.inAll(moneyText(gross + refunds + beside, told.currency))}
-    </p>
-  )
-}
-
 const keys = ['gross', 'refunds', 'due', 'net', 'tickets', 'orders', 'reserved', 'beside'] as const
 
-function figuresOf(page: ReportPage): Record<(typeof keys)[number], number> {
+export function figuresOf(page: ReportPage): Record<(typeof keys)[number], number> {
   const [row = []] = rowsOf(page, 'overview')
   const figure = (key: string) => Number(row[columnOf('overview', key).at] ?? 0)
   return Object.fromEntries(keys.map(key => [key, figure(key)])) as ReturnType<typeof figuresOf>

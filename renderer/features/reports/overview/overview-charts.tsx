@@ -1,77 +1,76 @@
 import { useMemo } from 'react'
 import { Link } from 'wouter'
 import type { ReportPage } from '#shared/reports/contract'
-import type { ReportName } from '#shared/reports/reports'
 import { Card } from '../../../ui/card'
 import { reportsText } from '../../../ui/text/later'
 import { Chart } from '../charts/chart'
 import { chartOf } from '../charts/chart-data'
 import { Legend, type LegendProps } from '../charts/legend'
-import { type ChartPlan, pathOf } from '../pages'
+import { type PlainReport, pathOf } from '../pages'
+import { type Asked, addressOf } from '../rules/asked'
+import { shownIn } from '../rules/shown'
 import type { Telling } from '../rules/value-text'
+import { useHouseMoment } from '../use-house'
 import { rowsOf } from '../use-reports'
-
-export interface OverviewChartsProps {
-  now: ReportPage
-  earlier: ReportPage | undefined
-  /** The names of both periods. */
-  names: LegendProps | undefined
-  lately: ReportPage
-  today: string
-  told: Telling
-}
+import type { OverviewFigures } from './use-overview'
 
 const text = reportsText.cards
 /** Pixels */
 const chartHeight = 152
-const types = { as: 'bars', by: ['type'], value: 'gross' } as const
-const days = { as: 'line', by: ['day'], value: 'gross' } as const
-const hours = { as: 'heat', by: ['hour'], value: 'tickets' } as const
 
-/** Charts of what sells, the recent trend, and the counter's busy hours. Each links to its full report. */
-export function OverviewCharts({ now, earlier, names, lately, ...rest }: OverviewChartsProps) {
+/** What kinds of event sell, and when the counter is busy. */
+export function OverviewCharts({
+  now,
+  earlier,
+  lately,
+  legend,
+  told,
+  asked,
+}: OverviewFigures & { asked: Asked }) {
+  const ofLately = useMemo((): Asked => ({ ...asked, period: '28-days' }), [asked])
   return (
-    <div className="grid shrink-0 grid-cols-3 gap-2.5 print:mb-4">
+    <div className="grid shrink-0 grid-cols-2 gap-2.5 print:mb-4">
       <ChartCard
         name="by-event-type"
         title={text.types}
-        plan={types}
-        {...rest}
         page={now}
         before={earlier}
-        legend={names}
+        {...{ legend, asked, told }}
       />
-      <ChartCard name="by-day" title={text.days} plan={days} {...rest} page={lately} />
-      <ChartCard name="by-hour" title={text.hours} plan={hours} {...rest} page={lately} />
+      <ChartCard name="by-hour" title={text.hours} page={lately} asked={ofLately} told={told} />
     </div>
   )
 }
 
 interface ChartCardProps {
-  name: ReportName
+  name: PlainReport
   title: string
-  plan: ChartPlan
-  page: ReportPage
+  page: ReportPage | undefined
   before?: ReportPage | undefined
   legend?: LegendProps | undefined
-  today: string
+  asked: Asked
   told: Telling
 }
 
-function ChartCard({ name, title, plan, page, before, legend, today, told }: ChartCardProps) {
+function ChartCard({ name, title, page, before, legend, asked, told }: ChartCardProps) {
+  const { day: until } = useHouseMoment()
   const data = useMemo(() => {
+    const { plan, chartLink: hrefOf } = shownIn(name, asked)
     const earlier = before && rowsOf(before, name)
-    return chartOf({ name, plan, rows: rowsOf(page, name), before: earlier, until: today, told })
-  }, [name, plan, page, before, today, told])
+    return plan && chartOf({ name, plan, rows: rowsOf(page, name), before: earlier, until, told, hrefOf })
+  }, [name, page, before, asked, until, told])
   return (
     <Card className="min-w-0 print:break-inside-avoid print:shadow-none">
       <header className="flex flex-wrap items-center justify-between gap-x-3 px-3.5 pt-2.5">
         <h2 className="truncate text-panel">
-          <Link href={pathOf(name)} className="rounded-key hover:text-accent hover:underline">
+          <Link
+            href={addressOf(pathOf(name), asked)}
+            className="rounded-key hover:text-accent hover:underline"
+          >
             {title}
           </Link>
         </h2>
-        {legend && <Legend {...legend} />}
+        {legend && <Legend now={legend.now} before={legend.before} />}
       </header>
       <div className="p-3.5 pt-2.5">
         {data ? (

@@ -1,5 +1,3 @@
-import type { ReportQuestion } from '#shared/reports/contract'
-import type { ReportName } from '#shared/reports/reports'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { booksText, reportsText } from '../../../ui/text/later'
@@ -8,97 +6,77 @@ import { ExportMenu } from '../export/export-menu'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
 import { NothingToShow } from '../nothing-to-show'
-import { pathOf, reportPages } from '../pages'
 import { ReportHead } from '../report-head'
-import { addressOf, filterOf } from '../rules/asked'
-import { comparisonOf } from '../rules/compare'
-import { daysOf } from '../rules/days'
-import { leadOf } from '../rules/leads'
+import { chosenIn } from '../rules/choices'
 import { narrowedTo } from '../rules/narrowed'
-import { daysText, nameOfComparison, nameOfPeriod, periodText } from '../rules/period-text'
+import { daysText, periodText } from '../rules/period-text'
 import { Stamp } from '../stamp'
 import { ReportTable } from '../table/report-table'
 import { useAsked } from '../use-asked'
-import { useHouseMoment, useTelling } from '../use-house'
-import { rowsOf, useReports } from '../use-reports'
-import { BesideTickets, Figures } from './figures'
+import { useHouseMoment } from '../use-house'
+import { rowsOf } from '../use-reports'
+import { Figures } from './figures'
 import { OverviewCharts } from './overview-charts'
+import { ReceivedCard } from './received-card'
+import { SalesCard } from './sales-card'
+import { useOverview, usual } from './use-overview'
 
-const usual = '28-days'
-const comparedReports: ReportName[] = ['overview', 'by-event-type', 'by-hour']
+const { question, about } = booksText.reports.overview
 
-/** The house at a glance. By default it compares today with the same weekday last week. */
+/** The house at a glance: its sales against the period before and the target, its money, and its productions. */
 export function Overview() {
-  const [asked, ask] = useAsked()
-  const moment = useHouseMoment()
-  const period = asked.period ?? usual
-  const choices = useChoices(moment.day, asked.currency)
-  const filter = filterOf(asked, usual, moment.day)
-  const before = comparisonOf(period, filter, moment)
-  const against = before && reportsText.figures.against(daysText(before.days))
-  const questions: ReportQuestion[] = [
-    { names: ['overview', 'by-event-type', 'by-event', 'by-hour'], filter },
-    { names: ['by-day', 'by-hour'], filter: { ...filter, ...daysOf('28-days', moment.day) } },
-    ...(before ? [{ names: comparedReports, filter: { ...filter, ...before.days } }] : []),
-  ]
-  const { pages, state, again, isOld, isWaiting } = useReports(questions)
-  const [now, lately, earlier] = pages ?? []
-  const told = useTelling(now?.currency)
-  const rows = rowsOf(now, 'by-event')
-  const when = periodText(period, moment.day)
-  const event = choices.events.find(({ eventId }) => eventId === asked.eventId)
-  const named = event && `${event.name} ${event.when}`
+  const [asked, ask] = useAsked(usual)
+  const { period = usual } = asked
+  const { day: today } = useHouseMoment()
+  const choices = useChoices(today, asked.currency)
+  const figures = useOverview(asked)
+  const { reading, now, earlier, before, table, told, legend } = figures
+  const rows = rowsOf(now, table.name)
+  const { label } = chosenIn(choices, asked)
+  const when = [label, asked.eventType, ...narrowedTo(asked), periodText(period, today)]
+    .filter(Boolean)
+    .join(' · ')
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-2.5 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
-      <ReportHead
-        title={booksText.reports.overview.question}
-        about={booksText.reports.overview.about}
-        when={[named, when].filter(Boolean).join(' · ')}
-      >
-        <Stamp page={now} isWaiting={isWaiting} onAgain={again} />
-        {now && !isOld && rows.length > 0 && (
+      <ReportHead title={question} about={about} when={when}>
+        <Stamp page={now} isWaiting={reading.isWaiting} onAgain={reading.again} />
+        {now && !reading.isOld && rows.length > 0 && (
           <ExportMenu
             page={now}
-            name="by-event"
+            name={table.name}
             pageName="overview"
-            days={filter}
-            chart={undefined}
-            when={[named, asked.eventType, ...narrowedTo(asked), when].filter(Boolean).join(' · ')}
-            event={named}
-            told={told}
+            days={figures.filter}
+            chart={figures.running?.chart}
+            event={label}
+            {...{ when, legend, told }}
           />
         )}
       </ReportHead>
-      <div className="flex flex-wrap items-center justify-between gap-x-3 gap-y-1">
-        <FilterBar {...{ asked, usual, choices, currency: now?.currency }} onAsk={ask} today={moment.day} />
-        <p className="truncate text-ink-faint text-meta" title={against}>
-          {against}
-        </p>
-      </div>
-      <FailureCallout state={state} />
-      <Answer isOld={isOld}>
-        {now && lately && (
-          <>
-            <Figures {...{ now, earlier, told }} upTo={before?.upTo} />
-            <BesideTickets {...{ now, told }} href={addressOf(pathOf('by-goods'), { ...asked, period })} />
-            <OverviewCharts
-              {...{ now, earlier, lately, told }}
-              names={before && { now: nameOfPeriod(period), before: nameOfComparison(before) }}
-              today={moment.day}
-            />
-          </>
+      <FilterBar {...{ asked, usual, today, choices, currency: now?.currency }} onAsk={ask}>
+        {before && (
+          <p className="ml-auto text-ink-faint text-meta">
+            {reportsText.figures.against(daysText(before.days))}
+          </p>
         )}
-        {now && rows.length === 0 && <NothingToShow asked={asked} period={period} isOfNow={false} />}
-        {rows.length > 0 && (
-          <Card className="min-h-56 shrink grow overflow-hidden print:overflow-visible print:border-0 print:shadow-none">
-            <ReportTable
-              name="by-event"
-              {...{ rows, told }}
-              hrefOf={leadOf('by-event', reportPages['by-event'], { ...asked, period })}
-            />
-          </Card>
-        )}
-      </Answer>
+      </FilterBar>
+      <FailureCallout state={reading.state} />
+      {now && (
+        <Answer isOld={reading.isOld}>
+          <Figures {...{ now, earlier, told }} upTo={before?.upTo} />
+          <div className="flex shrink-0 narrow:flex-col gap-2.5">
+            <SalesCard {...figures} />
+            {figures.isWholeHouse && <ReceivedCard now={now} asked={asked} />}
+          </div>
+          {rows.length === 0 ? (
+            <NothingToShow asked={asked} period={period} isOfNow={false} />
+          ) : (
+            <Card className="max-h-98 shrink-0 overflow-hidden print:max-h-none print:overflow-visible print:border-0 print:shadow-none">
+              <ReportTable name={table.name} {...{ rows, told }} hrefOf={table.rowLink} />
+            </Card>
+          )}
+          <OverviewCharts {...figures} asked={asked} />
+        </Answer>
+      )}
     </div>
   )
 }

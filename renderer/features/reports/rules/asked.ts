@@ -4,9 +4,11 @@ import { daysOf, type NamedPeriod, namedPeriods, type Period } from './days'
 /** The filter fields that appear in the address under their own names. */
 const parts = [
   ...(['productionId', 'eventId', 'eventType', 'currency', 'seller', 'terminalId', 'method'] as const),
-  ...(['ticket', 'priceKey', 'weekday', 'hour'] as const),
+  ...(['ticket', 'priceKey', 'weekday', 'hour', 'extra'] as const),
 ]
 type Part = (typeof parts)[number]
+
+export const rowKinds = ['productions', 'dates'] as const
 
 /** The parameters of a reports page, as its address holds them. */
 export interface Asked extends Pick<ReportFilter, Part> {
@@ -14,6 +16,8 @@ export interface Asked extends Pick<ReportFilter, Part> {
   period?: Period
   /** The event to compare with. Empty: none. Absent: the last similar event. */
   against?: string
+  /** Absent: productions, or the dates of the one that is chosen. */
+  rows?: (typeof rowKinds)[number]
 }
 
 /** Parses the query string. Invalid values are dropped, so that an old or mistyped link still opens. */
@@ -28,7 +32,9 @@ export function readAsked(search: string): Asked {
   const period: Period | undefined = from && until ? { from, until } : named
   const narrowed = parts.map(name => [name, one(name)] as const).filter(([, value]) => value !== undefined)
   const against = params.get('against')
+  const rows = rowKinds.find(kind => kind === params.get('rows'))
   return {
+    ...(rows && { rows }),
     ...(period && { period }),
     ...(Object.fromEntries(narrowed) as Pick<ReportFilter, Part>),
     ...(against !== null && { against }),
@@ -45,6 +51,6 @@ export function addressOf(path: string, { period, ...others }: Asked): string {
 
 /** Converts the parameters into the filter that the terminal takes. */
 export function filterOf(asked: Asked, otherwise: NamedPeriod, today: string): ReportFilter {
-  const { period = otherwise, against: _against, ...others } = asked
+  const { period = otherwise, against: _against, rows: _rows, ...others } = asked
   return { ...daysOf(period, today), ...others }
 }

@@ -20,6 +20,7 @@ export interface Comparison {
 /** @returns undefined for the period `everything`, which has nothing before it */
 export function comparisonOf(period: Period, shown: Days, now: HouseMoment): Comparison | undefined {
   if (period === 'everything') return undefined
+  if (period === 'year') return { days: daysBefore(shown, 52), upTo: undefined }
   // The hourly report cannot tell two Fridays apart, so a period longer than a week is compared as a whole.
   const isRunning = shown.until === now.day && lengthOf(shown) <= 7
   return { days: daysBefore(shown), upTo: isRunning ? now : undefined }

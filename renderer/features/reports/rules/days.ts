@@ -82,7 +82,14 @@ export function daysOf(period: Period, today: string): Days {
 }
 
 /** An earlier period of the same length, on the same weekdays: a Friday is compared with a Friday. */
-export function daysBefore({ from, until }: Days): Days {
-  const shift = -7 * Math.ceil(lengthOf({ from, until }) / 7)
+export function daysBefore({ from, until }: Days, weeks = Math.ceil(lengthOf({ from, until }) / 7)): Days {
+  const shift = -7 * weeks
   return { from: plusDays(from, shift), until: plusDays(until, shift) }
 }
+
+/** Each of the days, in their order. */
+export const eachDay = (days: Days) =>
+  Array.from({ length: lengthOf(days) }, (_, n) => plusDays(days.from, n))
+
+/** The whole month in which a day lies. */
+export const monthOf = (day: string): Days => daysOf('last-month', plusDays(daysOf('month', day).from, 31))

@@ -22,7 +22,8 @@ export function leadOf(
     }
   return row => {
     const own = Object.entries(leadsTo.by).map(([part, column]) => [part, valueIn(row, column)])
-    const { day, ...others } = Object.fromEntries(own) as Asked & { day?: string }
+    const known = own.filter(([, value]) => value !== undefined)
+    const { day, ...others } = Object.fromEntries(known) as Asked & { day?: string }
     const period = day === undefined ? {} : { period: { from: day, until: day } }
     return addressOf(pathOf(leadsTo.report), { ...asked, ...others, ...period })
   }

@@ -3,13 +3,14 @@ import type { Asked } from './asked'
 
 /** Labels for the filters that narrow the page to one row of another report: `Seller mira`, `Fri 18–19`. */
 export function narrowedTo(
-  { seller, terminalId, method, priceKey, weekday, hour }: Asked,
+  { seller, terminalId, method, extra, priceKey, weekday, hour }: Asked,
   text = reportsText.filter.narrowed,
 ): string[] {
   return [
     seller !== undefined && text.seller(seller),
     terminalId !== undefined && text.terminal(terminalId),
     method !== undefined && text.method(method),
+    extra !== undefined && text.extra(extra),
     priceKey !== undefined && text.price,
     hour !== undefined && text.hour(weekday, hour),
   ].filter(told => told !== false)

@@ -23,8 +23,8 @@ export function daysText({ from, until }: Days): string {
   return from === until ? dayText(from) : `${dayText(from)} – ${dayText(until)}`
 }
 
-/** `Fri 13 Nov`, `All Fri 13 Nov` beside a day that is not over, `Before` */
+/** `Fri 13 Nov`, `All Fri 13 Nov` beside a day that is not over, or several days */
 export function nameOfComparison({ days, upTo }: Comparison): string {
-  if (lengthOf(days) > 1) return reportsText.cards.before
+  if (lengthOf(days) > 1) return daysText(days)
   return upTo ? reportsText.cards.allOf(daysText(days)) : daysText(days)
 }

@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react'
-import { columnsOf, type ReportName } from '#shared/reports/reports'
+import { type ReportName, shownColumnsOf } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
 import { booksText } from '../../../ui/text/later'
 import { useIsPrinting } from '../../../ui/use-printing'
@@ -26,7 +26,7 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
   const scrollRef = useRef<HTMLElement>(null)
   const { sorted: shown, order, sortBy } = useSorted(name, rows, told)
   const columns = useMemo(
-    () => columnsOf(name).filter(({ isId, isRare, at }) => !isId && (!isRare || rows.some(row => row[at]))),
+    () => shownColumnsOf(name).filter(({ isRare, at }) => !isRare || rows.some(row => row[at])),
     [name, rows],
   )
   const { virtual, scale } = useVirtualRows({
@@ -55,7 +55,12 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
       <table
         aria-rowcount={shown.length + 2}
         className="w-full table-fixed border-separate border-spacing-0 print:min-w-0! print:table-auto print:text-meta"
-        style={{ minWidth: widths.reduce<number>((sum, width = nameWidth * scale) => sum + width, 0) }}
+        style={{
+          minWidth: widths.reduce<number>(
+            (sum, width, place) => sum + (width ?? nameWidth(place) * scale),
+            0,
+          ),
+        }}
       >
         <caption className="sr-only">{question}</caption>
         <colgroup>

@@ -1,6 +1,6 @@
 import type { TableColumn } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
-import { reportsText } from '../../../ui/text/later'
+import { booksText } from '../../../ui/text/later'
 import { isFigure, type ReportRow, sumOf } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
 
@@ -14,7 +14,7 @@ export function SumRow({
   rows: readonly ReportRow[]
   told: Telling
 }) {
-  if (rows.length < 2) return null
+  if (rows.length < 2 || !columns.some(({ isSummed }) => isSummed)) return null
   return (
     <tfoot className="print:table-row-group">
       <tr>
@@ -28,7 +28,7 @@ export function SumRow({
           >
             {column.isSummed
               ? valueText(sumOf(rows, column), column.kind, told)
-              : place === 0 && reportsText.table.rows(rows.length)}
+              : place === 0 && booksText.total}
           </td>
         ))}
       </tr>

@@ -9,7 +9,7 @@ const figure = 7.5
 const around = 30
 
 /** The widths of fixed-length columns, in pixels. */
-const fixed = { share: 140, day: 128, instant: 176, weekday: 96, hour: 96 }
+const fixed = { share: 140, day: 140, instant: 176, weekday: 96, hour: 96 }
 /** Texts that are never long. */
 const shortTexts: Record<string, number | undefined> = {
   type: 108,
@@ -30,5 +30,5 @@ export function widthOf(column: TableColumn, rows: readonly ReportRow[], told: T
   return Math.round(Math.max(booksText.headings[heading].length * letter, longest * figure) + around)
 }
 
-/** The least that a column of names needs. */
-export const nameWidth = 160
+/** The least that a column of names needs. The first one names the row. */
+export const nameWidth = (place: number) => (place === 0 ? 140 : 84)

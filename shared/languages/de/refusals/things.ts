@@ -7,6 +7,7 @@ export const thing: Catalogue['messages']['thing'] = {
   mailServer: 'Mailserver',
   languages: 'Sprachen',
   sellingRules: 'Verkaufsregeln',
+  targets: 'Ziele',
   accounts: 'Konten',
   drawers: 'Kassenladen',
   settlement: 'Abrechnung',

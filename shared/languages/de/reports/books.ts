@@ -1,6 +1,5 @@
 import type { Catalogue } from '../..'
 import { methodWords } from '../common'
-import { count } from '../format'
 
 const takenAbout =
   'Mit Gebühren und Steuer; ein Verkauf zählt an seinem Tag, eine Erstattung bei Zahlung oder Fälligkeit.'
@@ -19,9 +18,57 @@ export const booksText: Catalogue['booksText'] = {
     },
     'by-event': {
       sheet: 'Nach Veranstaltung',
-      question: 'Welche Veranstaltungen bringen am meisten?',
+      question: 'Welche Termine bringen am meisten?',
       about: takenAbout,
     },
+    'by-production': {
+      sheet: 'Nach Produktion',
+      question: 'Welche Produktionen bringen am meisten?',
+      about: takenAbout,
+    },
+    'tickets-by-production': {
+      sheet: 'Tickets nach Produktion',
+      question: 'Welche Tickets verkaufen sich?',
+      about: takenAbout,
+    },
+    'occupancy-by-production': {
+      sheet: 'Auslastung nach Produktion',
+      question: 'Wie voll wird das Haus?',
+      about: 'Die noch nicht begonnenen Termine nach aktuellem Stand, unabhängig vom Verkaufstag.',
+    },
+    'stock-by-production': {
+      sheet: 'Restplätze nach Produktion',
+      question: 'Was ist noch zu verkaufen?',
+      about: 'Jeder Bereich, summiert über die noch nicht begonnenen Termine.',
+    },
+    'attendance-by-production': {
+      sheet: 'Besuch nach Produktion',
+      question: 'Wer kam, und wer nicht?',
+      about: 'Summiert über die Termine, bei denen am Einlass gescannt wurde.',
+    },
+    'abandoned-by-production': {
+      sheet: 'Abbrüche nach Produktion',
+      question: 'Wer geht ohne Ticket?',
+      about:
+        'Nie verkaufte Warenkörbe, einmal je Termin darin, gezählt seit dem ersten Öffnen der Berichte an dieser Kasse.',
+    },
+    'due-by-production': {
+      sheet: 'Zu erstatten je Produktion',
+      question: 'Wer bekommt noch Geld zurück?',
+      about: 'Aktueller Stand. Öffnen Sie eine Produktion, um ihre Aufträge zu sehen.',
+    },
+    'due-by-date': {
+      sheet: 'Zu erstatten je Termin',
+      question: 'Wer bekommt noch Geld zurück?',
+      about: 'Aktueller Stand. Öffnen Sie einen Auftrag, um die Auszahlung zu buchen.',
+    },
+    received: {
+      sheet: 'Nach Zahlart',
+      question: 'Wie wird bezahlt?',
+      about:
+        'Geldeingang ist, was in Kassenladen und auf die Bank kam. Eine Geschenkkarte zählt beim Verkauf, nicht erneut beim Einlösen.',
+    },
+    'by-time': { sheet: 'Nach Uhrzeit', question: 'Wie wächst der Erlös über den Tag?', about: takenAbout },
     performances: {
       sheet: 'Vorstellungen',
       question: 'Welche Termine hat jede Produktion?',
@@ -124,7 +171,7 @@ export const booksText: Catalogue['booksText'] = {
     },
     settlement: {
       sheet: 'Erlös nach Preis',
-      question: 'Was ergibt diese Veranstaltung?',
+      question: 'Was ergibt dieser Termin?',
       about:
         'Alle ihre bisherigen Verkäufe. Netto ist der Erlös ohne Gebühren und ohne die Steuer in den Tickets.',
     },
@@ -140,8 +187,8 @@ export const booksText: Catalogue['booksText'] = {
       about: 'Aktueller Stand. Öffnen Sie einen Auftrag, um die Auszahlung zu buchen.',
     },
     'by-goods': {
-      sheet: 'Neben Tickets',
-      question: 'Was wird neben Tickets bezahlt?',
+      sheet: 'Extras',
+      question: 'Welche Extras verkaufen sich?',
       about: 'Mit Steuer. Geschenkkarten und Anzahlungen sind Schulden, kein Erlös.',
     },
     'by-shift': {
@@ -177,12 +224,16 @@ export const booksText: Catalogue['booksText'] = {
     givenBack: 'Erstattet',
     dueBack: 'Zu erstatten',
     kept: 'Erlös',
-    besideTickets: 'Neben Tickets',
+    besideTickets: 'Extras',
     orders: 'Aufträge',
     reservedNotPaid: 'Reserviert, offen',
     type: 'Sparte',
     eventId: 'Veranstaltungs-ID',
     event: 'Veranstaltung',
+    firstDate: 'Erster Termin',
+    datesInRow: 'Termine',
+    received: 'Geldeingang',
+    paidWithoutMoney: 'Aus Guthaben',
     productionId: 'Produktions-ID',
     production: 'Produktion',
     performance: 'Vorstellung',
@@ -235,7 +286,7 @@ export const booksText: Catalogue['booksText'] = {
     telephone: 'Telefon',
     cancelled: 'Abgesagt',
     chargedInError: 'Falsch belastet',
-    pieces: 'Stück',
+    pieces: 'Menge',
     givenBackOrUsed: 'Erstattet oder verrechnet',
     shift: 'Schicht',
     account: 'Konto',
@@ -266,6 +317,12 @@ export const booksText: Catalogue['booksText'] = {
     tickets: 'Verkaufte Tickets abzüglich der zurückgegebenen.',
     ticketsOfSales: 'Verkaufte Tickets, auch die später zurückgegebenen.',
     ticketsOfRow: 'Wie viele Tickets das betrifft.',
+    firstDate: 'Der früheste der Termine, die diese Zeile summiert.',
+    datesInRow: 'Wie viele Termine diese Zeile summiert.',
+    received: 'Was in Kassenladen und auf die Bank kam, abzüglich des Erstatteten.',
+    paidWithoutMoney:
+      'Eingelöste Geschenkkarten und Gutscheine, abzüglich des Zurückgebuchten. Es floss kein Geld.',
+    givenBackOrUsed: 'Erstattungen und Anzahlungen, die in den Preis ihres Auftrags eingingen.',
     soldAt: 'Wann der Auftrag verkauft wurde.',
     payments: 'Wie oft so bezahlt wurde, ohne Erstattungen und kostenlose Aufträge.',
     taken: 'Was bezahlt wurde, mit Gebühren und Steuer. Ein Umtausch zählt mit seiner Differenz.',
@@ -277,7 +334,7 @@ export const booksText: Catalogue['booksText'] = {
       'Geld für Artikel, Geschenkkarten und Anzahlungen, ohne Erstattetes und Verrechnetes. Es steht in keiner anderen Spalte.',
     balance: 'Einnahmen abzüglich des Erstatteten.',
     net: 'Erlös ohne Gebühren und ohne die Steuer in den Tickets.',
-    chargedInError: 'Kartenzahlungen, für die niemand ein Ticket erhielt. Sie stehen in keiner anderen Zahl.',
+    chargedInError: 'Kartenzahlungen, für die niemand ein Ticket erhielt. Sie sind kein Erlös.',
     came: 'Verkaufte Tickets, die mindestens einmal eingelassen wurden.',
     noShows: 'Verkaufte Tickets, die bisher nicht eingelassen wurden.',
     entries: 'Eingelassene Tickets, ein Pass einmal je Tag, und Gäste ohne Ticket.',
@@ -292,6 +349,8 @@ export const booksText: Catalogue['booksText'] = {
     'at-another-door': 'An anderer Tür',
     'no-valid-ticket': 'Kein gültiges Ticket',
     ...methodWords,
+    'in-error': 'Falsch belastete Karten',
+    'no-performance': 'Ohne Vorstellung',
     rounding: 'Barrundung',
     'gift-cards': 'Geschenkkarten',
     deposits: 'Anzahlungen',
@@ -325,6 +384,6 @@ export const booksText: Catalogue['booksText'] = {
   total: 'Summe',
   fileName: 'bericht',
   fileOfAll: 'alles-bis',
-  stamp: (revision, read) => `Revision ${count(revision)}, gelesen ${read}`,
+  stamp: read => `Stand ${read}`,
   dayPattern: 'dd.mm.yyyy',
 }

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../..'
-import { count, counted } from '../format'
+import { count } from '../format'
 import { booksText } from './books'
 
 const hourText = (weekday: number, hour: number) =>
@@ -14,7 +14,7 @@ export const reportsText: Catalogue['reportsText'] = {
     production: { name: 'Produktionen', question: 'Wie läuft diese Produktion?' },
     prices: { name: 'Preise', question: 'Welcher Preis soll sich ändern?' },
     audience: { name: 'Publikum', question: 'Wer kommt?' },
-    counter: { name: 'Kasse', question: 'Wie läuft es an der Kasse?' },
+    counter: { name: 'Kassenbetrieb', question: 'Wie läuft es an der Kasse?' },
     day: { name: 'Tagesabschluss', question: 'Stimmt der Tag?' },
     accountant: { name: 'Buchhaltung', question: 'Was erhält die Buchhaltung?' },
     promoter: { name: 'Veranstalter', question: 'Was erhält der Veranstalter?' },
@@ -30,7 +30,7 @@ export const reportsText: Catalogue['reportsText'] = {
     'by-terminal': 'Kassen',
     'by-method': 'Zahlarten',
     'by-goods': 'Extras',
-    day: 'Tagesabschluss',
+    day: 'Tagesprüfung',
     bookings: 'Buchhaltung',
     orders: 'Aufträge',
     occupancy: 'Auslastung',
@@ -45,6 +45,18 @@ export const reportsText: Catalogue['reportsText'] = {
     corrections: 'Abzüge',
     abandoned: 'Abbrüche',
   },
+  alsoCalled: {
+    overview: 'Umsatz Erlös Ziel Budget Geldeingang',
+    'by-event': 'Veranstaltungen Termine',
+    'by-goods': 'Waren Artikel Geschenkkarten Anzahlungen',
+    'by-method': 'bar Karte Geldeingang',
+    stock: 'Bestand frei',
+    attendance: 'ausgeblieben',
+    corrections: 'Rabatte Freikarten Erstattungen Umtausch Gebühren',
+    day: 'Einnahmen Tresor',
+    bookings: 'Journal Buchungen',
+    statement: 'Abrechnung Auszahlung',
+  },
   none: {
     attendance: {
       title: 'Es wurde kein Ticket gescannt',
@@ -55,7 +67,7 @@ export const reportsText: Catalogue['reportsText'] = {
       body: 'Eine Tür ohne Netz meldet sich, sobald sie es wieder hat.',
     },
     goods: {
-      title: 'Neben Tickets wurde nichts verkauft',
+      title: 'Es wurden keine Extras verkauft',
       body: 'Hier stünden Artikel, Geschenkkarten und Anzahlungen dieses Zeitraums.',
     },
     dueBack: {
@@ -97,11 +109,20 @@ export const reportsText: Catalogue['reportsText'] = {
     noMatch: 'Nichts passt dazu.',
     typeForMore: 'Tippen Sie, um die übrigen zu finden.',
     currency: 'Währung',
+    rows: { label: 'Zeilen', productions: 'Produktionen', dates: 'Termine' },
+    refused: {
+      noDay: 'Geben Sie einen Tag wie 26.12. oder 26.12.2026 ein.',
+      toCome: day => `Der ${day} kommt erst noch.`,
+      beforeFirst: day => `Der ${day} liegt vor dem ersten Tag.`,
+      afterLast: day => `Der ${day} liegt nach dem letzten Tag.`,
+      stillShown: day => `Die Seite zeigt weiter den ${day}.`,
+    },
     asItStands: 'Aktueller Stand',
     narrowed: {
       seller: username => `Verkauft von ${username}`,
       terminal: id => `Kasse ${id}`,
       method: method => `Zahlart ${booksText.values[method] ?? method}`,
+      extra: what => booksText.values[what] ?? what,
       price: 'Ein Preis',
       hour: (weekday, hour) =>
         weekday === undefined ? `${hour}–${(hour + 1) % 24}` : hourText(weekday, hour),
@@ -113,7 +134,6 @@ export const reportsText: Catalogue['reportsText'] = {
 
   stamp: {
     asOf: 'Stand',
-    revision: revision => `Revision ${count(revision)}`,
     hint: 'Alles auf dieser Seite zeigt denselben Zeitpunkt, daher stimmen die Summen überein.',
     live: 'Live',
     liveHint: 'Aktualisiert sich, solange die Seite offen ist',
@@ -141,14 +161,15 @@ export const reportsText: Catalogue['reportsText'] = {
     before: value => `zuvor ${value}`,
     of: whole => `von ${whole}`,
     notYet: 'noch nicht',
+    toOrders: 'Ein Klick ins Diagramm zeigt die Aufträge',
   },
-  table: { rows: rows => counted(rows, 'Zeile', 'Zeilen'), open: question => `Öffnen: ${question}` },
   empty: {
     title: 'In diesem Zeitraum wurde nichts verkauft',
     body: 'Ein Verkauf erscheint hier binnen einer Sekunde.',
     wider: period => `${period} zeigen`,
     nothingNow: 'Noch gibt es nichts zu zeigen',
-    chooseEvent: 'Welche Veranstaltung?',
+    chooseProduction: 'Welche Produktion?',
+    chooseEvent: 'Welcher Termin?',
   },
   seats: {
     legend: 'Verkauft vor der Vorstellung',
@@ -167,9 +188,8 @@ export const reportsText: Catalogue['reportsText'] = {
     progress: (done, total) => `${count(done)} von etwa ${count(total)} Einträgen`,
     sellingGoesOn: 'Beim ersten Mal und nach einem Update dauert das länger. Sie können weiter verkaufen.',
     failed: 'Die Berichte sind ausgefallen',
-    failedBody:
-      'Kein Verkauf ist betroffen. Diese Kasse führt für Berichte eine Kopie aller Verkäufe und kann sie aus dem Cluster neu aufbauen.',
-    rebuild: 'Kopie neu aufbauen',
+    failedBody: 'Kein Verkauf ist betroffen. Diese Kasse kann alle Verkäufe neu zusammenzählen.',
+    rebuild: 'Berichte neu vorbereiten',
     details: 'Was schiefging',
   },
   statement: {
@@ -212,7 +232,7 @@ export const reportsText: Catalogue['reportsText'] = {
   },
   figures: {
     label: 'Kennzahlen',
-    gross: 'Einnahmen, brutto',
+    gross: 'Einnahmen',
     refunds: 'Erstattet',
     net: 'Erlös',
     due: sum => `${sum} noch zu erstatten`,
@@ -220,9 +240,6 @@ export const reportsText: Catalogue['reportsText'] = {
     tickets: 'Tickets',
     orders: 'Aufträge',
     reserved: 'Reserviert, offen',
-    ticketsOnly: 'Diese Zahlen gelten für Tickets.',
-    beside: sum => `Artikel, Geschenkkarten und Anzahlungen: ${sum}.`,
-    inAll: sum => `Alles Geld, vor Barrundung: ${sum}.`,
     against: days => `Verglichen mit ${days}`,
     until: hour => `Bis ${String(hour).padStart(2, '0')}:00:`,
     from: value => `zuvor ${value}`,
@@ -231,11 +248,30 @@ export const reportsText: Catalogue['reportsText'] = {
     perOrder: sold => `je ${sold} Tickets, netto`,
     asOfNow: 'Stand jetzt',
   },
+  running: { title: 'Erlös, laufende Summe', added: sum => `${sum} kamen hinzu` },
+  target: {
+    name: 'Ziel',
+    of: sum => `Ziel ${sum}`,
+    reached: (share, sum) => `${share} des Ziels von ${sum} für diese Tage`,
+    missing: month => `Kein Ziel für ${month}`,
+    set: 'Ziele setzen',
+    title: year => `Ziele für ${year}`,
+    about: 'Erlös aus Tickets, nach dem Monat des Verkaufs. Ein leerer Monat hat kein Ziel.',
+    earlier: 'Das Jahr davor',
+    later: 'Das Jahr danach',
+    noAmount: 'Geben Sie einen Betrag wie 25000 ein.',
+    save: 'Speichern',
+  },
+  received: {
+    about: 'Kassenladen und Bank, für Tickets und Extras',
+    extras: 'Extras im Zeitraum',
+    spent: sum => `Mit Geschenkkarten und Gutscheinen wurden ${sum} bezahlt. Das ist kein neues Geld.`,
+    gifts: (spent, left) =>
+      `Von allen Geschenkkarten im Zeitraum eingelöst: ${spent}. Guthaben an dessen Ende: ${left}.`,
+  },
   cards: {
-    types: 'Nach Sparte',
-    before: 'Zuvor',
+    types: 'Erlös nach Sparte',
     allOf: day => `${day}, ganzer Tag`,
-    days: 'Einnahmen der letzten 28 Tage',
-    hours: 'Tickets je Stunde, 28 Tage',
+    hours: 'Tickets je Stunde, letzte 28 Tage',
   },
 }

@@ -6,6 +6,7 @@ export const thing = {
   mailServer: 'mail server',
   languages: 'languages',
   sellingRules: 'selling rules',
+  targets: 'the targets',
   accounts: 'the accounts',
   drawers: 'the drawers',
   settlement: 'the settlement',

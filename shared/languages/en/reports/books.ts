@@ -1,5 +1,4 @@
 import { methodWords } from '../common'
-import { count } from '../format'
 
 const takenAbout =
   'Fees and tax included; a sale counts on the day it was made, a refund on the day it was paid or became due.'
@@ -20,9 +19,53 @@ export const booksText = {
     },
     'by-event': {
       sheet: 'By event',
-      question: 'Which events earn most?',
+      question: 'Which dates earn most?',
       about: takenAbout,
     },
+    'by-production': { sheet: 'By production', question: 'Which productions earn most?', about: takenAbout },
+    'tickets-by-production': {
+      sheet: 'Tickets by production',
+      question: 'Which tickets sell?',
+      about: takenAbout,
+    },
+    'occupancy-by-production': {
+      sheet: 'Occupancy by production',
+      question: 'How full will each house be?',
+      about: 'The dates that have not begun, as they stand now, no matter when their tickets were sold.',
+    },
+    'stock-by-production': {
+      sheet: 'Stock by production',
+      question: 'What is left to sell?',
+      about: 'Every part of the house, added up over the dates that have not begun.',
+    },
+    'attendance-by-production': {
+      sheet: 'Attendance by production',
+      question: 'Who came, and who did not?',
+      about: 'Added up over the dates at which a door has scanned.',
+    },
+    'abandoned-by-production': {
+      sheet: 'Abandoned by production',
+      question: 'Who leaves without a ticket?',
+      about:
+        'Baskets that were never sold, once for each date in them. Counted only since this till first opened its reports.',
+    },
+    'due-by-production': {
+      sheet: 'Due back by production',
+      question: 'Who still gets money back?',
+      about: 'As it stands now. Open a production to see its orders.',
+    },
+    'due-by-date': {
+      sheet: 'Due back by date',
+      question: 'Who still gets money back?',
+      about: 'As it stands now. Open an order to record that it was paid back.',
+    },
+    received: {
+      sheet: 'By method',
+      question: 'How do people pay?',
+      about:
+        'Money received is what reached the drawers and the bank. A gift card counts when it is sold, not again when it is spent.',
+    },
+    'by-time': { sheet: 'By time of day', question: 'How do sales grow over the day?', about: takenAbout },
     performances: {
       sheet: 'Performances',
       question: 'Which dates does each production have?',
@@ -126,9 +169,8 @@ export const booksText = {
     },
     settlement: {
       sheet: 'Event takings',
-      question: 'What did this event earn?',
-      about:
-        'All its sales up to now. Net is what was kept, without the fees and without the tax in the tickets.',
+      question: 'What did this date earn?',
+      about: 'All its sales up to now. Net is net sales without the fees and without the tax in the tickets.',
     },
     statement: {
       sheet: 'Statement',
@@ -142,8 +184,8 @@ export const booksText = {
       about: 'As it stands now. Open an order to record that it was paid back.',
     },
     'by-goods': {
-      sheet: 'Beside tickets',
-      question: 'What do people pay for beside tickets?',
+      sheet: 'Extras',
+      question: 'Which extras sell?',
       about: 'Tax included. Gift cards and deposits are owed, not earned.',
     },
     'by-shift': {
@@ -178,13 +220,17 @@ export const booksText = {
     taken: 'Taken',
     givenBack: 'Given back',
     dueBack: 'Due back',
-    kept: 'Kept',
-    besideTickets: 'Beside tickets',
+    kept: 'Net sales',
+    besideTickets: 'Extras',
     orders: 'Orders',
     reservedNotPaid: 'Reserved, not paid',
     type: 'Type',
     eventId: 'Event id',
     event: 'Event',
+    firstDate: 'First date',
+    datesInRow: 'Dates',
+    received: 'Money received',
+    paidWithoutMoney: 'From gift cards and vouchers',
     productionId: 'Production id',
     production: 'Production',
     performance: 'Performance',
@@ -215,12 +261,12 @@ export const booksText = {
     worth: 'Worth',
     places: 'Places',
     reserved: 'Reserved',
-    blocked: 'Blocked',
+    blocked: 'Held',
     left: 'Left',
     partOfThe: 'Part of the house',
-    blockedFor: 'Blocked for',
+    blockedFor: 'Held for',
     areaId: 'Area id',
-    soldReservedOr: 'Sold, reserved, or why it is blocked',
+    soldReservedOr: 'Sold, reserved, or why it is held',
     rangesTheEarliest: 'Ranges, 0 the earliest',
     soldAtIn: 'Sold at, in seconds since 1970',
     paid: 'Paid',
@@ -228,8 +274,8 @@ export const booksText = {
     comps: 'Comps',
     discounts: 'Discounts',
     fees: 'Fees',
-    feesInKept: 'Fees in what was kept',
-    taxInKept: 'Tax in what was kept',
+    feesInKept: 'Fees in net sales',
+    taxInKept: 'Tax in net sales',
     taxInTickets: 'Tax in tickets',
     net: 'Net',
     presentedBy: 'Promoter',
@@ -237,8 +283,8 @@ export const booksText = {
     telephone: 'Telephone',
     cancelled: 'Cancelled',
     chargedInError: 'Charged in error',
-    pieces: 'Pieces',
-    givenBackOrUsed: 'Given back or used',
+    pieces: 'Quantity',
+    givenBackOrUsed: 'Given back or set off',
     shift: 'Shift',
     account: 'Account',
     taxRate: 'Tax rate',
@@ -265,10 +311,15 @@ export const booksText = {
     reserved: 'Places that wait for payment: reservations, open invoices and open card payments.',
     houseSold: 'The share of a performance’s places that are sold, whenever that was.',
     blocked: 'Places that the house keeps from sale.',
-    left: 'Places that are neither sold, reserved nor blocked.',
+    left: 'Places that are neither sold, reserved nor held.',
     tickets: 'Tickets sold, less those that came back.',
     ticketsOfSales: 'Tickets sold, also those that came back later.',
     ticketsOfRow: 'How many tickets this happened to.',
+    firstDate: 'The earliest of the dates that this row adds up.',
+    datesInRow: 'How many dates this row adds up.',
+    received: 'What reached the drawers and the bank, less what was given back.',
+    paidWithoutMoney: 'Spent, less what was put back. No money changed hands.',
+    givenBackOrUsed: 'Refunds, and deposits that went into the price of their order.',
     soldAt: 'When the order was sold.',
     payments: 'How often somebody paid this way. Refunds and free orders are not counted.',
     taken: 'What people paid, with fees and tax. An exchange counts with its difference.',
@@ -279,8 +330,8 @@ export const booksText = {
     besideTickets:
       'Money for articles, gift cards and deposits, less what was given back or used. It is in no other column.',
     balance: 'Taken, less what was given back.',
-    net: 'Kept, less the fees and the tax in the tickets.',
-    chargedInError: 'Card payments for which nobody got a ticket. They are in no other figure.',
+    net: 'Net sales, less the fees and the tax in the tickets.',
+    chargedInError: 'Card payments for which nobody got a ticket. They are not sales.',
     came: 'Sold tickets that a door let in at least once.',
     noShows: 'Sold tickets that no door has let in so far.',
     entries: 'Tickets let in, a pass once on each day, and people let in without one.',
@@ -296,6 +347,8 @@ export const booksText = {
     'at-another-door': 'At another door',
     'no-valid-ticket': 'No valid ticket',
     ...methodWords,
+    'in-error': 'Cards charged in error',
+    'no-performance': 'Not for a performance',
     rounding: 'Cash rounding',
     'gift-cards': 'Gift cards',
     deposits: 'Deposits',
@@ -309,8 +362,8 @@ export const booksText = {
     'Given back': 'Given back',
     'Due back': 'Due back',
     Exchanges: 'Exchanges',
-    'Fees, in what was kept': 'Fees, in what was kept',
-    'Tax, in what was kept': 'Tax, in what was kept',
+    'Fees, in what was kept': 'Fees, in net sales',
+    'Tax, in what was kept': 'Tax, in net sales',
   } as Record<string, string>,
   blockedFor: {
     house: 'house',
@@ -330,7 +383,7 @@ export const booksText = {
   total: 'Total',
   fileName: 'report',
   fileOfAll: 'all-until',
-  stamp: (revision: number, read: string) => `Revision ${count(revision)}, read ${read}`,
+  stamp: (read: string) => `As of ${read}`,
   /** How a sheet and a CSV file write a day. */
   dayPattern: 'yyyy-mm-dd',
 }

@@ -1,4 +1,4 @@
-import { count, counted } from '../format'
+import { count } from '../format'
 import { booksText } from './books'
 
 /** `Fri 18–19`: 1 is Monday. */
@@ -15,7 +15,7 @@ export const reportsText = {
     production: { name: 'Productions', question: 'How is this production selling?' },
     prices: { name: 'Prices', question: 'Which price should change?' },
     audience: { name: 'Audience', question: 'Who comes?' },
-    counter: { name: 'Counter', question: 'How does the counter work?' },
+    counter: { name: 'Staff and tills', question: 'How does the counter work?' },
     day: { name: 'The day', question: 'Was the day right?' },
     accountant: { name: 'Accountant', question: 'What does the accountant get?' },
     promoter: { name: 'Promoter', question: 'What does the promoter get?' },
@@ -32,7 +32,7 @@ export const reportsText = {
     'by-terminal': 'Tills',
     'by-method': 'Payment methods',
     'by-goods': 'Extras',
-    day: 'The day',
+    day: 'Daily check',
     bookings: 'For the accountant',
     orders: 'Orders',
     occupancy: 'Occupancy',
@@ -47,6 +47,19 @@ export const reportsText = {
     corrections: 'Refunds and comps',
     abandoned: 'Abandoned baskets',
   },
+  /** What else people call a report when they look for it. */
+  alsoCalled: {
+    overview: 'dashboard revenue target budget money received',
+    'by-event': 'events shows dates',
+    'by-goods': 'merchandise articles gift cards deposits',
+    'by-method': 'cash card money received',
+    stock: 'stock availability',
+    attendance: 'no-shows',
+    corrections: 'discounts exchanges fees',
+    day: 'takings safe cash-up',
+    bookings: 'journal books',
+    statement: 'settlement payout',
+  } as Record<string, string>,
   none: {
     attendance: {
       title: 'No ticket has been scanned',
@@ -57,7 +70,7 @@ export const reportsText = {
       body: 'A door without the network reports when it is back.',
     },
     goods: {
-      title: 'Nothing was sold beside tickets',
+      title: 'No extras were sold',
       body: 'Articles, gift cards and deposits of this period would stand here.',
     },
     dueBack: {
@@ -99,11 +112,20 @@ export const reportsText = {
     noMatch: 'Nothing matches.',
     typeForMore: 'Type to find the others.',
     currency: 'Currency',
+    rows: { label: 'Rows', productions: 'Productions', dates: 'Dates' },
+    refused: {
+      noDay: 'Type a day such as 26 Dec or 26 Dec 2026.',
+      toCome: (day: string) => `${day} is still to come.`,
+      beforeFirst: (day: string) => `${day} is before the first day.`,
+      afterLast: (day: string) => `${day} is after the last day.`,
+      stillShown: (day: string) => `The page still shows ${day}.`,
+    },
     asItStands: 'As it stands now',
     narrowed: {
       seller: (username: string) => `Seller ${username}`,
       terminal: (id: string) => `Till ${id}`,
-      method: (method: string) => `Paid by ${method}`,
+      method: (method: string) => `Method: ${booksText.values[method] ?? method}`,
+      extra: (what: string) => booksText.values[what] ?? what,
       price: 'One price',
       hour: (weekday: number | undefined, hour: number) =>
         weekday === undefined ? `${hour}–${(hour + 1) % 24}` : hourText(weekday, hour),
@@ -116,7 +138,6 @@ export const reportsText = {
 
   stamp: {
     asOf: 'As of',
-    revision: (revision: number) => `Revision ${count(revision)}`,
     hint: 'Everything on this page shows the same moment, so its totals agree.',
     live: 'Live',
     liveHint: 'Updates automatically while the page is open',
@@ -148,11 +169,7 @@ export const reportsText = {
     before: (value: string) => `${value} before`,
     of: (whole: string) => `of ${whole}`,
     notYet: 'not yet',
-  },
-
-  table: {
-    rows: (rows: number) => counted(rows, 'row'),
-    open: (question: string) => `Open: ${question}`,
+    toOrders: 'Click the chart to see the orders',
   },
 
   empty: {
@@ -160,15 +177,16 @@ export const reportsText = {
     body: 'A sale appears here within a second.',
     wider: (period: string) => `Show ${period.toLowerCase()}`,
     nothingNow: 'There is nothing to show yet',
-    chooseEvent: 'Which event?',
+    chooseProduction: 'Which production?',
+    chooseEvent: 'Which date?',
   },
 
   seats: {
     legend: 'Sold before the performance',
     unsold: 'Not sold',
     reserved: 'Reserved',
-    held: 'Blocked',
-    heldFor: (what: string) => `Blocked: ${what}`,
+    held: 'Held',
+    heldFor: (what: string) => `Held: ${what}`,
     sold: (when: string, amount: string) => `Sold ${when} for ${amount}`,
     keys: 'Arrow keys move from seat to seat, plus and minus zoom. The table below shows the same in figures.',
     standing: 'No numbered seats',
@@ -181,9 +199,8 @@ export const reportsText = {
     progress: (done: number, total: number) => `${count(done)} of about ${count(total)} records`,
     sellingGoesOn: 'The first time, and after an update, this takes longer. You can keep selling.',
     failed: 'The reports have stopped',
-    failedBody:
-      'No sale is affected. This till keeps a copy of all sales for its reports, and can rebuild it from the cluster.',
-    rebuild: 'Rebuild the copy',
+    failedBody: 'No sale is affected. This till can add up all sales again.',
+    rebuild: 'Prepare the reports again',
     details: 'What went wrong',
   },
 
@@ -229,17 +246,14 @@ export const reportsText = {
   },
   figures: {
     label: 'Figures',
-    gross: 'Taken, including fees and tax',
+    gross: 'Taken',
     refunds: 'Given back',
-    net: 'Kept',
+    net: 'Net sales',
     due: (sum: string) => `${sum} more is due back`,
     wasDue: (sum: string) => `${sum} of it was due before`,
     tickets: 'Tickets',
     orders: 'Orders',
     reserved: 'Reserved, not paid',
-    ticketsOnly: 'These figures are for tickets.',
-    beside: (sum: string) => `Articles, gift cards and deposits: ${sum}.`,
-    inAll: (sum: string) => `All money, before cash rounding: ${sum}.`,
     /** For an unfinished day, only the completed hours are compared. */
     against: (days: string) => `Compared with ${days}`,
     until: (hour: number) => `Until ${String(hour).padStart(2, '0')}:00:`,
@@ -249,11 +263,33 @@ export const reportsText = {
     perOrder: (tickets: string) => `${tickets} tickets each, net`,
     asOfNow: 'as of now',
   },
+  running: {
+    title: 'Net sales, running total',
+    added: (sum: string) => `${sum} added`,
+  },
+  target: {
+    name: 'Target',
+    of: (sum: string) => `Target ${sum}`,
+    reached: (share: string, sum: string) => `${share} of the target of ${sum} for these days`,
+    missing: (month: string) => `No target for ${month}`,
+    set: 'Set targets',
+    title: (year: number) => `Targets for ${year}`,
+    about: 'Net sales of tickets, by the month of the sale. An empty month has no target.',
+    earlier: 'The year before',
+    later: 'The year after',
+    noAmount: 'Type an amount such as 25000.',
+    save: 'Save',
+  },
+  received: {
+    about: 'Drawers and bank, for tickets and extras',
+    extras: 'Extras in this period',
+    spent: (sum: string) => `Gift cards and vouchers paid for ${sum}. That is no new money.`,
+    gifts: (spent: string, left: string) =>
+      `Spent from all gift cards in this period: ${spent}. Left on them at its end: ${left}.`,
+  },
   cards: {
-    types: 'By event type',
-    before: 'Before',
+    types: 'Net sales by event type',
     allOf: (day: string) => `All ${day}`,
-    days: 'Taken in the last 28 days',
-    hours: 'Tickets by hour, 28 days',
+    hours: 'Tickets by hour, last 28 days',
   },
 }

@@ -1,0 +1,25 @@
+import type { Order } from '#shared/orders/order'
+import { type Dated, wasPaid } from './entries'
+import { paidBackIn } from './money'
+
+/** What an order brought to the drawers and the bank (`net`), and what it took off gift cards and vouchers (`spent`). */
+export function* receivedEntries(order: Order) {
+  for (const payment of order.payments) {
+    const { method, status, amountMinor, roundingMinor = 0, isDeposit } = payment
+    if (status === 'pending' || status === 'declined') continue
+    const hasBought = status === 'captured' && (isDeposit || wasPaid(order))
+    yield entry(hasBought ? method : 'in-error', amountMinor, payment)
+    yield entry('rounding', roundingMinor, payment)
+    if (status === 'refunded')
+      yield entry('in-error', -amountMinor, paidBackIn(payment, order.steps ?? []) ?? payment)
+  }
+  for (const refund of order.refunds.filter(({ status }) => status !== 'due')) {
+    yield entry(refund.method, -refund.amountMinor, refund)
+    yield entry('rounding', -(refund.roundingMinor ?? 0), refund)
+  }
+}
+
+function entry(row: string, minor: number, at: Dated) {
+  const spent = row === 'gift' || row === 'voucher' ? minor : 0
+  return { row, amounts: { net: minor - spent, spent }, at }
+}

@@ -1,0 +1,18 @@
+import { addTo, type Figures } from './reported'
+
+/**
+ * The book-keeper's own figures, and with them those of single dates added up by production.
+ * @param productionIds by event; one without is a production of its own
+ */
+export function withRuns(figures: Figures, productionIds: ReadonlyMap<string, string | undefined>): Figures {
+  const all = new Map(figures)
+  for (const [name, amount] of figures) {
+    const [report, row = '', column = ''] = name.split('\t')
+    const [eventId = ''] = row.split(':')
+    const production = productionIds.get(eventId) ?? eventId
+    if (report === 'by-event') addTo(all, 'by-production', production, { [column]: amount })
+    if (report === 'by-ticket-type')
+      addTo(all, 'tickets-by-production', `${production} ${row.slice(eventId.length)}`, { [column]: amount })
+  }
+  return all
+}

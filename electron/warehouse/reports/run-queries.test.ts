@@ -1,0 +1,87 @@
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { ReportFilter } from '#shared/reports/contract'
+import type { ReportName } from '#shared/reports/reports'
+import { areas, events, orders, tickets } from '../schema/tables'
+import { openStore, type Store } from '../store'
+import { readReport } from './read'
+
+const dayMs = 86_400_000
+const firstNight = Date.parse('2098-12-26') / dayMs
+
+/** Dates on consecutive days, each with 4 places, of which one was sold for 10. */
+const run = (production_id: string, length: number, more = {}) =>
+  Array.from({ length }, (_, n) => {
+    const id = `${production_id}-${n}`
+    return {
+      production_id,
+      event_id: id,
+      order_id: id,
+      number: id,
+      area_key: id,
+      area_id: 'stalls',
+      name: 'Cinderella',
+      status: 'sold',
+      currency: 'EUR',
+      day: firstNight + n,
+      starts_at: (firstNight + n) * dayMs,
+      capacity: 4,
+      quantity: 1,
+      paid_minor: 10,
+      total_minor: 10,
+      price_key: `${id}:seat:adult`,
+      price_name: 'Adult',
+      ...more,
+    }
+  })
+
+let store: Store
+beforeAll(async () => {
+  store = await openStore(':memory:', 'UTC')
+  const rows = [
+    ...run('long', 400),
+    ...run('once', 1, { due_minor: -3 }),
+    ...run('tour', 2, { currency: 'JPY' }),
+  ]
+  await store.clear()
+  await store.write([events, areas, orders, tickets].map(table => ({ table, gone: [], rows })))
+})
+afterAll(() => store.close())
+
+const read = (name: ReportName, filter?: Partial<ReportFilter>) =>
+  readReport(store, name, { from: '2000-01-01', until: '2200-01-01', ...filter })
+const named = (id: string, dates: number) => [id, 'Cinderella', '2098-12-26', dates]
+
+it('adds up 400 dates over two turns of the year, apart from one date of the same name', async () => {
+  expect(await read('by-production')).toEqual([
+    [...named('long', 400), 400, 4_000, 0, 0, 4_000, 0.25],
+    [...named('once', 1), 1, 10, 0, -3, 7, 0.25],
+  ])
+  const productionId = 'long'
+  expect(await read('by-event', { productionId })).toHaveLength(400)
+  expect(await read('occupancy-by-production', { productionId })).toEqual([
+    [...named('long', 400), 1_600, 400, 0, 0, 1_200, 0.25],
+  ])
+  expect((await read('stock-by-production', { productionId })).map(row => row.at(-1))).toEqual([1_200])
+})
+
+it('adds up a price over the run, and finds its orders on every date', async () => {
+  const filter = { productionId: 'long', priceKey: ':seat:adult' }
+  expect(await read('tickets-by-production', filter)).toEqual([
+    [...named('long', 400), ':seat:adult', 'seat', 'Adult', 400, 4_000, 0, 0, 4_000],
+  ])
+  expect(await read('orders', filter)).toHaveLength(400)
+  expect(await read('orders', { ...filter, priceKey: ':seat:child' })).toEqual([])
+})
+
+it('shows a production in its own currency', async () => {
+  expect(await read('by-production', { productionId: 'tour' })).toEqual([
+    [...named('tour', 2), 2, 20, 0, 0, 20, 0.25],
+  ])
+})
+
+it('says for which production and date money is due back', async () => {
+  expect(await read('due-by-production')).toEqual([[...named('once', 1), 3, 0]])
+  expect((await read('due-by-date')).map(row => row.slice(-4))).toEqual([
+    [3, 0, 'once-0', '2098-12-26T00:00:00.000Z'],
+  ])
+})

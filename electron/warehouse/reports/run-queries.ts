@@ -1,0 +1,75 @@
+import type { ReportFilter } from '#shared/reports/contract'
+import { columnsOf, type ReportName } from '#shared/reports/reports'
+
+export type Query = string | ((filter: ReportFilter) => string)
+
+/** A report that adds up the rows of another by production, so that the two cannot disagree. */
+interface Run {
+  /** The report with a row for each date. */
+  of: ReportName
+  /** The SQL of the columns that are not sums. One that is no aggregate tells a production's rows apart. */
+  others?: Record<string, string>
+  order: string
+}
+
+const runs = {
+  'by-production': { of: 'by-event', others: { sold: 'any_value(share_sold)' }, order: 'sum(own.net) DESC' },
+  'tickets-by-production': {
+    of: 'by-ticket-type',
+    others: {
+      priceKey: 'substr(own.priceKey, length(own.eventId) + 1)',
+      ticket: 'min(own.ticket)',
+      price: 'min(own.price)',
+    },
+    order: 'sum(own.net) DESC',
+  },
+  'occupancy-by-production': {
+    of: 'occupancy',
+    others: { full: 'sum(own.sold) / nullif(sum(own.capacity), 0)' },
+    order: 'min(own.starts)',
+  },
+  'stock-by-production': { of: 'stock', others: { area: 'own.area' }, order: 'min(own.starts)' },
+  'attendance-by-production': {
+    of: 'attendance',
+    others: { share: 'sum(own.came) / nullif(sum(own.sold), 0)' },
+    order: 'max(own.starts) DESC',
+  },
+  'abandoned-by-production': { of: 'abandoned', others: { step: 'own.step' }, order: 'sum(own.worth) DESC' },
+  'due-by-production': { of: 'due-by-date', order: 'sum(own.due) DESC' },
+} as const satisfies Partial<Record<ReportName, Run>>
+export type RunName = keyof typeof runs
+
+const naming = {
+  productionId: 'coalesce(production_id, own.eventId)',
+  production: "coalesce(any_value(title), min(own.eventId), 'no-performance')",
+  first: 'min(events.day)',
+  dates: 'nullif(count(DISTINCT own.eventId), 0)',
+}
+
+const productions = `
+  SELECT production_id, arg_min(name, starts_at) AS title,
+    sum(sold.sold) / nullif(sum(capacity) FILTER (status NOT IN ('cancelled', 'draft') OR sold.sold > 0), 0) AS share_sold
+  FROM chosen_events LEFT JOIN house USING (event_id) LEFT JOIN sold USING (event_id) GROUP BY production_id`
+
+function addedUp(name: RunName, ofDates: string): string {
+  const { of, others, order }: Run = runs[name]
+  const given: Record<string, string> = { ...naming, ...others }
+  // A query continues a WITH clause, so the inner one needs a clause to continue.
+  return `
+    SELECT ${columnsOf(name).map(({ key }) => given[key] ?? `sum(own."${key}")`)}
+    FROM (WITH unused AS (SELECT 1) ${ofDates}) AS own(${columnsOf(of).map(({ key }) => `"${key}"`)})
+      LEFT JOIN events ON event_id = own.eventId LEFT JOIN (${productions}) USING (production_id)
+    GROUP BY ALL ORDER BY ${order}, 2, 1, 5`
+}
+
+/** The queries of the reports by production, made from those by date. */
+export function runQueries(ofDates: Record<(typeof runs)[RunName]['of'], Query>) {
+  const queryOf = (name: RunName) => (filter: ReportFilter) => {
+    const query = ofDates[runs[name].of]
+    return addedUp(name, typeof query === 'string' ? query : query(filter))
+  }
+  return Object.fromEntries(Object.keys(runs).map(name => [name, queryOf(name as RunName)])) as Record<
+    RunName,
+    Query
+  >
+}

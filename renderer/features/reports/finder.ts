@@ -1,0 +1,22 @@
+import { answersTo } from '#shared/base/folded'
+import { type Found, mostOfAKind } from '../../ui/finder'
+import { booksText, reportsText } from '../../ui/text/later'
+import { pathOf } from './pages'
+import { topics } from './views'
+
+const all = topics.flatMap(topic =>
+  topic.views.map((view, at) => {
+    const questions = [at === 0 && topic.question, !view.Component && booksText.reports[view.path].question]
+    const words = [view.name, topic.name, ...questions, view.words, reportsText.alsoCalled[view.path]]
+    const found = { id: view.path, title: view.name, detail: topic.question, path: pathOf(view.path) }
+    return { found, words: words.filter(Boolean).join(' ') }
+  }),
+)
+
+/** The views whose name, page or question has the typed words; those of that name first. */
+export function findReports(typed: string): Found[] {
+  if (typed.trim() === '') return []
+  const named = all.filter(({ found }) => answersTo(typed, found.title))
+  const others = all.filter(({ words }) => answersTo(typed, words))
+  return [...new Set([...named, ...others])].slice(0, mostOfAKind).map(({ found }) => found)
+}

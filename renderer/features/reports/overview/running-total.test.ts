@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest'
+import { runningTotal } from './running-total'
+import { runningTarget } from './targets'
+
+const told = { currency: 'EUR', timeZone: 'UTC', businessDayStartsAt: '04:00' }
+const sold = (when: string | number, net: number) => [when, 1, 0, 0, 0, net]
+const days = { from: '2026-12-30', until: '2027-01-02' }
+const targets = { 'EUR 2026-12': 3_100, 'EUR 2027-01': 6_200, 'GBP 2026-12': 1 }
+const common = { now: { day: '2027-01-01', hour: 1 }, asked: {}, told }
+
+it('adds up days over the turn of the year, beside the earlier ones and each month’s target', () => {
+  const { points } = runningTotal({
+    ...common,
+    days,
+    report: 'by-day',
+    rows: [sold('2026-12-31', 500), sold('2027-01-01', -100)],
+    earlier: {
+      days: { from: '2026-12-23', until: '2026-12-25' },
+      rows: [sold('2026-12-23', 70), sold('2026-12-25', 5)],
+    },
+    target: runningTarget(targets, 'EUR', days).byDay,
+  })
+  expect(points.map(({ value, before, target }) => [value, before, target])).toEqual([
+    [0, 70, 100],
+    [500, 70, 200],
+    [400, 75, 400],
+    [null, undefined, 600],
+  ])
+  expect(points[1]?.href).toBe('/reports/orders?from=2026-12-31&until=2026-12-31')
+})
+
+it('adds up one day by the hour, past midnight and until now', () => {
+  const { points } = runningTotal({
+    ...common,
+    days: { from: '2027-01-01', until: '2027-01-01' },
+    report: 'by-time',
+    rows: [sold(0, 5), sold(23, 10)],
+    earlier: undefined,
+    target: [],
+  })
+  expect(points.slice(-6).map(({ value }) => value)).toEqual([0, 10, 15, 15, null, null])
+})
+
+it('has no target where one month lacks it in this currency', () => {
+  expect(runningTarget(targets, 'GBP', days)).toEqual({ byDay: [], missingOn: '2027-01-01' })
+})

@@ -1,0 +1,83 @@
+import { reportsText } from '../../../ui/text/later'
+import type { Points } from '../charts/chart-data'
+import { pathOf } from '../pages'
+import { type Asked, addressOf } from '../rules/asked'
+import { type Days, eachDay, type HouseMoment, lengthOf, placeInDay, plusDays } from '../rules/days'
+import { columnOf, type ReportRow } from '../rules/table'
+import { dayText, moneyText, type Telling, valueText, wholeMoneyText } from '../rules/value-text'
+
+/** One day grows by the hour, and a longer period by the day. */
+export const stepsReportOf = (days: Days) => (lengthOf(days) === 1 ? 'by-time' : 'by-day')
+
+interface Source {
+  /** The days of the axis, which may reach beyond today. */
+  days: Days
+  report: 'by-time' | 'by-day'
+  rows: readonly ReportRow[]
+  earlier: { days: Days; rows: readonly ReportRow[] } | undefined
+  /** The running target of each day; empty without one. */
+  target: readonly number[]
+  now: HouseMoment
+  asked: Asked
+  told: Telling
+}
+
+/** Net sales as they add up, beside the earlier period and the target. Each point leads to the orders that it added. */
+export function runningTotal(source: Source): Points {
+  const { report, rows, earlier, asked, told } = source
+  const { at } = columnOf(report, 'net')
+  const netOf = (own: readonly ReportRow[] = []) => new Map(own.map(row => [row[0], Number(row[at])]))
+  const [sold, soldBefore] = [netOf(rows), netOf(earlier?.rows)]
+  const exact = (minor: number) => moneyText(minor, told.currency)
+  let [sum, sumBefore] = [0, 0]
+  const points = (report === 'by-day' ? daySteps : hourSteps)(source).map(step => {
+    const added = sold.get(step.key)
+    sum += added ?? 0
+    if (step.keyBefore !== undefined) sumBefore += soldBefore.get(step.keyBefore) ?? 0
+    return {
+      label: step.label,
+      value: step.isToCome && added === undefined ? null : sum,
+      ...(step.keyBefore !== undefined && { before: sumBefore }),
+      ...(step.target !== undefined && { target: step.target }),
+      ...(added !== undefined && {
+        note: reportsText.running.added(exact(added)),
+        href: addressOf(pathOf('orders'), { ...asked, ...step.narrowed }),
+      }),
+    }
+  })
+  const figure = reportsText.running.title
+  const text = (minor: number) => wholeMoneyText(minor, told.currency)
+  return { as: 'line', figure, points, exact, text, description: `${figure}: ${exact(sum)}` }
+}
+
+interface Step {
+  /** Its day or hour, and the one that it is compared with. */
+  key: string | number
+  keyBefore: string | number | undefined
+  label: string
+  isToCome: boolean
+  target: number | undefined
+  narrowed: Asked
+}
+
+const daySteps = ({ days, earlier, target, now }: Source): Step[] =>
+  eachDay(days).map((day, n) => ({
+    key: day,
+    keyBefore: earlier && n < lengthOf(earlier.days) ? plusDays(earlier.days.from, n) : undefined,
+    label: dayText(day),
+    isToCome: day > now.day,
+    target: target[n],
+    narrowed: { period: { from: day, until: day } },
+  }))
+
+const hourSteps = ({ days, earlier, target, now, told }: Source): Step[] =>
+  Array.from({ length: 24 }, (_, hour) => hour)
+    .sort((one, other) => placeInDay(one, told) - placeInDay(other, told))
+    .map((hour, place) => ({
+      key: hour,
+      keyBefore: earlier && hour,
+      label: valueText(hour, 'hour', told),
+      isToCome: days.until === now.day && place > placeInDay(now.hour, told),
+      target: target[0],
+      narrowed: { period: { from: days.from, until: days.until }, hour },
+    }))

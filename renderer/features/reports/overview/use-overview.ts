@@ -1,0 +1,82 @@
+import { useMemo } from 'react'
+import type { ReportName } from '#shared/reports/reports'
+import { terminal } from '../../../transport'
+import { reportsText } from '../../../ui/text/later'
+import { useRead } from '../../../ui/use-latest'
+import { type Asked, filterOf } from '../rules/asked'
+import { comparisonOf } from '../rules/compare'
+import { type Days, daysOf, lengthOf, monthOf, type Period } from '../rules/days'
+import { narrowedTo } from '../rules/narrowed'
+import { nameOfComparison, nameOfPeriod } from '../rules/period-text'
+import { shownIn } from '../rules/shown'
+import { useHouseMoment, useTelling } from '../use-house'
+import { rowsOf, useReports } from '../use-reports'
+import { runningTotal, stepsReportOf } from './running-total'
+import { runningTarget } from './targets'
+
+export const usual = '28-days'
+export type OverviewFigures = ReturnType<typeof useOverview>
+
+/** This month is drawn to its end, where its target is. Everything begins with the first sale. */
+function axisOf(period: Period, today: string, firstSale = today): Days {
+  if (period === 'month') return monthOf(today)
+  return period === 'everything' ? { from: firstSale, until: today } : daysOf(period, today)
+}
+
+/** Reads everything that the overview shows. */
+export function useOverview(asked: Asked) {
+  const moment = useHouseMoment()
+  const { period = usual } = asked
+  const filter = filterOf(asked, usual, moment.day)
+  const before = useMemo(() => comparisonOf(period, daysOf(period, moment.day), moment), [period, moment])
+  const table = shownIn('by-event', asked)
+  const report = stepsReportOf(axisOf(period, moment.day, filter.from))
+  const compared: ReportName[] = [
+    'overview',
+    'by-event-type',
+    report,
+    ...(before?.upTo ? (['by-hour'] as const) : []),
+  ]
+  const reading = useReports([
+    { names: [...compared, table.name, 'received'], filter },
+    { names: ['by-hour'], filter: { ...filter, ...daysOf('28-days', moment.day) } },
+    ...(before ? [{ names: compared, filter: { ...filter, ...before.days } }] : []),
+  ])
+  const [now, lately, earlier] = reading.pages ?? []
+  const told = useTelling(now?.currency)
+  const { answer: targets, run: readTargets } = useRead(
+    async () => (await terminal.reports.targets({})).months,
+    now?.revision,
+  )
+  // Targets and payments belong to the house, and cannot be shared out among productions.
+  const isWholeHouse = !(asked.productionId || asked.eventId || asked.eventType || narrowedTo(asked).length)
+  const running = useMemo(() => {
+    if (!now) return undefined
+    const rows = rowsOf(now, report)
+    const days = axisOf(period, moment.day, rows[0]?.[0]?.toString())
+    const { byDay: target, missingOn } = runningTarget((isWholeHouse && targets) || {}, told.currency, days)
+    const then = before && { days: before.days, rows: rowsOf(earlier, report) }
+    return {
+      chart: runningTotal({ days, report, rows, earlier: then, target, now: moment, asked, told }),
+      targetMinor: target[lengthOf({ ...days, until: filter.until }) - 1],
+      missingOn,
+    }
+  }, [now, earlier, before, report, period, moment, asked, told, targets, isWholeHouse, filter.until])
+  const target = running?.targetMinor === undefined ? undefined : reportsText.target.name
+  const legend = before && { now: nameOfPeriod(period), before: nameOfComparison(before), target }
+  return {
+    reading,
+    now,
+    lately,
+    earlier,
+    before,
+    filter,
+    table,
+    told,
+    running,
+    legend,
+    targets,
+    readTargets,
+    isWholeHouse,
+  }
+}

@@ -1,0 +1,24 @@
+import { reportsText } from '../../../ui/text/later'
+import { readTyped } from '../../../ui/typed-moment'
+import { firstDay, plusDays } from './days'
+
+/** How many days back a weekday, a day without its year, and the 29th of February can lie. */
+const reaches = [0, 6, 365, 1_460]
+
+/**
+ * Reads a day in a field that looks back: `26 Dec` and `Sat` are the latest such day.
+ * @returns a day after `today` only if the text can mean no other; undefined if it is no day
+ */
+export function readPastDay(typed: string, today: string): string | undefined {
+  if (typed.trim().toLowerCase() === reportsText.filter.periods.yesterday.toLowerCase())
+    return plusDays(today, -1)
+  const nextAfter = (daysAgo: number) => {
+    // A time alone lands on the day that is given last, which is too early to count.
+    const [day, time] =
+      readTyped(typed, `${plusDays(today, -daysAgo)}T00:00`, '1999-01-01T00:00')?.split('T') ?? []
+    return day && day >= firstDay && time === '00:00' ? day : undefined
+  }
+  const days = reaches.map(nextAfter)
+  const meansTomorrow = days[0] === plusDays(today, 1) && days[1] === plusDays(today, -5)
+  return (!meansTomorrow && days.find(day => day && day <= today)) || days[0]
+}

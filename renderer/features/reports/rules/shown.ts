@@ -1,0 +1,32 @@
+import { reports } from '#shared/reports/reports'
+import { type PlainReport, reportPages } from '../pages'
+import type { Asked } from './asked'
+import { leadOf } from './leads'
+
+const ofProduction: Record<string, string> = { event: 'production', starts: 'first' }
+
+/**
+ * What a view shows: its productions or their dates, how they are drawn, and where a row and the chart lead.
+ * @param asked with the period that the view has
+ */
+export function shownIn(view: PlainReport, { rows: wanted, ...asked }: Asked) {
+  const { shows = view, byProduction, chart, leadsTo, period, hasNoOrders } = reportPages[view]
+  const rows = wanted ?? (asked.productionId || asked.eventId ? 'dates' : 'productions')
+  const summed = rows === 'productions' && byProduction
+  const name = summed || shows
+  const ofDate = leadsTo && 'by' in leadsTo ? leadsTo.by : {}
+  const by = summed
+    ? { productionId: 'productionId', ...('priceKey' in reports[name] && { priceKey: 'priceKey' }) }
+    : ofDate
+  const rowLink = summed
+    ? leadOf(name, { leadsTo: { report: view, by } }, { ...asked, rows: 'dates' })
+    : leadOf(name, reportPages[view], asked)
+  const ofOrders: Asked = period === 'none' ? { ...asked, period: 'everything' } : asked
+  return {
+    name,
+    rows,
+    plan: chart && summed ? { ...chart, by: chart.by.map(key => ofProduction[key] ?? key) } : chart,
+    rowLink,
+    chartLink: hasNoOrders ? rowLink : leadOf(name, { leadsTo: { report: 'orders', by } }, ofOrders),
+  }
+}

@@ -30,7 +30,7 @@ test(
     const cards = await settings.typeCardTerminal(device.settings)
     await cards.getByRole('button', { name: 'Test' }).click()
     await expect(cards).toContainText('answers, and accepts this till')
-    await settings.save(cards)
+    await settings.save()
     try {
       await counter.openEvent('Night Freight')
       const atTerminal = page.getByRole('status', { name: '€16.00 at the card terminal' })

@@ -36,9 +36,11 @@ test('row 24: selling goes on while one node of three is dead, stops in words wi
   }).toPass()
   const frozen = [...new Set([...(await nodePids(till.dataDir)).filter(pid => pid !== one), two])].slice(0, 2)
   for (const pid of frozen) process.kill(pid, 'SIGSTOP')
-  const banner = page.getByRole('alert').filter({ hasText: 'Selling is stopped: only 1 of 3 nodes answers' })
+  const banner = page
+    .getByRole('alert')
+    .filter({ hasText: 'Selling is stopped: the house’s data cannot be reached' })
   await expect(banner).toBeVisible()
-  await expect(banner).toContainText(/Since \d\d:\d\d:\d\d\. Missing: node-\d and node-\d\./)
+  await expect(banner).toContainText(/Since \d\d:\d\d:\d\d\./)
 
   await test.step('nothing is sold, and the tender says why in its own place', async () => {
     await expect(page.getByText(/Last updated \d+ s ago\. Places may have changed since/)).toBeVisible()

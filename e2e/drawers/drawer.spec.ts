@@ -23,10 +23,10 @@ test(
     const settings = new SettingsPage(office)
     await settings.open()
     await settings.printOn(printer.port)
+    await settings.open('Money')
     const rules = office.getByRole('region', { name: 'Cash drawers' })
     await rules.getByLabel('No cash without a shift').check()
-    await rules.getByRole('button', { name: 'Save' }).click()
-    await expect(rules.getByRole('status')).toContainText('Saved')
+    await settings.save()
 
     const counter = await openCounter(till)
     const { page } = counter

@@ -131,16 +131,16 @@ test('a voucher that a manager makes takes its share off at the till', async ({ 
 
 test('a fee that a manager sets is on the next ticket', async ({ counter, till }) => {
   const manage = await manager(till)
-  await manage.open('Settings')
-  const card = manage.page.getByRole('region', { name: 'Fee and tax' })
+  await manage.open('Money')
+  const card = manage.page.getByRole('region', { name: 'Booking fee' })
   await card.getByLabel('Charge a fee on every ticket').check()
   await card.getByLabel('Name of the fee').fill('Service')
   await card.getByLabel('Fee per ticket').fill('-1')
-  await card.getByRole('button', { name: 'Save' }).click()
+  await manage.changes.getByRole('button', { name: 'Save' }).click()
   await expect(card.getByText('Type an amount above zero', { exact: false })).toBeVisible()
   await card.getByLabel('Fee per ticket').fill('1.50')
-  await card.getByRole('button', { name: 'Save' }).click()
-  await expect(card.getByText('Saved.')).toBeVisible()
+  await manage.changes.getByRole('button', { name: 'Save' }).click()
+  await expect(manage.changes.getByText('Saved.')).toBeVisible()
 
   await counter.openEvent('Night Freight')
   await counter.page.keyboard.press('F1')
@@ -148,8 +148,9 @@ test('a fee that a manager sets is on the next ticket', async ({ counter, till }
   await counter.page.keyboard.press('Escape')
 
   await card.getByLabel('Charge a fee on every ticket').uncheck()
-  await card.getByRole('button', { name: 'Save' }).click()
-  await expect(card.getByText('Saved.')).toBeVisible()
+  await manage.changes.getByRole('button', { name: 'Save' }).click()
+  await expect(manage.changes.getByText('Saved.')).toBeVisible()
+  await manage.open('House')
   await expect(manage.page.getByRole('region', { name: 'The house' })).toContainText(
     'An admin can change these.',
   )

@@ -33,19 +33,13 @@ test(
     await button('Sat 10 Jan 14:30').click()
     await expect(manage.changes).toContainText('3 new performances')
 
-    await test.step('a price for a party is refused until the level is raised, and nothing is lost', async () => {
+    await test.step('a new house takes a price for a party at once', async () => {
       await page.getByLabel('Add a price type').selectOption({ label: 'New price type…' })
       await field('Name of the price type').fill('Family')
       await page.getByLabel('The price is').selectOption('party')
       await field('People').fill('4')
       await page.keyboard.press('Enter')
       await page.keyboard.type('70')
-      await expect(page.getByText('An admin must raise the house’s level first')).toBeVisible()
-      await manage.putOnSale()
-      await expect(manage.changes.getByRole('alert')).toContainText('it was not saved')
-      await button('Raise the level…').click()
-      await button('Raise it now').click()
-      await expect(page.getByText('An admin must raise')).toBeHidden()
       await manage.putOnSale()
       await expect(page.getByText('3 performances to come')).toBeVisible()
       await expect(manage.price('Family')).toHaveValue('70.00')
@@ -86,7 +80,7 @@ test(
       await expect(page.getByRole('link', { name: 'Hamlet II' })).toHaveCount(5)
     })
 
-    await manage.open('Lists')
+    await manage.open('Prices')
     await button('Move Family up').click()
     await expect(page.getByRole('listitem').filter({ hasText: 'Family' })).toContainText(
       'F3Familyfor 4 together',

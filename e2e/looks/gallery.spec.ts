@@ -85,7 +85,7 @@ test('the checks find English words, and the pretend language finds what is cut'
 }) => {
   await open('counter/empty', 'en', catalogues.en.counterText.emptyBasket)
   expect(untranslated(await textsOf(page))).toContain('nothing, chosen, yet in: Nothing chosen yet')
-  await open('settings/full', 'long', pretended(catalogues.en).settingsText.intro)
+  await open('setup/empty', 'long', pretended(catalogues.en).setupText.intro)
   await page.setViewportSize({ width: 960, height: 600 })
-  expect((await cutOff(page)).shortened).toContain(pretended(catalogues.en).settingsText.intro)
+  expect((await cutOff(page)).shortened).toContain(pretended(catalogues.en).setupText.intro)
 })

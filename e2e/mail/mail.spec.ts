@@ -31,7 +31,7 @@ test('tickets wait for a mail server, bounce at their order, and go to the right
   await expect(page.getByRole('status', { name: 'E-mail' })).toContainText('nobody@example.testWaiting')
 
   const settings = new SettingsPage(page)
-  await settings.open()
+  await settings.open('Mail')
   const card = settings.card('Mail server')
   await card.getByLabel('Server for sending').fill('127.0.0.1')
   await card.getByLabel('Port', { exact: true }).fill(String(server.ports.starttls))
@@ -40,7 +40,7 @@ test('tickets wait for a mail server, bounce at their order, and go to the right
   await card.getByLabel('Sender’s address').fill(account.address)
   await card.getByLabel('has signed its own certificate').check()
   await card.getByLabel('Certificate to trust').fill(server.settings.certificate ?? '')
-  await settings.save(card)
+  await settings.save()
   await expect(card.getByLabel('Password')).toHaveValue('')
   await card.getByRole('button', { name: 'Send a test message' }).click()
   await expect(card).toContainText('The server has taken a test message')
@@ -59,7 +59,7 @@ test('tickets wait for a mail server, bounce at their order, and go to the right
   await expect(page.getByRole('region', { name: 'E-mail' })).toContainText('Sentvera@example.test')
   expect(await server.taken('vera@example.test')).toBe(1)
 
-  await settings.open()
+  await settings.open('Mail')
   await card.getByLabel('Server for sending').fill('')
-  await settings.save(card)
+  await settings.save()
 })

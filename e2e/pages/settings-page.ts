@@ -1,25 +1,23 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
-/** Manage, Settings: a card for each group of settings, each saved by itself. */
+/** The pages of the settings under Manage. */
 export class SettingsPage {
   constructor(readonly page: Page) {}
 
-  async open(): Promise<void> {
+  async open(name = 'This till'): Promise<void> {
     await this.page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'Manage' }).click()
-    await this.page
-      .getByRole('navigation', { name: 'Management' })
-      .getByRole('link', { name: 'Settings' })
-      .click()
-    await expect(this.card('This till’s printer')).toBeVisible()
+    await this.page.getByRole('navigation', { name: 'Management' }).getByRole('link', { name }).click()
+    await expect(this.page.getByRole('heading', { level: 1, name })).toBeVisible()
   }
 
   card(name: string): Locator {
     return this.page.getByRole('region', { name })
   }
 
-  async save(card: Locator): Promise<void> {
-    await card.getByRole('button', { name: 'Save' }).click()
-    await expect(card.getByText(/^Saved/)).toBeVisible()
+  async save(): Promise<void> {
+    const bar = this.card('Changes')
+    await bar.getByRole('button', { name: 'Save' }).click()
+    await expect(bar.getByText(/^Saved/)).toBeVisible()
   }
 
   /** Sets up a network printer on this computer that prints tickets after each sale. */
@@ -28,7 +26,7 @@ export class SettingsPage {
     await printer.getByLabel('Connection').selectOption('On the network')
     await printer.getByLabel('Address').fill('127.0.0.1')
     await printer.getByLabel('Port').fill(String(port))
-    await this.save(printer)
+    await this.save()
   }
 
   /** Fills in a card terminal on this computer, and saves nothing. @returns the card with its fields */
@@ -45,6 +43,6 @@ export class SettingsPage {
   async askCards(kind: 'The card terminal on the counter' | 'A training device'): Promise<void> {
     const cards = this.card('Cards at this till')
     await cards.getByLabel('Card payments use').selectOption(kind)
-    await this.save(cards)
+    await this.save()
   }
 }

@@ -15,7 +15,7 @@ async function choose(page: Page, choices: Record<string, string>) {
   const card = settings.card('This till’s printer')
   for (const [field, label] of Object.entries(choices))
     await card.getByRole('combobox', { name: field }).selectOption({ label })
-  await settings.save(card)
+  await settings.save()
 }
 
 const read = (job: PrintedJob | undefined, parts?: number) => printedPages(job?.pdf ?? Buffer.of(), parts)

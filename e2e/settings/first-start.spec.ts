@@ -11,6 +11,12 @@ test('row 29: a German house sets up its till, sells to an English guest, and ke
   const page = await till.openWindow()
   const field = (label: string) => page.getByLabel(label, { exact: true }).and(page.locator('input, select'))
   const click = (name: string) => page.getByRole('button', { name }).click()
+  const find = async (words: string, name: RegExp) => {
+    await page.keyboard.press('Control+k')
+    await page.getByRole('dialog').getByRole('combobox').fill(words)
+    await page.getByRole('dialog').getByRole('option', { name }).click()
+    await expect(page.getByRole('dialog')).toBeHidden()
+  }
 
   await test.step('the first admin and the house', async () => {
     await page.getByRole('combobox', { name: 'Language' }).selectOption('Deutsch')
@@ -19,6 +25,17 @@ test('row 29: a German house sets up its till, sells to an English guest, and ke
     await field('Passwort').fill('leuchtturm-7')
     await click('Admin anlegen')
     await field('Name').fill('Kammerspiele')
+    await field('Ort').fill('Kiel')
+    await field('PLZ').fill('24103')
+    const currency = page.getByRole('combobox', { name: 'Standardwährung' })
+    await field('Zeitzone').fill('Europe/London')
+    await expect(currency).toHaveValue('GBP')
+    await field('Zeitzone').fill('Europe/Berlin')
+    await expect(currency).toHaveValue('EUR')
+    await page.getByLabel('Steuersatz').fill('700')
+    await page.keyboard.press('Enter')
+    await expect(page.getByText('Noch nicht gespeichert: Steuer', { exact: true })).toBeVisible()
+    await page.getByLabel('Steuersatz').fill('7')
     await page.keyboard.press('Enter')
     await expect(page.getByText('Gespeichert. Es gilt an jeder Kasse.')).toBeVisible()
   })
@@ -44,8 +61,21 @@ test('row 29: a German house sets up its till, sells to an English guest, and ke
     )
   })
 
+  await test.step('Ctrl+K finds settings by everyday words, and a real house sees no test device', async () => {
+    await find('Mehrwertsteuer', /Verwaltung → Geld/)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Geld')
+    await expect(page.getByLabel('Steuersatz')).toBeFocused()
+    await expect(page.getByLabel('Steuersatz')).toHaveValue('7')
+    await find('Kartenleser', /Diese Kasse/)
+    await expect(page.locator('select:focus option')).toHaveCount(2)
+    await expect(page.getByText('Signatureinheit')).toBeHidden()
+    await find('Backup', /Sicherungen/)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Sicherungen')
+    await expect(page.getByRole('button', { name: 'Verkaufsbereit' })).toBeVisible()
+  })
+
   await test.step('an event, typed the German way', async () => {
-    await click('Veranstaltung anlegen')
+    await find('neue Produktion', /Veranstaltung anlegen/)
     await field('Beginn').fill('morgen 19.30 Uhr')
     await field('Name').fill('Die Räuber')
     await field('Art').fill('Schauspiel')

@@ -23,20 +23,20 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
   await card.getByLabel('Address').fill('127.0.0.1')
   for (const port of ['0', '65536', 'ninety', '']) {
     await card.getByLabel('Port').fill(port)
-    await card.getByRole('button', { name: 'Save' }).click()
+    await page.getByRole('button', { name: 'Save' }).click()
     await expect(card.getByText('From 1 to 65,535.')).toBeVisible()
   }
   await card.getByLabel('Connection').selectOption('At a device file')
   for (const path of ['/etc/passwd', '/dev/sda', '']) {
     await card.getByRole('textbox', { name: 'Device file' }).fill(path)
-    await card.getByRole('button', { name: 'Save' }).click()
+    await page.getByRole('button', { name: 'Save' }).click()
     await expect(
       card.getByText('Type the path of a printer or serial port, such as /dev/usb/lp0.'),
     ).toBeVisible()
   }
   // A valid device path that does not exist is reported when a page is printed.
   await card.getByRole('textbox', { name: 'Device file' }).fill('/dev/usb/lp97')
-  await settings.save(card)
+  await settings.save()
   await card.getByRole('button', { name: 'Print a test page' }).click()
   await expect(card.getByText('does not answer')).toBeVisible()
 
@@ -46,10 +46,11 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
   expect(printer.sheets[0]?.lines.join('\n')).toContain('Printer test')
   await expect(card.getByText('ready', { exact: true })).toBeVisible()
 
+  await settings.open('House')
   const house = settings.card('The house')
   await house.getByLabel('Name', { exact: true }).fill('קול Hall 🎭')
   await house.getByLabel('Note at the bottom of tickets and receipts').fill('See you by the water')
-  await settings.save(house)
+  await settings.save()
   await page.getByRole('link', { name: 'Counter' }).click()
   const counter = new CounterPage(page)
   await counter.openEvent('Night Freight')
@@ -68,7 +69,7 @@ test('a stolen till’s ticket key is revoked, and this till signs nothing until
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   const settings = new SettingsPage(page)
-  await settings.open()
+  await settings.open('Selling')
   const keys = settings.card('Ticket keys')
   await keys.getByRole('button', { name: /^Revoke the key .* of T01$/ }).click()
   await keys.getByRole('button', { name: 'Revoke the key of T01', exact: true }).click()
@@ -89,7 +90,7 @@ test('a stolen till’s ticket key is revoked, and this till signs nothing until
   await page.keyboard.press('Alt+t')
   await expect(counter.notice).toContainText('This till’s ticket key was revoked.')
 
-  await settings.open()
+  await settings.open('Selling')
   await keys.getByRole('button', { name: 'Create a new key' }).click()
   await expect(keys.getByText('in use')).toBeVisible()
   await page.getByRole('link', { name: 'Counter' }).click()

@@ -1,5 +1,6 @@
 import { remove } from '../../electron/cluster/txn'
 import { keyspace } from '../../electron/keyspace'
+import { enrolOlderTill } from '../../electron/testing/older-till'
 import { expectAccessible } from '../drivers/accessible'
 import { connectTo } from '../drivers/cluster'
 import { inviteOnLoopback } from '../drivers/invite'
@@ -19,13 +20,20 @@ test('an admin invites a till, which enters the code on its first screen and sel
     `--endpoints ${till.endpoints.join()}`,
   )
   await expectAccessible(page)
-  await expect(page.getByText('the highest that this version knows')).toBeVisible()
+  const news = page.getByRole('region', { name: 'What is new in this version', exact: true })
+  await expect(news).toBeHidden()
   // A house that an earlier release set up has no level.
   const keys = connectTo(till.endpoints)
-  await keys.txn({ compare: [], success: [remove(keyspace.config.level.key())] }).finally(() => keys.close())
-  await page.getByRole('button', { name: 'Raise the level…' }).click()
-  await page.getByRole('button', { name: /^Raise to level/ }).click()
-  await expect(page.getByText('the highest that this version knows')).toBeVisible()
+  try {
+    const olderTill = await enrolOlderTill(keys)
+    await keys.txn({ compare: [], success: [remove(keyspace.config.level.key())] })
+    await news.getByRole('button', { name: 'Switch on what is new…' }).click()
+    await keys.txn({ compare: [], success: [remove(olderTill)] })
+  } finally {
+    keys.close()
+  }
+  await news.getByRole('button', { name: 'Switch on now' }).click()
+  await expect(news).toContainText('Everything is switched on.')
   const code = await inviteOnLoopback(till, page)
   await expectAccessible(page)
 

@@ -37,7 +37,7 @@ export async function findCluster(
   const forData = { cacheDir: defaultCacheDir(), data: dataDir, log }
   const binary = await obtainEtcd({ ...forData, onProgress: status.starting })
   const findNewer = () => obtainEtcd(forData)
-  status.starting(count === 1 ? coded.start.startingNode() : coded.start.startingNodes(count))
+  status.starting(coded.start.startingNodes())
   const usedBefore = hadHouse(dataDir)
   const nodes = await startRestartable(() =>
     startLocalCluster({ dataDir, nodes: count, binary, findNewer, log, usedBefore, onNode }),

@@ -8,6 +8,7 @@ import type { SessionUser } from '#shared/users/session-contract'
 import type { StepName } from '#shared/users/yes'
 import type { Outposts } from '../capabilities'
 import type { Approvals } from '../services/users/approvals'
+import { isAboveLevel } from '../terminal/house-level'
 import type { Caller, Routes } from '../terminal/routes'
 import { type Base, type Implemented, signedIn } from './base'
 import type { Page } from './page'
@@ -48,7 +49,15 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
         // A training has only the capabilities of a counter.
         if (!methods) throw new Refusal('FORBIDDEN', { needs: 'manager' })
         const given = argumentsOf(call, procedure['~orpc'].meta, (training ?? running(options)).approvals)
-        return (await methods[name]?.(...given, call.signal, () => signedIn(call.context))) ?? {}
+        const pass = async () =>
+          (await methods[name]?.(...given, call.signal, () => signedIn(call.context))) ?? {}
+        return pass().catch(async failure => {
+          // A price or a plan shows only in its transaction that it needs a level. A house that may rise by itself does so now.
+          const mayRise = !training && isAboveLevel(failure)
+          if (mayRise && (await running(options).settings.raiseFor(signedIn(call.context), 'ownHalls')))
+            return pass()
+          throw failure
+        })
       }
       return [name, builders[name]?.handler(serve)]
     })

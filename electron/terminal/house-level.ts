@@ -51,6 +51,12 @@ export function withinLevel(connection: Connection, replica: Replica): Connectio
   return Object.create(connection, { txn: { value: txn } })
 }
 
+/** Whether this failure, or its cause, is that `withinLevel` did not send a value. */
+export const isAboveLevel = (failure: unknown): boolean =>
+  failure instanceof ClusterFailure
+    ? failure.reason === 'house-older'
+    : failure instanceof Error && isAboveLevel(failure.cause)
+
 /** The step that raises the house writes these at the new level. */
 const rising = [keyspace.terminal.prefix(), keyspace.ledger.prefix()]
 

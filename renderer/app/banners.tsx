@@ -5,6 +5,7 @@ import { majorityOf } from '#shared/cluster/quorum'
 import { missingIn } from '../features/computers/holders'
 import { useStandstill } from '../features/computers/standstill/use-standstill'
 import { useComputers } from '../stores/computers'
+import { useUser } from '../stores/session'
 import { useTerminal, useTimeZone } from '../stores/terminal'
 import { terminal } from '../transport'
 import { trainingId } from '../transport/training-memory'
@@ -114,10 +115,13 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
   // Node health is polled less often than writes are tested, so failed nodes may still look healthy.
   const isShort = !shared && up < Math.max(1, majorityOf(all))
   const ownId = useTerminal(state => state.welcome?.terminalId)
+  // Only an admin can do something with the names and numbers of nodes.
+  const isAdmin = useUser()?.role === 'admin'
+  const tooFew = isAdmin ? text.title(up, all) : text.unreachable
   const runner = status.nodesAt
   if (!shared && runner && up === 0 && runner.terminalId !== ownId)
     return (
-      <Banner tone="danger" title={runner.isClosed ? text.closed(runner.terminalId) : text.title(up, all)}>
+      <Banner tone="danger" title={runner.isClosed ? text.closed(runner.terminalId) : tooFew}>
         {text.since(clockTime(status.since, timeZone))}{' '}
         {runner.isClosed ? text.startAgain(runner.terminalId) : text.runsAt(runner.terminalId)} {text.resumes}
         <PackHint />
@@ -126,18 +130,18 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
   const missing = shared
     ? missingIn(shared)
     : status.nodes
-        .filter(node => !node.answers)
+        .filter(node => isAdmin && !node.answers)
         .map(node => node.name)
         .sort()
   return (
-    <Banner tone="danger" title={isShort ? text.title(up, all) : text.titleUnconfirmed}>
+    <Banner tone="danger" title={isShort ? tooFew : text.titleUnconfirmed}>
       {text.since(clockTime(status.since, timeZone))}{' '}
       {missing.length > 0 && (
         <>
           {text.missing} <strong className="font-semibold text-ink">{listOf(missing)}</strong>.{' '}
         </>
       )}
-      {isShort && all > 0 && `${text.needed(majorityOf(all))} `}
+      {isAdmin && isShort && all > 0 && `${text.needed(majorityOf(all))} `}
       {up > 0 && text.promise}
       <PackHint />
     </Banner>

@@ -66,7 +66,7 @@ function KnownNodes({ status, holders }: { status: TerminalStatus; holders: read
         <dd>
           {status.confirmMs === undefined
             ? text.confirmationNone
-            : appText.chip.confirmation(status.confirmMs)}
+            : appText.nodes.milliseconds(status.confirmMs)}
         </dd>
         {status.syncedAt && (
           <>

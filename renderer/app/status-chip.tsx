@@ -1,10 +1,9 @@
 import { Popover } from '@base-ui/react/popover'
 import { CircleAlert, TriangleAlert } from 'lucide-react'
-import { isDiskPhase } from '#shared/base/stopped-phases'
 import { lacksThirdVoter } from '#shared/computers/house'
 import { mayCall } from '#shared/users/roles'
 import { warningsOf } from '../features/cluster/alerts/warnings'
-import { type Holder, holdersOf } from '../features/computers/holders'
+import { holdersOf } from '../features/computers/holders'
 import { useComputers } from '../stores/computers'
 import { useMissing } from '../stores/missing'
 import { useUser } from '../stores/session'
@@ -12,7 +11,7 @@ import { Dot, type Tone } from '../ui/chip'
 import { classes } from '../ui/classes'
 import { floatingLook } from '../ui/floating-look'
 import { appText } from '../ui/text'
-import { answering, type ClusterState, useClusterState } from './cluster-state'
+import { type ClusterState, useClusterState } from './cluster-state'
 import { NodesPanel } from './nodes-panel'
 import { ReadyFooter } from './ready-footer'
 import { WellPanel } from './well-panel'
@@ -36,7 +35,7 @@ const looks: Record<ClusterState['is'], { tone: Tone; box: string }> = {
   disconnected: stopped,
 }
 
-/** The cluster's state in a few words; pressing it lists the nodes. */
+/** Whether the till can sell, beside a dot for each node. Pressing it tells more. */
 export function StatusChip() {
   const state = useClusterState()
   const house = useComputers(known => known.house)
@@ -48,37 +47,41 @@ export function StatusChip() {
   const isIncomplete = useMissing(
     ({ sales, conflicts, tills }) => sales.length + conflicts.length + tills.length > 0,
   )
+  const nodes = state.is !== 'selling' ? [] : holders.length > 0 ? holders : state.status.nodes
   // Selling works, but is at risk.
   const isWarned =
     state.is === 'selling' &&
     ((isIncomplete && !isAdmin) ||
       isShort ||
-      (holders.length > 0 ? holders : state.status.nodes).some(node => !node.answers) ||
+      nodes.some(node => !node.answers) ||
       warningsOf(state.status).length > 0)
-  const says =
-    isAdmin || state.is !== 'selling'
-      ? chipText(state, holders, isShort ? 3 : holders.length)
-      : isWarned
-        ? appText.chip.tell
-        : appText.chip.well
-  const label = `${appText.chip.label}: ${says}`
+  const computers =
+    holders.length > 1 &&
+    appText.chip.computers(holders.filter(({ answers }) => answers).length, isShort ? 3 : holders.length)
+  const warning = isAdmin ? computers : appText.chip.tell
+  const says = (isWarned && warning) || stateText(state)
+  const label = `${appText.chip.label}: ${says}${computers && says !== computers ? `, ${computers}` : ''}`
   return (
     <Popover.Root>
       <Popover.Trigger
         aria-label={isWarned ? `${label}. ${appText.nodes.warnings}` : label}
         className={classes(
           'flex h-7 items-center gap-1.5 whitespace-nowrap rounded-full border px-2.5 text-meta font-[550] transition-colors',
-          box,
+          isWarned ? looks.stale.box : box,
         )}
       >
         {tone === 'danger' ? (
           <TriangleAlert size={14} aria-hidden />
-        ) : isWarned ? (
-          <CircleAlert size={14} aria-hidden className="text-warn" />
         ) : (
-          <Dot tone={tone} />
+          <span className="flex gap-0.5">
+            {nodes.map(node => (
+              <Dot key={'id' in node ? String(node.id) : node.name} tone={node.answers ? 'ok' : 'danger'} />
+            ))}
+            {nodes.length === 0 && <Dot tone={tone} />}
+          </span>
         )}
         {says}
+        {isWarned && <CircleAlert size={14} aria-hidden className="narrow:hidden" />}
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Positioner align="end" sideOffset={6} className="z-20">
@@ -92,20 +95,7 @@ export function StatusChip() {
   )
 }
 
-function chipText(state: ClusterState, holders: readonly Holder[], wanted: number): string {
-  if (state.is === 'disconnected') return appText.chip.disconnected
-  if (state.is === 'unknown') return '…'
-  // These are no matter of the nodes.
-  if (isDiskPhase(state.is) || state.is === 'recovering') return appText.phase[state.is]
-  // The top bar has no room for more beside the computers.
-  if (holders.length > 1)
-    return state.is === 'selling'
-      ? appText.chip.computers(holders.filter(({ answers }) => answers).length, wanted)
-      : appText.phase[state.is]
-  const { status } = state
-  const { answering: up, all } = answering(status)
-  const parts = all === 0 ? [] : [appText.chip.nodes(up, all)]
-  if (state.is !== 'selling') parts.push(appText.phase[state.is])
-  else if (status.confirmMs !== undefined) parts.push(appText.chip.confirmation(status.confirmMs))
-  return parts.join(' · ') || appText.phase[state.is]
+function stateText({ is }: ClusterState): string {
+  if (is === 'disconnected') return appText.chip.disconnected
+  return is === 'unknown' ? '…' : appText.phase[is]
 }

@@ -2,18 +2,14 @@ import { Menu } from '@base-ui/react/menu'
 import { Check, LogOut } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { languageNames } from '#shared/base/language'
-import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
-import { inOrder, type MenuEntry } from '../declared/feature'
-import { useDeclared } from '../declared/features'
-import { signOut } from '../stores/session'
-import { isCallFailure } from '../transport'
-import { trainingId } from '../transport/training-memory'
+import type { MenuEntry } from '../declared/feature'
 import { Kbd } from '../ui/kbd'
 import { MenuPanel, menuItemLook, menuLabelLook } from '../ui/menu'
 import { appText, languagesText } from '../ui/text'
 import { language } from '../ui/text/language'
 import { chooseLanguage } from './language'
+import { leave, useMenuEntries } from './menu-entries'
 import { chooseTheme, useTheme } from './theme'
 import { UserName, userLook } from './user-name'
 
@@ -40,9 +36,7 @@ export function UserMenu({ user }: { user: SessionUser }) {
 }
 
 function Entries({ user }: { user: SessionUser }) {
-  const entries = inOrder(useDeclared('menu')).filter(
-    ({ needs, alsoInTraining }) => mayCall(needs, user.role) && (alsoInTraining || !trainingId),
-  )
+  const entries = useMenuEntries()
   return (
     <>
       <Menu.Separator className="my-1 border-line border-t" />
@@ -54,9 +48,8 @@ function Entries({ user }: { user: SessionUser }) {
 }
 
 function Entry({ entry, user }: { entry: MenuEntry; user: SessionUser }) {
-  const { label, Icon, keys, choose, useIsShown = () => true } = entry
+  const { label, Icon, keys, choose } = entry
   const [, navigate] = useLocation()
-  if (!useIsShown()) return null
   return (
     <Menu.Item className={menuItemLook} onClick={() => choose(user, navigate)}>
       <Icon size={16} aria-hidden className="absolute left-2" />
@@ -68,15 +61,6 @@ function Entry({ entry, user }: { entry: MenuEntry; user: SessionUser }) {
       )}
     </Menu.Item>
   )
-}
-
-async function leave() {
-  try {
-    await signOut()
-  } catch (failure) {
-    // The page has dropped the session either way; an unreachable terminal loses it with the connection.
-    if (!isCallFailure(failure)) throw failure
-  }
 }
 
 function Choice<Value extends string>(props: {

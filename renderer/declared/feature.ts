@@ -18,6 +18,8 @@ export interface Feature {
   stations?: readonly Station[]
   pages?: readonly SidePage[]
   evening?: readonly EveningTopic[]
+  settings?: readonly Setting[]
+  actions?: readonly Action[]
   parts?: readonly Part[]
   menu?: readonly MenuEntry[]
   dialogs?: readonly Dialog[]
@@ -30,6 +32,13 @@ interface Placed {
   place: number
 }
 
+type Words = typeof laterText
+
+/** The palette finds it by its name, and by the other words that people have for it. */
+interface Findable {
+  also: keyof Words['otherWordsText']
+}
+
 interface Shown extends Placed {
   needs: RequiredRole
   /** A hook for a further condition. The component's code is not loaded before it holds. */
@@ -37,7 +46,7 @@ interface Shown extends Placed {
 }
 
 /** A screen in the top navigation. */
-export interface Screen extends Placed {
+export interface Screen extends Placed, Partial<Findable> {
   /** The path after the `#`. The screen also handles all paths below it. */
   path: string
   name: string
@@ -61,15 +70,43 @@ export interface SidePage {
   path: string
   help: ManualPage
   /** A page without an entry is reached only by links. It goes before a page whose path includes its own. */
-  entry?: Placed & { name(words: typeof laterText): string; Mark?: ComponentType }
+  entry?: Placed &
+    Findable & {
+      group: keyof Words['manageText']['groups']
+      name(words: Words): string
+      Mark?: ComponentType
+    }
   Component: ComponentType
+}
+
+export type SettingsPageName = keyof Words['settingsText']['pages']
+
+/** A card on one of the pages of the settings. `also` names it in the page's address. */
+export interface Setting extends Placed, Findable {
+  page: SettingsPageName
+  needs: RequiredRole
+  /** The card's part of the catalogue. The palette finds the card by every label in it. */
+  words(words: Words): { title: string }
+  /** For a card that not every house sees: whether the palette offers it. */
+  isOffered?(): boolean
+  Component: ComponentType
+}
+
+/** Something that the palette begins, for those who may open the screen of its path. */
+export interface Action extends Partial<Findable> {
+  name(words: Words): string
+  path: string
+  /** If it needs more than its screen does. */
+  needs?: RequiredRole
+  /** Runs before the path opens. */
+  prepare?(): void
 }
 
 /** A row on each performance's card on Tonight, and the page behind it. */
 export interface EveningTopic extends Placed {
   /** The end of its address; see `tonightPath`. */
   path: string
-  name(words: typeof laterText): string
+  name(words: Words): string
   help: ManualPage
   needs: RequiredRole
   /** An `EveningFigure`. It stands inside a link. */
@@ -78,16 +115,8 @@ export interface EveningTopic extends Placed {
   Component: ComponentType<{ event: EventSummary }>
 }
 
-/** Where a part stands: above or under the top bar, in a corner, on the counter or an order's page, as a card of the settings, or before a sign-in. */
-export type SlotName =
-  | 'top'
-  | 'strips'
-  | 'corner'
-  | 'counter-top'
-  | 'counter-list'
-  | 'order'
-  | 'settings'
-  | 'signed-out'
+/** Where a part stands: above or under the top bar, in a corner, on the counter or an order's page, or before a sign-in. */
+export type SlotName = 'top' | 'strips' | 'corner' | 'counter-top' | 'counter-list' | 'order' | 'signed-out'
 
 export interface Part extends Shown {
   slot: SlotName
@@ -126,3 +155,5 @@ export const inOrder = <Thing extends Placed>(things: readonly Thing[]): Thing[]
   things.toSorted((one, other) => one.place - other.place)
 
 export const addressOf = ({ path }: Pick<SidePage, 'path'>): string => path.replace('/*?', '')
+
+export const settingsPath = (page: SettingsPageName): string => `/manage/settings/${page}`

@@ -9,7 +9,7 @@ import { useDeclared } from './features'
 type Entry = NonNullable<SidePage['entry']> & { path: string }
 
 /**
- * A screen of the pages that capabilities have declared under a path: their names at the left, one of them beside it. A
+ * A screen of the pages that capabilities have declared under a path: their names in groups at the left, one of them beside it. A
  * page with `data-whole-width` hides the names.
  */
 export function SideScreen({ label, under }: { label: string; under: string }) {
@@ -21,10 +21,15 @@ export function SideScreen({ label, under }: { label: string; under: string }) {
     <div className="group/side grid h-full grid-cols-[--spacing(49)_minmax(0,1fr)] has-data-whole-width:grid-cols-1">
       <nav
         aria-label={label}
-        className="border-line border-r bg-surface p-2 group-has-data-whole-width/side:hidden"
+        className="grid content-start gap-1.5 overflow-y-auto border-line border-r bg-surface p-2 group-has-data-whole-width/side:hidden"
       >
-        {entries.map(page => (
-          <PageLink key={page.path} page={page} />
+        {[...new Set(entries.map(({ group }) => group))].map(group => (
+          <div key={group} className="border-line not-first:border-t not-first:pt-1.5">
+            <p className="px-2 py-1 font-semibold text-[11px] text-ink-faint uppercase leading-4 tracking-wider">
+              {laterText.manageText.groups[group]}
+            </p>
+            {entries.map(page => page.group === group && <PageLink key={page.path} page={page} />)}
+          </div>
         ))}
       </nav>
       <Switch>
@@ -48,7 +53,7 @@ function PageLink({ page }: { page: Entry }) {
       href={addressOf(page)}
       aria-current={isHere ? 'page' : undefined}
       className={classes(
-        'flex h-8 items-center justify-between rounded-control px-2 transition-colors',
+        'flex h-7 items-center justify-between rounded-control px-2 transition-colors',
         isHere ? 'bg-accent-soft font-[550] text-accent' : 'text-ink-soft hover:bg-hover hover:text-ink',
       )}
     >

@@ -4,17 +4,17 @@ import { useUser } from '../stores/session'
 import { inOrder, type Part, type SlotName } from './feature'
 import { useDeclared } from './features'
 
-/**
- * The parts that capabilities have declared for a place.
- * @param props.together they appear when all have loaded, so that none moves another
- */
-export function Slot({ name, together }: { name: SlotName; together?: true }) {
+/** The parts that capabilities have declared for a place. */
+export function Slot({ name }: { name: SlotName }) {
   const role = useUser()?.role
   const parts = inOrder(useDeclared('parts')).filter(
     ({ slot, needs }) => slot === name && mayCall(needs, role),
   )
-  const shown = parts.map(part => <Shown key={part.place} part={part} />)
-  return together ? <Suspense>{shown}</Suspense> : shown.map(one => <Suspense key={one.key}>{one}</Suspense>)
+  return parts.map(part => (
+    <Suspense key={part.place}>
+      <Shown part={part} />
+    </Suspense>
+  ))
 }
 
 function Shown({ part: { Component, useIsShown = always } }: { part: Part }) {

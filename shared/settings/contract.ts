@@ -15,6 +15,7 @@ const dayMs = 86_400_000
 export const houseSettings = z.strictObject({
   name: z.string().trim().min(1).max(120),
   city: z.string().trim().max(120),
+  postalCode: z.string().trim().max(20).default(''),
   address: z.string().trim().max(300),
   /** Both are printed on invoices and receipts. */
   taxNumber: z.string().trim().max(40),

@@ -5,7 +5,8 @@ import type { PlanVersion } from '#shared/halls/halls'
 import { seatCountOf } from '#shared/halls/plan'
 import type { Seat, Section } from '#shared/halls/venue'
 import { keyspace, levels, planKey } from '../../keyspace'
-import { houseCurrency, houseLevel, type ReplicaState, venueOf } from '../../replica'
+import { houseCurrency, type ReplicaState, venueOf } from '../../replica'
+import { reaches } from '../../terminal/house-level'
 import { knownEvents, openEvents } from './known-events'
 import { entriesOf } from './lists/entries'
 
@@ -28,7 +29,7 @@ export function eventChoices(state: ReplicaState, nowMs: number): EventChoices {
       ...kind,
     })),
     schedule: scheduleOf(state, nowMs),
-    hasAllPrices: houseLevel(state) >= levels.ownHalls,
+    hasAllPrices: reaches(state, levels.ownHalls),
     plans: venue ? planChoices(state, venue.venueId, events) : [],
     sections: loose.map(section => ({
       sectionId: section.sectionId,

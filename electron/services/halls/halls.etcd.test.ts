@@ -158,7 +158,9 @@ it('lets one of two people edit, refuses an unfit plan, and raises no level unle
     seats: 2,
     change: ({ label }) => (label === '2' ? { kind: 'wheelchair', insteadOf: ['s1-1-1'] } : {}),
   })
-  await expect(publish(ines, 'ines', instead)).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' })
-  await ines.settings.raiseLevel({})
+  await asUpdatedHouse(house.keys, ines, () =>
+    expect(publish(ines, 'ines', instead)).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' }),
+  )
+  // Without an older till, the house rises by itself.
   expect(await publish(ines, 'ines', instead)).toEqual({ version: 2 })
 })

@@ -1,3 +1,4 @@
+import { houseAddress } from '#shared/base/postal-address'
 import { catalogues } from '#shared/languages/all'
 import { type ReplicaState, venueOf } from '../../replica'
 import { oneLine } from './failures'
@@ -9,7 +10,7 @@ import type { Addressee } from './readers'
 export function framed(letter: Letter, { name, language }: Addressee, state: ReplicaState): Letter {
   const text = catalogues[language].mailText.letter
   const house = venueOf(state)
-  const place = [house?.address, house?.city].filter(Boolean).join(', ')
+  const place = house && houseAddress(house)
   const closing = [text.regards, house?.name, place].filter(Boolean).join('\n')
   return { ...letter, body: [text.greeting(name && oneLine(name)), ...letter.body, closing] }
 }

@@ -95,6 +95,9 @@ export function createSettings(options: SettingsOptions): Settings {
     },
 
     async setHouse(by, { seen, wanted }) {
+      // An older till would print the address without it.
+      if (wanted.postalCode && !(await raiseFor(options, by, levels.changes)))
+        throw new Refusal('HOUSE_NOT_RAISED', {})
       const { venueId } = await chosenHouse(options)
       const edit = { kind: venueKind, key: venueKind.key(venueId), by, what: wanted.name }
       let settled = wanted
@@ -109,7 +112,7 @@ export function createSettings(options: SettingsOptions): Settings {
         const next = now && seen ? withChangedFields(now.name, { now, seen, wanted }) : wanted
         settled = next ?? wanted
         if (!next) return { value: venue }
-        const { paperNote, accent, currency, address, ...named } = next
+        const { paperNote, accent, currency, address, postalCode, ...named } = next
         const look = { paperNote: paperNote || undefined, accent: accent || undefined }
         return {
           value: {
@@ -119,6 +122,7 @@ export function createSettings(options: SettingsOptions): Settings {
             ...venue,
             ...named,
             address: address || undefined,
+            postalCode: postalCode || undefined,
           },
           compare: [chosen.isSame],
           also: [
@@ -174,6 +178,7 @@ function houseOf(venue: Venue, choice: StoredChoice | undefined, state: ReplicaS
   return {
     name,
     city,
+    postalCode: venue.postalCode ?? '',
     address,
     taxNumber,
     bankAccount,

@@ -10,12 +10,14 @@ import { startApp, type TestApp } from '../../testing/app'
 import type { TestCluster } from '../../testing/cluster'
 import { openSmallHouse, smallHouse } from '../../testing/house'
 import { quietLog as log } from '../../testing/log'
+import { asUpdatedHouse } from '../../testing/updated-house'
 import { workerCluster } from '../../testing/worker-cluster'
 
 const admin = { username: 'ines', name: 'Ines Calder', password: 'lighthouse-7' }
 const house = {
   name: 'The Mill',
   city: 'Cork',
+  postalCode: 'T12 X70A',
   address: '',
   taxNumber: 'DE 123456789',
   bankAccount: '',
@@ -65,6 +67,18 @@ describe('the settings of the house', () => {
     expect(await page.settings.setHouse(other).catch(code)).toBe('EDITED_MEANWHILE')
     const nowhere = { seen: house, wanted: { ...house, timeZone: 'Europe/Atlantis' } }
     expect(await page.settings.setHouse(nowhere).catch(code)).toBe('BAD_REQUEST')
+  })
+
+  it('take no postcode while an older till could print the address without it', async () => {
+    const keys = connect({ endpoints: cluster.endpoints, namespace, seed: 'test', log })
+    onTestFinished(() => keys.close())
+    await using app = await start()
+    const page = app.page()
+    await asUpdatedHouse(keys, page, async () => {
+      await page.session.setUp({ ...admin, operationId: newId() })
+      expect(await page.settings.setHouse({ wanted: house }).catch(code)).toBe('HOUSE_NOT_RAISED')
+      await page.settings.setHouse({ wanted: { ...house, postalCode: '' } })
+    })
   })
 
   it('keep the free tickets of a house with events when the language of its books changes', async () => {

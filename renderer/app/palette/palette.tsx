@@ -9,9 +9,10 @@ import { giveFocusBack } from '../../ui/focus-back'
 import { Kbd } from '../../ui/kbd'
 import { closeOverlay, searchManual, useOverlay } from '../../ui/overlay'
 import { paletteText } from '../../ui/text'
-import { type Entry, useGroups } from './use-groups'
+import type { Entry } from './entry'
+import { useGroups } from './use-groups'
 
-/** Finds any event, order or customer, and runs any action that is possible now. It takes all keys while open. */
+/** Finds any event, order, customer, page or setting, and runs any action that is possible now. It takes all keys while open. */
 export function Palette({ screens }: { screens: readonly Screen[] }) {
   return (
     <Dialog.Root open onOpenChange={open => open || closeOverlay()}>

@@ -6,7 +6,7 @@ export const feature: Feature = {
     {
       path: '/admin/programs',
       help: 'operating/programs',
-      entry: { place: 20, name: words => words.programsText.title },
+      entry: { place: 20, group: 'people', also: 'programs', name: words => words.programsText.title },
       Component: loadedLater('ProgramsPage', () => import('./programs-page')),
     },
   ],

@@ -7,7 +7,7 @@ export const feature: Feature = {
     {
       path: '/cluster/backups',
       help: 'operating/backups',
-      entry: { place: 20, name: words => words.clusterText.pages.backups },
+      entry: { place: 20, group: 'system', also: 'backups', name: words => words.clusterText.pages.backups },
       Component: loadedLater('BackupsPage', () => import('./backups-page')),
     },
   ],

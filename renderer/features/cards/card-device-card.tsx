@@ -13,6 +13,7 @@ import { useAction } from '../../ui/use-action'
 import type { Problems } from '../../ui/use-form'
 import { AddressFields, addressFrom, addressProblems } from '../settings/parts/address-fields'
 import { SettingsCard } from '../settings/parts/settings-card'
+import { offersTestDevices } from '../settings/parts/test-devices'
 import { useDraft } from '../settings/parts/use-draft'
 import { CardTerminalTrial } from './card-terminal-trial'
 
@@ -56,6 +57,7 @@ export function CardDeviceCard() {
     } else await terminal.settings.setCardDevice({ operationId, kind: draft.kind })
     forget()
   })
+  const offered = kinds.filter(({ value }) => value !== 'simulated' || value === now || offersTestDevices())
   const isValid = Object.keys(problemsOf(draft)).length === 0
   return (
     <SettingsCard
@@ -68,7 +70,7 @@ export function CardDeviceCard() {
     >
       {problems => (
         <>
-          <Select label={text.kind} value={draft.kind} options={kinds} onValue={kind => set({ kind })} />
+          <Select label={text.kind} value={draft.kind} options={offered} onValue={kind => set({ kind })} />
           <p className="self-end text-ink-soft text-meta">{text.hints[draft.kind]}</p>
           {draft.kind === 'driven' && (
             <>

@@ -19,10 +19,14 @@ export const feature: Feature = {
       useIsShown: () => useCardRefunds(({ refunds }) => refunds.length > 0),
       Component: loadedLater('CardRefundStrip', () => import('./card-refund-strip')),
     },
+  ],
+  settings: [
     {
-      slot: 'settings',
+      page: 'till',
       place: 40,
       needs: 'manager',
+      also: 'cardDevice',
+      words: words => words.settingsText.cardDevice,
       Component: loadedLater('CardDeviceCard', () => import('./card-device-card')),
     },
   ],

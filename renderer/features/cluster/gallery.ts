@@ -6,7 +6,7 @@ import { loseQuorum, notUp, withStatus } from '../../gallery/troubles'
 export const states: Record<string, State> = {
   'starting/full': {
     ...notUp,
-    ...withStatus({ phase: 'starting', starting: coded.start.startingNodes(3) }),
+    ...withStatus({ phase: 'starting', starting: coded.start.startingNodes() }),
     shows: () => '3 etcd',
   },
   'health/full': { path: '/cluster/health', shows: ({ healthText }) => healthText.mayFail.question },

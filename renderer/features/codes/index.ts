@@ -7,19 +7,19 @@ export const feature: Feature = {
     {
       path: '/manage/vouchers',
       help: 'office/codes',
-      entry: { place: 40, name: words => words.manageText.pages.vouchers },
+      entry: { place: 40, group: 'offers', also: 'vouchers', name: words => words.manageText.pages.vouchers },
       Component: loadedLater('VouchersPage', () => import('./vouchers-page')),
     },
     {
       path: '/manage/gifts',
       help: 'office/codes#give-a-gift-card-away',
-      entry: { place: 50, name: words => words.manageText.pages.gifts },
+      entry: { place: 50, group: 'offers', also: 'gifts', name: words => words.manageText.pages.gifts },
       Component: loadedLater('GiftsPage', () => import('./gifts-page')),
     },
     {
       path: '/manage/articles',
       help: 'office/codes#add-an-article',
-      entry: { place: 60, name: words => words.manageText.pages.articles },
+      entry: { place: 60, group: 'offers', also: 'articles', name: words => words.manageText.pages.articles },
       Component: loadedLater('ArticlesPage', () => import('./articles-page')),
     },
   ],

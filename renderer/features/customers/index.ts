@@ -9,6 +9,7 @@ export const feature: Feature = {
       path: '/customers',
       help: 'counter/customers',
       name: appText.screens.customers,
+      also: 'customers',
       needs: 'cashier',
       Component: loadedLater('CustomersScreen', () => import('./customers-screen')),
     },
@@ -19,6 +20,15 @@ export const feature: Feature = {
       heading: paletteText.customers,
       screen: '/customers',
       find: async (...asked) => (await import('./finders')).customers(...asked),
+    },
+  ],
+  actions: [
+    { name: words => words.actionsText.newCustomer, path: '/customers/new' },
+    {
+      name: words => words.actionsText.retention,
+      also: 'retention',
+      path: '/customers/retention',
+      needs: 'manager',
     },
   ],
 }

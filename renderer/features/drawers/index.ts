@@ -1,5 +1,5 @@
 import type { Feature } from '../../declared/feature'
-import { followDrawers } from '../../stores/drawers'
+import { followDrawers, useDrawerWish } from '../../stores/drawers'
 import { loadedLater } from '../../ui/loaded-later'
 import { appText } from '../../ui/text'
 
@@ -15,17 +15,25 @@ export const feature: Feature = {
         '/drawer/0': 'counter/drawer#the-z-report-and-the-safe',
       },
       name: appText.screens.drawer,
+      also: 'drawer',
       needs: 'cashier',
       Component: loadedLater('DrawerScreen', () => import('./drawer-screen')),
     },
   ],
-  parts: [
+  feeds: [{ needs: 'cashier', follow: followDrawers }],
+  settings: [
     {
-      slot: 'settings',
+      page: 'money',
       place: 10,
       needs: 'manager',
+      also: 'drawerRules',
+      words: words => words.drawerText.rules,
       Component: loadedLater('DrawersCard', () => import('./drawers-card')),
     },
   ],
-  feeds: [{ needs: 'cashier', follow: followDrawers }],
+  actions: (['open', 'count', 'spot', 'cashIn', 'cashOut', 'interim'] as const).map(act => ({
+    name: words => words.actionsText.drawer[act],
+    path: '/drawer',
+    prepare: () => useDrawerWish.setState({ act }),
+  })),
 }

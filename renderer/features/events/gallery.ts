@@ -7,7 +7,7 @@ export const states: Record<string, State> = {
     change: ({ answers, withHall }) => Object.assign(answers, { 'events.choices': withHall.choices }),
     shows: ({ eventsText }) => eventsText.bar.create,
   },
-  'lists/full': { path: '/manage/lists', shows: ({ listsText }) => listsText.about.priceTypes },
+  'lists/full': { path: '/manage/prices', shows: ({ listsText }) => listsText.about.priceTypes },
   'events/full': { path: '/manage/events', shows: () => 'Night Freight' },
   'events/empty': {
     path: '/manage/events',

@@ -6,7 +6,7 @@ export const feature: Feature = {
     {
       path: '/manage/events/*?',
       help: 'office/events',
-      entry: { place: 10, name: words => words.manageText.pages.events },
+      entry: { place: 10, group: 'programme', also: 'events', name: words => words.manageText.pages.events },
       Component: loadedLater('EventRoutes', () => import('./event-routes')),
     },
     {
@@ -15,10 +15,17 @@ export const feature: Feature = {
       Component: loadedLater('ProductionPage', () => import('./production/page/production-page')),
     },
     {
+      path: '/manage/prices',
+      help: 'office/events#keep-the-lists',
+      entry: { place: 25, group: 'programme', also: 'prices', name: words => words.manageText.pages.prices },
+      Component: loadedLater('PricesPage', () => import('./lists/lists-page')),
+    },
+    {
       path: '/manage/lists',
       help: 'office/events#keep-the-lists',
-      entry: { place: 30, name: words => words.manageText.pages.lists },
+      entry: { place: 30, group: 'programme', also: 'lists', name: words => words.manageText.pages.lists },
       Component: loadedLater('ListsPage', () => import('./lists/lists-page')),
     },
   ],
+  actions: [{ name: words => words.setupText.firstEvent, also: 'newEvent', path: '/manage/events/new' }],
 }

@@ -49,7 +49,7 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
       {choices && choices.venueId === undefined ? (
         <Callout tone="warn" title={text.noHouse.title}>
           {text.noHouse.body}{' '}
-          <Link href="/manage/settings" className="text-accent underline">
+          <Link href="/manage/setup" className="text-accent underline">
             {text.noHouse.link}
           </Link>
         </Callout>

@@ -6,7 +6,7 @@ export const feature: Feature = {
     {
       path: '/manage/halls/*?',
       help: 'office/halls',
-      entry: { place: 20, name: words => words.manageText.pages.halls },
+      entry: { place: 20, group: 'programme', also: 'halls', name: words => words.manageText.pages.halls },
       Component: loadedLater('HallRoutes', () => import('./hall-routes')),
     },
   ],

@@ -6,7 +6,7 @@ export const feature: Feature = {
     {
       path: '/admin/logs',
       help: 'operating/health#read-the-logs',
-      entry: { place: 40, name: words => words.logsText.title },
+      entry: { place: 40, group: 'support', also: 'logs', name: words => words.logsText.title },
       Component: loadedLater('LogsPage', () => import('./logs-page')),
     },
   ],

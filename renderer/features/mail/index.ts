@@ -7,15 +7,17 @@ export const feature: Feature = {
     {
       path: outboxPath,
       help: 'office/mail#check-the-outbox',
-      entry: { place: 70, name: words => words.mailText.outbox.title },
+      entry: { place: 100, group: 'settings', also: 'outbox', name: words => words.mailText.outbox.title },
       Component: loadedLater('OutboxPage', () => import('./outbox-page')),
     },
   ],
-  parts: [
+  settings: [
     {
-      slot: 'settings',
+      page: 'mail',
       place: 70,
       needs: 'admin',
+      also: 'mailServer',
+      words: words => words.mailText.server,
       Component: loadedLater('MailServerCard', () => import('./mail-server-card')),
     },
   ],

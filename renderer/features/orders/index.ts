@@ -9,6 +9,7 @@ export const feature: Feature = {
       path: '/orders',
       help: 'counter/after-the-sale',
       name: appText.screens.orders,
+      also: 'orders',
       needs: 'cashier',
       Component: loadedLater('OrdersScreen', () => import('./orders-screen')),
     },
@@ -28,4 +29,5 @@ export const feature: Feature = {
       find: async (...asked) => (await import('./find/finders')).otherOrders(...asked),
     },
   ],
+  actions: [{ name: words => words.actionsText.refund, also: 'refund', path: '/orders' }],
 }

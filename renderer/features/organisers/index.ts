@@ -17,7 +17,7 @@ export const feature: Feature = {
     {
       path: '/manage/organisers',
       help: 'office/organisers',
-      entry: { place: 80, name: words => words.organisersText.title },
+      entry: { place: 35, group: 'programme', also: 'organisers', name: words => words.organisersText.title },
       Component: loadedLater('OrganisersPage', () => import('./organisers-page')),
     },
   ],

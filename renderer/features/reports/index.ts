@@ -30,15 +30,22 @@ export const feature: Feature = {
     {
       path: '/admin/sales',
       help: 'operating/health#look-at-the-stored-data',
-      entry: { place: 30, name: words => words.adminText.pages.salesQuery },
+      entry: {
+        place: 30,
+        group: 'support',
+        also: 'salesQuery',
+        name: words => words.adminText.pages.salesQuery,
+      },
       Component: loadedLater('SalesQueryPage', () => import('./sales-query/sales-query-page')),
     },
   ],
-  parts: [
+  settings: [
     {
-      slot: 'settings',
+      page: 'till',
       place: 60,
       needs: 'manager',
+      also: 'summaries',
+      words: words => words.settingsText.summaries,
       Component: loadedLater('SummariesCard', () => import('./summaries-card')),
     },
   ],

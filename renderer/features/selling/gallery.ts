@@ -84,7 +84,7 @@ export const states: Record<string, State> = {
   'counter/no-quorum': {
     ...seated,
     change: loseQuorum,
-    shows: ({ appText }) => appText.noQuorum.title(1, 3),
+    shows: ({ appText }) => appText.noQuorum.unreachable,
   },
   'counter/long-names': { ...seated, names: longNames, shows: () => longTitle },
   'counter/right-to-left': { ...seated, names: rightToLeft, shows: () => arabicTitle },

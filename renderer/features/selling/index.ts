@@ -19,6 +19,7 @@ export const feature: Feature = {
       path: '/counter',
       help: 'counter/selling',
       name: appText.screens.counter,
+      also: 'counter',
       needs: 'cashier',
       Component: CounterScreen,
     },

@@ -1,4 +1,3 @@
-import type { SellingSettings } from '#shared/settings/contract'
 import { terminal } from '../../transport'
 import { TextField } from '../../ui/field'
 import { settingsText } from '../../ui/text/later'
@@ -6,6 +5,7 @@ import { useAction } from '../../ui/use-action'
 import type { Problems } from '../../ui/use-form'
 import { SettingsCard } from './parts/settings-card'
 import { useDraft } from './parts/use-draft'
+import type { SellingCardProps } from './parts/use-settings'
 
 const text = settingsText.free
 const longestName = 40
@@ -21,13 +21,7 @@ const namesIn = (typed: string): string[] => [
 ]
 
 /** Sets the price types that are free to everybody eligible, for which a cashier needs no supervisor's PIN. */
-export function FreeTicketsCard({
-  now,
-  onSaved,
-}: {
-  now: SellingSettings
-  onSaved(selling: SellingSettings): void
-}) {
+export function FreeTicketsCard({ now, onSaved }: SellingCardProps) {
   const { draft, seen, isDirty, set, forget } = useDraft('free-tickets', { names: now.freeToAll.join(', ') })
   const save = useAction(async (before: string[], wanted: string[]) => {
     const step = { seen: { ...now, freeToAll: before }, wanted: { ...now, freeToAll: wanted } }

@@ -7,9 +7,27 @@ export const states: Record<string, State> = {
     change: ({ answers }) => Object.assign(answers['system.welcome'], { empty: true }),
     shows: ({ firstStartText }) => firstStartText.title,
   },
-  'settings/full': { path: '/manage/settings', shows: ({ languagesText }) => languagesText.hint },
+  'settings/full': { path: '/manage/settings/house', shows: ({ languagesText }) => languagesText.hint },
+  'settings/money': {
+    path: '/manage/settings/money',
+    shows: ({ settingsText }) => settingsText.tax.rateHint,
+  },
+  'settings/selling': {
+    path: '/manage/settings/selling',
+    shows: ({ settingsText }) => settingsText.free.hint,
+  },
+  'settings/till': {
+    path: '/manage/settings/till',
+    shows: ({ settingsText }) => settingsText.summaries.about,
+  },
+  'settings/mail': { path: '/manage/settings/mail', shows: ({ mailText }) => mailText.server.hostHint },
+  'setup/empty': {
+    path: '/manage/setup',
+    change: ({ answers }) => Object.assign(answers['settings.read'], { house: undefined }),
+    shows: ({ settingsText }) => settingsText.house.postalCode,
+  },
   'settings/failing': {
-    path: '/manage/settings',
+    path: '/manage/settings/house',
     answers: { 'settings.read': refused },
     shows: ({ settingsText }) => settingsText.again,
   },

@@ -1,8 +1,11 @@
+import { useState } from 'react'
 import { usualDayStart } from '#shared/base/business-day'
+import { currencyOfTimeZone } from '#shared/base/countries'
 import { isTimeZone } from '#shared/base/local-time'
 import { type HouseSettings, houseSettings } from '#shared/settings/contract'
 import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../stores/session'
+import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { CurrencySelect } from '../../ui/currency-select'
 import { TextField } from '../../ui/field'
@@ -24,12 +27,13 @@ const hours = Array.from({ length: 12 }, (_, hour) => `${String(hour).padStart(2
 const noHouse: HouseSettings = {
   name: '',
   city: '',
+  postalCode: '',
   address: '',
   taxNumber: '',
   bankAccount: '',
   paperNote: '',
   accent: '',
-  currency: 'EUR',
+  currency: currencyOfTimeZone(ownZone) ?? 'EUR',
   timeZone: ownZone,
   businessDayStartsAt: usualDayStart,
 }
@@ -49,6 +53,13 @@ export function HouseCard({
     onSaved(await terminal.settings.setHouse({ wanted, ...(exists && { seen: before }) }))
     forget()
   })
+  const takesPostcode = useTerminal(({ welcome }) => welcome?.isSwitchedOn !== false)
+  // A new house's currency follows its time zone, until somebody chooses one.
+  const [isCurrencyChosen, setCurrencyChosen] = useState(false)
+  const setZone = (timeZone: string) => {
+    const currency = !exists && !isCurrencyChosen && currencyOfTimeZone(timeZone)
+    set({ timeZone, ...(currency && { currency }) })
+  }
   const field = (name: keyof HouseSettings, problems: Problems) => ({
     name,
     label: text[name],
@@ -68,25 +79,34 @@ export function HouseCard({
       {problems => (
         <>
           <TextField {...field('name', problems)} dir="auto" />
-          <TextField {...field('city', problems)} dir="auto" />
           <TextField {...field('address', problems)} dir="auto" />
+          <div className="grid auto-cols-fr grid-flow-col gap-3">
+            <TextField {...field('city', problems)} dir="auto" />
+            {takesPostcode && <TextField {...field('postalCode', problems)} maxLength={20} />}
+          </div>
           <TextField {...field('paperNote', problems)} dir="auto" />
           <TextField {...field('taxNumber', problems)} maxLength={40} />
           <TextField {...field('bankAccount', problems)} maxLength={120} />
-          <SuggestField {...field('timeZone', problems)} offers={zones} spellCheck={false} />
-          <div className="grid grid-cols-2 gap-3">
-            <CurrencySelect
-              label={text.currency}
-              value={draft.currency}
-              onValue={currency => set({ currency })}
-            />
-            <TextField
-              {...field('accent', problems)}
-              hint={text.accentHint}
-              onValue={value => set({ accent: value.trim().toLowerCase() })}
-              spellCheck={false}
-            />
-          </div>
+          <SuggestField
+            {...field('timeZone', problems)}
+            onValue={setZone}
+            offers={zones}
+            spellCheck={false}
+          />
+          <CurrencySelect
+            label={text.currency}
+            value={draft.currency}
+            onValue={currency => {
+              setCurrencyChosen(true)
+              set({ currency })
+            }}
+          />
+          <TextField
+            {...field('accent', problems)}
+            hint={text.accentHint}
+            onValue={value => set({ accent: value.trim().toLowerCase() })}
+            spellCheck={false}
+          />
           <Select
             {...field('businessDayStartsAt', problems)}
             options={[...new Set([...hours, draft.businessDayStartsAt])].map(value => ({

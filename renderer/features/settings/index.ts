@@ -1,13 +1,85 @@
-import type { Feature } from '../../declared/feature'
+import { type Feature, type SidePage, settingsPath } from '../../declared/feature'
+import { useTerminal } from '../../stores/terminal'
 import { loadedLater } from '../../ui/loaded-later'
+import { languagesText } from '../../ui/text'
+
+const cards = () => import('./cards')
+const SettingsPage = loadedLater('SettingsPage', () => import('./settings-page'))
 
 export const feature: Feature = {
   pages: [
+    { path: '/manage/settings', help: 'office/settings', Component: SettingsPage },
+    ...(['house', 'money', 'selling', 'till', 'mail'] as const).map(
+      (page, at): SidePage => ({
+        path: settingsPath(page),
+        help: 'office/settings',
+        entry: {
+          place: 90 + at,
+          group: 'settings',
+          also: 'settings',
+          name: words => words.settingsText.pages[page].title,
+        },
+        Component: SettingsPage,
+      }),
+    ),
+  ],
+  settings: [
     {
-      path: '/manage/settings',
-      help: 'office/settings',
-      entry: { place: 90, name: words => words.manageText.pages.settings },
-      Component: loadedLater('SettingsPage', () => import('./settings-page')),
+      page: 'house',
+      place: 1,
+      needs: 'manager',
+      also: 'house',
+      words: words => words.settingsText.house,
+      Component: loadedLater('House', cards),
+    },
+    {
+      page: 'house',
+      place: 2,
+      needs: 'manager',
+      also: 'languages',
+      words: () => languagesText,
+      Component: loadedLater('LanguagesCard', cards),
+    },
+    {
+      page: 'money',
+      place: 1,
+      needs: 'manager',
+      also: 'tax',
+      words: words => words.settingsText.tax,
+      Component: loadedLater('Tax', cards),
+    },
+    {
+      page: 'money',
+      place: 2,
+      needs: 'manager',
+      also: 'fee',
+      words: words => words.settingsText.charges,
+      Component: loadedLater('Fee', cards),
+    },
+    {
+      page: 'money',
+      place: 20,
+      needs: 'manager',
+      also: 'rounding',
+      words: words => words.settingsText.rounding,
+      isOffered: () => useTerminal.getState().welcome?.goods?.currency === 'EUR',
+      Component: loadedLater('Rounding', cards),
+    },
+    {
+      page: 'selling',
+      place: 1,
+      needs: 'manager',
+      also: 'times',
+      words: words => words.settingsText.times,
+      Component: loadedLater('Times', cards),
+    },
+    {
+      page: 'selling',
+      place: 2,
+      needs: 'manager',
+      also: 'free',
+      words: words => words.settingsText.free,
+      Component: loadedLater('FreeTickets', cards),
     },
   ],
 }

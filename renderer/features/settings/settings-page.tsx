@@ -1,49 +1,71 @@
-import { Slot } from '../../declared/slot'
+import { Suspense, useEffect, useRef } from 'react'
+import { Redirect, useLocation, useRoute, useSearch } from 'wouter'
+import { mayCall } from '#shared/users/roles'
+import { inOrder, type Setting, type SettingsPageName, settingsPath } from '../../declared/feature'
+import { useDeclared } from '../../declared/features'
+import { useUser } from '../../stores/session'
 import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Page } from '../../ui/page'
-import { settingsText } from '../../ui/text/later'
-import { ChargesCard } from './charges-card'
-import { FreeTicketsCard } from './free-tickets-card'
-import { HouseCard } from './house-card'
-import { LanguagesCard } from './languages-card'
-import { useSettings } from './parts/use-settings'
-import { TimesCard } from './times-card'
+import { setupPath } from '../../ui/paths'
+import { setupText, settingsText as text } from '../../ui/text/later'
+import { SavedTogether } from './parts/saved-together'
+import { ReadSettings, useSettings } from './parts/use-settings'
 
-const text = settingsText
-
-/** The settings of the house, and those of this till. */
+/** The page of the settings that the address names, with the cards that capabilities have declared for it. */
 export function SettingsPage() {
-  const { settings, setSettings, state, run } = useSettings()
+  const [, params] = useRoute<{ page: SettingsPageName }>('/manage/settings/:page')
+  return params ? <Cards page={params.page} /> : <Redirect to={settingsPath('house')} replace />
+}
+
+function Cards({ page }: { page: SettingsPageName }) {
+  const [, navigate] = useLocation()
+  const role = useUser()?.role
+  const read = useSettings()
+  const cards = inOrder(useDeclared('settings')).filter(
+    card => card.page === page && mayCall(card.needs, role),
+  )
+  const setUp = page === 'till' && <Button onClick={() => navigate(setupPath)}>{setupText.title}</Button>
   return (
-    <Page title={text.title} intro={text.intro}>
-      <div className="-mx-4 -mb-4 min-h-0 grow overflow-y-auto px-4 pb-4">
-        <div className="grid max-w-180 gap-3">
-          {state.status === 'failed' && (
-            <div className="grid justify-items-start gap-3">
-              <FailureCallout state={state} />
-              <Button onClick={() => void run()}>{text.again}</Button>
-            </div>
-          )}
-          {settings && (
-            <>
-              <HouseCard now={settings.house} onSaved={house => setSettings({ ...settings, house })} />
-              <ChargesCard
-                now={settings.selling}
-                currency={settings.house?.currency ?? 'EUR'}
-                onSaved={selling => setSettings({ ...settings, selling })}
-              />
-              <TimesCard now={settings.selling} onSaved={selling => setSettings({ ...settings, selling })} />
-              <FreeTicketsCard
-                now={settings.selling}
-                onSaved={selling => setSettings({ ...settings, selling })}
-              />
-              <LanguagesCard />
-            </>
-          )}
-          {(settings || state.status === 'failed') && <Slot name="settings" together />}
+    <SavedTogether>
+      <Page {...text.pages[page]} actions={setUp}>
+        <div className="-mx-4 -mb-4 relative min-h-0 grow overflow-y-auto px-4 pb-4">
+          <div className="grid max-w-180 gap-3">
+            {read.state.status === 'failed' && (
+              <div className="grid justify-items-start gap-3">
+                <FailureCallout state={read.state} />
+                <Button onClick={() => void read.run()}>{text.again}</Button>
+              </div>
+            )}
+            {cards.length === 0 && <p className="text-ink-soft">{text.house.adminOnly}</p>}
+            {(read.settings || read.state.status === 'failed') && (
+              <ReadSettings value={read}>
+                <Suspense>
+                  {cards.map(card => (
+                    <Declared key={card.also} card={card} />
+                  ))}
+                </Suspense>
+              </ReadSettings>
+            )}
+          </div>
         </div>
-      </div>
-    </Page>
+      </Page>
+    </SavedTogether>
+  )
+}
+
+/** A card comes into view, and takes the focus, when the address names it. */
+function Declared({ card: { also, Component } }: { card: Setting }) {
+  const isAsked = new URLSearchParams(useSearch()).get('card') === also
+  const box = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (!isAsked) return
+    box.current?.scrollIntoView({ block: 'nearest' })
+    box.current?.querySelector<HTMLElement>('input, select')?.focus()
+  }, [isAsked])
+  return (
+    <div ref={box} className="empty:hidden">
+      <Component />
+    </div>
   )
 }

@@ -7,6 +7,7 @@ import { useAction } from '../../ui/use-action'
 import type { Problems } from '../../ui/use-form'
 import { SettingsCard } from './parts/settings-card'
 import { useDraft } from './parts/use-draft'
+import type { SellingCardProps } from './parts/use-settings'
 
 const text = settingsText.times
 const { problems: say } = settingsText
@@ -41,13 +42,7 @@ const withTimes = (selling: SellingSettings, typed: Times): SellingSettings => (
 })
 
 /** Sets how long a basket is held, and how long a sale can still be voided or corrected. */
-export function TimesCard({
-  now,
-  onSaved,
-}: {
-  now: SellingSettings
-  onSaved(selling: SellingSettings): void
-}) {
+export function TimesCard({ now, onSaved }: SellingCardProps) {
   const { draft, seen, isDirty, set, forget } = useDraft('times', timesOf(now))
   const save = useAction(async (before: SellingSettings, wanted: SellingSettings) => {
     onSaved(await terminal.settings.setSelling({ seen: before, wanted }))

@@ -6,6 +6,7 @@ import { Select } from '../../ui/select'
 import { signingText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { SettingsCard } from '../settings/parts/settings-card'
+import { offersTestDevices } from '../settings/parts/test-devices'
 import { useDraft } from '../settings/parts/use-draft'
 
 const choices = (['none', ...signingDeviceKinds] as const).map(value => ({ value, label: text.kinds[value] }))
@@ -22,6 +23,8 @@ export function SigningCard() {
     setSaved(kind)
     forget()
   })
+  // Every signing device so far is a stand-in.
+  if (saved === 'none' && !offersTestDevices()) return null
   return (
     <SettingsCard
       title={text.title}

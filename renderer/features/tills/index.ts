@@ -8,19 +8,18 @@ export const feature: Feature = {
     {
       path: setupPath,
       help: 'operating/installing#start-for-the-first-time',
-      entry: { place: 100, name: words => words.setupText.title },
       Component: loadedLater('SetupPage', () => import('./setup/setup-page')),
     },
     {
       path: '/cluster/tills',
       help: 'operating/tills',
-      entry: { place: 50, name: words => words.clusterText.pages.tills },
+      entry: { place: 25, group: 'system', also: 'tills', name: words => words.clusterText.pages.tills },
       Component: loadedLater('TillsPage', () => import('./tills-page')),
     },
     {
       path: '/cluster/access',
       help: 'operating/tills#use-an-etcd-of-your-own',
-      entry: { place: 60, name: words => words.clusterText.pages.access },
+      entry: { place: 60, group: 'support', also: 'access', name: words => words.clusterText.pages.access },
       Component: loadedLater('AccessPage', () => import('./access/access-page')),
     },
   ],
@@ -33,4 +32,5 @@ export const feature: Feature = {
       Component: loadedLater('SwitchOnBanner', () => import('./switch-on-banner')),
     },
   ],
+  actions: [{ name: words => words.setupText.title, also: 'setup', path: setupPath }],
 }

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
+import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -10,22 +11,20 @@ import { useAction } from '../../ui/use-action'
 const text = tillsText.level
 const raise = async () => void (await terminal.settings.raiseLevel({}))
 
-/** The house's level, and the step that raises it once every till is updated. */
+/** Raises the level of an updated house once every till is updated. A house that waits for nothing does not see it. */
 export function LevelCard({ state: { level, tills } }: { state: InvitationsState }) {
   const [isAsking, setAsking] = useState(false)
   const { state, busy, run } = useAction(raise)
   const { house, release, olderTills } = level
   const stopped = tills.filter(till => !till.running).map(till => till.terminalId ?? till.computer)
   const mayRise = house < release && olderTills.length === 0
+  const isSwitchedOn = useTerminal(({ welcome }) => welcome?.isSwitchedOn)
+  if (isSwitchedOn && house <= release && !isAsking) return null
   return (
     <Card title={text.title}>
       <div className="grid justify-items-start gap-3 p-4">
         <p role="status" className="text-ink-soft">
-          {house < release
-            ? text.below(house, release)
-            : house > release
-              ? text.above(house)
-              : text.reached(house)}
+          {house < release ? text.below : house > release ? text.above : text.reached}
         </p>
         {olderTills.length > 0 && <p>{text.older(olderTills)}</p>}
         {mayRise && !isAsking && <Button onClick={() => setAsking(true)}>{text.ask}</Button>}
@@ -36,8 +35,8 @@ export function LevelCard({ state: { level, tills } }: { state: InvitationsState
             </p>
             <FailureCallout state={state} />
             <div className="flex gap-2">
-              <Button kind="danger" busy={busy} onClick={() => run()}>
-                {text.confirm(release)}
+              <Button kind="primary" busy={busy} onClick={() => run()}>
+                {text.confirm}
               </Button>
               <Button kind="quiet" autoFocus onClick={() => setAsking(false)}>
                 {tillsText.cancel}

@@ -9,6 +9,7 @@ export const feature: Feature = {
       path: '/tonight',
       help: 'counter/tonight',
       name: appText.screens.tonight,
+      also: 'tonight',
       needs: 'cashier',
       Component: loadedLater('TonightScreen', () => import('./tonight-screen')),
     },

@@ -9,13 +9,13 @@ export const feature: Feature = {
     {
       path: '/manage/pin',
       help: 'operating/staff#set-a-pin-or-replace-a-locked-one',
-      entry: { place: 110, name: words => words.manageText.pages.pin },
+      entry: { place: 110, group: 'settings', also: 'pin', name: words => words.manageText.pages.pin },
       Component: loadedLater('PinPage', () => import('./pin-page')),
     },
     {
       path: '/admin/users',
       help: 'operating/staff',
-      entry: { place: 10, name: words => words.adminText.pages.users },
+      entry: { place: 10, group: 'people', also: 'users', name: words => words.adminText.pages.users },
       Component: loadedLater('UsersPage', () => import('./staff/users-page')),
     },
   ],

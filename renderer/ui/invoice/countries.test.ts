@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { countryOfTimeZone } from './countries'
+import { countryOfTimeZone } from '#shared/base/countries'
 
 it('knows the country of a house by its clock', () => {
   expect(countryOfTimeZone('Europe/Dublin')).toBe('IE')

@@ -46,25 +46,22 @@ export const appText: Catalogue['appText'] = {
   skipToScreen: 'Zum Inhalt springen',
   terminal: 'Diese Kasse',
   phase: {
-    starting: 'startet',
-    'kept-out': 'ausgesperrt',
-    selling: 'verkauft',
-    electing: 'wählt Leitknoten',
-    'no-quorum': 'gestoppt',
-    full: 'voll',
-    corrupt: 'gestoppt',
-    refused: 'nicht erlaubt',
+    starting: 'Startet',
+    'kept-out': 'Ausgesperrt',
+    selling: 'Verkaufsbereit',
+    electing: 'Einen Moment',
+    'no-quorum': 'Gestoppt',
+    full: 'Voll',
+    corrupt: 'Gestoppt',
+    refused: 'Nicht erlaubt',
     'disk-full': 'Laufwerk voll',
     'disk-failed': 'Laufwerk gestört',
-    recovering: 'stellt wieder her',
-    stale: 'holt auf',
+    recovering: 'Stellt wieder her',
+    stale: 'Holt auf',
   },
   chip: {
     computers: (answering, all) => `${answering} von ${all} Computern`,
-    nodes: (answering, all) => `${answering}/${all} Knoten`,
-    confirmation: ms => `${decimal(Math.max(ms, 0.1), ms < 1 ? 1 : 0)} ms`,
-    disconnected: 'nicht verbunden',
-    well: 'Alles gut',
+    disconnected: 'Nicht verbunden',
     tell: 'Admin rufen',
     label: 'Ob dieses Haus verkaufen kann',
   },
@@ -81,6 +78,7 @@ export const appText: Catalogue['appText'] = {
     answers: 'antwortet',
     silent: 'antwortet nicht',
     confirmation: 'Bestätigung beim Speichern',
+    milliseconds: ms => `${decimal(Math.max(ms, 0.1), ms < 1 ? 1 : 0)} ms`,
     confirmationNone: 'noch nicht gemessen',
     revision: 'Revision',
     synced: 'Zuletzt aktualisiert',
@@ -116,7 +114,8 @@ export const appText: Catalogue['appText'] = {
       answering === 0
         ? 'Verkauf gestoppt: Kein Knoten antwortet'
         : `Verkauf gestoppt: Nur ${count(answering)} von ${count(all)} Knoten ${isOne(answering) ? 'antwortet' : 'antworten'}`,
-    titleUnconfirmed: 'Verkauf gestoppt: Der Cluster bestätigt nicht rechtzeitig',
+    unreachable: 'Verkauf gestoppt: Die Daten des Hauses sind nicht erreichbar',
+    titleUnconfirmed: 'Verkauf gestoppt: Verkäufe werden nicht rechtzeitig bestätigt',
     since: at => `Seit ${at}.`,
     missing: 'Ohne Antwort:',
     needed: needed => (isOne(needed) ? 'Einer ist nötig.' : `${count(needed)} sind nötig.`),
@@ -126,26 +125,26 @@ export const appText: Catalogue['appText'] = {
     startAgain: terminalId =>
       `Alle Kassen verkaufen über das Programm an ${terminalId}: Starten Sie es dort wieder.`,
     runsAt: terminalId =>
-      `Die Knoten laufen mit dem Programm an ${terminalId}: Prüfen Sie, ob es dort läuft und ob dieser Computer verbunden ist.`,
+      `Alle Kassen verkaufen über das Programm an ${terminalId}: Prüfen Sie, ob es dort läuft und ob dieser Computer verbunden ist.`,
   },
   shutOut: {
     title: 'Verkauf gestoppt: Ein Admin hat diese Kasse ausgesperrt',
     body: since =>
-      `Seit ${since}. Verkauftes bleibt verkauft. Ein Admin lässt sie mit einem neuen Code wieder zu: am Computer mit den Knoten unter Cluster → Kassen.`,
+      `Seit ${since}. Verkauftes bleibt verkauft. Ein Admin lässt sie mit einem neuen Code wieder zu: am Hauptcomputer unter Cluster → Kassen.`,
     enter: 'Code eingeben',
   },
   full: {
-    title: 'Verkauf gestoppt: Der Cluster ist voll',
+    title: 'Verkauf gestoppt: Der Speicher des Hauses ist voll',
     body: since =>
       `Seit ${since}. Kein Verkauf ging verloren. Ein Admin drückt „Jetzt Platz schaffen“ unter Cluster → Zustand; dann geht es von selbst weiter.`,
   },
   corrupt: {
-    title: 'Verkauf gestoppt: Die Daten eines Knotens sind beschädigt',
+    title: 'Verkauf gestoppt: Gespeicherte Daten sind beschädigt',
     body: since =>
-      `Seit ${since}. Alle Verkäufe liegen sicher auf den anderen Knoten. Ein Admin ersetzt den Knoten unter Cluster → Wartung.`,
+      `Seit ${since}. Alle Verkäufe sind sicher. Ein Admin ersetzt den beschädigten Teil unter Cluster → Wartung.`,
   },
   refused: {
-    title: 'Verkauf gestoppt: Der Cluster lässt diese Kasse nicht speichern',
+    title: 'Verkauf gestoppt: Diese Kasse darf nicht speichern',
     body: since =>
       `Seit ${since}. Ihr Konto oder Zertifikat gilt nicht mehr. Ein Admin behebt das unter Cluster → Zugang; dann geht es von selbst weiter.`,
   },

@@ -83,9 +83,9 @@ export const codesText: Catalogue['codesText'] = {
     keep: 'Behalten',
   },
   needsLevel:
-    'Ältere Kassen würden Aufträge mit Artikeln, Geschenkkarten oder Anzahlung falsch lesen. Bis die Stufe angehoben ist, nimmt die Kasse nichts davon an.',
+    'Ältere Kassen würden Aufträge mit Artikeln, Geschenkkarten oder Anzahlung falsch lesen. Bis ein Admin sie einschaltet, nimmt die Kasse nichts davon an.',
   articles: {
-    title: 'Artikel',
+    title: 'Waren',
     listTitle: 'Alle Artikel',
     intro:
       'Was die Kasse neben Tickets verkauft, etwa Programmhefte. Alt+A öffnet dort die Liste, 1 bis 9 wählen.',

@@ -60,7 +60,7 @@ export const mailText: Catalogue['mailText'] = {
     intro: 'E-Mails, die warten oder zu prüfen sind.',
     noServer: 'Das Haus hat keinen Mailserver.',
     noServerNext:
-      'Nachrichten warten 30 Tage und lassen sich drucken. Ein Admin richtet den Server unter Einstellungen ein.',
+      'Nachrichten warten 30 Tage und lassen sich drucken. Ein Admin richtet den Server unter Verwaltung → E-Mail ein.',
     empty: 'Keine E-Mail wartet.',
     more: n => `${counted(n, 'weitere Nachricht', 'weitere Nachrichten')} nicht aufgeführt`,
     order: number => `Auftrag ${number}`,

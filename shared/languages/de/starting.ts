@@ -3,7 +3,7 @@ import { count } from './format'
 
 export const startingText: Catalogue['startingText'] = {
   title: 'Die Kasse startet',
-  preparing: 'Der Cluster dieser Kasse wird vorbereitet.',
+  preparing: 'Diese Kasse wird vorbereitet.',
   reading: 'Das Angebot wird geladen.',
   elapsed: seconds => (seconds < 2 ? '' : `${count(seconds)} s`),
   slow: 'Das dauert länger als sonst. Lassen Sie den Computer an. Erster Start, Update oder Übernahme können Minuten dauern.',

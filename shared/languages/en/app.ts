@@ -45,25 +45,22 @@ export const appText = {
   terminal: 'This till',
 
   phase: {
-    starting: 'starting',
-    'kept-out': 'shut out',
-    selling: 'selling',
-    electing: 'choosing a leader',
-    'no-quorum': 'stopped',
-    full: 'full',
-    corrupt: 'stopped',
-    refused: 'not allowed',
-    'disk-full': 'disk full',
-    'disk-failed': 'disk fails',
-    recovering: 'recovering',
-    stale: 'catching up',
+    starting: 'Starting',
+    'kept-out': 'Shut out',
+    selling: 'Ready to sell',
+    electing: 'One moment',
+    'no-quorum': 'Stopped',
+    full: 'Full',
+    corrupt: 'Stopped',
+    refused: 'Not allowed',
+    'disk-full': 'Disk full',
+    'disk-failed': 'Disk fails',
+    recovering: 'Recovering',
+    stale: 'Catching up',
   } satisfies Record<TerminalStatus['phase'], string>,
   chip: {
     computers: (answering: number, all: number) => `${answering} of ${all} computers`,
-    nodes: (answering: number, all: number) => `${answering}/${all} nodes`,
-    confirmation: (ms: number) => `${milliseconds(ms)}`,
-    disconnected: 'not connected',
-    well: 'All well',
+    disconnected: 'Not connected',
     tell: 'Tell an admin',
     label: 'Whether this house can sell',
   },
@@ -81,6 +78,7 @@ export const appText = {
     answers: 'answers',
     silent: 'does not answer',
     confirmation: 'Confirmation of a write',
+    milliseconds: (ms: number) => `${milliseconds(ms)}`,
     confirmationNone: 'not measured yet',
     revision: 'Revision',
     synced: 'Last updated',
@@ -124,8 +122,9 @@ export const appText = {
       answering === 0
         ? 'Selling is stopped: no node answers'
         : `Selling is stopped: only ${count(answering)} of ${count(all)} nodes ${isOne(answering) ? 'answers' : 'answer'}`,
+    unreachable: 'Selling is stopped: the house’s data cannot be reached',
     /** Enough nodes answer health checks, but no write is confirmed. */
-    titleUnconfirmed: 'Selling is stopped: the cluster does not confirm in time',
+    titleUnconfirmed: 'Selling is stopped: sales are not confirmed in time',
     since: (at: string) => `Since ${at}.`,
     missing: 'Missing:',
     needed: (needed: number) =>
@@ -136,26 +135,26 @@ export const appText = {
     startAgain: (terminalId: string) =>
       `All tills sell through the application on ${terminalId}: start it there again.`,
     runsAt: (terminalId: string) =>
-      `The nodes run with the application on ${terminalId}: check that it is open there, and that this computer is connected.`,
+      `All tills sell through the application on ${terminalId}: check that it is open there, and that this computer is connected.`,
   },
   shutOut: {
     title: 'Selling is stopped: an admin shut this till out',
     body: (since: string) =>
-      `Since ${since}. What it sold stays sold. An admin can let it in again with a new code from the computer that runs the nodes, under Cluster → Tills.`,
+      `Since ${since}. What it sold stays sold. An admin can let it in again with a new code from the main computer, under Cluster → Tills.`,
     enter: 'Enter a code',
   },
   full: {
-    title: 'Selling is stopped: the cluster is full',
+    title: 'Selling is stopped: the house’s storage is full',
     body: (since: string) =>
       `Since ${since}. No sale was lost. An admin presses “Make room now” under Cluster → Health; selling then resumes by itself.`,
   },
   corrupt: {
-    title: 'Selling is stopped: a node’s data is damaged',
+    title: 'Selling is stopped: stored data is damaged',
     body: (since: string) =>
-      `Since ${since}. Everything sold is safe on the other nodes. An admin replaces this one under Cluster → Maintenance.`,
+      `Since ${since}. Everything sold is safe. An admin replaces the damaged part under Cluster → Maintenance.`,
   },
   refused: {
-    title: 'Selling is stopped: the cluster does not let this till save',
+    title: 'Selling is stopped: this till is not allowed to save',
     body: (since: string) =>
       `Since ${since}. Its account or certificate is no longer accepted. An admin fixes that under Cluster → Access; selling then resumes by itself.`,
   },

@@ -87,10 +87,10 @@ export const codesText = {
   },
 
   needsLevel:
-    'Older tills would misread an order with articles, gift cards or a deposit. Until the level is raised, the counter takes none of them.',
+    'Older tills would misread an order with articles, gift cards or a deposit. Until an admin switches them on, the counter takes none of them.',
 
   articles: {
-    title: 'Articles',
+    title: 'Merchandise',
     listTitle: 'All articles',
     intro:
       'What the counter sells beside tickets, such as programmes. Alt+A opens the list there, and 1 to 9 choose.',

@@ -65,7 +65,7 @@ export const mailText = {
     intro: 'E-mails that wait or need a look.',
     noServer: 'The house has no mail server.',
     noServerNext:
-      'Messages wait for 30 days, and can be printed. An admin sets the server up under Settings.',
+      'Messages wait for 30 days, and can be printed. An admin sets the server up under Manage → Mail.',
     empty: 'No e-mail is waiting.',
     more: (n: number) => `${counted(n, 'more message')} not listed`,
     order: (number: string) => `Order ${number}`,

@@ -1,3 +1,4 @@
+import { townLine } from '#shared/base/postal-address'
 import { goodsRows } from '#shared/codes/goods'
 import type { PaperLine } from '#shared/drawers/paper/index'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
@@ -122,7 +123,7 @@ export function invoicePaper(order: Order, house: PaperHouse): BillPaper | undef
       ...[
         buyer.name,
         buyer.street,
-        buyer.postalCode === noPostalCode ? buyer.city : `${buyer.postalCode} ${buyer.city}`,
+        buyer.postalCode === noPostalCode ? buyer.city : townLine(buyer, buyer.country),
         countryName(buyer.country),
       ],
       ...(buyer.taxId ? [text.taxId(buyer.taxId)] : []),

@@ -1,5 +1,6 @@
 import { allEnglish, type HouseLanguages, languageFor } from '#shared/base/house-languages'
 import type { Language } from '#shared/base/language'
+import { houseAddress } from '#shared/base/postal-address'
 import { catalogues } from '#shared/languages/all'
 import { type ReplicaState, settingOf, venueOf } from '../../../replica'
 
@@ -37,7 +38,7 @@ const defaultAccent = '#1f4fd6'
 export function paperHouse(state: ReplicaState, venueId?: string): PaperHouse {
   const chosen = settingOf(state, 'venue')
   const venue = (venueId ? state.venues.get(venueId)?.value : undefined) ?? venueOf(state)
-  const address = venue && [venue.address, venue.city].filter(Boolean).join(', ')
+  const address = venue && houseAddress(venue)
   const languages = chosen?.languages ?? allEnglish
   const language = languageFor('books', languages)
   return {

@@ -61,17 +61,17 @@ describe('can we sell?', () => {
   })
 })
 
-describe('what may still fail?', () => {
+describe('is there a spare?', () => {
   it('counts computers, where the nodes are on several', () => {
     expect(whatMayFail(health())).toMatchObject({ value: '1 computer', tone: 'ok' })
     const nodes = ['a', 'b', 'c'].map(name => node(name, { computer: 'here' }))
     expect(whatMayFail(health({ nodes, mayFail: { computers: 0, nodes: 1 } }))).toMatchObject({
       value: '1 node',
-      evidence: 'Not the computer itself: all 3 nodes run on it.',
+      evidence: 'No spare computer: all 3 nodes run on one. If it stops, selling stops.',
     })
     expect(whatMayFail(health({ nodes, mayFail: { computers: 0, nodes: 1 } }), 'T01')).toMatchObject({
       value: '1 node',
-      evidence: 'Not T01: when its application is closed, all 3 nodes end and every till stops.',
+      evidence: 'No spare computer. If T01 stops or is closed, selling stops.',
     })
   })
 
@@ -83,7 +83,7 @@ describe('what may still fail?', () => {
   it('warns before the last failure that selling would stand', () => {
     const nodes = [node('a'), node('b'), silent('c')]
     expect(whatMayFail(health({ nodes, mayFail: { computers: 0, nodes: 0 } }))).toMatchObject({
-      value: 'Nothing more',
+      value: 'No spare left',
       tone: 'warn',
     })
   })

@@ -6,12 +6,13 @@ const fine = { question: '', value: '1 node', evidence: 'Everything is safe.', t
 const ofNodes = { sells: fine, backup: fine, mayFail: { ...fine, tone: 'neutral' } } as const
 
 it.each([
-  ['No computer', houseOf('one', [leader])],
-  ['All but T01', houseOf('one', [leader, onlyTill])],
+  ['No spare', houseOf('one', [leader])],
+  ['No spare', houseOf('one', [leader, onlyTill])],
+  ['A copy', houseOf('copy', [leader, { role: 'copy' }])],
   ['1 computer', houseOf('three', [leader, follower, follower])],
-  ['Nothing more', houseOf('three', [leader, follower, { isOn: false }])],
+  ['No spare left', houseOf('three', [leader, follower, { isOn: false }])],
   ['1 node', houseOf('others', [])],
-])('answers what may fail with “%s”', (value, house) => {
+])('answers whether there is a spare with “%s”', (value, house) => {
   expect(inComputers(ofNodes, house, 'UTC').mayFail.value).toBe(value)
 })
 

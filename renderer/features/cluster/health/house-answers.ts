@@ -40,12 +40,12 @@ function spareOf(house: House): Omit<Answer, 'question'> {
     house.way === 'three'
       ? text.three(voters.filter(({ isOn, node }) => isOn && node !== 'stopped').length, voters.length)
       : text[house.way === 'one' ? 'one' : 'copy'](main)
-  const { nothingMore, computers } = healthText.mayFail
+  const { nothing, nothingMore, computers } = healthText.mayFail
   if (!house.canSell) return { value: nothingMore, evidence, tone: 'danger' }
   if (house.mayFail > 0) return { value: computers(house.mayFail), evidence, tone: 'ok' }
   if (house.way === 'three') return { value: nothingMore, evidence, tone: 'warn' }
   return {
-    value: house.computers.length > 1 ? text.allBut(voters[0]?.till ?? main) : text.none,
+    value: house.way === 'one' ? nothing : text.aCopy,
     evidence,
     tone: holdersOf(house).every(({ answers }) => answers) ? 'neutral' : 'warn',
   }

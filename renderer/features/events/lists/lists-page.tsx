@@ -1,26 +1,31 @@
 import { useState } from 'react'
-import { type ListName, listNames } from '#shared/events/house-lists'
+import type { ListName } from '#shared/events/house-lists'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Chip } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
-import { listsText } from '../../../ui/text/later'
+import { listsText, manageText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { ListCard } from './list-card'
 
 const text = listsText
 
-/** The house's price types, ticket types, event types and locations. It follows what other managers change. */
-export function ListsPage() {
-  const [list, setList] = useState<ListName>('priceTypes')
+export const PricesPage = () => (
+  <Lists title={manageText.pages.prices} names={['priceTypes', 'ticketTypes']} />
+)
+export const ListsPage = () => <Lists title={manageText.pages.lists} names={['eventTypes', 'locations']} />
+
+/** Some of the house's lists, one at a time. It follows what other managers change. */
+function Lists({ title, names }: { title: string; names: [ListName, ...ListName[]] }) {
+  const [list, setList] = useState(names[0])
   const settingsAt = useTerminal(state => state.status?.welcomeRevision)
   const { state, answer: lists, run } = useRead(() => terminal.events.lists(), settingsAt)
   return (
-    <Page title={text.title} intro={text.intro}>
+    <Page title={title} intro={text.intro}>
       <fieldset className="flex shrink-0 gap-1.5">
-        <legend className="sr-only">{text.title}</legend>
-        {listNames.map(name => (
+        <legend className="sr-only">{title}</legend>
+        {names.map(name => (
           <Chip key={name} pressed={name === list} onClick={() => setList(name)}>
             {text.names[name]}
           </Chip>

@@ -25,7 +25,7 @@ export function HallsPage() {
       {hasNoHouse && (
         <Callout tone="warn" title={eventsText.noHouse.title}>
           {text.noHouse}{' '}
-          <Link href="/manage/settings" className="text-accent underline">
+          <Link href="/manage/setup" className="text-accent underline">
             {eventsText.noHouse.link}
           </Link>
         </Callout>

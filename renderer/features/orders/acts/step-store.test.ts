@@ -81,7 +81,7 @@ describe('a step on an order', () => {
       whys.push(...Object.values(calls).map(call => call !== 'sent' && call.why)),
     )
     await run(what, lost)
-    expect(whys).toContain('The value of “order:1” in the cluster cannot be read. Call an admin.')
+    expect(whys).toContain('The value of “order:1” cannot be read. Call an admin.')
     expect(store.getState()).toMatchObject({ is: 'not-done' })
   })
 

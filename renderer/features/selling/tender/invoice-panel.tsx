@@ -1,4 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { countryOfTimeZone } from '#shared/base/countries'
 import { useTimeZone } from '../../../stores/terminal'
 import { useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'
@@ -8,7 +9,7 @@ import { shortDay } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
 import { useHelpTopic } from '../../../ui/help-topic'
-import { countryOfTimeZone, countryOptions } from '../../../ui/invoice/countries'
+import { countryOptions } from '../../../ui/invoice/countries'
 import {
   dueChoices,
   emptyInvoice,

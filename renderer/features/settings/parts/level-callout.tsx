@@ -30,7 +30,7 @@ export function LevelCallout({ why, onRaised }: { why: string; onRaised?(): unkn
           {isAsking && (
             <Button
               size="small"
-              kind="danger"
+              kind="primary"
               busy={busy}
               onClick={async () => (await run()) && onRaised?.()}
             >

@@ -1,4 +1,6 @@
 import type { ReactNode } from 'react'
+import { isRefusal } from '#shared/contract/refusals'
+import { useTerminal } from '../../../stores/terminal'
 import { FailureCallout } from '../../../ui/failure-callout'
 import type { ActionState } from '../../../ui/use-action'
 
@@ -17,10 +19,12 @@ export function SaveBar({
   above?: ReactNode
   children: ReactNode
 }) {
+  const isSwitchedOn = useTerminal(({ welcome }) => welcome?.isSwitchedOn)
+  const isOutdated = isSwitchedOn && state.status === 'failed' && isRefusal(state.failure, 'HOUSE_NOT_RAISED')
   return (
     <section aria-label={label} className="shrink-0 border-line border-t bg-surface px-4 py-2.5">
       {above && <div className="grid grid-cols-1 gap-2 pb-2.5 empty:hidden">{above}</div>}
-      {state.status === 'failed' && (
+      {state.status === 'failed' && !isOutdated && (
         <div className="pb-2.5">
           <FailureCallout state={state} />
         </div>

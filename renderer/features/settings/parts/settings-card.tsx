@@ -1,10 +1,10 @@
-import { type ReactNode, useState } from 'react'
-import { Button } from '../../../ui/button'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { settingsText } from '../../../ui/text/later'
 import type { ActionState } from '../../../ui/use-action'
 import { type Problems, useChecked } from '../../../ui/use-form'
+import { useCardsPage } from './saved-together'
 
 export interface SettingsCardProps {
   title: string
@@ -17,51 +17,57 @@ export interface SettingsCardProps {
   /** The settings apply to this till only, not to every till. */
   ofTill?: boolean
   aside?: ReactNode
-  /** Beside the button that saves. */
+  /** At the foot of the card. */
   actions?: ReactNode
   /** If set, the card is read-only and shows this reason. */
   locked?: string | undefined
   children(problems: Problems): ReactNode
 }
 
-/** A group of settings that is saved as one. */
+/** A group of settings that is saved as one, by the button of its page. */
 export function SettingsCard(props: SettingsCardProps) {
   const { title, isDirty, state, findProblems, onSave, ofTill, aside, actions, locked, children } = props
-  const [saved, setSaved] = useState(false)
+  const { changed, saved, saveAll } = useCardsPage()
+  const form = useRef<HTMLFormElement>(null)
+  const isBusy = state.status === 'busy'
+  useEffect(() => {
+    if (isDirty && form.current) return changed({ title, isBusy, form: form.current })
+    return undefined
+  }, [changed, title, isDirty, isBusy])
   const { problems, submit } = useChecked(findProblems, async () => {
-    setSaved(false)
-    setSaved((await onSave()) === true)
+    if ((await onSave()) === true) saved(ofTill ? settingsText.savedHere : settingsText.saved)
   })
 
   return (
     <Card title={title} aside={aside}>
-      <form onSubmit={submit} noValidate autoComplete="off">
+      <form ref={form} onSubmit={submit} noValidate autoComplete="off">
         <fieldset disabled={locked !== undefined} className="grid grid-cols-2 gap-3 p-4">
           <legend className="sr-only">{title}</legend>
           {children(problems)}
         </fieldset>
         {state.status === 'failed' && (
-          <div className="px-4 pb-3">
+          <div ref={showWhole} className="px-4 pb-3">
             <FailureCallout state={state} />
           </div>
         )}
-        <div className="flex min-h-12 items-center gap-2 rounded-b-card border-line border-t bg-sunken px-4">
-          <p role="status" className="min-w-0 grow truncate text-ink-soft">
-            {locked ??
-              (isDirty ? (
-                <strong className="text-warn">{settingsText.notInForce}</strong>
-              ) : (
-                saved && (ofTill ? settingsText.savedHere : settingsText.saved)
-              ))}
-          </p>
-          {actions}
-          {locked === undefined && (
-            <Button type="submit" kind="primary" disabled={!isDirty} busy={state.status === 'busy'}>
-              {settingsText.save}
-            </Button>
-          )}
-        </div>
+        {(locked || actions) && (
+          <div className="flex min-h-12 items-center gap-2 rounded-b-card border-line border-t bg-sunken px-4">
+            <p className="grow text-ink-soft">{locked}</p>
+            {actions}
+          </div>
+        )}
+        {/* Enter in a field presses this. */}
+        <button
+          type="submit"
+          hidden
+          onClick={event => {
+            event.preventDefault()
+            saveAll()
+          }}
+        />
       </form>
     </Card>
   )
 }
+
+const showWhole = (element: HTMLElement | null) => void element?.scrollIntoView({ block: 'nearest' })

@@ -1,12 +1,27 @@
-import { useEffect, useState } from 'react'
+import { createContext, useEffect, useState } from 'react'
 import type { HouseSettings, SellingSettings } from '#shared/settings/contract'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { useAction } from '../../../ui/use-action'
 
+interface Settings {
+  house: HouseSettings | undefined
+  selling: SellingSettings
+}
+
+export interface SellingCardProps {
+  now: SellingSettings
+  /** The house's currency. */
+  currency: string
+  onSaved(selling: SellingSettings): void
+}
+
+/** A page reads the settings once for all its cards. */
+export const ReadSettings = createContext<ReturnType<typeof useSettings> | undefined>(undefined)
+
 /** The house's settings, read again whenever a till changes them. */
 export function useSettings() {
-  const [settings, setSettings] = useState<{ house: HouseSettings | undefined; selling: SellingSettings }>()
+  const [settings, setSettings] = useState<Settings>()
   const changedAt = useTerminal(state => state.status?.welcomeRevision)
   const { state, run } = useAction(async () => {
     const { house, selling } = await terminal.settings.read()
@@ -15,5 +30,6 @@ export function useSettings() {
   // Settings may be changed at another till. Reload them, so that unedited cards show the current values.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again
   useEffect(() => void run(), [run, changedAt])
-  return { settings, setSettings, state, run }
+  const keep = (saved: Partial<Settings>) => setSettings(before => before && { ...before, ...saved })
+  return { settings, keep, state, run }
 }

@@ -1,18 +1,23 @@
-import { useLocation } from 'wouter'
+import { use, useState } from 'react'
+import { Link, useLocation } from 'wouter'
+import { settingsPath } from '../../../declared/feature'
 import { useUser } from '../../../stores/session'
 import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
 import { setupText } from '../../../ui/text/later'
 import { hallsPath } from '../../halls/paths'
-import { HouseCard } from '../../settings/house-card'
-import { useSettings } from '../../settings/parts/use-settings'
+import { House, Tax } from '../../settings/cards'
+import { SavedTogether } from '../../settings/parts/saved-together'
+import { ReadSettings, useSettings } from '../../settings/parts/use-settings'
 import { ComputerStep } from './computer-step'
 import { PrinterStep } from './printer-step'
 import { ScannerStep } from './scanner-step'
 
 const steps = [
   ['house', HouseStep],
+  ['tax', Tax],
   ['printer', PrinterStep],
   ['scanner', ScannerStep],
   ['computer', ComputerStep],
@@ -22,42 +27,63 @@ const steps = [
 export function SetupPage() {
   const [, navigate] = useLocation()
   const isAdmin = useUser()?.role === 'admin'
+  const read = useSettings()
   return (
-    <Page title={setupText.title} intro={setupText.intro}>
-      <div className="-mx-4 -mb-4 min-h-0 grow overflow-y-auto px-4 pb-4">
-        <ol className="grid max-w-190 gap-5">
-          {steps.map(([name, Step], at) => (
-            <li key={name} aria-label={setupText.steps[name]} className="flex items-start gap-3">
-              <span className="mt-1.5 grid size-7 shrink-0 place-items-center rounded-full bg-accent-fill text-label text-on-accent">
-                {at + 1}
-              </span>
-              <div className="grid min-w-0 grow gap-2">
-                <Step />
-              </div>
-            </li>
-          ))}
-        </ol>
-        <p className="mt-5 ml-10 text-ink-soft">{setupText.safe}</p>
-        <div className="mt-3 ml-10 flex flex-wrap gap-2">
-          <Button kind="primary" size="touch" onClick={() => navigate(hallsPath)}>
-            {setupText.firstHall}
-          </Button>
-          <Button size="touch" onClick={() => navigate('/manage/events/new')}>
-            {setupText.firstEvent}
-          </Button>
-          {isAdmin && (
-            <Button size="touch" onClick={() => navigate('/cluster/tills')}>
-              {setupText.secondTill}
+    <SavedTogether>
+      <Page title={setupText.title} intro={setupText.intro}>
+        <div className="-mx-4 -mb-4 relative min-h-0 grow overflow-y-auto px-4 pb-4">
+          <ol className="grid max-w-190 gap-5">
+            {steps.map(([name, Step], at) => (
+              <li key={name} aria-label={setupText.steps[name]} className="flex items-start gap-3">
+                <span className="mt-1.5 grid size-7 shrink-0 place-items-center rounded-full bg-accent-fill text-label text-on-accent">
+                  {at + 1}
+                </span>
+                <div className="grid min-w-0 grow gap-2">
+                  <ReadSettings value={read}>
+                    <Step />
+                  </ReadSettings>
+                </div>
+              </li>
+            ))}
+          </ol>
+          <p className="mt-5 ml-10 text-ink-soft">{setupText.safe}</p>
+          <div className="mt-3 ml-10 flex flex-wrap gap-2">
+            <Button kind="primary" size="touch" onClick={() => navigate(hallsPath)}>
+              {setupText.firstHall}
             </Button>
-          )}
+            <Button size="touch" onClick={() => navigate('/manage/events/new')}>
+              {setupText.firstEvent}
+            </Button>
+            {isAdmin && (
+              <Button size="touch" onClick={() => navigate('/cluster/tills')}>
+                {setupText.secondTill}
+              </Button>
+            )}
+          </div>
         </div>
-      </div>
-    </Page>
+      </Page>
+    </SavedTogether>
   )
 }
 
 function HouseStep() {
-  const { settings, setSettings, state } = useSettings()
-  if (!settings) return <FailureCallout state={state} />
-  return <HouseCard now={settings.house} onSaved={house => setSettings({ ...settings, house })} />
+  const read = use(ReadSettings)
+  if (!read?.settings) return read && <FailureCallout state={read.state} />
+  return <HouseOnce name={read.settings.house?.name} />
+}
+
+/** Asks for the house only if it had no name when the page opened. Later it is changed in the settings. */
+function HouseOnce({ name }: { name: string | undefined }) {
+  const [isNew] = useState(name === undefined)
+  if (isNew) return <House />
+  return (
+    <Card>
+      <p className="flex justify-between gap-3 px-4 py-2.5">
+        <span className="truncate text-panel">{name}</span>
+        <Link href={settingsPath('house')} className="shrink-0 text-accent underline">
+          {setupText.changeHouse}
+        </Link>
+      </p>
+    </Card>
+  )
 }

@@ -53,21 +53,21 @@ export const healthText: Catalogue['healthText'] = {
     unknown: 'Der erste Schreibtest läuft.',
   },
   mayFail: {
-    question: 'Was darf ausfallen?',
+    question: 'Gibt es Reserve?',
     computers: howMany => `${count(howMany)} Computer`,
     nodes,
-    nothing: 'Nichts',
+    nothing: 'Keine Reserve',
     unknown: 'Unbekannt',
     asked: (asked, all) =>
       `Diese Kasse kennt die Adresse von ${count(asked)} der ${nodes(all)}. Ergänzen Sie die anderen unter Zugang.`,
-    nothingMore: 'Nichts mehr',
+    nothingMore: 'Keine mehr',
     spread: (all, on, needed) => `${nodes(all)} ${onComputers(on)}; ${needed} müssen laufen.`,
     together: all =>
       isOne(all)
-        ? 'Es gibt nur einen Knoten.'
-        : `Nicht der Computer selbst: Alle ${all} Knoten laufen auf ihm.`,
+        ? 'Fällt der einzige Knoten aus, stoppt der Verkauf.'
+        : `Alle ${all} Knoten laufen auf einem Computer. Fällt er aus, stoppt der Verkauf.`,
     withTill: (all, terminalId) =>
-      `Nicht ${terminalId}: Mit dem Programm dort ${isOne(all) ? 'endet der einzige Knoten' : `enden alle ${all} Knoten`}, und jede Kasse stoppt.`,
+      `${isOne(all) ? '' : 'Kein zweiter Computer. '}Ist ${terminalId} aus oder beendet, stoppt der Verkauf.`,
     needed: (needed, all) => `Ein Verkauf braucht ${needed} von ${nodes(all)}.`,
   },
   confirmation: {

@@ -26,18 +26,18 @@ const diskStates: Record<string, { says: string; next: string }> = healthText.ow
 const stoppedStates: Record<string, { says: string; next: string }> = {
   'kept-out': {
     says: 'Hier ist kein Verkauf möglich: Diese Kasse wurde ausgesperrt',
-    next: 'Ein Admin erstellt an der Kasse mit den Knoten einen neuen Code.',
+    next: 'Ein Admin erstellt am Hauptcomputer einen neuen Code.',
   },
   'no-quorum': {
-    says: 'Kein Verkauf möglich: Der Cluster bestätigt nicht',
+    says: 'Kein Verkauf möglich: Verkäufe werden nicht bestätigt',
     next: 'Ein Admin findet Ursache und Abhilfe unter Cluster → Zustand.',
   },
   full: {
-    says: 'Kein Verkauf möglich: Der Cluster ist voll',
+    says: 'Kein Verkauf möglich: Der Speicher des Hauses ist voll',
     next: 'Ein Admin drückt „Jetzt Platz schaffen“ unter Cluster → Zustand.',
   },
   corrupt: {
-    says: 'Kein Verkauf möglich: Die Daten eines Knotens sind beschädigt',
+    says: 'Kein Verkauf möglich: Gespeicherte Daten sind beschädigt',
     next: 'Ein Admin ersetzt ihn unter Cluster → Wartung.',
   },
   'disk-full': {
@@ -53,7 +53,7 @@ const stoppedStates: Record<string, { says: string; next: string }> = {
     next: healthText.canSell.recovering,
   },
   refused: {
-    says: 'Kein Verkauf möglich: Der Cluster lässt diese Kasse nicht speichern',
+    says: 'Kein Verkauf möglich: Diese Kasse darf nicht speichern',
     next: 'Ein Admin prüft Konto und Zertifikat unter Cluster → Zugang.',
   },
 }
@@ -68,18 +68,18 @@ export const readinessText: Catalogue['readinessText'] = {
   checks: {
     selling: {
       ready: ({ figure = 0 }) =>
-        figure === 0
-          ? 'Der Cluster bestätigt Verkäufe'
-          : `Der Cluster bestätigt einen Verkauf in ${count(figure)} ms`,
+        figure === 0 ? 'Verkäufe werden bestätigt' : `Ein Verkauf ist in ${count(figure)} ms bestätigt`,
       wrong: ({ figure = 0, state = '' }) =>
-        stoppedStates[state]?.says ?? `Der Cluster braucht ${count(figure)} ms für einen Verkauf`,
+        stoppedStates[state]?.says ?? `Ein Verkauf braucht ${count(figure)} ms`,
       next: ({ state = '' }) =>
         stoppedStates[state]?.next ?? 'Ein Admin findet die Ursache unter Cluster → Zustand.',
-      unanswered: 'Der Cluster antwortet nicht: kein Verkauf möglich',
+      unanswered: 'Die Daten des Hauses sind nicht erreichbar: kein Verkauf möglich',
     },
     nodes: {
       ready: ({ figure = 0 }) =>
-        isOne(figure) ? 'Der einzige Knoten antwortet' : `Alle ${count(figure)} Knoten antworten`,
+        isOne(figure)
+          ? 'Die Daten des Hauses sind erreichbar'
+          : `Jeder Verkauf wird ${count(figure)}-fach gespeichert`,
       wrong: finding =>
         finding.state === 'two'
           ? 'Nur zwei Computer haben eine Stimme, und beide müssen laufen'
@@ -89,44 +89,44 @@ export const readinessText: Catalogue['readinessText'] = {
       next: ({ state }) =>
         ({
           'no-address':
-            'Ein Admin ergänzt sie unter Cluster → Zugang. Bis dahin hängt diese Kasse von den anderen Knoten ab.',
+            'Ein Admin ergänzt sie unter Cluster → Zugang. Bis dahin hängt diese Kasse von den anderen ab.',
           copy: 'Schalten Sie ihn ein. Bis dahin liegen neue Verkäufe nur auf dem Hauptcomputer.',
           two: 'Ein Admin lädt unter Cluster → Zustand einen dritten ein oder macht einen zum Hauptcomputer.',
         })[state ?? ''] ??
         'Schalten Sie seinen Computer ein, oder lassen Sie einen Admin unter Cluster → Zustand nachsehen: Der nächste Ausfall kann den Verkauf stoppen.',
-      unanswered: 'Der Zustand der Knoten ist unbekannt',
+      unanswered: 'Ob die Daten des Hauses erreichbar sind, ist unbekannt',
     },
     disks: {
       ready: ({ figure = 0, state }) =>
         state === 'unknown'
-          ? 'Diese Kasse weiß nicht, wie schnell die Laufwerke der Knoten sind'
-          : `Die Laufwerke der Knoten speichern in höchstens ${duration(figure)}`,
+          ? 'Diese Kasse weiß nicht, wie schnell die Laufwerke sind'
+          : `Die Laufwerke speichern in höchstens ${duration(figure)}`,
       wrong: finding =>
         `Das Speichern auf ${listed(finding)} dauerte bis zu ${duration(finding.figure ?? 0)}`,
       next: 'Verkäufe warten darauf. Beenden Sie, was sonst auf das Laufwerk schreibt, etwa ein Update oder eine Kopie.',
-      unanswered: 'Die Laufwerke der Knoten ließen sich nicht prüfen',
+      unanswered: 'Die Laufwerke ließen sich nicht prüfen',
     },
     space: {
       ready: ({ figure = 0, state }) =>
         state === 'unknown'
-          ? 'Diese Kasse weiß nicht, wie viel Speicher der Cluster noch hat'
-          : `${Math.floor((1 - figure) * 100)} % des Speichers im Cluster sind frei`,
+          ? 'Diese Kasse weiß nicht, wie viel Speicher das Haus noch hat'
+          : `${Math.floor((1 - figure) * 100)} % des Speichers sind frei`,
       wrong: ({ figure = 0, state }) =>
         state === 'disk'
-          ? 'Das Laufwerk dieses Computers lässt dem Cluster zu wenig Platz'
-          : `Nur ${Math.floor((1 - figure) * 100)} % des Speichers im Cluster sind frei`,
+          ? 'Das Laufwerk dieses Computers lässt zu wenig Platz für Verkäufe'
+          : `Nur ${Math.floor((1 - figure) * 100)} % des Speichers sind frei`,
       next: ({ state }) =>
         state === 'disk'
           ? healthText.disk.next
           : 'Ein Admin schafft Platz unter Cluster → Wartung. Ist der Speicher voll, stoppt der Verkauf.',
-      unanswered: 'Der Speicher des Clusters ließ sich nicht prüfen',
+      unanswered: 'Der Speicher ließ sich nicht prüfen',
     },
     picture: {
       ready: () => 'Diese Kasse zeigt jede Änderung sofort',
       wrong: () => 'Die Anzeige dieser Kasse ist veraltet',
       next: ({ is }) =>
         is === 'unanswered'
-          ? 'Sie holt von selbst auf, sobald der Cluster wieder antwortet.'
+          ? 'Sie holt von selbst auf, sobald die Verbindung wieder steht.'
           : 'Prüfen Sie das Netzwerkkabel. Dauert es länger als eine Minute, starten Sie die Kasse neu.',
       unanswered: 'Die Anzeige dieser Kasse kann veraltet sein',
     },
@@ -148,10 +148,10 @@ export const readinessText: Catalogue['readinessText'] = {
       unanswered: 'Die Sicherungen ließen sich nicht prüfen',
     },
     missing: {
-      ready: () => 'Der Cluster hat jeden Verkauf, den die Kassen kennen',
+      ready: () => 'Es fehlt kein Verkauf, den die Kassen kennen',
       wrong: finding =>
         [
-          finding.names?.length && `${listed(finding)} ${namesOne(finding) ? 'fehlt' : 'fehlen'} im Cluster`,
+          finding.names?.length && `${listed(finding)} ${namesOne(finding) ? 'fehlt' : 'fehlen'}`,
           finding.figure && healthText.conflicts.says(finding.figure),
         ]
           .filter(Boolean)
@@ -211,13 +211,13 @@ export const readinessText: Catalogue['readinessText'] = {
           ? 'Diese Kasse hat keinen Drucker: Tickets öffnen sich als Dokument'
           : 'Der Drucker ist bereit',
       wrong: ({ state = '' }) => printerStates[state] ?? 'Der Drucker druckt nicht',
-      next: 'Beheben Sie das, und drucken Sie eine Testseite unter Verwaltung → Einstellungen.',
+      next: 'Beheben Sie das, und drucken Sie eine Testseite unter Verwaltung → Diese Kasse.',
       unanswered: 'Der Drucker antwortet nicht',
     },
     cards: {
       ready: () => 'Kartenzahlungen laufen über das Kartenterminal',
       wrong: () => 'Kartenzahlungen werden nur simuliert: Es fließt kein Geld',
-      next: 'Wählen Sie vor der ersten Kartenzahlung das echte Terminal unter Verwaltung → Einstellungen.',
+      next: 'Wählen Sie vor der ersten Kartenzahlung das echte Terminal unter Verwaltung → Diese Kasse.',
       unanswered: 'Das Kartenterminal ließ sich nicht prüfen',
     },
     disk: {
@@ -230,7 +230,7 @@ export const readinessText: Catalogue['readinessText'] = {
       unanswered: 'Das Laufwerk dieses Computers antwortet nicht',
     },
     values: {
-      ready: () => 'Alles im Cluster ist lesbar',
+      ready: () => 'Alles Gespeicherte ist lesbar',
       wrong: ({ figure = 0 }) => `${counted(figure, 'Wert ist', 'Werte sind')} unlesbar`,
       next: 'Ein Admin findet sie unter Admin → Unlesbare Werte.',
       unanswered: 'Die Werte ließen sich nicht prüfen',

@@ -7,7 +7,7 @@ export const clusterText: Catalogue['clusterText'] = {
     backups: 'Sicherungen',
     proof: 'Prüfung',
     maintenance: 'Wartung',
-    tills: 'Kassen',
+    tills: 'Kassen und Updates',
     access: 'Zugang',
   },
 }

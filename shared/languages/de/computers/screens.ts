@@ -29,10 +29,9 @@ export const computersText: Catalogue['computersText'] = {
   throughFirst: names =>
     `Aktualisieren Sie ${listOf(names)}: Bis dahin ${isOne(names.length) ? 'verkauft diese Kasse' : 'verkaufen diese Kassen'} nur, solange der erste Computer läuft.`,
   mayFail: {
-    allBut: till => `Alle außer ${till}`,
-    none: 'Kein Computer',
-    one: main => `Nur ${main} hat die Daten. Ohne ihn stehen alle Kassen.`,
-    copy: main => `Jeder Computer außer ${main}, dem Hauptcomputer.`,
+    aCopy: 'Eine Kopie',
+    one: main => `Fällt ${main} aus, stoppt der Verkauf. Nur dort liegen die Daten.`,
+    copy: main => `Fällt ${main} aus, ruht der Verkauf, bis die Kopie übernimmt.`,
     three: (on, all) => `Computer mit Stimme: ${on} von ${all} in Betrieb. Zwei sind nötig.`,
   },
   backupThere: names => `Sie liegt vielleicht nur auf ${listOf(names)}.`,

@@ -2,7 +2,6 @@ import type { Catalogue } from '../..'
 import { counted } from '../format'
 
 export const listsText: Catalogue['listsText'] = {
-  title: 'Listen',
   intro: 'Die Auswahl für Veranstaltungen. Ein neuer Name gilt für alle, die nicht vorbei sind.',
   names: {
     priceTypes: 'Preisarten',

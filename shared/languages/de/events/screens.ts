@@ -105,10 +105,10 @@ export const eventsText: Catalogue['eventsText'] = {
     cancel: 'Abbrechen',
     party: people => `für ${count(people)} zusammen`,
     fromCount: least => `je Ticket, ab ${count(least)}`,
-    raise: 'Jetzt anheben',
-    notRaised: 'Ein Admin muss zuerst die Stufe des Hauses anheben',
+    raise: 'Jetzt einschalten',
+    notRaised: 'Ein Admin muss das zuerst einschalten',
     notRaisedWhy:
-      'Ältere Kassen würden eine Summe für mehrere, einen Preis ab einer Zahl von Tickets oder einen neunten Preis falsch verkaufen. Sind alle Kassen aktualisiert, hebt ein Admin die Stufe unter Cluster → Kassen an. Lassen Sie diese Preise bis dahin leer: Sie können sie später ergänzen.',
+      'Ältere Kassen würden eine Summe für mehrere, einen Preis ab einer Zahl von Tickets oder einen neunten Preis falsch verkaufen. Sind alle Kassen aktualisiert, schaltet ein Admin das unter Cluster → Kassen ein. Lassen Sie diese Preise bis dahin leer: Sie können sie später ergänzen.',
   },
   tickets: {
     title: 'Tickets',

@@ -174,7 +174,7 @@ export const ordersText: Catalogue['ordersText'] = {
     'tendered-corrected': 'Erhaltenes Bargeld korrigiert',
     reprint: 'Tickets nachgedruckt',
     'seats-moved': 'Mit der Vorstellung auf einen neuen Plan umgezogen',
-    'brought-back': 'Nach Verlust im Cluster zurückgeholt',
+    'brought-back': 'Nach Verlust zurückgeholt',
   },
   otherStep: 'Geändert',
   detail: {

@@ -89,13 +89,10 @@ export const callSentences: Sentences<typeof callRefusals> = {
       'Die Antwort ging verloren: Ob es gebucht wurde, ist offen.',
       'Prüfen Sie die Anzeige, bevor Sie es erneut versuchen.',
     ),
-  STORAGE_FULL: () =>
-    says('Der Cluster ist voll und kann nichts speichern.', `${unchanged} Rufen Sie einen Admin.`),
+  STORAGE_FULL: () => says('Der Speicher des Hauses ist voll.', `${unchanged} Rufen Sie einen Admin.`),
   CLUSTER_REFUSED: ({ why }) =>
     says(
-      why === 'not-allowed'
-        ? 'Das Konto dieser Kasse darf das im Cluster nicht.'
-        : 'Der Cluster hat das nicht angenommen.',
+      why === 'not-allowed' ? 'Das Konto dieser Kasse darf das nicht.' : 'Das ließ sich nicht speichern.',
       `${unchanged} Geht es an einer anderen Kasse, verkaufen Sie dort, und rufen Sie einen Admin: Die Logdatei dieser Kasse nennt Einzelheiten.`,
     ),
   UPDATE_NEEDED: ({ key }) =>
@@ -110,7 +107,7 @@ export const callSentences: Sentences<typeof callRefusals> = {
     ),
   UNREADABLE: ({ key }) =>
     says(
-      `Der Wert von „${key}“ im Cluster ist unlesbar.`,
+      `Der Wert von „${key}“ ist unlesbar.`,
       `${unchanged} Rufen Sie einen Admin: Die Seite Admin zeigt den Fehler.`,
     ),
 }

@@ -11,7 +11,7 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
   TICKET_KEY_REVOKED: () =>
     says(
       'Der Ticketschlüssel dieser Kasse wurde widerrufen.',
-      'Drucken Sie an einer anderen Kasse. Ein Admin erstellt hier unter Verwaltung → Einstellungen einen neuen.',
+      'Drucken Sie an einer anderen Kasse. Ein Admin erstellt hier unter Verwaltung → Verkaufsregeln einen neuen.',
     ),
   BLANK_ENTERED: ({ blank, number }) =>
     says(

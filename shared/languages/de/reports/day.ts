@@ -69,7 +69,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     uncounted: {
       says: ({ sum, isLess }) =>
         `Per Saldo wurden ${sum} in bar ohne Schicht ${isLess ? 'ausgezahlt' : 'eingenommen'} und daher nicht gezählt.`,
-      next: 'Zählen Sie von Hand. Schichten für alles Bargeld verlangen Sie unter Verwaltung → Einstellungen.',
+      next: 'Zählen Sie von Hand. Schichten für alles Bargeld verlangen Sie unter Verwaltung → Geld.',
     },
     going: {
       says: ({ of }) =>
@@ -83,7 +83,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     balanced: {
       says: () =>
         'Ohne Schicht wurde gleich viel Bargeld eingenommen und ausgezahlt. Es steht auf keinem Z-Bericht.',
-      next: 'Schichten für alles Bargeld verlangen Sie unter Verwaltung → Einstellungen.',
+      next: 'Schichten für alles Bargeld verlangen Sie unter Verwaltung → Geld.',
     },
     waiting: {
       says: ({ of }) => `${counted(Number(of), 'Schicht wartet', 'Schichten warten')} auf Ihre Freigabe.`,

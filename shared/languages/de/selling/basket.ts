@@ -29,7 +29,7 @@ export const basketText: Catalogue['basketText'] = {
       next: 'Verkaufen Sie sie getrennt.',
     },
     notRaised:
-      'Artikel, Geschenkkarten und Anzahlungen sind noch nicht eingeschaltet. Sind alle Kassen aktualisiert, tut das ein Admin unter Verwaltung → Artikel.',
+      'Artikel, Geschenkkarten und Anzahlungen sind noch nicht eingeschaltet. Sind alle Kassen aktualisiert, tut das ein Admin unter Verwaltung → Waren.',
   },
   price: {
     tool: 'Preis',

@@ -2,14 +2,22 @@ import type { Catalogue } from '../..'
 
 export const manageText: Catalogue['manageText'] = {
   navigation: 'Verwaltung',
+  groups: {
+    programme: 'Spielplan',
+    offers: 'Angebote',
+    settings: 'Einstellungen',
+    system: 'System',
+    people: 'Wer Zugang hat',
+    support: 'Technische Hilfe',
+  },
   pages: {
     events: 'Veranstaltungen',
     halls: 'Säle',
-    lists: 'Listen',
+    prices: 'Preise',
+    lists: 'Arten und Orte',
     vouchers: 'Gutscheine',
     gifts: 'Geschenkkarten',
-    articles: 'Artikel',
-    settings: 'Einstellungen',
+    articles: 'Waren',
     pin: 'Ihre PIN',
   },
 }

@@ -2,10 +2,15 @@ import type { Catalogue } from '../..'
 import { formatMoney } from '../format'
 
 export const settingsText: Catalogue['settingsText'] = {
-  title: 'Einstellungen',
-  intro:
-    'Einstellungen des Hauses gelten an jeder Kasse; Drucker, Kartenterminal und Tagesübersicht nur an dieser.',
-  notInForce: 'Gilt noch nicht',
+  pages: {
+    house: { title: 'Haus', intro: 'Was Tickets, Belege und Rechnungen über Sie sagen.' },
+    money: { title: 'Geld', intro: 'Steuer, Gebühr und Bargeld, an jeder Kasse.' },
+    selling: { title: 'Verkaufsregeln', intro: 'Für Warenkörbe, Tickets und Gäste, an jeder Kasse.' },
+    till: { title: 'Diese Kasse', intro: 'Jede Kasse hat ihre eigenen Geräte.' },
+    mail: { title: 'E-Mail', intro: 'Wie Tickets und Nachrichten Ihre Kunden erreichen.' },
+  },
+  changes: 'Änderungen',
+  notInForce: cards => `Noch nicht gespeichert: ${cards}`,
   saved: 'Gespeichert. Es gilt an jeder Kasse.',
   savedHere: 'Für diese Kasse gespeichert.',
   save: 'Speichern',
@@ -15,6 +20,7 @@ export const settingsText: Catalogue['settingsText'] = {
     adminOnly: 'Das kann ein Admin ändern.',
     name: 'Name',
     city: 'Ort',
+    postalCode: 'PLZ',
     address: 'Straße',
     taxNumber: 'Steuernummer',
     bankAccount: 'Bankverbindung',
@@ -46,7 +52,7 @@ export const settingsText: Catalogue['settingsText'] = {
     places: 'Plätze',
     seconds: 'Sekunden',
     range: (least, most) => `Eine ganze Zahl von ${least} bis ${most}.`,
-    hint: 'Ein Start mit --window macht eine Kasse zum Gerät fürs Foyer. Richten Sie vorher dort Drucker und Kartenterminal ein.',
+    hint: 'Eine Kasse kann ein Automat fürs Foyer sein: Die Hilfe sagt, wie. Richten Sie vorher dort Drucker und Kartenterminal ein.',
   },
   free: {
     title: 'Freikarten',
@@ -55,19 +61,25 @@ export const settingsText: Catalogue['settingsText'] = {
     tooLong: atMost => `Höchstens ${atMost} Zeichen je Name.`,
   },
   charges: {
-    title: 'Gebühr und Steuer',
+    title: 'Ticketgebühr',
     hasFee: 'Gebühr auf jedes Ticket erheben, das etwas kostet',
     feeName: 'Name der Gebühr',
     feeNameHint: 'Steht im Warenkorb und auf dem Beleg.',
     fee: 'Gebühr je Ticket',
     feeHint: currency => `Für Aufträge in ${currency}.`,
-    roundsEuro: 'Barzahlungen in Euro auf fünf Cent runden',
-    hasTax: 'Jeder Preis und die Gebühr enthalten Steuer',
-    taxName: 'Name der Steuer',
-    taxNameHint: 'Etwa MwSt. Belege ergänzen den Satz.',
-    rate: 'Satz',
-    rateHint: 'Prozent des Nettopreises.',
   },
+
+  tax: {
+    title: 'Steuer',
+    none: 'Verkauf ohne Steuer',
+    rate: 'Steuersatz in Preisen und Gebühr',
+    rateHint: 'Die Preise steigen nicht. Leer: keine Steuer.',
+    name: 'Name der Steuer',
+    nameHint: 'Belege und Rechnungen ergänzen den Satz.',
+    usualName: 'MwSt.',
+  },
+
+  rounding: { title: 'Bargeld runden', roundsEuro: 'Barzahlungen in Euro auf fünf Cent runden' },
   printer: {
     title: 'Drucker dieser Kasse',
     kind: 'Anschluss',

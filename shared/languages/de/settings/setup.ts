@@ -3,8 +3,9 @@ import { bytes } from '../format'
 
 export const setupText: Catalogue['setupText'] = {
   title: 'Kasse einrichten',
-  intro: 'Vier kurze Schritte. Sie können jeden überspringen und später unter Verwaltung nachholen.',
-  steps: { house: 'Haus', printer: 'Drucker', scanner: 'Scanner', computer: 'Computer' },
+  intro: 'Fünf kurze Schritte, auch später unter Verwaltung → Diese Kasse.',
+  steps: { house: 'Haus', tax: 'Steuer', printer: 'Drucker', scanner: 'Scanner', computer: 'Computer' },
+  changeHouse: 'Angaben ändern',
   safe: 'Erfassen Sie vor der ersten Schicht das Bargeld im Tresor unter Kassenlade → Tresor → Einlage.',
   firstHall: 'Saal zeichnen',
   firstEvent: 'Veranstaltung anlegen',
@@ -39,7 +40,7 @@ export const setupText: Catalogue['setupText'] = {
       },
       other: {
         what: 'Ein Code kam an, aber nicht der des Testtickets',
-        next: 'Scannen Sie das Testticket aus Schritt 2.',
+        next: 'Scannen Sie das Testticket aus Schritt 3.',
       },
     },
   },

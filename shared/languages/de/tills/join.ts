@@ -9,7 +9,7 @@ export const joinText: Catalogue['joinText'] = {
   joined: 'Diese Kasse ist beigetreten.',
   restart: 'Starten Sie sie neu, um mit den anderen zu verkaufen.',
   starting: 'Sie startet neu und verkauft dann mit den anderen.',
-  blocked: 'Der Code wurde angenommen, doch die Verbindung zum Cluster ist blockiert.',
+  blocked: 'Der Code wurde angenommen, doch die Verbindung zu den Daten des Hauses ist blockiert.',
   missing: letters =>
     `${count(Math.abs(letters))} Zeichen ${letters > 0 ? 'zu wenig' : 'zu viel'}: Ein Code hat acht Fünfergruppen.`,
   wrongGroup: (group, number) =>

@@ -1,7 +1,7 @@
 import type { Catalogue } from '../..'
 
 export const keptOutText: Catalogue['keptOutText'] = {
-  title: 'Diese Kasse erreicht ihren Cluster nicht',
+  title: 'Diese Kasse erreicht die Daten des Hauses nicht',
   since: at => `Seit ${at}. Sie versucht es weiter und fährt von selbst fort.`,
   nodes: 'Was nicht stimmt',
   code: 'Mit neuem Code verbinden',

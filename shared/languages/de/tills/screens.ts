@@ -29,7 +29,7 @@ export const tillsText: Catalogue['tillsText'] = {
   revoke: 'Aussperren…',
   revokeTill: till => `${till} aussperren…`,
   warning: till =>
-    `${till} verkauft sofort nicht mehr und braucht dann eine neue Einladung. Verkauftes bleibt verkauft. Wurde der Computer gestohlen, widerrufen Sie auch den Ticketschlüssel unter Verwaltung → Einstellungen.`,
+    `${till} verkauft sofort nicht mehr und braucht dann eine neue Einladung. Verkauftes bleibt verkauft. Wurde der Computer gestohlen, widerrufen Sie auch den Ticketschlüssel unter Verwaltung → Verkaufsregeln.`,
   confirm: till => `${till} aussperren`,
   keep: 'Abbrechen',
   switchOn: {
@@ -39,17 +39,16 @@ export const tillsText: Catalogue['tillsText'] = {
     later: 'Später',
   },
   level: {
-    title: 'Stufe des Hauses',
-    below: (house, release) =>
-      `Stufe ${house}: Die Kassen speichern nur, was die vorige Version lesen kann. Sind alle aktualisiert, heben Sie das Haus auf Stufe ${release}.`,
-    reached: house => `Stufe ${house}, die höchste, die diese Version kennt.`,
-    above: house =>
-      `Stufe ${house}, die diese Version nicht kennt. Aktualisieren Sie diese Kasse: Sie kann nicht verkaufen.`,
+    title: 'Das Neue dieser Version',
+    below:
+      'Manches ist aus, weil eine Kasse mit älterer Version es falsch lesen würde. Schalten Sie es ein, wenn alle Kassen aktualisiert sind.',
+    reached: 'Alles ist eingeschaltet.',
+    above: 'Das Haus nutzt eine neuere Version. Aktualisieren Sie diese Kasse: Sie kann nicht verkaufen.',
     older: tills => `Noch mit älterer Version: ${listOf(tills)}.`,
-    ask: 'Stufe anheben…',
+    ask: 'Neues einschalten…',
     warning: 'Der Verkauf läuft weiter. Danach kann keine Kasse zu einer älteren Version zurück.',
     stopped: tills => `Gerade aus und vielleicht nicht aktualisiert: ${listOf(tills)}.`,
-    confirm: level => `Auf Stufe ${level} heben`,
+    confirm: 'Jetzt einschalten',
   },
   anotherTill: {
     title: 'Weitere Kasse auf diesem Computer',

@@ -3,11 +3,10 @@ import type { Catalogue } from '../..'
 export const start: Catalogue['messages']['start'] = {
   begun: 'Start läuft',
   backingUp: version => `Sicherung vor dem ersten Start von Version ${version}`,
-  lookingForEtcd: 'etcd wird gesucht',
-  startingNode: 'etcd startet auf diesem Computer',
-  startingNodes: nodes => `${nodes} etcd-Knoten starten auf diesem Computer`,
+  lookingForEtcd: 'Dieser Computer wird vorbereitet',
+  startingNodes: 'Die Daten des Hauses werden geöffnet',
   reading: 'Das Angebot wird gelesen',
-  waiting: 'Warten auf den Cluster',
+  waiting: 'Warten auf die Daten des Hauses',
   movingIn: (house, share) => `${house} wird eingerichtet: ${share}`,
   decideOrRestore: command =>
     `Starten Sie das Programm ohne --headless, um zu entscheiden, oder spielen Sie eine Sicherung ein: ${command} restore DATEI.`,

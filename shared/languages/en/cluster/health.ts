@@ -48,20 +48,22 @@ export const healthText = {
     unknown: 'The first test write is in progress.',
   },
   mayFail: {
-    question: 'What may fail while selling goes on?',
+    question: 'Is there a spare?',
     computers: (howMany: number) => computers(howMany),
     nodes: (howMany: number) => nodes(howMany),
-    nothing: 'Nothing',
+    nothing: 'No spare',
     unknown: 'Not known',
     asked: (asked: number, all: number) =>
       `This till knows the address of ${count(asked)} of ${nodes(all)}. Add the others under Access.`,
-    nothingMore: 'Nothing more',
+    nothingMore: 'No spare left',
     spread: (all: number, on: number, needed: number) =>
       `${nodes(all)} on ${computers(on)}; ${needed} must stay up.`,
     together: (all: number) =>
-      isOne(all) ? 'There is only one node.' : `Not the computer itself: all ${all} nodes run on it.`,
+      isOne(all)
+        ? 'If the only node stops, selling stops.'
+        : `No spare computer: all ${all} nodes run on one. If it stops, selling stops.`,
     withTill: (all: number, terminalId: string) =>
-      `Not ${terminalId}: when its application is closed, ${isOne(all) ? 'the only node ends' : `all ${all} nodes end`} and every till stops.`,
+      `${isOne(all) ? '' : 'No spare computer. '}If ${terminalId} stops or is closed, selling stops.`,
     needed: (needed: number, all: number) => `${needed} of ${nodes(all)} must answer for a sale.`,
   },
   confirmation: {

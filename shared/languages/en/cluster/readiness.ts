@@ -35,18 +35,18 @@ const diskStates: Record<string, { says: string; next: string }> = healthText.ow
 const stoppedStates: Record<string, { says: string; next: string }> = {
   'kept-out': {
     says: 'Nothing can be sold here: this till was shut out',
-    next: 'An admin creates a new code on the till that runs the nodes.',
+    next: 'An admin creates a new code on the main computer.',
   },
   'no-quorum': {
-    says: 'Nothing can be sold: the cluster does not confirm it',
+    says: 'Nothing can be sold: sales are not confirmed',
     next: 'An admin finds out what is wrong, and what helps, under Cluster → Health.',
   },
   full: {
-    says: 'Nothing can be sold: the cluster has no space left',
+    says: 'Nothing can be sold: the house’s storage is full',
     next: 'An admin presses “Make room now” under Cluster → Health.',
   },
   corrupt: {
-    says: 'Nothing can be sold: the data of a node is damaged',
+    says: 'Nothing can be sold: stored data is damaged',
     next: 'An admin replaces it under Cluster → Maintenance.',
   },
   'disk-full': {
@@ -62,7 +62,7 @@ const stoppedStates: Record<string, { says: string; next: string }> = {
     next: healthText.canSell.recovering,
   },
   refused: {
-    says: 'Nothing can be sold: the cluster does not let this till save',
+    says: 'Nothing can be sold: this till is not allowed to save',
     next: 'An admin checks its account and certificate under Cluster → Access.',
   },
 }
@@ -71,16 +71,16 @@ const checks: Record<ReadinessCheck, CheckText> = {
   selling: {
     // There is no measurement until the first heartbeat has returned.
     ready: ({ figure = 0 }) =>
-      figure === 0 ? 'The cluster confirms sales' : `The cluster confirms a sale in ${count(figure)} ms`,
+      figure === 0 ? 'Sales are confirmed' : `A sale is confirmed in ${count(figure)} ms`,
     wrong: ({ figure = 0, state = '' }) =>
-      stoppedStates[state]?.says ?? `The cluster takes ${count(figure)} ms to confirm a sale`,
+      stoppedStates[state]?.says ?? `It takes ${count(figure)} ms to confirm a sale`,
     next: ({ state = '' }) =>
       stoppedStates[state]?.next ?? 'An admin finds out what slows it down under Cluster → Health.',
-    unanswered: 'The cluster does not answer: nothing can be sold',
+    unanswered: 'The house’s data cannot be reached: nothing can be sold',
   },
   nodes: {
     ready: ({ figure = 0 }) =>
-      isOne(figure) ? 'The only node answers' : `All ${count(figure)} nodes answer`,
+      isOne(figure) ? 'The house’s data can be reached' : `Every sale is saved ${count(figure)} times`,
     wrong: finding =>
       finding.state === 'two'
         ? 'Only two computers have a vote, and both must be on'
@@ -89,45 +89,44 @@ const checks: Record<ReadinessCheck, CheckText> = {
           : `${listed(finding)} ${namesOne(finding) ? 'does' : 'do'} not answer`,
     next: ({ state }) =>
       ({
-        'no-address':
-          'An admin adds it under Cluster → Access. Until then, this till depends on the other nodes.',
+        'no-address': 'An admin adds it under Cluster → Access. Until then, this till depends on the others.',
         copy: 'Switch it on. Until then, new sales are only on the main computer.',
         two: 'An admin invites a third under Cluster → Health, or makes one of them the main computer.',
       })[state ?? ''] ??
       'Switch its computer on, or let an admin look under Cluster → Health: the next failure may stop selling.',
-    unanswered: 'The nodes’ state is not known',
+    unanswered: 'Whether the house’s data can be reached is not known',
   },
   disks: {
     ready: ({ figure = 0, state }) =>
       state === 'unknown'
-        ? 'How fast the nodes’ disks are is not known to this till'
-        : `The nodes’ disks save a change in ${duration(figure)} or less`,
+        ? 'How fast the disks are is not known to this till'
+        : `The disks save a change in ${duration(figure)} or less`,
     wrong: finding =>
       `The ${namesOne(finding) ? 'disk' : 'disks'} of ${listed(finding)} took up to ${duration(finding.figure ?? 0)} to save a change`,
     next: 'Sales wait for it. Stop whatever else writes to that disk, such as an update or a copy.',
-    unanswered: 'The nodes’ disks could not be checked',
+    unanswered: 'The disks could not be checked',
   },
   space: {
     ready: ({ figure = 0, state }) =>
       state === 'unknown'
-        ? 'How much space the cluster has left is not known to this till'
-        : `${Math.floor((1 - figure) * 100)} % of the cluster’s space is free`,
+        ? 'How much storage the house has left is not known to this till'
+        : `${Math.floor((1 - figure) * 100)} % of the house’s storage is free`,
     wrong: ({ figure = 0, state }) =>
       state === 'disk'
-        ? 'This computer’s disk leaves the cluster too little space'
-        : `Only ${Math.floor((1 - figure) * 100)} % of the cluster’s space is free`,
+        ? 'This computer’s disk leaves too little space for sales'
+        : `Only ${Math.floor((1 - figure) * 100)} % of the house’s storage is free`,
     next: ({ state }) =>
       state === 'disk'
         ? healthText.disk.next
         : 'An admin makes room under Cluster → Maintenance. Selling stops when it is full.',
-    unanswered: 'The cluster’s space could not be checked',
+    unanswered: 'The house’s storage could not be checked',
   },
   picture: {
     ready: () => 'This till shows every change at once',
     wrong: () => 'What this till shows is out of date',
     next: ({ is }) =>
       is === 'unanswered'
-        ? 'It catches up by itself when the cluster answers again.'
+        ? 'It catches up by itself when the connection is back.'
         : 'Check its network cable. If this lasts longer than a minute, restart the till.',
     unanswered: 'What this till shows may be out of date',
   },
@@ -150,11 +149,10 @@ const checks: Record<ReadinessCheck, CheckText> = {
     unanswered: 'The backups could not be checked',
   },
   missing: {
-    ready: () => 'The cluster has every sale that the tills know of',
+    ready: () => 'No sale that the tills know of is missing',
     wrong: finding =>
       [
-        finding.names?.length &&
-          `${listed(finding)} ${namesOne(finding) ? 'is' : 'are'} missing from the cluster`,
+        finding.names?.length && `${listed(finding)} ${namesOne(finding) ? 'is' : 'are'} missing`,
         finding.figure && healthText.conflicts.says(finding.figure),
       ]
         .filter(Boolean)
@@ -205,13 +203,13 @@ const checks: Record<ReadinessCheck, CheckText> = {
     ready: ({ state }) =>
       state === 'none' ? 'This till has no printer: tickets open as documents' : 'The printer is ready',
     wrong: ({ state = '' }) => printerStates[state] ?? 'The printer does not print',
-    next: 'Fix it, then print a test page under Manage → Settings.',
+    next: 'Fix it, then print a test page under Manage → This till.',
     unanswered: 'The printer does not answer',
   },
   cards: {
     ready: () => 'Card payments are taken on the card terminal',
     wrong: () => 'Card payments are only simulated: no money moves',
-    next: 'Choose the real card terminal under Manage → Settings before you take the first card.',
+    next: 'Choose the real card terminal under Manage → This till before you take the first card.',
     unanswered: 'The card terminal could not be checked',
   },
   disk: {
@@ -222,7 +220,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
     unanswered: 'This computer’s disk does not answer',
   },
   values: {
-    ready: () => 'Everything in the cluster can be read',
+    ready: () => 'Everything that is stored can be read',
     wrong: ({ figure = 0 }) => `${counted(figure, 'value')} cannot be read`,
     next: 'An admin finds them under Admin → Unreadable values.',
     unanswered: 'The values could not be checked',

@@ -5,7 +5,7 @@ export const clusterText = {
     backups: 'Backups',
     proof: 'Proof',
     maintenance: 'Maintenance',
-    tills: 'Tills',
+    tills: 'Tills and updates',
     access: 'Access',
   },
 }

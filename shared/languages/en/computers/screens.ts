@@ -31,10 +31,9 @@ export const computersText = {
   throughFirst: (names: Names) =>
     `Update ${listOf(names)}: until then ${isOne(names.length) ? 'it sells' : 'they sell'} only while the first computer is on.`,
   mayFail: {
-    allBut: (till: string) => `All but ${till}`,
-    none: 'No computer',
-    one: (main: string) => `Only ${main} has the data. Without it, every till stops.`,
-    copy: (main: string) => `Any computer but ${main}, the main one.`,
+    aCopy: 'A copy',
+    one: (main: string) => `If ${main} stops, selling stops. Only it has the data.`,
+    copy: (main: string) => `If ${main} stops, selling waits until the copy takes over.`,
     three: (on: number, all: number) => `Computers with a vote: ${on} of ${all} running. Two are needed.`,
   },
   backupThere: (names: Names) => `It may lie only on ${listOf(names)}.`,

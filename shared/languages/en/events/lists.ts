@@ -3,7 +3,6 @@ import { counted } from '../format'
 
 /** What the page of the house's lists says. */
 export const listsText = {
-  title: 'Lists',
   intro: 'The choices for events. Renaming one also changes the events that are not over.',
   names: {
     priceTypes: 'Price types',

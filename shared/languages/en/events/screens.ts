@@ -104,10 +104,10 @@ export const eventsText = {
     cancel: 'Cancel',
     party: (people: number) => `for ${count(people)} together`,
     fromCount: (least: number) => `each, from ${count(least)}`,
-    raise: 'Raise it now',
-    notRaised: 'An admin must raise the house’s level first',
+    raise: 'Switch on now',
+    notRaised: 'An admin must switch this on first',
     notRaisedWhy:
-      'Older tills would sell a party’s price, a price from a number of tickets or a ninth price wrongly. When all tills are updated, an admin raises the level under Cluster → Tills. Until then, leave these prices empty: you can add them later.',
+      'Older tills would sell a party’s price, a price from a number of tickets or a ninth price wrongly. When all tills are updated, an admin switches this on under Cluster → Tills. Until then, leave these prices empty: you can add them later.',
   },
 
   tickets: {

@@ -186,7 +186,7 @@ export const ordersText = {
     'tendered-corrected': 'Cash received corrected',
     reprint: 'Tickets printed again',
     'seats-moved': 'Moved with the performance to a new plan',
-    'brought-back': 'Recovered after the cluster had lost it',
+    'brought-back': 'Recovered after it had gone missing',
   } satisfies Record<
     'sold' | 'reserved' | 'invoiced' | 'begun' | Exclude<OrderActionName, 'reservation' | 'invoice-issued'>,
     string

@@ -45,14 +45,12 @@ export const callSentences: Sentences<typeof callRefusals> = {
     next: 'Check what the screen shows before you try again.',
   }),
   STORAGE_FULL: () => ({
-    what: 'The cluster is full and cannot save any changes.',
+    what: 'The house’s storage is full, so nothing can be saved.',
     next: 'Nothing was changed. Call an admin.',
   }),
   CLUSTER_REFUSED: ({ why }) => ({
     what:
-      why === 'not-allowed'
-        ? 'This till’s account is not allowed to do this in the cluster.'
-        : 'The cluster did not accept this.',
+      why === 'not-allowed' ? 'This till’s account is not allowed to do this.' : 'This could not be saved.',
     next: 'Nothing was changed. If it works at another till, sell there, and call an admin: this till’s log has the details.',
   }),
   UPDATE_NEEDED: ({ key }) => ({
@@ -64,7 +62,7 @@ export const callSentences: Sentences<typeof callRefusals> = {
     next: 'When all tills are updated, an admin switches it on under Cluster → Tills.',
   }),
   UNREADABLE: ({ key }) => ({
-    what: `The value of “${key}” in the cluster cannot be read.`,
+    what: `The value of “${key}” cannot be read.`,
     next: 'Nothing was changed. Call an admin: the Admin page shows what is wrong with it.',
   }),
 }

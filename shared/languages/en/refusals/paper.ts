@@ -8,7 +8,7 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
   }),
   TICKET_KEY_REVOKED: () => ({
     what: 'This till’s ticket key was revoked.',
-    next: 'Print at another till. An admin can create a new key here, under Manage → Settings.',
+    next: 'Print at another till. An admin can create a new key here, under Manage → Selling.',
   }),
   BLANK_ENTERED: ({ blank, number }) => ({
     what: `Blank ${blank} is already typed in, as ${number}.`,

@@ -79,11 +79,11 @@ export const dayPageText = {
     uncounted: finding(
       ({ sum, isLess }) =>
         `On balance, ${sum} in cash was ${isLess ? 'paid out' : 'taken'} without a shift, so nobody has counted it.`,
-      'Count it by hand. To have all cash counted, ask for shifts under Manage → Settings.',
+      'Count it by hand. To have all cash counted, ask for shifts under Manage → Money.',
     ),
     balanced: finding(
       () => 'Cash was taken and paid out without a shift, in equal sums. It is on no Z report.',
-      'To have all cash counted, ask for shifts under Manage → Settings.',
+      'To have all cash counted, ask for shifts under Manage → Money.',
     ),
     going: finding(
       ({ of }) => `The day is not over: ${counted(Number(of), 'shift is', 'shifts are')} still to be closed.`,

@@ -31,7 +31,7 @@ export const basketText = {
       next: 'Sell them separately.',
     },
     notRaised:
-      'Articles, gift cards and deposits are not switched on yet. When all tills are updated, an admin does that under Manage → Articles.',
+      'Articles, gift cards and deposits are not switched on yet. When all tills are updated, an admin does that under Manage → Merchandise.',
   },
 
   price: {

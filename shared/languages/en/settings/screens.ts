@@ -3,10 +3,15 @@ import { formatMoney } from '../format'
 
 /** What the pages of the settings and of one's own PIN say. */
 export const settingsText = {
-  title: 'Settings',
-  intro:
-    'House settings apply to every till. The printer, card terminal and daily summary are set for this till only.',
-  notInForce: 'Not in force yet',
+  pages: {
+    house: { title: 'House', intro: 'What tickets, receipts and invoices say about you.' },
+    money: { title: 'Money', intro: 'Tax, fee and cash, at every till.' },
+    selling: { title: 'Selling', intro: 'The rules for baskets, tickets and guests, at every till.' },
+    till: { title: 'This till', intro: 'Each till has its own devices.' },
+    mail: { title: 'Mail', intro: 'How tickets and messages reach your customers.' },
+  },
+  changes: 'Changes',
+  notInForce: (cards: string) => `Not saved yet: ${cards}`,
   saved: 'Saved. Every till has it.',
   savedHere: 'Saved for this till.',
   save: 'Save',
@@ -17,6 +22,7 @@ export const settingsText = {
     adminOnly: 'An admin can change these.',
     name: 'Name',
     city: 'City',
+    postalCode: 'Postcode',
     address: 'Street',
     taxNumber: 'Tax number',
     bankAccount: 'Bank account',
@@ -50,7 +56,7 @@ export const settingsText = {
     places: 'places',
     seconds: 'seconds',
     range: (least: number, most: number) => `A whole number from ${least} to ${most}.`,
-    hint: 'A start with --window makes a till a machine for the foyer. Set up its printer and card terminal first, at that till.',
+    hint: 'A till can be a ticket machine for the foyer: Help says how. Set up its printer and card terminal first, at that till.',
   },
 
   free: {
@@ -61,19 +67,25 @@ export const settingsText = {
   },
 
   charges: {
-    title: 'Fee and tax',
+    title: 'Booking fee',
     hasFee: 'Charge a fee on every ticket that is not free',
     feeName: 'Name of the fee',
     feeNameHint: 'Shown in the basket and on the receipt.',
     fee: 'Fee per ticket',
     feeHint: (currency: string) => `For orders in ${currency}.`,
-    roundsEuro: 'Round cash in euro to five cents',
-    hasTax: 'Tax is included in every price and in the fee',
-    taxName: 'Name of the tax',
-    taxNameHint: 'For example VAT. Papers add the rate.',
-    rate: 'Rate',
-    rateHint: 'Percentage of the price before tax.',
   },
+
+  tax: {
+    title: 'Tax',
+    none: 'Selling without tax',
+    rate: 'Tax included in prices and the fee',
+    rateHint: 'Prices do not rise. Leave it empty if you charge no tax.',
+    name: 'Name of the tax',
+    nameHint: 'Receipts and invoices add the rate.',
+    usualName: 'VAT',
+  },
+
+  rounding: { title: 'Cash rounding', roundsEuro: 'Round cash in euro to five cents' },
 
   printer: {
     title: 'This till’s printer',

@@ -2,8 +2,9 @@ import { bytes } from '../format'
 
 export const setupText = {
   title: 'Set up this till',
-  intro: 'Four short steps. You can skip any of them, and come back under Manage.',
-  steps: { house: 'House', printer: 'Printer', scanner: 'Scanner', computer: 'Computer' },
+  intro: 'Five short steps. You can skip any of them, and come back under Manage → This till.',
+  steps: { house: 'House', tax: 'Tax', printer: 'Printer', scanner: 'Scanner', computer: 'Computer' },
+  changeHouse: 'Change its details',
   safe: 'Before the first shift, record the cash in your safe under Drawer → Safe → Cash in.',
   firstHall: 'Draw your hall',
   firstEvent: 'Create an event',
@@ -33,7 +34,7 @@ export const setupText = {
       },
       other: {
         what: 'A code arrived, but not the test ticket’s',
-        next: 'Scan the test ticket from step 2.',
+        next: 'Scan the test ticket from step 3.',
       },
     },
   },

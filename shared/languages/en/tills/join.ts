@@ -8,7 +8,7 @@ export const joinText = {
   joined: 'This till has joined.',
   restart: 'Restart it to sell with the others.',
   starting: 'It is restarting and will then sell with the others.',
-  blocked: 'The code was accepted, but the connection to the cluster is blocked.',
+  blocked: 'The code was accepted, but the connection to the house’s data is blocked.',
   missing: (letters: number) =>
     letters > 0
       ? `${count(letters)} more ${isOne(letters) ? 'letter' : 'letters'}: a code has eight groups of five.`

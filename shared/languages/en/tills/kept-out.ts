@@ -1,5 +1,5 @@
 export const keptOutText = {
-  title: 'This till cannot reach its cluster',
+  title: 'This till cannot reach the house’s data',
   since: (at: string) => `Since ${at}. It keeps trying and continues by itself.`,
   nodes: 'What is wrong',
   code: 'Connect with a new code',

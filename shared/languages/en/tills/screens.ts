@@ -29,7 +29,7 @@ export const tillsText = {
   revoke: 'Shut out…',
   revokeTill: (till: string) => `Shut out ${till}…`,
   warning: (till: string) =>
-    `${till} stops selling at once, and can only return with a new invitation. What it sold stays sold. If the computer was stolen, also revoke its ticket key under Manage → Settings.`,
+    `${till} stops selling at once, and can only return with a new invitation. What it sold stays sold. If the computer was stolen, also revoke its ticket key under Manage → Selling.`,
   confirm: (till: string) => `Shut out ${till}`,
   keep: 'Cancel',
 
@@ -40,17 +40,16 @@ export const tillsText = {
     later: 'Later',
   },
   level: {
-    title: 'Level of the house',
-    below: (house: number, release: number) =>
-      `Level ${house}: tills store only what the previous version can read. When all are updated, raise the house to level ${release}.`,
-    reached: (house: number) => `Level ${house}, the highest that this version knows.`,
-    above: (house: number) =>
-      `Level ${house}, which this version does not know. Update this till: it cannot sell.`,
+    title: 'What is new in this version',
+    below:
+      'Some of it is off, because a till with an older version would misread it. Switch it on when all tills are updated.',
+    reached: 'Everything is switched on.',
+    above: 'The house uses a newer version. Update this till: it cannot sell.',
     older: (tills: readonly string[]) => `Still on an older version: ${tills.join(', ')}.`,
-    ask: 'Raise the level…',
+    ask: 'Switch on what is new…',
     warning: 'Selling goes on. Afterwards no till can go back to an older version.',
     stopped: (tills: readonly string[]) => `Not running now, and perhaps not updated: ${tills.join(', ')}.`,
-    confirm: (level: number) => `Raise to level ${level}`,
+    confirm: 'Switch on now',
   },
 
   anotherTill: {

@@ -2,11 +2,10 @@
 export const start = {
   begun: 'Starting',
   backingUp: (version: string) => `Backing up before the first start of version ${version}`,
-  lookingForEtcd: 'Looking for etcd',
-  startingNode: 'Starting etcd on this computer',
-  startingNodes: (nodes: number) => `Starting ${nodes} etcd nodes on this computer`,
+  lookingForEtcd: 'Preparing this computer',
+  startingNodes: 'Opening the house’s data',
   reading: 'Reading what is on sale',
-  waiting: 'Waiting for the cluster to answer',
+  waiting: 'Waiting for the house’s data',
   movingIn: (house: string, share: string) => `Moving into ${house}: ${share}`,
   decideOrRestore: (command: string) =>
     `Start the application without --headless to decide what is done, or restore a backup: ${command} restore FILE.`,

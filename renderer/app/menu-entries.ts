@@ -1,0 +1,26 @@
+import { mayCall } from '#shared/users/roles'
+import { inOrder, type MenuEntry } from '../declared/feature'
+import { useDeclared } from '../declared/features'
+import { signOut, useUser } from '../stores/session'
+import { isCallFailure } from '../transport'
+import { trainingId } from '../transport/training-memory'
+
+/** The declared entries that the user's menu has now. The palette offers the same. */
+export function useMenuEntries(): MenuEntry[] {
+  const role = useUser()?.role
+  return (
+    inOrder(useDeclared('menu'))
+      // biome-ignore lint/correctness/useHookAtTopLevel: the declarations never change, so the hooks keep their order
+      .filter(entry => entry.useIsShown?.() ?? true)
+      .filter(({ needs, alsoInTraining }) => mayCall(needs, role) && (alsoInTraining || !trainingId))
+  )
+}
+
+export async function leave() {
+  try {
+    await signOut()
+  } catch (failure) {
+    // The page has dropped the session either way; an unreachable terminal loses it with the connection.
+    if (!isCallFailure(failure)) throw failure
+  }
+}

@@ -1,0 +1,43 @@
+import { useLocation } from 'wouter'
+import { languageNames, languages } from '#shared/base/language'
+import { useUser } from '../../stores/session'
+import { closeOverlay } from '../../ui/overlay'
+import { appText, languagesText } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+import { chooseLanguage } from '../language'
+import { leave, useMenuEntries } from '../menu-entries'
+import { chooseTheme } from '../theme'
+import { afterClosing, type Entry } from './entry'
+
+const { menu } = appText
+const also = laterText.otherWordsText
+
+/** All that the user's menu does. */
+export function useMenuActions(): Entry[] {
+  const user = useUser()
+  const [, navigate] = useLocation()
+  return [
+    ...useMenuEntries().map(({ place, label, keys, choose }) => ({
+      id: `menu-${place}`,
+      title: label,
+      keys,
+      run() {
+        // At once, so that the next keys reach the dialog that it opens.
+        closeOverlay()
+        if (user) choose(user, navigate)
+      },
+    })),
+    ...(['light', 'dark', 'system'] as const).map(id => ({
+      id,
+      title: `${menu.theme}: ${menu.themes[id]}`,
+      also: also.theme,
+      run: afterClosing(() => chooseTheme(id)),
+    })),
+    ...languages.map(id => ({
+      id,
+      title: `${languagesText.own}: ${languageNames[id]}`,
+      run: afterClosing(() => chooseLanguage(id)),
+    })),
+    { id: 'sign-out', title: menu.signOut, also: also.signOut, run: afterClosing(leave) },
+  ]
+}

@@ -1,0 +1,62 @@
+import { mayCall, type RequiredRole } from '#shared/users/roles'
+import { addressOf, inOrder, type Screen, settingsPath } from '../../declared/feature'
+import { useDeclared } from '../../declared/features'
+import { useUser } from '../../stores/session'
+import { paletteText } from '../../ui/text'
+import { laterText as words } from '../../ui/text/later'
+import { labelsIn } from './closest'
+import type { Entry } from './entry'
+
+interface Place extends Pick<Entry, 'title' | 'labels'> {
+  path: string
+  also?: keyof typeof words.otherWordsText
+  needs?: RequiredRole
+  /** The page of its screen that it stands on. */
+  on?: string
+  prepare?(): void
+}
+
+/** Every action, page and setting that the capabilities declare, as far as this user may open it. */
+export function usePlaces(screens: readonly Screen[], open: (path: string) => void) {
+  const role = useUser()?.role
+  const entryOf = ({ title, labels = [], path, also, needs, on, prepare }: Place): Entry[] => {
+    const screen = screens.find(own => `${path}/`.startsWith(`${own.path}/`))
+    if (!screen || (needs && !mayCall(needs, role))) return []
+    const run = () => {
+      prepare?.()
+      open(path)
+    }
+    const detail = on ? `${screen.name} → ${on}` : screen.name
+    return [
+      {
+        id: encodeURIComponent(path + title),
+        title,
+        detail,
+        labels,
+        also: also && words.otherWordsText[also],
+        run,
+      },
+    ]
+  }
+  const pages = inOrder(
+    useDeclared('pages').flatMap(page => (page.entry ? { ...page.entry, path: addressOf(page) } : [])),
+  )
+  const topics = inOrder(useDeclared('evening')).map(topic => ({ ...topic, path: '/tonight' }))
+  return {
+    actions: useDeclared('actions').flatMap(action => entryOf({ ...action, title: action.name(words) })),
+    pages: [...pages, ...topics].flatMap(page =>
+      entryOf({ ...page, title: paletteText.openScreen(page.name(words)) }),
+    ),
+    settings: inOrder(useDeclared('settings'))
+      .filter(card => card.isOffered?.() ?? true)
+      .flatMap(card =>
+        entryOf({
+          ...card,
+          title: card.words(words).title,
+          labels: labelsIn(card.words(words)),
+          path: `${settingsPath(card.page)}?card=${card.also}`,
+          on: words.settingsText.pages[card.page].title,
+        }),
+      ),
+  }
+}

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest'
+import { currencyOfTimeZone } from './countries'
+import { houseAddress } from './postal-address'
+
+it.each([
+  ['Europe/London', 'GBP'],
+  ['Europe/Dublin', 'EUR'],
+  ['Europe/Zagreb', 'EUR'],
+  ['Europe/Zurich', 'CHF'],
+  ['America/Chicago', 'USD'],
+  ['America/Santiago', 'CLP'],
+  ['Asia/Kolkata', 'INR'],
+  ['UTC', undefined],
+  ['Europe/Lond', undefined],
+])('proposes for %s the currency %s', (timeZone, currency) => {
+  expect(currencyOfTimeZone(timeZone)).toBe(currency)
+})
+
+it.each([
+  ['Europe/London', 'Ludlow', 'SY8 1TP', 'Mill, Ludlow SY8 1TP'],
+  ['Europe/Berlin', 'Kiel', '24103', 'Mill, 24103 Kiel'],
+  ['UTC', 'Kiel', '24103', 'Mill, 24103 Kiel'],
+  ['Europe/London', '', '', 'Mill'],
+])('writes an address in %s in its country’s order', (timeZone, city, postalCode, line) => {
+  expect(houseAddress({ address: 'Mill', city, postalCode, timeZone })).toBe(line)
+})

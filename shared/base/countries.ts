@@ -1,0 +1,59 @@
+import { currencyCodes } from './currencies'
+import { isTimeZone } from './local-time'
+
+const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ']
+
+/** JavaScript engines expose the time zones as a property, a method, or both. */
+type Regional = Intl.Locale & { timeZones?: readonly string[]; getTimeZones?: () => readonly string[] }
+
+let known: readonly { code: string; timeZones: readonly string[] }[] | undefined
+
+/** The countries that the runtime knows, with their time zones. */
+export function countries() {
+  known ??= letters
+    .flatMap(first => letters.map(second => first + second))
+    .flatMap(code => {
+      const locale: Regional = new Intl.Locale(`und-${code}`)
+      const timeZones = locale.getTimeZones?.() ?? locale.timeZones ?? []
+      // The runtime reads a former code as today's: DD as DE. Kosovo has no time zone of its own.
+      return locale.region === code && (timeZones.length > 0 || code === 'XK') ? [{ code, timeZones }] : []
+    })
+  return known
+}
+
+/** The country of a time zone: `IE` for `Europe/Dublin`. Empty if there is none, as for UTC. */
+export function countryOfTimeZone(timeZone: string): string {
+  const of = (name: string) => countries().find(({ timeZones }) => timeZones.includes(name))?.code
+  if (!isTimeZone(timeZone)) return ''
+  // The runtime lists some zones under their former names, such as Asia/Calcutta.
+  return of(timeZone) ?? of(new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone) ?? ''
+}
+
+/** A currency's code begins with its country's. These are the countries for which that finds none, or a wrong one. */
+const countriesByCurrency = {
+  EUR: 'AD AT AX BE BG BL CY DE EE ES FI FR GF GP GR HR IE IT LT LU LV MC ME MF MQ MT NL PM PT RE SI SK SM VA XK YT',
+  USD: 'AS BQ EC FM GU MH MP PA PR PW SV TC TL VG VI',
+  GBP: 'GG IM JE',
+  CHF: 'CH LI',
+  DKK: 'FO GL',
+  NOK: 'SJ',
+  AUD: 'CC CX KI NF NR TV',
+  NZD: 'CK NU PN TK',
+  XAF: 'CF CG CM GA GQ TD',
+  XOF: 'BF BJ CI GW ML NE SN TG',
+  XCD: 'AG AI DM GD KN LC MS VC',
+  XCG: 'CW SX',
+  XPF: 'NC PF WF',
+  CLP: 'CL',
+  CUP: 'CU',
+  UYU: 'UY',
+  VES: 'VE',
+}
+
+/** The currency that people pay with in a time zone, if it is known. */
+export function currencyOfTimeZone(timeZone: string): string | undefined {
+  const country = countryOfTimeZone(timeZone)
+  if (!country) return undefined
+  const listed = Object.entries(countriesByCurrency).find(([, own]) => own.includes(country))
+  return listed?.[0] ?? currencyCodes.find(code => code.startsWith(country))
+}

@@ -1,0 +1,21 @@
+import { countryOfTimeZone } from './countries'
+
+const townFirst =
+  'AU BD BM BR CA CO EG GB GG GI ID IE IM IN JE JP KE KR LK LV MT NG NZ PK PR SA SG TH TW UA US VN ZA'.split(
+    ' ',
+  )
+
+interface Town {
+  city: string
+  postalCode?: string | undefined
+}
+
+/** Town and postcode in their country's order: `Ludlow SY8 1TP`, but `24103 Kiel`. */
+export const townLine = ({ city, postalCode }: Town, country: string): string =>
+  (townFirst.includes(country) ? [city, postalCode] : [postalCode, city]).filter(Boolean).join(' ')
+
+/** The house's address in one line. Its time zone says which country it is in. */
+export function houseAddress(house: Town & { address?: string | undefined; timeZone: string }): string {
+  const town = house.postalCode ? townLine(house, countryOfTimeZone(house.timeZone)) : house.city
+  return [house.address, town].filter(Boolean).join(', ')
+}

@@ -25,7 +25,7 @@ test(
     await expect(page.getByText('Saved.')).toBeVisible()
 
     await manage.fillNewEvent({ name: 'Hamlet', start: '6 Jan 2099 19:30', adult: '30', child: '10' })
-    await field('Doors').fill('19:00')
+    await field('Doors').fill('30')
     await page.getByLabel('Several dates').check()
     await field('Days and times').fill('Thu to Fri 19:30, Sat 14:30 and 19:30, not on the 9th')
     await field('Last day, or number of dates').fill('4')
@@ -58,7 +58,8 @@ test(
         ['Thu 15 Jan', '30.00'],
       ] as const) {
         await performances.selectOption({ label: `${day} 19:30` })
-        await expect(field('Doors')).toHaveValue(`${day} 2099, 19:00`)
+        await expect(field('Starts')).toHaveValue(`${day} 2099, 19:30`)
+        await expect(field('Doors')).toHaveValue('30')
         await expect(field('Name')).toHaveValue('Hamlet II')
         await expect(manage.price('Adult')).toHaveValue(adult)
       }
@@ -78,6 +79,35 @@ test(
       await manage.open('Events')
       await button('4 performances').click()
       await expect(page.getByRole('link', { name: 'Hamlet II' })).toHaveCount(5)
+    })
+
+    await test.step('its page opens the sale of the whole run, and changes a price', async () => {
+      await page.getByRole('link', { name: 'Hamlet II' }).first().click()
+      await field('Sale opens').fill('26 Dec 2098 10:00')
+      await page.keyboard.press('Enter')
+      await expect(page.getByText('opens later')).toHaveCount(4)
+      const prices = page.getByRole('region', { name: 'Prices' })
+      await prices.getByLabel(', Child').fill('12')
+      await page.keyboard.press('Enter')
+      await expect(prices.getByLabel(', Child')).toHaveValue('12.00')
+    })
+
+    await test.step('a second production has the same name, and takes in a single event', async () => {
+      await button('Add dates').click()
+      await field('Days and times').fill('Sat 2.30 and 7.30pm')
+      await field('First day').fill('1 Jun 2099')
+      await field('Last day, or number of dates').fill('2')
+      await page.getByLabel('Add them to the production of this name').uncheck()
+      await manage.putOnSale()
+      await expect(page.getByText('2 performances to come')).toBeVisible()
+      await manage.fillNewEvent({ name: 'Hamlet II', start: '9 Jun 2099 8pm', adult: '30', child: '10' })
+      await manage.putOnSale()
+      await expect(button('All dates, prices and sales')).toBeVisible()
+      await manage.open('Events')
+      await page.getByRole('link', { name: 'Hamlet II' }).nth(1).click()
+      await button('Join dates…').click()
+      await button('Join 1 date').click()
+      await expect(page.getByRole('table').getByRole('link')).toHaveText([/14:30/, /19:30/, /20:00/])
     })
 
     await manage.open('Prices')

@@ -49,7 +49,9 @@ test('tickets wait for a mail server, bounce at their order, and go to the right
   const listed = page.getByRole('listitem').filter({ hasText: number })
   await expect(listed).toContainText('The server refuses this address.')
   await listed.getByRole('button', { name: 'Read' }).click()
-  await expect(page.getByRole('article')).toContainText(`Your tickets for Night Freight (${number})`)
+  await expect(page.getByRole('article')).toContainText(
+    new RegExp(`Your tickets for Night Freight, \\d.+ \\(${number}\\)`),
+  )
 
   const orders = new OrdersPage(page)
   await orders.open()

@@ -36,6 +36,7 @@ export async function openHall(connection: Connection, plan: HallPlan): Promise<
         keyspace.event.key(eventId),
         keyspace.event.encode({
           eventId,
+          productionId: 'an-evening',
           name: 'An Evening',
           slug: eventId,
           description: '',

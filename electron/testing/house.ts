@@ -116,8 +116,9 @@ export async function changeTicketType(
   connection: Connection,
   type: string,
   change: Partial<TicketType>,
+  eventId: string = smallHouse.eventId,
 ): Promise<void> {
-  const key = keyspace.ticketType.key(smallHouse.eventId, type)
+  const key = keyspace.ticketType.key(eventId, type)
   const kv = await connection.get(key)
   if (!kv) throw new Error(`the small house has no ticket type ${type}`)
   const changed = keyspace.ticketType.encode({ ...keyspace.ticketType.read(kv), ...change })

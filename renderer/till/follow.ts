@@ -10,6 +10,7 @@ import { useEvents } from '../stores/events'
 import { allOf, followFeed } from '../stores/follow-feed'
 import { useHouse } from '../stores/house'
 import { feedRefused, useSession } from '../stores/session'
+import { timeZoneNow } from '../stores/terminal'
 import type { Till } from '.'
 import { lastSaleNow } from './after-sale/last-sale'
 import type { Undo } from './after-sale/undone'
@@ -56,7 +57,12 @@ function followBasket({ useTill, places, quoting, devicePayments, currentBasket,
       useTill.setState(till)
       if (ended)
         notify(
-          holdEndedNotice(ended.lines, ended.lines.every(isCancelled), ended.deadlineAt - performance.now()),
+          holdEndedNotice(
+            ended.lines,
+            ended.lines.every(isCancelled),
+            ended.deadlineAt - performance.now(),
+            timeZoneNow(),
+          ),
         )
       void quoting.renew()
     }),

@@ -1,10 +1,12 @@
+import { useRef } from 'react'
+import { isEarly } from '#shared/base/clock-time'
 import { instantAt, localAt } from '#shared/base/local-time'
 import { withClockTime } from '#shared/base/typed-time'
-import { dayAndYear, timeOfDay, weekday } from './dates'
+import { fullMoment } from './dates'
 import type { TextFieldProps } from './field'
 import { commonText } from './text'
 import { TypedDay } from './typed-day'
-import { readTyped } from './typed-moment'
+import { questionAbout, readTyped } from './typed-moment'
 
 interface DateTimeFieldProps extends TextFieldProps {
   timeZone: string
@@ -12,32 +14,52 @@ interface DateTimeFieldProps extends TextFieldProps {
   near?: string
   /** A day that is typed without a time counts to its end. */
   isEnd?: boolean
+  /** The start of a performance: it needs a time, and an early one is pointed out. */
+  isStart?: boolean
 }
 
 /**
  * A date and time on the venue's clock (`2026-11-20T19:30`); `instantAt` reads the value. Unreadable text is passed on
  * as typed, and `momentProblem` reports it.
  */
-export function DateTimeField({ timeZone, near = '', isEnd = false, ...field }: DateTimeFieldProps) {
-  const { value, hint } = field
+export function DateTimeField({
+  timeZone,
+  near = '',
+  isEnd = false,
+  isStart = false,
+  ...field
+}: DateTimeFieldProps) {
+  const { value, hint, error } = field
   const instant = instantAt(value, timeZone)
+  // The answer to a question may be a time alone, and then belongs to the day that the field had.
+  const lastRead = useRef('')
+  const now = () => localAt(Date.now(), timeZone)
+  const question =
+    instant === undefined
+      ? questionAbout(value, now(), isStart)
+      : isStart && isEarly(value.slice(11)) && commonText.soEarly(value.slice(11))
   return (
     <TypedDay
       {...field}
-      placeholder={commonText.dateExample}
-      written={
-        instant === undefined
-          ? value
-          : `${weekday(instant, timeZone)} ${dayAndYear(instant, timeZone)}, ${timeOfDay(instant, timeZone)}`
-      }
+      placeholder={commonText.dayAndTime}
+      written={instant === undefined ? value : fullMoment(instant, timeZone)}
       read={(typed, before) => {
-        const known = instantAt(before, timeZone) === undefined ? near : before
-        const now = localAt(Date.now(), timeZone)
-        const usual = isEnd ? `${now.slice(0, 10)}T23:59` : ''
-        return readTyped(withClockTime(typed, known !== ''), now, known || usual)
+        if (before === '' || instantAt(before, timeZone) !== undefined) lastRead.current = before
+        const known = lastRead.current || near
+        const text = withClockTime(typed, known !== '')
+        // A day from the calendar stands in the field too, until its time is added.
+        if (questionAbout(text, now(), isStart && known === '')) return text
+        return readTyped(text, now(), known || (isEnd ? `${now().slice(0, 10)}T23:59` : ''))
       }}
       day={instant === undefined ? '' : value.slice(0, 10)}
-      hint={hint ?? commonText.clockOf(zoneName(timeZone))}
+      error={error && instant === undefined ? question || error : error}
+      hint={
+        question ? (
+          <span className="text-warn">{question}</span>
+        ) : (
+          (hint ?? commonText.clockOf(zoneName(timeZone)))
+        )
+      }
     />
   )
 }

@@ -1,5 +1,5 @@
 import { format as english } from '#shared/languages/en/format'
-import { commonText, format } from './text'
+import { commonText, format, named } from './text'
 
 /** English as it is written with the day before the month and a 24-hour clock. */
 
@@ -40,6 +40,15 @@ export function dayAndYear(instant: string | number, timeZone: string): string {
 /** `Fri 20 Nov 2026, 19:30` */
 export function fullMoment(instant: string | number, timeZone: string): string {
   return `${weekday(instant, timeZone)} ${dayAndYear(instant, timeZone)}, ${timeOfDay(instant, timeZone)}`
+}
+
+/** `Hamlet, Fri 20 Nov 19:30`. Only a record of an earlier release lacks the start. */
+export function performanceName(
+  { eventName, eventStart }: { eventName: string; eventStart?: string | undefined },
+  timeZone: string,
+): string {
+  const name = named(eventName)
+  return eventStart ? `${name}, ${shortDay(eventStart, timeZone)} ${timeOfDay(eventStart, timeZone)}` : name
 }
 
 /** `2026-11-20`: the same text for two instants of one day. */

@@ -1,8 +1,20 @@
-import { readLocal } from '#shared/base/typed-time'
+import { readLocal, readMoment } from '#shared/base/typed-time'
 import { toEnglishFrom } from '#shared/languages/typed'
+import { longDay } from './dates'
+import { commonText } from './text'
 import { catalogue } from './text/language'
 
 const toEnglish = toEnglishFrom(catalogue)
 
 /** Reads a date and time that was typed in this page's language, or in English. */
 export const readTyped: typeof readLocal = (typed, now, before) => readLocal(toEnglish(typed), now, before)
+
+/** The question that must be answered before a typed moment is used, if there is one. */
+export function questionAbout(typed: string, now: string, needsTime = false): string | undefined {
+  const read = readMoment(toEnglish(typed), now)
+  if (!read) return undefined
+  if ('local' in read) return needsTime && !read.hasTime ? commonText.whichTime : undefined
+  return read.ask === 'half'
+    ? commonText.whichHalf(read.time, read.orLater)
+    : commonText.whichDay(longDay(read.day, 'UTC'))
+}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readLocal, withClockTime } from './typed-time'
+import { readLocal, readMoment, withClockTime } from './typed-time'
 
 /** A Wednesday. */
 const now = '2026-12-23T15:10'
@@ -27,6 +27,12 @@ describe('a date and a time as somebody types them', () => {
     ['tonight 22:30', '2026-12-23T22:30'],
     ['20:00', '2026-12-23T20:00'],
     ['7pm', '2026-12-23T19:00'],
+    ['sat 7.10pm', '2026-12-26T19:10'],
+    ['tonight 7.30', '2026-12-23T19:30'],
+    ['sat matinee 2.30', '2026-12-26T14:30'],
+    ['26.12. 8 Uhr abends', '2026-12-26T20:00'],
+    ['sat 7 in the morning', '2026-12-26T07:00'],
+    ['sat 9.30', '2026-12-26T09:30'],
     ['12am', '2026-12-23T00:00'],
     ['29 feb 12:00', '2028-02-29T12:00'],
   ])('%s is %s', (typed, local) => expect(readLocal(typed, now)).toBe(local))
@@ -40,6 +46,12 @@ describe('a date and a time as somebody types them', () => {
     '',
     ' ',
     'soon',
+    'sunset 20:00',
+    '3 marathon 20:00',
+    'sat 19:30 matinee',
+    'sat 2.30 and 7.30pm',
+    'next sat 20:00',
+    'sat sun 20:00',
     '31 feb',
     '32.12.',
     '26 dec 25:00',
@@ -53,7 +65,7 @@ describe('a date and a time as somebody types them', () => {
 
 it('reads a time with a dot as a time on the same day', () => {
   const read = (typed: string) => readLocal(typed, '2026-12-27T10:00', '2026-12-27T19:00')?.slice(5)
-  expect(['7.15', '7.15pm', '18.45'].map(read)).toEqual(['12-27T07:15', '12-27T19:15', '12-27T18:45'])
+  expect(['07.15', '7.15pm', '18.45'].map(read)).toEqual(['12-27T07:15', '12-27T19:15', '12-27T18:45'])
 })
 
 it('reads 19.10 as a time only where the day is known or named', () => {
@@ -66,4 +78,14 @@ it('reads 19.10 as a time only where the day is known or named', () => {
     '19.10.2027',
   ])
   expect(['19.10', 'sat 19.10'].map(own => withClockTime(own, false))).toEqual(['19.10', 'sat 19:10'])
+})
+
+it.each([
+  ['26 Dec 7.30', { ask: 'half', time: '07:30', orLater: '19:30' }],
+  ['26.12. 8 Uhr', { ask: 'half', time: '08:00', orLater: '20:00' }],
+  ['Fri 26 Dec 19:00', { ask: 'weekday', day: '2026-12-26' }],
+  ['26 Dec', { hasTime: false }],
+  ['sat 19.10 Uhr', { local: '2026-12-26T19:10' }],
+])('says what “%s” leaves open', (typed, reading) => {
+  expect(readMoment(withClockTime(typed, false), now)).toMatchObject(reading)
 })

@@ -1,3 +1,5 @@
+import { type ClockTime, clockTime, dayPart, isDoubtful } from './clock-time'
+
 /* Reads dates and times as people type them. Input and output, such as `2026-12-26T19:00`, are in the venue's time. */
 
 const months = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec']
@@ -13,7 +15,9 @@ interface Day {
 /** The named groups of the regular expression that matched. */
 type Parts = Record<string, string | undefined>
 
-const monthName = '(?<name>jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\\.?'
+const monthName =
+  '(?<name>jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(?:r?uary|ch|il|e|y|ust|t|t?ember|ober)?(?![a-z])\\.?'
+const weekdayName = /\b(?<word>sun|mon|tue|wed|thu|fri|sat)(?:s|rs?|(?:s|nes|rs|ur)?day)?(?![a-z])\.?/
 /** A two-digit year needs an apostrophe: `2 Jan 20` means eight in the evening. */
 const year = "(?:[\\s,./-]+(?<year>20\\d\\d|'\\d\\d)(?![\\d:.h]))?"
 
@@ -24,8 +28,14 @@ const dayForms: readonly [RegExp, (parts: Parts, today: Day) => Day | undefined]
   [new RegExp(`${monthName}\\s*(?<day>\\d\\d?)(?:st|nd|rd|th)?(?!\\d|:)${year}`), dated],
   [/(?<day>\d\d?)(?<mark>[/.-])(?<month>\d\d?)(?:[/.-](?<year>\d{4}|\d\d)?)?(?![\d:])/, dated],
   [/\b(?<word>today|tonight|tomorrow)\b/, named],
-  [/\b(?<word>sun|mon|tue|wed|thu|fri|sat)[a-z]*/, named],
+  [weekdayName, named],
 ]
+
+/** What a text says, or what must be asked first: the half of the day, or whether the weekday or the date is meant. */
+type Reading =
+  | { local: string; hasTime: boolean }
+  | { ask: 'half'; time: string; orLater: string }
+  | { ask: 'weekday'; day: string }
 
 /**
  * Parses `typed`, such as `26 Dec 19:00`, `26.12. 7pm`, `sat 1900` or `tomorrow`, into a local date and time. Missing
@@ -33,50 +43,61 @@ const dayForms: readonly [RegExp, (parts: Parts, today: Day) => Day | undefined]
  * @param now the local time
  * @returns undefined if the text cannot be read, or the day does not exist
  */
-export function readLocal(typed: string, now: string, before = ''): string | undefined {
-  const text = typed.trim().toLowerCase().replace(/\s+/g, ' ')
+export function readMoment(typed: string, now: string, before = ''): Reading | undefined {
+  const text = typed
+    .trim()
+    .toLowerCase()
+    .replace(/\s+/g, ' ')
+    .replace(/(?<![\d.])(\d\d?)\.(\d\d ?[ap]\.?m)/, '$1:$2')
   const [today, old] = [dayOf(now), dayOf(before)]
   if (!today || text === '') return undefined
   const found = readDay(text, today)
-  const time = readTime(found ? found.rest : text, found !== undefined)
-  if (time === undefined) return undefined
-  const day = found?.day ?? old ?? today
-  return `${dateText(day)}T${time === '' ? before.slice(11) || '00:00' : time}`
+  const day = dateText(found?.day ?? old ?? today)
+  const rest = (found?.rest ?? text).replace(/\bat\b|,/g, ' ').trim()
+  const read = readTime(rest)
+  if (!read && (rest !== '' || !found)) return undefined
+  if (found?.weekday && found.weekday !== weekdays[new Date(day).getUTCDay()]) return { ask: 'weekday', day }
+  if (!read) return { local: `${day}T${before.slice(11) || '00:00'}`, hasTime: before.length > 11 }
+  if (text.includes('tonight')) return { local: `${day}T${read.orLater ?? read.time}`, hasTime: true }
+  const local = `${day}T${read.time}`
+  return isDoubtful(read) ? { ask: 'half', ...read } : { local, hasTime: true }
+}
+
+/** As `readMoment`, for a field that asks no questions: a doubtful text cannot be read. */
+export function readLocal(typed: string, now: string, before = ''): string | undefined {
+  const read = readMoment(typed, now, before)
+  return read && 'local' in read ? read.local : undefined
 }
 
 /** Where the day is known or named, `19.10` is a time. `19.10.` stays a day. */
 export function withClockTime(typed: string, hasDay: boolean): string {
-  return typed.replace(/(^\s*|\p{L}\s+)([01]?\d|2[0-3])\.([0-5]\d)\s*$/u, (all, before, hour, minute) =>
-    hasDay || before.trim() ? `${before}${hour}:${minute}` : all,
+  return typed.replace(
+    /(^\s*|\p{L}[.,]*\s+)([01]?\d|2[0-3])\.([0-5]\d)([\s\p{L}]*)$/u,
+    (all, before, hour, minute, after) =>
+      hasDay || before.trim() || after.trim() ? `${before}${hour}:${minute}${after}` : all,
   )
 }
 
-/** Extracts the day from `text`. The rest is returned too, and may be a time. */
-function readDay(text: string, today: Day): { day: Day; rest: string } | undefined {
+/** Extracts the day from `text`, and the weekday of `Sat 26 Dec`. The rest may be a time. */
+function readDay(text: string, today: Day) {
   for (const [form, read] of dayForms) {
     const match = form.exec(text)
     const day = match && read(match.groups ?? {}, today)
     if (!match || !day) continue
     const rest = text.slice(0, match.index) + text.slice(match.index + match[0].length)
-    // `Sat 26 Dec`: the weekday is redundant.
-    return { day, rest: rest.replace(/\b(sun|mon|tue|wed|thu|fri|sat)[a-z]*/, '') }
+    return { day, weekday: weekdayName.exec(rest)?.[1], rest: rest.replace(weekdayName, '') }
   }
   return undefined
 }
 
-/** Returns `19:00`; an empty text if only a day was typed; undefined if the text is not a time. */
-function readTime(text: string, isAfterDay: boolean): string | undefined {
-  const rest = text.replace(/\bat\b|,/g, ' ').trim()
-  if (rest === '') return isAfterDay ? '' : undefined
+function readTime(text: string): ClockTime | undefined {
+  const [part = ''] = new RegExp(dayPart).exec(text) ?? []
+  const rest = text.replace(part, '').trim()
   const match =
-    /^(?<hour>\d\d?)(?:[:.h](?<minute>\d\d)(?::\d\d(?:\.\d+)?)?)?\s*(?<half>am|pm)?$/.exec(rest) ??
-    /^(?<hour>\d\d)(?<minute>\d\d)$/.exec(rest)
-  const { hour = '', minute = '00', half } = match?.groups ?? {}
-  const typedHour = Number(hour)
-  if (!match || typedHour > (half ? 12 : 23) || Number(minute) > 59 || (half && typedHour === 0))
-    return undefined
-  const hours = half ? (typedHour % 12) + (half === 'pm' ? 12 : 0) : typedHour
-  return `${String(hours).padStart(2, '0')}:${minute}`
+    /^(?<hour>\d\d?)(?:[:.h](?<minute>\d\d)(?::\d\d(?:\.\d+)?)?)?\s*(?<half>[ap]\.?m\.?|h|uhr)?$/.exec(
+      rest,
+    ) ?? /^(?<hour>\d\d)(?<minute>\d\d)$/.exec(rest)
+  return match ? clockTime({ ...match.groups, part }) : undefined
 }
 
 function dated({ day, mark, month, name, year }: Parts, today: Day): Day | undefined {

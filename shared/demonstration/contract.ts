@@ -14,7 +14,14 @@ const secondCashierState = z.looseObject({
   /** Since she was last switched on. */
   tickets: z.number(),
   /** Her last sale. */
-  last: z.looseObject({ terminalId: z.string(), eventName: z.string(), tickets: z.number() }).optional(),
+  last: z
+    .looseObject({
+      terminalId: z.string(),
+      eventName: z.string(),
+      eventStart: z.string().optional(),
+      tickets: z.number(),
+    })
+    .optional(),
   stopped: stoppedBecause.optional(),
 })
 export type SecondCashierState = z.infer<typeof secondCashierState>

@@ -5,14 +5,21 @@ export interface CalendarDay {
   day: number
   month?: number | undefined
   year?: number | undefined
+  /** The weekday that was typed with it, from 0 for Monday. */
+  weekday?: number | undefined
 }
 
-/** The days from one to another, inclusive, and some times on them. */
-export interface Dated {
-  from: CalendarDay
-  to: CalendarDay
-  times: string[]
+/** The days from one to another, inclusive. */
+export type Span = Record<'from' | 'to', CalendarDay>
+
+/** A weekday in some weeks only: the nth or the last of each month, or every other one. */
+export interface Turn {
+  weekday: number
+  nth: number | 'last' | 'other'
 }
+
+/** Some days, and times on them. */
+export type Dated = (Span | Turn) & { times: string[] }
 
 export interface DatePattern {
   /** The times of each weekday, Monday first. */
@@ -21,6 +28,9 @@ export interface DatePattern {
   also: Dated[]
   /** Performances that are left out. Without times, all of those days are. */
   not: Dated[]
+  /** The pattern holds only from this day, and until that. */
+  from?: CalendarDay
+  until?: CalendarDay
 }
 
 const dayMs = 86_400_000
@@ -34,19 +44,48 @@ export const weekdayOf = (day: string): number => (new Date(day.slice(0, 10)).ge
 export const daysAfter = (local: string, days: number): string =>
   new Date(Date.parse(local.slice(0, 10)) + days * dayMs).toISOString().slice(0, 10) + local.slice(10)
 
+/** A day without a year that lies so shortly before the first day is not taken for next year's. */
+const lookBackDays = 60
+
+/** The day (`2026-12-24`) that a named day means in a run that begins on `first`. */
+export function dayNamed(named: CalendarDay, first: string): string {
+  let day = named.year ? `${named.year}-01-01` : daysAfter(first, named.month ? -lookBackDays : 0)
+  for (let n = 0; n < daysAtMost && !isInSpan({ from: named, to: named }, day); n++) day = daysAfter(day, 1)
+  return day
+}
+
+/** The pattern's first day: `first`, unless it names a later one. */
+export function beginningOf({ from }: DatePattern, first: string): string {
+  const named = from ? dayNamed(from, first) : first
+  return named > first ? named : first
+}
+
 /** The dates of a pattern (`2026-12-24T19:30`) in their order, from the day `first` on. */
-export function* datesOf({ week, also, not }: DatePattern, first: string): Generator<string> {
+export function* datesOf(pattern: DatePattern, first: string): Generator<string> {
+  const { week, also, not, until } = pattern
+  const beginning = beginningOf(pattern, first)
+  const last = until && dayNamed(until, beginning)
   for (let n = 0; n < daysAtMost; n++) {
-    const day = daysAfter(first, n)
-    const further = also.flatMap(dated => (covers(dated, day) ? dated.times : []))
-    const leftOut = not.filter(dated => covers(dated, day))
+    const day = daysAfter(beginning, n)
+    if (last && day > last) return
+    const further = also.flatMap(dated => (covers(dated, day, beginning) ? dated.times : []))
+    const leftOut = not.filter(dated => covers(dated, day, beginning))
     for (const time of [...new Set([...(week[weekdayOf(day)] ?? []), ...further])].sort())
       if (!leftOut.some(({ times }) => times.length === 0 || times.includes(time))) yield `${day}T${time}`
   }
 }
 
-/** Whether a day is among the dated ones. Compares only what both ends name. Without a year, a span may run over New Year. */
-export function covers({ from, to }: Dated, local: string): boolean {
+/** Whether a day is among the dated ones. Every other week counts from `beginning`. */
+export function covers(dated: Dated, day: string, beginning: string): boolean {
+  if ('from' in dated) return isInSpan(dated, day)
+  if (weekdayOf(day) !== dated.weekday) return false
+  if (dated.nth === 'other') return ((Date.parse(day) - Date.parse(beginning)) / dayMs) % 14 < 7
+  if (dated.nth === 'last') return daysAfter(day, 7).slice(5, 7) !== day.slice(5, 7)
+  return Math.ceil(Number(day.slice(8)) / 7) === dated.nth
+}
+
+/** Compares only what both ends name. Without a year, a span may run over New Year. */
+function isInSpan({ from, to }: Span, local: string): boolean {
   const [year = 0, month = 0, day = 0] = local.split('-').map(Number)
   const rank = (of: CalendarDay) =>
     of.day +

@@ -1,15 +1,26 @@
-import type { CalendarDay } from './date-pattern'
+import { type ClockTime, clockTime, dayPart } from '../base/clock-time'
+import type { CalendarDay, Turn } from './date-pattern'
 
 /* Splits a typed pattern of dates into its words. It reads English and German, whatever the screen's language is. */
 
-export type Word = { text: string } & (
+type Meaning =
   | { is: 'weekdays'; from: number; to: number }
+  | { is: 'turns'; turns: Turn[]; isOfMonth: boolean }
   | { is: 'day'; day: CalendarDay }
-  | { is: 'time'; time: string }
+  | ({ is: 'time' } & ClockTime)
   /** `20` is a day or an hour, and `20.10` is a day or a time: the words around it decide. */
-  | { is: 'either'; day: CalendarDay; time: string }
+  | ({ is: 'either'; day: CalendarDay } & ClockTime)
   | { is: 'to' | 'not' | 'comma' | 'unknown' }
-)
+
+/** A small word that changes the meaning of the next one. */
+type Lead = 'and' | 'from' | 'every'
+
+export type Word = Meaning & { text: string; leads: Lead[] }
+
+/** Where a pattern cannot be read without asking. `text` quotes the words. */
+export type PatternProblem =
+  | { problem: 'unknown' | 'no-time' | 'mixed' | 'limit' | 'turn'; text: string }
+  | { problem: 'half'; text: string; time: string; orLater: string }
 
 const weekdays = [
   'mon?|monday|montag',
@@ -21,22 +32,41 @@ const weekdays = [
   'sun?|sunday|so|sonntag',
 ]
 const months = 'jan feb m(?:ar|är|rz) apr ma[iy] jun jul aug sep o[ck]t nov de[cz]'.split(' ')
-const monthName = `(?<name>${months.join('|')})\\p{L}*\\.?`
+const monthName = `(?<name>${months.join('|')})(?:r?uary?|ch|z|il|[eiy]|ust|t|t?ember|ober)?(?!\\p{L})\\.?`
 const ordinal = '(?:st|nd|rd|th|\\.)'
 const year = '(?:\\s+(?<year>20[2-9]\\d)(?!\\d))?'
 const whole = (words: string) => `(?:${words})(?!\\p{L})\\.?`
 
+const weekday = whole(`(?:${weekdays.join('|')})s?`)
+const nths: [Turn['nth'], string][] = [
+  [1, '1st|1\\.|first|erste[nr]?'],
+  [2, '2nd|2\\.|second|zweite[nr]?'],
+  [3, '3rd|3\\.|third|dritte[nr]?'],
+  [4, '4th|4\\.|fourth|vierte[nr]?'],
+  [5, '5th|5\\.|fifth|fünfte[nr]?'],
+  ['last', 'last|letzte[nr]?'],
+  ['other', 'other|alternate|fortnightly|14-tägig|alle (?:zwei|2) wochen|alle 14 tage'],
+]
+const nth = `(?:${nths.map(([, words]) => words).join('|')})`
+const ofMonth = whole('(?:of|in) (?:the|each|every) month|im monat|(?:des|jeden|jedes) monats')
+const clock = '(?<hour>\\d\\d?)(?:[:.](?<minute>\\d\\d))?'
+/** The German `am` stands apart, before a day. */
+const half =
+  '\\s*(?<half>p\\.?m|a\\.m|(?<=\\d)am|am(?!\\s*(?:\\d|\\p{L}+(?:tag|woch|ende)))|uhr|h)(?![\\p{L}\\d])'
+
 type Parts = Record<string, string | undefined>
-type Meaning = Word extends infer One ? (One extends Word ? Omit<One, 'text'> : never) : never
 const unknown: Meaning = { is: 'unknown' }
 
 /** Each form with its meaning. The first form that fits is taken; one without a meaning is skipped. */
-const meanings: [string, ((parts: Parts) => Meaning)?][] = [
+const meanings: [string, (((parts: Parts) => Meaning) | Lead)?][] = [
   ['(?<year>\\d{4})-(?<month>\\d\\d)-(?<day>\\d\\d)', asDay],
   [
-    '(?<hour>\\d\\d?)(?:[:.](?<minute>\\d\\d))?\\s*(?<half>pm|am(?!\\s*(?:\\d|\\p{L}+(?:tag|woch|ende)))|uhr|h)(?![\\p{L}\\d])',
-    asTime,
+    `(?<which>${nth}(?:\\s*(?:and|und|[&+,])\\s*${nth})*)\\s*(?<name>${weekday})(?<month>\\s+${ofMonth})?`,
+    asTurns,
   ],
+  [`(?<part>${dayPart})\\s+(?:at |um )?${clock}(?:${half})?(?![\\d:])`, asTime],
+  [`${clock}(?:${half})?\\s+(?<part>${whole(dayPart)})`, asTime],
+  [clock + half, asTime],
   ['(?<hour>\\d\\d?)[:h]?(?<=[:h]|\\d\\d)(?<minute>\\d\\d)(?!\\d)', asTime],
   [`(?<day>\\d\\d?)${ordinal}?\\s*(?:of\\s+)?${monthName}${year}`, asDay],
   [`${monthName}\\s*(?<day>\\d\\d?)(?![\\d:])${ordinal}?${year}`, asDay],
@@ -53,21 +83,27 @@ const meanings: [string, ((parts: Parts) => Meaning)?][] = [
   [`[-–—]|${whole('to|till|until|through|bis')}`, () => ({ is: 'to' })],
   [whole('not|except|without|nicht|außer|ausser|ohne'), () => ({ is: 'not' })],
   ['[,;\\n]', () => ({ is: 'comma' })],
-  [
-    `[\\s&+/:.()]|${whole('and|or|at|on|the|from|every|but|also|und|oder|um|am|an|den|dem|zum|von|vom|jeden|jeweils|aber|auch|uhr')}`,
-  ],
+  [`[&+/]|${whole('and|also|und|auch')}`, 'and'],
+  [whole('from|starting|von|vom|ab'), 'from'],
+  [whole('every|each|jede[nrs]?'), 'every'],
+  [`[\\s:.()]|${whole('at|on|the|but|um|am|an|den|dem|zum|jeweils|aber|uhr')}`],
   ['[^\\s,;]+', () => unknown],
 ]
 const forms = meanings.map(([form, meaning]) => ({ form: new RegExp(form, 'iuy'), meaning }))
 
 export function wordsOf(typed: string): Word[] {
   const words: Word[] = []
+  let leads: Lead[] = []
   for (let at = 0; at < typed.length; )
     for (const { form, meaning } of forms) {
       form.lastIndex = at
       const match = form.exec(typed)
       if (!match) continue
-      if (meaning) words.push({ text: match[0], ...meaning(match.groups ?? {}) })
+      if (typeof meaning === 'string') leads.push(meaning)
+      else if (meaning) {
+        words.push({ text: match[0], leads, ...meaning(match.groups ?? {}) })
+        leads = []
+      }
       at = form.lastIndex
       break
     }
@@ -90,15 +126,19 @@ function asDay({ day, month, name, year }: Parts): Meaning {
     : unknown
 }
 
-function asTime({ hour, minute = '00', half = '' }: Parts): Meaning {
-  const isOfTwelve = /[ap]m/i.test(half)
-  if (Number(hour) > (isOfTwelve ? 12 : 23) || !/^[0-5]\d$/.test(minute)) return unknown
-  const hours = isOfTwelve ? (Number(hour) % 12) + (/pm/i.test(half) ? 12 : 0) : Number(hour)
-  return { is: 'time', time: `${String(hours).padStart(2, '0')}:${minute}` }
+function asTime(parts: Parts): Meaning {
+  const read = clockTime(parts)
+  return read ? { is: 'time', ...read } : unknown
+}
+
+function asTurns({ which = '', name = '', month }: Parts): Meaning {
+  const weekday = weekdays.findIndex(names => new RegExp(`^${whole(`(?:${names})s?`)}`, 'iu').test(name))
+  const turns = nths.flatMap(([nth, words]) => (new RegExp(words, 'i').test(which) ? { weekday, nth } : []))
+  return { is: 'turns', turns, isOfMonth: month !== undefined }
 }
 
 function asEither({ first, second }: Parts): Meaning {
   const [day, time] = [asDay({ day: first, month: second }), asTime({ hour: first, minute: second })]
-  if (day.is === 'day' && time.is === 'time') return { is: 'either', day: day.day, time: time.time }
+  if (day.is === 'day' && time.is === 'time') return { ...time, is: 'either', day: day.day }
   return day.is === 'day' ? day : time
 }

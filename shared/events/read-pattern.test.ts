@@ -36,14 +36,55 @@ describe('a typed pattern of dates', () => {
     ['Fri 20:00, not 24, 25, 31 Dec 17:00 and 21:00', '31 17:00, 31 21:00, 01 20:00'],
     ['Fri 20:00, not Dec 24 to 26, not 1 Jan 2028', '01 20:00'],
     ['Fr 20.10, nicht am 25.12', '01 20:10'],
+    ['Sat 2.30 and 7.30pm', '26 14:30, 26 19:30, 02 14:30, 02 19:30'],
+    ['26 Dec 11, 2.30 and 7.30 p.m.', '26 11:00, 26 14:30, 26 19:30'],
+    ['26 Dec 7 and 9am', '26 07:00, 26 09:00'],
+    ['26 Dec matinee 2.30, evening 7.30', '26 14:30, 26 19:30'],
+    ['26.12. 3 Uhr nachmittags und abends um 8', '26 15:00, 26 20:00'],
+    ['Sat 07:30', '26 07:30, 02 07:30'],
+    ['22, 23 and 27 Dec 20:00', '22 20:00, 23 20:00, 27 20:00'],
+    ['Di-Mi täglich 20 Uhr', '22 20:00, 23 20:00, 29 20:00, 30 20:00'],
+    ['from 26 Dec Fri 19:30', '01 19:30'],
+    ['from 12 Dec Fri 19:30', '25 19:30, 01 19:30'],
+    ['freitags ab 26.12. um 19:30', '01 19:30'],
+    ['Fri 19:30 until 31 Dec', '25 19:30'],
+    ['Fri 19:30, Sat 15:00, from 26 Dec to 1 Jan', '26 15:00, 01 19:30'],
+    ['täglich vom 22. bis 23.12. 20 Uhr', '22 20:00, 23 20:00'],
+    ['Fri 20:00, not the last Friday', '01 20:00'],
     ['', ''],
   ])('makes the dates that “%s” names', (typed, expected) => {
     expect(dates(typed, 14)).toBe(expected)
   })
 
   it.each([
+    ['every 2nd Friday of the month 20:00', '08 20:00, 12 20:00'],
+    ['jeden 1. Sonntag 11 Uhr', '03 11:00, 07 11:00'],
+    ['jeden 1. und 3. Sonnabend im Monat 11 Uhr', '02 11:00, 16 11:00, 06 11:00'],
+    ['last Friday 8pm', '25 20:00, 29 20:00'],
+    ['every other Friday 20:00', '25 20:00, 08 20:00, 22 20:00, 05 20:00'],
+    ['alle 14 Tage freitags 20 Uhr ab 1.1.', '01 20:00, 15 20:00, 29 20:00, 12 20:00'],
+  ])('plays “%s” in some weeks only', (typed, expected) => {
+    expect(dates(typed, 56)).toBe(expected)
+  })
+
+  it.each([
     ['Tuesday to Fryday 19:30', 'unknown: Fryday'],
-    ['Sat 19:30 matinee', 'unknown: matinee'],
+    ['Sat 19:30 matinee', 'unknown: 19:30 matinee'],
+    ['Tue-Sat 7.30', 'half: 7.30'],
+    ['Sa 8 Uhr', 'half: 8 Uhr'],
+    ['Sat 7pm and 9.30', 'half: 9.30'],
+    ['Sat 2.30, Sun 7.30pm', 'half: 2.30'],
+    ['every 2nd Friday 20:00', 'turn: 2nd Friday'],
+    ['jeden zweiten Freitag 20 Uhr', 'turn: zweiten Freitag'],
+    ['every 14 days 20:00', 'unknown: 14'],
+    ['Sat 12 19:30', 'unknown: 12'],
+    ['Fri or Sat 20:00', 'unknown: or'],
+    ['Friday the 13th 20:00', 'mixed: Friday 13th'],
+    ['12 Feb to 3 Mar, Fri 20:00', 'mixed: 12 Feb …'],
+    ['Fri 20:00, Sat 15:00 from 12 Feb', 'limit: 12 Feb'],
+    ['Fri 20:00, from 12 Feb 19:00', 'limit: 12 Feb'],
+    ['Fri 20:00, not from 12 Feb', 'limit: 12 Feb'],
+    ['Fri 19:00 to 22:00', 'unknown: to'],
     ['Sat 25:00', 'unknown: 25:00'],
     ['Sat 19:30, not 30 Feb', 'unknown: 30 Feb'],
     ['Sat 19:30, not', 'unknown: not'],

@@ -1,17 +1,13 @@
-import { type CalendarDay, type Dated, type DatePattern, isWithin } from './date-pattern'
-import { type Word, wordsOf } from './pattern-words'
-
-/** A word that means nothing here, or days that have no time. */
-export interface PatternProblem {
-  problem: 'unknown' | 'no-time'
-  text: string
-}
+import { type CalendarDay, type DatePattern, isWithin, type Span, type Turn } from './date-pattern'
+import { inContext } from './pattern-context'
+import { type PatternProblem, type Word, wordsOf } from './pattern-words'
 
 /** Some days with their times. `isNot`: they are left out. */
 interface Clause {
   isNot: boolean
   weekdays: number[]
-  days: Omit<Dated, 'times'>[]
+  days: Span[]
+  turns: Turn[]
   times: string[]
   /** Its first word. */
   text: string
@@ -21,48 +17,38 @@ const everyWeekday = [0, 1, 2, 3, 4, 5, 6]
 
 /**
  * Reads a pattern such as `Tuesday to Friday 19:30, Saturday 14:30 and 19:30, not on the 24th`. Days come first, then
- * their times. A time without days is for every day.
+ * their times. A time without days is for every day. Every word counts: one that cannot is asked about.
  */
 export function readPattern(typed: string): DatePattern | PatternProblem {
-  const words = decided(wordsOf(typed))
-  const unknown = words.find(({ is }) => is === 'unknown')
-  if (unknown) return { problem: 'unknown', text: unknown.text }
-  const clauses = clausesOf(words)
+  const read = inContext(wordsOf(typed))
+  if ('problem' in read) return read
+  const clauses = clausesOf(read.words)
   if (!Array.isArray(clauses)) return clauses
   const [wanted, unwanted] = [clauses.filter(one => !one.isNot), clauses.filter(one => one.isNot)]
   const timeless = wanted.find(({ times }) => times.length === 0)
   if (timeless) return { problem: 'no-time', text: timeless.text }
-  const on = (weekday: number) => (clause: Clause) =>
-    clause.weekdays.includes(weekday) || clause.weekdays.length + clause.days.length === 0
+  // In `Fri, 12 Feb 19:30` and in `12 Feb to 3 Mar, Fri 19:30`, one limits the other.
+  const mixed = wanted.find(
+    ({ weekdays, turns, days }) => weekdays.length + turns.length > 0 && days.length > 0,
+  )
+  if (mixed) return { problem: 'mixed', text: `${mixed.text} …` }
+  const on = (weekday: number) => (clause: Clause) => clause.weekdays.includes(weekday) || !hasDays(clause)
   const week = everyWeekday.map(weekday => {
     const isLeftOut = (time: string) =>
       unwanted.filter(on(weekday)).some(({ times }) => times.length === 0 || times.includes(time))
     const times = new Set(wanted.filter(on(weekday)).flatMap(clause => clause.times))
     return [...times].filter(time => !isLeftOut(time)).sort()
   })
-  const dated = ({ days, times }: Clause) => days.map(span => ({ ...span, times }))
-  return { week, also: wanted.flatMap(dated), not: unwanted.flatMap(dated) }
+  const dated = ({ days, turns, times }: Clause) => [...days, ...turns].map(span => ({ ...span, times }))
+  return { week, also: wanted.flatMap(dated), not: unwanted.flatMap(dated), ...read.limits }
 }
 
-/** Decides which numbers are days and which are times, and drops the weekday of `Sat 26 Dec`. */
-function decided(words: readonly Word[]): Word[] {
-  let isNot = false
-  return words.flatMap((word, n): Word | [] => {
-    const [before, next] = [words[n - 1], words[n + 1]]
-    if (word.is === 'not' || word.is === 'time') isNot = word.is === 'not'
-    if (word.is === 'weekdays' && before?.is !== 'to' && next?.is === 'day' && next.day.month) return []
-    if (word.is !== 'either') return word
-    const isDay = before?.is !== 'weekdays' && (isNot || next?.is === 'to' || next?.is === 'day')
-    return isDay
-      ? { is: 'day', text: word.text, day: word.day }
-      : { is: 'time', text: word.text, time: word.time }
-  })
-}
+const hasDays = ({ weekdays, days, turns }: Clause) => weekdays.length + days.length + turns.length > 0
 
 function clausesOf(words: readonly Word[]): Clause[] | PatternProblem {
   const clauses: Clause[] = []
   const begin = (isNot: boolean, text: string) => {
-    const clause: Clause = { isNot, weekdays: [], days: [], times: [], text }
+    const clause: Clause = { isNot, weekdays: [], days: [], turns: [], times: [], text }
     clauses.push(clause)
     return clause
   }
@@ -75,17 +61,15 @@ function clausesOf(words: readonly Word[]): Clause[] | PatternProblem {
     else if (word.is === 'time') {
       timed = (words[n - 1]?.is === 'time' ? timed : ownerOfTime(clauses)) ?? begin(false, word.text)
       timed.times.push(word.time)
-    } else if (word.is === 'weekdays' || word.is === 'day') {
-      const end = words[n + 1]?.is === 'to' ? words[n + 2] : word
+    } else if (word.is === 'weekdays' || word.is === 'day' || word.is === 'turns') {
+      const end = words[n + 1]?.is === 'to' && word.is !== 'turns' ? words[n + 2] : word
       if (end?.is !== word.is) return { problem: 'unknown', text: words[n + 1]?.text ?? '' }
       const clause = last && goesOn(last, words, n) ? last : begin(staysNot(last, words, n), word.text)
       addDays(clause, word, end)
       if (end !== word) n += 2
     } else return { problem: 'unknown', text: word.text }
   }
-  const bare = clauses.find(
-    one => one.isNot && one.weekdays.length + one.days.length + one.times.length === 0,
-  )
+  const bare = clauses.find(one => one.isNot && !hasDays(one) && one.times.length === 0)
   return bare ? { problem: 'unknown', text: bare.text } : clauses
 }
 
@@ -95,7 +79,7 @@ function ownerOfTime(clauses: Clause[]): Clause | undefined {
   if (!last?.isNot || !before || before.isNot || before.times.length > 0) return last
   before.weekdays = before.weekdays.filter(weekday => !last.weekdays.includes(weekday))
   last.weekdays = []
-  if (last.days.length === 0) clauses.pop()
+  if (!hasDays(last)) clauses.pop()
   return before
 }
 
@@ -115,6 +99,7 @@ const staysNot = (last: Clause | undefined, words: readonly Word[], n: number) =
 function addDays(clause: Clause, first: Word, last: Word): void {
   if (first.is === 'weekdays' && last.is === 'weekdays')
     clause.weekdays.push(...everyWeekday.filter(weekday => isWithin(weekday, first.from, last.to)))
+  if (first.is === 'turns') clause.turns.push(...first.turns)
   if (first.is !== 'day' || last.is !== 'day') return
   // In `24, 25 and 31 Dec` and in `Dec 24 to 26`, one month stands for all.
   const to = inMonthOf(last.day, first.day)

@@ -11,6 +11,7 @@ import { basket, collector } from './contract'
 /** A one-line summary of the main part of a basket: how many of which tickets. */
 const placesOf = z.looseObject({
   eventName: z.string(),
+  eventStart: z.string().optional(),
   areaName: z.string(),
   ticketName: z.string(),
   count: z.number(),

@@ -20,6 +20,8 @@ export const deal = z.looseObject({
   /** The number of the order that a step changes. An order that is still being created has no final number. */
   number: z.string().optional(),
   eventNames: z.array(z.string()),
+  /** The start of each of those. */
+  eventStarts: z.array(z.string()).optional(),
   tickets: z.number().int(),
   currency,
   /** What the customer pays. */

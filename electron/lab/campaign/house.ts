@@ -1,6 +1,7 @@
 import type { Voucher } from '#shared/codes/discount'
 import { usualRules } from '#shared/drawers/shift'
 import type { TicketType } from '#shared/events/event'
+import { slugOf } from '#shared/events/event-details'
 import { seatCountOf } from '#shared/halls/plan'
 import type { Section } from '#shared/halls/venue'
 import type { Connection, Op } from '../../cluster/model'
@@ -196,6 +197,7 @@ function event(eventId: string, name: string): Op {
     keyspace.event.encode({
       eventId,
       name,
+      productionId: slugOf(name),
       slug: eventId,
       description: '',
       location: 'House',

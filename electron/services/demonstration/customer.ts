@@ -15,6 +15,7 @@ const nextEvents = 6
 
 export interface Customer {
   eventName: string
+  eventStart: string
   count: number
   wanted: Wanted
 }
@@ -53,7 +54,14 @@ function wishesFor(house: HouseState, most: number, nowMs: number, timeZone?: st
     const isStanding =
       type.sells.by === 'area' && house.areas.get(type.sells.areaId)?.area?.value.kind !== 'seated'
     const wish = { eventId: event.eventId, ticketType: type.type, priceType: price.priceType, count }
-    return [{ eventName: event.name, count, wanted: { ...wish, pick: isStanding ? 'any' : 'best' } }]
+    return [
+      {
+        eventName: event.name,
+        eventStart: event.start,
+        count,
+        wanted: { ...wish, pick: isStanding ? 'any' : 'best' },
+      },
+    ]
   })
 }
 

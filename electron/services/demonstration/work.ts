@@ -61,7 +61,13 @@ export async function work(desk: Desk, spell: Spell): Promise<StoppedBecause | u
       isMade = await untilAnswered(() => clearUp(desk, sale), { signal: closing })
     }
     failures = isMade ? 0 : failures + 1
-    if (isMade) spell.onSold({ terminalId, eventName: customer.eventName, tickets: customer.count })
+    if (isMade)
+      spell.onSold({
+        terminalId,
+        eventName: customer.eventName,
+        eventStart: customer.eventStart,
+        tickets: customer.count,
+      })
     await wait(pace.betweenMs).catch(() => {})
   }
   return undefined

@@ -56,21 +56,26 @@ export function editType(
   return editRecord(options, edit, value => change(found(value, 'ticket type', type)))
 }
 
+type EventChange = Change<Event> & { retype?: (type: TicketType) => TicketType }
+
 /**
- * Edits an event and rewrites its ticket types, so that no hold misses the edit. Cancelling closes them.
+ * Edits an event and rewrites its ticket types, so that no hold misses the edit. Cancelling closes them, and a change
+ * may `retype` them.
  * @throws Refusal `NOT_FOUND`, and as `editRecord` does
  */
 export function editEvent(
   options: EditOptions,
   by: Actor,
   eventId: string,
-  change: (value: Event) => Change<Event> | Promise<Change<Event>>,
+  change: (value: Event) => EventChange | Promise<EventChange>,
 ): Promise<Event> {
   return editRecord(options, eventEdit(by, eventId), async event => {
-    const changed = await change(found(event, 'event', eventId))
+    const { retype: asked, ...changed } = await change(found(event, 'event', eventId))
     if (changed.action === undefined) return changed
     const types = await readTypes(options.connection, eventId)
-    const also = changed.value.status === 'cancelled' ? types.kvs.map(closed) : rewritten(types)
+    const retype = changed.value.status === 'cancelled' ? closed : asked
+    const { edit, encode } = keyspace.ticketType
+    const also = retype ? types.kvs.map(kv => put(kv.key, encode(retype(edit(kv))))) : rewritten(types)
     return { ...changed, compare: [...types.unchanged, ...(changed.compare ?? [])], also }
   })
 }
@@ -83,5 +88,4 @@ export const eventEdit = (by: Actor, eventId: string) => ({
   what: eventId,
 })
 
-const closed = (kv: KeyValue): Op =>
-  put(kv.key, keyspace.ticketType.encode({ ...keyspace.ticketType.edit(kv), state: 'closed' }))
+const closed = (type: TicketType): TicketType => ({ ...type, state: 'closed' })

@@ -7,7 +7,8 @@ export { planCapacity } from './capacity'
 export { readTypes, rewritten } from './edits'
 export { openEvents } from './known-events'
 export { entriesOf, listSetting, withEntries } from './lists/entries'
-export { movingWith, postponeEvent } from './postponing'
+export { movingWith } from './moving-times'
+export { postponeEvent } from './postponing'
 export { heldBack, seatedArea } from './seated-area'
 
 export const eventsCapability = capability({

@@ -16,6 +16,7 @@ import { requireOnlyBlocks } from './claimed'
 import { editEvent, eventEdit } from './edits'
 import { firstBlocks } from './first-blocks'
 import { listedPrices } from './lists/listed-prices'
+import { closingWith, movingWith } from './moving-times'
 import { newAreas, requireSells } from './new-areas'
 import { detailsChange } from './words'
 
@@ -76,16 +77,26 @@ export function editDetails(
   by: Actor,
   { eventId, seen, wanted }: Input<'events', 'edit'>,
 ): Promise<Event> {
-  const { connection, clock } = options
+  const { connection, replica, clock } = options
   return editEvent(options, by, eventId, async event => {
     const now = detailsOf(event)
     const next = withChangedFields(event.name, { now, seen, wanted })
     if (!next) return { value: event }
     if (event.status === 'cancelled')
       throw new Refusal('NOT_ON_SALE', { name: event.name, reason: 'cancelled' })
-    if (next.start !== now.start) requireFuture(next.start, clock)
+    const timeZone = venueOf(replica.state)?.timeZone
+    const hasMoved = next.start !== now.start
+    if (hasMoved) requireFuture(next.start, clock)
+    // Two people may edit at once. Each time was typed for the start that its author saw.
+    for (const field of ['doors', 'end', 'salesUntil'] as const) {
+      const meantFor =
+        next[field] === wanted[field] && (hasMoved || wanted[field] !== now[field]) ? wanted.start : now.start
+      if (meantFor !== next.start)
+        next[field] &&= movingWith(meantFor, next.start, timeZone).time(next[field])
+    }
+    const retype = (type: TicketType) => closingWith(type, now.start, next.start, timeZone)
     const edited = detailsChange(event, next)
-    const change = { ...edited, value: withRescheduling(event, edited.value) }
+    const change = { ...edited, value: withRescheduling(event, edited.value), ...(hasMoved && { retype }) }
     if (next.currency === now.currency) return change
     return { ...change, compare: [await requireOnlyBlocks(connection, event)] }
   })

@@ -2,13 +2,17 @@ import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { PlanVersionId } from '#shared/events/event'
 import { detailsOf } from '#shared/events/event-details'
+import { instantBefore } from '#shared/events/schedule'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { keyspace } from '../../keyspace'
 import { systemClock } from '../../terminal/clock'
 import { publishPlan } from '../../testing/halls'
+import { changeTicketType } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { adultPrice, frontTicket, inDays, newPerformance, seatOf } from '../../testing/performances'
 import { cash, newSale, type TestTerminal } from '../../testing/terminal'
+import { listEvents } from './listing'
+import { readProduction } from './read-production'
 
 const house = houseForEachTest()
 const by = { username: 'marta' }
@@ -63,6 +67,63 @@ describe('a production', () => {
     await till.events.edit(by, { eventId, seen, wanted: { ...seen, start: inDays(3) } })
     await addDates(till, plan, [2, 3])
     expect((await performances()).map(({ start }) => start)).toEqual([1, 2, 3].map(inDays))
+  })
+
+  it('goes on sale on one day with one change, but for a date that is sooner', async () => {
+    await using till = await house.start()
+    await addDates(till, await inHall(till), [1, 3, 10])
+    await till.events.timeProduction(by, { productionId, times: { doorsMinutesBefore: 30 } })
+    const times = { salesFrom: inDays(2), closesMinutesBefore: -15 }
+    expect(await till.events.timeProduction(by, { productionId, times })).toEqual({ skipped: [inDays(1)] })
+    expect((await performances()).map(detailsOf)).toMatchObject([
+      { salesFrom: null, salesUntil: null },
+      ...[3, 10].map(inDays).map(start => ({
+        salesFrom: inDays(2),
+        doors: instantBefore(start, 30),
+        salesUntil: instantBefore(start, -15),
+      })),
+    ])
+  })
+
+  it('has its past dates and both its currencies, and nothing of a second production of its name', async () => {
+    await using till = await house.start()
+    const plan = await inHall(till)
+    await addDates(till, plan, [1, 4, 370])
+    await addDates(till, plan, [5], 'CHF')
+    for (const id of ['loose', 'revival'])
+      await till.events.create(by, newPerformance(id, { plan }, inDays(6)))
+    await till.events.joinProduction(by, { productionId: 'second', eventIds: ['revival'] })
+    await till.caughtUp()
+    const read = (id: string) => readProduction(till.replica.state, id, Date.parse(inDays(3)))
+    expect(read(productionId)).toMatchObject({
+      dates: [1, 4, 5, 370].map(day => ({ start: inDays(day), isOpen: day > 3, capacity: 5 })),
+      priceLists: [{ currency: 'EUR', eventIds: { length: 2 } }, { currency: 'CHF' }],
+      namesakes: [{ eventId: 'loose' }],
+    })
+    expect(read('loose')).toMatchObject({ dates: [{ eventId: 'loose' }], namesakes: [] })
+    expect(() => read('revival')).toThrow()
+    const past = (offset: number) =>
+      listEvents(till.replica.state, { which: 'over', offset, limit: 3 }, Date.parse(inDays(400)))
+    expect([past(0), past(4)].map(({ events, more }) => [events.length, more])).toEqual([
+      [4, true],
+      // The two namesakes, and the house's recital.
+      [3, false],
+    ])
+  })
+
+  it('moves the times that the editor of a start did not see', async () => {
+    await using till = await house.start()
+    const start = '2099-06-11T18:00:00.000Z'
+    const { details: seen, ...step } = newPerformance('night', { plan: await inHall(till) }, start)
+    const { eventId } = await till.events.create(by, { ...step, details: seen })
+    await till.events.timeProduction(by, { productionId: eventId, times: { doorsMinutesBefore: 30 } })
+    await changeTicketType(house.keys, 'front', { salesUntil: start }, eventId)
+    const moved = '2099-11-07T15:00:00.000Z'
+    await till.events.edit(by, { eventId, seen, wanted: { ...seen, start: moved } })
+    const event = await till.events.edit(by, { eventId, seen, wanted: { ...seen, salesUntil: start } })
+    expect(event).toMatchObject({ start: moved, doors: instantBefore(moved, 30), salesUntil: moved })
+    const types = await house.all(keyspace.ticketType.prefix(eventId))
+    expect(types.map(keyspace.ticketType.read)).toMatchObject([{ salesUntil: moved }])
   })
 
   it('gives a new text to the performances that have not begun, and leaves their other texts', async () => {

@@ -222,13 +222,17 @@ describe('a kind’s rule', () => {
 
 it('holds and releases in the rest of a run, and says where a seat was sold', async () => {
   const plan = await publishPlan(north.halls, gridPlan({ rows: 1, seats: 4 }))
-  for (const [n, id] of ['first', 'second', 'third'].entries()) {
+  for (const [n, id] of ['first', 'second', 'third', 'namesake'].entries()) {
     const performance = newPerformance(id, { plan }, inDays(n + 2))
     await north.events.create(north.seller, {
       ...performance,
       details: { ...performance.details, name: 'Lear' },
     })
   }
+  await north.events.joinProduction(north.seller, {
+    productionId: 'lear',
+    eventIds: ['first', 'second', 'third'],
+  })
   await north.selling.sellAtOnce(north.seller, saleOf('third', [1]))
   const wish = { ...step(0, 2, 's1', 'first'), ...band }
   const reached = { dates: [{ count: 3 }, { count: 2 }] }

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import type { Event } from '#shared/events/event'
+import { productionOf } from '#shared/events/production-of'
 import type { InRun } from '#shared/holds/contract'
 import { type BlockWhy, rangesOf, slotsOf } from '#shared/selling/block'
 import { canBeTaken } from '#shared/selling/occupancy'
@@ -14,10 +15,9 @@ import type { Selling } from '../selling'
 type Step = Input<'blocks', 'unblock'>
 type Test = (area: AreaState, slot: number) => boolean
 
-/** The other coming performances of an event's production, or else of its name, in the same hall. */
+/** The other coming performances of an event's production in the same hall. */
 export function restOfRun({ replica, clock }: Uses<'replica' | 'clock'>, event: Event): Event[] {
-  const runOf = ({ productionId, name, plan, location }: Event) =>
-    `${productionId ?? name}\n${plan?.hallId ?? location}`
+  const runOf = (one: Event) => `${productionOf(one)}\n${one.plan?.hallId ?? one.location}`
   return [...replica.state.houses.values()]
     .flatMap(house => house.event?.value ?? [])
     .filter(other => other.eventId !== event.eventId && runOf(other) === runOf(event))

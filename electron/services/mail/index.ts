@@ -3,7 +3,7 @@ import type { Routes } from '../../terminal/routes'
 import type { Paper } from '../paper'
 import { createMail } from './service'
 
-export { momentInLetter, ticketsInLetter } from './order-letter'
+export { momentInLetter, performanceInSubject, ticketsInLetter } from './order-letter'
 export { type Letter, mailKind, type Reader, type Writer } from './outbox'
 export type { Mail } from './service'
 

@@ -34,7 +34,7 @@ export const orderWriter = ({ connection, replica, pdf }: OrderSources): Writer 
     const performances = [...new Set(lines.map(({ eventId }) => eventId))].map(eventId =>
       lines.filter(line => line.eventId === eventId),
     )
-    const [only, another] = performances.map(([line]) => named(line?.eventName ?? ''))
+    const [only, another] = performances.map(own => performanceInSubject(own, reader, named))
     return {
       subject: text.subject(names[0] ?? 'receipt', order.number, another === undefined ? only : undefined),
       body: [
@@ -77,3 +77,17 @@ export function ticketsInLetter(
 
 export const momentInLetter = (instant: string, { language, timeZone }: Reader) =>
   catalogues[language].format.date(instant, timeZone, { dateStyle: 'full', timeStyle: 'short' })
+
+/** The name and the date of the performance that these tickets are for. */
+export function performanceInSubject(
+  [line]: TicketLine[],
+  { language, timeZone }: Reader,
+  named: (name: string) => string,
+): string {
+  if (!line) return ''
+  const when = catalogues[language].format.date(line.eventStart, timeZone, {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+  })
+  return `${named(line.eventName)}, ${when}`
+}

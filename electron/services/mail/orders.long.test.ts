@@ -147,7 +147,7 @@ describe.skipIf(!hasMailServers)(`a house’s e-mail ${needsMailServers}`, () =>
     await page.organisers.appoint({ username: await known(organiser), presenter })
     await page.events.edit({ eventId, seen, wanted: { ...seen, start: inDays(4) } })
     const [news] = await arrived(guest.email)
-    expect(news?.subject).toBe('Neuer Termin: Hamlet')
+    expect(news?.subject).toMatch(/^Neuer Termin: Hamlet, \d\d\./)
     expect(news?.text).toMatch(/Hamlet wurde von .+ verlegt/)
 
     await queuePages(keys)

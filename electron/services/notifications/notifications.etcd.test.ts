@@ -118,7 +118,7 @@ it('puts five reservations into one e-mail, which leaves out one that has ended 
     await selling.releaseReservation(seller, { ...step(order), why: 'let-go' })
   const [{ data } = expect.fail()] = (await house.all(keyspace.mail.prefix())).map(keyspace.mail.read)
   const letter = await newsWriter(tills.south).write(data, { language: 'de', timeZone: 'UTC' })
-  expect(letter?.subject).toBe('Ihre Reservierung läuft ab: A Recital')
+  expect(letter?.subject).toMatch(/^Ihre Reservierung läuft ab: A Recital, \d\d\./)
   expect(letter?.body.toSorted()).toEqual(orders.map(({ number }) => expect.stringContaining(number)))
 })
 

@@ -56,7 +56,9 @@ export function wordingIn(state: ReplicaState, language: Language) {
     if (news.is === 'paper-out' || news.is === 'till-offline')
       return text.tillSubjects[news.is](news.terminalId)
     const says = text.subjects[news.is]
-    return typeof news.name === 'string' ? `${says}: ${named(news.name)}` : says
+    const { name, start } = news
+    if (typeof name !== 'string') return says
+    return `${says}: ${named(name)}${typeof start === 'string' ? `, ${when(start)}` : ''}`
   }
 
   return { sentence, subject }

@@ -1,5 +1,6 @@
 import { canPayAgain, lossesAt, mayGiveUp } from '#shared/cancelling/called-off'
 import { type Event, salesEndMs } from '#shared/events/event'
+import { productionOf } from '#shared/events/production-of'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import type { Uses } from '../../terminal/uses'
@@ -34,15 +35,12 @@ export async function calledOffIn(
   return { ...(losses.length > 0 && { losses }), ...(postponed.length > 0 && { postponed }) }
 }
 
-/** The other dates of the same production, or of the same name, that are on sale; the next first. */
-export function otherDatesOf(
-  { replica, clock }: Uses<'replica' | 'clock'>,
-  { eventId, productionId, name, currency }: Event,
-) {
+/** The other dates of the same production that are on sale; the next first. */
+export function otherDatesOf({ replica, clock }: Uses<'replica' | 'clock'>, own: Event) {
   return [...replica.state.houses.values()]
     .flatMap(house => (house.event ? [{ house, event: house.event.value }] : []))
-    .filter(({ event }) => event.name === name || (productionId && event.productionId === productionId))
-    .filter(({ event }) => event.eventId !== eventId && event.currency === currency)
+    .filter(({ event }) => productionOf(event) === productionOf(own))
+    .filter(({ event }) => event.eventId !== own.eventId && event.currency === own.currency)
     .filter(({ event }) => event.status === 'on-sale' && salesEndMs(event) > clock.now())
     .sort((one, other) => Date.parse(one.event.start) - Date.parse(other.event.start))
 }

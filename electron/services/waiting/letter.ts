@@ -4,7 +4,7 @@ import { id } from '#shared/base/ids'
 import { catalogues } from '#shared/languages/all'
 import { settingOf, withEventsNow } from '../../replica'
 import type { Uses } from '../../terminal/uses'
-import { mailKind, momentInLetter, ticketsInLetter, type Writer } from '../mail'
+import { mailKind, momentInLetter, performanceInSubject, ticketsInLetter, type Writer } from '../mail'
 import { readOrder } from '../orders'
 
 export const offerMail = mailKind('offer', z.looseObject({ orderId: id }))
@@ -21,7 +21,7 @@ export const offerWriter = ({ connection, replica }: Uses<'connection' | 'replic
     const text = catalogues[reader.language].waitingText.letter
     const named = namesIn(reader.language, settingOf(replica.state, 'venue')?.languages?.names ?? [])
     return {
-      subject: text.subject(named(lines[0]?.eventName ?? '')),
+      subject: text.subject(performanceInSubject(lines, reader, named)),
       body: [
         text.reserved(number, totalMinor, currency),
         ...ticketsInLetter(lines, reader, named),

@@ -7,7 +7,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { DateTimeField } from '../../ui/date-time-field'
-import { dayAndYear, timeOfDay, weekday } from '../../ui/dates'
+import { fullMoment } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeyedButton } from '../../ui/keyed-button'
 import { momentProblem } from '../../ui/moment-problem'
@@ -97,9 +97,7 @@ function Postpone({ concerned: { event }, onDone, onLeave }: ActProps) {
     return (
       <>
         <Question
-          ask={postpone.ask(
-            `${weekday(start, timeZone)} ${dayAndYear(start, timeZone)}, ${timeOfDay(start, timeZone)}`,
-          )}
+          ask={postpone.ask(fullMoment(start, timeZone))}
           warnings={warnings}
           answers={postpone.answers}
           busy={postponing.busy}
@@ -121,6 +119,7 @@ function Postpone({ concerned: { event }, onDone, onLeave }: ActProps) {
       <div className="max-w-xs">
         <DateTimeField
           label={postpone.start}
+          isStart
           autoFocus
           timeZone={timeZone}
           near={localAt(Date.parse(seenStart), timeZone)}

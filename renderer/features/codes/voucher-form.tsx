@@ -9,7 +9,7 @@ import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { DateTimeField } from '../../ui/date-time-field'
-import { shortDay } from '../../ui/dates'
+import { shortDay, timeOfDay } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { MoneyField } from '../../ui/money-field'
@@ -167,7 +167,9 @@ function EventChoice({
                 />
                 <span className="min-w-0 grow truncate">{event?.name ?? eventId}</span>
                 {event && (
-                  <span className="shrink-0 text-ink-faint text-meta">{shortDay(event.start, zone)}</span>
+                  <span className="shrink-0 text-ink-faint text-meta">
+                    {shortDay(event.start, zone)} {timeOfDay(event.start, zone)}
+                  </span>
                 )}
               </label>
             )

@@ -2,7 +2,9 @@ import { useEffect } from 'react'
 import type { SecondCashierState } from '#shared/demonstration/contract'
 import { useHouse } from '../../stores/house'
 import { followSecondCashier, turnSecondCashier, useSecondCashier } from '../../stores/second-cashier'
+import { timeZoneNow } from '../../stores/terminal'
 import { classes } from '../../ui/classes'
+import { performanceName } from '../../ui/dates'
 import { failureSentence } from '../../ui/text/failures'
 import { demonstrationText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -55,5 +57,7 @@ export function SecondCashierSwitch() {
 function sentenceOf({ isOn, name, last, tickets, stopped }: SecondCashierState): string {
   if (stopped) return text.stopped[stopped](name)
   if (!isOn) return tickets > 0 ? text.soldInAll(name, tickets) : ''
-  return last ? text.sold(name, last.terminalId, last.tickets, last.eventName) : text.begins(name)
+  return last
+    ? text.sold(name, last.terminalId, last.tickets, performanceName(last, timeZoneNow()))
+    : text.begins(name)
 }

@@ -90,6 +90,7 @@ export function DetailsFields(props: DetailsFieldsProps) {
     start: (
       <DateTimeField
         {...field('start')}
+        isStart
         timeZone={timeZone}
         {...(dates?.isSeveral && { disabled: true, hint: productionText.firstStart })}
       />

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react'
-import { Link } from 'wouter'
+import { Link, useLocation } from 'wouter'
 import type { House } from '#shared/events/contract'
 import type { EventChoices } from '#shared/events/make-events'
+import { productionOf } from '#shared/events/production-of'
 import { countSlots, slotState } from '#shared/selling/occupancy'
 import { showHouse, useHouse } from '../../stores/house'
 import { useTimeZone } from '../../stores/terminal'
@@ -11,6 +12,7 @@ import { dayAndTime } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { useHelpTopic } from '../../ui/help-topic'
 import { Page } from '../../ui/page'
+import { productionPath } from '../../ui/paths'
 import { eventsText, laterText, productionText } from '../../ui/text/later'
 import { BackLink } from '../settings/parts/back-link'
 import { SaveBar } from '../settings/parts/save-bar'
@@ -39,6 +41,7 @@ export function EventPage({ eventId }: { eventId: string }) {
   const shown = house.status === 'shown' && house.eventId === eventId ? house.house : undefined
   const { choices, state, again } = useChoices(JSON.stringify(shown?.event.plan))
   const timeZone = useTimeZone()
+  const [, navigate] = useLocation()
   const when = shown && dayAndTime(shown.event.start, Date.now(), timeZone)
   const plan = choices && planIn(choices, shown?.event.plan)
   const where = plan ? text.plan.name(plan.hallName, plan.layoutName, plan.version) : shown?.event.location
@@ -48,6 +51,13 @@ export function EventPage({ eventId }: { eventId: string }) {
       // The name is not enough: the same play runs on many evenings.
       intro={shown ? `${when} · ${where}` : ''}
       before={<BackLink href="/manage/events" label={text.back} />}
+      actions={
+        shown && (
+          <Button onClick={() => navigate(productionPath(productionOf(shown.event)))}>
+            {productionText.card.page}
+          </Button>
+        )
+      }
     >
       <FailureCallout state={state} />
       {house.status === 'not-found' && <Callout tone="warn" title={text.notFound} />}
@@ -96,7 +106,6 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
           {!showsHolders && totals.sold + totals.reserved > 0 && (
             <Button onClick={() => setAsked(true)}>{text.holders.all}</Button>
           )}
-          <ProductionCard {...{ event, others }} />
           <SaleCard house={house} />
           {Date.parse(event.start) < Date.now() && (
             <Link
@@ -106,6 +115,7 @@ function LiveEvent({ house, choices, reload }: { house: House; choices: EventCho
               {laterText.packsText.blanks.title}
             </Link>
           )}
+          {others.length > 0 && <ProductionCard {...{ event, others }} />}
         </div>
       }
       bar={

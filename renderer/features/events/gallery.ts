@@ -1,7 +1,38 @@
+import type { Production } from '#shared/events/productions'
+import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { layout } from '../../gallery/troubles'
 
+/** The recorded show as a run of 400 nights, with a single event of its name. */
+function longRun({ seated }: Recording): Production {
+  const { event, ticketTypes: tickets } = seated.value
+  const later = (at: string, days: number) => new Date(Date.parse(at) + days * 86_400_000).toISOString()
+  const dates = Array.from({ length: 400 }, (_, n) => ({
+    ...event,
+    eventId: event.eventId.replace(/\d+$/, String(n + 1)),
+    start: later(event.start, n - 8),
+    doors: event.doors && later(event.doors, n - 8),
+    capacity: 600,
+    sold: Math.max(0, 580 - 37 * n),
+    isOpen: n >= 2,
+  }))
+  const eventIds = dates.filter(date => date.isOpen).map(date => date.eventId)
+  const priceLists = [{ eventIds, currency: event.currency, tickets }]
+  return {
+    productionId: 'run',
+    name: event.name,
+    dates,
+    priceLists,
+    namesakes: [{ ...event, eventId: 'gala' }],
+  }
+}
+
 export const states: Record<string, State> = {
+  'production/long-run': {
+    path: '/manage/productions/run',
+    change: recording => Object.assign(recording.answers, { 'events.production': longRun(recording) }),
+    shows: ({ productionText }) => productionText.times.title,
+  },
   'event/in-a-hall': {
     path: `/manage/events/new/${layout}`,
     change: ({ answers, withHall }) => Object.assign(answers, { 'events.choices': withHall.choices }),

@@ -1,11 +1,11 @@
 import { newId } from '#shared/base/ids'
 import type { QuotaRow } from '#shared/organisers/contract'
 import { blockedAtOnce } from '#shared/selling/block'
-import { useTimeZone } from '../../stores/terminal'
+import { timeZoneNow, useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { shortDay, timeOfDay } from '../../ui/dates'
+import { performanceName, shortDay, timeOfDay } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { NumberField, typedCount } from '../../ui/number-field'
 import { Table } from '../../ui/table'
@@ -81,7 +81,10 @@ function QuotaField({ row, onSave }: { row: QuotaRow; onSave(places: number): Pr
     >
       <NumberField
         name="places"
-        label={text.placesOf(row.eventName, row.ticketName)}
+        label={text.placesOf(
+          performanceName({ ...row, eventStart: row.start }, timeZoneNow()),
+          row.ticketName,
+        )}
         labelShown={false}
         value={typed ?? String(row.places)}
         onValue={setTyped}

@@ -80,7 +80,7 @@ describe('lastSaleOf', () => {
       tenderedMinor: 10_000,
       changeMinor: 4_100,
       checked: true,
-      about: 'Winter Suites · Row F, seats 9–10',
+      about: expect.stringMatching(/^Row F, seats 9–10 · Winter Suites, \w+ \d/),
       back: [{ method: 'cash', amountMinor: 5_900 }],
     })
   })

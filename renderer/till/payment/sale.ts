@@ -10,6 +10,8 @@ import { beganUnpaid } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
 import { handedMinor, movedMinor, roundingIn } from '#shared/selling/cash'
 import type { SaleReceipt } from '#shared/selling/contract'
+import { timeZoneNow } from '../../stores/terminal'
+import { performanceName } from '../../ui/dates'
 import { billOfOrder, labelOf } from '../rules/bill'
 import { placeId } from '../rules/places'
 import type { DevicePayment, LastWord } from './device-payment'
@@ -206,11 +208,13 @@ export function lastSaleOf({ order, changeMinor }: SaleReceipt, checked: boolean
   }
 }
 
-/** `The Salt Road · Row E, seats 12–13` */
+/** `Row E, seats 12–13 · The Salt Road, Fri 20 Nov 19:30` */
 function aboutOf(order: Order): string {
   const bill = billOfOrder(order)
   const [event, ...others] = bill.groups
-  return [others.length === 0 && event?.eventName, labelOf(bill)].filter(Boolean).join(' · ')
+  return [labelOf(bill), others.length === 0 && event && performanceName(event, timeZoneNow())]
+    .filter(Boolean)
+    .join(' · ')
 }
 
 /** The change due from the cash that was taken last: for the sale, or for the latest deposit of an unpaid order. */

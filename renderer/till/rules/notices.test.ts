@@ -54,13 +54,15 @@ describe('noticeOf', () => {
 
 describe('holdEndedNotice', () => {
   it('blames the time only if it has run out', () => {
-    expect(holdEndedNotice(lines, false, 200).what).toContain('time to pay ran out')
-    expect(holdEndedNotice(lines, false, 60_000).what).toContain('by a restore')
+    expect(holdEndedNotice(lines, false, 200, 'UTC').what).toContain('time to pay ran out')
+    expect(holdEndedNotice(lines, false, 60_000, 'UTC').what).toContain('by a restore')
   })
 
   it('offers to hold again, but not what was cancelled', () => {
-    expect(holdEndedNotice(lines, false).remedy).toMatchObject({ does: 'hold-again', lines })
-    expect(holdEndedNotice(lines, true)).toMatchObject({ what: 'Winter Suites was cancelled.' })
-    expect(holdEndedNotice(lines, true).remedy).toBeUndefined()
+    expect(holdEndedNotice(lines, false, 0, 'UTC').remedy).toMatchObject({ does: 'hold-again', lines })
+    expect(holdEndedNotice(lines, true, 0, 'UTC').what).toMatch(
+      /^Winter Suites, \w+ \d+ \w+ [\d:]+ was cancelled/,
+    )
+    expect(holdEndedNotice(lines, true, 0, 'UTC').remedy).toBeUndefined()
   })
 })

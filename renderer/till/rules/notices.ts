@@ -4,7 +4,7 @@ import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { Released } from '#shared/selling/contract'
 import { placeLost } from '#shared/selling/rivals'
-import { dayAndTime, dayKey, timeOfDay } from '../../ui/dates'
+import { dayAndTime, dayKey, performanceName, timeOfDay } from '../../ui/dates'
 import { named, tillText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import type { TillState } from '../till-store'
@@ -226,8 +226,14 @@ function elsewhereOffers(elsewhere: readonly Elsewhere[]) {
 }
 
 /** The notice for a hold that ended by itself. `cancelled`: because its event was cancelled. */
-export function holdEndedNotice(lines: readonly TicketLine[], cancelled: boolean, leftMs = 0): Notice {
-  if (cancelled) return { tone: 'warn', ...tillText.cancelledMeanwhile(lines[0]?.eventName ?? '') }
+export function holdEndedNotice(
+  lines: readonly TicketLine[],
+  cancelled: boolean,
+  leftMs: number,
+  timeZone: string,
+): Notice {
+  if (cancelled && lines[0])
+    return { tone: 'warn', ...tillText.cancelledMeanwhile(performanceName(lines[0], timeZone)) }
   // The page hears of a deadline a little late.
   const what = leftMs > 5_000 ? tillText.endedEarly : tillText.holdEnded.what
   return withHoldAgain({ tone: 'warn', ...tillText.holdEnded, what }, lines)

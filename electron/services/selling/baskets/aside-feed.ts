@@ -42,11 +42,11 @@ function standing(state: ReplicaState, basket: StoredBasket): StandingBasket {
   const { terminalId, basketId, sellerName, openedAt, openUntil, aside, lines, currency } = basket
   const goods = aside && basket.goods
   const places = new Map<string, StandingBasket['places'][number]>()
-  for (const { eventName, areaName, ticketName } of lines) {
-    const kind = `${eventName}\n${areaName}\n${ticketName}`
+  for (const { eventName, eventStart, areaName, ticketName } of lines) {
+    const kind = `${eventName}\n${eventStart}\n${areaName}\n${ticketName}`
     const known = places.get(kind)
     if (known) known.count++
-    else places.set(kind, { eventName, areaName, ticketName, count: 1 })
+    else places.set(kind, { eventName, eventStart, areaName, ticketName, count: 1 })
   }
   return {
     terminalId,

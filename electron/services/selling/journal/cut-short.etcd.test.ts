@@ -75,7 +75,15 @@ it('tells of a sale that was not made what the customer had paid, at every start
   await dieIn(commit, 'lost')
 
   const paid = [{ method: 'cash', amountMinor: 40_00, tenderedMinor: 50_00 }]
-  const deal = { action: 'sale', eventNames: ['A Recital'], tickets: 1, currency: 'EUR', paid, back: [] }
+  const deal = {
+    action: 'sale',
+    eventNames: ['A Recital'],
+    eventStarts: [expect.any(String)],
+    tickets: 1,
+    currency: 'EUR',
+    paid,
+    back: [],
+  }
   const cutShort = [{ id: orderId, orderId, isDone: false, deal }]
   const second = await startAgain()
   expect(await told(second)).toMatchObject({ recovered: [], cutShort })

@@ -32,7 +32,12 @@ export function dealOfStep(before: Order, after: Order, action: string): Deal | 
 }
 
 function ticketsOf(lines: readonly TicketLine[]) {
-  return { eventNames: [...new Set(lines.map(({ eventName }) => eventName))], tickets: lines.length }
+  const events = [...new Map(lines.map(line => [line.eventId, line])).values()]
+  return {
+    eventNames: events.map(line => line.eventName),
+    eventStarts: events.map(line => line.eventStart),
+    tickets: lines.length,
+  }
 }
 
 function partOf(part: DealPart & { roundingMinor?: number | undefined }): DealPart {

@@ -1,16 +1,18 @@
 import type { KeyboardEvent } from 'react'
+import { isEarly } from '#shared/base/clock-time'
 import { readPattern } from '#shared/events/read-pattern'
 import { Card } from '../../../ui/card'
 import { CheckBox } from '../../../ui/check-box'
 import { dayAndYear, weekday } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { typedCount } from '../../../ui/number-field'
+import { commonText } from '../../../ui/text'
 import { productionText } from '../../../ui/text/later'
 import { TypedDay } from '../../../ui/typed-day'
 import { readTyped } from '../../../ui/typed-moment'
 import type { Problems } from '../problems'
 import { DateGrid, type GridDate, withKeys } from './date-grid'
-import { isDay, type Series } from './series'
+import { isDay, questionOf, type Series } from './series'
 import { WeekPicker } from './week-picker'
 import { writePattern } from './write-pattern'
 
@@ -44,12 +46,16 @@ export function DatesCard({ series, dates, problems, today, earlier, hasOpening,
       least: after,
       day: isDay(value) ? value : '',
       written: isDay(value) ? `${weekday(value, 'UTC')} ${dayAndYear(value, 'UTC')}` : value,
-      read: (typed: string) =>
-        typedCount(typed) === undefined ? readTyped(typed, after)?.slice(0, 10) : undefined,
+      read(typed: string) {
+        const local = typedCount(typed) === undefined ? readTyped(typed, after) : undefined
+        // A time would have no effect here.
+        return local?.endsWith('T00:00') ? local.slice(0, 10) : undefined
+      },
       onValue: (typed: string) => set({ [name]: typed }),
     }
   }
   const chosen = dates.filter(date => date.isChosen && !date.fixed)
+  const early = chosen.map(date => date.local.slice(11)).find(isEarly)
   const overlapping = chosen.filter(date => date.warning).length
   return (
     <Card
@@ -67,7 +73,7 @@ export function DatesCard({ series, dates, problems, today, earlier, hasOpening,
           value={series.pattern}
           onValue={typed => set({ pattern: typed })}
           error={problems.pattern}
-          hint={isRead ? text.example : productionText.problems[pattern.problem](pattern.text)}
+          hint={isRead ? text.example : <span className="text-warn">{questionOf(pattern)}</span>}
           maxLength={1_000}
           spellCheck={false}
           autoFocus
@@ -90,6 +96,7 @@ export function DatesCard({ series, dates, problems, today, earlier, hasOpening,
             <p className="text-ink-faint text-meta">{text.gridHint}</p>
           </>
         )}
+        {early && <p className="text-warn">{commonText.soEarly(early)}</p>}
         {overlapping > 0 && <p className="text-warn">{text.overlapping(overlapping)}</p>}
         {hasOpening && (
           <CheckBox

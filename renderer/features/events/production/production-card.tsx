@@ -1,11 +1,8 @@
 import { useLocation } from 'wouter'
 import type { Event } from '#shared/events/event'
 import type { Scheduled } from '#shared/events/make-events'
-import { productionOf } from '#shared/events/production-of'
 import { useTimeZone } from '../../../stores/terminal'
-import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { productionPath } from '../../../ui/paths'
 import { Select } from '../../../ui/select'
 import { productionText } from '../../../ui/text/later'
 import { whenOf } from './overlap-question'
@@ -18,7 +15,7 @@ interface ProductionCardProps {
   others: readonly Scheduled[]
 }
 
-/** The other performances of an event's production, and the way to its page. */
+/** The other performances of an event's production. */
 export function ProductionCard({ event, others }: ProductionCardProps) {
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
@@ -27,15 +24,12 @@ export function ProductionCard({ event, others }: ProductionCardProps) {
   return (
     <Card title={text.title}>
       <div className="grid grid-cols-1 gap-2 p-4">
-        {others.length > 0 && (
-          <Select
-            label={text.coming(coming.length)}
-            value={event.eventId}
-            options={all.map(one => ({ value: one.eventId, label: whenOf(one, timeZone) }))}
-            onValue={eventId => navigate(`/manage/events/${eventId}`)}
-          />
-        )}
-        <Button onClick={() => navigate(productionPath(productionOf(event)))}>{text.page}</Button>
+        <Select
+          label={text.coming(coming.length)}
+          value={event.eventId}
+          options={all.map(one => ({ value: one.eventId, label: whenOf(one, timeZone) }))}
+          onValue={eventId => navigate(`/manage/events/${eventId}`)}
+        />
       </div>
     </Card>
   )

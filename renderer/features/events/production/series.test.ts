@@ -34,11 +34,12 @@ describe('a series of dates', () => {
     const { dates } = of({})
     expect([dates.length, dates[0], dates.at(-1)]).toEqual([40, '2026-12-08T19:30', '2027-01-16T19:30'])
     expect(of({ until: '2027-01-16' }).dates).toEqual(dates)
+    expect(of({ pattern: `${usual}, until 16 Jan`, until: '' }).dates).toEqual(dates)
   })
 
   it('has no time that has passed, and none that the clocks skip', () => {
     expect(of({ first: '2026-11-01', until: '1' }).dates).toEqual(['2026-12-02T19:30'])
-    const nights = of({ pattern: 'Sun 2:30', first: '2027-03-21', until: '2' })
+    const nights = of({ pattern: 'Sun 02:30', first: '2027-03-21', until: '2' })
     expect(nights.dates).toEqual(['2027-03-21T02:30', '2027-04-04T02:30'])
   })
 
@@ -47,6 +48,7 @@ describe('a series of dates', () => {
     [{ pattern: 'Sat' }, 'pattern'],
     [{ pattern: 'Mon 19:30', until: '2026-12-09' }, 'pattern'],
     [{ pattern: 'Tue 19:30, 31 Dec 17:00', until: '2026-12-30' }, 'pattern'],
+    [{ pattern: 'Tue 19:30, Fri 26 Dec 17:00' }, 'pattern'],
     [{ first: 'soon' }, 'first'],
     [{ until: '' }, 'until'],
     [{ until: '0' }, 'until'],
@@ -73,6 +75,7 @@ describe('a series of dates', () => {
 
   it.each([
     usual,
+    'from 12 Feb to 3 Jun, Sat 07:30, 2nd Fri 20:00, every other Mon 11:00, not the last Sat',
     'Sun to Tue 20, 31 Dec 2026 17:00 and 21:00, not 24 to 26 Dec, not on the 1st 20:00, not the 12th',
   ])('is written so that it reads the same again: %s', typed => {
     const pattern = readPattern(typed)

@@ -1,7 +1,16 @@
 import { isSkipped, localAt } from '#shared/base/local-time'
-import { covers, datesOf } from '#shared/events/date-pattern'
+import {
+  beginningOf,
+  covers,
+  type DatePattern,
+  datesOf,
+  dayNamed,
+  weekdayOf,
+} from '#shared/events/date-pattern'
+import type { PatternProblem } from '#shared/events/pattern-words'
 import { readPattern } from '#shared/events/read-pattern'
 import { performancesAtMost } from '#shared/events/schedule'
+import { longDay } from '../../../ui/dates'
 import { typedCount } from '../../../ui/number-field'
 import { commonText } from '../../../ui/text'
 import { productionText } from '../../../ui/text/later'
@@ -27,6 +36,18 @@ export interface Series {
 
 export const isDay = (typed: string): boolean => /^\d{4}-\d\d-\d\d$/.test(typed)
 
+export const questionOf = (asked: PatternProblem): string =>
+  asked.problem === 'half' ? commonText.whichHalf(asked.time, asked.orLater) : text[asked.problem](asked.text)
+
+/** The first date that was typed with another weekday than its own. */
+function wrongWeekday({ also, not, from, until }: DatePattern, first: string): string | undefined {
+  const named = [from, until, ...[...also, ...not].flatMap(one => ('from' in one ? [one.from, one.to] : []))]
+  const wrong = named.find(
+    day => day?.weekday !== undefined && weekdayOf(dayNamed(day, first)) !== day.weekday,
+  )
+  return wrong && dayNamed(wrong, first)
+}
+
 /** The dates of a series on the venue's clock, the dropped ones included, or why it has none. Past times are left out. */
 export function datesIn(
   series: Series,
@@ -36,23 +57,31 @@ export function datesIn(
   const { first, until } = series
   const pattern = readPattern(series.pattern)
   const count = typedCount(until)
+  const endsItself = until === '' && 'until' in pattern
   const problems: Problems = {
     ...(series.pattern.trim() === '' && { pattern: text.noPattern }),
-    ...('problem' in pattern && { pattern: text[pattern.problem](pattern.text) }),
-    ...(!isDay(first) && { first: commonText.noDate }),
-    ...(!count && !(isDay(until) && (!isDay(first) || until >= first)) && { until: text.until }),
+    ...('problem' in pattern && { pattern: questionOf(pattern) }),
+    ...(!isDay(first) && { first: text.first }),
+    ...(!count &&
+      !endsItself &&
+      !(isDay(until) && (!isDay(first) || until >= first)) && { until: text.until }),
   }
   if ('problem' in pattern || Object.keys(problems).length > 0) return { dates: [], problems }
+  const wrong = wrongWeekday(pattern, first)
+  if (wrong) return { dates: [], problems: { pattern: commonText.whichDay(longDay(wrong, 'UTC')) } }
   const now = localAt(nowMs, timeZone)
   const dates: string[] = []
-  for (const date of datesOf(pattern, first > now ? first : now.slice(0, 10))) {
-    if (count ? dates.length === count : date.slice(0, 10) > until) break
+  for (const date of datesOf(pattern, first)) {
+    if (count ? dates.length === count : !endsItself && date.slice(0, 10) > until) break
     if (dates.length === performancesAtMost)
       return { dates: [], problems: { until: text.tooMany(performancesAtMost) } }
     if (date > now && !isSkipped(date, timeZone)) dates.push(date)
   }
   if (dates.length === 0) return { dates, problems: { pattern: text.noDates } }
-  const isLeftOut = pattern.also.some(dated => !dates.some(date => covers(dated, date.slice(0, 10))))
+  const beginning = beginningOf(pattern, first)
+  const isLeftOut = pattern.also.some(
+    dated => !dates.some(date => covers(dated, date.slice(0, 10), beginning)),
+  )
   return isLeftOut ? { dates: [], problems: { pattern: text.dateOutside } } : { dates, problems: {} }
 }
 

@@ -3,11 +3,12 @@ import type { DatePattern } from '#shared/events/date-pattern'
 import { Chip } from '../../../ui/chip'
 import { controlLook } from '../../../ui/field'
 import { productionText } from '../../../ui/text/later'
-import { readTyped } from '../../../ui/typed-moment'
+import { questionAbout, readTyped } from '../../../ui/typed-moment'
 import { moveAmongButtons } from './arrow-keys'
 import { weekdayNames } from './write-pattern'
 
 const text = productionText.dates
+const anyDay = '2000-01-01'
 const usualTime = '19:30'
 
 interface WeekPickerProps {
@@ -21,9 +22,9 @@ export function WeekPicker({ pattern, onPattern }: WeekPickerProps) {
   const times = [...new Set(pattern?.week.flat())].sort()
   const [typed, setTyped] = useState<string>()
   const further = typed ?? (times.length === 0 ? usualTime : '')
-  const furtherTime = /\d/.test(further)
-    ? readTyped(further.replace('.', ':'), '2000-01-01')?.slice(11)
-    : undefined
+  // After a day, the text can only be a time.
+  const moment = `${anyDay} ${further}`
+  const furtherTime = further.trim() === '' ? undefined : readTyped(moment, anyDay)?.slice(11)
   const days = (time: string | undefined) =>
     weekdayNames.map((name, day) => {
       const own = pattern?.week[day] ?? []
@@ -68,6 +69,9 @@ export function WeekPicker({ pattern, onPattern }: WeekPickerProps) {
         </span>
         {days(furtherTime)}
       </fieldset>
+      {further.trim() !== '' && !furtherTime && (
+        <p className="text-meta text-warn">{questionAbout(moment, anyDay) ?? text.noTime}</p>
+      )}
     </div>
   )
 }

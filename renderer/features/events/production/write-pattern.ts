@@ -8,15 +8,20 @@ const text = productionText.words
 export const weekdayNames = Array.from({ length: 7 }, (_, n) => weekday(Date.UTC(2024, 0, 1 + n), 'UTC'))
 
 /** A pattern in this page's language, as `readPattern` reads it. */
-export function writePattern({ week, also, not }: DatePattern): string {
+export function writePattern({ week, also, not, from, until }: DatePattern): string {
   const times = (all: readonly string[]) => all.join(` ${text.and} `)
   const span = (from: string, to: string) => (from === to ? from : `${from} ${text.to} ${to}`)
-  const dated = (one: Dated) => `${span(text.day(one.from), text.day(one.to))} ${times(one.times)}`.trim()
+  const dated = (one: Dated) =>
+    `${'from' in one ? span(text.day(one.from), text.day(one.to)) : text.turn(one.nth, weekdayNames[one.weekday] ?? '')} ${times(one.times)}`.trim()
   const days = week.map(times)
   const runs = days.flatMap((own, first) => {
     if (own === '' || own === days[first - 1]) return []
     const last = [...days, ''].findIndex((other, n) => n > first && other !== own) - 1
     return `${span(weekdayNames[first] ?? '', weekdayNames[last] ?? '')} ${own}`
   })
-  return [...runs, ...also.map(dated), ...not.map(one => `${text.not} ${dated(one)}`)].join(', ')
+  const limits = [
+    from && `${text.from} ${text.day(from)}`,
+    until && `${text.until} ${text.day(until)}`,
+  ].filter(Boolean)
+  return [...limits, ...runs, ...also.map(dated), ...not.map(one => `${text.not} ${dated(one)}`)].join(', ')
 }

@@ -1,8 +1,10 @@
 import { answersTo } from '#shared/base/folded'
 import { useAside } from '../../../stores/aside'
+import { timeZoneNow } from '../../../stores/terminal'
 import { useBasketTool } from '../../../till/basket-tool'
+import { performanceName } from '../../../ui/dates'
 import { type Finder, mostOfAKind } from '../../../ui/finder'
-import { basketText, formatMoney, named } from '../../../ui/text'
+import { basketText, formatMoney } from '../../../ui/text'
 import { carryOut } from '../keys/commands'
 import { useFoundBasket } from './found-basket'
 
@@ -15,7 +17,7 @@ export const basketsAside: Finder['find'] = async text =>
     .map(({ basketId, customerName = '', places, vouchers = [], totalMinor, currency }) => ({
       id: basketId,
       title: customerName,
-      detail: [...new Set(places.map(({ eventName }) => named(eventName)))].join(', '),
+      detail: [...new Set(places.map(place => performanceName(place, timeZoneNow())))].join(' · '),
       aside:
         `${formatMoney(totalMinor, currency)} ${vouchers.length > 0 ? basketText.lessVoucher : ''}`.trim(),
       path: '/counter',

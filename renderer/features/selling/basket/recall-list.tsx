@@ -4,7 +4,7 @@ import { useAside } from '../../../stores/aside'
 import { useTimeZone } from '../../../stores/terminal'
 import { basketActs } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
-import { timeOfDay } from '../../../ui/dates'
+import { performanceName, timeOfDay } from '../../../ui/dates'
 import { useHelpTopic } from '../../../ui/help-topic'
 import { counterPath } from '../../../ui/paths'
 import { basketText, counterText, formatMoney, named } from '../../../ui/text'
@@ -83,8 +83,8 @@ export function RecallList() {
                 <span className="truncate text-ink-faint text-meta">
                   {places
                     .map(
-                      ({ count, eventName, ticketName }) =>
-                        `${count} × ${named(eventName)}, ${named(ticketName)}`,
+                      ({ count, ticketName, ...of }) =>
+                        `${count} × ${performanceName(of, timeZone)}, ${named(ticketName)}`,
                     )
                     .concat(goodsCount ? basketText.goods.count(goodsCount) : [])
                     .join('; ')}

@@ -5,7 +5,7 @@ const at = (time: string) => `2026-11-20T${time}:00Z`
 const now = Date.parse(at('19:45'))
 const event = (eventId: string, name: string, time: string, more = {}) => ({
   eventId,
-  name,
+  productionId: name,
   start: at(time),
   status: 'on-sale',
   left: 5,

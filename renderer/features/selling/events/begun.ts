@@ -1,6 +1,8 @@
+import { productionOf } from '#shared/events/production-of'
+
 interface Listed {
   eventId: string
-  name: string
+  productionId?: string | undefined
   start: string
   end?: string | undefined
   status: string
@@ -17,7 +19,7 @@ export const hasBegun = ({ start, end = start }: Pick<Listed, 'start' | 'end'>, 
  */
 export function nextInstead<E extends Listed>(
   events: readonly E[],
-  begun: Pick<Listed, 'eventId' | 'name'>,
+  begun: Pick<Listed, 'eventId' | 'productionId'>,
   nowMs: number,
 ): E | undefined {
   const open = events.filter(
@@ -27,5 +29,5 @@ export function nextInstead<E extends Listed>(
       event.left > 0 &&
       !hasBegun(event, nowMs),
   )
-  return open.find(({ name }) => name === begun.name) ?? open[0]
+  return open.find(event => productionOf(event) === productionOf(begun)) ?? open[0]
 }

@@ -21,6 +21,7 @@ export const productionText: Catalogue['productionText'] = {
     untilHint: 'Etwa 28.2. oder 40',
     further: 'Tage einer weiteren Uhrzeit',
     time: 'Uhrzeit',
+    noTime: 'Geben Sie eine Uhrzeit ein, etwa 19:30.',
     grid: 'Die Termine',
     gridHint: 'Klicken Sie auf einen Termin, um ihn auszulassen, oder nutzen Sie Pfeiltasten und Leertaste.',
     exists: 'Die Produktion hat diesen Termin schon.',
@@ -34,13 +35,26 @@ export const productionText: Catalogue['productionText'] = {
   words: {
     to: 'bis',
     and: 'und',
+    from: 'ab',
+    until: 'bis',
+    turn: (nth, weekday) =>
+      nth === 'other'
+        ? `alle zwei Wochen ${weekday}`
+        : `${nth === 'last' ? 'letzten' : `${nth}.`} ${weekday} im Monat`,
     not: 'nicht am',
     day: ({ day, month, year }) => `${day}.${month ? `${month}.` : ''}${year ?? ''}`,
   },
   problems: {
+    first: 'Ein Tag ohne Uhrzeit, etwa 12.2.',
     noPattern: 'Geben Sie Tage und Uhrzeiten ein, oder klicken Sie unten auf die Wochentage.',
     unknown: word =>
       `„${word}“ ist hier unverständlich. Schreiben Sie Tage, dann Uhrzeiten: Di bis Fr 19:30.`,
+    turn: days =>
+      `Einmal im Monat oder nach Wochen? Schreiben Sie „${days} im Monat“, oder „alle zwei Wochen“ und den Wochentag.`,
+    mixed: days =>
+      `Welche Tage sind „${days}“? Geben Sie jedem eine Uhrzeit, oder begrenzen Sie die Wochentage: Fr 19:30 vom 12.2. bis 3.3.`,
+    limit: day =>
+      `Begrenzt „${day}“ alle Termine? Dann schreiben Sie es mit Monat an den Anfang: ab 12.2., Fr 19:30. Sonst fügen Sie diese Termine danach hinzu.`,
     'no-time': days => `Schreiben Sie eine Uhrzeit hinter „${days}“.`,
     until: 'Ein Tag, der nicht vor dem ersten liegt, oder eine Zahl.',
     tooMany: most => `Höchstens ${count(most)} Termine auf einmal. Weitere können Sie später hinzufügen.`,
@@ -116,7 +130,7 @@ export const productionText: Catalogue['productionText'] = {
     open: n => `${counted(n, 'Entwurf', 'Entwürfe')} in den Verkauf`,
     remove: 'Vorstellungen entfernen…',
     removeWhat:
-      'Das entfernt jede kommende Vorstellung, in der kein Platz verkauft, reserviert oder gehalten ist.',
+      'Das entfernt jede kommende Vorstellung, in der kein Platz verkauft, reserviert oder im Warenkorb ist.',
     confirm: 'Entfernen',
     keep: 'Behalten',
   },

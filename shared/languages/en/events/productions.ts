@@ -1,4 +1,4 @@
-import type { CalendarDay } from '../../../events/date-pattern'
+import type { CalendarDay, Turn } from '../../../events/date-pattern'
 import { count, counted, format, isOne } from '../format'
 
 const performances = (n: number) => counted(n, 'performance')
@@ -25,6 +25,7 @@ export const productionText = {
     untilHint: 'Such as 28 Feb, or 40',
     further: 'Days for another time',
     time: 'Time',
+    noTime: 'Type one time, such as 19:30.',
     grid: 'The dates',
     gridHint: 'Click a date to leave it out, or choose it with the arrow keys and Space.',
     exists: 'The production has this date already.',
@@ -39,6 +40,12 @@ export const productionText = {
   words: {
     to: 'to',
     and: 'and',
+    from: 'from',
+    until: 'until',
+    turn: (nth: Turn['nth'], weekday: string) =>
+      nth === 'other'
+        ? `every other ${weekday}`
+        : `the ${nth === 'last' ? nth : ordinal(nth)} ${weekday} of the month`,
     not: 'not on',
     day: ({ day, month, year }: CalendarDay) =>
       month
@@ -46,8 +53,15 @@ export const productionText = {
         : `the ${ordinal(day)}`,
   },
   problems: {
+    first: 'A day without a time, such as 12 Feb.',
     noPattern: 'Type days and times, or click the weekdays below.',
     unknown: (word: string) => `“${word}” is not understood here. Write days, then times: Tue to Fri 19:30.`,
+    turn: (days: string) =>
+      `Once a month, or by weeks? Write “${days} of the month”, or “every other” and the weekday.`,
+    mixed: (days: string) =>
+      `Which days are “${days}”? Give each its own time, or limit the weekdays: Fri 19:30 from 12 Feb to 3 Mar.`,
+    limit: (day: string) =>
+      `Does “${day}” limit all dates? Then write it first, with its month: from 12 Feb, Fri 19:30. Otherwise add those dates afterwards.`,
     'no-time': (days: string) => `Write a time after “${days}”.`,
     until: 'A day that is not before the first day, or a number.',
     tooMany: (most: number) => `At most ${count(most)} dates at once. You can add more later.`,
@@ -121,7 +135,7 @@ export const productionText = {
     coming: (n: number) => `${performances(n)} to come`,
     open: (n: number) => `Put ${counted(n, 'draft')} on sale`,
     remove: 'Remove the performances…',
-    removeWhat: 'This removes every performance to come in which no place is sold, reserved or held.',
+    removeWhat: 'This removes every performance to come in which no place is sold, reserved or in a basket.',
     confirm: 'Remove them',
     keep: 'Keep them',
   },

@@ -26,7 +26,7 @@ export function PriceTable({ tickets, typed, problems, onTyped }: PriceTableProp
           <tr>
             <td />
             {kinds.map(kind => (
-              <th key={kind.priceType} scope="col" className="w-20 min-w-18 text-right text-label">
+              <th key={kind.priceType} scope="col" className="w-20 min-w-16 text-right font-[550] text-meta">
                 {kind.name}
                 <span className="block text-ink-faint text-meta">{ruleOf(kind)}</span>
               </th>
@@ -36,7 +36,7 @@ export function PriceTable({ tickets, typed, problems, onTyped }: PriceTableProp
         <tbody>
           {tickets.map(ticket => (
             <tr key={ticket.type}>
-              <th scope="row" className="text-left text-label">
+              <th scope="row" className="min-w-14 text-left text-label">
                 {ticket.name}
               </th>
               {kinds.map(kind => {

@@ -12,6 +12,7 @@ import { decodedPart } from '../../../../ui/paths'
 import { eventsText, productionText } from '../../../../ui/text/later'
 import { useRead } from '../../../../ui/use-latest'
 import { BackLink } from '../../../settings/parts/back-link'
+import { SavedTogether } from '../../../settings/parts/saved-together'
 import { Namesakes } from './namesakes'
 import { PricesCard } from './prices-card'
 import { RunCard } from './run-card'
@@ -39,28 +40,32 @@ export function ProductionPage() {
   const [first, last] = [production?.dates[0], production?.dates.at(-1)]
   const days = first && last ? [first, last].map(({ start }) => dayAndYear(start, timeZone)) : []
   return (
-    <Page
-      title={production?.name ?? productionText.card.title}
-      intro={[...new Set(days)].join(' – ')}
-      before={<BackLink href="/manage/events" label={eventsText.back} />}
-      actions={
-        last && (
-          <>
-            <Button
-              onClick={() => navigate(`/reports/production?productionId=${encodeURIComponent(productionId)}`)}
-            >
-              {productionText.page.report}
-            </Button>
-            <Button onClick={() => navigate(`/manage/events/dates/${last.eventId}`)}>
-              {productionText.addDates}
-            </Button>
-          </>
-        )
-      }
-    >
-      <FailureCallout state={state} />
-      {production && <Cards key={productionId} production={production} onChanged={run} />}
-    </Page>
+    <SavedTogether>
+      <Page
+        title={production?.name ?? productionText.card.title}
+        intro={[...new Set(days)].join(' – ')}
+        before={<BackLink href="/manage/events" label={eventsText.back} />}
+        actions={
+          last && (
+            <>
+              <Button
+                onClick={() =>
+                  navigate(`/reports/production?productionId=${encodeURIComponent(productionId)}`)
+                }
+              >
+                {productionText.page.report}
+              </Button>
+              <Button onClick={() => navigate(`/manage/events/dates/${last.eventId}`)}>
+                {productionText.addDates}
+              </Button>
+            </>
+          )
+        }
+      >
+        <FailureCallout state={state} />
+        {production && <Cards key={productionId} production={production} onChanged={run} />}
+      </Page>
+    </SavedTogether>
   )
 }
 

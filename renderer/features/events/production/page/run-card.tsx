@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef } from 'react'
+import { type KeyboardEvent, useLayoutEffect, useRef } from 'react'
 import { Link } from 'wouter'
 import type { Production, ProductionDate } from '#shared/events/productions'
 import { useTimeZone } from '../../../../stores/terminal'
@@ -24,7 +24,7 @@ interface RunCardProps {
 /** Every date of a production. A long run opens at its next date. */
 export function RunCard({ production: { dates }, takings, onChanged }: RunCardProps) {
   const timeZone = useTimeZone()
-  const next = dates.find(date => date.isOpen)
+  const next = dates.find(date => date.isOpen) ?? dates[0]
   const nextLink = useRef<HTMLAnchorElement>(null)
   useLayoutEffect(() => {
     const row = nextLink.current?.closest('tr')
@@ -49,6 +49,8 @@ export function RunCard({ production: { dates }, takings, onChanged }: RunCardPr
               <span className="flex flex-wrap items-center gap-x-2">
                 <Link
                   ref={date === next ? nextLink : null}
+                  tabIndex={date === next ? 0 : -1}
+                  onKeyDown={moveAmongDates}
                   href={`/manage/events/${date.eventId}`}
                   className="figures whitespace-nowrap rounded-key text-accent hover:underline"
                 >
@@ -78,6 +80,15 @@ export function RunCard({ production: { dates }, takings, onChanged }: RunCardPr
       <RunActions {...{ dates, onChanged }} />
     </Card>
   )
+}
+
+/** A run of 400 dates is one stop of the Tab key. */
+function moveAmongDates(event: KeyboardEvent<HTMLElement>): void {
+  const row = event.currentTarget.closest('tr')
+  const other = { ArrowUp: row?.previousElementSibling, ArrowDown: row?.nextElementSibling }[event.key]
+  if (!other) return
+  event.preventDefault()
+  other.querySelector('a')?.focus()
 }
 
 /** Says why a date is not being sold. */

@@ -32,7 +32,7 @@ export function CutShortStrips({ isBrief }: { isBrief: boolean }) {
 function Strip({ cutShort, isBrief }: { cutShort: CutShort; isBrief: boolean }) {
   const timeZone = useTimeZone()
   const { id, orderId, at, isDone, deal } = cutShort
-  const { about, giveBack, notes } = tellingOf(cutShort)
+  const { about, giveBack, notes } = tellingOf(cutShort, timeZone)
   const title = text.title(deal?.action ?? 'sale', isDone)
   const details = [timeOfDay(at, timeZone), ...about].join(' · ')
   const look = isDone ? 'border-warn-line bg-warn-soft' : 'border-danger-line bg-danger-soft'

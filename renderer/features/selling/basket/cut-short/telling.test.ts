@@ -10,9 +10,9 @@ const sale: Deal = {
   paid: [{ method: 'cash', amountMinor: 28_00, tenderedMinor: 30_00 }],
   back: [],
 }
-const ofSale = (deal?: Deal) => tellingOf({ id: 'order', orderId: 'order', isDone: false, deal })
+const ofSale = (deal?: Deal) => tellingOf({ id: 'order', orderId: 'order', isDone: false, deal }, 'UTC')
 const ofStep = (isDone: boolean, deal: Partial<Deal>) =>
-  tellingOf({ id: 'step', orderId: 'order', isDone, deal: { ...sale, number: 'T02-000123', ...deal } })
+  tellingOf({ id: 'step', orderId: 'order', isDone, deal: { ...sale, number: 'T02-000123', ...deal } }, 'UTC')
 const again = 'The order is as it was: do it again there.'
 
 describe('of a sale that was not made', () => {
@@ -79,4 +79,10 @@ describe('of a step on an order', () => {
       notes: ['If the card was charged, answer the open card payment.', again],
     })
   })
+})
+
+it('names the performance with its date', () => {
+  expect(ofSale({ ...sale, eventStarts: ['2026-11-20T19:30:00Z'] }).about).toContain(
+    'The Big Céilí, Fri 20 Nov 19:30',
+  )
 })

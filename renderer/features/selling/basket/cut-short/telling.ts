@@ -1,11 +1,12 @@
 import type { CutShort } from '#shared/selling/contract'
 import type { Deal, DealPart } from '#shared/selling/deal'
+import { performanceName } from '../../../../ui/dates'
 import { counterText, cutShortText as text } from '../../../../ui/text'
 import { moneyBackText } from '../money-back'
 
 /** The message about a sale or step that was interrupted when the till stopped. */
 export interface Telling {
-  /** The order number or the ticket count, then the event names. */
+  /** The order number or the ticket count, then the performances. */
   about: string[]
   /** Money that goes to the customer now. */
   giveBack: string[]
@@ -14,16 +15,17 @@ export interface Telling {
 }
 
 /** Works out which money the customer is owed after an interrupted sale or step, and what else to do. */
-export function tellingOf({
-  id,
-  orderId,
-  isDone,
-  deal,
-}: Pick<CutShort, 'id' | 'orderId' | 'isDone' | 'deal'>): Telling {
+export function tellingOf(
+  { id, orderId, isDone, deal }: Pick<CutShort, 'id' | 'orderId' | 'isDone' | 'deal'>,
+  timeZone: string,
+): Telling {
   if (!deal) return { about: [], giveBack: [], notes: [text.unknown] }
-  const { number, tickets, eventNames } = deal
+  const { number, tickets, eventNames, eventStarts } = deal
+  const events = eventNames.map((eventName, n) =>
+    performanceName({ eventName, eventStart: eventStarts?.[n] }, timeZone),
+  )
   return {
-    about: [number ?? text.tickets(tickets), ...eventNames],
+    about: [number ?? text.tickets(tickets), ...events],
     giveBack: (isDone ? owed(deal) : handedOver(deal)).map(part => giveBack(part, deal.currency)),
     notes: isDone ? [] : [...untouched(deal), ...(id === orderId ? [] : [text.again])],
   }

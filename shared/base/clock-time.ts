@@ -1,0 +1,48 @@
+/* A time of day as people type it, in English or German. Single dates and patterns of dates both read it here. */
+
+/** The words that say in which part of the day a time lies, with its first hour and the hour after its last. */
+const dayParts: readonly [string, number, number][] = [
+  ['mornings?|morgens|vormittags?|früh', 0, 12],
+  ['matin[eé]e[sn]?', 9, 18],
+  ['afternoons?|nachmittags?', 12, 19],
+  ['evenings?|abends?', 16, 24],
+]
+
+/** The source of a regular expression for any of those words. */
+export const dayPart = `(?:in the )?(?:${dayParts.map(([words]) => words).join('|')})`
+
+/** Hardly anything begins before this hour, so `7.30` more likely means the evening. */
+const firstUsualHour = 9
+
+export interface ClockTime {
+  /** `07:30` */
+  time: string
+  /** `19:30`, unless a word or a leading zero has ruled that out. */
+  orLater?: string | undefined
+}
+
+/** @returns undefined if there is no such time, or it is not in the named `part` of the day */
+export function clockTime({
+  hour = '',
+  minute = '00',
+  half = '',
+  part,
+}: Record<string, string | undefined>): ClockTime | undefined {
+  const typed = Number(hour)
+  const isOfTwelve = /^[ap]/i.test(half)
+  if (!/^[0-5]\d$/.test(minute) || (isOfTwelve ? typed < 1 || typed > 12 : typed > 23)) return undefined
+  const unmarked = typed < 12 && !hour.startsWith('0') ? [typed, typed + 12] : [typed]
+  const hours = isOfTwelve ? [(typed % 12) + (/^p/i.test(half) ? 12 : 0)] : unmarked
+  const [, from = 0, before = 24] =
+    dayParts.find(([words]) => part && new RegExp(words, 'i').test(part)) ?? []
+  const [time, orLater] = hours
+    .filter(one => from <= one && one < before)
+    .map(one => `${String(one).padStart(2, '0')}:${minute}`)
+  return time ? { time, orLater } : undefined
+}
+
+export const isEarly = (time: string): boolean => Number.parseInt(time, 10) < firstUsualHour
+
+/** A reader asks about such a time, and does not choose. */
+export const isDoubtful = (read: ClockTime): read is { time: string; orLater: string } =>
+  read.orLater !== undefined && isEarly(read.time)

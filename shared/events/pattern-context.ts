@@ -1,0 +1,139 @@
+import { isDoubtful } from '../base/clock-time'
+import type { DatePattern } from './date-pattern'
+import type { PatternProblem, Word } from './pattern-words'
+
+/* Reads each word of a pattern beside its neighbours, since one word may limit or explain another. */
+
+type Limits = Pick<DatePattern, 'from' | 'until'>
+
+/** The words with their final meanings, and the days that limit the whole pattern; or the first question. */
+export function inContext(typed: readonly Word[]): { words: Word[]; limits: Limits } | PatternProblem {
+  const unknown = typed.find(isOutOfPlace)
+  if (unknown) return { problem: 'unknown', text: unknown.text }
+  const limited = withoutLimits(withHalves(merged(decided(typed))))
+  return 'problem' in limited ? limited : (limited.words.map(questionAt).find(Boolean) ?? limited)
+}
+
+const isDays = (word: Word | undefined) => word?.is === 'weekdays' || word?.is === 'turns'
+const isDaily = (word: Word | undefined) => word?.is === 'weekdays' && word.to - word.from === 6
+/** No `and` parts it from the word before. */
+const isClose = (word: Word | undefined) => word !== undefined && !word.leads.includes('and')
+
+/** The numbers of `every 14 days` and of `Sat 12 19:30` are no hours. */
+function isOutOfPlace({ is, leads }: Word, n: number, words: readonly Word[]): boolean {
+  if (is !== 'either') return is === 'unknown'
+  const next = words[n + 1]
+  return leads.includes('every') || (isDays(words[n - 1]) && next?.is === 'time' && isClose(next))
+}
+
+/** Decides which numbers are days and which are times. */
+function decided(words: readonly Word[]): Word[] {
+  let isNot = false
+  return words.map((word, n): Word => {
+    const [before, next] = [words[n - 1], words[n + 1]]
+    if (word.is === 'not' || word.is === 'time') isNot = word.is === 'not'
+    if (word.is !== 'either') return word
+    const endOfList = words.slice(n).find(({ is }) => is !== 'either' && is !== 'comma')
+    const isInListOfDays = (!before || before.is === 'comma') && endOfList?.is === 'day'
+    const isLimit = before?.is === 'to' || next?.is === 'to' || word.leads.includes('from')
+    const hasTime = next?.is === 'time' && isClose(next)
+    const isDay = !isDays(before) && (isNot || isLimit || hasTime || isInListOfDays || next?.is === 'day')
+    return isDay ? { ...word, is: 'day' } : { ...word, is: 'time' }
+  })
+}
+
+/** `Sat 26 Dec` is one day, and `daily Tue to Sat` is five. */
+function merged(words: readonly Word[]): Word[] {
+  const isOfDate = (n: number) => {
+    const [word, next] = [words[n], words[n + 1]]
+    const isOne =
+      word?.is === 'weekdays' &&
+      word.from === word.to &&
+      !word.leads.includes('every') &&
+      !/(day|tag|woch)s/i.test(word.text)
+    const endsWeekdays = words[n - 1]?.is === 'to' && words[n - 2]?.is === 'weekdays'
+    return isOne && !endsWeekdays && next?.is === 'day' && next.day.month && next.leads.length === 0
+  }
+  return words.flatMap((word, n): Word | [] => {
+    const [before, next] = [words[n - 1], words[n + 1]]
+    if (isOfDate(n) || (isDaily(word) && [before, next].some(one => isDays(one) && !isDaily(one)))) return []
+    if (word.is !== 'day' || before?.is !== 'weekdays' || !isOfDate(n - 1)) return word
+    return { ...word, leads: before.leads, day: { ...word.day, weekday: before.from } }
+  })
+}
+
+/** The `pm` of `2.30 and 7.30pm` covers the times before it, as far as they stay in their order. So does an `am`. */
+function withHalves(words: readonly Word[]): Word[] {
+  let later: string | undefined
+  const settle = (word: Word): Word => {
+    if (word.is !== 'time') {
+      if (word.is !== 'comma') later = undefined
+      return word
+    }
+    const limit = later
+    const fitting = limit && word.orLater && (limit < '12' ? word.time : word.orLater)
+    const isCovered = fitting && fitting < limit
+    later = isCovered ? fitting : /[ap]\.?m/i.test(word.text) ? word.time : undefined
+    return isCovered ? { ...word, time: fitting, orLater: undefined } : word
+  }
+  return words.toReversed().map(settle).reverse()
+}
+
+/** Takes out `from 12 Feb` and `until 3 Mar`. A span such as `from 12 to 14 Feb 19:30` that no weekday touches names dates, and stays. */
+function withoutLimits(all: readonly Word[]): ReturnType<typeof inContext> {
+  const words: Word[] = []
+  const limits: Limits = {}
+  const parts = all.filter((word, n) => word.is === 'time' && isDays(all[n - 1])).length
+  for (let n = 0; n < all.length; n++) {
+    const [before, word] = [words.at(-1), all[n]]
+    if (!word) continue
+    const from = word.is === 'day' && word.leads.includes('from') ? word : undefined
+    const [to, end] = all.slice(from ? n + 1 : n)
+    const until = to?.is === 'to' && end?.is === 'day' && (from || before?.is !== 'day') ? end : undefined
+    const length = (from ? 1 : 0) + (until ? 2 : 0)
+    const after = all[n + length]
+    const isNot = words.findLast(({ is }) => is === 'not' || is === 'time')?.is === 'not'
+    if (length === 0 || (from && until && (isNot || (after?.is === 'time' && !isDays(before))))) {
+      words.push(word)
+      continue
+    }
+    const standsAlone = !before || (before.is === 'comma' && (!after || after.is === 'comma'))
+    const isForAll =
+      standsAlone ||
+      (parts <= 1 && !isNot && before.is !== 'comma' && !(before.is === 'time' && after?.is === 'time'))
+    const hasMonth = (until ?? from)?.day.month
+    if (!isForAll || !hasMonth || (from && limits.from) || (until && limits.until))
+      return { problem: 'limit', text: (from ?? until ?? word).text }
+    if (from)
+      limits.from = from.day.month ? from.day : { ...until?.day, day: from.day.day, weekday: undefined }
+    if (until) limits.until = until.day
+    n += length - 1
+  }
+  return { words, limits }
+}
+
+function questionAt(word: Word, n: number, words: readonly Word[]): PatternProblem | undefined {
+  const [before, next] = [words[n - 1], words[n + 1]]
+  const { text } = word
+  if (word.is === 'time' && word.orLater) {
+    const { time, orLater } = word
+    const followsPm = before?.is === 'time' && /p\.?m/i.test(before.text)
+    if (followsPm || isDoubtful(word)) return { problem: 'half', text, time, orLater }
+  }
+  // `every 2nd Friday` may be fortnightly.
+  if (
+    word.is === 'turns' &&
+    word.leads.includes('every') &&
+    !word.isOfMonth &&
+    word.turns.length === 1 &&
+    Number(word.turns[0]?.nth) > 1
+  )
+    return { problem: 'turn', text }
+  // In `1st Friday and Saturday`, the Saturday may be the first too.
+  const isMixed =
+    (word.is === 'turns' && next?.is === 'weekdays') ||
+    (isClose(next) && ((isDays(word) && next?.is === 'day') || (word.is === 'day' && isDays(next))))
+  if (isMixed) return { problem: 'mixed', text: `${text} ${next?.text}` }
+  if (isDays(word) && word.leads.includes('from') && next?.is !== 'to') return { problem: 'limit', text }
+  return undefined
+}

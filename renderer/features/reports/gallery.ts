@@ -2,6 +2,7 @@ import { withoutFoyer } from '../../gallery/absent-till'
 import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { longTitle, refused } from '../../gallery/troubles'
+import { plusDays } from './rules/days'
 
 const day = { path: '/reports/day?period=today', role: 'manager' } as const
 const bookings = { path: '/reports/bookings?period=today', role: 'manager' } as const
@@ -13,6 +14,12 @@ function withoutSales({ answers, day }: Recording) {
   for (const report of day['reports.read'].flatMap(page => page.reports))
     report.rows = report.name === 'owed' ? report.rows.map(([account = '']) => [account, 0]) : []
   Object.assign(answers, { ...day, ...answers, 'drawers.days': { closings: [], movements: [] } })
+}
+
+/** The recording has one period. The one before gets the same days, mirrored. */
+function withDaysBefore({ reports }: Recording) {
+  const rows = reports.find(({ name }) => name === 'by-day')?.rows ?? []
+  rows.push(...rows.map(([, ...sums], n) => [plusDays(String(rows[0]?.[0]), -1 - n), ...sums]))
 }
 
 /** One report for each way of drawing, and those with words in their rows. */
@@ -86,6 +93,7 @@ export const states: Record<string, State> = {
   },
   'reports/overview': {
     path: '/reports/overview?period=28-days',
+    change: withDaysBefore,
     shows: ({ reportsText }) => reportsText.running.title,
   },
   ...Object.fromEntries(reportStates),

@@ -40,6 +40,16 @@ function searching(...events: Event[]) {
   return { find, put, why }
 }
 
+it('finds an umlaut that is typed as two letters, and two letters that are typed as an umlaut', () => {
+  const { find, why } = searching(
+    event('e1', { name: 'Köln Concert', presenter: 'Ute Boehm' }),
+    event('e2', {}),
+  )
+  for (const text of ['koeln', 'koln conc', 'köln böhm']) expect(find({ text })).toEqual(['e1'])
+  expect(why('koeln böhm')).toEqual({ e1: 'Ute Boehm' })
+  expect(find({ text: '?' })).toEqual([])
+})
+
 describe('the search for events', () => {
   const suites = event('e1', { name: 'Winter Suites', start: '2026-12-03T19:00:00Z' })
   const film = event('e2', {

@@ -25,13 +25,17 @@ export function createEventSearch() {
     fields: ['name', 'presenter', 'type', 'location', 'description'],
     tokenize: text => [...new Set([...wordsOnwards(text, 1), ...wordsOnwards(text, 3)])],
     searchOptions: {
-      tokenize: typedWords,
+      tokenize: word => [word],
       prefix: true,
-      combineWith: 'AND',
       boost: { name: 4, presenter: 2 },
       fuzzy: term => (term.length > 5 ? 0.15 : 0),
     },
   })
+  const search = (text: string) =>
+    index.search({
+      combineWith: 'AND',
+      queries: typedWords(text).map(queries => ({ combineWith: 'OR', queries })),
+    })
   return {
     /** Indexes the event as it is now, or forgets it when it is gone. */
     update(eventId: string, house: HouseState | undefined): void {
@@ -45,14 +49,16 @@ export function createEventSearch() {
     /** The words that match `text`, by event, for those of `eventIds` that did not match by name. */
     why(state: ReplicaState, text: string, eventIds: readonly string[]): Record<string, string> {
       const wanted = new Set(eventIds)
-      const hits = text.trim() === '' ? [] : index.search(text).filter(({ id }) => wanted.has(id))
+      const hits = text.trim() === '' ? [] : search(text).filter(({ id }) => wanted.has(id))
       return Object.fromEntries(
         hits.flatMap(({ id, match }) => {
           const inSight = Object.keys(match).filter(own => match[own]?.some(field => shown.has(field)))
-          const term = typedWords(text).find(word => !inSight.some(own => own.startsWith(word)))
+          const term = typedWords(text).find(
+            spelled => !inSight.some(own => spelled.some(word => own.startsWith(word))),
+          )
           const { presenter, location, description } = state.houses.get(id)?.event?.value ?? {}
           const parts = [presenter, location, ...(description?.split(/[.,;:!?–\n]+/) ?? [])]
-          const words = term && parts.find(part => part && answersTo(term, part))
+          const words = term && parts.find(part => part && term.some(word => answersTo(word, part)))
           return words ? [[id, words.trim()]] : []
         }),
       )
@@ -62,7 +68,7 @@ export function createEventSearch() {
       const starts = (eventId: string) => state.houses.get(eventId)?.event?.value.start ?? ''
       const byWords = (text: string) =>
         text.trim()
-          ? index.search(text).map(hit => hit.id as string)
+          ? search(text).map(hit => hit.id as string)
           : [...state.houses.keys()].sort((a, b) => (starts(a) < starts(b) ? -1 : 1))
       const days = daysNamed(query.text, nowMs, venueOf(state)?.timeZone ?? 'UTC')
       const isOn = (eventId: string) => {

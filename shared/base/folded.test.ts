@@ -11,6 +11,10 @@ it.each([
   ['o connor', 'Pat OConnor'],
   ['o’connor', 'Pat OConnor'],
   ['jean-pierre', 'Jean Pierre Dupont'],
+  ['Mueller', 'Jürgen Müller'],
+  ['jurgen mue', 'Jürgen Müller'.normalize('NFD')],
+  ['SCHRÖDER', 'Ute Schroeder'],
+  ['aaberg soeren', 'Søren Åberg'],
   ['soren', 'Søren'],
   ['walesa', 'Wałęsa'],
   ['GROSSMANN', 'Großmann'],
@@ -29,4 +33,18 @@ it('finds a word by its beginning, an address by its own, and a telephone number
   const meant = ['oka ma', 'M.O@exa', '087 1234567', '00353871234567', '4567']
   expect(meant.filter(finds)).toEqual(meant)
   expect(['ria', 'okaforx', 'com', '087 1234568', ' ,; '].filter(finds)).toEqual([])
+})
+
+it('does not take every e after a vowel for an umlaut', () => {
+  expect(answersTo('joe', 'John Quist')).toBe(false)
+})
+
+it.each([
+  ['+49 30 55501', '030 55501'],
+  ['0049 (0)30 55501', '030/55501'],
+  ['+353 21 4321', '(021) 4321'],
+  ['+1 555 0100', '555-0100'],
+])('finds %s by %s, and the other way round', (abroad, home) => {
+  const finds = (typed: string, phone: string) => seeker(typed)(searchText('Ute', { phone }))
+  expect([finds(abroad, home), finds(home, abroad), finds(abroad, '040 55501')]).toEqual([true, true, false])
 })

@@ -1,3 +1,5 @@
+import { nationalNumber } from './national-number'
+
 /** Letters that Unicode does not decompose, as people type them on a keyboard that lacks them. */
 const plainLetters: Record<string, string> = {
   ø: 'o',
@@ -29,18 +31,29 @@ export function folded(text: string): string {
 /** `folded` without spaces: `XMAS-2026 nk` is `xmas2026nk`. Two codes with the same result are the same code. */
 export const joined = (text: string): string => folded(text).replaceAll(' ', '')
 
-/** Each word of a name joined with the words after it, so that both `oconnor` and `connor` find O’Connor. */
-export function wordsOnwards(name: string, most = 6): string[] {
-  const words = folded(name).split(' ')
-  return words.map((_, n) => words.slice(n, n + most).join(''))
+const twoLetters: Record<string, string> = { ä: 'ae', ö: 'oe', ü: 'ue', ø: 'oe', å: 'aa' }
+
+/** A text, and its other spelling if it has one: Müller is also written Mueller. */
+function spellings(text: string): string[] {
+  const own = text.normalize().toLowerCase()
+  const other = own.replace(/[äöüøå]/g, letter => twoLetters[letter] ?? letter)
+  return other === own ? [own] : [own, other]
 }
 
-/** The words that somebody typed. Apostrophes and hyphens do not split words. */
-export const typedWords = (typed: string): string[] =>
+/** Each word of a name joined with the words after it, so that both `oconnor` and `connor` find O’Connor. */
+export function wordsOnwards(name: string, most = 6): string[] {
+  return spellings(name).flatMap(spelled => {
+    const words = folded(spelled).split(' ')
+    return words.map((_, n) => words.slice(n, n + most).join(''))
+  })
+}
+
+/** The words that somebody typed, each in its spellings. Apostrophes and hyphens do not split words. */
+export const typedWords = (typed: string): string[][] =>
   typed
     .split(/[\s,]+/)
-    .map(joined)
-    .filter(Boolean)
+    .filter(joined)
+    .map(word => spellings(word).map(joined))
 
 /** The text that `seeker` searches. An address or a username matches only by its beginning. */
 export function searchText(
@@ -58,19 +71,31 @@ export function searchText(
 /** The end of a telephone number is the same with and without the country's code. */
 const phoneEndDigits = 8
 
+/** Finds typed digits in the telephone number of a `searchText`. Undefined if something else was typed. */
+function phonePattern(typed: string): RegExp | undefined {
+  const digits = /^0*([1-9]\d{2,})$/.exec(joined(typed))?.[1]
+  if (digits === undefined) return undefined
+  const national = nationalNumber(typed)
+  const atHome = national.length >= 4 ? `|#0*${national}` : ''
+  return new RegExp(`#\\d*${digits.slice(-phoneEndDigits)}${atHome}`)
+}
+
 /**
  * Returns a test for a `searchText`: every typed word begins one of its words, or the typed digits are in its telephone
  * number.
  */
 export function seeker(typed: string): (text: string) => boolean {
-  const words = typedWords(typed).map(word => ` ${word}`)
-  const whole = ` ${joined(typed)}`
-  const digits = /^ 0*([1-9]\d{2,})$/.exec(whole)?.[1]?.slice(-phoneEndDigits)
-  const inPhone = digits === undefined ? undefined : new RegExp(`#\\d*${digits}`)
+  const beginsWord = (spelled: string[]) => {
+    const beginnings = spelled.map(word => ` ${word}`)
+    return (text: string) => beginnings.some(one => text.includes(one))
+  }
+  const words = typedWords(typed).map(beginsWord)
+  const hasWhole = beginsWord(spellings(typed).map(joined))
+  const inPhone = phonePattern(typed)
   return text =>
     words.length > 0 &&
-    (words.every(word => text.includes(word)) ||
-      (words.length > 1 && text.includes(whole)) ||
+    (words.every(isIn => isIn(text)) ||
+      (words.length > 1 && hasWhole(text)) ||
       (inPhone?.test(text) ?? false))
 }
 

@@ -140,7 +140,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
  * best are kept.
  */
 function best(entries: Iterable<Entry>, typed: string, limit: number): BuyerName[] {
-  const first = ` ${typedWords(typed)[0]}`
+  const first = ` ${typedWords(typed)[0]?.[0]}`
   const rank = ({ text }: Entry) => (text.startsWith(first) ? 0 : 1)
   const isBefore = (one: Entry, other: Entry) =>
     (rank(one) - rank(other) || (one.text < other.text ? -1 : 1)) < 0

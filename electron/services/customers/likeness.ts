@@ -1,4 +1,5 @@
 import { folded } from '#shared/base/folded'
+import { nationalNumber } from '#shared/base/national-number'
 
 /** The words of a name in the order of the alphabet. An apostrophe does not split a word, and `ue` is `ü`. */
 export const wordsOf = (name: string): string[] =>
@@ -15,7 +16,7 @@ export function isSameName(one: string, other: string | undefined): boolean {
 }
 
 /** The end of a telephone number is the same with and without the country's code. */
-const phoneEnd = (phone = '') => phone.replace(/\D/g, '').replace(/^0+/, '').slice(-8)
+const phoneEnd = (phone = '') => nationalNumber(phone).slice(-8)
 
 export const isSamePhone = (one: string | undefined, other: string | undefined): boolean =>
   other !== undefined && phoneEnd(one).length >= 4 && phoneEnd(one) === phoneEnd(other)

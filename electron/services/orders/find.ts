@@ -1,4 +1,4 @@
-import { joined } from '#shared/base/folded'
+import { answersTo } from '#shared/base/folded'
 import { scannedTicket } from '#shared/codes/ticket-code'
 import type { FindOrders, FoundOrders, OrderRow } from '#shared/orders/find-orders'
 import { type NumberKind, numberText } from '#shared/orders/numbers'
@@ -268,8 +268,7 @@ const lostWithName = ({ replica }: FindOptions, text: string, people: BuyerNames
   lostSalesIn(replica.state)
     .filter(
       ({ buyer, customerName }) =>
-        people.some(({ username }) => username === buyer) ||
-        (customerName && joined(customerName).includes(joined(text))),
+        people.some(({ username }) => username === buyer) || (customerName && answersTo(text, customerName)),
     )
     .map(({ orderId }) => ({ orderKey: keyspace.order.key(orderId), matched: 'buyer' }))
 

@@ -20,9 +20,13 @@ export const user = aggregate(
     pinHash: z.string().startsWith('$argon2id$').optional(),
     /** Consecutive wrong PINs, counted across all terminals. */
     wrongPins: z.number().int().min(0).optional(),
-    /** What a double gave to the record that it was merged into: fields, and consents with the answers that they replaced. */
+    /** What a double gave to the record `to`: fields, and consents with the answers that they replaced. */
     gave: z
-      .looseObject({ fields: z.array(z.string()), replaced: z.record(z.string(), consent.nullable()) })
+      .looseObject({
+        to: nameId.optional(),
+        fields: z.array(z.string()),
+        replaced: z.record(z.string(), consent.nullable()),
+      })
       .optional(),
   }),
   {

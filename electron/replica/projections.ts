@@ -224,6 +224,7 @@ const projections: Partial<Record<string, Projection>> = {
       const user = value as User | undefined
       const presenter = user && presenterIn(user)
       if (!user || user.role === 'customer') forgetUser(state, username)
+      if (user?.mergedInto !== user?.gave?.to) state.unfinishedMerges.add(username)
       if (user && (user.role !== 'customer' || presenter)) {
         const { name, email, role, state: userState, passwordHash, pinHash, language } = user
         const summary = { username, name, email, role, state: userState, language }
@@ -315,7 +316,11 @@ const shownAs: Record<Claim['state'], ClaimState> = {
   block: slotState.blocked,
 }
 
-function forgetUser({ staff, organisers, passwords, pins }: ReplicaState, username: string): void {
+function forgetUser(
+  { staff, organisers, passwords, pins, unfinishedMerges }: ReplicaState,
+  username: string,
+): void {
+  unfinishedMerges.delete(username)
   staff.delete(username)
   organisers.delete(username)
   passwords.delete(username)

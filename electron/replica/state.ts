@@ -62,6 +62,8 @@ export interface ReplicaState {
   plans: Map<string, Versioned<PlanVersion>>
   /** Staff, without their hashes. Customers are looked up one at a time. */
   staff: Map<string, UserSummary>
+  /** The customers whom a till of 0.10.0 has merged or split, and whose details have not followed yet. */
+  unfinishedMerges: Set<string>
   /** The few customers who are organisers, by username. */
   organisers: Map<string, UserSummary & { presenter: string }>
   /** The `passwordMark` of each member of staff, and of each organiser. */
@@ -118,6 +120,7 @@ export function emptyState(): ReplicaState {
     halls: new Map(),
     plans: new Map(),
     staff: new Map(),
+    unfinishedMerges: new Set(),
     organisers: new Map(),
     passwords: new Map(),
     pins: new Map(),

@@ -12,6 +12,8 @@ export type ConsentSource = (typeof consentSources)[number]
 
 export const consent = z.looseObject({ isGiven: z.boolean(), at: instant, source: z.string().max(40) })
 
+export const longestAddress = 300
+
 /** What the house knows of a customer. The `user:` key is the one place for it. */
 export const profile = z.object({
   username: nameId,
@@ -21,7 +23,9 @@ export const profile = z.object({
   /** The language of a user's screens, and of a customer's tickets and mail. */
   language: z.string().max(20).optional(),
   /** The postal address, in lines. */
-  address: z.string().max(300).optional(),
+  address: z.string().max(longestAddress).optional(),
+  /** Says what the last lines of `address` are. It counts only while the address ends with them. */
+  addressEnd: z.object({ postalCode: z.string(), city: z.string(), country: z.string() }).optional(),
   accessNeeds: z.string().max(300).optional(),
   /** Written by the staff. */
   notes: z.string().max(2_000).optional(),

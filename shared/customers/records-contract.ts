@@ -6,7 +6,7 @@ import { refusing } from '../contract/refusals'
 import { buyerName } from '../orders/find-orders'
 import { order } from '../orders/order'
 import { emailAddress, personName, phoneNumber } from './contract'
-import { consentSources, profile, purposes, retention } from './profile'
+import { consent, consentSources, longestAddress, profile, purposes, retention } from './profile'
 
 const orNothing = <S extends z.ZodType>(field: S) => field.or(z.literal(''))
 
@@ -16,7 +16,10 @@ export const personFields = z.strictObject({
   email: orNothing(emailAddress),
   phone: orNothing(phoneNumber),
   language: orNothing(language),
-  address: z.string().trim().max(300),
+  address: z.string().trim().max(longestAddress),
+  postalCode: z.string().trim().max(20),
+  city: z.string().trim().max(80),
+  country: z.string().trim().max(60),
   accessNeeds: z.string().trim().max(300),
   notes: z.string().trim().max(2_000),
 })
@@ -61,6 +64,21 @@ const erasure = z.looseObject({
 })
 export type Erasure = z.infer<typeof erasure>
 
+/** Somebody who has said yes, and how to reach them. */
+const recipient = profile
+  .pick({
+    username: true,
+    name: true,
+    email: true,
+    phone: true,
+    language: true,
+    address: true,
+    addressEnd: true,
+  })
+  .extend({ consent })
+  .loose()
+export type Recipient = z.infer<typeof recipient>
+
 const who = z.strictObject({ username: nameId })
 const done = z.looseObject({})
 const editing = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
@@ -81,7 +99,7 @@ export const customerRecordsContract = {
       }),
     )
     .output(profile.loose())
-    .errors({ ...editing, ...refusing('EMAIL_TAKEN') }),
+    .errors({ ...editing, ...refusing('EMAIL_TAKEN', 'ADDRESS_TOO_LONG') }),
   setConsent: writes('cashier')
     .input(who.extend({ purpose: z.enum(purposes), isGiven: z.boolean(), source: z.enum(consentSources) }))
     .output(profile.loose())
@@ -93,7 +111,7 @@ export const customerRecordsContract = {
     .errors({ ...editing, ...refusing('TOO_MANY_LINKED') }),
   leaveHousehold: writes('cashier').input(who).output(done).errors(editing),
   /**
-   * Links a double to the customer `into`. Nothing is copied or deleted. If one of them has a password, it needs
+   * Links a double to the customer `into`. Nothing is deleted. If one of them has a password, it needs
    * `isConfirmed`: the customer has said that this account is theirs.
    */
   merge: writes('cashier')
@@ -104,6 +122,10 @@ export const customerRecordsContract = {
   split: writes('cashier').input(who).output(done).errors(editing),
   /** The audit trail records who asked for it. */
   exportOf: writes('manager').input(who).output(personExport).errors(refusing('NOT_FOUND')),
+  /** All whose last answer is yes at this moment. The audit trail records who asked for them. */
+  consenting: writes('manager')
+    .input(z.strictObject({ purpose: z.enum(purposes) }))
+    .output(z.looseObject({ recipients: z.array(recipient) })),
   /** What `erase` would do now. */
   erasureOf: reads('manager').input(who).output(erasure).errors(refusing('NOT_FOUND')),
   /** Erases a customer and their doubles for good. Asking again changes nothing. */

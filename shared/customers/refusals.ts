@@ -11,4 +11,6 @@ export const customerRefusals = {
   MERGE_UNCONFIRMED: { status: 409, data: z.looseObject({ login: z.string(), isKept: z.boolean() }) },
   /** A household, or a customer with their doubles, would have more than `most` records. */
   TOO_MANY_LINKED: { status: 409, data: z.looseObject({ most: z.number() }) },
+  /** The fields of a postal address have more than `most` characters together. */
+  ADDRESS_TOO_LONG: { status: 400, data: z.looseObject({ most: z.number() }) },
 } as const

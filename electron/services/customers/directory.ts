@@ -6,6 +6,7 @@ import { mirror } from '../../cluster/watch'
 import { keyspace } from '../../keyspace'
 import type { Log } from '../../logging/log'
 import { areAlike, isSamePhone, wordsOf } from './likeness'
+import { withEmail } from './merged-details'
 import { buyerOf, linkedAtMost } from './records'
 
 /** A customer, and the text that is searched. */
@@ -13,6 +14,7 @@ interface Entry {
   person: BuyerName
   text: string
   mergedInto?: string | undefined
+  doubles?: string[] | undefined
 }
 
 /** What is typed for a new customer. */
@@ -52,13 +54,14 @@ export function openDirectory({ connection, log }: { connection: Connection; log
       into.delete(kv.key)
       return
     }
-    const { username, name, email, phone, mergedInto, passwordHash } = decoded.value
+    const { username, name, email, phone, mergedInto, doubles, passwordHash } = decoded.value
     // A generated username would fit whoever types a few letters or digits.
     const handles = [email ?? '', isGenerated(username) ? '' : username]
     into.set(kv.key, {
       person: { ...buyerOf(decoded.value), ...(passwordHash && { hasPassword: true }) },
       text: searchText(name, { handles, phone }),
       mergedInto,
+      doubles,
     })
   }
   /** The customers of whom a record fits. A double stands for the customer that it was merged into. */
@@ -72,10 +75,19 @@ export function openDirectory({ connection, log }: { connection: Connection; log
     }
     return found
   }
+  const shown = (entry: Entry): BuyerName => {
+    const all = new Set([entry])
+    for (const { doubles = [] } of all)
+      for (const double of doubles) all.add(entries.get(keyspace.user.key(double)) ?? entry)
+    return withEmail(
+      entry.person,
+      [...all].map(({ person }) => person),
+    )
+  }
   const list = (typed: string, limit: number) => {
     const fits = typed.trim() === '' ? () => true : seeker(typed)
     const found = matching(({ text }) => fits(text))
-    return { customers: best(found, typed, limit), total: found.size }
+    return { customers: best(found, typed, limit).map(shown), total: found.size }
   }
   const alike = ({ name, email, phone }: Typed) => {
     const address = email.trim().toLowerCase()
@@ -92,7 +104,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
       ({ person, text }) =>
         beginnings.some(one => text.includes(one)) && areAlike(words, wordsOf(person.name)),
     )
-    return [...new Set([...reached, ...named])].slice(0, doublesShown).map(({ person }) => person)
+    return [...new Set([...reached, ...named])].slice(0, doublesShown).map(shown)
   }
   const watching = mirror({
     connection,
@@ -139,7 +151,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
  * Names that begin with the typed text come first, each group sorted by name. One letter fits thousands, so only the
  * best are kept.
  */
-function best(entries: Iterable<Entry>, typed: string, limit: number): BuyerName[] {
+function best(entries: Iterable<Entry>, typed: string, limit: number): Entry[] {
   const first = ` ${typedWords(typed)[0]?.[0]}`
   const rank = ({ text }: Entry) => (text.startsWith(first) ? 0 : 1)
   const isBefore = (one: Entry, other: Entry) =>
@@ -151,5 +163,5 @@ function best(entries: Iterable<Entry>, typed: string, limit: number): BuyerName
     kept.splice(kept.findLastIndex(other => isBefore(other, entry)) + 1, 0, entry)
     if (kept.length > limit) kept.pop()
   }
-  return kept.map(({ person }) => person)
+  return kept
 }

@@ -4,6 +4,7 @@ import type { Routes } from '../../terminal/routes'
 import type { Orders } from '../orders'
 import { createPasswordKeeper } from '../users'
 import { createCustomers } from './service'
+import { finishMerges } from './unfinished-merges'
 
 export {
   afterErasures,
@@ -16,7 +17,7 @@ export {
 } from './erased'
 export { erasedMark } from './nameless'
 export { removal } from './personal-keys'
-export { buyerNamed } from './records'
+export { buyerNamed, reachable } from './records'
 export type { Customers } from './service'
 
 export const customersCapability = capability({
@@ -27,7 +28,18 @@ export const customersCapability = capability({
     terminal.orders.askForBuyers(customers)
     return { customers }
   },
-  duties: ({ customers, terminalId, clock, log }) => [
+  duties: ({ customers, terminalId, connection, replica, clock, log }) => [
+    duty(
+      { clock, log },
+      {
+        name: 'merges',
+        does: 'finish the merges of earlier releases',
+        everyMs: { least: 2_000, most: 4_000 },
+        againMs: 60_000,
+        atOnce: true,
+        work: () => finishMerges({ connection, replica }),
+      },
+    ),
     duty(
       { clock, log },
       {

@@ -2,7 +2,7 @@ import type { User } from '../../keyspace'
 
 type Consent = NonNullable<User['consents']>[string]
 
-/** The e-mail address is not among them: it belongs to one record, and mail finds it on the double. */
+/** The e-mail address is not among them: it belongs to one record, and `withEmail` finds it on the double. */
 const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as const
 
 /** The later answer counts. Of two at the same moment, the no does. */
@@ -17,10 +17,11 @@ export function withDetailsGiven(double: User, kept: User): [double: User, kept:
   )
   const replaced = Object.fromEntries(answers.map(([purpose]) => [purpose, kept.consents?.[purpose] ?? null]))
   return [
-    { ...double, gave: { fields, replaced } },
+    { ...double, gave: { to: kept.username, fields, replaced } },
     {
       ...kept,
       ...Object.fromEntries(fields.map(field => [field, double[field]])),
+      ...(fields.includes('address') && { addressEnd: double.addressEnd }),
       ...(answers.length > 0 && { consents: { ...kept.consents, ...Object.fromEntries(answers) } }),
     },
   ]
@@ -37,6 +38,7 @@ function withDetailsTaken(double: User, kept: User): User {
   return {
     ...kept,
     ...Object.fromEntries(fields.map(field => [field, undefined])),
+    ...(fields.includes('address') && { addressEnd: undefined }),
     consents: answers.length > 0 ? Object.fromEntries(answers) : undefined,
   }
 }
@@ -49,6 +51,25 @@ function withDetailsTaken(double: User, kept: User): User {
 export function withoutDetailsOf(double: User, above: readonly User[]): User[] {
   return passedOn(above.map((kept, at) => withDetailsTaken(above[at - 1] ?? double, kept)))
 }
+
+/** Gives a double's details to all records `above` it. @returns the double, then these records */
+export const withDetailsOf = (double: User, above: readonly User[]): User[] =>
+  passedOn([double, ...above.map((kept, at) => withDetailsTaken(above[at - 1] ?? double, kept))])
+
+/** A customer with their own e-mail address, or else that of the first double who has one. */
+export function withEmail<Person extends Pick<User, 'email'>>(
+  kept: Person,
+  doubles: readonly Pick<User, 'email'>[],
+): Person {
+  const email = [kept, ...doubles].find(one => one.email)?.email
+  return email ? { ...kept, email } : kept
+}
+
+/** The answer that counts among all of a customer's records. */
+export const answerAmong = (records: readonly User[], purpose: string): Consent | undefined =>
+  records
+    .flatMap(({ consents }) => consents?.[purpose] ?? [])
+    .reduce<Consent | undefined>((last, answer) => (outweighs(answer, last) ? answer : last), undefined)
 
 function passedOn([double, kept, ...further]: readonly User[]): User[] {
   if (!double || !kept) return double ? [double] : []

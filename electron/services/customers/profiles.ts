@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
-import type { Profile } from '#shared/customers/profile'
+import { type AddressFields, addressFields, storedAddress } from '#shared/customers/address'
+import { longestAddress, type Profile } from '#shared/customers/profile'
 import type { PersonFields } from '#shared/customers/records-contract'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, type User } from '../../keyspace'
@@ -17,6 +18,7 @@ import {
   livingPerson,
   personOf,
   profileOf,
+  reachable,
   withDoubles,
   writeRecords,
 } from './records'
@@ -29,9 +31,15 @@ export interface Profiles extends Service<'customerRecords', 'read' | 'change' |
   setPresenter(by: Actor, wish: { username: string; presenter: string | undefined }): Promise<Profile>
 }
 
+function checkedAddress(fields: AddressFields) {
+  const stored = storedAddress(fields)
+  if ((stored.address ?? '').length > longestAddress)
+    throw new Refusal('ADDRESS_TOO_LONG', { most: longestAddress })
+  return stored
+}
+
 export function createProfiles(parts: Parts): Profiles {
   const { connection, clock } = parts
-  const profile = async (username: string) => profileOf((await livingPerson(connection, username)).user)
 
   /** The writes that keep an address for its owner, and free the one before. */
   async function addressMoved({ username, email: before }: User, email: string | undefined) {
@@ -64,11 +72,12 @@ export function createProfiles(parts: Parts): Profiles {
         entry: entryAbout(user.username, by, { action: 'customer-changed', detail: { fields } }),
       }
     })
-    return profile(username)
+    return profileOf((await livingPerson(connection, username)).user)
   }
 
   return {
-    profile,
+    profile: async username =>
+      profileOf(await reachable(connection, await livingPerson(connection, username))),
 
     async read({ username }) {
       const record = found(await personOf(connection, username), 'customer', username)
@@ -84,18 +93,25 @@ export function createProfiles(parts: Parts): Profiles {
 
     change: (by, { username, wanted, seen = {} }) =>
       edit(by, username, user => {
+        const stored = { ...user, ...addressFields(user) }
         const entries = Object.entries(wanted) as [keyof PersonFields, string | undefined][]
         const changes = entries.filter(
-          ([field, text]) => text !== undefined && text !== seen[field] && text !== (user[field] ?? ''),
+          ([field, text]) => text !== undefined && text !== seen[field] && text !== (stored[field] ?? ''),
         )
-        if (changes.some(([field]) => seen[field] !== undefined && seen[field] !== (user[field] ?? '')))
+        if (changes.some(([field]) => seen[field] !== undefined && seen[field] !== (stored[field] ?? '')))
           throw new Refusal('EDITED_MEANWHILE', { what: user.name })
-        return Object.fromEntries(changes.map(([field, text]) => [field, text || undefined]))
+        const others = changes.filter(([field]) => !(field in addressFields(user)))
+        return {
+          ...Object.fromEntries(others.map(([field, text]) => [field, text || undefined])),
+          ...(others.length < changes.length &&
+            checkedAddress({ ...stored, ...Object.fromEntries(changes) })),
+        }
       }),
 
     setConsent: (by, { username, purpose, isGiven, source }) =>
       edit(by, username, ({ consents }) =>
-        consents?.[purpose]?.isGiven === isGiven
+        // A repeated no gets today's date, so that it outweighs a yes on a double.
+        isGiven && consents?.[purpose]?.isGiven
           ? {}
           : { consents: { ...consents, [purpose]: { isGiven, source, at: instantOf(clock) } } },
       ),

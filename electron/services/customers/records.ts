@@ -9,6 +9,7 @@ import { put, unchanged } from '../../cluster/txn'
 import { keyspace, type User } from '../../keyspace'
 import type { Actor, Entry } from '../../terminal/book'
 import { type EditOptions, editTries, found } from '../../terminal/edit-record'
+import { withEmail } from './merged-details'
 
 /** A customer's key as it was read. */
 export interface PersonRecord {
@@ -53,7 +54,7 @@ export async function personOf(connection: Connection, username: string): Promis
 /** The customer as the counter shows them; undefined if they were erased. */
 export async function buyerNamed(connection: Connection, username: string): Promise<BuyerName | undefined> {
   const record = await personOf(connection, username)
-  return record && !record.user.erasedAt ? buyerOf(profileOf(record.user)) : undefined
+  return record && !record.user.erasedAt ? buyerOf(profileOf(await reachable(connection, record))) : undefined
 }
 
 /** As `personOf`. @throws Refusal `NOT_FOUND`, also for somebody who was erased */
@@ -68,6 +69,15 @@ export async function withDoubles(connection: Connection, record: PersonRecord):
   for (const { user } of all)
     if (all.length <= linkedAtMost) all.push(...(await recordsOf(connection, user.doubles)))
   return all
+}
+
+/** A customer, with a double's e-mail address if they have none themselves. */
+export async function reachable(connection: Connection, record: PersonRecord): Promise<User> {
+  const all = record.user.email ? [] : await withDoubles(connection, record)
+  return withEmail(
+    record.user,
+    all.map(({ user }) => user),
+  )
 }
 
 /** The records that this one was merged into, the nearest first. */

@@ -2,13 +2,14 @@ import type { Service } from '#shared/contract/service'
 import type { BuyerName } from '#shared/orders/find-orders'
 import { keyspace } from '../../keyspace'
 import { type Accounts, createAccounts } from './accounts'
+import { consenting } from './consenting'
 import { type Directory, openDirectory } from './directory'
 import { createRights, type Rights } from './erasure'
 import { createHistory, type History } from './history'
 import { createLinks, type Links } from './links'
 import type { CustomersOptions, Parts } from './options'
 import { createProfiles, type Profiles } from './profiles'
-import { buyerOf, personOf } from './records'
+import { buyerOf, personOf, reachable } from './records'
 import { createRetention, type Retaining } from './retention'
 
 /**
@@ -22,7 +23,7 @@ export interface Customers
     Links,
     Rights,
     Retaining,
-    Service<'customerRecords', 'list'>,
+    Service<'customerRecords', 'list' | 'consenting'>,
     Service<'customers', 'likelyDoubles'> {
   /** By the beginnings of the words of name, e-mail, telephone number or username. */
   find(text: string, limit: number): Promise<BuyerName[]>
@@ -46,10 +47,10 @@ export function createCustomers(options: CustomersOptions): Customers {
   const read = async (username: string): Promise<BuyerName | undefined> => {
     const kv = await connection.get(keyspace.user.key(username))
     const decoded = kv && keyspace.user.decode(kv.value)
-    if (!decoded?.ok || decoded.value.erasedAt) return undefined
+    if (!kv || !decoded?.ok || decoded.value.erasedAt) return undefined
     const { mergedInto } = decoded.value
     const person = mergedInto === undefined ? undefined : await personOf(connection, mergedInto)
-    return buyerOf(person?.user ?? decoded.value)
+    return buyerOf(await reachable(connection, person ?? { kv, user: decoded.value }))
   }
 
   return {
@@ -61,6 +62,7 @@ export function createCustomers(options: CustomersOptions): Customers {
     ...createRetention(parts),
     find: async (text, limit) => (await directory()).find(text, limit),
     list: async ({ text, limit }) => (await directory()).list(text, limit),
+    consenting: (by, { purpose }) => consenting(parts, by, purpose),
     likelyDoubles: async typed => ({ customers: (await directory()).alike(typed) }),
 
     async named(usernames) {

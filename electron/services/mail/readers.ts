@@ -5,6 +5,7 @@ import type { Connection } from '../../cluster/model'
 import { keyspace, type StoredMail, type User } from '../../keyspace'
 import { settingOf, venueOf } from '../../replica'
 import type { Uses } from '../../terminal/uses'
+import { reachable } from '../customers'
 import type { Reader } from './outbox'
 
 export interface Addressee extends Reader {
@@ -35,11 +36,11 @@ export async function readerOf(
 async function personAt(connection: Connection, username: string, links = 0): Promise<User | undefined> {
   const kv = await connection.get(keyspace.user.key(username))
   const decoded = kv && keyspace.user.decode(kv.value)
-  if (!decoded?.ok || decoded.value.erasedAt) return undefined
+  if (!kv || !decoded?.ok || decoded.value.erasedAt) return undefined
   const { value: person } = decoded
-  if (person.mergedInto === undefined || links === linksAtMost) return person
-  const kept = await personAt(connection, person.mergedInto, links + 1)
-  return kept && { ...kept, email: kept.email ?? person.email }
+  if (person.mergedInto === undefined || links === linksAtMost)
+    return reachable(connection, { kv, user: person })
+  return personAt(connection, person.mergedInto, links + 1)
 }
 
 const linksAtMost = 20

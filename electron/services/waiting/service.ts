@@ -7,6 +7,7 @@ import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredWish } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import { editRecord, found } from '../../terminal/edit-record'
+import { reachable } from '../customers'
 import { readOrders } from '../orders'
 import { type Approved, typesFor, wishesAt } from '../selling'
 import { editList, editWish, type WishStep } from './edit-list'
@@ -80,7 +81,7 @@ export function createWaiting(parts: Parts): Waiting {
         if (earlier && (!earlier.orderId || (await hasOpenOffer(earlier)))) throw refused('listed')
       if (typesFor(replica.state, wish, houseNow(parts)).length === 0) throw refused('no-ticket')
       const kv = found(await connection.get(keyspace.user.key(wish.username)), 'customer', wish.username)
-      const { erasedAt, phone, email } = keyspace.user.read(kv)
+      const { erasedAt, phone, email } = await reachable(connection, { kv, user: keyspace.user.read(kv) })
       if (erasedAt) throw new Refusal('NOT_FOUND', { what: 'customer', id: wish.username })
       if (!(isHere || wish.phone || phone || email)) throw refused('unreachable')
       const turn = (wishesAt(replica.state, wish.eventId).at(-1)?.turn ?? 0) + 1

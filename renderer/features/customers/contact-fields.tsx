@@ -29,9 +29,10 @@ export function ContactFields(props: {
   draft: Contact
   problems: Problems
   onChange(part: Partial<Contact>): void
+  emailHint?: string | undefined
   autoFocus?: boolean
 }) {
-  const { draft, problems, onChange, autoFocus = false } = props
+  const { draft, problems, onChange, emailHint, autoFocus = false } = props
   // The name that was searched for is only an offer: typing replaces it.
   const [offered] = useState(draft.name)
   const selectIfFirst = ({ target }: FocusEvent<HTMLInputElement>) =>
@@ -52,7 +53,7 @@ export function ContactFields(props: {
         autoFocus={autoFocus}
         onFocus={selectIfFirst}
       />
-      <TextField {...field('email')} error={problems.email} type="email" maxLength={254} />
+      <TextField {...field('email')} error={problems.email} hint={emailHint} type="email" maxLength={254} />
       <TextField {...field('phone')} error={problems.phone} type="tel" maxLength={40} />
       <Select {...field('language')} options={languageOptions} />
     </div>

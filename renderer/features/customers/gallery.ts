@@ -10,6 +10,8 @@ const view: PersonView = {
   person: {
     ...zoe,
     language: 'de',
+    address: '4 Tallow Hill\nCork\nT12 X4Y7',
+    addressEnd: { postalCode: 'T12 X4Y7', city: 'Cork', country: '' },
     consents: { post: { isGiven: true, at, source: 'letter' } },
     doubles: ['zq'],
   },

@@ -60,9 +60,14 @@ export function ListPage() {
   const actions = (
     <>
       {isManager && (
-        <KeyedButton keys="Alt+R" onPress={() => navigate('/customers/retention')}>
-          {text.retention.title}
-        </KeyedButton>
+        <>
+          <KeyedButton keys="Alt+L" onPress={() => navigate('/reports/customers')}>
+            {text.lists}
+          </KeyedButton>
+          <KeyedButton keys="Alt+R" onPress={() => navigate('/customers/retention')}>
+            {text.retention.title}
+          </KeyedButton>
+        </>
       )}
       <KeyedButton keys="Alt+N" onPress={() => navigate('/customers/new')}>
         {buyerText.newCustomer}

@@ -1,10 +1,12 @@
 import { useEffect, useRef, useState } from 'react'
-import type { Profile } from '#shared/customers/profile'
-import type { PersonFields } from '#shared/customers/records-contract'
+import { addressFields } from '#shared/customers/address'
+import { longestAddress, type Profile } from '#shared/customers/profile'
+import { type PersonFields, personFields } from '#shared/customers/records-contract'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { TextField } from '../../../ui/field'
 import { customersText as text } from '../../../ui/text/later'
 import { TextArea } from '../../../ui/text-area'
 import { useAction } from '../../../ui/use-action'
@@ -15,23 +17,25 @@ import { ContactFields, contactProblems } from '../contact-fields'
 
 type Draft = Record<keyof PersonFields, string>
 
-const longest = { address: 300, accessNeeds: 300, notes: 2_000 }
+const longest = { address: longestAddress, accessNeeds: 300, notes: 2_000 }
 const longFields = Object.keys(longest) as (keyof typeof longest)[]
 
 const useUnsaved = unsavedDrafts<Partial<Draft>>()
 
 function draftOf(person: Profile): Draft {
-  const { name, email = '', phone = '', language = '', address = '', accessNeeds = '', notes = '' } = person
-  return { name, email, phone, language, address, accessNeeds, notes }
+  const { name, email = '', phone = '', language = '', accessNeeds = '', notes = '' } = person
+  return { name, email, phone, language, ...addressFields(person), accessNeeds, notes }
 }
 
 /** What the house knows of a customer. Only the fields that were typed in are sent, and they survive a refusal. */
 export function DetailsCard(props: {
   person: Profile
+  /** The e-mail address of a double, which is used while the customer has none. */
+  otherEmail: string | undefined
   reload(): Promise<void>
   onEdited(isEdited: boolean): void
 }) {
-  const { person, reload, onEdited } = props
+  const { person, otherEmail, reload, onEdited } = props
   const seen = draftOf(person)
   const [typed = {}, setTyped] = useUnsaved(person.username)
   const [isSaved, setSaved] = useState(false)
@@ -72,6 +76,13 @@ export function DetailsCard(props: {
     onValue: (value: string) => change({ [name]: value }),
     className: '[unicode-bidi:plaintext]',
   })
+  const line = (name: 'postalCode' | 'city' | 'country') => ({
+    name,
+    label: text.fields[name],
+    value: draft[name],
+    maxLength: personFields.shape[name].maxLength ?? undefined,
+    onValue: (value: string) => change({ [name]: value }),
+  })
   return (
     <Card title={text.details}>
       <form
@@ -81,12 +92,26 @@ export function DetailsCard(props: {
         onSubmit={submit}
         className="grid grid-cols-1 gap-2.5 p-4 pt-3"
       >
-        <ContactFields draft={draft} problems={problems} onChange={change} />
-        <div className="grid grid-cols-2 gap-2.5">
-          <TextArea {...area('address')} />
-          <TextArea {...area('accessNeeds')} />
+        <ContactFields
+          draft={draft}
+          problems={problems}
+          onChange={change}
+          emailHint={draft.email === '' && otherEmail ? text.doubles.mailGoesTo(otherEmail) : undefined}
+        />
+        <TextArea
+          {...area('address')}
+          label={text.street}
+          rows={Math.min(5, draft.address.split('\n').length)}
+        />
+        <div className="grid grid-cols-[2fr_3fr_3fr] gap-2.5">
+          <TextField {...line('postalCode')} />
+          <TextField {...line('city')} />
+          <TextField {...line('country')} />
         </div>
-        <TextArea {...area('notes')} rows={2} hint={text.notesHint} />
+        <div className="grid grid-cols-2 items-start gap-2.5">
+          <TextArea {...area('accessNeeds')} rows={2} />
+          <TextArea {...area('notes')} rows={2} hint={text.notesHint} />
+        </div>
         <FailureCallout state={state} />
         <div className="flex items-center gap-3">
           <Button type="submit" kind={isEdited ? 'primary' : 'plain'} keys="Ctrl+Enter" busy={busy}>

@@ -52,6 +52,7 @@ export function PersonPage({ username }: { username: string }) {
     )
   }
   const { person, doubles } = view
+  const otherEmail = doubles.find(({ email }) => email)?.email
   const goTo = (part: string) => () => navigate(`${personPath(person.username)}/${part}`)
   // A sale that is under way keeps its buyer.
   const canSell = !isEdited && !isSelling
@@ -89,7 +90,13 @@ export function PersonPage({ username }: { username: string }) {
       <FailureCallout state={state} />
       <div className="grid grid-cols-2 gap-3">
         <div className={column}>
-          <DetailsCard key={person.username} person={person} reload={reload} onEdited={setEdited} />
+          <DetailsCard
+            key={person.username}
+            person={person}
+            otherEmail={otherEmail}
+            reload={reload}
+            onEdited={setEdited}
+          />
           <ConsentCard person={person} reload={reload} />
         </div>
         <div className={column}>
@@ -99,7 +106,7 @@ export function PersonPage({ username }: { username: string }) {
           <SubscriptionsCard
             key={`of ${person.username}`}
             username={person.username}
-            hasEmail={Boolean(person.email)}
+            hasEmail={Boolean(person.email ?? otherEmail)}
           />
         </div>
       </div>

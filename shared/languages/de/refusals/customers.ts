@@ -13,6 +13,11 @@ export const peopleSentences: Sentences<typeof customerRefusals> = {
       `Fragen Sie den Kunden, ob „${login}“ sein Konto ist.`,
       `Jeder kann sich unter jedem Namen registrieren. ${isKept ? 'Das Passwort des Kontos öffnet danach die Aufträge und Angaben beider Einträge.' : 'Das Passwort gilt danach nicht mehr, doch E-Mails zu beiden Einträgen können an diese Adresse gehen.'}`,
     ),
+  ADDRESS_TOO_LONG: ({ most }) =>
+    says(
+      `Die ganze Anschrift darf höchstens ${most} Zeichen haben.`,
+      'Kürzen Sie sie, und speichern Sie erneut.',
+    ),
   TOO_MANY_LINKED: ({ most }) =>
     says(`Höchstens ${most} Kunden können miteinander verknüpft sein.`, 'Lösen Sie zuerst eine Verknüpfung.'),
 }

@@ -10,6 +10,10 @@ export const peopleSentences: Sentences<typeof customerRefusals> = {
     what: `Ask the customer whether “${login}” is their account.`,
     next: `Anybody can register under any name. ${isKept ? 'Its password will open the orders and details of both records.' : 'Its password will stop working, but e-mails about both records may go to its address.'}`,
   }),
+  ADDRESS_TOO_LONG: ({ most }) => ({
+    what: `The whole address may have at most ${most} characters.`,
+    next: 'Shorten it, and save again.',
+  }),
   TOO_MANY_LINKED: ({ most }) => ({
     what: `At most ${most} customers can be linked with each other.`,
     next: 'Remove one of the links first.',

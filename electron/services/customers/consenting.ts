@@ -1,0 +1,43 @@
+import type { Purpose } from '#shared/customers/profile'
+import type { Recipient } from '#shared/customers/records-contract'
+import { keyspace, type User } from '../../keyspace'
+import type { Actor } from '../../terminal/book'
+import { answerAmong, withEmail } from './merged-details'
+import type { Parts } from './options'
+
+/** Reads the cluster and not a copy, which may lack a no or an erasure of a moment ago. */
+export async function consenting({ connection, book }: Parts, by: Actor, purpose: Purpose) {
+  const subject = keyspace.user.prefix()
+  await book.administer({
+    compare: [],
+    success: [],
+    entry: { actor: by.username, subject, action: 'customer-exported', detail: {} },
+  })
+  const users = new Map<string, User>()
+  for await (const { kvs } of connection.pages(subject))
+    for (const { value } of kvs) {
+      const decoded = keyspace.user.decode(value)
+      if (decoded.ok) users.set(decoded.value.username, decoded.value)
+    }
+  const recipients = [...users.values()].flatMap((user): Recipient[] => {
+    if (user.role !== 'customer' || user.state !== 'active' || user.mergedInto) return []
+    const records = recordsIn(users, user)
+    const consent = answerAmong(records, purpose)
+    if (!consent?.isGiven) return []
+    const { username, name, email, phone, language, address, addressEnd } = withEmail(user, records)
+    return [{ username, name, email, phone, language, address, addressEnd, consent }]
+  })
+  return { recipients }
+}
+
+/** A customer's record and their doubles. Empty if one cannot be read, because it may have a no. */
+function recordsIn(users: ReadonlyMap<string, User>, user: User): User[] {
+  const all = new Set([user])
+  for (const { doubles = [] } of all)
+    for (const username of doubles) {
+      const double = users.get(username)
+      if (!double) return []
+      all.add(double)
+    }
+  return [...all]
+}

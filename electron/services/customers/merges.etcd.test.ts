@@ -1,0 +1,93 @@
+import { beforeEach, expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { addressFields } from '#shared/customers/address'
+import { newCustomerAt } from '../../testing/buying'
+import { houseForEachTest } from '../../testing/house-for-each-test'
+import type { TestTerminal } from '../../testing/terminal'
+import { buyerNamed, changed, recordsOf } from './records'
+import { finishMerges } from './unfinished-merges'
+
+const house = houseForEachTest()
+const by = { username: 'mira' }
+const contact = { email: 'zq@example.org', phone: '030 55501' }
+let till: TestTerminal
+let zoe: string
+let double: string
+
+const answer = (username: string, isGiven: boolean) =>
+  till.customers.setConsent(by, { username, purpose: 'newsletter', isGiven, source: 'counter' })
+const mailed = async () => (await till.customers.consenting(by, { purpose: 'newsletter' })).recipients
+
+/** Merges or splits as 0.10.0 does: it writes the two links and nothing else. */
+async function link(username: string, into: string, isLinked = true) {
+  const links = [{ mergedInto: isLinked ? into : undefined }, { doubles: isLinked ? [username] : undefined }]
+  const records = await recordsOf(house.keys, [username, into])
+  await house.keys.txn({ compare: [], success: records.map((one, at) => changed(one, { ...links[at] })) })
+}
+
+const finished = (username: string) =>
+  expect.poll(() => finishMerges(till).then(() => till.customers.profile(username)))
+
+beforeEach(async () => {
+  till = await house.start()
+  zoe = await newCustomerAt(till, { name: 'Zoë Quist' })
+  double = await newCustomerAt(till, { name: 'Z. Quist', ...contact })
+})
+
+it('shows the later no and the missing details after merges of an earlier release, wherever a customer is read', async () => {
+  const { customers } = till
+  const between = await newCustomerAt(till, { name: 'Zoe' })
+  await customers.change(by, { username: double, wanted: { accessNeeds: 'Wheelchair' } })
+  await answer(zoe, true)
+  await answer(double, false)
+  await link(between, zoe)
+  await link(double, between)
+  expect(await mailed()).toEqual([])
+
+  const whole = { username: zoe, ...contact, accessNeeds: 'Wheelchair' }
+  await finished(zoe).toMatchObject({ ...whole, consents: { newsletter: { isGiven: false } } })
+  await expect.poll(() => customers.find('+49 30 55501', 5)).toMatchObject([whole])
+  expect((await customers.named([zoe])).get(zoe)).toMatchObject(whole)
+  expect(await buyerNamed(house.keys, double)).toMatchObject(whole)
+  await expect.poll(() => till.replica.state.unfinishedMerges.size).toBe(0)
+
+  await customers.split(by, { username: double })
+  expect(await mailed()).toMatchObject([{ username: zoe, phone: undefined }])
+})
+
+it('takes a yes back that came with a merge, when an earlier release undoes that merge', async () => {
+  const before = await till.customers.profile(zoe)
+  await answer(double, true)
+  await till.customers.merge(by, { username: double, into: zoe })
+  await link(double, zoe, false)
+  await finished(zoe).toEqual(before)
+})
+
+it('counts a repeated no as the later answer', async () => {
+  await answer(zoe, false)
+  await answer(double, true)
+  await answer(zoe, false)
+  await till.customers.merge(by, { username: double, into: zoe })
+  expect(await mailed()).toEqual([])
+})
+
+it('mails nobody who was not asked, a merged customer once, and an erased one no more', async () => {
+  expect(await mailed()).toEqual([])
+  await answer(double, true)
+  await till.customers.merge(by, { username: double, into: zoe })
+  expect(await mailed()).toMatchObject([{ username: zoe, email: contact.email }])
+  await till.customers.erase(by, { username: zoe, operationId: newId() })
+  expect(await mailed()).toEqual([])
+})
+
+it('passes an address on with its fields, changes one of them alone, and refuses one that is too long', async () => {
+  const { customers } = till
+  const wanted = { address: 'Ufer 1', postalCode: '50667', city: 'Köln', country: '' }
+  await customers.change(by, { username: double, wanted })
+  await customers.merge(by, { username: double, into: zoe })
+  await customers.change(by, { username: zoe, seen: wanted, wanted: { city: 'Bonn' } })
+  await expect(
+    customers.change(by, { username: zoe, wanted: { address: 'x'.repeat(295) } }),
+  ).rejects.toMatchObject({ code: 'ADDRESS_TOO_LONG' })
+  expect(addressFields(await customers.profile(zoe))).toEqual({ ...wanted, city: 'Bonn' })
+})

@@ -1,0 +1,53 @@
+import { noName } from '#shared/customers/profile'
+import type { Connection } from '../../cluster/model'
+import type { Uses } from '../../terminal/uses'
+import { withDetailsOf, withoutDetailsOf } from './merged-details'
+import { asRead, changed, type PersonRecord, recordOf, recordsAbove } from './records'
+
+/**
+ * A till of 0.10.0 merges and splits by the link alone. This lets details and consents follow, as if this release had
+ * done it, so that all who read a customer need only the kept record. The audit trail has the merge already.
+ * @throws the first failure, after it has tried all records
+ */
+export async function finishMerges({ connection, replica }: Uses<'connection' | 'replica'>): Promise<void> {
+  const usernames = [...replica.state.unfinishedMerges]
+  const failures: unknown[] = []
+  for (const finish of [takenBack, given])
+    for (const username of usernames)
+      try {
+        const double = await recordOf(connection, username)
+        const plan = double && (await finish(connection, double))
+        if (!plan) continue
+        // If a record has changed meanwhile, the next call tries again.
+        await connection.txn({
+          compare: plan.read.map(({ kv }) => asRead(kv)),
+          success: plan.read.map((one, at) => changed(one, { ...plan.users[at] })),
+        })
+      } catch (error) {
+        failures.push(error)
+      }
+  if (failures.length > 0) throw failures[0]
+}
+
+const usersIn = (records: readonly PersonRecord[]) => records.map(({ user }) => user)
+
+/** Takes back what a record gave to a customer whose double it no longer is. */
+async function takenBack(connection: Connection, double: PersonRecord) {
+  const { gave, mergedInto } = double.user
+  if (!gave?.to || gave.to === mergedInto) return undefined
+  const chain = await recordsAbove(connection, { ...double, user: { ...double.user, mergedInto: gave.to } })
+  // The two may have been merged the other way round since.
+  const own = chain.findIndex(({ kv }) => kv.key === double.kv.key)
+  const above = own < 0 ? chain : chain.slice(0, own)
+  const users = [{ gave: undefined }, ...withoutDetailsOf(double.user, usersIn(above))]
+  return { read: [double, ...above], users }
+}
+
+/** Gives what a double has not given yet, unless an erasure is at work on the customer. */
+async function given(connection: Connection, double: PersonRecord) {
+  if (double.user.gave?.to) return undefined
+  const above = await recordsAbove(connection, double)
+  const read = [double, ...above]
+  if (above.length === 0 || read.some(({ user }) => user.name === noName)) return undefined
+  return { read, users: withDetailsOf(double.user, usersIn(above)) }
+}

@@ -1,6 +1,8 @@
 import { expectAccessible } from '../drivers/accessible'
+import { savedFile } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
+import { openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 const event = 'Night Freight'
@@ -96,3 +98,37 @@ test(
     })
   },
 )
+
+test('a manager saves a list for the newsletter, and a no takes a customer out of the next file', async ({
+  till,
+}) => {
+  const { page } = await openCounter(till, 'manager')
+  const link = (name: string) => page.getByRole('link', { name, exact: true })
+  const firstRow = page.getByRole('row').getByRole('link').first()
+  const save = page.getByRole('button', { name: 'File for the newsletter' })
+  const file = async () => (await savedFile(page, () => save.click())).bytes.toString().split('\r\n')
+  await link('Customers').click()
+  await page.getByRole('button', { name: 'Lists and mailings' }).click()
+  await page.getByLabel('Spend from').fill('100', { timeout: 60_000 })
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveURL(/leastSpentMinor=10000/)
+  const before = await file()
+  await page.getByLabel('Has said yes to').selectOption('News by e-mail')
+  expect(await file()).toEqual(before)
+
+  await firstRow.click()
+  const no = page.getByRole('group', { name: 'News by e-mail' }).getByRole('button', { name: 'No' })
+  await no.click()
+  await expect(no).toHaveAttribute('aria-pressed', 'true')
+  await page.goBack()
+  expect(await file()).toEqual(before.toSpliced(1, 1))
+
+  for (const view of ['Best customers', 'Not come back', 'First visits']) {
+    await link(view).click()
+    await expect(link(view)).toHaveAttribute('aria-current', 'page')
+    await expect(firstRow).toBeVisible()
+  }
+  await page.getByRole('link', { name: 'The Heron Who Delivered the Post' }).click()
+  await expect(page.getByRole('combobox', { name: 'Visits' })).toHaveValue('First was to this')
+  await expect(save).toBeVisible()
+})

@@ -5,6 +5,7 @@ import type { Log } from '../logging/log'
 import { type Copy, keepOnly, withCopyNow } from '../warehouse/read-now'
 import { summarySheets } from '../warehouse/summary/workbook'
 import { accountFigures } from './accounts'
+import { audienceFigures } from './audience'
 import { type CashFigure, cashFigures } from './drawers'
 import type { Dated } from './entries'
 import { dayName, figuresOf } from './figures'
@@ -62,7 +63,7 @@ export async function checkCopy(
       own.report === wrong.report && own.row === wrong.row && own.column === wrong.column
     const causes = await causesAmong(inScope(wrong), traced.orders, async some => {
       await keepOnly(copy, all, some)
-      return (await compare(copy, stored, wrong, some)).filter(isIt).some(isWrong)
+      return (await compare(copy, { ...stored, orders: some }, wrong, some)).filter(isIt).some(isWrong)
     })
     wrong.orders = causes.map(order => order.number)
   }
@@ -90,6 +91,7 @@ async function compare(
   const dayOf = ({ at, shift }: Dated) => shift?.day ?? dayName(momentOf(Date.parse(at)))
   const right = new Map([
     ...withRuns(figuresOf(orders, momentOf, scope.day), house.productionIds),
+    ...(scope.day ? [] : audienceFigures(house.orders, house, scope.currency)),
     ...accountFigures(orders, house, { currency: scope.currency, dayOf, until: scope.day }),
   ])
   const withoutRow = (name: string) => name.replace(/\t.*\t/, '\t')

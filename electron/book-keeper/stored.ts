@@ -18,14 +18,17 @@ export async function storedAt(connection: Connection, revision: number) {
       }
     return values
   }
+  const performances = await read(keyspace.event)
   return {
+    performances,
+    users: await read(keyspace.user),
     orders: (await read(keyspace.order)).filter(order => order.status !== 'abandoned'),
-    productionIds: new Map((await read(keyspace.event)).map(own => [own.eventId, own.productionId])),
+    productionIds: new Map(performances.map(own => [own.eventId, own.productionId])),
     movements: await read(keyspace.movement),
     closings: await read(keyspace.closing),
     drawers: await read(keyspace.drawer),
     settlements: await read(keyspace.settlement),
-    starts: new Map((await read(keyspace.event)).map(({ eventId, start }) => [eventId, start])),
+    starts: new Map(performances.map(({ eventId, start }) => [eventId, start])),
     issuedGifts: [
       ...(await read(keyspace.audit, '"gift-')),
       ...(await read(keyspace.recovered, '"gift-')).flatMap(({ deed }) => deed ?? []),

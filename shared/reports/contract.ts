@@ -8,6 +8,7 @@ import { lastNumbers } from '../drawers/last-numbers'
 import { witness } from '../drawers/movement'
 import { draft, paidBy, settlement } from '../drawers/settlement'
 import { accounts } from './accounts'
+import { customerFilter } from './audience'
 import { reportNames } from './reports'
 import { targets } from './targets'
 import { value } from './value'
@@ -24,6 +25,10 @@ export const reportFilter = z.strictObject({
   productionId: id.optional(),
   eventId: id.optional(),
   eventType: z.string().max(60).optional(),
+  /** Only the reports `customers` and `audience` heed these. */
+  ...customerFilter.shape,
+  /** Ends the report `customers` after so many rows. */
+  mostCustomers: z.number().int().min(1).optional(),
   /** The name of a ticket type, in whichever event. Only the report `stock` heeds it. */
   ticket: z.string().max(80).optional(),
   /** The fields below narrow the page to one bar of a report. */

@@ -1,5 +1,6 @@
 import { saleRanges } from '../events/sale-ranges'
 import type { Catalogue } from '../languages'
+import { audienceReports } from './audience'
 import type { ReportValue } from './value'
 
 /**
@@ -267,6 +268,7 @@ export const reports = {
     instants: text('soldAtIn'),
     amounts: text('paid'),
   },
+  ...audienceReports,
   attendance: {
     eventId: id('eventId'),
     event: text('event'),

@@ -160,8 +160,14 @@ const all: readonly Telling[] = [
     kind: keyspace.user,
     tables: [tables.people],
     rows(value, _momentOf, username) {
-      const { name, phone, role } = value as User
-      return [[tables.people, [{ username, name, phone, role }]]]
+      const { name, phone, role, mergedInto, erasedAt, consents = {} } = value as User
+      const agreed = Object.keys(consents).filter(purpose => consents[purpose]?.isGiven)
+      const ofCustomer = {
+        merged_into: mergedInto,
+        is_erased: Boolean(erasedAt),
+        agrees_to: agreed.join(' '),
+      }
+      return [[tables.people, [{ username, name, phone, role, ...ofCustomer }]]]
     },
   },
   {

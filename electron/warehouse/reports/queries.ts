@@ -1,6 +1,7 @@
 import { orderState, orderStates } from '#shared/orders/order-states'
 import type { ReportFilter } from '#shared/reports/contract'
 import type { ReportName } from '#shared/reports/reports'
+import { audienceQueries } from './audience-queries'
 import { bookQueries } from './book-queries'
 import { doorQueries } from './door-queries'
 import { houseQueries, lostToWheelchairs, usableAreas } from './house-queries'
@@ -145,6 +146,7 @@ const settled = `
 /** The query of each report, after `chosen`. Its columns are in the order of shared/reports/reports.ts. */
 const written: Record<Exclude<ReportName, RunName>, Query> = {
   ...houseQueries,
+  ...audienceQueries,
   ...doorQueries,
   ...bookQueries,
   overview: `

@@ -210,6 +210,9 @@ export const people = table('people', 'username', {
   name: text,
   phone: optional(text),
   role: text,
+  merged_into: optional(text),
+  is_erased: flag,
+  agrees_to: text,
 })
 
 export const terminals = table('terminals', 'terminal_id', {

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
 import { Link } from 'wouter'
-import { folded } from '#shared/base/folded'
+import { answersTo } from '#shared/base/folded'
 import { surnameFirst } from '#shared/customers/surname'
 import type { EventSummary } from '#shared/events/contract'
 import type { Guest } from '#shared/holds/contract'
@@ -42,11 +42,7 @@ export function GuestsPage({ event }: { event: EventSummary }) {
     run: read,
   } = useRead(() => terminal.holds.guests({ eventId }), `${blocked} ${nowMs}`)
   const [typed, setTyped] = useState('')
-  const words = folded(typed).split(/[\s,]+/)
-  const rows =
-    answer?.guests.filter(({ name, host }) =>
-      words.every(word => folded(`${name} ${host}`).includes(word)),
-    ) ?? []
+  const rows = answer?.guests.filter(({ name, host }) => answersTo(typed, `${name} ${host}`)) ?? []
   const nobody = typed ? text.nobodyFound : text.none
   const striking = useAction(async ({ orderId, places }: Guest) => {
     const back = places.map(({ areaId, slot }) => ({ eventId, areaId, slot }))

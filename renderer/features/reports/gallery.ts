@@ -2,6 +2,7 @@ import { withoutFoyer } from '../../gallery/absent-till'
 import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { longTitle, refused } from '../../gallery/troubles'
+import { audienceStates } from './audience/gallery-states'
 import { plusDays } from './rules/days'
 
 const day = { path: '/reports/day?period=today', role: 'manager' } as const
@@ -40,6 +41,7 @@ const reportStates = Object.entries(reports).map(([name, filter]): [string, Stat
 ])
 
 export const states: Record<string, State> = {
+  ...audienceStates,
   'day/full': {
     ...day,
     change: afterClosing,

@@ -9,6 +9,10 @@ export const feature: Feature = {
       path: '/reports',
       help: 'office/reports',
       helpAt: {
+        '/reports/audience': 'office/customer-lists',
+        '/reports/first-visits': 'office/customer-lists',
+        '/reports/not-back': 'office/customer-lists',
+        '/reports/customers': 'office/customer-lists',
         '/reports/day': 'office/accounts',
         '/reports/bookings': 'office/accounts#give-the-accountant-booking-lines',
         '/reports/statement': 'office/accounts#settle-with-a-promoter',

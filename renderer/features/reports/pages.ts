@@ -1,7 +1,9 @@
 import type { ReportName } from '#shared/reports/reports'
-import { reportsText } from '../../ui/text/later'
+import { reportsText, visitorsText } from '../../ui/text/later'
+import { listAddress } from './audience/list-address'
 import type { Asked } from './rules/asked'
 import type { NamedPeriod } from './rules/days'
+import type { ReportRow } from './rules/table'
 
 /** How a report is drawn: `by` names the category columns, `value` the column that is plotted. */
 export interface ChartPlan {
@@ -36,7 +38,10 @@ export interface ReportPage {
   /** Compares the event with the last similar one, or with one that the user chooses. */
   comparesEvents?: true
   /** A row's link: to another report, filtered by the row's columns, or to the order that a column names. */
-  leadsTo?: { report: ReportName; by: Partial<Record<keyof Asked | 'day', string>> } | { order: string }
+  leadsTo?:
+    | { report: ReportName; by: Partial<Record<keyof Asked | 'day', string>> }
+    | { order: string }
+    | ((row: ReportRow, asked: Asked) => string)
 }
 
 const planned = <Name extends ReportName>(pages: Record<Name, ReportPage>) => pages
@@ -112,6 +117,18 @@ export const reportPages = planned({
     needsEvent: true,
     comparesEvents: true,
     chart: { as: 'line', by: ['days'], value: 'full' },
+  },
+  'first-visits': {
+    period: 'none',
+    none: visitorsText.nobody,
+    hasNoOrders: true,
+    chart: { as: 'bars', by: ['production', 'opened'], value: 'first', of: 'customers' },
+    leadsTo: ([id], asked): string =>
+      listAddress(
+        '/reports/customers',
+        { ...asked, period: 'everything', productionId: String(id) },
+        { visit: 'first' },
+      ),
   },
   attendance: {
     byProduction: 'attendance-by-production',

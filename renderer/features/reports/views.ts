@@ -1,5 +1,7 @@
 import type { ComponentType } from 'react'
-import { reportsText } from '../../ui/text/later'
+import { reportsText, visitorsText } from '../../ui/text/later'
+import { BestCustomers } from './audience/best-customers'
+import { Lists, NotBack } from './audience/lists'
 import { BookingsView } from './books/bookings-view'
 import { DayPage } from './day/day-page'
 import { Overview } from './overview/overview'
@@ -30,7 +32,14 @@ const views: Record<keyof typeof reportsText.topics, readonly [View, ...View[]]>
 
   prices: [plain('by-ticket-type')],
 
-  audience: [plain('attendance'), plain('door-exceptions')],
+  audience: [
+    { path: 'audience', name: visitorsText.views.best, Component: BestCustomers },
+    plain('first-visits'),
+    { path: 'not-back', name: visitorsText.views.away, Component: NotBack },
+    { path: 'customers', name: visitorsText.views.lists, words: visitorsText.listWords, Component: Lists },
+    plain('attendance'),
+    plain('door-exceptions'),
+  ],
 
   counter: [
     plain('by-hour'),

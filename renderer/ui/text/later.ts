@@ -65,6 +65,7 @@ export const {
   toDecideText,
   trainingText,
   updatesText,
+  visitorsText,
   typingText,
 } = laterText
 

@@ -30,6 +30,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   ALREADY_SET_UP: {},
   ORDERS_STILL_OPEN: { numbers: ['T01-000012'] },
   MERGE_UNCONFIRMED: { login: 'mira@example.com', isKept: true },
+  ADDRESS_TOO_LONG: { most: 300 },
   TOO_MANY_LINKED: { most: 12 },
   EMAIL_TAKEN: { email: 'mira@example.com', usedBy: { username: 'mira', name: 'Mira Okafor' } },
   USERNAME_TAKEN: { username: 'mira' },

@@ -6,7 +6,7 @@ import translatedNames from '../../../../resources/demo/names.json' with { type:
 import type { Entry } from '../../../cluster/bulk'
 import { keyspace, releaseLevel, slotPart } from '../../../keyspace'
 import { demoCustomers, demoHouse, managersTill } from './content'
-import { customerEntry, drawCustomers } from './customers'
+import { buyersAt, customerEntry, drawCustomers } from './customers'
 import { doorEntries } from './door'
 import { hallEntries } from './halls'
 import { mapInSlices } from './in-slices'
@@ -34,10 +34,11 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
   const enrolledAt = instantText(enrolled)
   const random = seededRandom(seed, 'house')
   const customers = drawCustomers(random)
-  const buyers = [...customers, ...regulars].map(({ username }) => username)
   const audiences = new Map(
     await mapInSlices(shows, show => {
-      const { eventId } = show.event
+      const { eventId, start } = show.event
+      const daysAgo = (nowMs - Date.parse(start)) / 86_400_000
+      const buyers = [...buyersAt(daysAgo, customers), ...regulars.map(({ username }) => username)]
       return [eventId, audienceOf(show, { calendar, nowMs, buyers }, seededRandom(seed, eventId))] as const
     }),
   )

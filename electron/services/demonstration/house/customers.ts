@@ -1,4 +1,5 @@
 import { folded } from '#shared/base/folded'
+import { storedAddress } from '#shared/customers/address'
 import { consentSources, type Profile, purposes } from '#shared/customers/profile'
 import type { Entry } from '../../../cluster/bulk'
 import { keyspace } from '../../../keyspace'
@@ -26,6 +27,20 @@ export function drawCustomers(random: Random): Profile[] {
   return [...known, ...[...demoHouse.customers, ...others].map(person => withDetails(person, random))]
 }
 
+/**
+ * Who buys for a performance, by how long ago it is. Of every five drawn customers, one stopped coming half a year ago, and
+ * one came only since. A few devotees take the seats of those who stay away.
+ */
+export function buyersAt(daysAgo: number, customers: readonly Profile[]): string[] {
+  const usernames = customers.map(({ username }) => username)
+  const drawn = usernames.splice(-demoCustomers.drawn)
+  const inPlaceOf = (n: number) => {
+    if (daysAgo > 190) return n % 5 === 1 ? n - 1 : n
+    return n % 5 === 0 ? (n % 60) + 2 : n
+  }
+  return [...usernames, ...drawn.map((own, n) => drawn[inPlaceOf(n)] ?? own)]
+}
+
 const handleOf = (name: string) => folded(name.replaceAll("'", '')).replaceAll(' ', '.')
 
 function withDetails({ username, name }: Pick<Profile, 'username' | 'name'>, random: Random): Profile {
@@ -37,9 +52,13 @@ function withDetails({ username, name }: Pick<Profile, 'username' | 'name'>, ran
     ...(has('email') && { email: `${username}@${random.pick(domains)}` }),
     // Ireland gives no subscriber a number that begins with 020 91.
     ...(has('phone') && { phone: `020 91${1 + random.below(9)} ${1_000 + random.below(9_000)}` }),
-    ...(has('address') && {
-      address: `${1 + random.below(60)} ${random.pick(streets)}\n${random.pick(towns)}`,
-    }),
+    ...(has('address') &&
+      storedAddress({
+        address: `${1 + random.below(60)} ${random.pick(streets)}`,
+        city: random.pick(towns),
+        postalCode: '',
+        country: '',
+      })),
     ...(has('accessNeeds') && { accessNeeds: random.pick(accessNeeds) }),
     ...(has('notes') && { notes: random.pick(notes) }),
   }

@@ -1,5 +1,6 @@
 import { Combobox } from '@base-ui/react/combobox'
 import { ChevronDown, X } from 'lucide-react'
+import { answersTo } from '#shared/base/folded'
 import { classes } from '../../../ui/classes'
 import { controlLook } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
@@ -38,6 +39,7 @@ export function ChoiceField({ label, none, choices, id, onId, isShort }: ChoiceF
       onValueChange={choice => onId(choice?.id)}
       itemToStringLabel={choice => choice.label}
       isItemEqualToValue={(one, other) => one.id === other.id}
+      filter={(choice: { label: string }, typed) => answersTo(typed, choice.label)}
       limit={mostListed}
       autoHighlight
     >

@@ -14,6 +14,7 @@ export function leadOf(
   asked: Asked,
 ): ((row: ReportRow) => string | undefined) | undefined {
   if (!leadsTo) return undefined
+  if (typeof leadsTo === 'function') return row => leadsTo(row, asked)
   const valueIn = (row: ReportRow, column: string) => row[columnOf(name, column).at] ?? undefined
   if ('order' in leadsTo)
     return row => {

@@ -1,5 +1,6 @@
 import type { Catalogue } from '../..'
 import { methodWords } from '../common'
+import { visitorsText } from './visitors'
 
 const takenAbout =
   'Mit Gebühren und Steuer; ein Verkauf zählt an seinem Tag, eine Erstattung bei Zahlung oder Fälligkeit.'
@@ -143,6 +144,7 @@ export const booksText: Catalogue['booksText'] = {
       question: 'Wie voll wird das Haus?',
       about: 'Jede noch nicht begonnene Veranstaltung nach aktuellem Stand, unabhängig vom Verkaufstag.',
     },
+    ...visitorsText.reports,
     attendance: {
       sheet: 'Besuch',
       question: 'Wer kam, und wer nicht?',
@@ -301,6 +303,7 @@ export const booksText: Catalogue['booksText'] = {
     from7Days: '1–7 Tage',
     onTheDay: 'Am Tag',
     came: 'Gekommen',
+    ...visitorsText.headings,
     noShows: 'Ausgeblieben',
     attendance: 'Besuch',
     entries: 'Eintritte',
@@ -309,6 +312,7 @@ export const booksText: Catalogue['booksText'] = {
     usher: 'Einlasskraft',
   },
   meanings: {
+    ...visitorsText.meanings,
     sold: 'Bezahlte oder verschenkte Plätze, die nicht zurückkamen.',
     reserved: 'Plätze, die auf Zahlung warten: Reservierungen, offene Rechnungen und offene Kartenzahlungen.',
     houseSold: 'Der Anteil der verkauften Plätze einer Vorstellung, gleich wann sie verkauft wurden.',

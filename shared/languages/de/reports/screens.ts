@@ -34,6 +34,7 @@ export const reportsText: Catalogue['reportsText'] = {
     bookings: 'Buchhaltung',
     orders: 'Aufträge',
     occupancy: 'Auslastung',
+    'first-visits': 'Erstbesuche',
     attendance: 'Besuch',
     'door-exceptions': 'Einlass-Ausnahmen',
     stock: 'Restplätze',

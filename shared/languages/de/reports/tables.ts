@@ -288,6 +288,9 @@ export const tablesText: Catalogue['tablesText'] = {
       name: 'Der Name der Person.',
       phone: 'Die Telefonnummer der Person.',
       role: '„cashier“, „manager“, „admin“ oder „customer“.',
+      merged_into: 'Bei einer Dublette der Benutzername, mit dem sie zusammengeführt wurde.',
+      is_erased: 'Ob der Kunde gelöscht wurde.',
+      agrees_to: 'Die Einwilligungen der Person, durch Leerzeichen getrennt.',
     },
   },
   terminals: {

@@ -1,4 +1,5 @@
 import { methodWords } from '../common'
+import { visitorsText } from './visitors'
 
 const takenAbout =
   'Fees and tax included; a sale counts on the day it was made, a refund on the day it was paid or became due.'
@@ -140,6 +141,7 @@ export const booksText = {
       question: 'How full will each house be?',
       about: 'Every event that has not begun, as it stands now, no matter when its tickets were sold.',
     },
+    ...visitorsText.reports,
     attendance: {
       sheet: 'Attendance',
       question: 'Who came, and who did not?',
@@ -298,6 +300,7 @@ export const booksText = {
     from7Days: '1–7 days',
     onTheDay: 'On the day',
     came: 'Came',
+    ...visitorsText.headings,
     noShows: 'No-shows',
     attendance: 'Attendance',
     entries: 'Entries',
@@ -307,6 +310,7 @@ export const booksText = {
   },
   /** By heading, or by what a column `means`. */
   meanings: {
+    ...visitorsText.meanings,
     sold: 'Places that were paid for or given away, and not given back.',
     reserved: 'Places that wait for payment: reservations, open invoices and open card payments.',
     houseSold: 'The share of a performance’s places that are sold, whenever that was.',

@@ -36,6 +36,7 @@ export const reportsText = {
     bookings: 'For the accountant',
     orders: 'Orders',
     occupancy: 'Occupancy',
+    'first-visits': 'First visits',
     attendance: 'Attendance',
     'door-exceptions': 'Door exceptions',
     stock: 'Left to sell',

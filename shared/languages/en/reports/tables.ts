@@ -287,6 +287,9 @@ export const tablesText = {
       name: 'Their own name.',
       phone: 'Their telephone number.',
       role: 'cashier, manager, admin or customer.',
+      merged_into: 'For a duplicate, the username that it was merged into.',
+      is_erased: 'Whether the customer was erased.',
+      agrees_to: 'What they have said yes to, with spaces between.',
     },
   },
   terminals: {

@@ -1,0 +1,76 @@
+import type { CustomerFilter } from '#shared/reports/audience'
+import type { ReportFilter } from '#shared/reports/contract'
+
+/**
+ * `owners` names the living customer behind each record, however often it was merged. A visit is a performance that has
+ * begun, was not cancelled, and for which the customer has kept a ticket, in whichever currency.
+ */
+const visited = `
+    , owners AS MATERIALIZED (
+        WITH RECURSIVE linked(customer, person) AS (
+          SELECT username, username FROM people WHERE role = 'customer' AND merged_into IS NULL AND NOT is_erased
+          UNION ALL SELECT username, person FROM people JOIN linked ON merged_into = customer)
+        FROM linked),
+      nights AS MATERIALIZED (
+        SELECT event_id, production_id, name, day, starts_at <= $now::TIMESTAMP AS has_begun,
+          row_number() OVER (ORDER BY starts_at, event_id) AS night
+        FROM events WHERE status <> 'cancelled'),
+      booked AS MATERIALIZED (
+        SELECT DISTINCT person, night
+        FROM (
+          SELECT customer, night FROM tickets JOIN nights USING (event_id)
+          WHERE customer IS NOT NULL GROUP BY ALL HAVING sum(quantity) > 0
+        ) JOIN owners USING (customer)),
+      visited AS (
+        SELECT person, count(*) FILTER (has_begun) AS visits, min(night) FILTER (has_begun) AS first_night,
+          min(day) FILTER (has_begun) AS first_visit, max(day) FILTER (has_begun) AS last_visit,
+          NOT bool_and(has_begun) AS is_coming
+        FROM booked JOIN nights USING (night) GROUP BY person)`
+
+const monthsAgo = (months: string) => `$now::TIMESTAMP::DATE - to_months(${months}::INTEGER)`
+
+const conditions: Record<keyof CustomerFilter, string> = {
+  consent: "list_contains(string_split(agrees_to, ' '), $consent)",
+  leastSpentMinor: 'spent >= $leastSpentMinor',
+  leastVisits: 'visits >= $leastVisits',
+  mostVisits: 'coalesce(visits, 0) <= $mostVisits',
+  withinMonths: `last_visit >= ${monthsAgo('$withinMonths')}`,
+  awayMonths: `last_visit < ${monthsAgo('$awayMonths')} AND NOT is_coming`,
+  visit: 'first_night IN (SELECT night FROM nights SEMI JOIN chosen_events USING (event_id))',
+}
+
+/** A period that begins no later means all time. */
+const allTimeFrom = '2000-01-01'
+
+/** Where a period or a production is chosen, only those who have such tickets are listed. Otherwise everybody is. */
+function listed(filter: ReportFilter): string {
+  const { from, productionId, eventId, eventType } = filter
+  const asked = Object.entries(conditions).flatMap(([part, condition]) =>
+    filter[part as keyof CustomerFilter] === undefined ? [] : [condition],
+  )
+  if (from > allTimeFrom || productionId || eventId || eventType) asked.push('quantity > 0')
+  return `${visited},
+      bought AS (
+        SELECT person, sum(quantity) AS quantity, sum(spent) AS spent
+        FROM (
+          SELECT customer, sum(quantity) AS quantity, sum(paid_minor + due_minor) AS spent
+          FROM chosen WHERE customer IS NOT NULL GROUP BY customer
+        ) JOIN owners USING (customer) GROUP BY person),
+      listed AS (
+        SELECT person, name, first_visit, last_visit, coalesce(visits, 0) AS visits, coalesce(quantity, 0), coalesce(spent, 0) AS spent
+        FROM owners JOIN people ON username = customer LEFT JOIN bought USING (person) LEFT JOIN visited USING (person)
+        WHERE ${['merged_into IS NULL', ...asked].join(' AND ')})`
+}
+
+/** The queries of the reports about who comes; see queries.ts. */
+export const audienceQueries = {
+  customers: (filter: ReportFilter) => `${listed(filter)}
+    FROM listed ORDER BY spent DESC, name, person ${filter.mostCustomers ? 'LIMIT $mostCustomers' : ''}`,
+  audience: (filter: ReportFilter) => `${listed(filter)}
+    SELECT count(*), count(*) FILTER (visits = 1), count(*) FILTER (visits > 1), coalesce(sum(spent), 0) FROM listed`,
+  'first-visits': `${visited}
+    SELECT production_id, arg_min(name, night), min(day), count(DISTINCT person) AS came,
+      count(*) FILTER (night = first_night) AS newcomers, newcomers / came, count(*) FILTER (night = first_night AND visits > 1)
+    FROM booked JOIN nights USING (night) JOIN visited USING (person) SEMI JOIN chosen_events USING (event_id)
+    WHERE has_begun GROUP BY production_id ORDER BY min(night) DESC`,
+}

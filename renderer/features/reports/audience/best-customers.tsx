@@ -1,0 +1,52 @@
+import { useMemo } from 'react'
+import { Card } from '../../../ui/card'
+import { count } from '../../../ui/text'
+import { visitorsText as text } from '../../../ui/text/later'
+import { Chart } from '../charts/chart'
+import { chartOf } from '../charts/chart-data'
+import { moneyText } from '../rules/value-text'
+import { ListPage } from './list-page'
+import { customerOf, useList } from './use-list'
+
+const plan = { as: 'bars', by: ['name'], value: 'spent' } as const
+const bars = 6
+
+/** All who have paid for tickets, by what they spent. */
+export function BestCustomers() {
+  const list = useList({ leastSpentMinor: 1 })
+  const { rows, sums, told, today } = list
+  const chart = useMemo(
+    () =>
+      chartOf({ name: 'customers', plan, rows: rows.slice(0, bars), until: today, told, hrefOf: customerOf }),
+    [rows, today, told],
+  )
+  const figures =
+    sums.total === 0
+      ? []
+      : [
+          [text.headings.customers, count(sums.total)],
+          [text.averageSpend, moneyText(Math.round(sums.spent / sums.total), told.currency)],
+          [text.headings.cameOnce, count(sums.once)],
+          [text.headings.cameAgain, count(sums.returned)],
+        ]
+  return (
+    <ListPage list={list} chart={chart} {...text.reports.audience}>
+      <div className="grid shrink-0 grid-cols-[2fr_3fr] gap-3">
+        <Card className="justify-center p-4 print:shadow-none">
+          <dl className="grid grid-cols-2 gap-x-3 gap-y-5">
+            {figures.map(([name, value]) => (
+              <div key={name}>
+                <dt className="text-ink-soft text-meta">{name}</dt>
+                <dd className="text-figure">{value}</dd>
+              </div>
+            ))}
+          </dl>
+        </Card>
+        <Card className="min-w-0 px-4 py-3 print:shadow-none">
+          <h2 className="text-label">{text.headings.spent}</h2>
+          {chart && <Chart data={chart} height={bars * 23} />}
+        </Card>
+      </div>
+    </ListPage>
+  )
+}

@@ -1,0 +1,40 @@
+import { visitorsText as text } from '../../../ui/text/later'
+import { ConditionField, SpendField } from './condition-fields'
+import { byAbsence, byConsent, byLastVisit, byVisits, type Condition, conditionsText } from './conditions'
+import { ListPage } from './list-page'
+import { Mailing } from './mailing'
+import { type List, useList } from './use-list'
+
+/** All customers, to be narrowed to those who shall get a mailing. */
+export function Lists() {
+  return <MailingList list={useList({})} lastVisit={byLastVisit} {...text.reports.customers} />
+}
+
+export function NotBack() {
+  return <MailingList list={useList({ awayMonths: 6 }, false)} lastVisit={byAbsence} {...text.away} />
+}
+
+function MailingList({
+  lastVisit,
+  ...page
+}: {
+  list: List
+  lastVisit: Condition
+  question: string
+  about: string
+}) {
+  const { who, onWho, filter, sums, answer } = page.list
+  const fields = (
+    <div className="grid max-w-220 shrink-0 grid-cols-[5fr_4fr_4fr_3fr] items-start gap-2 print:hidden">
+      {[byConsent, byVisits, lastVisit].map(condition => (
+        <ConditionField key={condition.label} {...{ condition, who, onWho }} />
+      ))}
+      {answer && <SpendField currency={answer.currency} {...{ who, onWho }} />}
+    </div>
+  )
+  return (
+    <ListPage {...page} fields={fields} conditions={answer ? conditionsText(who, answer.currency) : []}>
+      <Mailing key={JSON.stringify(filter)} filter={filter} total={sums.total} />
+    </ListPage>
+  )
+}

@@ -1,0 +1,50 @@
+import { useState } from 'react'
+import { useLocation, useSearch } from 'wouter'
+import type { CustomerFilter } from '#shared/reports/audience'
+import { personPath } from '../../../ui/paths'
+import { type Asked, filterOf } from '../rules/asked'
+import type { ReportRow } from '../rules/table'
+import { useAsked } from '../use-asked'
+import { useHouseMoment, useTelling } from '../use-house'
+import { rowsOf, useReports } from '../use-reports'
+import { conditionsIn, listAddress } from './list-address'
+
+/** A large house has tens of thousands of customers, which would make each change of the filter slow. */
+const shownAtFirst = 1_000
+
+export const customerOf = ([username]: ReportRow) => personPath(String(username))
+
+/**
+ * The customers that the address asks for, with their sums.
+ * @param usual the view's own conditions, unless the address has others
+ * @param hasPeriod whether the view heeds the period
+ */
+export function useList(usual: CustomerFilter, hasPeriod = true) {
+  const [path, navigate] = useLocation()
+  const [asked] = useAsked()
+  const given = conditionsIn(useSearch())
+  const who = { ...usual, ...given }
+  const { day: today } = useHouseMoment()
+  const [showsAll, setShowsAll] = useState(false)
+  const period = (hasPeriod && asked.period) || 'everything'
+  const filter = { ...filterOf({ ...asked, period }, 'everything', today), ...who }
+  const reading = useReports([
+    {
+      names: ['customers', 'audience'],
+      filter: { ...filter, ...(!showsAll && { mostCustomers: shownAtFirst }) },
+    },
+  ])
+  const [answer] = reading.pages ?? []
+  const [total = 0, once = 0, returned = 0, spent = 0] = rowsOf(answer, 'audience')[0]?.map(Number) ?? []
+  return {
+    ...reading,
+    asked, who, today, period, hasPeriod, filter, answer,
+    rows: rowsOf(answer, 'customers'),
+    sums: { total, once, returned, spent },
+    told: useTelling(answer?.currency),
+    onAsk: (next: Asked) => navigate(listAddress(path, next, given)),
+    onWho: (next: CustomerFilter) => navigate(listAddress(path, asked, next)),
+    showAll: () => setShowsAll(true),
+  }
+}
+export type List = ReturnType<typeof useList>

@@ -1,0 +1,77 @@
+import type { Catalogue } from '../..'
+import { count, counted } from '../format'
+
+const about =
+  'Tickets und Beträge folgen dem Filter, mit Gebühren und nach Erstattungen. Besuche zählen seit Beginn.'
+const customers = (n: number) => counted(n, 'Kunde', 'Kunden')
+
+export const visitorsText: Catalogue['visitorsText'] = {
+  reports: {
+    customers: { sheet: 'Kunden', question: 'Wen wollen wir erreichen?', about },
+    audience: { sheet: 'Publikum', question: 'Wer sind unsere besten Kunden?', about },
+    'first-visits': {
+      sheet: 'Erstbesuche',
+      question: 'Wer kam zum ersten Mal?',
+      about: 'Kunden mit Ticket für eine Vorstellung, die begonnen hat. Verkäufe ohne Kunden zählen nicht.',
+    },
+  },
+  headings: {
+    customerId: 'Kundenkennung',
+    customer: 'Kunde',
+    customers: 'Kunden',
+    firstVisit: 'Erster Besuch',
+    lastVisit: 'Letzter Besuch',
+    visits: 'Besuche',
+    spent: 'Ausgegeben',
+    cameOnce: 'Kamen einmal',
+    cameAgain: 'Kamen wieder',
+    playedFrom: 'Gespielt ab',
+    firstVisits: 'Erstbesuche',
+    shareNew: 'Neu bei uns',
+  },
+  meanings: {
+    visits: 'Begonnene Vorstellungen, für die der Kunde ein Ticket behalten hat. Abgesagte zählen nicht.',
+    spent: 'Für Tickets bezahlt, mit Gebühren und Steuer, abzüglich gezahlter und offener Erstattungen.',
+    cameAgain: 'Wer nach dem ersten Besuch wiedergekommen ist.',
+  },
+  views: { best: 'Beste Kunden', away: 'Lange nicht da', lists: 'Listen' },
+  listWords: 'Kunden Newsletter Verteiler Einwilligung',
+  away: {
+    question: 'Wer ist nicht wiedergekommen?',
+    about:
+      'Kunden, deren letzter Besuch lange her ist und die kein Ticket für eine kommende Vorstellung haben.',
+  },
+  averageSpend: 'Ausgegeben je Kunde',
+  nobody: {
+    title: 'Kein Kunde passt',
+    body: 'Es zählen nur Verkäufe mit Kunden. Fassen Sie den Filter weiter.',
+  },
+  onlyBest: (shown, all) => `Die ${count(shown)} von ${customers(all)}, die am meisten ausgegeben haben.`,
+  showAll: 'Alle zeigen, um zu sortieren oder zu exportieren',
+  filter: {
+    consent: 'Einwilligung',
+    leastSpent: 'Ausgegeben ab',
+    badAmount: 'Kein Betrag',
+    any: 'Beliebig',
+    never: 'Noch keiner',
+    once: 'Genau einer',
+    first: 'Der erste war hier',
+    atLeast: visits => `${count(visits)} oder mehr`,
+    within: months => `Bis ${counted(months, 'Monat', 'Monate')} her`,
+    away: months => `Über ${counted(months, 'Monat', 'Monate')} her`,
+    fromLink: 'Wie im Verweis',
+  },
+  mailing: {
+    save: {
+      newsletter: 'Datei für den E-Mail-Verteiler',
+      post: 'Datei für Briefe',
+      telephone: 'Datei für Anrufe',
+      presenters: 'Datei für den Veranstalter',
+    },
+    fileName: { newsletter: 'verteiler', post: 'briefe', telephone: 'anrufe', presenters: 'veranstalter' },
+    onlyYes: all => `${customers(all)}. In die Datei kommt nur, wer eingewilligt hat.`,
+    saved: (saved, all) =>
+      `Die Datei enthält ${count(saved)} von ${count(all)} Kunden.${saved < all ? ' Die übrigen haben nicht eingewilligt oder sind so nicht erreichbar.' : ''}`,
+    nobody: 'Keine Datei: Niemand auf dieser Liste hat eingewilligt und ist so erreichbar.',
+  },
+}

@@ -1,0 +1,75 @@
+import { count, counted } from '../format'
+
+const about =
+  'Tickets and spend follow the filter, with fees and after refunds. Visits are those of all time.'
+const customers = (n: number) => counted(n, 'customer')
+
+/** The report page *Who comes?* `booksText` takes its reports, headings and meanings from here. */
+export const visitorsText = {
+  reports: {
+    customers: { sheet: 'Customers', question: 'Whom do we want to reach?', about },
+    audience: { sheet: 'Audience', question: 'Who are our best customers?', about },
+    'first-visits': {
+      sheet: 'First visits',
+      question: 'Who came for the first time?',
+      about:
+        'Customers with a ticket for a performance that has begun. Sales without a customer do not count.',
+    },
+  },
+  headings: {
+    customerId: 'Customer id',
+    customer: 'Customer',
+    customers: 'Customers',
+    firstVisit: 'First visit',
+    lastVisit: 'Last visit',
+    visits: 'Visits',
+    spent: 'Spend',
+    cameOnce: 'Came once',
+    cameAgain: 'Came again',
+    playedFrom: 'Played from',
+    firstVisits: 'First visits',
+    shareNew: 'New to us',
+  },
+  meanings: {
+    visits:
+      'Performances that have begun, for which the customer kept a ticket. Cancelled ones do not count.',
+    spent: 'Paid for tickets, with fees and tax, less what was given back or is due back.',
+    cameAgain: 'Those who have come again since their first visit.',
+  },
+  views: { best: 'Best customers', away: 'Not come back', lists: 'Lists' },
+  listWords: 'customers newsletter mailing list consent export',
+  away: {
+    question: 'Who has not come back?',
+    about: 'Customers whose last visit is long ago, and who have no ticket for a coming performance.',
+  },
+  averageSpend: 'Average spend',
+  nobody: { title: 'No customer fits', body: 'Only sales with a customer count. Try a wider filter.' },
+  onlyBest: (shown: number, all: number) => `The ${count(shown)} of ${customers(all)} who spent most.`,
+  showAll: 'Show all, to sort or export',
+  filter: {
+    consent: 'Has said yes to',
+    leastSpent: 'Spend from',
+    badAmount: 'Not an amount',
+    any: 'Any',
+    never: 'None yet',
+    once: 'Exactly one',
+    first: 'First was to this',
+    atLeast: (visits: number) => `${count(visits)} or more`,
+    within: (months: number) => `Within ${counted(months, 'month')}`,
+    away: (months: number) => `Over ${counted(months, 'month')} ago`,
+    fromLink: 'As in the link',
+  },
+  mailing: {
+    save: {
+      newsletter: 'File for the newsletter',
+      post: 'File for letters',
+      telephone: 'File for calls',
+      presenters: 'File for the promoter',
+    },
+    fileName: { newsletter: 'newsletter', post: 'letters', telephone: 'calls', presenters: 'promoter' },
+    onlyYes: (all: number) => `${customers(all)}. The file takes only those who have said yes.`,
+    saved: (saved: number, all: number) =>
+      `The file has ${count(saved)} of ${customers(all)}.${saved < all ? ' The others have not said yes, or cannot be reached this way.' : ''}`,
+    nobody: 'No file: nobody on this list has said yes and can be reached this way.',
+  },
+}

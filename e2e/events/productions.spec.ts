@@ -33,13 +33,18 @@ test(
     await button('Sat 10 Jan 14:30').click()
     await expect(manage.changes).toContainText('3 new performances')
 
-    await test.step('a new house takes a price for a party at once', async () => {
+    await test.step('a price for a party is refused until it is switched on, and nothing is lost', async () => {
       await page.getByLabel('Add a price type').selectOption({ label: 'New price type…' })
       await field('Name of the price type').fill('Family')
       await page.getByLabel('The price is').selectOption('party')
       await field('People').fill('4')
       await page.keyboard.press('Enter')
       await page.keyboard.type('70')
+      await manage.putOnSale()
+      await expect(manage.changes.getByRole('alert')).toContainText('it was not saved')
+      await button('Switch on what is new…').click()
+      await button('Switch on now').click()
+      await expect(page.getByText('An admin must switch')).toBeHidden()
       await manage.putOnSale()
       await expect(page.getByText('3 performances to come')).toBeVisible()
       await expect(manage.price('Family')).toHaveValue('70.00')

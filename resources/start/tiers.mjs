@@ -23,8 +23,9 @@ const quickStages = [alone(unitTests), [[withOneNode], sourceChecks]]
 /** The long tests kill processes and wait for elections, and the machines of continuous integration are shared. */
 const retries = process.env.CI ? 1 : 0
 
-const longStages = [
-  alone(vitestStep('long tests with etcd', ['long'], [`--retry=${retries}`])),
+/** @param {import('./steps.mjs').Step[]} meanwhile these use the time in which the tests with etcd wait */
+const longStages = (meanwhile = []) => [
+  [[vitestStep('long tests with etcd', ['long'], [`--retry=${retries}`])], meanwhile],
   alone(vitestStep('sales under faults', ['campaign'], [`--retry=${retries}`])),
   alone(vitestStep('builds and packages', ['built'], [`--retry=${retries}`])),
 ]
@@ -37,14 +38,18 @@ export const tiers = {
   },
   long: {
     needsServers: true,
-    stages: projects => [...longStages, alone(specs('the other specs and the gallery', projects, 'long'))],
+    stages(projects) {
+      const hosts = projects.filter(project => project !== 'gallery')
+      const gallery = projects.includes('gallery') ? [specs('the gallery', ['gallery'], 'long')] : []
+      return [alone(specs('the other specs', hosts, 'long')), ...longStages(gallery)]
+    },
   },
   soak: {
     needsServers: true,
     env: { TICKETCD_SOAK: '1' },
     stages: projects => [
       ...quickStages,
-      ...longStages,
+      ...longStages(),
       alone(vitestStep('mutants, sweeps and benches', ['soak'])),
       alone(
         script("the model's deep search", 'electron/lab/model/run.ts', `--seed=${Date.now() % 1_000_000}`),
@@ -77,13 +82,15 @@ function script(name, path, ...flags) {
 
 /** @param {string} [tier] without one, every spec runs in each host */
 function specs(name, projects, tier) {
-  const report = playwrightReport(`specs-${tier ?? 'soak'}`)
+  const id = name.replaceAll(' ', '-')
+  const report = playwrightReport(id)
   const firstHost = projects.includes('desktop') ? 'desktop' : 'browser'
   return {
     name,
     args: [
       ...[inProject('node_modules/@playwright/test/cli.js'), 'test', '--reporter=list,json'],
       ...projects.map(project => `--project=${project}`),
+      `--output=${inProject('test-results', id)}`,
       `--retries=${tier === 'long' ? retries : 0}`,
     ],
     env: {

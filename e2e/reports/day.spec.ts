@@ -107,6 +107,8 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
 
   const toBookings = page.getByRole('link', { name: 'Booking lines of this day' })
   await page.keyboard.press('Alt+PageUp')
+  await expect(safe).toContainText('In the safe after this day')
+  await expect(page.getByLabel('Number of the bag')).toBeHidden()
   await expect(toBookings).not.toHaveAttribute('href', new RegExp(shift.day))
   const ofDayBefore = await toBookings.getAttribute('href')
   for (const name of ['Orders', 'Reports'])

@@ -2,7 +2,7 @@ import { expect, test } from '../fixtures'
 import { ReportsPage } from '../pages/reports-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('a settlement asks before it pays more cash than the safe holds, and its own key does not answer', async ({
+test('a settlement assumes no terms, asks before it pays more cash than the safe holds, and its own key does not answer', async ({
   startTill,
 }) => {
   const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
@@ -10,17 +10,34 @@ test('a settlement asks before it pays more cash than the safe holds, and its ow
   const reports = new ReportsPage(page)
   await reports.open()
   await reports.openReport('Promoter', 'Promoter’s statement')
-  await page.getByLabel('Tick the events').fill('Homeward')
+  await page.getByPlaceholder('Name or promoter').fill('Homeward')
   await page
     .getByRole('checkbox', { name: /Songs for the Homeward Boat/ })
     .first()
     .check()
-  await expect.soft(page.getByText('Songs for the Homeward Boat has not begun yet.')).toBeVisible()
+  await expect(page.getByText('Enter the promoter’s share, a guarantee, or both.')).toBeVisible()
+  await page.getByLabel('Promoter’s share').fill('70')
+  await page.getByLabel('Guarantee').fill('900000')
+  await page.getByLabel('Card commission').fill('2.5')
+  await page.getByLabel('Royalties').fill('8')
+  await page.getByLabel('Cost 1: what for').focus()
+  for (const typed of ['Piano tuning', '120', '=Posters', '80']) {
+    await page.keyboard.type(typed)
+    await page.keyboard.press('Tab')
+  }
+  await expect(page.getByText(/The safe holds €[1-9]/)).toBeVisible()
+  await expect.soft(page.getByText(/Songs for the Homeward Boat, .* has not begun yet/)).toBeVisible()
   await page.getByLabel('These figures are right').check()
+  await expect(page.getByRole('button', { name: 'Close the settlement' })).toBeDisabled()
+  await page.getByLabel('In cash at the safe').check()
   for (const _press of ['first', 'again']) {
     await page.keyboard.press('Control+Enter')
     await expect(page.getByText('the safe holds less')).toBeVisible()
   }
   await page.keyboard.press('Alt+y')
   await expect(reports.heading('Settlement 1')).toBeVisible()
+  expect(await reports.figure('To pay out')).toBe(899_800)
+  expect(await reports.figure('Costs: =Posters')).toBe(80)
+  await expect(page.getByRole('table', { name: 'Sales by price' })).toBeVisible()
+  await expect(page.getByRole('main')).not.toContainText(/hash|revision/i)
 })

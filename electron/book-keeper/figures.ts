@@ -97,7 +97,7 @@ function bookTicket(
   add('by-ticket-type', [eventId, ticketType, priceType].join(':'), { tickets, net: kept }, booked)
   add('by-order', dayName(when(booked)), { fees: fee }, booked)
   add('corrections', 'Fees, in what was kept', { amount: fee }, booked)
-  for (const report of ['statement', 'settlement'] as const)
+  for (const report of ['statement', 'statement-dates', 'settlement'] as const)
     add(report, eventId, { tickets, gross: kept, fees: fee, net: kept - fee })
   for (const report of ['occupancy', 'stock', 'seats'] as const) add(report, eventId, { sold: tickets })
 }
@@ -119,7 +119,8 @@ function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { ad
   for (const [rate, minor] of taxable) {
     const [eventId = '', basisPoints] = rate.split(' ')
     const tax = includedTax(minor, Number(basisPoints))
-    for (const report of ['statement', 'settlement'] as const) add(report, eventId, { tax, net: -tax })
+    for (const report of ['statement', 'statement-dates', 'settlement'] as const)
+      add(report, eventId, { tax, net: -tax })
   }
 }
 

@@ -11,6 +11,7 @@ import type { Dated } from './entries'
 import { dayName, figuresOf } from './figures'
 import { checks, reported, type Scope } from './reported'
 import { withRuns } from './runs'
+import { statementFigures } from './statements'
 import { storedAt } from './stored'
 
 /** A figure as a report shows it (`says`), and as computed from the orders (`right`). */
@@ -90,6 +91,7 @@ async function compare(
   const said = await reported(store, scope, [...new Set(lines.map(line => line.eventId))])
   const dayOf = ({ at, shift }: Dated) => shift?.day ?? dayName(momentOf(Date.parse(at)))
   const right = new Map([
+    ...(scope.day ? [] : statementFigures(orders)),
     ...withRuns(figuresOf(orders, momentOf, scope.day), house.productionIds),
     ...(scope.day ? [] : audienceFigures(house.orders, house, scope.currency)),
     ...accountFigures(orders, house, { currency: scope.currency, dayOf, until: scope.day }),

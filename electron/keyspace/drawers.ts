@@ -7,8 +7,10 @@ import * as reports from '#shared/drawers/report'
 import * as settlements from '#shared/drawers/settlement'
 import * as shifts from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { isPlainShare } from '#shared/drawers/terms'
 import { aggregate } from './aggregate'
 import { auditPart, chainHash } from './audit-chain'
+import { levels } from './level'
 
 const format = { since: '0.9.0' }
 
@@ -59,6 +61,8 @@ export const settlement = aggregate('settlement', ['number', 'supplement'], sett
   comesBack: 'with-trail',
   digits: 10,
   ...format,
+  version: levels.changes,
+  downgrade: stored => (isPlainShare(stored) ? stored : undefined),
 })
 export const settlementKey = ({ number, supplement }: { number: number; supplement: number }) =>
   settlement.key(auditPart(number), auditPart(supplement))

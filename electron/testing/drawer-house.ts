@@ -2,9 +2,11 @@ import { expect } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 import type { DrawersState } from '#shared/drawers/contract'
-import { type Draft, draftOf, lineOf, type Terms } from '#shared/drawers/settlement'
+import { type Draft, draftOf, lineOf } from '#shared/drawers/settlement'
 import { markOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { statementIn, statementQuestion } from '#shared/drawers/statement'
+import type { Terms } from '#shared/drawers/terms'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import { type Clock, systemClock } from '../terminal/clock'
 import { startApp, type TestApp } from './app'
@@ -123,10 +125,10 @@ export async function settlementAt(
     return page?.reports[0]?.rows.map(lineOf) ?? []
   }
   await expect.poll(read, untilReportsStart).toMatchObject([{ tickets }])
-  const now = await read()
-  const eventIds = now.map(({ eventId }) => eventId)
-  const terms = { shareBasisPoints: 33_33, costsMinor: 0, costsFor: '', ...agreed }
+  const eventIds = (await read()).map(({ eventId }) => eventId)
+  const [figures] = (await reports.read([statementQuestion(eventIds, 'EUR')])).map(statementIn)
+  const terms = { shareBasisPoints: 33_33, ...agreed }
   const { settlements, last } = await reports.settlements({})
-  const seen = draftOf(settlements, { eventIds, currency: 'EUR', now, last }, terms) as Draft
+  const seen = draftOf(settlements, { eventIds, currency: 'EUR', now: [], ...figures, last }, terms) as Draft
   return { operationId: newId(), eventIds, seen, paidBy: 'cash' as const }
 }

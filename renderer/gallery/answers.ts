@@ -38,7 +38,7 @@ export function answersIn(state: State): Record<string, unknown> {
     'audienceDesk.left': { orders: [] },
     ...answers,
     'events.programme': answers['events.feed'],
-    'reports.settlements': { settlements: [] },
+    'reports.settlements': { settlements: [], letterhead: ['12 Harbour Street, Cork'] },
     'standstill.house': houseOf('one', [{ ...leader, name: 'T01' }]),
     ...holdsAnswers(seated.value),
     'reports.targets': { months: { 'EUR 2026-02': 80_000_00, 'EUR 2026-03': 90_000_00 } },

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
 import { noNumbers } from './last-numbers'
-import { draftOf, lineOf, type Settlement } from './settlement'
+import { draftOf, hasNews, lineOf, type Settlement } from './settlement'
+import type { Terms } from './terms'
 
-const half = { shareBasisPoints: 50_00, costsMinor: 0, costsFor: '' }
+const half = { shareBasisPoints: 50_00 }
 
 function close(closed: Settlement[], eventIds: string[], nets: Record<string, number>, currency = 'EUR') {
   const now = Object.entries(nets).map(([id, net]) => lineOf([id, id, null, null, 1, net, 0, 0, net]))
@@ -39,4 +40,37 @@ it('goes on after the numbers that a restore has lost', () => {
     { number: 1, supplement: 3 },
     { number: 5, supplement: 0 },
   ])
+})
+
+function settle(closed: Settlement[], agreed: Terms, net: number, cardMinor = 0): Settlement {
+  const now = [lineOf(['a', 'a', null, null, 1, net, 0, 0, net])]
+  const made = draftOf(closed, { eventIds: ['a'], currency: 'EUR', now, cardMinor }, agreed) as Settlement
+  closed.push(made)
+  return made
+}
+
+it('pays a guarantee once, then what the share exceeds it by, and never takes back more than that', () => {
+  const closed: Settlement[] = []
+  const agreed = { ...half, guaranteeMinor: 500 }
+  expect([0, 900, 1_200, 100].map(net => settle(closed, agreed, net).dueMinor)).toEqual([500, 0, 100, -100])
+})
+
+it('takes commission and royalties off before the share, and follows a payment that was rebooked to cash', () => {
+  const closed: Settlement[] = []
+  const agreed = { ...half, commissionBasisPoints: 2_00, royaltyBasisPoints: 10_00 }
+  expect(settle(closed, agreed, 1_000_00, 500_00).dueMinor).toBe(445_00)
+  const rebooked = settle(closed, half, 1_000_00, 400_00)
+  expect(rebooked).toMatchObject({ lines: [], cardMinor: -100_00, dueMinor: 1_00 })
+  expect([rebooked, settle(closed, half, 1_000_00, 400_00)].map(hasNews)).toEqual([true, false])
+})
+
+it('keeps the share of an earlier release’s settlement, and gives that release the costs as one line', () => {
+  const old = { ...settle([], half, 200), costsMinor: 30, costsFor: 'Piano', dueMinor: 70 }
+  const costs = ['Light', 'Sound'].map(what => ({ what, amountMinor: 400 }))
+  expect(settle([old], { shareBasisPoints: 0, guaranteeMinor: 9_000, costs }, 300)).toMatchObject({
+    shareMinor: 50,
+    costsMinor: 800,
+    costsFor: 'Light, Sound',
+    dueMinor: -750,
+  })
 })

@@ -5,6 +5,7 @@ import { instant } from '../events/event'
 import { columnsOf } from '../reports/reports'
 import type { ReportValue } from '../reports/value'
 import type { LastNumbers } from './last-numbers'
+import { applyTerms, longestCostName, type Terms, terms } from './terms'
 
 const figure = z.number().int()
 const figures = ['tickets', 'gross', 'fees', 'tax', 'net'] as const
@@ -23,15 +24,28 @@ const line = z.looseObject({
 })
 export type Line = z.infer<typeof line>
 
-/** What was agreed. A supplement has the share of its settlement, and only costs that are new. */
-export const terms = z.object({
-  shareBasisPoints: z.number().int().min(0).max(10_000),
-  costsMinor: amountMinor,
-  costsFor: z.string().max(160),
-})
-export type Terms = z.infer<typeof terms>
+/** How many performances one settlement takes. */
+export const mostSettled = 1_000
 
-/** A settlement or supplement before it is closed. */
+/** How the places of a settlement's events stood at its closing. A supplement has all of them too, not the changes. */
+const sales = z.looseObject({
+  capacity: figure,
+  /** Rows of the reports `statement-sales` and `statement-holds`. */
+  prices: z.array(
+    z.looseObject({
+      ticket: z.string(),
+      price: z.string(),
+      each: figure,
+      sold: figure,
+      comps: figure,
+      takings: figure,
+    }),
+  ),
+  holds: z.array(z.looseObject({ heldFor: z.string(), places: figure })),
+})
+export type Sales = z.infer<typeof sales>
+
+/** A settlement or supplement before it is closed. A supplement's sums are what has changed. */
 export const draft = terms.extend({
   number: z.number().int().min(1),
   /** 0 for the settlement itself. */
@@ -39,7 +53,13 @@ export const draft = terms.extend({
   currency,
   lines: z.array(line),
   netMinor: figure,
+  /** The ticket sales that were paid by card, if a commission was agreed. */
+  cardMinor: figure.optional(),
+  /** What the organiser has earned by the terms, before costs. */
   shareMinor: figure,
+  /** All costs as one line. Releases up to 0.10.0 write and read only this. */
+  costsMinor: amountMinor,
+  costsFor: z.string().max(longestCostName),
   /** Below zero, the organiser owes the house. */
   dueMinor: figure,
 })
@@ -56,6 +76,9 @@ export const settlement = z.looseObject({
   /** The figures are those of the orders at this revision. */
   revision: z.number().int(),
   house: z.string(),
+  /** The lines under the house's name: its address and tax number. */
+  letterhead: z.array(z.string()).optional(),
+  sales: sales.optional(),
   at: instant,
   by: nameId,
   terminalId: id,
@@ -67,18 +90,44 @@ export type Settlement = z.infer<typeof settlement>
 const columns = columnsOf('statement')
 export const lineOf = (row: readonly ReportValue[]) =>
   Object.fromEntries(columns.map(({ key, at }) => [key, row[at] ?? null])) as Line
-export const rowOf = (of: Line) => columns.map(({ key }) => of[key] as ReportValue)
 
-const sumOf = <Name extends string>(all: readonly Record<Name, number>[], name: Name) =>
-  all.reduce((sum, own) => sum + own[name], 0)
+export const sumOf = <Name extends string>(
+  all: readonly { [_ in NoInfer<Name>]?: number | undefined }[],
+  name: Name,
+) => all.reduce((sum, own) => sum + (own[name] ?? 0), 0)
 
-/** The events to settle, and the statement of all events as it is now. */
+/** The events to settle, and the statement of all that their settlement covers, as it is now. */
 export interface Choice {
   eventIds: readonly string[]
   currency: string
   now: readonly Line[]
+  cardMinor?: number
   /** After a restore, these are beyond the numbers of what is stored. */
   last?: LastNumbers | undefined
+}
+
+/** The settlement that has each event in this currency. */
+export const settlementsByEvent = (closed: readonly Settlement[], currency: string) =>
+  new Map(
+    closed
+      .filter(own => own.currency === currency)
+      .toReversed()
+      .flatMap(own => own.lines.map(({ eventId }) => [eventId, own] as const)),
+  )
+
+/**
+ * What a statement of these events covers: themselves, or all events of the settlement that has them.
+ * @returns with that settlement and its supplements as `before`; undefined unless the events are all unsettled, or all
+ * of one settlement
+ */
+export function scopeOf(closed: readonly Settlement[], eventIds: readonly string[], currency: string) {
+  const settled = settlementsByEvent(closed, currency)
+  const [first, ...others] = new Set(eventIds.map(eventId => settled.get(eventId)))
+  if (others.length > 0) return undefined
+  return {
+    eventIds: first?.lines.map(({ eventId }) => eventId) ?? eventIds,
+    before: closed.filter(({ number }) => number === first?.number),
+  }
 }
 
 /**
@@ -87,31 +136,35 @@ export interface Choice {
  * @returns undefined unless the events are all unsettled, or all of one settlement
  */
 export function draftOf(closed: readonly Settlement[], choice: Choice, agreed: Terms): Draft | undefined {
-  const { eventIds, currency, now, last } = choice
-  const settlementOf = (eventId: string) =>
-    closed.find(own => own.currency === currency && own.lines.some(has => has.eventId === eventId))
-  const [first, ...others] = new Set(eventIds.map(settlementOf))
-  if (others.length > 0) return undefined
-  const before = closed.filter(({ number }) => number === first?.number)
+  const { eventIds, currency, now, cardMinor = 0, last } = choice
+  const before = scopeOf(closed, eventIds, currency)?.before
+  if (!before) return undefined
+  const [first] = before
   const lines = first
     ? changesSince(first, before, now)
     : now.filter(({ eventId }) => eventIds.includes(eventId))
-  const { shareBasisPoints } = first ?? agreed
+  const binding = terms.parse({ ...(first ?? agreed), costs: agreed.costs })
+  const { costs = [] } = binding
   const netMinor = sumOf(lines, 'net')
-  // The share of the whole is rounded once, so that supplements gather no cents.
-  const wholeShareMinor = Math.round(((sumOf(before, 'netMinor') + netMinor) * shareBasisPoints) / 10_000)
-  const shareMinor = wholeShareMinor - sumOf(before, 'shareMinor')
+  // The terms apply to the whole, so that supplements gather no cents, and a guarantee is paid once.
+  const { earnedMinor } = applyTerms(binding, sumOf(before, 'netMinor') + netMinor, cardMinor)
+  const shareMinor = earnedMinor - sumOf(before, 'shareMinor')
+  const costsMinor = sumOf(costs, 'amountMinor')
   return {
     number: first?.number ?? after(closed.at(-1)?.number, last?.lastSettlement),
     supplement: first ? after(before.at(-1)?.supplement, last?.lastSupplements?.[first.number]) : 0,
     currency,
     lines,
-    shareBasisPoints,
-    costsMinor: agreed.costsMinor,
-    costsFor: agreed.costsFor,
+    ...binding,
     netMinor,
+    cardMinor: binding.commissionBasisPoints ? cardMinor - sumOf(before, 'cardMinor') : undefined,
     shareMinor,
-    dueMinor: shareMinor - agreed.costsMinor,
+    costsMinor,
+    costsFor: costs
+      .map(({ what }) => what)
+      .join(', ')
+      .slice(0, longestCostName),
+    dueMinor: shareMinor - costsMinor,
   }
 }
 
@@ -122,8 +175,8 @@ export const markOfPaper = ({ number, supplement }: Pick<Draft, 'number' | 'supp
   supplement > 0 ? `#${number}.${supplement}` : `#${number}`
 
 /** Whether a draft has anything to settle. */
-export const hasNews = ({ supplement, lines, costsMinor }: Draft) =>
-  lines.length > 0 || (supplement > 0 && costsMinor > 0)
+export const hasNews = ({ supplement, lines, shareMinor, costsMinor }: Draft) =>
+  lines.length > 0 || (supplement > 0 && (shareMinor !== 0 || costsMinor > 0))
 
 function changesSince(first: Settlement, before: readonly Settlement[], now: readonly Line[]): Line[] {
   return first.lines.flatMap(original => {

@@ -66,18 +66,7 @@ const eventInDetail = z.looseObject({
   prices: z.array(z.record(z.string(), z.union([z.string(), z.number(), z.null()]))),
   pace: z.array(z.object({ days: z.number(), sold: z.number() })),
   /** The closed settlements that have this event, and no event of anybody else. */
-  settlements: z.array(
-    draft
-      .pick({
-        number: true,
-        supplement: true,
-        netMinor: true,
-        shareMinor: true,
-        costsMinor: true,
-        dueMinor: true,
-      })
-      .extend({ at: z.string() }),
-  ),
+  settlements: z.array(draft.extend({ at: z.string() })),
   quota: z.array(quotaPart),
   /** The newest first. */
   orders: z.array(quotaOrder),

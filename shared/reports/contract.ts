@@ -6,7 +6,7 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { lastNumbers } from '../drawers/last-numbers'
 import { witness } from '../drawers/movement'
-import { draft, paidBy, settlement } from '../drawers/settlement'
+import { draft, mostSettled, paidBy, settlement } from '../drawers/settlement'
 import { accounts } from './accounts'
 import { customerFilter } from './audience'
 import { reportNames } from './reports'
@@ -24,6 +24,8 @@ export const reportFilter = z.strictObject({
   currency: currency.optional(),
   productionId: id.optional(),
   eventId: id.optional(),
+  /** The performances of a statement. */
+  eventIds: z.array(id).max(mostSettled).optional(),
   eventType: z.string().max(60).optional(),
   /** Only the reports `customers` and `audience` heed these. */
   ...customerFilter.shape,
@@ -100,10 +102,16 @@ export const reportsContract = {
     .input(z.strictObject({ seen: accounts, wanted: accounts }))
     .output(accounts)
     .errors(refusing('EDITED_MEANWHILE')),
-  /** The closed settlements with organisers, each followed by its supplements. */
+  /** The closed settlements with organisers, each followed by its supplements, and the letterhead of the next. */
   settlements: reads('manager')
     .input(z.strictObject({}))
-    .output(z.looseObject({ settlements: z.array(settlement), last: lastNumbers.optional() })),
+    .output(
+      z.looseObject({
+        settlements: z.array(settlement),
+        last: lastNumbers.optional(),
+        letterhead: z.array(z.string()),
+      }),
+    ),
   /**
    * Closes a settlement of these events, or a supplement if they are settled. The till takes only the terms and the
    * currency from `seen`, works out the rest by itself, and refuses if it differs.
@@ -112,7 +120,7 @@ export const reportsContract = {
     .input(
       z.strictObject({
         operationId: id,
-        eventIds: z.array(id).min(1).max(1_000),
+        eventIds: z.array(id).min(1).max(mostSettled),
         seen: draft,
         paidBy,
         witness: witness.optional(),

@@ -1,6 +1,7 @@
 import { saleRanges } from '../events/sale-ranges'
 import type { Catalogue } from '../languages'
 import { audienceReports } from './audience'
+import { statement, statementReports } from './statement-reports'
 import type { ReportValue } from './value'
 
 /**
@@ -298,17 +299,8 @@ export const reports = {
     tax: sum('taxInTickets', 'money'),
     net: sum('net', 'money'),
   },
-  statement: {
-    eventId: id('eventId'),
-    event: text('event'),
-    starts: { heading: 'performance', kind: 'instant' },
-    presenter: text('presentedBy'),
-    tickets: sum('tickets', 'count'),
-    gross: sum('kept', 'money'),
-    fees: sum('fees', 'money'),
-    tax: sum('taxInTickets', 'money'),
-    net: sum('net', 'money'),
-  },
+  statement,
+  ...statementReports,
   'due-back': { ...buyer, events: text('event'), ...toPayBack },
   pace: {
     days: { heading: 'daysToGo', kind: 'count' },

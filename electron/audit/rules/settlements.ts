@@ -1,3 +1,4 @@
+import type { Settlement } from '#shared/drawers/settlement'
 import { coded } from '#shared/languages/coded'
 import type { Facts } from '../reading/facts'
 import type { Rule } from '../rule'
@@ -39,22 +40,47 @@ const settlementOrder: Rule<Facts> = {
   },
 }
 
+const total = <Row>(rows: readonly Row[], figure: (row: Row) => number | undefined) =>
+  rows.reduce((sum, row) => sum + (figure(row) ?? 0), 0)
+
+const addsUp = ({ lines, netMinor, shareMinor, costs, costsMinor, dueMinor }: Settlement) =>
+  lines.every(({ gross, fees, tax, net }) => net === gross - fees - tax) &&
+  netMinor === total(lines, line => line.net) &&
+  (!costs || costsMinor === total(costs, cost => cost.amountMinor)) &&
+  dueMinor === shareMinor - costsMinor
+
+/** @param papers a settlement and its supplements up to `last`, which together give what the first one's terms say */
+function followsTerms(last: Settlement, papers: readonly Settlement[]): boolean {
+  const { shareBasisPoints, guaranteeMinor, commissionBasisPoints, royaltyBasisPoints } = papers[0] ?? last
+  const part = (minor: number, basisPoints = 0) => Math.round((minor * basisPoints) / 10_000)
+  const net = total(papers, own => own.netMinor)
+  const byCard = total(papers, own => own.cardMinor)
+  const share = part(
+    net - part(byCard, commissionBasisPoints) - part(net, royaltyBasisPoints),
+    shareBasisPoints,
+  )
+  return total(papers, own => own.shareMinor) === Math.max(share, guaranteeMinor || share)
+}
+
+function pricesFit({ sales }: Settlement, papers: readonly Settlement[]): boolean {
+  if (!sales) return true
+  const lines = papers.flatMap(own => own.lines)
+  return (
+    total(sales.prices, own => own.sold + own.comps) === total(lines, own => own.tickets) &&
+    total(sales.prices, own => own.takings) === total(lines, own => own.gross - own.fees)
+  )
+}
+
 const settlementSums: Rule<Facts> = {
   name: 'settlement-sums',
   *findings({ drawers: { settlements, movements } }) {
     const paidOut = new Map(movements.map(({ number, toOrganiser }) => [number, toOrganiser]))
-    let whole = { number: 0, shareBasisPoints: 0, netMinor: 0, shareMinor: 0 }
+    let papers: Settlement[] = []
     for (const { key, value } of settlements) {
-      const { number, lines, currency, shareBasisPoints, netMinor, shareMinor, costsMinor, dueMinor } = value
-      if (number !== whole.number) whole = { number, shareBasisPoints, netMinor: 0, shareMinor: 0 }
-      whole.netMinor += netMinor
-      whole.shareMinor += shareMinor
-      const addsUp =
-        lines.every(({ gross, fees, tax, net }) => net === gross - fees - tax) &&
-        netMinor === lines.reduce((sum, { net }) => sum + net, 0) &&
-        whole.shareMinor === Math.round((whole.netMinor * whole.shareBasisPoints) / 10_000) &&
-        dueMinor === shareMinor - costsMinor
-      if (!addsUp) yield { keys: [key], detail: coded.finding.sumsWrong() }
+      const { number, currency, dueMinor } = value
+      papers = [...papers.filter(own => own.number === number), value]
+      if (!addsUp(value) || !followsTerms(value, papers) || !pricesFit(value, papers))
+        yield { keys: [key], detail: coded.finding.sumsWrong() }
       const due = value.paidBy === 'cash' && dueMinor !== 0 ? `${dueMinor} ${currency}` : undefined
       if (paidOut.get(value.movement ?? 0) !== due) yield { keys: [key], detail: coded.finding.safeDiffers() }
     }

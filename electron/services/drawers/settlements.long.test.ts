@@ -1,14 +1,18 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { usualRules } from '#shared/drawers/shift'
+import { statementIn, statementQuestion } from '#shared/drawers/statement'
 import { auditKeyspace } from '../../audit/audit-keyspace'
 import { checkFigures } from '../../book-keeper'
 import { put, remove } from '../../cluster/txn'
 import { settlementKey } from '../../keyspace'
-import { drawersWhen, sellFor, settlementAt, startDrawerHouse } from '../../testing/drawer-house'
+import { drawersWhen, openShift, sellFor, settlementAt, startDrawerHouse } from '../../testing/drawer-house'
 import { startFakePrinter } from '../../testing/fake-printer'
+import { smallHouse } from '../../testing/house'
 import { quietLog } from '../../testing/log'
+import { enrolOlderTill } from '../../testing/older-till'
 import { settingsFor } from '../../testing/printing-till'
+import { standing } from '../../testing/terminal'
 
 const changed = { code: 'EDITED_MEANWHILE' }
 
@@ -17,7 +21,7 @@ it('settles an event once, pays out of the safe, and puts what comes later on su
   const [{ manager: one }, { manager: other, cashier }] = [await house.start(), await house.start()]
   const closed = async () => (await one.reports.settlements({})).settlements
   const { orderId, lines } = await sellFor(one, 'card', 3)
-  const terms = { costsMinor: 5_00, costsFor: 'Piano' }
+  const terms = { costs: [{ what: 'Piano', amountMinor: 5_00 }] }
   const stale = await settlementAt(one, 3, terms)
   await sellFor(one, 'card')
 
@@ -30,7 +34,14 @@ it('settles an event once, pays out of the safe, and puts what comes later on su
   expect(raced.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected'])
   await one.reports.settle(raced[0].status === 'fulfilled' ? wish : rival)
   const [first] = await closed()
-  expect(first).toMatchObject({ number: 1, netMinor: 60_00, shareMinor: 20_00, dueMinor: 15_00, movement: 1 })
+  expect(first).toMatchObject({
+    v: 1,
+    number: 1,
+    netMinor: 60_00,
+    shareMinor: 20_00,
+    dueMinor: 15_00,
+    movement: 1,
+  })
 
   const places = lines.slice(0, 1).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
   const refund = { orderId, places, amountMinor: 15_00, to: { method: 'card' as const } }
@@ -82,6 +93,55 @@ it('settles an event once, pays out of the safe, and puts what comes later on su
     'settlement-sums',
     'settlement-sums',
   ])
-  expect(await brokenBy(remove(key))).toEqual(['settlement-order', 'settlement-seal'])
+  expect(await brokenBy(remove(key))).toEqual(['settlement-order', 'settlement-seal', 'settlement-sums'])
   expect(await brokenBy(put(key, stored))).toEqual([])
+})
+
+it('stores sales by price, holds and each term, once no older till could misread them', async () => {
+  await using house = await startDrawerHouse({ isRaised: false })
+  const { manager } = await house.start()
+  const olderTill = await enrolOlderTill(house.keys)
+  const { eventId, floor } = smallHouse
+  await manager.organisers.setQuota({
+    operationId: newId(),
+    eventId,
+    ticketType: floor.ticketType,
+    places: 2,
+  })
+  await openShift(manager, 1, 0)
+  await sellFor(manager, 'card', 2)
+  await manager.selling.sellAtOnce({
+    orderId: newId(),
+    wanted: standing(2),
+    expectedMinor: 30_00,
+    payments: [
+      { method: 'cash', amountMinor: 20_00, tenderedMinor: 20_00 },
+      { method: 'card', amountMinor: 10_00 },
+    ],
+  })
+  const costs = [{ what: '=SUM(A1)', amountMinor: 70_00 }]
+  const terms = { guaranteeMinor: 20_00, commissionBasisPoints: 2_50, royaltyBasisPoints: 10_00, costs }
+  const wish = await settlementAt(manager, 4, { ...terms, shareBasisPoints: 50_00 })
+  await expect(manager.reports.settle(wish)).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' })
+  await house.keys.txn({ compare: [], success: [remove(olderTill)] })
+  await expect.poll(() => manager.reports.settle(wish), { timeout: 20_000 }).toEqual({})
+
+  const { settlements, letterhead } = await manager.reports.settlements({})
+  const sales = {
+    prices: [{ each: 15_00, sold: 4, comps: 0, takings: 60_00 }],
+    holds: [{ heldFor: 'other sellers', places: 2 }],
+  }
+  expect(settlements).toMatchObject([
+    { ...terms, sales, letterhead, cardMinor: 40_00, shareMinor: 26_50, dueMinor: -43_50 },
+  ])
+  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+
+  const many = [eventId, ...Array.from({ length: 399 }, newId)]
+  const pages = await manager.reports.read([
+    statementQuestion(many, 'EUR'),
+    statementQuestion(many, 'CHF'),
+    statementQuestion(many.slice(1), 'EUR'),
+  ])
+  const nothing = { now: [], cardMinor: 0, sales: { capacity: 0, prices: [], holds: [] } }
+  expect(pages.map(statementIn)).toMatchObject([{ sales }, nothing, nothing])
 })

@@ -5,11 +5,12 @@ import {
   type Draft,
   draftOf,
   hasNews,
-  lineOf,
   markOfPaper,
   type Settlement,
+  scopeOf,
 } from '#shared/drawers/settlement'
 import { safe } from '#shared/drawers/shift'
+import { statementIn, statementQuestion } from '#shared/drawers/statement'
 import { coded } from '#shared/languages/coded'
 import { put } from '../../cluster/txn'
 import { keyspace, prefixEnd, seriesKey, settlementKey } from '../../keyspace'
@@ -25,30 +26,31 @@ interface SettlementOptions extends DrawerOptions {
   warehouse: Pick<WarehouseCalls, 'read'>
   witnesses: Witnesses
   house(): { venueName?: string | null | undefined }
+  letterhead(): string[]
 }
 
 export type Settlements = Service<'reports', 'settlements' | 'settle'>
 
 /** Closes settlements with organisers. Each is a step on the drawers, so no two are ever closed side by side. */
 export function createSettlements(options: SettlementOptions): Settlements {
-  const { connection, warehouse, house, tell } = options
+  const { connection, warehouse, house, letterhead, tell } = options
   const { settlement: kind } = keyspace
   const readClosed = async (revision?: number) =>
     (await readRange(connection, kind.prefix(), prefixEnd(kind.prefix()), revision)).map(kind.read)
 
-  async function readStatement(currency: string, today: string, closed: readonly Settlement[]) {
-    const filter = { from: today, until: today, currency }
-    const [page] = await warehouse.read([{ names: ['statement'], filter }])
+  async function readStatement(eventIds: readonly string[], currency: string, closed: readonly Settlement[]) {
+    const covered = scopeOf(closed, eventIds, currency)?.eventIds ?? []
+    const [page] = await warehouse.read([statementQuestion(covered, currency)])
     // A copy that is behind an earlier settlement would take back what that one has paid.
     if (!page || closed.some(({ revision }) => revision > page.revision))
       throw new Refusal('REPORTS_NOT_READY', {})
-    return { revision: page.revision, now: page.reports.flatMap(({ rows }) => rows.map(lineOf)) }
+    return { revision: page.revision, ...statementIn(page) }
   }
 
   return {
     async settlements() {
       const [settlements, kv] = await Promise.all([readClosed(), connection.get(seriesKey)])
-      return { settlements, last: kv && highest(keyspace.series.read(kv)) }
+      return { settlements, last: kv && highest(keyspace.series.read(kv)), letterhead: letterhead() }
     },
 
     async settle(by, { operationId, eventIds, seen, paidBy, witness, unlessShort }) {
@@ -58,8 +60,8 @@ export function createSettlements(options: SettlementOptions): Settlements {
 
       const paid = await carryOut(options, by, operationId, async (cash, readAt) => {
         const closed = await readClosed(readAt)
-        const { now, revision } = await readStatement(currency, cash.now.today, closed)
-        const draft = draftOf(closed, { eventIds, currency, now, last: cash.series }, seen)
+        const { revision, sales, ...figures } = await readStatement(eventIds, currency, closed)
+        const draft = draftOf(closed, { eventIds, currency, ...figures, last: cash.series }, seen)
         if (!draft || !hasNews(draft) || chainHash(draft) !== chainHash(seen))
           throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.settlement() })
         if (unlessShort && isInCash && draft.dueMinor > 0)
@@ -67,7 +69,15 @@ export function createSettlements(options: SettlementOptions): Settlements {
         const movement = isInCash ? payAtSafe(cash, draft, witness?.username) : undefined
         const { at, terminalId, version } = cash.now
         const occasion = { house: house().venueName ?? '', at, by: by.username, terminalId, version }
-        const unsealed = { ...draft, ...occasion, paidBy, movement: movement?.number, revision }
+        const unsealed = {
+          ...draft,
+          ...occasion,
+          letterhead: letterhead(),
+          sales,
+          paidBy,
+          movement: movement?.number,
+          revision,
+        }
         const hash = chainHash(unsealed)
         const { number, supplement } = draft
         if (supplement === 0) cash.series.lastSettlement = number

@@ -144,7 +144,7 @@ it('shows an organiser a settlement only if all its events are theirs', async ()
     currency: 'EUR',
     now: page?.reports[0]?.rows.map(lineOf) ?? [],
   }
-  const seen = draftOf([], choice, { shareBasisPoints: 5_000, costsMinor: 0, costsFor: '' })
+  const seen = draftOf([], choice, { shareBasisPoints: 5_000 })
   if (!seen) throw new Error('There is nothing to settle')
   await admin.reports.settle({ operationId: newId(), eventIds: choice.eventIds, seen, paidBy: 'transfer' })
   expect((await organiser.ownEvents.read({ eventId: 'own' })).settlements).toEqual([])

@@ -1,5 +1,5 @@
 import type { Input, Service } from '#shared/contract/service'
-import type { Settlement } from '#shared/drawers/settlement'
+import { draft, type Settlement } from '#shared/drawers/settlement'
 import type { Event } from '#shared/events/event'
 import type { EventInDetail, OwnEvent } from '#shared/organisers/contract'
 import type { Actor } from '../../terminal/book'
@@ -64,7 +64,5 @@ export function settlementsOf(closed: readonly Settlement[], ownIds: readonly st
   if (!first?.lines.every(line => ownIds.includes(line.eventId))) return []
   return closed
     .filter(({ number }) => number === first.number)
-    .map(({ number, supplement, at, netMinor, shareMinor, costsMinor, dueMinor }) => {
-      return { number, supplement, at, netMinor, shareMinor, costsMinor, dueMinor }
-    })
+    .map(own => ({ ...draft.parse(own), at: own.at }))
 }

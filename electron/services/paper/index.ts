@@ -9,7 +9,7 @@ import { createPaper } from './service'
 import type { SystemPrinters } from './system/host'
 
 export { type Bundle, bundlePdf } from './bundles'
-export { paperHouse } from './documents/house'
+export { letterheadOf, paperHouse } from './documents/house'
 export { whereabouts } from './documents/places'
 export { wordingOf } from './documents/wording'
 export type { Paper } from './service'

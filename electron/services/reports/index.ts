@@ -4,6 +4,7 @@ import { keptIn } from '../../data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import { createWarehouse } from '../../warehouse'
 import { createSettlements, type Drawers } from '../drawers'
+import { letterheadOf } from '../paper'
 import type { Settings } from '../settings'
 import type { Pins } from '../users'
 import { createAccounts } from './accounts'
@@ -31,7 +32,12 @@ export const reportsCapability = capability({
     return {
       warehouse,
       accounts: createAccounts(terminal),
-      settlements: createSettlements({ ...parts, ...drawers.forSteps, witnesses: pins }),
+      settlements: createSettlements({
+        ...parts,
+        ...drawers.forSteps,
+        witnesses: pins,
+        letterhead: () => letterheadOf(replica.state),
+      }),
       targets: createTargets(terminal),
       summaries: keepSummaries({
         ...parts,

@@ -1,4 +1,5 @@
 import type { Service } from '#shared/contract/service'
+import { isPlainShare } from '#shared/drawers/terms'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
 import type { Warehouse } from '../../warehouse'
@@ -28,6 +29,10 @@ export const reportRoutes = ({
     ...accounts,
     ...settlements,
     ...targets,
+    async settle(by, input) {
+      if (!isPlainShare(input.seen)) await settings.raiseFor(by, 'changes')
+      return settlements.settle(by, input)
+    },
     state: (_, signal) => statesOf(warehouse, signal),
     query: ({ sql }) => warehouse.query(sql),
   },

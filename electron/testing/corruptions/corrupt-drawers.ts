@@ -30,6 +30,11 @@ const firstSettlement = settlementKey({ number: 1, supplement: 0 })
 const wrongSettlements: [what: string, changes: Partial<Settlement>][] = [
   ['whose net is not that of its events', { netMinor: 90, shareMinor: 90, dueMinor: 90 }],
   ['whose share is not the agreed one', { shareBasisPoints: 50_00 }],
+  ['that pays less than its guarantee', { guaranteeMinor: 101 }],
+  ['that leaves the card commission out', { commissionBasisPoints: 2_00, cardMinor: 100 }],
+  ['that leaves the royalties out', { royaltyBasisPoints: 10_00 }],
+  ['whose costs are not those of its list', { costs: [{ what: 'Piano', amountMinor: 10 }] }],
+  ['whose sales by price are not those of its events', { sales: { capacity: 1, prices: [], holds: [] } }],
   ['that leaves its costs out', { costsMinor: 10 }],
   ['in cash that the safe did not pay', { paidBy: 'cash', movement: 2 }],
 ]

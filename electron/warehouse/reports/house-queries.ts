@@ -16,7 +16,7 @@ const heldFor: Record<BlockWhy['kind'], string> = {
   withdrawn: 'withdrawn',
   other: 'Other',
 }
-const heldForInWords = `coalesce(MAP {${Object.entries(heldFor)
+export const heldForInWords = `coalesce(MAP {${Object.entries(heldFor)
   .map(([kind, words]) => `'${kind}': '${words}'`)
   .join(', ')}}[kind], kind)`
 

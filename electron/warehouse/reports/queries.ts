@@ -6,6 +6,7 @@ import { bookQueries } from './book-queries'
 import { doorQueries } from './door-queries'
 import { houseQueries, lostToWheelchairs, usableAreas } from './house-queries'
 import { type Query, type RunName, runQueries } from './run-queries'
+import { statementQueries } from './statement-queries'
 
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
 const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(', ')})`
@@ -17,6 +18,7 @@ const conditions = {
     SELECT event_id FROM events WHERE production_id = $productionId
     UNION ALL (SELECT $productionId EXCEPT SELECT event_id FROM events))`,
   eventId: 'event_id = $eventId',
+  eventIds: 'event_id IN (SELECT unnest($eventIds::JSON::VARCHAR[]))',
   eventType: 'event_id IN (SELECT event_id FROM events WHERE type = $eventType)',
   priceKey: '(price_key = $priceKey OR event_id || $priceKey = price_key)',
   seller: 'seller = $seller',
@@ -41,7 +43,7 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
   const asked = (...parts: Part[]) =>
     parts.filter(part => filter[part] !== undefined).map(part => conditions[part])
   const where = (...all: string[]) => (all.length > 0 ? `WHERE ${all.join(' AND ')}` : '')
-  const ofEvent = asked('productionId', 'eventId', 'eventType')
+  const ofEvent = asked('productionId', 'eventId', 'eventIds', 'eventType')
   const ofTicket = [...ofEvent, ...asked('priceKey')]
   const ofBoth = asked('seller', 'terminalId', 'weekday', 'hour')
   const ofPayment = asked('method')
@@ -128,25 +130,11 @@ const byWho = (column: string, joins: string) => `
       FULL JOIN (SELECT ${column}, sum(beside) AS beside FROM ${besideTickets} GROUP BY ALL) USING (${column}) ${joins}
     ORDER BY 7 DESC, 1, 2`
 
-/**
- * What the chosen events earned, by price. The house keeps the fees and their tax. The tax on the rest is rounded once
- * per event and rate: each row carries the amount it adds to the running total of tax.
- */
-const settled = `
-    , priced AS (
-        SELECT event_id, price_key, tax_rate, any_value(price_name) AS price, sum(quantity) AS tickets, sum(listed_minor) AS listed,
-          coalesce(sum(quantity) FILTER (is_comp), 0) AS comps, -sum(discount_minor) AS discounts, sum(fee_minor) AS fees,
-          sum(paid_minor) + sum(due_minor) AS gross
-        FROM ever WHERE currency = $currency GROUP BY ALL),
-      settled AS (
-        SELECT *, (round(so_far * tax_rate / (10000 + tax_rate))
-          - round((so_far - gross + fees) * tax_rate / (10000 + tax_rate)))::BIGINT AS tax
-        FROM (SELECT *, sum(gross - fees) OVER (PARTITION BY event_id, tax_rate ORDER BY price_key) AS so_far FROM priced))`
-
 /** The query of each report, after `chosen`. Its columns are in the order of shared/reports/reports.ts. */
 const written: Record<Exclude<ReportName, RunName>, Query> = {
   ...houseQueries,
   ...audienceQueries,
+  ...statementQueries,
   ...doorQueries,
   ...bookQueries,
   overview: `
@@ -277,14 +265,6 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
       LEFT JOIN reserved USING (event_id) LEFT JOIN lost_in_all USING (event_id)
     WHERE starts_at >= $now::TIMESTAMP AND status <> 'cancelled'
     ORDER BY starts_at, name`,
-  settlement: `${settled}
-    SELECT coalesce(any_value(name), split_part(price_key, ':', 2)), any_value(price), sum(tickets), sum(listed), sum(comps),
-      sum(discounts), sum(fees), sum(gross), sum(tax), sum(gross - fees - tax)
-    FROM settled LEFT JOIN ticket_types ON type_key = settled.event_id || ':' || split_part(price_key, ':', 2)
-    WHERE settled.event_id = $eventId GROUP BY price_key ORDER BY 1, 4 DESC, 2`,
-  statement: `${settled}
-    SELECT event_id, coalesce(name, event_id), starts_at, presenter, sum(tickets), sum(gross), sum(fees), sum(tax), sum(gross - fees - tax)
-    FROM settled LEFT JOIN events USING (event_id) GROUP BY ALL ORDER BY 3 NULLS FIRST, 2`,
   'due-back': `
     , owed AS (
         SELECT order_id, string_agg(DISTINCT name, ', ' ORDER BY name) AS events, -sum(due_minor) AS due

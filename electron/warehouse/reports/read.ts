@@ -25,7 +25,14 @@ export function readReports(
     const pages: ReportPage[] = []
     for (const { names, filter } of questions) {
       const currency = filter.currency ?? (await currencyOf(reader, filter)) ?? currencies[0] ?? noCurrency
-      const parameters: Parameters = { productionId: null, eventId: null, ...filter, currency, now: at }
+      const parameters: Parameters = {
+        productionId: null,
+        eventId: null,
+        ...filter,
+        eventIds: JSON.stringify(filter.eventIds),
+        currency,
+        now: at,
+      }
       const beginning = chosen(
         filter,
         currencies.some(name => name !== currency),

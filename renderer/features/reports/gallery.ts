@@ -4,6 +4,7 @@ import type { State } from '../../gallery/state'
 import { longTitle, refused } from '../../gallery/troubles'
 import { audienceStates } from './audience/gallery-states'
 import { plusDays } from './rules/days'
+import { withRun } from './statement/examples'
 
 const day = { path: '/reports/day?period=today', role: 'manager' } as const
 const bookings = { path: '/reports/bookings?period=today', role: 'manager' } as const
@@ -99,7 +100,11 @@ export const states: Record<string, State> = {
     shows: ({ reportsText }) => reportsText.running.title,
   },
   ...Object.fromEntries(reportStates),
-  'reports/statement': { path: '/reports/statement', shows: () => 'Night Freight' },
+  'reports/statement': {
+    path: '/reports/statement?productionId=run',
+    change: withRun,
+    shows: ({ statementText }) => statementText.terms.missing,
+  },
   'reports/empty': { path: '/reports/due-back', shows: ({ reportsText }) => reportsText.none.dueBack.title },
   'reports/failing': {
     path: '/reports/overview',

@@ -59,6 +59,7 @@ export const {
   setupText,
   signingText,
   standstillText,
+  statementText,
   systemPrinterText,
   subscriptionsText,
   tillsText,

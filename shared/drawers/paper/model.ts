@@ -27,7 +27,7 @@ export interface PaperLine {
   count?: string
   /** It stands at the right edge: an amount, a number or a name. */
   value?: string
-  /** `head` names the lines below it, `sum` adds up those above, `text` is a sentence, `code` a hash. */
+  /** `head` names the lines below it, `sum` adds up those above, `text` is a sentence, `code` a signature. */
   look?: 'head' | 'sum' | 'text' | 'code'
 }
 

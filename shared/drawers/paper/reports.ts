@@ -38,8 +38,7 @@ export function zReport(closing: Closing, words: PaperWords): DrawerPaper {
       ...section(text.lastNumbers, closing.lastNumbers ? numberLines(closing.lastNumbers, writer) : []),
       ...section(text.record, [
         ...recordLines(report, writer),
-        ...hashLines(text.previousHash, closing.previousHash),
-        ...hashLines(text.hash, closing.hash),
+        ...fact(text.checkCode, checkCodeOf(closing)),
         ...fact(text.version, closing.version),
       ]),
     ],
@@ -123,11 +122,10 @@ function recordLines({ openings, tills }: ShiftReport, writer: Writer): PaperLin
   const { text, format } = writer
   return [
     ...fact(text.openings, format.count(openings)),
-    ...tills.flatMap(({ terminalId, receipts, running, hash }): PaperLine[] => [
+    ...tills.flatMap(({ terminalId, receipts, running }): PaperLine[] => [
       { label: text.tillNamed(terminalId), look: 'head' },
       ...fact(text.receipts, receipts && [...new Set(receipts)].join('–')),
       ...Object.entries(running).map(([own, minor]) => writerOf(writer, own).amount(text.running, minor)),
-      ...(hash ? [{ label: text.lastHash }, { label: hash, look: 'code' as const }] : []),
     ]),
   ]
 }
@@ -145,10 +143,5 @@ function numberLines({ house, tills }: PrintedNumbers, { text, paperNumbersText 
   ]
 }
 
-const hashLines = (label: string, hash: string): PaperLine[] =>
-  hash
-    ? [
-        { label, look: 'head' },
-        { label: hash, look: 'code' },
-      ]
-    : []
+/** The start of the report's hash, which seals its sales and all reports before it: `3F9A-07C2-B1D4-66E0`. */
+const checkCodeOf = ({ hash }: Closing) => hash.slice(0, 16).toUpperCase().match(/.{4}/g)?.join('-')

@@ -1,3 +1,4 @@
+import { taxIn } from '../../orders/order-rules'
 import { amountOf } from '../figures'
 import type { Closing, Section } from '../report'
 import type { PaperLine, PaperSection } from './model'
@@ -31,12 +32,13 @@ export const noticedSections = ({ voids, invoices }: Section, { text, tally }: W
     ...tally(text.invoices, invoices ? [invoices] : []),
   ])
 
-/** What the money was for. The last line equals the payments less the refunds. */
+/** What the money was for. It adds up to the payments less the refunds, of which gift cards bring no money. */
 export function salesSections(figures: Section, writer: Writer): PaperSection[] {
   const { text, money, tally, total, ifAny } = writer
   const { tickets, goods, feesMinor, discountsMinor } = figures
   if (figures.money.length + tickets.length + goods.length === 0) return []
   const articles = goods.filter(({ kind }) => kind === 'article')
+  const giftMinor = amountOf(figures.money.filter(({ method }) => method === 'gift'))
   return section(text.sales, [
     ...tally(text.ticketsSold, sold(tickets)),
     ...tally(text.ticketsBack, back(tickets)),
@@ -48,19 +50,27 @@ export function salesSections(figures: Section, writer: Writer): PaperSection[] 
     ...ifAny(text.held, figures.heldMinor),
     ...ifAny(text.rounding, figures.roundingMinor),
     total(text.balance, amountOf(figures.money)),
+    ...ifAny(text.byGiftCard, -giftMinor),
+    ...(giftMinor === 0 ? [] : [total(text.received, amountOf(figures.money) - giftMinor)]),
     ...(discountsMinor > 0 ? [{ label: text.discounts(money(discountsMinor)), look: 'text' as const }] : []),
   ])
 }
 
-export const taxSections = ({ taxes }: Section, { text, amount }: Writer): PaperSection[] =>
+/** The house owes the tax that its receipts show. Their roundings are named, so that the sum can be checked. */
+export const taxSections = ({ taxes }: Section, { text, amount, money }: Writer): PaperSection[] =>
   section(
     text.tax,
-    taxes.flatMap(({ basisPoints, grossMinor, taxMinor }): PaperLine[] => [
-      { label: text.rate(basisPoints), look: 'head' },
-      amount(text.net, grossMinor - taxMinor),
-      amount(text.tax, taxMinor),
-      amount(text.gross, grossMinor),
-    ]),
+    taxes.flatMap(({ basisPoints, grossMinor, taxMinor }): PaperLine[] => {
+      const ofGrossMinor = taxIn(grossMinor, basisPoints)
+      const label = text.taxRounded(money(ofGrossMinor), money(taxMinor - ofGrossMinor))
+      return [
+        { label: text.rate(basisPoints), look: 'head' },
+        amount(text.net, grossMinor - taxMinor),
+        amount(text.tax, taxMinor),
+        amount(text.gross, grossMinor),
+        ...(ofGrossMinor === taxMinor ? [] : [{ label, look: 'text' as const }]),
+      ]
+    }),
   )
 
 /** The day's own tickets against advance sales, and then each performance by price. */

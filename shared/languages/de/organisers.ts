@@ -44,8 +44,7 @@ export const organiserText: Catalogue['organiserText'] = {
   yesterday: 'Gestern',
   nothingSold: 'Noch ist nichts verkauft.',
   left: (left, capacity) => `${count(left)} von ${counted(capacity, 'Platz', 'Plätzen')} frei`,
-  settled: of =>
-    `Abrechnung ${of.mark} vom ${of.day}, für alle ihre Veranstaltungen: Ihr Anteil an ${of.net} ist ${of.share}. Nach Kosten von ${of.costs} ergibt das ${of.due}.`,
+  settled: (mark, day) => `Abrechnung ${mark} vom ${day}, für alle ihre Veranstaltungen`,
   quota: {
     title: 'Kontingent',
     left: places => counted(places, 'Platz', 'Plätze'),

@@ -45,8 +45,7 @@ export const organiserText = {
   yesterday: 'Yesterday',
   nothingSold: 'Nothing is sold yet.',
   left: (left: number, capacity: number) => `${count(left)} of ${counted(capacity, 'place')} left`,
-  settled: (of: Record<'mark' | 'day' | 'net' | 'share' | 'costs' | 'due', string>) =>
-    `Settlement ${of.mark} of ${of.day}, for all its events: your share of ${of.net} is ${of.share}. After costs of ${of.costs}, that makes ${of.due}.`,
+  settled: (mark: string, day: string) => `Settlement ${mark} of ${day}, for all its events`,
   quota: {
     title: 'Quota',
     left: (places: number) => counted(places, 'place'),

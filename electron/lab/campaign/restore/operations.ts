@@ -1,5 +1,6 @@
 import { newId } from '#shared/base/ids'
-import { draftOf, hasNews, lineOf } from '#shared/drawers/settlement'
+import { draftOf, hasNews, scopeOf } from '#shared/drawers/settlement'
+import { statementIn, statementQuestion } from '#shared/drawers/statement'
 import type { Services } from '../../../capabilities'
 import { allUnder } from '../../../cluster/all-under'
 import { keyspace } from '../../../keyspace'
@@ -13,18 +14,15 @@ export const fewCustomers = 3
 
 /** @throws Refusal while the reports are not ready, or if one of the performances sells meanwhile */
 export async function settle(
-  { drawers, settlements, warehouse }: Pick<Services, 'drawers' | 'settlements' | 'warehouse'>,
+  { settlements, warehouse }: Pick<Services, 'settlements' | 'warehouse'>,
   eventIds: string[],
   currency: string,
 ): Promise<void> {
-  const { today } = drawers.state.state()
   const { settlements: closed, last } = await settlements.settlements({})
-  const [page] = await warehouse.read([
-    { names: ['statement'], filter: { from: today, until: today, currency } },
-  ])
-  const now = page?.reports.flatMap(({ rows }) => rows.map(lineOf)) ?? []
-  const terms = { shareBasisPoints: 50_00, costsMinor: 0, costsFor: '' }
-  const seen = draftOf(closed, { eventIds, currency, now, last }, terms)
+  const covered = scopeOf(closed, eventIds, currency)?.eventIds ?? []
+  const [figures] = (await warehouse.read([statementQuestion(covered, currency)])).map(statementIn)
+  const seen =
+    figures && draftOf(closed, { eventIds, currency, ...figures, last }, { shareBasisPoints: 50_00 })
   if (seen && hasNews(seen))
     await settlements.settle(manager, { operationId: newId(), eventIds, seen, paidBy: 'transfer' })
 }
@@ -72,7 +70,7 @@ export const operationsOf = ({
       const { currency, lines } = aSale(window).order
       const eventIds = lines.slice(0, 1).map(({ eventId }) => eventId)
       await window.recorder.attempt('settle a performance', { does: 'nothing-checked' }, () =>
-        settle({ drawers, settlements, warehouse }, eventIds, currency),
+        settle({ settlements, warehouse }, eventIds, currency),
       )
     },
   },

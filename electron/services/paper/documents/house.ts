@@ -54,3 +54,9 @@ export function paperHouse(state: ReplicaState, venueId?: string): PaperHouse {
     ...(settingOf(state, 'training') && { mark: catalogues[language].trainingText.mark }),
   }
 }
+
+/** The lines under the house's name on a letter. */
+export function letterheadOf(state: ReplicaState): string[] {
+  const house = paperHouse(state)
+  return [...(house.address ? [house.address] : []), ...issuerOf(house)]
+}

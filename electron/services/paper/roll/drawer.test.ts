@@ -35,7 +35,7 @@ const euros: Section = {
     { kind: 'gift-card', way: 'sold', ...of(2, 100_00) },
   ],
   taxes: [
-    { basisPoints: 700, grossMinor: 1_920_00, taxMinor: 125_61 },
+    { basisPoints: 700, grossMinor: 1_920_00, taxMinor: 125_62 },
     { basisPoints: 1_900, grossMinor: 40_00, taxMinor: 6_39 },
   ],
   feesMinor: 50_00,
@@ -137,7 +137,13 @@ it('shows refunds apart, gift cards as a debt, the day against advance sales, an
       'Revenue €1,960.00',
       'Gift cards €100.00',
       'Payments less refunds €2,110.00',
+      'Money received €2,070.00',
     ]),
+    Tax: [
+      ...['Rate 7 %', 'Before tax €1,794.38', 'Tax €125.62', 'Gross €1,920.00'],
+      'Tax in the gross sum: €125.61. Rounding on the receipts: €0.01.',
+      ...['Rate 19 %', 'Before tax €33.61', 'Tax €6.39', 'Gross €40.00'],
+    ],
     Tickets: [
       '32 Sold for the day €900.00',
       '20 Sold in advance €1,000.00',
@@ -172,7 +178,11 @@ it('shows refunds apart, gift cards as a debt, the day against advance sales, an
       'Receipt 152',
       'Invoice 3',
     ],
-    Record: expect.arrayContaining(['Running total €1,234,567.89', hash('c'), 'Version 0.9.0']),
+    Record: expect.arrayContaining([
+      'Running total €1,234,567.89',
+      'Check code CCCC-CCCC-CCCC-CCCC',
+      'Version 0.9.0',
+    ]),
   })
 })
 

@@ -8,6 +8,7 @@ import { Money } from '../../../ui/money'
 import { type Column, Table } from '../../../ui/table'
 import { count, formatMoney, named } from '../../../ui/text'
 import { booksText, organiserText as text } from '../../../ui/text/later'
+import { Sums } from '../../reports/statement/sums'
 import { placesText } from './parts'
 
 const { headings, reports } = booksText
@@ -44,17 +45,13 @@ export function StatementCard({ event: { currency }, prices, settlements }: Even
       />
       <div className="grid gap-1 px-4 py-3">
         <p className="text-ink-faint text-meta">{reports.settlement.about}</p>
-        {settlements.map(closed => (
-          <p key={closed.supplement}>
-            {text.settled({
-              mark: markOfPaper(closed),
-              day: dayAndYear(closed.at, timeZone),
-              net: money(closed.netMinor),
-              share: money(closed.shareMinor),
-              costs: money(closed.costsMinor),
-              due: money(closed.dueMinor),
-            })}
-          </p>
+        {settlements.map((closed, n) => (
+          <div key={closed.supplement} className="grid gap-2 pt-3">
+            <h3 className="text-label">
+              {text.settled(markOfPaper(closed), dayAndYear(closed.at, timeZone))}
+            </h3>
+            <Sums of={closed} before={settlements.slice(0, n)} />
+          </div>
         ))}
       </div>
     </Card>

@@ -16,11 +16,11 @@ import { OnDayWithSales } from '../on-day-with-sales'
 import { pathOf } from '../pages'
 import { ReportHead } from '../report-head'
 import { addressOf } from '../rules/asked'
-import { daysOf, type Period, placeInDay, plusDays } from '../rules/days'
+import { daysOf, type Period, plusDays } from '../rules/days'
 import { Signatures } from '../signatures'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
-import { useHouseMoment, useTelling } from '../use-house'
+import { useHouseMoment } from '../use-house'
 import { rowsOf } from '../use-reports'
 import { AloneCard } from './alone-card'
 import { SafeCard } from './safe-card'
@@ -28,19 +28,15 @@ import { ShiftsCard } from './shifts-card'
 import { CardsCard, MovementsCard, WithoutShiftCard } from './tables'
 import { Totals } from './totals'
 import { useDay } from './use-day'
+import { useUsualDay } from './use-usual-day'
 import { Verdict } from './verdict'
-
-/** In this many hours after a business day begins, the page opens with the day before. */
-const morningHours = 8
 
 /** A manager who comes back from a shift or an order within an hour finds the day that she was checking. */
 let lastChosen = { day: '', untilMs: 0 }
 
 /** One business day of the whole house: whether it was right, and everything that a manager signs for. */
 export function DayPage() {
-  const { day: today, hour } = useHouseMoment()
-  const usual = placeInDay(hour, useTelling()) < morningHours ? 'yesterday' : 'today'
-  const { until } = daysOf(usual, today)
+  const { usual, until } = useUsualDay()
   const drawers = useDrawers()
   // A day with a shift is worth showing without any sale, also once that shift is closed.
   const [hasShift, setHasShift] = useState(false)

@@ -123,7 +123,7 @@ export function floatsLeft({ closings, unclosed, currency }: Day): [drawer: numb
 
 const inOrderOfClosing = (closings: readonly Closing[]) => closings.toSorted((one, other) => one.z - other.z)
 
-/** The day's takings, less refunds, and the cash differences of its closed trays and of the safe. */
+/** The money that the day brought, what gift cards paid beside it, and the cash differences of its closed trays and of the safe. */
 export function totalsOf(day: Day) {
   const { taken, closings, currency } = day
   const by = (method: string) => amountOf(taken.filter(own => own.method === method))
@@ -132,7 +132,8 @@ export function totalsOf(day: Day) {
     .flatMap(own => differencesOf(own, day))
   const offMinor = sum(differences.map(own => (own.currency === currency ? own.minor : 0)))
   return {
-    allMinor: amountOf(taken),
+    allMinor: amountOf(taken) - by('gift'),
+    giftMinor: by('gift'),
     cashMinor: by('cash'),
     cardMinor: by('card'),
     differenceMinor: offMinor + safeDifferenceOf(day).leftMinor,

@@ -263,3 +263,8 @@ it('finds no difference at a card terminal that has served at two tills', () => 
   for (const count of own.shift.counts) count.cardsElsewhere = { T01: { till: 'T02', amountMinor: 30_00 } }
   expect(found({ closings: [own] })).toEqual([{ is: 'right' }, { is: 'carried', of: 'Foyer', minor: 30_00 }])
 })
+
+it('does not count what a gift card paid as money received', () => {
+  const totals = totalsOf(day({ taken: [taken('cash', 50_00), taken('gift', 44_00)] }))
+  expect(totals).toMatchObject({ allMinor: 50_00, giftMinor: 44_00 })
+})

@@ -17,6 +17,7 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 import { moneyText } from '../rules/value-text'
 import { SumsCard } from '../table/table-card'
 import { type Day, floatsLeft } from './figures'
+import { useUsualDay } from './use-usual-day'
 
 const text = dayPageText.safe
 
@@ -26,10 +27,11 @@ interface SafeProps {
   onMoved(): void
 }
 
-/** Where the cash is after the day, and the bag for the bank. */
+/** Where the cash is after the day, and the bag for the bank. A bag leaves the safe now, so past days offer none. */
 export function SafeCard(props: SafeProps) {
   const { day } = props
   const { atEndMinor, nowMinor } = day.safe
+  const isCurrent = day.day >= useUsualDay().until
   const sums = [
     ...floatsLeft(day).map(([drawer, minor]) => [text.float(drawer), minor] as const),
     ...(day.isOver ? [[text.atEnd, atEndMinor] as const] : []),
@@ -38,7 +40,7 @@ export function SafeCard(props: SafeProps) {
   return (
     <SumsCard title={text.title} sums={sums} currency={day.currency}>
       {nowMinor < 0 && <p className="px-4 pb-3 text-ink-soft">{text.belowZero}</p>}
-      <BankBag {...props} />
+      {isCurrent && <BankBag {...props} />}
     </SumsCard>
   )
 }

@@ -6,17 +6,22 @@ import { type Day, totalsOf } from './figures'
 const text = dayPageText.totals
 
 export function Totals({ day }: { day: Day }) {
-  const { allMinor, cashMinor, cardMinor, differenceMinor } = totalsOf(day)
+  const { allMinor, cashMinor, cardMinor, giftMinor, differenceMinor } = totalsOf(day)
   const tile = (name: string, minor: number) => ({ name, value: moneyText(minor, day.currency) })
   return (
-    <Tiles
-      tiles={[
-        tile(text.all, allMinor),
-        tile(text.cash, cashMinor),
-        tile(text.cards, cardMinor),
-        tile(text.other, allMinor - cashMinor - cardMinor),
-        { ...tile(text.difference, differenceMinor), isBad: differenceMinor !== 0 },
-      ]}
-    />
+    <>
+      <Tiles
+        tiles={[
+          tile(text.all, allMinor),
+          tile(text.cash, cashMinor),
+          tile(text.cards, cardMinor),
+          tile(text.other, allMinor - cashMinor - cardMinor),
+          { ...tile(text.difference, differenceMinor), isBad: differenceMinor !== 0 },
+        ]}
+      />
+      {giftMinor !== 0 && (
+        <p className="text-ink-soft text-meta">{text.byGiftCard(moneyText(giftMinor, day.currency))}</p>
+      )}
+    </>
   )
 }

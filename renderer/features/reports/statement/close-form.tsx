@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
-import type { Draft } from '#shared/drawers/settlement'
+import type { Draft, Settlement } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
 import { useSession } from '../../../stores/session'
@@ -13,13 +13,14 @@ import { CheckBox } from '../../../ui/check-box'
 import { Doubt, unlessDoubtful } from '../../../ui/doubt'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { LockedCallout } from '../../../ui/locked-callout'
-import { reportsText } from '../../../ui/text/later'
+import { statementText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
 import { useNow } from '../../../ui/use-now'
 import { usePageKeys } from '../../../ui/use-page-keys'
-
-const text = reportsText.statement
+import { useTelling } from '../use-house'
+import { PaymentField } from './payment-field'
+import { promotersOf, runOf } from './sheet'
 
 interface CloseProps {
   draft: Draft
@@ -27,21 +28,23 @@ interface CloseProps {
   onClosed(draft: Draft): void
 }
 
-/** Closes a draft, once the manager has ticked that its figures are right. A change of them takes the tick away. */
+/** Closes a draft, once the manager has chosen how it is paid, and ticked that its figures are right. */
 export function CloseForm({ draft, eventIds, onClosed }: CloseProps) {
   const [ids] = useState(createTryIds)
-  const [isTransfer, setTransfer] = useState(false)
+  const [way, setWay] = useState<Settlement['paidBy']>()
+  const paidBy = draft.dueMinor === 0 ? 'transfer' : way
   const [checked, setChecked] = useState('')
   const [typed, setTyped] = useState({ username: '', pin: '' })
   const me = useSession(session => (session.status === 'signed-in' ? session.user.username : undefined))
   const others =
     useRead(() => terminal.approvals.approvers()).answer?.filter(own => own.username !== me) ?? []
   const witnessFromMinor = Math.max(1, useDrawers()?.rules.witnessFromMinor ?? Number.POSITIVE_INFINITY)
-  const isWitnessed = !isTransfer && Math.abs(draft.dueMinor) >= witnessFromMinor && others.length > 0
+  const isWitnessed = paidBy === 'cash' && Math.abs(draft.dueMinor) >= witnessFromMinor && others.length > 0
   const witness = { ...typed, username: typed.username || (others[0]?.username ?? '') }
   const figures = JSON.stringify(draft)
   const { state, busy, run } = useAction(async (unlessShort: boolean): Promise<void> => {
-    const wish = { seen: draft, paidBy: isTransfer ? 'transfer' : 'cash' } as const
+    if (!paidBy) return
+    const wish = { seen: draft, paidBy }
     try {
       await terminal.reports.settle({
         ...wish,
@@ -60,32 +63,36 @@ export function CloseForm({ draft, eventIds, onClosed }: CloseProps) {
   const now = useNow(60_000)
   const coming = draft.lines.find(({ starts }) => starts && Date.parse(starts) > now)
   const isLocked = useIsLocked('settlement')
+  const { timeZone } = useTelling()
+  const promoters = promotersOf(draft.lines)
+  // A change of the figures takes the tick away.
   const isChecked = checked === figures && !isLocked
   usePageKeys({ 'Ctrl+Enter': isChecked && !busy && (() => run(true)) })
   if (isLocked) return <LockedCallout kind="settlement" />
   return (
     <div className="grid gap-2 border-line border-t pt-3 print:hidden">
       {coming && draft.supplement === 0 && (
-        <Callout tone="warn" title={text.notBegun(coming.event)}>
+        <Callout tone="warn" title={text.notBegun(runOf([coming], timeZone))}>
           {text.notBegunMore}
         </Callout>
       )}
+      {promoters.length > 1 && <Callout tone="warn" title={text.severalPromoters(promoters.join(', '))} />}
+      {draft.dueMinor !== 0 && <PaymentField {...{ draft, paidBy }} onPaidBy={setWay} />}
+      {isChecked && !paidBy && (
+        <p role="status" className="text-warn">
+          {text.noWay}
+        </p>
+      )}
       {isWitnessed && <ApprovalFields approvers={others} value={witness} onValue={setTyped} />}
       <FailureCallout state={state} />
-      <Doubt key={figures} />
+      <Doubt key={`${figures} ${paidBy}`} />
       <div className="flex items-end justify-between gap-4">
-        <div>
-          <CheckBox label={text.byTransfer} checked={isTransfer} onChecked={setTransfer} />
-          <CheckBox
-            label={text.isRight}
-            checked={isChecked}
-            onChecked={is => setChecked(is ? figures : '')}
-          />
-        </div>
+        <CheckBox label={text.isRight} checked={isChecked} onChecked={is => setChecked(is ? figures : '')} />
+
         <Button
           kind="primary"
           keys="Ctrl+Enter"
-          disabled={!isChecked}
+          disabled={!isChecked || !paidBy}
           busy={busy}
           onClick={() => void run(true)}
         >

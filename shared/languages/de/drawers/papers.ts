@@ -15,7 +15,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
     ],
     x: 'Zwischenstand. Die Schicht ist nicht abgeschlossen.',
     blind: 'Bargeld und Umsatz erscheinen nach der Zählung.',
-    provisional: 'Ohne Cluster gezählt. Diese Zählung geht unverändert in den Z-Bericht ein.',
+    provisional: 'Ohne Verbindung gezählt. Diese Zählung geht unverändert in den Z-Bericht ein.',
   },
 
   drawer: 'Kassenlade',
@@ -55,12 +55,16 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   held: 'Anzahlungen, offene Erstattungen',
   rounding: 'Barrundung',
   balance: 'Zahlungen minus Erstattungen',
+  byGiftCard: 'Mit Geschenkkarten bezahlt',
+  received: 'Geldeingang',
   discounts: amount => `Nach Rabatten von ${amount}.`,
 
   tax: 'Steuer',
   rate: basisPoints => (basisPoints === 0 ? 'Ohne Steuer' : `Satz ${count(basisPoints / 100)} %`),
   net: 'Ohne Steuer',
   gross: 'Brutto',
+  taxRounded: (ofGross, rounding) =>
+    `Steuer in der Bruttosumme: ${ofGross}. Rundung auf den Belegen: ${rounding}.`,
 
   tickets: 'Tickets',
   today: 'Tageskasse',
@@ -131,8 +135,6 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   tillNamed: till => `Kasse ${till}`,
   receipts: 'Belege',
   running: 'Umsatzzähler',
-  lastHash: 'Hash des letzten Verkaufs',
-  previousHash: 'Hash des vorigen Z-Berichts',
-  hash: 'Hash dieses Z-Berichts',
+  checkCode: 'Prüfcode',
   version: 'Programmversion',
 }

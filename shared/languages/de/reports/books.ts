@@ -183,6 +183,26 @@ export const booksText: Catalogue['booksText'] = {
       about:
         'Alle bisherigen Verkäufe. Netto ist der Erlös ohne Gebühren und ohne die Steuer in den Tickets.',
     },
+    'statement-dates': {
+      sheet: 'Abrechnung nach Termin',
+      question: 'Was hat jeder Termin eingebracht, bei wie vielen Plätzen?',
+      about: 'Alle Verkäufe bis jetzt. Auch Termine ohne Verkauf sind aufgeführt.',
+    },
+    'statement-sales': {
+      sheet: 'Abrechnung nach Preis',
+      question: 'Was wurde zu jedem Preis verkauft?',
+      about: 'Alle Verkäufe bis jetzt, mit Steuer und ohne Gebühren. Freikarten zählen nicht als verkauft.',
+    },
+    'statement-holds': {
+      sheet: 'Gesperrte Plätze',
+      question: 'Wie viele Plätze sind gesperrt, und für wen?',
+      about: 'Ohne technische Sperren und abgesagte Termine.',
+    },
+    'statement-cards': {
+      sheet: 'Per Kartenzahlung',
+      question: 'Wie viel des Erlöses kam per Kartenzahlung?',
+      about: 'Mit Steuer und ohne Gebühren. Geteilte Zahlungen zählen anteilig.',
+    },
     'due-back': {
       sheet: 'Zu erstatten',
       question: 'Wer bekommt noch Geld zurück?',

@@ -22,7 +22,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     disagrees: {
       says: ({ of, sum, isLess }) =>
         `Die Aufträge ergeben ${sum} ${isLess ? 'weniger' : 'mehr'} als Z-Bericht ${of}.`,
-      next: 'Unterschreiben Sie nicht. Ein Admin startet die Prüfung unter Cluster.',
+      next: 'Unterschreiben Sie nicht. Ein Admin startet die Prüfung.',
     },
     card: {
       says: ({ of }) => `Die Kartenzahlung zu Auftrag ${of} wartet noch auf ihre Antwort.`,
@@ -133,10 +133,11 @@ export const dayPageText: Catalogue['dayPageText'] = {
     empty: { says: () => 'An diesem Tag floss kein Geld.', next: '' },
   },
   totals: {
-    all: 'Einnahmen nach Erstattungen',
+    all: 'Geldeingang',
     cash: 'Bar',
     cards: 'Kartenzahlungen',
     other: 'Sonstige',
+    byGiftCard: sum => `Daneben wurden ${sum} mit Geschenkkarten bezahlt. Die Schichten unten enthalten das.`,
     difference: 'Kassendifferenz',
   },
   alone: { title: 'Ohne Aufsicht', refund: number => `Erstattung, ${number}`, cashOut: 'Entnahme' },

@@ -87,7 +87,7 @@ export const rule = {
   'settlement-order':
     'Settlements and their supplements are numbered without gaps, but for those a record leaves out, and no event is in two settlements.',
   'settlement-sums':
-    "A settlement's sums follow from its events, its share and its costs, and in cash the safe has moved exactly what is due.",
+    "A settlement's sums follow from its events, its terms and its costs, and in cash the safe has moved exactly what is due.",
   'signature-paper': 'A signature names the audit record and the hash of its receipt or Z report.',
   'signature-value':
     "A signature of the stand-in is the checksum of the stand-in's name, its counter, the time and the hash.",

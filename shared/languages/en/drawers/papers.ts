@@ -16,7 +16,7 @@ export const drawerPaperText = {
     ],
     x: 'Figures so far. The shift is not closed.',
     blind: 'Cash and turnover are shown after the count.',
-    provisional: 'Counted without the cluster. This count goes unchanged into the Z report.',
+    provisional: 'Counted without a connection. This count goes unchanged into the Z report.',
   },
 
   drawer: 'Drawer',
@@ -56,12 +56,16 @@ export const drawerPaperText = {
   held: 'Deposits and refunds due',
   rounding: 'Cash rounding',
   balance: 'Payments less refunds',
+  byGiftCard: 'Paid with gift cards',
+  received: 'Money received',
   discounts: (amount: string) => `After discounts of ${amount}.`,
 
   tax: 'Tax',
   rate: (basisPoints: number) => (basisPoints === 0 ? 'Without tax' : `Rate ${count(basisPoints / 100)} %`),
   net: 'Before tax',
   gross: 'Gross',
+  taxRounded: (ofGross: string, rounding: string) =>
+    `Tax in the gross sum: ${ofGross}. Rounding on the receipts: ${rounding}.`,
 
   tickets: 'Tickets',
   today: 'Sold for the day',
@@ -133,8 +137,6 @@ export const drawerPaperText = {
   tillNamed: (till: string) => `Till ${till}`,
   receipts: 'Receipts',
   running: 'Running total',
-  lastHash: 'Hash of its last sale',
-  previousHash: 'Hash of the Z report before',
-  hash: 'Hash of this Z report',
+  checkCode: 'Check code',
   version: 'Version',
 }

@@ -180,6 +180,26 @@ export const booksText = {
       about:
         'All sales up to now. Net is what was kept, without the fees and without the tax in the tickets.',
     },
+    'statement-dates': {
+      sheet: 'Statement by date',
+      question: 'What did each date earn, of how many places?',
+      about: 'All sales up to now. Dates without a sale are listed too.',
+    },
+    'statement-sales': {
+      sheet: 'Statement by price',
+      question: 'What was sold at each price?',
+      about: 'All sales up to now, with tax and without fees. Comps do not count as sold.',
+    },
+    'statement-holds': {
+      sheet: 'Held places',
+      question: 'How many places are held, and for whom?',
+      about: 'Without technical holds and cancelled dates.',
+    },
+    'statement-cards': {
+      sheet: 'Paid by card',
+      question: 'How much of the ticket sales was paid by card?',
+      about: 'With tax and without fees. An order that was paid in several ways counts in proportion.',
+    },
     'due-back': {
       sheet: 'Due back',
       question: 'Who still gets money back?',

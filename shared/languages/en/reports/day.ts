@@ -33,7 +33,7 @@ export const dayPageText = {
     ),
     disagrees: finding(
       ({ of, sum, isLess }) => `The orders have ${sum} ${isLess ? 'less' : 'more'} than Z report ${of}.`,
-      'Do not sign. Ask an admin to run the proof under Cluster.',
+      'Do not sign. Ask an admin to run the proof.',
     ),
     card: finding(
       ({ of }) => `The card payment of order ${of} still waits for its answer.`,
@@ -137,10 +137,11 @@ export const dayPageText = {
     empty: finding(() => 'No money moved on this day.', ''),
   },
   totals: {
-    all: 'Takings, less refunds',
+    all: 'Money received',
     cash: 'Cash',
     cards: 'Cards',
-    other: 'Gift cards, transfers',
+    other: 'Transfers and other',
+    byGiftCard: (sum: string) => `Beside this, gift cards paid ${sum}. The shifts below include that.`,
     difference: 'Cash difference',
   },
   alone: {

@@ -1,0 +1,28 @@
+import type { Order } from '#shared/orders/order'
+import { ticketEntries, total, wasPaid } from './entries'
+import { withoutGoods } from './goods'
+import { addTo, type Figures } from './reported'
+
+/** What organisers' statements must show of these orders: the sales at each list price, and what cards have paid. */
+export function statementFigures(orders: readonly Order[]): Figures {
+  const figures: Figures = new Map()
+  for (const order of orders.filter(wasPaid)) {
+    const byEvent = new Map<string, number>()
+    for (const { line, tickets, kept, fee } of ticketEntries(withoutGoods(order))) {
+      const { eventId, priceName, priceMinor, repriced } = line
+      const isComp = priceMinor === 0 && (repriced || line.isComp || line.priceType === 'comp')
+      addTo(figures, 'statement-sales', `${priceName} ${repriced?.listedMinor ?? priceMinor}`, {
+        sold: isComp ? 0 : tickets,
+        comps: isComp ? tickets : 0,
+        takings: kept - fee,
+      })
+      byEvent.set(eventId, (byEvent.get(eventId) ?? 0) + kept - fee)
+    }
+    const paid = order.payments.filter(({ status }) => status === 'captured')
+    const all = total(paid.map(own => own.amountMinor))
+    const byCard = total(paid.map(own => (own.method === 'card' ? own.amountMinor : 0)))
+    for (const [eventId, takings] of byEvent)
+      addTo(figures, 'statement-cards', eventId, { card: byCard && Math.round((takings * byCard) / all) })
+  }
+  return figures
+}

@@ -1,0 +1,62 @@
+import { heldForInWords } from './house-queries'
+
+/**
+ * What the chosen events earned, by price. The house keeps the fees and their tax. The tax on the rest is rounded once
+ * per event and rate: each row carries the amount it adds to the running total of tax.
+ */
+const settled = `
+    , priced AS (
+        SELECT event_id, price_key, tax_rate, any_value(price_name) AS price, sum(quantity) AS tickets, sum(listed_minor) AS listed,
+          coalesce(sum(quantity) FILTER (is_comp), 0) AS comps, -sum(discount_minor) AS discounts, sum(fee_minor) AS fees,
+          sum(paid_minor) + sum(due_minor) AS gross
+        FROM ever WHERE currency = $currency GROUP BY ALL),
+      settled AS (
+        SELECT *, (round(so_far * tax_rate / (10000 + tax_rate))
+          - round((so_far - gross + fees) * tax_rate / (10000 + tax_rate)))::BIGINT AS tax
+        FROM (SELECT *, sum(gross - fees) OVER (PARTITION BY event_id, tax_rate ORDER BY price_key) AS so_far FROM priced))`
+
+/** What a row of `tickets` brings, without its fee. */
+const takings = 'paid_minor + due_minor - fee_minor'
+
+/** The queries about what events have earned for their organisers; see queries.ts. */
+export const statementQueries = {
+  settlement: `${settled}
+    SELECT coalesce(any_value(name), split_part(price_key, ':', 2)), any_value(price), sum(tickets), sum(listed), sum(comps),
+      sum(discounts), sum(fees), sum(gross), sum(tax), sum(gross - fees - tax)
+    FROM settled LEFT JOIN ticket_types ON type_key = settled.event_id || ':' || split_part(price_key, ':', 2)
+    WHERE settled.event_id = $eventId GROUP BY price_key ORDER BY 1, 4 DESC, 2`,
+  statement: `${settled}
+    SELECT event_id, coalesce(name, event_id), starts_at, presenter, sum(tickets), sum(gross), sum(fees), sum(tax), sum(gross - fees - tax)
+    FROM settled LEFT JOIN events USING (event_id) GROUP BY ALL ORDER BY 3 NULLS FIRST, 2`,
+  'statement-dates': `${settled},
+      earned AS (
+        SELECT event_id, tickets, gross, fees, tax FROM settled
+        UNION ALL SELECT event_id, 0, 0, 0, 0 FROM chosen_events WHERE currency = $currency AND status <> 'draft')
+    SELECT event_id, coalesce(name, event_id), starts_at, presenter, sum(tickets), sum(gross), sum(fees), sum(tax),
+      sum(gross - fees - tax), coalesce(any_value(capacity) FILTER (status <> 'cancelled'), 0)
+    FROM earned LEFT JOIN events USING (event_id) LEFT JOIN house USING (event_id)
+    GROUP BY 1, 2, 3, 4 ORDER BY 3 NULLS FIRST, 2, 1`,
+  'statement-sales': `
+    SELECT coalesce(name, ticket_type), price_name, listed, sum(tickets - comps), sum(comps), sum(takings)
+    FROM (
+      SELECT event_id, ticket_type, price_name, abs(listed_minor) AS listed, sum(quantity) AS tickets,
+        coalesce(sum(quantity) FILTER (is_comp), 0) AS comps, sum(${takings}) AS takings
+      FROM ever WHERE currency = $currency GROUP BY ALL
+    ) LEFT JOIN ticket_types USING (event_id, ticket_type)
+    WHERE tickets <> 0 OR takings <> 0 GROUP BY ALL ORDER BY 1, 3 DESC, 2`,
+  'statement-holds': `
+    SELECT ${heldForInWords}, places
+    FROM (
+      SELECT kind, count(*) AS places FROM held_places JOIN chosen_events USING (event_id)
+      WHERE status <> 'cancelled' AND currency = $currency GROUP BY kind)
+    ORDER BY 2 DESC, 1`,
+  // A payment is for the whole order, so each event in it has the same part paid by card.
+  'statement-cards': `
+    , ordered AS MATERIALIZED (
+        SELECT order_id, event_id, sum(${takings})::DOUBLE AS takings FROM ever WHERE currency = $currency GROUP BY ALL),
+      paid AS (
+        SELECT order_id, sum(amount_minor) FILTER (method = 'card') AS by_card, sum(amount_minor) AS in_all
+        FROM payments SEMI JOIN ordered USING (order_id) WHERE direction = 'in' GROUP BY order_id)
+    SELECT event_id, sum(round(takings * by_card / in_all))::BIGINT
+    FROM ordered JOIN paid USING (order_id) WHERE by_card > 0 GROUP BY event_id ORDER BY event_id`,
+}

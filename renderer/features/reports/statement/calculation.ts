@@ -1,0 +1,58 @@
+import { type Draft, markOfPaper, sumOf } from '#shared/drawers/settlement'
+import { applyTerms } from '#shared/drawers/terms'
+import { language } from '../../../ui/text/language'
+import { statementText } from '../../../ui/text/later'
+import { moneyText } from '../rules/value-text'
+
+const text = statementText.sums
+
+/** A `sum` follows from the lines above it. An `aside` is only compared, not added. */
+type Step = [name: string, minor: number, look?: 'sum' | 'aside']
+
+const percent = (basisPoints: number) => `${(basisPoints / 100).toLocaleString(language)} %`
+
+/** From what the buyers paid to the net, for a settlement together with its supplements. */
+export function stepsToNet(papers: readonly Draft[]): Step[] {
+  const lines = papers.flatMap(own => own.lines)
+  const [gross, fees] = [sumOf(lines, 'gross'), sumOf(lines, 'fees')]
+  const steps: Step[] =
+    fees === 0
+      ? []
+      : [
+          [text.paid, gross],
+          [text.fees, -fees],
+        ]
+  return [
+    ...steps,
+    [text.takings, gross - fees],
+    [text.tax, 0 - sumOf(lines, 'tax')],
+    [text.net, sumOf(lines, 'net'), 'sum'],
+  ]
+}
+
+/** From the net to what is due. A supplement works the whole out again, and takes off what `before` has settled. */
+export function stepsToDue(of: Draft, before: readonly Draft[]): Step[] {
+  const { shareBasisPoints: share, commissionBasisPoints: commission, royaltyBasisPoints: royalty } = of
+  const { guaranteeMinor, costsMinor, costsFor, dueMinor, currency } = of
+  const cardMinor = sumOf([...before, of], 'cardMinor')
+  const whole = applyTerms(of, sumOf([...before, of], 'netMinor'), cardMinor)
+  const steps: Step[] = []
+  if (commission)
+    steps.push([
+      text.commission(percent(commission), moneyText(cardMinor, currency)),
+      0 - whole.commissionMinor,
+    ])
+  if (royalty) steps.push([text.royalties(percent(royalty)), 0 - whole.royaltyMinor])
+  if (commission || royalty) steps.push([text.shared, whole.sharedMinor, 'sum'])
+  if (guaranteeMinor && share)
+    steps.push(
+      [text.share(percent(share)), whole.byShareMinor, 'aside'],
+      [text.guarantee, guaranteeMinor, 'aside'],
+      [text.greater, whole.earnedMinor],
+    )
+  else steps.push([guaranteeMinor ? text.guarantee : text.share(percent(share)), whole.earnedMinor])
+  for (const paper of before) steps.push([text.settled(markOfPaper(paper)), 0 - paper.shareMinor])
+  const costs = of.costs ?? (costsMinor > 0 ? [{ what: costsFor, amountMinor: costsMinor }] : [])
+  for (const { what, amountMinor } of costs) steps.push([text.cost(what), 0 - amountMinor])
+  return [...steps, [dueMinor < 0 ? text.owed : text.payOut, Math.abs(dueMinor), 'sum']]
+}

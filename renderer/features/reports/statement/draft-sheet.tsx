@@ -1,0 +1,62 @@
+import type { LastNumbers } from '#shared/drawers/last-numbers'
+import { type Draft, draftOf, hasNews, type Settlement } from '#shared/drawers/settlement'
+import { statementIn, statementQuestion } from '#shared/drawers/statement'
+import { useTerminal } from '../../../stores/terminal'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { statementText as text } from '../../../ui/text/later'
+import { PaperNumbersFirst } from '../../drawers/paper-numbers-form'
+import { Answer } from '../answer'
+import { useReports } from '../use-reports'
+import { CloseForm } from './close-form'
+import { Sheet } from './sheet'
+import { readTerms, type TypedTerms } from './typed-terms'
+
+/** What the house has closed. */
+export interface Closed {
+  settlements: readonly Settlement[]
+  last?: LastNumbers | undefined
+  letterhead: readonly string[]
+}
+
+interface DraftProps {
+  closed: Closed
+  eventIds: readonly string[]
+  before: readonly Settlement[]
+  currency: string
+  typed: TypedTerms
+  onClosed(draft: Draft): void
+}
+
+/** What closing these events on the typed terms would store, with the form that closes them. */
+export function DraftSheet({ closed, eventIds, before, currency, typed, onClosed }: DraftProps) {
+  const { pages: [page] = [], state, isOld } = useReports([statementQuestion(eventIds, currency)])
+  const house = useTerminal(({ welcome }) => welcome?.venueName) ?? ''
+  if (!page) return <FailureCallout state={state} />
+  const { settlements, last, letterhead } = closed
+  const { sales, ...figures } = statementIn(page)
+  const terms = readTerms(typed, currency, before[0])
+  const lacksTerms = typeof terms === 'string'
+  const choice = { eventIds, currency, ...figures, last }
+  const draft = draftOf(settlements, choice, lacksTerms ? { shareBasisPoints: 0 } : terms)
+  if (!draft) return null
+  return (
+    <>
+      <FailureCallout state={state} />
+      <Answer isOld={isOld}>
+        {before.length > 0 && (
+          <p className="text-ink-soft">
+            {(hasNews(draft) ? text.changedSince : text.unchangedSince)(draft.number)}
+          </p>
+        )}
+        <Sheet of={draft} {...{ before, house, letterhead, sales, lacksTerms }}>
+          {lacksTerms && <p className="text-warn print:hidden">{text.terms[terms]}</p>}
+          {!lacksTerms && !isOld && hasNews(draft) && (
+            <PaperNumbersFirst>
+              <CloseForm {...{ draft, eventIds, onClosed }} />
+            </PaperNumbersFirst>
+          )}
+        </Sheet>
+      </Answer>
+    </>
+  )
+}

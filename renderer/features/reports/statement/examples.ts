@@ -1,0 +1,28 @@
+import type { Recording } from '../../../gallery/recording'
+
+/** Gives the gallery a run of three dates, whose figures add up. */
+export function withRun(recording: Recording): void {
+  const dates = ['05', '06', '07'].map(day => [`run-${day}`, 'Cinderella', `2026-03-${day}T19:30:00.000Z`])
+  const figures = [204, 4_700_00, 200_00, 750_00, 3_750_00, 250]
+  const own: Recording['reports'] = [
+    { name: 'performances', rows: dates.map(date => ['run', ...date, 'Theatre', 204]) },
+    { name: 'statement-dates', rows: dates.map(date => [...date, 'Nordlicht', ...figures]) },
+    {
+      name: 'statement-sales',
+      rows: [
+        ['Circle', 'Adult', 20_00, 150, 0, 3_000_00],
+        ['Stalls', 'Adult', 28_00, 300, 12, 8_250_00],
+        ['Stalls', 'Child', 15_00, 150, 0, 2_250_00],
+      ],
+    },
+    {
+      name: 'statement-holds',
+      rows: [
+        ['house', 18],
+        ['press', 6],
+      ],
+    },
+    { name: 'statement-cards', rows: [['run-05', 9_120_00]] },
+  ]
+  recording.reports.unshift(...own)
+}

@@ -1,0 +1,96 @@
+import { ChevronDown, ChevronRight } from 'lucide-react'
+import { useState } from 'react'
+import { answersTo } from '#shared/base/folded'
+import type { Line } from '#shared/drawers/settlement'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { CheckBox } from '../../../ui/check-box'
+import { TextField } from '../../../ui/field'
+import { statementText } from '../../../ui/text/later'
+import { useTelling } from '../use-house'
+import type { Run, Settled } from './runs'
+import { promotersOf, runOf } from './sheet'
+import { startOf } from './tables'
+
+const text = statementText.choice
+/** How many productions are listed; typing finds the others. */
+const mostListed = 50
+
+interface Ticks {
+  settled: Settled
+  chosen: readonly string[]
+  onChosen(eventIds: readonly string[]): void
+}
+
+/** The productions, to be ticked. Each opens into its dates. A ticked one stays listed, whatever is typed. */
+export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly Run[] }) {
+  const [typed, setTyped] = useState('')
+  const found = runs.filter(({ lines }) =>
+    answersTo(typed, [lines[0]?.event, ...promotersOf(lines)].join(' ')),
+  )
+  const chosen = new Set(ticks.chosen)
+  const ticked = runs.filter(({ lines }) => lines.some(line => chosen.has(line.eventId)))
+  return (
+    <Card className="gap-2 p-3">
+      <TextField label={text.label} placeholder={text.hint} value={typed} onValue={setTyped} />
+      <div className={chosen.size > 0 ? 'max-h-44 overflow-y-auto' : 'max-h-[55vh] overflow-y-auto'}>
+        {[...new Set([...found.slice(0, mostListed), ...ticked])].map(run => (
+          <RunRow key={run.productionId} run={run} {...ticks} />
+        ))}
+        {found.length === 0 && <p className="text-ink-faint">{text.none}</p>}
+        {found.length > mostListed && <p className="text-ink-faint">{text.more}</p>}
+      </div>
+    </Card>
+  )
+}
+
+const reveal = (row: HTMLElement | null) => void row?.scrollIntoView({ block: 'nearest' })
+
+function RunRow({ run: { lines, due }, settled, chosen, onChosen }: Ticks & { run: Run }) {
+  const [isOpen, setOpen] = useState(false)
+  const told = useTelling()
+  const ticked = lines.filter(line => chosen.includes(line.eventId)).length
+  const without = (gone: readonly Line[]) => chosen.filter(id => gone.every(line => line.eventId !== id))
+  const mark = (eventId = '') => {
+    const own = settled.get(eventId)
+    return own ? [statementText.settlement(own.number)] : []
+  }
+  const Chevron = isOpen ? ChevronDown : ChevronRight
+  return (
+    <div className="wrap-anywhere border-line border-t py-1">
+      <div ref={ticked > 0 && !isOpen ? reveal : undefined}>
+        <CheckBox
+          label={runOf(lines, told.timeZone)}
+          checked={ticked > 0}
+          onChecked={is => onChosen(is ? [...chosen, ...due] : without(lines))}
+        />
+        <div className="flex items-center justify-between gap-2 pl-6 text-ink-soft text-meta">
+          <span>{[...promotersOf(lines), ...mark(due[0])].join(' · ')}</span>
+          {lines.length > 1 && (
+            <Button
+              kind="quiet"
+              size="tight"
+              icon={<Chevron size={14} aria-hidden />}
+              aria-expanded={isOpen}
+              onClick={() => setOpen(!isOpen)}
+            >
+              {ticked > 0 ? text.some(ticked, lines.length) : statementText.dates(lines.length)}
+            </Button>
+          )}
+        </div>
+      </div>
+      {isOpen && (
+        <div className="pl-6">
+          {lines.map(line => (
+            <CheckBox
+              key={line.eventId}
+              label={[startOf(line, told), ...mark(line.eventId)].join(' · ')}
+              checked={chosen.includes(line.eventId)}
+              onChecked={is => onChosen(is ? [...chosen, line.eventId] : without([line]))}
+            />
+          ))}
+        </div>
+      )}
+    </div>
+  )
+}

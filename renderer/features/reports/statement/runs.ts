@@ -1,0 +1,44 @@
+import type { Line, Settlement } from '#shared/drawers/settlement'
+
+export type Settled = ReadonlyMap<string, Pick<Settlement, 'number'>>
+
+/** A production with its dates in one currency, the earliest first. */
+export interface Run {
+  productionId: string
+  lines: Line[]
+  /** What a tick on the production chooses: its unsettled dates, or else those of its latest settlement. */
+  due: string[]
+}
+
+/**
+ * Groups performances by production. Those that wait for a settlement come first: the runs that are over, then the others.
+ * @param lines the earliest first
+ */
+export function runsOf(
+  lines: readonly Line[],
+  events: readonly { eventId: string; productionId: string }[],
+  settled: Settled,
+  now: number,
+): Run[] {
+  const productions = new Map(events.map(own => [own.eventId, own.productionId]))
+  const grouped = new Map<string, Line[]>()
+  for (const line of lines) {
+    const productionId = productions.get(line.eventId) ?? line.eventId
+    grouped.set(productionId, [...(grouped.get(productionId) ?? []), line])
+  }
+  const numberOf = ({ eventId }: Line) => settled.get(eventId)?.number ?? Number.POSITIVE_INFINITY
+  return [...grouped]
+    .map(([productionId, own]) => {
+      const latest = Math.max(...own.map(numberOf))
+      const aheadMs = new Date(own.at(-1)?.starts ?? 0).getTime() - now
+      const due = own.filter(line => numberOf(line) === latest).map(line => line.eventId)
+      return {
+        productionId,
+        lines: own,
+        due,
+        aheadMs,
+        rank: Number.isFinite(latest) ? 2 : Number(aheadMs > 0),
+      }
+    })
+    .sort((one, other) => one.rank - other.rank || Math.abs(one.aheadMs) - Math.abs(other.aheadMs))
+}

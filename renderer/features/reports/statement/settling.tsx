@@ -1,0 +1,73 @@
+import { type ReactNode, useState } from 'react'
+import { type Draft, type Line, mostSettled, scopeOf, settlementsByEvent } from '#shared/drawers/settlement'
+import { Callout } from '../../../ui/banner'
+import { Card } from '../../../ui/card'
+import { statementText as text } from '../../../ui/text/later'
+import { useNow } from '../../../ui/use-now'
+import { useChoices } from '../filter/use-choices'
+import { useAsked } from '../use-asked'
+import { useHouseMoment } from '../use-house'
+import { type Closed, DraftSheet } from './draft-sheet'
+import { RunChoice } from './run-choice'
+import { runsOf } from './runs'
+import { CostFields, TermsFields } from './terms-fields'
+import { blankTerms } from './typed-terms'
+
+interface SettlingProps {
+  closed: Closed
+  /** Every performance in the currency. */
+  lines: readonly Line[]
+  currency: string
+  /** Nothing is drawn, but what was ticked and typed stays. */
+  isHidden: boolean
+  onClosed(draft: Draft): void
+  /** Stands under the statement. */
+  children: ReactNode
+}
+
+/** The choice of dates and the terms, beside the statement that they make. The address may name the first choice. */
+export function Settling({ closed, lines, currency, isHidden, onClosed, children }: SettlingProps) {
+  const [{ productionId, eventId }] = useAsked()
+  const { events } = useChoices(useHouseMoment().day, currency)
+  const settled = settlementsByEvent(closed.settlements, currency)
+  const runs = runsOf(lines, events, settled, useNow(60_000))
+  const [ticked, setTicked] = useState<readonly string[]>()
+  const [typed, onTyped] = useState(blankTerms)
+  const asked = eventId
+    ? lines.flatMap(line => (line.eventId === eventId ? eventId : []))
+    : runs.find(run => run.productionId === productionId)?.due
+  const chosen = ticked ?? asked ?? []
+  const isTooMany = chosen.length > mostSettled
+  const scope = chosen.length > 0 && !isTooMany && scopeOf(closed.settlements, chosen, currency)
+  const fields = { typed, currency, onTyped }
+  function close(draft: Draft) {
+    setTicked(chosen)
+    onTyped(blankTerms)
+    onClosed(draft)
+  }
+  if (isHidden) return null
+  return (
+    <div className="grid items-start gap-3 xl:grid-cols-[22rem_1fr] print:block">
+      <div className="grid auto-cols-fr items-start gap-3 max-xl:grid-flow-col xl:sticky xl:top-0 print:hidden">
+        <RunChoice {...{ runs, settled, chosen }} onChosen={setTicked} />
+        {scope && (
+          <Card className="gap-3 p-3">
+            {scope.before.length === 0 && <TermsFields {...fields} />}
+            <CostFields
+              {...fields}
+              title={scope.before.length > 0 ? text.terms.moreCosts : text.terms.costs}
+            />
+          </Card>
+        )}
+      </div>
+      <div className="flex min-w-0 flex-col gap-3 print:block">
+        {scope && <DraftSheet {...scope} {...{ closed, currency, typed }} onClosed={close} />}
+        {chosen.length === 0 && <p className="py-12 text-center text-ink-soft">{text.choice.first}</p>}
+        {chosen.length > 0 && !scope && (
+          <Callout tone="warn" title={isTooMany ? text.choice.tooMany(mostSettled) : text.choice.mixed} />
+        )}
+        {children}
+      </div>
+    </div>
+  )
+}

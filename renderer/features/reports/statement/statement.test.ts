@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest'
+import { draftOf, lineOf, type Settlement } from '#shared/drawers/settlement'
+import type { Terms } from '#shared/drawers/terms'
+import { stepsToDue } from './calculation'
+import { runsOf } from './runs'
+import { blankTerms, readTerms, type TypedTerms } from './typed-terms'
+
+const read = (typed: Partial<TypedTerms>) => readTerms({ ...blankTerms, ...typed }, 'EUR')
+const line = (eventId: string, net = 0) => lineOf([eventId, 'Cinderella', null, null, 1, net, 0, 0, net])
+
+function draft(typed: Partial<TypedTerms>, net: number, closed: Settlement[] = []) {
+  const choice = { eventIds: ['a'], currency: 'EUR', now: [line('a', net)], cardMinor: 500_00 }
+  return draftOf(closed, choice, read(typed) as Terms) as Settlement
+}
+const said = (of: Settlement, before: Settlement[] = []) =>
+  stepsToDue(of, before).map(([name, minor]) => `${name} = ${minor / 100}`)
+
+it('assumes no share', () => {
+  expect(read({ royalties: '10' })).toBe('missing')
+  expect(read({ guarantee: '500' })).toMatchObject({ shareBasisPoints: 0, guaranteeMinor: 500_00 })
+})
+
+it.each<Partial<TypedTerms>>([
+  { share: '101' },
+  { guarantee: 'lots' },
+  { commission: '-2' },
+  { costs: [{ what: 'Piano', amount: '' }] },
+  { costs: [{ what: ' ', amount: '5' }] },
+])('leaves nothing out that it cannot read: %j', typed => {
+  expect(read({ share: '70', ...typed })).toBe('unreadable')
+})
+
+it('shows each term and each cost, also when the costs exceed the takings', () => {
+  const costs = [
+    { what: '=1+1', amount: '900' },
+    { what: '', amount: '' },
+    { what: 'Piano', amount: '200' },
+  ]
+  expect(
+    said(draft({ share: '50', guarantee: '600', commission: '2', royalties: '10', costs }, 1_000_00)),
+  ).toEqual([
+    'Card commission, 2 % of €500.00 paid by card = -10',
+    'Royalties, 10 % of the net = -100',
+    'Left after deductions = 890',
+    'Promoter’s share, 50 % = 445',
+    'Guarantee = 600',
+    'The greater of the two = 600',
+    'Costs: =1+1 = -900',
+    'Costs: Piano = -200',
+    'The promoter owes the house = 500',
+  ])
+})
+
+it('shows a settlement of an earlier release, and takes it off its supplement', () => {
+  const costs = { costs: undefined, costsMinor: 5_00, costsFor: '', dueMinor: 45_00 }
+  const old = { ...draft({ share: '50' }, 100_00), ...costs }
+  expect(said(old)).toEqual(['Promoter’s share, 50 % = 50', 'Costs = -5', 'To pay out = 45'])
+  expect(said(draft({ share: '90' }, 120_00, [old]), [old])).toEqual([
+    'Promoter’s share, 50 % = 60',
+    'Settled in #1, before its costs = -50',
+    'To pay out = 10',
+  ])
+})
+
+it('ticks the unsettled ones of 400 dates, and keeps two productions of one name apart', () => {
+  const events = Array.from({ length: 402 }, (_, n) => ({
+    eventId: `e${n}`,
+    productionId: n < 2 ? 'old' : 'new',
+  }))
+  const settled = new Map(['e0', 'e1', 'e2'].map((eventId, n) => [eventId, { number: n + 1 }]))
+  const lines = events.map(own => line(own.eventId))
+  const [open, done] = runsOf(lines, events, settled, 0)
+  expect([open?.lines.length, open?.due.length, done?.due]).toEqual([400, 399, ['e1']])
+})

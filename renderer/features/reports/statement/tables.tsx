@@ -1,0 +1,106 @@
+import { type Line, type Sales, sumOf } from '#shared/drawers/settlement'
+import { sum } from '#shared/orders/worth'
+import { dayAndYear, timeOfDay } from '../../../ui/dates'
+import { count, named } from '../../../ui/text'
+import { booksText, statementText } from '../../../ui/text/later'
+import { moneyText, type Telling, valueText } from '../rules/value-text'
+
+const text = statementText.sheet
+const { headings } = booksText
+const figureLook = 'figures whitespace-nowrap py-0.5 pl-3 text-right align-top'
+
+interface SummedProps<Row> {
+  title: string
+  rows: readonly Row[]
+  nameOf(row: Row): string
+  columns: [title: string, kind: 'count' | 'money', figureOf: (row: Row) => number][]
+  told: Telling
+}
+
+/** A table as on paper: every row is drawn, and the totals stand once, at its end. */
+function Summed<Row>({ title, rows, nameOf, columns, told }: SummedProps<Row>) {
+  const cells = (of: readonly Row[]) =>
+    columns.map(([name, kind, figureOf]) => (
+      <td key={name} className={figureLook}>
+        {valueText(sum(of.map(figureOf)), kind, told)}
+      </td>
+    ))
+  if (rows.length === 0) return null
+  return (
+    <table aria-label={title} className="w-full">
+      <thead>
+        <tr className="border-line-strong border-b">
+          <th scope="col" className="py-1 text-left font-semibold">
+            {title}
+          </th>
+          {columns.map(([name]) => (
+            <th key={name} scope="col" className="pl-3 text-right font-[550] text-ink-soft text-meta">
+              {name}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {[...rows.entries()].map(([n, row]) => (
+          <tr key={n} className="break-inside-avoid border-line border-b">
+            <td className="wrap-anywhere py-0.5">{nameOf(row)}</td>
+            {cells([row])}
+          </tr>
+        ))}
+        <tr className="font-semibold">
+          <td>{booksText.total}</td>
+          {cells(rows)}
+        </tr>
+      </tbody>
+    </table>
+  )
+}
+
+/** The sales by price, and what became of every place. */
+export function Prices({ sales: { prices, holds, capacity }, told }: { sales: Sales; told: Telling }) {
+  const [sold, comps, held] = [sumOf(prices, 'sold'), sumOf(prices, 'comps'), sumOf(holds, 'places')]
+  const kinds = holds.map(own => `${count(own.places)} ${booksText.blockedFor[own.heldFor] ?? own.heldFor}`)
+  const unsold = Math.max(0, capacity - sold - comps - held)
+  return (
+    <div className="space-y-1">
+      <Summed
+        title={text.byPrice}
+        rows={prices}
+        told={told}
+        nameOf={own => `${named(own.ticket)} · ${named(own.price)} · ${moneyText(own.each, told.currency)}`}
+        columns={[
+          [headings.comps, 'count', own => own.comps],
+          [headings.sold, 'count', own => own.sold],
+          [text.adjustments, 'money', own => own.takings - own.sold * own.each],
+          [statementText.sums.takings, 'money', own => own.takings],
+        ]}
+      />
+      <p>{text.places({ capacity, sold, comps, held, unsold }, kinds.join(', '))}</p>
+      {prices.some(own => own.takings !== own.sold * own.each) && (
+        <p className="text-ink-faint text-meta">{text.adjustmentsAre}</p>
+      )}
+    </div>
+  )
+}
+
+/** A performance's start. It always has its year, because the paper is kept. */
+export const startOf = ({ starts }: Line, { timeZone }: Telling) =>
+  starts && `${dayAndYear(starts, timeZone)}, ${timeOfDay(starts, timeZone)}`
+
+/** A row for each performance. */
+export function Dates({ title, lines, told }: { title: string; lines: readonly Line[]; told: Telling }) {
+  return (
+    <Summed
+      title={title}
+      rows={lines}
+      told={told}
+      nameOf={line => [named(line.event), startOf(line, told)].filter(Boolean).join(' · ')}
+      columns={[
+        [headings.tickets, 'count', own => own.tickets],
+        [statementText.sums.takings, 'money', own => own.gross - own.fees],
+        [text.tax, 'money', own => own.tax],
+        [headings.net, 'money', own => own.net],
+      ]}
+    />
+  )
+}

@@ -1,0 +1,50 @@
+import { typedMinor } from '#shared/base/money'
+import { type Terms, terms } from '#shared/drawers/terms'
+import { typedBasisPoints } from '../../../ui/typed-numbers'
+
+export interface TypedCost {
+  what: string
+  amount: string
+}
+
+/** The fields of the terms. They all begin empty, so that nothing is agreed by default. */
+export const blankTerms = {
+  share: '',
+  guarantee: '',
+  commission: '',
+  royalties: '',
+  costs: [] as TypedCost[],
+}
+export type TypedTerms = typeof blankTerms
+
+export const isBlank = ({ what, amount }: TypedCost) => !what.trim() && !amount.trim()
+
+/** An empty field is 0. Undefined if the text is no amount. */
+export const amountIn = (typed: string, currency: string) => typedMinor(typed.trim() || '0', currency)
+export const rateIn = (typed: string) => typedBasisPoints(typed.trim() || '0')
+
+/**
+ * @param settled the terms of the settlement that gets a supplement; then only the costs are read
+ * @returns the terms, or why there are none
+ */
+export function readTerms(
+  typed: TypedTerms,
+  currency: string,
+  settled?: Terms,
+): Terms | 'missing' | 'unreadable' {
+  const costs = typed.costs
+    .filter(cost => !isBlank(cost))
+    .map(({ what, amount }) => ({
+      what: what.trim() || undefined,
+      amountMinor: typedMinor(amount, currency),
+    }))
+  const agreed = {
+    shareBasisPoints: rateIn(typed.share),
+    guaranteeMinor: amountIn(typed.guarantee, currency),
+    commissionBasisPoints: rateIn(typed.commission),
+    royaltyBasisPoints: rateIn(typed.royalties),
+  }
+  if (!settled && Object.values(agreed).includes(undefined)) return 'unreadable'
+  if (!settled && !typed.share.trim() && !agreed.guaranteeMinor) return 'missing'
+  return terms.safeParse({ ...(settled ?? agreed), costs }).data ?? 'unreadable'
+}

@@ -1,0 +1,35 @@
+const count = { kind: 'count', isSummed: true } as const
+const money = { kind: 'money', isSummed: true } as const
+const eventId = { heading: 'eventId', kind: 'text', isId: true } as const
+
+/** What a performance has earned. */
+export const statement = {
+  eventId,
+  event: { heading: 'event', kind: 'text' },
+  starts: { heading: 'performance', kind: 'instant' },
+  presenter: { heading: 'presentedBy', kind: 'text' },
+  tickets: { heading: 'tickets', ...count },
+  gross: { heading: 'kept', ...money },
+  fees: { heading: 'fees', ...money },
+  tax: { heading: 'taxInTickets', ...money },
+  net: { heading: 'net', ...money },
+} as const
+
+/** The parts of an organiser's statement. */
+export const statementReports = {
+  'statement-dates': { ...statement, capacity: { heading: 'places', ...count } },
+  /** A price that was changed has a row for each amount. `sold` leaves out the comps, and `takings` the fees. */
+  'statement-sales': {
+    ticket: { heading: 'ticket', kind: 'text' },
+    price: { heading: 'price', kind: 'text' },
+    each: { heading: 'atListPrice', kind: 'money' },
+    sold: { heading: 'sold', ...count },
+    comps: { heading: 'comps', ...count },
+    takings: { heading: 'amount', ...money },
+  },
+  'statement-holds': {
+    heldFor: { heading: 'blockedFor', kind: 'text' },
+    places: { heading: 'places', ...count },
+  },
+  'statement-cards': { eventId, card: { heading: 'amount', ...money } },
+} as const

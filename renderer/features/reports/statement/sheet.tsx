@@ -31,7 +31,7 @@ interface SheetProps extends SumsProps {
   children?: ReactNode
 }
 
-/** The statement, the same on the screen and on paper. The dates come last, since they may fill pages. */
+/** The statement, the same on the screen and on paper. The tables come last, since they may fill pages. */
 export function Sheet({ house, letterhead, sales, children, ...sums }: SheetProps) {
   const { of, before } = sums
   const told = useTelling(of.currency)
@@ -50,9 +50,9 @@ export function Sheet({ house, letterhead, sales, children, ...sums }: SheetProp
           <p className="whitespace-pre-line text-ink-soft">{letterhead.join('\n')}</p>
         </div>
       </div>
-      {sales && <Prices sales={sales} told={told} />}
       <Sums {...sums} />
       {children}
+      {sales && <Prices sales={sales} told={told} />}
       <Dates title={before.length > 0 ? text.changes : text.byDate} lines={of.lines} told={told} />
     </Card>
   )

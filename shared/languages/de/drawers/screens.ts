@@ -153,7 +153,7 @@ export const drawerText: Catalogue['drawerText'] = {
     noAmount: 'Geben Sie einen Betrag ein, etwa 184,50.',
     blank: 'Geben Sie ein, was Sie gezählt haben, oder 0 für eine leere Kassenlade.',
     provisional:
-      'Der Cluster antwortet nicht. Diese Kasse behält die Zählung und macht daraus den Z-Bericht, sobald er wieder da ist.',
+      'Die Daten des Hauses sind nicht erreichbar. Diese Kasse behält die Zählung und macht daraus den Z-Bericht, sobald der Verkauf weitergeht.',
   },
   stillOpen: {
     title: 'Noch offen',

@@ -145,7 +145,7 @@ export const drawerText = {
     noAmount: 'Type an amount, such as 184.50.',
     blank: 'Type what you counted, or 0 for an empty drawer.',
     provisional:
-      'The cluster does not answer. This till keeps the count, and makes the Z report from it as soon as the cluster is back.',
+      'The house’s data cannot be reached. This till keeps the count, and makes the Z report from it as soon as selling resumes.',
   },
   stillOpen: {
     title: 'Still open',

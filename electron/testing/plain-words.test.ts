@@ -1,0 +1,52 @@
+import ts from 'typescript'
+import { expect, it } from 'vitest'
+import { sourcesIn } from './sources'
+
+const machineRoom =
+  /\b(revision|nodes?\b|levels?\b|hash|cluster|etcd|quorum|leases?\b|replica|keyspace|leader\b|endpoint|snapshot|reporting copy|sql\b|duckdb|database|checksum|stufe\b|datenbank|prüfsumme|berichtskopie)|knoten|\s--[a-z]/i
+
+/** Anybody may be told where an admin goes. */
+const wayForAdmins = /(under|unter) Cluster|Cluster →/g
+
+/** Files, and words in them, that only admins read, or that people type and no screen shows. */
+const exempt = [
+  /^cluster\/(?!readiness)/,
+  /^backups\/(messages|rescue|screens|to-decide) /,
+  /^tills\/(access|connection|screens|updates) /,
+  /^tills\/start (decideOrRestore|folder|notAFolder)/,
+  /^(computers\/screens|refusals\/(cluster|computers)|reports\/tables|logs|finding) /,
+  /^app (screens\.cluster|nodes\.|noQuorum\.title$)/,
+  /^users\/sign-in tours\.admin/,
+  /^halls\/typing word\./,
+  /^refusals\/base '?node/,
+]
+
+/** Every text in a catalogue's source, with the names that lead to it. The source also has the branches of its functions. */
+function textsIn(node: ts.Node, path: string[] = []): { name: string; text: string }[] {
+  if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node) || ts.isTypeNode(node)) return []
+  if (ts.isPropertyAssignment(node)) return textsIn(node.initializer, [...path, node.name.getText()])
+  if (ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node))
+    return [{ name: path.join('.'), text: node.text }]
+  const found: ReturnType<typeof textsIn> = []
+  node.forEachChild(child => void found.push(...textsIn(child, path)))
+  return found
+}
+
+function machineWordsIn({ file, text: source }: { file: string; text: string }): string[] {
+  return textsIn(ts.createSourceFile(file, source, ts.ScriptTarget.Latest, true)).flatMap(
+    ({ name, text }) => {
+      const place = `${file.replaceAll('\\', '/').replace(/\.ts$/, '')} ${name}`
+      const isPlain = !machineRoom.test(text.replace(wayForAdmins, ''))
+      return isPlain || exempt.some(own => own.test(place)) ? [] : `${place}: ${text}`
+    },
+  )
+}
+
+it('finds a word of the machine room in a branch of a sentence, but not in a name', () => {
+  const text = "const a = { nodes: node => (node ? 'See Cluster → Tills' : `No node`) }"
+  expect(machineWordsIn({ file: 'door.ts', text })).toEqual(['door nodes: No node'])
+})
+
+it.each(['en', 'de'])('says no word of the machine room to cashiers and managers in %s', language => {
+  expect(sourcesIn(`shared/languages/${language}`).flatMap(machineWordsIn)).toEqual([])
+})

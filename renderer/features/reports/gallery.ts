@@ -2,7 +2,7 @@ import { withoutFoyer } from '../../gallery/absent-till'
 import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { longTitle, refused } from '../../gallery/troubles'
-import { audienceStates } from './audience/gallery-states'
+import { audienceStates } from './audience/gallery'
 import { plusDays } from './rules/days'
 import { withRun } from './statement/examples'
 

@@ -5,6 +5,7 @@ import { inWords } from './figure'
 import { measureMap } from './map'
 import { measurePriceKey } from './price-key'
 import { measureRecovery } from './recovery'
+import { measureReports } from './reports'
 import { measureRest } from './rest'
 import { measureSales } from './sales'
 import { measureStart } from './start'
@@ -14,13 +15,14 @@ import { measureSubscribers } from './subscribers'
  * `npm run figures`: what the page costs, measured in a real browser on the built page. `map` (or nothing) is the seat
  * map on a recorded feed; `sales` sells at a real till; `drag` drags sections in the editor of a hall;
  * `subscribers` follows an event through the API. `start`, `price-key` and `rest` measure the demonstration in Electron.
- * `recovery` restores a backup that lacks a thousand changes.
+ * `recovery` restores a backup that lacks a thousand changes. `reports` opens every view of the reports over `--orders`.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     json: { type: 'boolean', default: false },
     sales: { type: 'string', default: '1000' },
+    orders: { type: 'string', default: '142000' },
     runs: { type: 'string', default: '5' },
   },
 })
@@ -33,6 +35,7 @@ const measures: Record<string, typeof measureMap> = {
   subscribers: measureSubscribers,
   start: () => measureStart(Number(values.runs), say),
   'price-key': measurePriceKey,
+  reports: () => measureReports(Number(values.orders), Number(values.runs), say),
   rest: measureRest,
   recovery: measureRecovery,
 }

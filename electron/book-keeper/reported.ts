@@ -72,6 +72,14 @@ export const checks: Record<ReportName, Checked | null> = {
   attendance: null,
   'door-exceptions': null,
   pace: null,
+  runs: null,
+  'run-dates': { by: ['eventId'] },
+  // A day on which only a debt was paid has a row too, and repeats the totals.
+  'run-pace': { by: ['productionId', 'day'], isPartial: true },
+  'run-zones': { by: ['zone'] },
+  'run-prices': { by: ['priceName'] },
+  'run-weekdays': { by: ['playsOn'] },
+  'run-seats': null,
   'seats-packed': null,
 }
 const checkedNames = (Object.keys(checks) as ReportName[]).filter(name => checks[name])

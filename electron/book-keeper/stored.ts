@@ -1,4 +1,5 @@
 import { detailOf } from '#shared/contract/actions'
+import type { Place } from '#shared/orders/order'
 import type { Connection } from '../cluster/model'
 import { type Decoded, type Deed, keyspace } from '../keyspace'
 
@@ -29,11 +30,29 @@ export async function storedAt(connection: Connection, revision: number) {
     drawers: await read(keyspace.drawer),
     settlements: await read(keyspace.settlement),
     starts: new Map(performances.map(({ eventId, start }) => [eventId, start])),
+    programme: {
+      events: performances,
+      areas: await read(keyspace.area),
+      sections: await read(keyspace.section),
+      ticketTypes: await read(keyspace.ticketType),
+      unusable: await unusableAt(connection, revision),
+    },
     issuedGifts: [
       ...(await read(keyspace.audit, '"gift-')),
       ...(await read(keyspace.recovered, '"gift-')).flatMap(({ deed }) => deed ?? []),
     ].flatMap(issuedGift),
   }
+}
+
+/** The places under a technical hold. Only a claim's key says which place it is. */
+async function unusableAt(connection: Connection, revision: number): Promise<Place[]> {
+  const places: Place[] = []
+  for await (const { kvs } of connection.pages(keyspace.claim.prefix(), { revision }))
+    for (const { key } of kvs.filter(kv => /"kind":"(technical|kill)"/.test(kv.value))) {
+      const [, eventId = '', areaId = '', slot] = key.split(':')
+      places.push({ eventId, areaId, slot: Number(slot) })
+    }
+  return places
 }
 
 function issuedGift(record: Deed) {

@@ -28,12 +28,17 @@ export function answersIn(state: State): Record<string, unknown> {
   const views = [answers['orders.view'].value.order, answers['selling.sellAtOnce'].order]
   return {
     'reports.read': (questions: ReportQuestion[]) =>
-      questions.map(({ names }) => ({
+      questions.map(({ names, filter }) => ({
         revision: answers['reports.state'].revision,
         at: recordedAt,
         currency: basket.currency,
         currencies: [basket.currency],
-        reports: reports.filter(({ name }) => names.includes(name)),
+        reports: reports
+          .filter(({ name }) => names.includes(name))
+          .map(({ name, rows }) => ({
+            name,
+            rows: name === 'run-pace' ? rows.filter(([id]) => id === filter.productionId) : rows,
+          })),
       })),
     'audienceDesk.left': { orders: [] },
     ...answers,

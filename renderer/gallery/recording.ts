@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
-import { reportNames } from '#shared/reports/reports'
+import { type ReportName, reportNames } from '#shared/reports/reports'
 import { first } from './first'
 import { recordDay, recordDrawers } from './record-drawers'
 import { recordHalls } from './record-halls'
@@ -117,12 +117,14 @@ const rowsKept = 90
 /** Every report of the last 28 days. Those that need an event are about this one. */
 async function reportsOf(till: TerminalClient, eventId: string) {
   const ofEvent = ['seats', 'seats-packed', 'pace', 'settlement']
+  const ofRun: ReportName[] = ['run-dates', 'run-zones', 'run-prices', 'run-weekdays', 'run-seats']
   const filter = { from: '2026-02-13', until: recordedAt.slice(0, 10) }
   const pages = await till.reports.read([
-    { names: reportNames.filter(name => !ofEvent.includes(name)), filter },
+    { names: reportNames.filter(name => ![...ofEvent, ...ofRun].includes(name)), filter },
+    { names: ofRun, filter: { ...filter, productionId: 'salt-road' } },
     { names: reportNames.filter(name => ofEvent.includes(name)), filter: { ...filter, eventId } },
   ])
   return pages
     .flatMap(page => page.reports)
-    .map(({ name, rows }) => ({ name, rows: rows.slice(0, rowsKept) }))
+    .map(({ name, rows }) => ({ name, rows: name === 'run-pace' ? rows : rows.slice(0, rowsKept) }))
 }

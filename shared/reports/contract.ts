@@ -41,6 +41,13 @@ export const reportFilter = z.strictObject({
   extra: z.string().max(120).optional(),
   /** Event, ticket type and price type with colons between them. Without the event: that price on every date. */
   priceKey: z.string().max(400).optional(),
+  /** As the reports of a run name them. */
+  zone: z.string().max(80).optional(),
+  priceName: z.string().max(80).optional(),
+  /** The weekday of the performance. */
+  playsOn: z.coerce.number().int().min(1).max(7).optional(),
+  /** Event, area and slot with colons between them: that seat, on every date with the plan of that event. */
+  seat: z.string().max(400).optional(),
   /** 1 is Monday; on the house's clock. */
   weekday: z.coerce.number().int().min(1).max(7).optional(),
   hour: z.coerce.number().int().min(0).max(23).optional(),

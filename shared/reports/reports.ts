@@ -1,6 +1,7 @@
 import { saleRanges } from '../events/sale-ranges'
 import type { Catalogue } from '../languages'
 import { audienceReports } from './audience'
+import { runReports } from './run-reports'
 import { statement, statementReports } from './statement-reports'
 import type { ReportValue } from './value'
 
@@ -302,6 +303,7 @@ export const reports = {
   statement,
   ...statementReports,
   'due-back': { ...buyer, events: text('event'), ...toPayBack },
+  ...runReports,
   pace: {
     days: { heading: 'daysToGo', kind: 'count' },
     sold: { heading: 'sold', kind: 'count' },

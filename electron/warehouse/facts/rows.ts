@@ -118,7 +118,7 @@ const all: readonly Telling[] = [
     kind: keyspace.ticketType,
     tables: [tables.ticketTypes, tables.offers],
     rows(value, _momentOf, key) {
-      const { eventId, type, name, sells, prices } = value as TicketType
+      const { eventId, type, name, rank, sells, prices } = value as TicketType
       const sold = sells.by === 'area' ? [{ area_id: sells.areaId }] : sells.zones.map(zone => ({ zone }))
       return [
         [
@@ -130,6 +130,10 @@ const all: readonly Telling[] = [
               ticket_type: type,
               name,
               first_price_minor: prices[0]?.priceMinor ?? 0,
+              top_price_minor: Math.max(
+                ...prices.map(({ priceMinor, party = 1 }) => Math.ceil(priceMinor / party)),
+              ),
+              rank,
             },
           ],
         ],

@@ -5,8 +5,10 @@ import { audienceQueries } from './audience-queries'
 import { bookQueries } from './book-queries'
 import { doorQueries } from './door-queries'
 import { houseQueries, lostToWheelchairs, usableAreas } from './house-queries'
+import { runConditions } from './run-places'
 import { type Query, type RunName, runQueries } from './run-queries'
 import { statementQueries } from './statement-queries'
+import { yieldQueries } from './yield-queries'
 
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
 const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(', ')})`
@@ -21,6 +23,7 @@ const conditions = {
   eventIds: 'event_id IN (SELECT unnest($eventIds::JSON::VARCHAR[]))',
   eventType: 'event_id IN (SELECT event_id FROM events WHERE type = $eventType)',
   priceKey: '(price_key = $priceKey OR event_id || $priceKey = price_key)',
+  ...runConditions,
   seller: 'seller = $seller',
   terminalId: 'terminal_id = $terminalId',
   weekday: 'weekday = $weekday',
@@ -44,7 +47,7 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     parts.filter(part => filter[part] !== undefined).map(part => conditions[part])
   const where = (...all: string[]) => (all.length > 0 ? `WHERE ${all.join(' AND ')}` : '')
   const ofEvent = asked('productionId', 'eventId', 'eventIds', 'eventType')
-  const ofTicket = [...ofEvent, ...asked('priceKey')]
+  const ofTicket = [...ofEvent, ...asked('priceKey', 'zone', 'priceName', 'playsOn', 'seat')]
   const ofBoth = asked('seller', 'terminalId', 'weekday', 'hour')
   const ofPayment = asked('method')
   const among = (table: string, is: readonly string[]) =>
@@ -135,6 +138,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
   ...houseQueries,
   ...audienceQueries,
   ...statementQueries,
+  ...yieldQueries,
   ...doorQueries,
   ...bookQueries,
   overview: `

@@ -172,6 +172,8 @@ export const ticketTypes = table('ticket_types', 'type_key', {
   ticket_type: text,
   name: text,
   first_price_minor: minor,
+  top_price_minor: minor,
+  rank: count,
 })
 
 export const blocks = table('blocks', 'claim_key', {

@@ -34,6 +34,9 @@ const reports = {
   corrections: '',
   stock: '',
   seats: '?eventId=:seated',
+  production: '?productionId=salt-road',
+  prices: '?productionId=salt-road',
+  'hall-plan': '?productionId=salt-road',
   settlement: '?eventId=:seated',
 }
 const reportStates = Object.entries(reports).map(([name, filter]): [string, State] => [

@@ -14,7 +14,7 @@ const betweenReadsMs = 3_000
 
 const read = async (questions: string) => ({
   questions,
-  pages: await terminal.reports.read(JSON.parse(questions) as ReportQuestion[]),
+  pages: questions === '[]' ? [] : await terminal.reports.read(JSON.parse(questions) as ReportQuestion[]),
 })
 
 /**

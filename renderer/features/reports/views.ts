@@ -1,11 +1,14 @@
 import type { ComponentType } from 'react'
-import { reportsText, visitorsText } from '../../ui/text/later'
+import { reportsText, runsText, visitorsText } from '../../ui/text/later'
 import { BestCustomers } from './audience/best-customers'
 import { Lists, NotBack } from './audience/lists'
 import { BookingsView } from './books/bookings-view'
 import { DayPage } from './day/day-page'
 import { Overview } from './overview/overview'
 import type { PlainReport } from './pages'
+import { PlanPage } from './prices/plan-page'
+import { PriceTypesPage, WeekdaysPage, ZonesPage } from './prices/prices-page'
+import { ProductionPage } from './production/production-page'
 import { StatementPage } from './statement/statement-page'
 
 /** A tab of a page, at `/reports/PATH`: a report of pages.ts, or a component of its own. */
@@ -28,9 +31,21 @@ const views: Record<keyof typeof reportsText.topics, readonly [View, ...View[]]>
     plain('orders'),
   ],
 
-  production: [plain('occupancy'), plain('stock'), plain('pace'), plain('seats')],
+  production: [
+    { path: 'production', name: runsText.views.run, words: runsText.words.run, Component: ProductionPage },
+    plain('occupancy'),
+    plain('stock'),
+    plain('pace'),
+    plain('seats'),
+  ],
 
-  prices: [plain('by-ticket-type')],
+  prices: [
+    { path: 'prices', name: runsText.views.zones, words: runsText.words.prices, Component: ZonesPage },
+    { path: 'price-types', name: runsText.views.prices, Component: PriceTypesPage },
+    { path: 'weekdays', name: runsText.views.weekdays, Component: WeekdaysPage },
+    { path: 'hall-plan', name: runsText.views.plan, Component: PlanPage },
+    plain('by-ticket-type'),
+  ],
 
   audience: [
     { path: 'audience', name: visitorsText.views.best, Component: BestCustomers },

@@ -55,6 +55,7 @@ export const {
   reportsText,
   rescueText,
   restoreText,
+  runsText,
   settingsText,
   setupText,
   signingText,

@@ -49,7 +49,7 @@ export async function measureEachReport(
     const taken = new Map<ReportName, number[]>(reportNames.map(name => [name, []]))
     for (let n = -1; n < times; n++)
       for (const name of reportNames) {
-        const filter = ofOneEvent.includes(name) ? { ...always, eventId } : always
+        const filter = ofOneEvent.includes(name) || name.startsWith('run-') ? { ...always, eventId } : always
         const from = performance.now()
         await readReport(store, name, filter)
         // The first round reads the file.

@@ -34,7 +34,7 @@ export function barsOption({ points, text, most }: Points, look: Look, width: nu
       },
       {
         ...names,
-        data: points.map(({ value }) => text(value ?? 0)),
+        data: points.map(({ value }) => (value === null ? '–' : text(value))),
         position: 'right',
         axisLabel: {
           interval: 0,

@@ -31,6 +31,8 @@ export interface Points extends Described {
   points: readonly ChartPoint[]
   /** The highest possible value, where the axis ends. */
   most?: number
+  /** The index of a point that the axis must name, such as the first night. */
+  anchor?: number
   /** What the labels mean, if they are bare numbers. */
   by?: string
   /** Says that the chart leaves rows out. */

@@ -3,9 +3,12 @@ import type { Points } from './chart-data'
 import type { Look } from './look'
 import type { ChartPoint } from './points'
 
+const labelsAroundAnchor = 6
+
 /** Column and line charts: the categories run from left to right. */
-export function uprightOption({ as, points, text, most }: Points, look: Look): EChartsOption {
+export function uprightOption({ as, points, text, most, anchor }: Points, look: Look): EChartsOption {
   const now = points.map(({ value }) => value)
+  const step = Math.ceil(points.length / labelsAroundAnchor)
   return {
     grid: {
       left: 4,
@@ -24,7 +27,9 @@ export function uprightOption({ as, points, text, most }: Points, look: Look): E
       axisLabel: {
         color: look.inkFaint,
         hideOverlap: true,
-        ...(as === 'line' && { alignMinLabel: 'left', alignMaxLabel: 'right' }),
+        ...(anchor === undefined
+          ? as === 'line' && { alignMinLabel: 'left', alignMaxLabel: 'right' }
+          : { interval: (index: number) => (index - anchor) % step === 0 }),
       },
     },
     yAxis: {

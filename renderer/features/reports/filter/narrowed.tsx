@@ -8,7 +8,8 @@ const text = reportsText.filter.narrowed
 /** Shows the filters that a click on another report's row has set, and lets the user clear them. */
 export function Narrowed({ asked, onAsk }: { asked: Asked; onAsk(asked: Asked): void }) {
   const { seller: _seller, terminalId: _till, method: _method, priceKey: _price, ...others } = asked
-  const { weekday: _weekday, hour: _hour, extra: _extra, ...wider } = others
+  const { weekday: _weekday, hour: _hour, extra: _extra, ...ofRun } = others
+  const { zone: _zone, priceName: _name, playsOn: _day, seat: _seat, ...wider } = ofRun
   const chips = narrowedTo(asked)
   if (chips.length === 0) return null
   return (

@@ -5,6 +5,7 @@ import { daysOf, type NamedPeriod, namedPeriods, type Period } from './days'
 const parts = [
   ...(['productionId', 'eventId', 'eventType', 'currency', 'seller', 'terminalId', 'method'] as const),
   ...(['ticket', 'priceKey', 'weekday', 'hour', 'extra'] as const),
+  ...(['zone', 'priceName', 'playsOn', 'seat'] as const),
 ]
 type Part = (typeof parts)[number]
 

@@ -3,7 +3,7 @@ import type { Asked } from './asked'
 
 /** Labels for the filters that narrow the page to one row of another report: `Seller mira`, `Fri 18–19`. */
 export function narrowedTo(
-  { seller, terminalId, method, extra, priceKey, weekday, hour }: Asked,
+  { seller, terminalId, method, extra, priceKey, weekday, hour, zone, priceName, playsOn, seat }: Asked,
   text = reportsText.filter.narrowed,
 ): string[] {
   return [
@@ -12,6 +12,10 @@ export function narrowedTo(
     method !== undefined && text.method(method),
     extra !== undefined && text.extra(extra),
     priceKey !== undefined && text.price,
+    zone !== undefined && text.zone(zone),
+    priceName !== undefined && priceName,
+    playsOn !== undefined && text.playsOn(playsOn),
+    seat !== undefined && text.seat,
     hour !== undefined && text.hour(weekday, hour),
   ].filter(told => told !== false)
 }

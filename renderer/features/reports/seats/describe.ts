@@ -1,5 +1,5 @@
 import type { SeatWords } from '../../../seat-map/seat-words'
-import { areaOf, labelOf, rowOf } from '../../../seat-plan/plan'
+import { areaOf, labelOf, type Plan, rowOf } from '../../../seat-plan/plan'
 import { formatMoney, named, placeText } from '../../../ui/text'
 import { booksText, reportsText } from '../../../ui/text/later'
 import { type Telling, valueText } from '../rules/value-text'
@@ -7,12 +7,11 @@ import { held, reserved, type SeatSales, unsold } from './seat-sales'
 
 /** A seat in words: which one, and when and for how much it was sold, or why it was not. */
 export function describeSale(sales: SeatSales, told: Telling, index: number): SeatWords {
-  const { plan } = sales
-  return {
-    title: placeText.seat(named(areaOf(plan, index).name), rowOf(plan, index).label, labelOf(plan, index)),
-    state: stateOf(sales, told, index),
-  }
+  return { title: seatName(sales.plan, index), state: stateOf(sales, told, index) }
 }
+
+export const seatName = (plan: Plan, index: number) =>
+  placeText.seat(named(areaOf(plan, index).name), rowOf(plan, index).label, labelOf(plan, index))
 
 function stateOf({ condition, soldAt, paidMinor, heldFor }: SeatSales, told: Telling, index: number): string {
   const text = reportsText.seats

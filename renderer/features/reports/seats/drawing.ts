@@ -6,7 +6,7 @@ import { held, reserved, type SeatSales, unsold } from './seat-sales'
 const half = { sold: 0.43, other: 0.37, farOut: 0.5 }
 
 /** Draws sold seats filled, by time of sale. Other seats are outlines, with a mark if reserved or blocked. */
-export function salesDrawing({ condition }: SeatSales): SeatDrawing {
+export function salesDrawing({ condition }: Pick<SeatSales, 'condition'>): SeatDrawing {
   return {
     groupCount: held + 1,
     grouping: () => index => condition[index] ?? unsold,

@@ -31,7 +31,7 @@ export function SalesLegend({ rows }: { rows: readonly ReportRow[] }) {
           .map(({ key }) => booksText.headings[key])
           .map((title, range) => (
             <Entry key={title} name={title} places={sumOf(rows, columns.ranges[range] ?? columns.left)}>
-              <rect x="1.5" y="1.5" width="11" height="11" rx="3" className={rangeLooks[range]} />
+              <Shaded shade={range} />
             </Entry>
           ))}
         <Entry name={text.unsold} places={sumOf(rows, columns.left)}>
@@ -42,19 +42,31 @@ export function SalesLegend({ rows }: { rows: readonly ReportRow[] }) {
           <circle cx="7" cy="7" r="1.8" className="fill-ink-soft" />
         </Entry>
         <Entry name={text.held} places={sumOf(rows, columns.held)}>
-          <Outline />
-          <path d="M4.5 4.5l5 5m0-5l-5 5" className="stroke-ink-soft" strokeWidth="1.2" />
+          <Crossed />
         </Entry>
       </ul>
     </section>
   )
 }
 
-function Outline() {
+export function Shaded({ shade }: { shade: number }) {
+  return <rect x="1.5" y="1.5" width="11" height="11" rx="3" className={rangeLooks[shade]} />
+}
+
+export function Crossed() {
+  return (
+    <>
+      <Outline />
+      <path d="M4.5 4.5l5 5m0-5l-5 5" className="stroke-ink-soft" strokeWidth="1.2" />
+    </>
+  )
+}
+
+export function Outline() {
   return <rect x="2" y="2" width="10" height="10" rx="3" fill="none" className="stroke-line-control" />
 }
 
-function Entry({ name, places, children }: { name: string; places: number; children: ReactNode }) {
+export function Entry({ name, places, children }: { name: string; places: number; children: ReactNode }) {
   return (
     <li className="flex h-6 items-center gap-2">
       <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true" className="shrink-0">

@@ -19,6 +19,8 @@ export interface SalesMapProps {
   grid: GridIndex
   drawing: SeatDrawing
   describe: (index: number) => SeatWords
+  /** A seat was clicked, or Enter was pressed on it. */
+  onOpen?: (index: number) => void
 }
 
 /** The pointer picks the nearest seat within this distance: in pitches, or in pixels when seats are small. */
@@ -26,7 +28,7 @@ const reach = { pitches: 0.62, pixels: 5 }
 const nothing = () => {}
 
 /** A read-only seat map: the pointer and the arrow keys show a seat's details. */
-export function SalesMap({ plan, grid, drawing, describe }: SalesMapProps) {
+export function SalesMap({ plan, grid, drawing, describe, onOpen }: SalesMapProps) {
   const layOut = useCallback((own: Size) => ({ camera: wholeHouse(plan, own) }), [plan])
   const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, layOut })
   const [hovered, setHovered] = useState<number>()
@@ -42,12 +44,13 @@ export function SalesMap({ plan, grid, drawing, describe }: SalesMapProps) {
     const box = boxRef.current?.getBoundingClientRect()
     return box && view && toPlan(view.camera, clientX - box.left, clientY - box.top)
   }
-  const ask = (event: Pick<MouseEvent, 'clientX' | 'clientY'>) => {
+  const seatUnder = (event: Pick<MouseEvent, 'clientX' | 'clientY'>) => {
     const at = under(event)
-    if (!at || !view) return
+    if (!at || !view) return undefined
     const { scale } = view.camera
-    setHovered(grid.nearest(at.x, at.y, Math.max(reach.pitches * plan.pitch, reach.pixels / scale)))
+    return grid.nearest(at.x, at.y, Math.max(reach.pitches * plan.pitch, reach.pixels / scale))
   }
+  const ask = (event: Parameters<typeof under>[0]) => setHovered(seatUnder(event))
   useGestures(boxRef, view, { onRest: ask, onFrame: nothing, onFramed: nothing })
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -58,6 +61,7 @@ export function SalesMap({ plan, grid, drawing, describe }: SalesMapProps) {
       acts?.reveal(next)
     } else if (event.key === '+') acts?.zoomIn()
     else if (event.key === '-') acts?.zoomOut()
+    else if (event.key === 'Enter' && onOpen) onOpen(cursor)
     else return
     event.preventDefault()
   }
@@ -78,6 +82,10 @@ export function SalesMap({ plan, grid, drawing, describe }: SalesMapProps) {
         onPointerDown={() => setHovered(undefined)}
         onPointerMove={event => event.pointerType === 'mouse' && event.buttons === 0 && ask(event)}
         onPointerLeave={event => event.pointerType === 'mouse' && setHovered(undefined)}
+        onClick={event => {
+          const index = seatUnder(event)
+          if (index !== undefined) onOpen?.(index)
+        }}
         onDoubleClick={event => {
           const at = under(event)
           if (at) acts?.nearerTo(at.x, at.y, false)

@@ -16,6 +16,7 @@ const shortTexts: Record<string, number | undefined> = {
   area: 152,
   heldFor: 132,
   price: 116,
+  status: 92,
   terminal: 92,
   number: 128,
 }

@@ -1,5 +1,6 @@
 import type { Catalogue } from '../..'
 import { methodWords } from '../common'
+import { runBooks } from './run-books'
 import { visitorsText } from './visitors'
 
 const takenAbout =
@@ -234,6 +235,7 @@ export const booksText: Catalogue['booksText'] = {
       about: 'Am Ende des letzten Tages.',
     },
     safe: { sheet: 'Tresor', question: 'Was ist im Tresor?', about: 'Nach seinen Bewegungen und Zählungen.' },
+    ...runBooks.reports,
     pace: {
       sheet: 'Verkaufstempo',
       question: 'Läuft der Verkauf so schnell wie beim letzten Mal?',
@@ -316,6 +318,7 @@ export const booksText: Catalogue['booksText'] = {
     atTheEnd: 'Am Ende',
     now: 'Jetzt',
     difference: 'Differenz',
+    ...runBooks.headings,
     daysToGo: 'Tage vorher',
     earlier: 'Früher',
     from90Days: '31–90 Tage',
@@ -333,6 +336,7 @@ export const booksText: Catalogue['booksText'] = {
   },
   meanings: {
     ...visitorsText.meanings,
+    ...runBooks.meanings,
     sold: 'Bezahlte oder verschenkte Plätze, die nicht zurückkamen.',
     reserved: 'Plätze, die auf Zahlung warten: Reservierungen, offene Rechnungen und offene Kartenzahlungen.',
     houseSold: 'Der Anteil der verkauften Plätze einer Vorstellung, gleich wann sie verkauft wurden.',
@@ -379,6 +383,7 @@ export const booksText: Catalogue['booksText'] = {
     'gift-cards': 'Geschenkkarten',
     deposits: 'Anzahlungen',
     'put-back': 'An der Kasse geleert',
+    ...runBooks.values,
     'ran-out': 'Zeit abgelaufen',
     'not-paid': 'Nicht bezahlt',
     'not-collected': 'Reserviert, nicht abgeholt',

@@ -1,6 +1,7 @@
 import type { Catalogue } from '../..'
 import { count } from '../format'
 import { booksText } from './books'
+import { runBooks } from './run-books'
 
 const hourText = (weekday: number, hour: number) =>
   `${booksText.weekdays[weekday - 1]} ${hour}–${(hour + 1) % 24}`
@@ -120,6 +121,9 @@ export const reportsText: Catalogue['reportsText'] = {
     },
     asItStands: 'Aktueller Stand',
     narrowed: {
+      zone: (zone: string) => (zone === 'no-zone' ? runBooks.values[zone] : zone),
+      playsOn: (weekday: number) => `Vorstellungen am ${booksText.weekdays[weekday - 1]}`,
+      seat: 'Ein Platz',
       seller: username => `Verkauft von ${username}`,
       terminal: id => `Kasse ${id}`,
       method: method => `Zahlart ${booksText.values[method] ?? method}`,

@@ -234,6 +234,8 @@ export const tablesText: Catalogue['tablesText'] = {
       ticket_type: 'Die Kennung der Ticketart.',
       name: 'Der Name.',
       first_price_minor: 'Der Listenpreis.',
+      top_price_minor: 'Der höchste Preis für eine Person.',
+      rank: 'Die Stelle in der Liste der Veranstaltung, ab 0.',
     },
   },
   offers: {

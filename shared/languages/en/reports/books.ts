@@ -1,4 +1,5 @@
 import { methodWords } from '../common'
+import { runBooks } from './run-books'
 import { visitorsText } from './visitors'
 
 const takenAbout =
@@ -231,6 +232,7 @@ export const booksText = {
       about: 'At the end of the last day.',
     },
     safe: { sheet: 'Safe', question: 'What is in the safe?', about: 'By its movements and counts.' },
+    ...runBooks.reports,
     pace: {
       sheet: 'Pace',
       question: 'Is it selling as fast as the last one?',
@@ -313,6 +315,7 @@ export const booksText = {
     atTheEnd: 'At the end',
     now: 'Now',
     difference: 'Difference',
+    ...runBooks.headings,
     daysToGo: 'Days to go',
     earlier: 'Earlier',
     from90Days: '31–90 days',
@@ -331,6 +334,7 @@ export const booksText = {
   /** By heading, or by what a column `means`. */
   meanings: {
     ...visitorsText.meanings,
+    ...runBooks.meanings,
     sold: 'Places that were paid for or given away, and not given back.',
     reserved: 'Places that wait for payment: reservations, open invoices and open card payments.',
     houseSold: 'The share of a performance’s places that are sold, whenever that was.',
@@ -377,6 +381,7 @@ export const booksText = {
     'gift-cards': 'Gift cards',
     deposits: 'Deposits',
     'put-back': 'Put back by the seller',
+    ...runBooks.values,
     'ran-out': 'Time ran out',
     'not-paid': 'Not paid',
     'not-collected': 'Reserved, not collected',

@@ -1,5 +1,6 @@
 import { count } from '../format'
 import { booksText } from './books'
+import { runBooks } from './run-books'
 
 /** `Fri 18–19`: 1 is Monday. */
 const hourText = (weekday: number, hour: number) =>
@@ -123,6 +124,9 @@ export const reportsText = {
     },
     asItStands: 'As it stands now',
     narrowed: {
+      zone: (zone: string) => (zone === 'no-zone' ? runBooks.values[zone] : zone),
+      playsOn: (weekday: number) => `Performances on ${booksText.weekdays[weekday - 1]}`,
+      seat: 'One seat',
       seller: (username: string) => `Seller ${username}`,
       terminal: (id: string) => `Till ${id}`,
       method: (method: string) => `Method: ${booksText.values[method] ?? method}`,

@@ -233,6 +233,8 @@ export const tablesText = {
       ticket_type: 'The ticket type’s id.',
       name: 'Its name.',
       first_price_minor: 'What it is listed at.',
+      top_price_minor: 'Its highest price for one person.',
+      rank: 'Its place in the event’s list, from 0.',
     },
   },
   offers: {

@@ -1,0 +1,101 @@
+import { execFile } from 'node:child_process'
+import { loadavg } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import type { Locator, Page } from '@playwright/test'
+import { defaultNamespace, keyspace } from '../../electron/keyspace'
+import { Running } from '../../electron/terminal/running'
+import { startCluster, type TestCluster } from '../../electron/testing/cluster'
+import { launchBrowser, startBrowserTill } from '../drivers/browser-host'
+import { temporaryDataDir } from '../drivers/till'
+import { SignInPage } from '../pages/sign-in-page'
+import type { Figure } from './figure'
+import { quantile } from './statistics'
+import { timeUntilDrawn } from './until-drawn'
+
+type Say = (line: string) => void
+
+/** The till's clock stands on the last day of the sales, so that "today" and "ahead" have their full load. */
+const lastDay = '2025-12-31'
+const patienceMs = 20 * 60_000
+
+/** Fills a house with five years of orders, and times every view of the reports from its click until it is drawn. */
+export async function measureReports(orders: number, runs: number, say: Say): Promise<Figure[]> {
+  await using cluster = await startCluster()
+  const running = new Running()
+  try {
+    const { dataDir, remove } = await temporaryDataDir()
+    running.atEnd(remove)
+    say(`writing ${orders} orders`)
+    await populate(cluster, orders, dataDir)
+    const browser = running.add(await launchBrowser())
+    const clockShiftMs = Date.parse(`${lastDay}T22:00Z`) - Date.now()
+    const till = await startBrowserTill(browser, dataDir, { endpoints: [...cluster.endpoints], clockShiftMs })
+    running.atEnd(till.stop)
+    const page = await till.openWindow()
+    page.setDefaultTimeout(patienceMs)
+    await new SignInPage(page).signIn(await adminOf(cluster), 'populate')
+    say('preparing the reports')
+    await page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'Reports' }).click()
+    await page.getByText(/^As of/).waitFor()
+    return await timeViews(page, runs, say)
+  } finally {
+    await running.close()
+  }
+}
+
+/** A smaller house has fewer events and customers too. */
+async function populate({ endpoints }: TestCluster, orders: number, dataDir: string): Promise<void> {
+  const scaled = (full: number, least: number) => Math.max(least, Math.round((full * orders) / 142_000))
+  const flags = {
+    events: scaled(1_500, 20),
+    users: scaled(10_000, 1_000),
+    purchases: orders,
+    seed: 5,
+    from: '2021-01-01',
+    to: lastDay,
+    endpoints: endpoints.join(),
+    'data-dir': dataDir,
+  }
+  const cli = join(import.meta.dirname, '..', '..', 'electron', 'cli', 'main.ts')
+  const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
+  await promisify(execFile)(process.execPath, ['--import', 'tsx', cli, 'populate', ...args])
+}
+
+async function adminOf(cluster: TestCluster): Promise<string> {
+  for await (const { kvs } of cluster.connection(defaultNamespace).pages(keyspace.user.prefix())) {
+    const admin = kvs.find(kv => keyspace.user.read(kv).role === 'admin')
+    if (admin) return admin.key.slice(keyspace.user.prefix().length)
+  }
+  throw new Error('The house has no admin.')
+}
+
+async function timeViews(page: Page, runs: number, say: Say): Promise<Figure[]> {
+  const linksOf = (name: string) =>
+    page.getByRole('navigation', { name, exact: true }).getByRole('link').all()
+  const times = new Map<string, number[]>()
+  const time = async (link: Locator) => {
+    const view = String(await link.getAttribute('href')).replace(/.*\/reports\//, '')
+    times.set(view, [...(times.get(view) ?? []), await timeUntilDrawn(link)])
+    for (const alert of await page.getByRole('main').getByRole('alert').allTextContents())
+      say(`${view} says: ${alert}`)
+  }
+  for (const search of ['', '?period=everything'])
+    for (let run = 1; run <= runs; run++) {
+      // The links carry the period along. The round ends on the page that it begins on.
+      await page.evaluate(address => location.assign(address), `#/reports/overview${search}`)
+      await page.getByText(/^As of/).waitFor()
+      const pages = await linksOf('Reports')
+      for (const link of [...pages.slice(1), ...pages.slice(0, 1)]) {
+        await time(link)
+        for (const view of (await linksOf('Views')).slice(1)) await time(view)
+      }
+      say(`round ${run} of ${runs}${search && ', over everything'}: load ${loadavg()[0]?.toFixed(1)}`)
+    }
+  return [...times].map(([view, ms]) => ({
+    what: `${view}: p50 (slowest ${Math.round(Math.max(...ms))} ms)`,
+    goal: 300,
+    seen: quantile(ms, 0.5),
+    unit: 'ms',
+  }))
+}

@@ -1,0 +1,66 @@
+import type { Order, TicketLine } from '#shared/orders/order'
+import { type Dated, ticketEntries, wasPaid } from './entries'
+import { withoutGoods } from './goods'
+import { type Programme, placesOf } from './places'
+import { addTo, type Figures } from './reported'
+
+const isComp = (line: TicketLine) =>
+  line.priceMinor === 0 && Boolean(line.isComp || line.repriced || line.priceType === 'comp')
+
+/** What the reports of runs must show for all productions together, from these orders of one currency. */
+export function yieldFigures(
+  orders: readonly Order[],
+  programme: Programme,
+  { currency, dayOf }: { currency: string; dayOf(dated: Dated): string },
+): Figures {
+  const figures: Figures = new Map()
+  const dates = new Map(
+    programme.events
+      .filter(event => event.currency === currency)
+      .map(event => {
+        const weekday = String(new Date(dayOf({ at: event.start })).getUTCDay() || 7)
+        const add = (zone: string, amounts: Record<string, number>) => {
+          addTo(figures, 'run-dates', event.eventId, amounts)
+          addTo(figures, 'run-weekdays', weekday, amounts)
+          addTo(figures, 'run-zones', zone, amounts)
+        }
+        return [event.eventId, { event, add, ...placesOf(event, programme) }]
+      }),
+  )
+  for (const { event, add, offered } of dates.values())
+    if (event.status !== 'cancelled' && event.status !== 'draft')
+      for (const { zone, capacity, topMinor } of offered)
+        add(zone, { capacity, potential: capacity * topMinor })
+
+  const entries = orders
+    .filter(wasPaid)
+    .flatMap(order => ticketEntries(withoutGoods(order)))
+    .map(entry => ({ ...entry, day: dayOf(entry) }))
+    .sort((one, other) => one.day.localeCompare(other.day))
+  const soFar = new Map<string, number>()
+  for (const { line, tickets, kept, fee, day } of entries) {
+    const date = dates.get(line.eventId)
+    if (!date) continue
+    const amounts = { sold: tickets, comps: isComp(line) ? tickets : 0, sales: kept - fee }
+    date.add(date.zoneOf(line), amounts)
+    addTo(figures, 'run-prices', line.priceName, amounts)
+    const production = date.event.productionId ?? line.eventId
+    for (const column of ['sold', 'sales'] as const) {
+      const total = (soFar.get(`${production} ${column}`) ?? 0) + amounts[column]
+      soFar.set(`${production} ${column}`, total)
+      figures.set(`run-pace\t${production} ${day}\t${column}`, total)
+    }
+  }
+  return new Map([...figures, ...averagesOf(figures)])
+}
+
+/** The average price of each row that counts comps: they are left out of it. */
+function averagesOf(figures: Figures): [string, number][] {
+  return [...figures.keys()]
+    .filter(name => name.endsWith('\tcomps'))
+    .map(name => {
+      const beside = (column: string) => name.replace(/comps$/, column)
+      const [sold = 0, comps = 0, sales = 0] = ['sold', 'comps', 'sales'].map(own => figures.get(beside(own)))
+      return [beside('average'), sold === comps ? 0 : Math.round(sales / (sold - comps))]
+    })
+}

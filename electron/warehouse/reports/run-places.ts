@@ -1,0 +1,41 @@
+import { noZone } from '#shared/reports/run-reports'
+
+/** Of an event: whether its places are, or were, on offer. */
+export const isPlayed = "status NOT IN ('cancelled', 'draft')"
+
+/**
+ * The places of the table `events`, in stretches of slots with their zone and its top price. Seats have the name of the
+ * first ticket type that sells them, as at the counter. A standing area is a zone of its own.
+ */
+export const stretchesOf = (events: string) => `
+    WITH own_areas AS (FROM areas SEMI JOIN ${events} USING (event_id)),
+      offered AS (
+        SELECT event_id, area_id, zone, min_by(name, (rank, name)) AS name, max(top_price_minor) AS top_price
+        FROM ticket_types JOIN offers USING (type_key) SEMI JOIN ${events} USING (event_id) GROUP BY ALL)
+    SELECT event_id, own_areas.area_id, first_slot, last_slot, zones.capacity, coalesce(offered.name, '${noZone}') AS zone, top_price
+    FROM own_areas JOIN zones USING (section_key) LEFT JOIN offered USING (event_id, zone)
+    UNION ALL SELECT event_id, area_id, 0, 999999, capacity, own_areas.name, top_price
+    FROM own_areas LEFT JOIN offered USING (event_id, area_id) WHERE section_key IS NULL`
+
+/** Joins a table of slots to `stretches`. */
+export const inStretch = (table: string) => `
+    stretches.event_id = ${table}.event_id AND stretches.area_id = ${table}.area_id
+      AND ${table}.slot BETWEEN first_slot AND last_slot`
+
+/** The played events that have seats. Those with the same sections have the same `plan`. */
+export const plansOf = (events: string) => `
+    SELECT event_id, starts_at, string_agg(area_id || ':' || section_key, ' ' ORDER BY area_id) AS plan
+    FROM ${events} JOIN areas USING (event_id) WHERE section_key IS NOT NULL AND ${isPlayed} GROUP BY ALL`
+
+const ofProduction = '(FROM events WHERE production_id = coalesce($productionId, production_id))'
+
+/** The SQL conditions on tickets that lead from a figure of a run to its orders. */
+export const runConditions = {
+  zone: `$zone = coalesce(
+    (SELECT any_value(zone) FROM (${stretchesOf(ofProduction)}) AS stretches WHERE ${inStretch('tickets')}), '${noZone}')`,
+  priceName: 'price_name = $priceName',
+  playsOn: 'event_id IN (SELECT event_id FROM events WHERE weekday = $playsOn)',
+  seat: `area_id = split_part($seat, ':', 2) AND slot::VARCHAR = split_part($seat, ':', 3) AND event_id IN (
+    SELECT event_id FROM (${plansOf(ofProduction)})
+    QUALIFY bool_or(event_id = split_part($seat, ':', 1)) OVER (PARTITION BY plan))`,
+}

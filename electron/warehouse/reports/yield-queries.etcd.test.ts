@@ -1,0 +1,194 @@
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { newId } from '#shared/base/ids'
+import type { PlanSeat } from '#shared/halls/plan'
+import type { ReportFilter } from '#shared/reports/contract'
+import type { ReportName } from '#shared/reports/reports'
+import { gridPlan } from '#shared/testing/grid-plan'
+import { checkFigures } from '../../book-keeper'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { publishPlan } from '../../testing/halls'
+import { changeTicketType, smallHouse } from '../../testing/house'
+import { quietLog } from '../../testing/log'
+import { adultPrice, frontTicket, newPerformance } from '../../testing/performances'
+import { openReportingHouse, type ReportingHouse } from '../../testing/reporting-house'
+import { cash } from '../../testing/terminal'
+
+/*
+ * Hamlet plays over the turn of the year. Each row has three seats at 20.00 and one at 8.00; ten stand for 5.00.
+ * Wednesday is cancelled. Thursday and Friday have two rows, Saturday has one, and Sunday is priced in francs.
+ * A revival has the same name. Each paid ticket in euros bears a fee of 1.00.
+ */
+
+const productionId = 'hamlet'
+const prices = { adult: 20_00, child: 10_01, comp: 0 }
+let house: ReportingHouse
+const read = (name: ReportName, filter?: Partial<ReportFilter>) =>
+  house.read(name, { productionId, currency: 'EUR', ...filter })
+
+beforeAll(async () => {
+  house = await openReportingHouse()
+  const { events, halls, selling, seller, connection } = house.till
+  const fee = { name: 'Fee', perTicketMinor: 1_00, currency: 'EUR' }
+  const rules = keyspace.config.selling
+  await connection.txn({ compare: [], success: [put(rules.key(), rules.encode({ holdTtlMs: 60_000, fee }))] })
+  const change = ({ label }: PlanSeat) => (label === '4' ? { zone: 'b' } : {})
+  const standing = [
+    {
+      areaId: 'pit',
+      name: 'Pit',
+      capacity: 10,
+      points: [
+        [0, 9],
+        [4, 9],
+        [4, 12],
+      ] as [number, number][],
+    },
+  ]
+  const publish = (rows: number, hallId: string) =>
+    publishPlan(halls, { ...gridPlan({ rows, seats: 4, change }), standing }, { hallId })
+  const [large, small] = [await publish(2, 'large'), await publish(1, 'small')]
+  const at = (priceMinor: number) => frontTicket([{ ...adultPrice, priceMinor }])
+  const ticketTypes = [
+    frontTicket(Object.entries(prices).map(([name, priceMinor]) => ({ priceType: name, name, priceMinor }))),
+    { ...at(8_00), type: 'back', name: 'Back', sells: { by: 'zones' as const, zones: ['b'] } },
+    { ...at(3_00), type: 'early', name: 'Early bird', sells: { by: 'area' as const, areaId: 'pit' } },
+    { ...at(5_00), type: 'pit', name: 'On the door', sells: { by: 'area' as const, areaId: 'pit' } },
+  ]
+  for (const [eventId, day, plan, currency] of [
+    ['wed', '2099-12-30', large, 'EUR'],
+    ['thu', '2099-12-31', large, 'EUR'],
+    ['fri', '2100-01-01', large, 'EUR'],
+    ['sat', '2100-01-02', small, 'EUR'],
+    ['sun', '2100-01-03', large, 'CHF'],
+    ['revival', '2100-06-01', large, 'EUR'],
+  ] as const) {
+    const step = newPerformance(eventId, { plan, ticketTypes }, `${day}T19:00:00.000Z`)
+    await events.create(seller, { ...step, details: { ...step.details, currency } })
+  }
+  await events.joinProduction(seller, { productionId, eventIds: ['wed', 'thu', 'fri', 'sat', 'sun'] })
+
+  const sell = (eventId: string, slot: number, priceType: keyof typeof prices) => {
+    const expectedMinor = prices[priceType] && prices[priceType] + (eventId === 'sun' ? 0 : 1_00)
+    const wanted = [{ pick: 'slot' as const, eventId, areaId: 's1', slot, ticketType: 'front', priceType }]
+    return selling.sellAtOnce(seller, {
+      orderId: newId(),
+      wanted,
+      expectedMinor,
+      payments: cash(expectedMinor),
+    })
+  }
+  for (const eventId of ['wed', 'thu', 'sat', 'sun', 'revival']) await sell(eventId, 0, 'adult')
+  await sell('fri', 0, 'child')
+  await sell('thu', 1, 'comp')
+  const wanted = [{ pick: 'any' as const, eventId: 'fri', ticketType: 'early', priceType: 'adult', count: 2 }]
+  await selling.sellAtOnce(seller, { orderId: newId(), wanted, expectedMinor: 8_00, payments: cash(8_00) })
+  for (const [kind, slot] of [
+    ['technical', 7],
+    ['house', 6],
+  ] as const) {
+    const ranges = [{ areaId: 's1', first: slot, last: slot }]
+    await selling.blocks.block(seller, { operationId: newId(), eventId: 'thu', kind, reason: '', ranges })
+  }
+  await events.cancel(seller, { eventId: 'wed' })
+  await vi.waitUntil(async () => (await read('due-back')).length > 0, 30_000)
+  await house.caughtUp()
+})
+
+afterAll(() => house[Symbol.asyncDispose]())
+
+it('keeps two productions of one name and two currencies apart, and opens on the first date that is played', async () => {
+  expect((await house.read('runs')).filter(({ name }) => name === 'Hamlet')).toMatchObject([
+    { productionId: 'revival', firstNight: '2100-06-01', lastNight: '2100-06-01', sold: 1 },
+    { productionId, currency: 'CHF', sold: 1 },
+    { productionId, currency: 'EUR', firstNight: '2099-12-31', lastNight: '2100-01-02', sold: 6 },
+  ])
+  expect(await read('run-dates', { currency: 'CHF' })).toMatchObject([{ eventId: 'sun', sales: 20_00 }])
+})
+
+it('reckons the potential with house seats, but without technical holds and cancelled dates', async () => {
+  expect(await read('run-dates')).toMatchObject([
+    { status: 'date-cancelled', capacity: 0, sold: 0, full: null, sales: 0, potential: 0 },
+    { status: null, capacity: 17, sold: 2, comps: 1, average: 20_00, sales: 20_00, potential: 178_00 },
+    { capacity: 18, sold: 3, average: 5_34, sales: 16_01, potential: 186_00 },
+    { capacity: 14, sold: 1, full: 1 / 14, potential: 118_00 },
+  ])
+})
+
+it('takes a family’s price by the head', async () => {
+  const family = { priceType: 'family', name: 'Family', priceMinor: 100_00, party: 4 }
+  await changeTicketType(house.till.connection, 'hall', { prices: [adultPrice, family] })
+  await house.caughtUp()
+  const [hall] = await read('run-zones', { productionId: smallHouse.eventId })
+  expect(hall).toMatchObject({ topPrice: 25_00, potential: 500_00 })
+})
+
+it('counts the running totals by days before the first night', async () => {
+  const last = (await read('run-pace')).at(-1)
+  const days = (Date.parse('2099-12-31') - Date.parse(String(last?.day))) / 86_400_000
+  expect(last).toMatchObject({ days, sold: 6, full: 6 / 49, sales: 56_01 })
+})
+
+it('adds up zones and weekdays across different plans, with a standing area as one zone', async () => {
+  expect(await read('run-zones')).toMatchObject([
+    { zone: 'Front', capacity: 15, sold: 4, full: 4 / 15, average: 16_67, potential: 300_00 },
+    { zone: 'Back', capacity: 4, sold: 0, full: 0, average: null },
+    { zone: 'Pit', topPrice: 5_00, capacity: 30, sold: 2, average: 3_00 },
+  ])
+  expect((await read('run-weekdays')).map(({ playsOn, sold }) => [playsOn, sold])).toEqual([
+    [4, 2],
+    [5, 3],
+    [6, 1],
+  ])
+})
+
+it('adds up each seat over the dates that share its plan', async () => {
+  expect(await read('run-seats')).toMatchObject([
+    { eventId: 'fri', dates: 2, seats: '[[0, 2, 2, 0, 3001], [1, 2, 1, 1, 0], [7, 1, 0, 0, 0]]' },
+    { eventId: 'sat', dates: 1, seats: '[[0, 1, 1, 0, 2000]]' },
+  ])
+  expect(await read('run-seats', { productionId: smallHouse.eventId })).toMatchObject([{ seats: '[]' }])
+  expect(await read('orders', { seat: 'fri:s1:0' })).toMatchObject([{ net: 11_01 }, { net: 21_00 }])
+})
+
+it.each([
+  ['run-zones', 'zone'],
+  ['run-prices', 'priceName'],
+  ['run-weekdays', 'playsOn'],
+] as const)('finds the orders behind each row of %s', async (name, part) => {
+  const rows = await read(name)
+  expect(rows.length).toBeGreaterThan(2)
+  for (const row of rows) {
+    const orders = await read('by-order', { [part]: row[part] })
+    expect(orders.reduce((sum, { tickets }) => sum + Number(tickets), 0)).toBe(row.sold)
+    expect(orders.reduce((sum, { net, fees }) => sum + Number(net) - Number(fees), 0)).toBe(row.sales)
+  }
+})
+
+it('agrees with the second book-keeper', async () => {
+  expect((await checkFigures(house.till.connection, quietLog)).differences).toEqual([])
+})
+
+it('adds up a run of 400 dates', async () => {
+  const { connection } = house.till
+  const keys = [
+    keyspace.event.key('thu'),
+    keyspace.area.key('thu', 's1'),
+    keyspace.ticketType.key('thu', 'front'),
+  ]
+  const stored = (await Promise.all(keys.map(key => connection.get(key)))).flatMap(kv => kv ?? [])
+  const dates = Array.from({ length: 400 }, (_, n) => {
+    const start = new Date(Date.UTC(2101, 0, 1 + n, 19)).toISOString()
+    const own = { eventId: `long-${n}`, productionId: 'long', start }
+    return stored.map(kv =>
+      put(kv.key.replace('thu', own.eventId), JSON.stringify({ ...JSON.parse(kv.value), ...own })),
+    )
+  })
+  while (dates.length > 0) await connection.txn({ compare: [], success: dates.splice(0, 40).flat() })
+  await house.caughtUp()
+  expect(await read('run-dates', { productionId: 'long' })).toHaveLength(400)
+  expect(await read('run-zones', { productionId: 'long' })).toMatchObject([
+    { zone: 'Front', capacity: 2_400, potential: 48_000_00 },
+    { zone: 'no-zone', capacity: 800, potential: 0 },
+  ])
+})

@@ -1,0 +1,33 @@
+import { noZone } from '#shared/reports/run-reports'
+import { runsText } from '../../../ui/text/later'
+import { columnOf, type ReportRow, sumOf } from '../rules/table'
+import { shareText } from '../rules/value-text'
+
+/** How far a row's share sold must lie from the run's to be pointed out, and how many tickets a judgement needs. */
+const leastGap = 0.15
+const leastTickets = 20
+const text = runsText.demand
+
+/** Says which zone or weekday sells far better than the whole run, and which far worse. */
+export function demandIn(
+  name: 'run-zones' | 'run-weekdays',
+  rows: readonly ReportRow[],
+  labelOf: (row: ReportRow) => string,
+): string {
+  const sum = (key: string, of: readonly ReportRow[]) => sumOf(of, columnOf(name, key))
+  const shareOf = (...of: readonly ReportRow[]) => sum('sold', of) / (sum('capacity', of) || 1)
+  const overall = shareOf(...rows)
+  const opening = text.overall(shareText(overall))
+  if (sum('sold', rows) < leastTickets) return `${opening} ${text.early}`
+  const ranked = rows
+    .filter(row => row[0] !== noZone && sum('capacity', [row]) >= leastTickets)
+    .map(row => ({ label: labelOf(row), share: shareOf(row) }))
+    .sort((one, other) => other.share - one.share)
+  const [best, worst] = [ranked[0], ranked.at(-1)]
+  if (!best || !worst || best === worst) return opening
+  const found = [
+    best.share - overall >= leastGap && text.strong(best.label, shareText(best.share)),
+    overall - worst.share >= leastGap && text.weak(worst.label, shareText(worst.share)),
+  ]
+  return `${opening} ${found.filter(Boolean).join(' ') || text.even}`
+}

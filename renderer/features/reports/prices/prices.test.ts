@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest'
+import { sheetOf } from '#shared/reports/report-sheet'
+import { planOf } from '../../../seat-plan/plan'
+import { hallSection } from '../../../testing/hall'
+import { catalogueOf } from '../../../ui/text/language'
+import { csvOf } from '../export/csv'
+import { demandIn } from './demand'
+import { figuresOn, plansOf, shadesOf } from './seat-figures'
+
+const zone = (name: string, places: number, sold: number) => [
+  name,
+  0,
+  places,
+  sold,
+  0,
+  sold / places,
+  0,
+  0,
+  0,
+]
+
+it.each([
+  [90, 10, /Front is well ahead at 90%.*Back lags at 10%/],
+  [55, 45, /Nothing here is far/],
+  [9, 0, /too early/],
+])('judges zones that sold %i and %i of 100, and passes over a box of two', (front, back, words) => {
+  const rows = [zone('Box', 2, 2), zone('Front', 100, front), zone('Back', 100, back), zone('no-zone', 20, 0)]
+  expect(demandIn('run-zones', rows, ([name]) => String(name))).toMatch(words)
+})
+
+it('shades each seat by the dates of its own plan on which it was on offer', () => {
+  const plan = planOf(
+    [{ areaId: 'hall', section: hallSection({ sectionId: 'hall', rows: [4], at: [0, 0] }) }],
+    [],
+  )
+  const [usual = [], other] = plansOf([
+    ['fri', '', 4, 'hall', '[[0,2,2,1,3000],[1,4,1,0,1000],[2,0,0,0,0],[9,4,1,0,1]]'],
+    ['sat', '', 1, 'hall', '[]'],
+  ]).map(own => figuresOn(plan, own))
+  expect(usual).toMatchObject([
+    { full: 1, average: 30_00 },
+    { full: 0.25 },
+    { dates: 0 },
+    { dates: 4, sold: 0 },
+  ])
+  expect(other?.[0]).toMatchObject({ dates: 1, sold: 0 })
+  expect(shadesOf(usual, 'average').steps).toEqual([
+    { shade: 0, seats: 1, range: [30_00, 30_00] },
+    { shade: 4, seats: 1, range: [10_00, 10_00] },
+  ])
+})
+
+it.each(['run-zones', 'run-prices'] as const)('exports a name with = in %s as text', async name => {
+  const rows = [zone('=1+1', 10, 5)]
+  const told = { currency: 'EUR', timeZone: 'UTC', books: await catalogueOf('en') }
+  expect(csvOf(name, rows, told)).toContain("'=1+1")
+  const { data } = sheetOf({ ...told, name, rows, when: '', revision: 1, at: '2026-01-01T00:00:00Z' })
+  expect(data.flat()).toContainEqual({ value: '=1+1', type: String, format: '@' })
+})

@@ -1,0 +1,21 @@
+import type { TableColumn } from '#shared/reports/reports'
+import { booksText, reportsText } from '../../../ui/text/later'
+import type { Points } from '../charts/chart-data'
+import { type Telling, valueText, wholeMoneyText } from '../rules/value-text'
+
+/** A chart of one column's figure, with all its points. Bars keep their cents, because they show prices. */
+export function figureChart(
+  as: Points['as'],
+  { kind, heading }: TableColumn,
+  points: Points['points'],
+  told: Telling,
+): Points {
+  const exact = (value: number) => valueText(value, kind, told)
+  const text =
+    kind === 'money' && as !== 'bars' ? (minor: number) => wholeMoneyText(minor, told.currency) : exact
+  const known = points.filter(({ value }) => value !== null)
+  const spoken = (as === 'line' ? known.slice(-1) : known).map(own => `${own.label} ${exact(own.value ?? 0)}`)
+  const figure = booksText.headings[heading]
+  const description = reportsText.chart.described(figure, spoken, spoken.length)
+  return { as, figure, points, text, exact, description, ...(kind === 'share' && { most: 1 }) }
+}

@@ -1,0 +1,62 @@
+import { runsText } from '../../../ui/text/later'
+import type { ChartPoint } from '../charts/points'
+import { firstDay, lengthOf, plusDays } from '../rules/days'
+import { columnOf, type ReportRow } from '../rules/table'
+import { ordersOf, type Run } from './runs'
+
+export const paceFigures = ['sales', 'sold', 'full'] as const
+export type PaceFigure = (typeof paceFigures)[number]
+
+/** A run with its rows of the report `run-pace`. */
+export interface Paced {
+  run: Run
+  rows: readonly ReportRow[]
+}
+
+const daysAt = columnOf('run-pace', 'days').at
+const daysToGo = ({ firstNight }: Run, day: string) => lengthOf({ from: day, until: firstNight }) - 1
+const daysIn = (paced: Paced | undefined) => paced?.rows.map(row => Number(row[daysAt])) ?? []
+
+/** The share of a run that was sold so many days before its first night. */
+export const shareSoldBy = (rows: Paced['rows'], days: number): number =>
+  Number(rows.findLast(row => Number(row[daysAt]) >= days)?.[columnOf('run-pace', 'full').at] ?? 0)
+
+/** A day without a sale repeats the total. Days that are still to come have none. */
+function totalsOn(axis: readonly number[], paced: Paced, figure: PaceFigure, today: string) {
+  const { at } = columnOf('run-pace', figure)
+  const totals = new Map(paced.rows.map(row => [row[daysAt], Number(row[at])]))
+  const reached = Math.min(daysToGo(paced.run, today), ...daysIn(paced))
+  let total = 0
+  return axis.map(days => {
+    total = totals.get(days) ?? total
+    return days < reached ? null : total
+  })
+}
+
+/**
+ * A point for each day, from the eve of either run's first sale to the last night of `own`, or to its last refund.
+ * Both runs are lined up at their first nights.
+ */
+export function pacePoints(
+  own: Paced,
+  other: Paced | undefined,
+  figure: PaceFigure,
+  today: string,
+): (ChartPoint & { days: number })[] {
+  const { run } = own
+  const from = Math.max(0, ...daysIn(own), ...daysIn(other)) + 1
+  const to = Math.min(daysToGo(run, run.lastNight), ...daysIn(own))
+  const axis = Array.from({ length: from - to + 1 }, (_, n) => from - n)
+  const before = other && totalsOn(axis, other, figure, today)
+  return totalsOn(axis, own, figure, today).map((value, n) => {
+    const days = from - n
+    const period = { from: firstDay, until: plusDays(run.firstNight, -days) }
+    return {
+      days,
+      label: runsText.pace.day(days),
+      value,
+      ...(before && { before: before[n] ?? null }),
+      ...(value !== null && { href: ordersOf(run, { period }) }),
+    }
+  })
+}

@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest'
+import { pacePoints } from './pace'
+import { mostAlike, type Run, runOf, runsBefore, usualRun } from './runs'
+
+const run = (productionId: string, firstNight: string, more?: Partial<Run>): Run => ({
+  productionId,
+  name: productionId,
+  type: 'Play',
+  currency: 'EUR',
+  firstNight,
+  lastNight: firstNight,
+  sold: 10,
+  ...more,
+})
+const today = '2026-12-30'
+const panto = run('panto-26', '2026-12-31', { name: 'Cinderella', lastNight: '2027-01-02', sold: 50 })
+const lastPanto = run('panto-25', '2026-01-01', { name: 'Cinderella', sold: 900 })
+const spring = run('spring', '2027-03-01')
+const tour = run('tour', '2026-11-01', { currency: 'CHF' })
+const play = run('play', '2026-06-01')
+const runs = [
+  run('draft', '2027-09-01', { sold: 0 }),
+  spring,
+  panto,
+  tour,
+  run('gig', '2026-10-01', { type: 'Club' }),
+  play,
+  lastPanto,
+]
+
+it('opens on the best seller that is not over, or else on the latest that sold', () => {
+  expect(usualRun(runs, today)).toBe(panto)
+  expect(usualRun(runs, '2027-06-01')).toBe(spring)
+})
+
+it('shows a production in its own currency, whichever the last page had', () => {
+  expect(runOf(runs, 'tour', 'EUR')).toBe(tour)
+})
+
+it('compares with its namesake, or else the last finished one of its type; the first with nothing', () => {
+  const found = [panto, spring, lastPanto].map(own => mostAlike(runsBefore(runs, own), own, today))
+  expect(found).toEqual([lastPanto, play, undefined])
+})
+
+const paced = (of: Run, ...totals: [days: number, sold: number][]) => ({
+  run: of,
+  rows: totals.map(([days, sold]) => [of.productionId, '', days, sold, 0, 0]),
+})
+
+it('lines two runs up at their first nights, over the turn of the year, and stops the line today', () => {
+  const points = pacePoints(paced(panto, [2, 50]), paced(lastPanto, [3, 20], [0, 900]), 'sold', today)
+  expect(points.map(({ label, value, before }) => [label, value, before])).toEqual([
+    ['4 days before', 0, 0],
+    ['3 days before', 0, 20],
+    ['2 days before', 50, 20],
+    ['1 day before', 50, 20],
+    ['First night', null, 900],
+    ['1 day after', null, 900],
+    ['2 days after', null, 900],
+  ])
+  expect(points[2]?.href).toContain('until=2026-12-29&productionId=panto-26')
+})
+
+it('follows a single date until its last refund', () => {
+  const points = pacePoints(paced(play, [0, 12], [-2, 10]), undefined, 'sold', today)
+  expect(points.map(({ value }) => value)).toEqual([0, 12, 12, 10])
+})

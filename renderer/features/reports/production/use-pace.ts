@@ -1,0 +1,47 @@
+import { useMemo, useState } from 'react'
+import type { ReportPage } from '#shared/reports/contract'
+import { runsText } from '../../../ui/text/later'
+import { columnOf } from '../rules/table'
+import { shareText } from '../rules/value-text'
+import { rowsOf } from '../use-reports'
+import { figureChart } from './figure-chart'
+import { type PaceFigure, paceFigures, pacePoints, shareSoldBy } from './pace'
+import type { Run } from './runs'
+import type { ChosenRun } from './use-run'
+
+const text = runsText.pace
+
+/**
+ * The chart of running totals, the choice of its figure, and the sentences that say how the run stands.
+ * @param pages the answers about the run, and about `other`
+ */
+export function usePace({ run, today, told }: ChosenRun, other: Run | undefined, pages?: ReportPage[]) {
+  const [wanted, onValue] = useState<PaceFigure>('sales')
+  const isForeign = other !== undefined && other.currency !== run?.currency
+  const figures = paceFigures.filter(own => !isForeign || own !== 'sales')
+  const figure = figures.includes(wanted) ? wanted : 'sold'
+  const { chart, latest } = useMemo(() => {
+    const [own, earlier] = [run, other].map(
+      (of, n) => of && { run: of, rows: rowsOf(pages?.[n], 'run-pace') },
+    )
+    const points = own && pages ? pacePoints(own, earlier, figure, today) : []
+    return {
+      chart: {
+        ...figureChart('line', columnOf('run-pace', figure), points, told),
+        anchor: points.findIndex(({ days }) => days === 0),
+      },
+      latest: points.findLast(({ value }) => value !== null),
+    }
+  }, [run, other, pages, figure, today, told])
+  const sentences = isForeign ? [text.otherCurrency(other.currency)] : []
+  if (latest && other) {
+    const [now, then] = [latest.value ?? 0, latest.before ?? 0]
+    const [nowText, thenText] = [chart.exact(now), chart.exact(then)]
+    const standing = nowText === thenText ? 'even' : now > then ? 'ahead' : 'behind'
+    // A longer run is nearly always ahead in money and tickets.
+    const shareIn = (n: number) => shareText(shareSoldBy(rowsOf(pages?.[n], 'run-pace'), latest.days))
+    if (figure !== 'full') sentences.unshift(text.shares(shareIn(0), shareIn(1)))
+    sentences.unshift(`${text.point(latest.days)}: ${text.standing[standing](nowText, thenText)}.`)
+  }
+  return { chart, sentences, field: { figures, value: figure, onValue } }
+}

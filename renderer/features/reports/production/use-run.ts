@@ -1,0 +1,39 @@
+import { useMemo, useRef } from 'react'
+import type { ReportQuestion } from '#shared/reports/contract'
+import type { ReportName } from '#shared/reports/reports'
+import { useChoices } from '../filter/use-choices'
+import { chosenIn } from '../rules/choices'
+import { daysOf } from '../rules/days'
+import { useAsked } from '../use-asked'
+import { useHouseMoment, useTelling } from '../use-house'
+import { rowsOf, useReports } from '../use-reports'
+import { type Run, runOf, runsOf, usualRun } from './runs'
+
+/** The run that the address names by its production or by one of its dates, or else the usual one. */
+export function useRun() {
+  const [asked] = useAsked()
+  const { day: today } = useHouseMoment()
+  const choices = useChoices(today, undefined)
+  const always = daysOf('everything', today)
+  const listed = useReports([{ names: ['runs'], filter: always }])
+  const runs = useMemo(() => runsOf(rowsOf(listed.pages?.[0], 'runs')), [listed.pages])
+  const wanted = chosenIn(choices, asked).production?.productionId ?? asked.productionId ?? asked.eventId
+  // The page keeps to the production that it opened on, also when another overtakes it.
+  const opened = useRef<string>(undefined)
+  opened.current ??= usualRun(runs, today)?.productionId
+  const run = runOf(runs, wanted ?? opened.current ?? '', asked.currency)
+  return {
+    run,
+    runs,
+    listed,
+    today,
+    productions: choices.productions,
+    told: useTelling(run?.currency),
+    labelOf: ({ productionId, name }: Run) => chosenIn(choices, { productionId }).label ?? name,
+    /** What to ask for these reports of a run: nothing, while there is none. */
+    about: (of: Run | undefined, ...names: ReportName[]): ReportQuestion[] =>
+      of ? [{ names, filter: { ...always, productionId: of.productionId, currency: of.currency } }] : [],
+  }
+}
+
+export type ChosenRun = ReturnType<typeof useRun>

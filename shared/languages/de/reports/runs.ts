@@ -1,0 +1,63 @@
+import type { Catalogue } from '../..'
+import { count, counted } from '../format'
+
+const daysText = (days: number) => counted(Math.abs(days), 'Tag', 'Tage')
+
+export const runsText: Catalogue['runsText'] = {
+  views: {
+    run: 'Laufzeit',
+    zones: 'Preiszonen',
+    prices: 'Preisarten',
+    weekdays: 'Wochentage',
+    plan: 'Saalplan',
+  },
+  words: { run: 'Potenzial Vergleich Premiere', prices: 'Durchschnittspreis Auslastung' },
+  none: { title: 'Es gibt noch keine Produktion', body: 'Legen Sie zuerst eine an.' },
+  unknown: { title: 'Diese Produktion gibt es nicht mehr', body: 'Wählen Sie oben eine andere.' },
+  nothingSold: { title: 'Noch ist kein Ticket verkauft', body: 'Ein Verkauf erscheint hier sofort.' },
+  figure: 'Kennzahl',
+  ofPotential: share => `${share} des Potenzials`,
+  onDates: dates => `${counted(dates, 'Termin', 'Termine')} zum Höchstpreis`,
+  ofPlaces: (share, places) => `${share} von ${counted(places, 'Platz', 'Plätzen')}`,
+  withoutComps: comps => (comps > 0 ? `ohne ${counted(comps, 'Freikarte', 'Freikarten')}` : 'je Ticket'),
+  pace: {
+    title: figure => `${figure}, laufende Summe`,
+    day: days => (days === 0 ? 'Premiere' : `${daysText(days)} ${days > 0 ? 'davor' : 'danach'}`),
+    point: days =>
+      days === 0 ? 'Zur Premiere' : `${daysText(days)} ${days > 0 ? 'vor' : 'nach'} der Premiere`,
+    standing: {
+      ahead: (now, then) => `vorn, mit ${now} gegenüber ${then}`,
+      behind: (now, then) => `zurück, mit ${now} gegenüber ${then}`,
+      even: now => `beide bei ${now}`,
+    },
+    shares: (now, then) => `Auslastung: ${now} gegenüber ${then}.`,
+    against: 'gegen',
+    noComparison: 'Kein Vergleich',
+    isFirst: 'Keine frühere Produktion hat Tickets verkauft, daher gibt es keinen Vergleich.',
+    otherCurrency: currency => `Die andere wurde in ${currency} verkauft, daher wird kein Geld verglichen.`,
+  },
+  by: {
+    'run-zones': figure => `${figure} nach Preiszone`,
+    'run-prices': figure => `${figure} nach Preisart`,
+    'run-weekdays': figure => `${figure} nach Spieltag`,
+  },
+  demand: {
+    overall: share => `Die Produktion ist zu ${share} verkauft.`,
+    strong: (name, share) =>
+      `${name} liegt mit ${share} weit vorn und verträgt vielleicht einen höheren Preis.`,
+    weak: (name, share) => `${name} liegt mit ${share} zurück; ein niedrigerer Preis kann helfen.`,
+    even: 'Nichts liegt hier weit vorn oder zurück.',
+    early: 'Für ein Urteil über die Preise ist es zu früh.',
+  },
+  plan: {
+    title: figure => `${figure} nach Platz`,
+    which: 'Saalplan',
+    named: (dates, last) => `Plan für ${counted(dates, 'Termin', 'Termine')}, bis ${last}`,
+    none: 'Für diese Produktion gibt es keine nummerierten Plätze zu zeigen.',
+    unsold: 'Nie verkauft',
+    unusable: 'Nie angeboten',
+    sold: (sold, dates) => `An ${count(sold)} von ${counted(dates, 'Termin', 'Terminen')} verkauft`,
+    average: price => `im Schnitt für ${price}`,
+    open: 'Ein Klick auf einen verkauften Platz oder Enter zeigt seine Aufträge. Stehplätze stehen in der Tabelle.',
+  },
+}

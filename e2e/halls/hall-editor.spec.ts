@@ -60,7 +60,6 @@ test('a manager draws a hall with keys and the pointer, and each edit is one ste
     await editor.enter('To the bar')
     await editor.press('Escape')
     await expect(panel).toContainText(/Pillar.*Sound desk.*To the bar/)
-    await page.screenshot({ path: 'out/s1.png' })
   })
 
   await test.step('a picture lies underneath, and another file is refused', async () => {

@@ -37,7 +37,6 @@ test('a manager pastes a hall, answers its question, exports it, and imports tha
   await expect(page.getByText('Line 4: “one” is not a whole number.')).toBeVisible()
   await page.getByLabel('Which numbers lie between?').selectOption('Every other number')
   await expect(page.getByRole('button', { name: 'Use this plan' })).toBeDisabled()
-  await page.screenshot({ path: 'out/s2.png' })
   await page.getByLabel('5 seats are marked “Sofa”').selectOption('A price zone')
   await expect(page.getByText('10 places. 1 part of the file is not read.')).toBeVisible()
   await page.keyboard.press('Control+Enter')

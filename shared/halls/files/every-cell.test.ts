@@ -81,6 +81,10 @@ describe('a drawing', () => {
       'above the stalls',
       'BOX A,,,,,,,,,,BOX B\n1,2,,,STALLS,,,,,,1,2\n3,4,,A,1,2,,3,4,,3,4\n,,,B,1,2,,3,4\n,,,C,1,2,,3,4',
     ],
+    [
+      'next to the labels of the rows',
+      ',,,STALLS\nBOX A,,A,1,2,,3,4,A,BOX B\n1,2,B,1,2,,3,4,B,1,2\n3,4,C,1,2,,3,4,C,3,4',
+    ],
   ])('makes sections of boxes whose names stand %s', (_, file) => {
     const trial = tried(`,,,,,STAGE\n${file}`)
     expect(rowsIn(trial)).toEqual([
@@ -97,6 +101,15 @@ describe('a drawing', () => {
       'Slips X: 1 2',
       'Slips Y: 1 2',
     ])
+  })
+
+  it('keeps a short block at the side out of the rows beside it', () => {
+    const file = 'Slips,,,Stalls\n1,2,,F,1,2,3,4,5\n,,,G,1,2,3,4,5'
+    expect(rowsIn(tried(file))).toEqual(['Stalls F: 1 2 3 4 5', 'Stalls G: 1 2 3 4 5', 'Slips A: 1 2'])
+  })
+
+  it('rejects a word at the end of a row', () => {
+    expect(faultsOf(tried('A,1,2,3,W/C\nB,1,2,3,4'))).toMatchObject([{ value: 'W/C' }])
   })
 
   /** A workbook in which `~y` makes a cell gold, and `~g` green. */

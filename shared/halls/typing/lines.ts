@@ -7,6 +7,8 @@ export interface Line extends Said {
   /** The first and the last row. */
   rows?: [string, string]
   standing?: number
+  /** It says how many seats, as `4 chairs` does, and not which. */
+  isCount?: boolean
   /** The words that were typed for each topic. */
   phrases: Map<Topic, string>
   /** The words that were not understood. */
@@ -65,6 +67,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
     if (isName) line.heading = named[1]?.trim() ?? ''
     const rest = (isName ? text.slice(named[0].length) : text).trim()
     const [all, first = '', last = first] = (startsWithRows(rest) && rows.exec(rest)) || []
+    line.isCount = all === undefined && /^\d/.test(rest)
     if (all === undefined) return rest
     line.rows = [first.toUpperCase(), last.toUpperCase()]
     return rest.slice(all.length)

@@ -70,7 +70,9 @@ export function readHall(lines: readonly Line[], usual: UsualNames): TypedHall {
       return noEffect(idleIn(line, 'standing'))
     }
     if (heading) section = sectionNamed(hall, heading, number)
-    const isBox = line.seats && section?.rows.every(({ label }) => label === boxRows[0])
+    const isBox =
+      line.seats?.every(({ first }) => first <= boxSeatsAtMost) &&
+      section?.rows.every(({ label }) => label === boxRows[0])
     const rows = line.rows ?? (isBox ? boxRows : undefined)
     if (!rows) isAfterGap ||= line.isGap === true
     if (!rows && (line.seats || (!heading && changesSeats(line)))) return { kind: 'no-rows', what: '' }
@@ -90,7 +92,7 @@ export function readHall(lines: readonly Line[], usual: UsualNames): TypedHall {
     const labels = kept.filter(label => !meansRows || !isAmong(without, label))
     const rowsNow = () => into.rows.filter(row => labels.includes(row.label))
     const [known] = rowsNow()
-    if (known && (!changesSeats(line) || aisles || line.isCurved))
+    if (known && (!changesSeats(line) || aisles || line.isCurved || line.isCount))
       return { kind: 'row-twice', what: known.label }
     const undrawn = known ? undefined : draw(into, labels, line)
     if (undrawn) return undrawn
@@ -123,6 +125,8 @@ export function readHall(lines: readonly Line[], usual: UsualNames): TypedHall {
       idleIn(line, known ? 'marking' : 'drawing', {
         without: meansRows && known !== undefined && !marksSome,
         withoutRows: kept.length === all.length,
+        withoutSeats: marksSome === true,
+        seats: known !== undefined && !marksSome,
         obstacle: missing.length === 0,
         aisles: Array.isArray(aisles) && aisles.some(n => n < 1 || n >= (rows[0]?.seats.length ?? 0)),
       }),
@@ -161,6 +165,8 @@ export function readHall(lines: readonly Line[], usual: UsualNames): TypedHall {
 
 /** Every seat is stored in a row. The seats of a box, which are typed without one, are in row 1. */
 const boxRows: [string, string] = ['1', '1']
+/** `Stalls: 300 seats` is no box. */
+const boxSeatsAtMost = 40
 
 const noEffect = (phrases: readonly string[]): Problem | undefined =>
   phrases.length > 0 ? { kind: 'no-effect', what: phrases.join(', ') } : undefined

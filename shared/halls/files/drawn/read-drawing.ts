@@ -128,9 +128,9 @@ function headingsOf(
   return names.length > 0 ? names : undefined
 }
 
-/** A failed formula at the end of a row was a seat too. */
-const isAmongSeats = ({ column, text }: Cell, { seats, begins = Infinity }: DrawnLine) =>
-  column > begins && (column < (seats.at(-1)?.column ?? 0) || text.startsWith('#'))
+/** A word that touches the end of a row, such as `W/C`, may be a seat too. */
+const isAmongSeats = ({ column }: Cell, { seats, begins = Infinity }: DrawnLine) =>
+  column > begins && column <= (seats.at(-1)?.column ?? 0) + 1
 
 function nearest(headings: readonly Cell[], block: readonly Cell[]): Cell | undefined {
   const away = ({ column }: Cell) => Math.min(...block.map(cell => Math.abs(cell.column - column)))

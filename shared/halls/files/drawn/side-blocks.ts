@@ -17,7 +17,7 @@ export function takeSideBlocks(lines: readonly DrawnLine[]): Part[] {
   names.sort((a, b) => Number(isBox(b.name)) - Number(isBox(a.name)))
   return names.slice(0, areasAtMost).flatMap(({ name, line, at }) => {
     const runs = runsUnder(name, lines, at, step)
-    if (!standsApart(name, line, runs)) return []
+    if (!standsApart(name, line, runs, lines[at + runs.length + 1])) return []
     line.words = line.words.filter(word => word !== name)
     for (const run of runs) run.line.seats = run.line.seats.filter(cell => !run.cells.includes(cell))
     return {
@@ -37,7 +37,13 @@ function runsUnder(name: Cell, lines: readonly DrawnLine[], at: number, step: nu
   const runs: Run[] = []
   for (let n = at + 1, line = lines[n]; line; line = lines[++n]) {
     const above = runs.at(-1)
-    const cells = blocksOf(line.seats, step).find(block => reaches(block, name, 1))
+    // Only the label of another row may stand between a box and that row.
+    const parts = (cell: Cell, place: number, all: readonly Cell[]) =>
+      !isSeat(cell) && [-1, 1].every(side => all[place + side]?.column === cell.column + side * step)
+    const own =
+      isBox(name) && line.seats.some(isSeat) ? line.seats.filter((...cell) => !parts(...cell)) : line.seats
+    const blocks = blocksOf(own, step)
+    const cells = blocks.find(block => reaches(block, name)) ?? blocks.find(block => reaches(block, name, 1))
     if (!cells || (above && line.number > above.line.number + step)) break
     runs.push({ line, cells })
   }
@@ -48,7 +54,12 @@ const isSeat = ({ text }: Cell) => numbered.test(text)
 const hasRowLabel = (cells: readonly Cell[]) => cells.some(isSeat) && !cells.every(isSeat)
 
 /** `Left` and `Right` above the halves of the same rows do not stand apart. */
-function standsApart(name: Cell, nameLine: DrawnLine, runs: readonly Run[]): boolean {
+function standsApart(
+  name: Cell,
+  nameLine: DrawnLine,
+  runs: readonly Run[],
+  below: DrawnLine | undefined,
+): boolean {
   const [first] = runs
   const others = ({ line, cells }: Run) => line.seats.filter(cell => !cells.includes(cell))
   if (!first || !runs.some(run => others(run).length > 1)) return false
@@ -58,5 +69,6 @@ function standsApart(name: Cell, nameLine: DrawnLine, runs: readonly Run[]): boo
   const isAtEnd = first.cells[0] === first.line.seats[0] || first.cells.at(-1) === first.line.seats.at(-1)
   const isNarrow = isAtEnd && first.cells.length < others(first).length / 2
   if (nameLine.seats.length > 0) return isNarrow || hasOwnRows
-  return nameLine.words.length > 1 && hasOwnRows
+  const endsSooner = isNarrow && hasRowLabel(others(first)) && hasRowLabel(below?.seats ?? [])
+  return nameLine.words.length > 1 && (hasOwnRows || endsSooner)
 }

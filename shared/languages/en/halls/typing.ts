@@ -52,7 +52,7 @@ export const typingText = {
     upstairs: 'upstairs|downstairs',
     pillar: 'pillar|pillars|a pillar|column',
     desk: 'sound desk|mixing desk|the sound desk',
-    filler: 'for|people|left to right|each|with|a row|per row|from the left|from left|straight',
+    filler: 'for|people|capacity|left to right|each|with|a row|per row|from the left|from left|straight',
     oddLeft: 'odd left|odd on the left|even right|even on the right',
     oddRight: 'odd right|odd on the right|even left|even on the left',
     odd: 'odd|odd only|odd numbers',

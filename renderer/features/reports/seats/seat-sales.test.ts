@@ -21,7 +21,7 @@ it('says of each seat when it sold and for how much, or why it did not', () => {
     'Not sold',
     'Sold Tue 20 Nov 2001 18:30 for €40.50',
     'Reserved',
-    'Blocked: press',
+    'Held: press',
   ])
   expect(describeSale(sales, told, 1).title).toBe('hall, row A, seat 2')
 })

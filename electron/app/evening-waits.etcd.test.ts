@@ -16,6 +16,7 @@ it('keeps back what an older till would misread, until the house is switched on'
   const guests = [{ name: 'Ada', count: 1, host: '' }]
   const ids = { operationId: newId(), basketId: newId(), orderId: newId() }
   const start = '2099-01-01T20:00:00.000Z'
+  const asHouse = { tax: null, fee: null }
   for (const step of [
     () => manager.apiKeys.create({ ...key, task: 'door' }),
     () => manager.blocks.unblockIntoBasket({ ...ids, wanted: [place] }),
@@ -25,6 +26,8 @@ it('keeps back what an older till would misread, until the house is switched on'
     () => manager.selling.commit({ ...newSale(), payments: cash(1), collector: { customerName: 'Ada' } }),
     () => manager.cancelling.postpone({ eventId: 'any', seenStart: start, start }),
     () => manager.waiting.enter({ operationId: newId(), eventId: 'any', username: 'any', count: 1 }),
+    () => manager.settings.setCharges({ productionId: 'any', seen: asHouse, wanted: asHouse }),
+    () => manager.reports.closeMonth({ month: '2020-01' }),
   ])
     await expect(step()).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' })
   expect(await manager.apiKeys.create({ ...key, task: 'sell' })).toMatchObject({ key })

@@ -3,7 +3,8 @@ import type { Closing } from '#shared/drawers/report'
 import type { Settlement } from '#shared/drawers/settlement'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { type Account, owedAccounts } from '#shared/reports/accounts'
-import { bookedAs, type Dated, ticketEntries, wasPaid } from './entries'
+import type { ClosedMonth } from '../keyspace'
+import { bookedAs, type Dated, rateOf, ticketEntries, wasPaid } from './entries'
 import { goodsEntries, withoutGoods } from './goods'
 import { paidBackIn } from './money'
 import { addTo, type Figures } from './reported'
@@ -20,6 +21,8 @@ export interface House {
   movements: readonly Movement[]
   closings: readonly Closing[]
   settlements: readonly Settlement[]
+  /** The oldest first. */
+  closedMonths: readonly ClosedMonth[]
   /** What managers put on gift cards; below zero what they took off. */
   issuedGifts: readonly { at: string; currency: string; amountMinor: number }[]
 }
@@ -41,12 +44,30 @@ export function accountFigures(
   ]
   const figures: Figures = new Map()
   for (const account of owedAccounts) addTo(figures, 'owed', account, { amount: 0 })
-  for (const [day, account, amount, rate] of lines) {
-    if (!until) addTo(figures, 'bookings', [day, account, rate].join(' '), { amount })
+  for (const [day, account, amount, rate] of withClosed(lines, house, currency)) {
+    for (const report of until ? [] : (['bookings', 'journal'] as const))
+      addTo(figures, report, [day, account, rate].join(' '), { amount })
     if (owedAccounts.some(owed => owed === account) && day <= (until ?? day))
       addTo(figures, 'owed', account, { amount: -amount })
   }
   return figures
+}
+
+/** Closed months keep what was stored for them. The day after them gets the rest of what happened until then. */
+function withClosed(lines: Line[], { closedMonths }: House, currency: string): Line[] {
+  const last = closedMonths.at(-1)
+  if (!last) return lines
+  const next = new Date(`${last.month}-01`)
+  next.setUTCMonth(next.getUTCMonth() + 1)
+  const firstOpen = next.toISOString().slice(0, 10)
+  const stored = closedMonths
+    .flatMap(({ books }) => books.filter(own => own.report === 'journal' && own.currency === currency))
+    .flatMap(({ rows }) => rows.map(([day, account, rate, minor]) => [day, account, minor, rate] as Line))
+  return [
+    ...stored,
+    ...stored.map(([, account, minor, ...rate]): Line => [firstOpen, account, -minor, ...rate]),
+    ...lines.map(([day, ...rest]): Line => [day < firstOpen ? firstOpen : day, ...rest]),
+  ]
 }
 
 const ofMethod: Record<string, Account> = { cash: 'cash', card: 'card', transfer: 'bank', gift: 'giftsOwed' }
@@ -87,9 +108,9 @@ function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
 /** What was sold. A ticket is owed at the price that it was sold for, until it leaves or is performed. */
 function* soldLines(order: Order, { starts }: House, dayOf: DayOf): Generator<Line> {
   if (!wasPaid(order)) return
-  const rate = order.taxes[0]?.basisPoints ?? 0
   const soldFor = new Map<TicketLine, number>()
   for (const { line, tickets, kept, fee, ...dated } of ticketEntries(withoutGoods(order))) {
+    const rate = rateOf(order, line)
     if (tickets > 0) soldFor.set(line, kept - fee)
     const [day, performedOn] = [dayOf(dated), dayOf({ at: starts.get(line.eventId) ?? line.eventStart })]
     const owed = day < performedOn ? tickets * (soldFor.get(line) ?? 0) : 0

@@ -2,7 +2,10 @@ import { expect, it } from 'vitest'
 import { allEnglish } from '#shared/base/house-languages'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
-import type { Order } from '#shared/orders/order'
+import { catalogues } from '#shared/languages/all'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { accountNames, accountsOf } from '#shared/reports/accounts'
+import { bookFiles } from '#shared/reports/book-files'
 import { put } from '../cluster/txn'
 import { keyspace } from '../keyspace'
 import { seededRandom } from '../services/demonstration/house/random'
@@ -17,12 +20,16 @@ import { seeds } from '../testing/seed'
 import { closeShift, openShift } from '../testing/shifts'
 import { cash, seats } from '../testing/terminal'
 import { factsOf } from '../warehouse/facts/order-facts'
-import { withCopyNow } from '../warehouse/read-now'
+import { type Copy, withCopyNow } from '../warehouse/read-now'
+import { readReport } from '../warehouse/reports/read'
 import { tickets } from '../warehouse/schema/tables'
 import { checkCopy, checkFigures } from '.'
-import { ticketEntries, total } from './entries'
+import { accountFigures } from './accounts'
+import { rateOf, ticketEntries, total } from './entries'
 import { includedTax } from './figures'
 import { goodsEntries, withoutGoods } from './goods'
+import { storedAt } from './stored'
+import { taxFigures } from './tax'
 
 const { adultMinor } = smallHouse.hall
 const dayMs = 86_400_000
@@ -45,10 +52,16 @@ async function trade(seed: number): Promise<Order[]> {
   for (; day < 5; day++) {
     const tax = { name: 'VAT', basisPoints: random.pick([700, 810, 1_900]) }
     const fee = { name: 'Fee', perTicketMinor: random.pick([75, 100]), currency: random.pick(['EUR', 'CHF']) }
-    const { selling } = keyspace.config
+    const { selling, charges } = keyspace.config
+    const productions = {
+      EUR1: { tax: { name: 'VAT', basisPoints: 700 } },
+      EUR2: { fee: { name: 'Levy', perTicketMinor: day * 33, currency: 'EUR' } },
+      CHF1: { tax: { name: 'VAT', basisPoints: 260 }, fee: { ...fee, perTicketMinor: 2_05 } },
+    }
     await house.keys.txn({
       compare: [],
       success: [
+        put(charges.key(), charges.encode({ productions: day === 1 ? {} : productions })),
         put(
           selling.key(),
           selling.encode({
@@ -87,11 +100,17 @@ const minorOf = ({ amount }: { amount: string }) =>
 
 /** The tax and the net sum of each rate. The tickets are taxed together, and so are the articles of one rate. */
 function taxLines(order: Order): number[] {
-  const { taxes, goods = [] } = order
-  const rates = new Set([...taxes, ...goods.flatMap(({ tax }) => tax ?? [])].map(tax => tax.basisPoints ?? 0))
+  const { lines, goods = [] } = order
+  const houseFee = order.fees[0]?.perTicketMinor ?? 0
+  const costOf = ({ priceMinor, offMinor = [], charges }: TicketLine) =>
+    priceMinor && priceMinor - total(offMinor) + (charges ? (charges.fee?.perTicketMinor ?? 0) : houseFee)
+  const rates = new Set([
+    ...lines.map(line => rateOf(order, line)),
+    ...goods.flatMap(({ tax }) => tax?.basisPoints ?? []),
+  ])
   return [...rates].flatMap(rate => {
     const sums = [
-      taxes[0]?.basisPoints === rate ? withoutGoods(order).totalMinor : 0,
+      total(lines.filter(line => rateOf(order, line) === rate).map(costOf)),
       total(goods.map(({ tax, priceMinor }) => (tax?.basisPoints === rate ? priceMinor : 0))),
     ]
     const taxMinor = total(sums.map(minor => includedTax(minor, rate)))
@@ -99,11 +118,52 @@ function taxLines(order: Order): number[] {
   })
 }
 
+/** Adds up the files of Xero and QuickBooks: every journal, each account without tax, and the tax. */
+const expectFilesRight = async ({ store, revision }: Copy) => {
+  const stored = await storedAt(house.keys, revision)
+  const titles = Object.fromEntries(accountNames.map(name => [name, name]))
+  const chart = { numbers: accountsOf(titles), titles, noTaxName: '' }
+  const taxed = ['ticketsOwed', 'tickets', 'fees', 'articles']
+  for (const currency of ['EUR', 'CHF']) {
+    const orders = stored.orders.filter(order => order.currency === currency)
+    const figures = [
+      ...accountFigures(orders, stored, { currency, dayOf: ({ at }) => at, until: undefined }),
+      ...taxFigures(orders),
+    ]
+    const right = (name: RegExp) => total(figures.flatMap(([key, minor]) => (name.test(key) ? minor : [])))
+    const rows = await readReport(store, 'journal', { from: '1970-01-01', until: '9999-12-31', currency })
+    for (const layout of ['xero', 'quickbooks'] as const) {
+      const lines = bookFiles(layout, rows, { chart, currency, books: catalogues.en })
+        .files.flatMap(({ csv }) =>
+          csv
+            .replace(/"[^"]*"/g, '')
+            .trim()
+            .split('\r\n')
+            .slice(1),
+        )
+        .map(line => line.split(','))
+      const amountOf = (cells: string[]) =>
+        layout === 'xero' ? Number(cells[5]) : Number(cells[3]) - Number(cells[4])
+      const sumOf = (cell = '') =>
+        total(lines.filter(cells => cells.includes(cell)).map(cells => Math.round(amountOf(cells) * 100)))
+      for (const [journal] of lines) expect(sumOf(journal)).toBe(0)
+      for (const name of accountNames.filter(own => ![...taxed, 'tax'].includes(own)))
+        expect(sumOf(name), name).toBe(right(new RegExp(`^journal\t\\S+ ${name} `)))
+      expect(sumOf('ticketsOwed')).toBe(0)
+      expect(sumOf('tax') + right(/\ttax$/)).toBe(0)
+      expect(total(taxed.map(sumOf)) + right(/\tnet$/)).toBe(0)
+    }
+  }
+}
+
 it.each(seeds(20))(
   'finds every figure of reports, summaries, Z reports, receipts and invoices again in random trade (seed %i)',
   async seed => {
     const orders = await trade(seed)
-    const { differences, figures } = await checkFigures(house.keys, quietLog)
+    const { differences, figures } = await withCopyNow(house.keys, quietLog, async copy => {
+      await expectFilesRight(copy)
+      return checkCopy(house.keys, copy)
+    })
     expect(differences).toEqual([])
     expect(figures).toBeGreaterThan(300)
 
@@ -126,7 +186,7 @@ it.each(seeds(20))(
       // The first sum repeats the tickets, and the last one the goods.
       const adjustments = paper.sums.slice(1, order.goods && -1)
       expect(total([...paper.items, ...adjustments].map(minorOf))).toBe(grossMinor)
-      expect(paper.taxes.map(minorOf)).toEqual(taxLines(order))
+      expect(paper.taxes.map(minorOf).filter(Boolean).sort()).toEqual(taxLines(order).filter(Boolean).sort())
       if (order.status !== 'sold') continue
       const roundedMinor = total(order.payments.map(({ roundingMinor = 0 }) => roundingMinor))
       const tickets = ticketEntries(withoutGoods(order)).map(({ kept }) => kept)

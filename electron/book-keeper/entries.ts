@@ -33,6 +33,10 @@ export const wasPaid = ({ status, payments }: Order) =>
   status === 'void' ||
   (status === 'other' && payments.some(own => own.status === 'captured'))
 
+/** The rate of a ticket's tax: that of its production, or else the house's. */
+export const rateOf = ({ taxes }: Order, { charges }: TicketLine): number =>
+  (charges ? charges.tax : taxes[0])?.basisPoints ?? 0
+
 /** Splits into integers in proportion to `weights`. The largest remainders get the rest; earlier parts win ties. */
 function shareOut(amount: number, weights: readonly number[]): number[] {
   const whole = total(weights)
@@ -96,7 +100,8 @@ function bought(
   booked: Booked,
 ): TicketEntry[] {
   const feeMinor = total(order.fees.map(fee => fee.perTicketMinor ?? 0))
-  const feeOn = (line: TicketLine) => (line.priceMinor > 0 ? feeMinor : 0)
+  const feeOn = ({ priceMinor, charges }: TicketLine) =>
+    priceMinor === 0 ? 0 : charges ? (charges.fee?.perTicketMinor ?? 0) : feeMinor
   const offMinor = total(lines.map(line => line.priceMinor + feeOn(line))) - paidMinor
   const off = offEach(order, lines, offMinor)
   // An exchange by an earlier release may leave an unexplained rest. It is booked to the first ticket.

@@ -6,6 +6,7 @@ import {
   bookedAs,
   type Dated,
   paidOutAs,
+  rateOf,
   type TicketEntry,
   ticketEntries,
   total,
@@ -108,11 +109,12 @@ function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { ad
   // Releases up to 0.4.0 rounded for each ticket, and their receipts stay as they were printed.
   const isOneRule = paid.every(({ order }) => order.taxes.every(tax => tax.isOfTotal))
   for (const { order, entries } of paid) {
-    const basisPoints = order.taxes[0]?.basisPoints ?? 0
-    const amount = includedTax(total(entries.map(({ kept }) => kept)), basisPoints)
-    if (isOneRule) add('corrections', 'Tax, in what was kept', { amount })
+    for (const rate of new Set(entries.map(({ line }) => rateOf(order, line)))) {
+      const gross = total(entries.filter(({ line }) => rateOf(order, line) === rate).map(own => own.kept))
+      if (isOneRule) add('corrections', 'Tax, in what was kept', { amount: includedTax(gross, rate) })
+    }
     for (const { line, kept, fee } of entries) {
-      const rate = `${line.eventId} ${basisPoints}`
+      const rate = `${line.eventId} ${rateOf(order, line)}`
       taxable.set(rate, (taxable.get(rate) ?? 0) + kept - fee)
     }
   }

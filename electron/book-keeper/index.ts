@@ -13,6 +13,7 @@ import { checks, reported, type Scope } from './reported'
 import { withRuns } from './runs'
 import { statementFigures } from './statements'
 import { storedAt } from './stored'
+import { taxFigures } from './tax'
 import { yieldFigures } from './yield'
 
 /** A figure as a report shows it (`says`), and as computed from the orders (`right`). */
@@ -95,6 +96,7 @@ async function compare(
     ...(scope.day ? [] : statementFigures(orders)),
     ...withRuns(figuresOf(orders, momentOf, scope.day), house.productionIds),
     ...(scope.day ? [] : audienceFigures(house.orders, house, scope.currency)),
+    ...(scope.day ? [] : taxFigures(orders)),
     ...(scope.day ? [] : yieldFigures(orders, house.programme, { currency: scope.currency, dayOf })),
     ...accountFigures(orders, house, { currency: scope.currency, dayOf, until: scope.day }),
   ])

@@ -29,6 +29,7 @@ export async function storedAt(connection: Connection, revision: number) {
     closings: await read(keyspace.closing),
     drawers: await read(keyspace.drawer),
     settlements: await read(keyspace.settlement),
+    closedMonths: await read(keyspace.closedMonth),
     starts: new Map(performances.map(({ eventId, start }) => [eventId, start])),
     programme: {
       events: performances,

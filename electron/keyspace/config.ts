@@ -14,9 +14,10 @@ import { holdRules } from '#shared/holds/rules-shape'
 import { mailServer } from '#shared/mail/mail'
 import { packRules } from '#shared/packs/pack'
 import { targets } from '#shared/reports/targets'
-import { fee, tax } from '#shared/selling/charges'
+import { chargesByProduction, fee, tax } from '#shared/selling/charges'
 import { offerMinutes } from '#shared/waiting/wish'
 import { type Aggregate, aggregate, type Format } from './aggregate'
+import { levels } from './level'
 import type { Traits } from './traits'
 
 const names = z.array(z.string().min(1).max(120))
@@ -114,6 +115,14 @@ export const config = {
     }),
     { secrets: [], training: 'all', comesBack: 'alone' },
   ),
+  /** The productions that have a tax or a fee of their own. */
+  charges: setting('charges', z.looseObject({ productions: chargesByProduction }), {
+    secrets: [],
+    training: 'all',
+    comesBack: 'alone',
+    since: '0.11.0',
+    version: levels.changes,
+  }),
   /** Absent in a house that has updated, until a manager sets it. */
   drawers: setting('drawers', drawerRules.loose(), {
     secrets: [],
@@ -182,12 +191,20 @@ export const config = {
     since: '0.10.0',
   }),
   /** The house's own names for the accounts of its booking lines. */
-  accounts: setting('accounts', z.looseObject({ names: z.record(z.string(), z.string()) }), {
-    secrets: [],
-    training: 'none',
-    comesBack: 'alone',
-    since: '0.9.0',
-  }),
+  accounts: setting(
+    'accounts',
+    z.looseObject({
+      names: z.record(z.string(), z.string()),
+      titles: z.record(z.string(), z.string()).optional(),
+      noTaxName: z.string().optional(),
+    }),
+    {
+      secrets: [],
+      training: 'none',
+      comesBack: 'alone',
+      since: '0.9.0',
+    },
+  ),
   /** The house's mail server. Every till signs in with the password, so it cannot be hashed. */
   mail: setting('mail', mailServer.extend({ mailPassword: z.string().optional() }).loose(), {
     secrets: ['mailPassword'],

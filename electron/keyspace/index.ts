@@ -39,6 +39,7 @@ export {
 export { levels, releaseLevel } from './level'
 export { type LogQuestion, logsSince } from './logs'
 export { mailKey, outboxKey, type Shelf, type StoredMail } from './mail'
+export type { ClosedMonth } from './months'
 export { noEvent, type StoredSubscription, textAtMost } from './notifications'
 export { claimKey, claimsOf, purchasesOf } from './order-texts'
 export type { Division } from './packs'

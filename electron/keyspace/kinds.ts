@@ -9,6 +9,7 @@ import { importRun } from './imports'
 import { basket, claim, gift, ledger, lent, order, voucher } from './inventory'
 import { logAnswer, logQuestion } from './logs'
 import { mail, outbox } from './mail'
+import { closedMonth } from './months'
 import { inbox, notification, told } from './notifications'
 import { blank, pack } from './packs'
 import { email, favourite, keptInvoice, purchase, user } from './people'
@@ -56,6 +57,7 @@ export const keyspace = {
   closing,
   series,
   settlement,
+  closedMonth,
   cardDay,
   alone,
   signer,

@@ -12,10 +12,16 @@ type Settings = Pick<ReplicaState, 'settings'>
 export const settingOf = <Name extends keyof Config>({ settings }: Settings, name: Name) =>
   settings.get(keyspace.config[name].key()) as ReturnType<Config[Name]['read']> | undefined
 
-/** The tax and the fee that the house puts on tickets. */
+/** The tax and the fee that the house and its productions put on tickets. */
 export function houseCharges(state: Settings): Charges {
   const { tax, fee, roundsEuro } = settingOf(state, 'selling') ?? {}
-  return { ...(tax && { tax }), ...(fee && { fee }), ...(roundsEuro && { roundsEuro }) }
+  const { productions } = settingOf(state, 'charges') ?? {}
+  return {
+    ...(tax && { tax }),
+    ...(fee && { fee }),
+    ...(roundsEuro && { roundsEuro }),
+    ...(productions && { productions }),
+  }
 }
 
 export const houseLevel = (state: Settings): number => settingOf(state, 'level')?.level ?? levels.first

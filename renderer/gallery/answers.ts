@@ -1,4 +1,5 @@
 import { usualAudienceRules } from '#shared/audience/audience'
+import { usualAccounts } from '#shared/reports/accounts'
 import type { ReportQuestion } from '#shared/reports/contract'
 import { houseOf, leader } from '../features/computers/example-houses'
 import { doorAnswers } from '../features/door/example-answers'
@@ -44,6 +45,7 @@ export function answersIn(state: State): Record<string, unknown> {
     ...answers,
     'events.programme': answers['events.feed'],
     'reports.settlements': { settlements: [], letterhead: ['12 Harbour Street, Cork'] },
+    'reports.accounts': { numbers: usualAccounts, titles: {}, noTaxName: '' },
     'standstill.house': houseOf('one', [{ ...leader, name: 'T01' }]),
     ...holdsAnswers(seated.value),
     'reports.targets': { months: { 'EUR 2026-02': 80_000_00, 'EUR 2026-03': 90_000_00 } },

@@ -39,7 +39,6 @@ export async function recordDay(till: TerminalClient, closed: { shift: { day: st
   await first(till.reports.state(), state => state.phase === 'live' && state.revision >= closed.revision)
   return {
     'drawers.state': await first(till.drawers.state()),
-    'reports.accounts': await till.reports.accounts({}),
     'reports.read': await till.reports.read([
       { names: ['by-shift', 'safe', 'owed', 'bookings'], filter: { from: day, until: day } },
     ]),

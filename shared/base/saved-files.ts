@@ -4,6 +4,7 @@ export const fileTypes = {
   csv: 'text/csv',
   json: 'application/json',
   parquet: 'application/vnd.apache.parquet',
+  zip: 'application/zip',
   png: 'image/png',
   pdf: 'application/pdf',
 } as const

@@ -10,7 +10,7 @@ import { dueFor } from '../orders/way-back'
 export const cancellingStep = (cancellation: { operationId: string }, orderId: string): string =>
   `${cancellation.operationId}.${orderId}`
 
-const isCalledOff = ({ orderId }: Order, { operationId, postponedEventId }: Refund) =>
+export const isCalledOff = ({ orderId }: Order, { operationId, postponedEventId }: Refund) =>
   postponedEventId !== undefined || operationId.endsWith(`.${orderId}`)
 
 /** The money that is still due because a performance was called off. */

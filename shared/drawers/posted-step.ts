@@ -1,6 +1,7 @@
 import { type GoodsFlow, goodsFlowsOf } from '../codes/goods'
 import type { Order, Payment, Refund } from '../orders/order'
 import { countsAsRevenue } from '../orders/order-states'
+import { rateOn } from '../orders/taxes'
 import { flowsOf, type TicketFlow } from '../orders/ticket-flows'
 import { sum } from '../orders/worth'
 import { movedMinor } from '../selling/cash'
@@ -61,15 +62,13 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
   const flows = flowsOf(after).filter(isNow)
   const money = moneyMoved(change)
   const ofFlows = (part: keyof TicketFlow['worth']) => sum(flows.map(({ worth }) => worth[part]))
-  const [grossMinor, taxMinor] = [ofFlows('paidMinor'), ofFlows('taxMinor')]
   const figures = totalOf([
     {
       money: money.map(({ roundingMinor: _apart, ...moved }) => moved),
       tickets: flows
         .filter(({ quantity, worth }) => quantity !== 0 || worth.paidMinor !== 0)
         .map(flow => ticketRow(flow, isAdvance)),
-      taxes:
-        grossMinor === 0 ? [] : [{ basisPoints: after.taxes[0]?.basisPoints ?? 0, grossMinor, taxMinor }],
+      taxes: taxRows(flows, after),
       feesMinor: ofFlows('feeMinor'),
       discountsMinor: ofFlows('discountMinor'),
       roundingMinor: sum(money.map(({ roundingMinor }) => roundingMinor)),
@@ -78,6 +77,16 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
     ...goodsFlowsOf(after).filter(isNow).map(goodsFigures),
   ])
   return { ...figures, heldMinor: amountOf(money) - figures.roundingMinor - turnoverMinor(figures) }
+}
+
+function taxRows(flows: readonly TicketFlow[], order: Order): Figures['taxes'] {
+  return [...new Set(flows.map(({ line }) => rateOn(line, order)))].flatMap(basisPoints => {
+    const worths = flows.filter(({ line }) => rateOn(line, order) === basisPoints).map(flow => flow.worth)
+    const grossMinor = sum(worths.map(worth => worth.paidMinor))
+    return grossMinor === 0
+      ? []
+      : { basisPoints, grossMinor, taxMinor: sum(worths.map(worth => worth.taxMinor)) }
+  })
 }
 
 /** A gift card is in no tax's gross amount: the tax is in what it pays for. */

@@ -73,6 +73,8 @@ export const event = z.looseObject({
   productionId: id.optional(),
   /** Guests may cancel their reservations themselves. */
   visitorsCancel: z.boolean().optional(),
+  /** Never stored. As guests see the event, its prices include this fee. */
+  feeMinor: amountMinor.optional(),
   /** For an event from TickETCD: its id, and its date as it was spelled there. */
   imported: z.looseObject({ id: z.string(), date: z.string() }).optional(),
 })

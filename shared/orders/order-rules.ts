@@ -1,3 +1,4 @@
+import { feeOn, feesOf } from './fees'
 import type { GoodsLine, Order, Payment, Place, TicketLine } from './order'
 import { stateOf } from './order-states'
 
@@ -58,7 +59,7 @@ export function dueBackMinor({ payments, refunds }: Pick<Order, 'payments' | 're
 
 /** Tickets with their prices, and the discounts on them. */
 export interface Priced {
-  lines: readonly Pick<TicketLine, 'eventId' | 'priceMinor' | 'offMinor'>[]
+  lines: readonly Pick<TicketLine, 'eventId' | 'priceMinor' | 'offMinor' | 'charges'>[]
   discounts: Order['discounts']
 }
 
@@ -138,51 +139,9 @@ export function paidPricesMinor(priced: Priced): number[] {
   )
 }
 
-/** One ticket's fees, in minor units; 0 for a free ticket. */
-function feeMinor({ priceMinor }: Pick<TicketLine, 'priceMinor'>, fees: Order['fees']): number {
-  return priceMinor === 0 ? 0 : fees.reduce((sum, { perTicketMinor = 0 }) => sum + perTicketMinor, 0)
-}
-
-/** An order's fees, with every per-ticket fee recalculated for its current lines. */
-export function feesOf({
-  lines,
-  fees,
-}: { lines: readonly Pick<TicketLine, 'priceMinor'>[] } & Pick<Order, 'fees'>): Order['fees'] {
-  const paying = lines.filter(({ priceMinor }) => priceMinor > 0).length
-  return fees.map(fee =>
-    fee.perTicketMinor === undefined ? fee : { ...fee, amountMinor: paying * fee.perTicketMinor },
-  )
-}
-
 /** The tax in a sum that includes it, rounded half up. */
 export const taxIn = (grossMinor: number, basisPoints: number): number =>
   Math.round((grossMinor * basisPoints) / (10_000 + basisPoints))
-
-/** A tax, and the sum that includes it. */
-export type IncludedTax = Order['taxes'][number] & { grossMinor: number }
-
-/**
- * An order's taxes as screens, papers and reports show them: calculated once on the total, as EN 16931 requires. An
- * order from a release up to 0.4.0 keeps the amount that was printed. Articles are taxed once for each rate, and share
- * the tickets' line where the rate is the same.
- */
-export function taxesIn({ taxes, totalMinor, goods = [] }: Pick<Order, 'taxes' | 'totalMinor' | 'goods'>) {
-  const grossMinor = totalMinor - goodsMinor(goods)
-  const included = taxes.map((tax): IncludedTax => {
-    const amountMinor = tax.isOfTotal ? taxIn(grossMinor, tax.basisPoints ?? 0) : tax.amountMinor
-    return { ...tax, amountMinor, grossMinor }
-  })
-  for (const [basisPoints, tax] of new Map(goods.map(line => [line.tax?.basisPoints, line.tax]))) {
-    if (!tax) continue
-    const ofRateMinor = goodsMinor(goods.filter(line => line.tax?.basisPoints === basisPoints))
-    const shared = included.find(other => other.basisPoints === basisPoints)
-    const own = shared ?? { ...tax, amountMinor: 0, grossMinor: 0 }
-    own.amountMinor += taxIn(ofRateMinor, tax.basisPoints)
-    own.grossMinor += ofRateMinor
-    if (!shared) included.push(own)
-  }
-  return included
-}
 
 /**
  * The taxes as an order stores them: rounded for each ticket and each fee, with discounts shared out by price. Tills of
@@ -198,7 +157,10 @@ export function taxesOf({
     lines: lines.map(({ eventId, priceMinor }) => ({ eventId, priceMinor })),
     discounts: discounts.map(discount => ({ ...discount, setPriceMinor: 0 })),
   }
-  const paid = [...paidPricesMinor(byPrice), ...fees.map(({ amountMinor }) => amountMinor)]
+  const paid = [
+    ...paidPricesMinor(byPrice).filter((_, n) => !lines[n]?.charges),
+    ...fees.filter(fee => !fee.isOwn).map(fee => fee.amountMinor),
+  ]
   return taxes.map(tax => {
     const { basisPoints } = tax
     if (basisPoints === undefined) return tax
@@ -289,7 +251,7 @@ export function leftMinor(order: Pick<Order, 'payments' | 'refunds'>): number {
 
 /** The fees on these lines, in minor units. The house keeps them in a refund, but returns them if it cancels. */
 export function feesBorneMinor({ fees }: Pick<Order, 'fees'>, lines: readonly TicketLine[]): number {
-  return lines.reduce((sum, line) => sum + feeMinor(line, fees), 0)
+  return lines.reduce((sum, line) => sum + feeOn(line, fees), 0)
 }
 
 /**

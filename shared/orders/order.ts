@@ -11,6 +11,8 @@ import { orderState } from './order-states'
 export const place = z.looseObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
 export type Place = z.infer<typeof place>
 
+const includedTax = z.looseObject({ name: z.string().max(80), basisPoints: z.number().int().min(0) })
+
 /**
  * A ticket in a basket or an order, with everything needed to print it, so that a later edit of the event never changes
  * a sold ticket. `placeLabel` is `Row F, seat 9` or, in general admission, the area's name.
@@ -49,6 +51,13 @@ export const ticketLine = place.extend({
   partyMinor: amountMinor.optional(),
   /** The price was sold only from this number of tickets on. */
   fromCount: z.number().int().min(2).optional(),
+  /** Its production has a tax or a fee of its own. The ticket then bears these, and neither of the house's. */
+  charges: z
+    .looseObject({
+      tax: includedTax.optional(),
+      fee: z.looseObject({ name: z.string().max(80), perTicketMinor: amountMinor }).optional(),
+    })
+    .optional(),
 })
 export type TicketLine = z.infer<typeof ticketLine>
 
@@ -63,7 +72,7 @@ export const goodsLine = z.looseObject({
   priceMinor: amountMinor,
   articleId: id.optional(),
   /** The tax included in an article's price. A gift card bears none. */
-  tax: z.looseObject({ name: z.string().max(80), basisPoints: z.number().int().min(0) }).optional(),
+  tax: includedTax.optional(),
   /** A gift card's code. */
   code: id.optional(),
   /** The gift card exists already, as plastic or paper, so the till prints none. */
@@ -239,6 +248,8 @@ const adjustment = z.looseObject({
   isOfTotal: z.boolean().optional(),
   /** For a fee: the amount on each ticket that is not free. */
   perTicketMinor: amountMinor.optional(),
+  /** For a fee: it sums up the tickets whose own `charges` name it. */
+  isOwn: z.boolean().optional(),
 })
 
 /** A sale, from its first try on. `number` is for people (`T03-000123`); the page generates `orderId`. */
@@ -287,7 +298,7 @@ export const order = z.looseObject({
   invoice: invoice.optional(),
   currency,
   lines: z.array(ticketLine),
-  /** They are part of `totalMinor`. `taxes` is about the tickets and fees alone: `taxesIn` gives all. */
+  /** They are part of `totalMinor`. `taxes` has only the house's tax on tickets and fees: `taxesIn` gives all. */
   goods: z.array(goodsLine).optional(),
   discounts: z.array(adjustment).default([]),
   fees: z.array(adjustment).default([]),

@@ -3,6 +3,7 @@ import { isAction } from '../contract/actions'
 import type { Exchange, Order, Refund, TicketLine } from './order'
 import { isSamePlace, taxIn } from './order-rules'
 import { countsAsRevenue } from './order-states'
+import { rateOn } from './taxes'
 import { givingBack, negative, nothing, sum, type Worth, worthOf } from './worth'
 
 /** Some of an order's tickets that came or went at one moment. */
@@ -55,19 +56,21 @@ export function flowsOf(whole: Order): TicketFlow[] {
     ...refundsByStep(order).map(([id, parts]) => ({ id, move: () => refunded(order, had, parts) })),
   ].sort((one, other) => order.operations.indexOf(one.id) - order.operations.indexOf(other.id))
   for (const { move } of steps) flows.push(...move())
-  const [tax] = order.taxes
-  return tax?.isOfTotal ? withTaxOfTotal(flows, tax.basisPoints ?? 0) : flows
+  return withTaxOfTotal(flows, order)
 }
 
-/** Each flow carries the change it makes to the tax on the order's total, so they add up to the receipt's tax. */
-function withTaxOfTotal(flows: readonly TicketFlow[], basisPoints: number): TicketFlow[] {
-  let keptMinor = 0
+/** Each flow carries the change it makes to the tax on the total of its rate, so they add up to the receipt's tax. */
+function withTaxOfTotal(flows: readonly TicketFlow[], order: Order): TicketFlow[] {
+  const keptByRate = new Map<number, number>()
   return flows.map(flow => {
-    const beforeMinor = taxIn(keptMinor, basisPoints)
-    keptMinor += flow.worth.paidMinor
+    if (!flow.line.charges && !order.taxes[0]?.isOfTotal) return flow
+    const rate = rateOn(flow.line, order)
+    const beforeMinor = keptByRate.get(rate) ?? 0
+    const afterMinor = beforeMinor + flow.worth.paidMinor
+    keptByRate.set(rate, afterMinor)
     return {
       ...flow,
-      worth: { ...flow.worth, taxMinor: taxIn(keptMinor, basisPoints) - beforeMinor },
+      worth: { ...flow.worth, taxMinor: taxIn(afterMinor, rate) - taxIn(beforeMinor, rate) },
     }
   })
 }

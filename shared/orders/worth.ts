@@ -1,5 +1,6 @@
+import { feeOn, feesOf } from './fees'
 import type { Order, TicketLine } from './order'
-import { feesOf, paidPricesMinor, spreadMinor, taxesOf } from './order-rules'
+import { paidPricesMinor, spreadMinor, taxesOf } from './order-rules'
 
 /** The breakdown of a ticket's price. `paidMinor` is always `priceMinor - discountMinor + feeMinor`, tax included. */
 export interface Worth {
@@ -27,13 +28,17 @@ export function worthOf(
   const off = discounts ?? [{ name: '', amountMinor: Math.max(0, costMinor + feeMinor - totalMinor) }]
   const saying = discounts ? lines : lines.map(line => ({ ...line, offMinor: [sum(line.offMinor ?? [])] }))
   const prices = paidPricesMinor({ lines: saying, discounts: off })
+  const hasOwn = lines.some(line => line.charges)
   const feeParts = spreadMinor(
     feeMinor,
-    lines.map(line => Number(line.priceMinor > 0)),
+    lines.map(line => (hasOwn ? feeOn(line, fees) : Number(line.priceMinor > 0))),
   )
   const paid = prices.map((price, n) => price + (feeParts[n] ?? 0))
   const included = taxesOf({ lines, discounts: off, fees: ownFees, taxes })
-  const taxParts = spreadMinor(sum(included.map(tax => tax.amountMinor)), paid)
+  const taxParts = spreadMinor(
+    sum(included.map(tax => tax.amountMinor)),
+    paid.map((minor, n) => (lines[n]?.charges ? 0 : minor)),
+  )
   // In earlier releases an exchange spread the discount over all tickets again. The rest goes to the first line.
   const restMinor = totalMinor - sum(paid)
   return lines.map(({ priceMinor }, n) => {

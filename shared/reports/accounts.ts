@@ -13,6 +13,7 @@ export const usualAccounts = {
   deposits: '2300',
   dueBack: '2400',
   promoters: '2500',
+  tax: '2600',
   tickets: '4000',
   fees: '4100',
   articles: '4200',
@@ -30,9 +31,16 @@ export const accountNames = Object.keys(usualAccounts) as Account[]
 export const owedAccounts = ['ticketsOwed', 'giftsOwed', 'deposits', 'dueBack'] as const satisfies Account[]
 
 export const accountLength = 40
+export const titleLength = 100
 
-/** The house's number or name for each account. */
-export const accounts = z.record(z.enum(accountNames), z.string().trim().min(1).max(accountLength))
+/** What the accountant's program calls things. An empty or absent name stands for the usual one. */
+export const chartOfAccounts = z.strictObject({
+  numbers: z.record(z.enum(accountNames), z.string().trim().min(1).max(accountLength)),
+  titles: z.partialRecord(z.enum(accountNames), z.string().trim().max(titleLength)),
+  /** Xero's name for the tax rate that adds nothing. */
+  noTaxName: z.string().trim().max(titleLength),
+})
+export type ChartOfAccounts = z.infer<typeof chartOfAccounts>
 
 /** The house's accounts: those that it has named, and the usual ones for the others. */
 export const accountsOf = (named: Partial<Accounts> = {}): Accounts =>

@@ -5,7 +5,7 @@ import { exportedDay } from './report-sheet'
 import type { ReportValue } from './value'
 
 /** One line for the accountant. The lines of each day add up to zero. */
-export interface Booking {
+interface Booking {
   day: string
   /** The house's own number or name. */
   account: string
@@ -16,22 +16,31 @@ export interface Booking {
   text: string
 }
 
+export type BookWords = Pick<Catalogue, 'accountsText' | 'booksText'>
+
+/** Returns a function that words what a line is about. */
+export function lineTexts(books: BookWords) {
+  const { accounts, movements, occasions } = books.accountsText
+  const texts: Record<string, string> = { ...accounts, ...movements, ...occasions }
+  // The line of a performance ends with its day.
+  const dated = (detail: string) => detail.replace(/(?<=, )\d{4}-\d\d-\d\d$/, day => exportedDay(day, books))
+  return (what?: ReportValue, detail?: ReportValue) =>
+    [texts[String(what)], dated(String(detail ?? ''))].filter(Boolean).join(': ')
+}
+
 /** The rows of the report `bookings`, with the house's accounts and in the words of one language. */
 export function bookingsOf(
   rows: readonly (readonly ReportValue[])[],
   accounts: Accounts,
-  books: Pick<Catalogue, 'accountsText' | 'booksText'>,
+  books: BookWords,
 ): Booking[] {
-  const words = books.accountsText
-  // The line of a performance ends with its day.
-  const dated = (detail: string) => detail.replace(/(?<=, )\d{4}-\d\d-\d\d$/, day => exportedDay(day, books))
-  const texts: Record<string, string> = { ...words.accounts, ...words.movements, ...words.occasions }
+  const textOf = lineTexts(books)
   return rows.map(([day, account, basisPoints, amountMinor, what, detail]) => ({
     day: String(day),
     account: accounts[account as Account],
     basisPoints: basisPoints === null ? null : Number(basisPoints),
     amountMinor: Number(amountMinor),
-    text: [texts[String(what)], dated(String(detail ?? ''))].filter(Boolean).join(': '),
+    text: textOf(what, detail),
   }))
 }
 

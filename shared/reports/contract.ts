@@ -7,8 +7,9 @@ import { refusing } from '../contract/refusals'
 import { lastNumbers } from '../drawers/last-numbers'
 import { witness } from '../drawers/movement'
 import { draft, mostSettled, paidBy, settlement } from '../drawers/settlement'
-import { accounts } from './accounts'
+import { chartOfAccounts } from './accounts'
 import { customerFilter } from './audience'
+import { month } from './months'
 import { reportNames } from './reports'
 import { targets } from './targets'
 import { value } from './value'
@@ -104,11 +105,16 @@ export const reportsContract = {
   /** Rebuilds the copy from the cluster. The sales themselves are untouched. */
   rebuild: reads('manager').input(z.strictObject({})).output(z.looseObject({})),
   /** The accounts of the booking lines, as the house names them. */
-  accounts: reads('manager').input(z.strictObject({})).output(accounts),
+  accounts: reads('manager').input(z.strictObject({})).output(chartOfAccounts),
   setAccounts: writes('manager')
-    .input(z.strictObject({ seen: accounts, wanted: accounts }))
-    .output(accounts)
+    .input(z.strictObject({ seen: chartOfAccounts, wanted: chartOfAccounts }))
+    .output(chartOfAccounts)
     .errors(refusing('EDITED_MEANWHILE')),
+  /** Closes this month and all before it for good, in every currency. Does nothing if it is closed already. */
+  closeMonth: writes('manager')
+    .input(z.strictObject({ month }))
+    .output(z.looseObject({}))
+    .errors(refusing('MONTH_NOT_OVER', 'REPORTS_NOT_READY', 'HOUSE_NOT_RAISED', 'EDITED_MEANWHILE')),
   /** The closed settlements with organisers, each followed by its supplements, and the letterhead of the next. */
   settlements: reads('manager')
     .input(z.strictObject({}))

@@ -1,6 +1,7 @@
 import { saleRanges } from '../events/sale-ranges'
 import type { Catalogue } from '../languages'
 import { audienceReports } from './audience'
+import { bookReports } from './book-reports'
 import { runReports } from './run-reports'
 import { statement, statementReports } from './statement-reports'
 import type { ReportValue } from './value'
@@ -318,6 +319,7 @@ export const reports = {
     what: text('what'),
     detail: text('name'),
   },
+  ...bookReports,
   owed: { account: text('account'), amount: sum('amount', 'money') },
   safe: { atEnd: sum('atTheEnd', 'money'), now: sum('now', 'money'), difference: sum('difference', 'money') },
 } as const satisfies Record<string, Record<string, ReportColumn>>

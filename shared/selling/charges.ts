@@ -1,8 +1,10 @@
 import { z } from 'zod'
 import { amountMinor, currency } from '../base/money'
-import type { Price } from '../events/event'
-import type { Order } from '../orders/order'
-import { feesOf, owedMinor, type Priced, taxesOf } from '../orders/order-rules'
+import type { Event, Price } from '../events/event'
+import { productionOf } from '../events/production-of'
+import { feesOf } from '../orders/fees'
+import type { Order, TicketLine } from '../orders/order'
+import { owedMinor, type Priced, taxesOf } from '../orders/order-rules'
 
 /** The tax included in every price: its printed name, and its rate in hundredths of a percent of the net price. */
 export const tax = z.looseObject({
@@ -17,17 +19,50 @@ export const fee = z.looseObject({
   currency,
 })
 
+/** What a production charges instead of the house. A part that is absent follows the house; a fee of zero is none. */
+const ownCharges = z.looseObject({ tax: tax.optional(), fee: fee.optional() })
+export const chargesByProduction = z.record(z.string(), ownCharges)
+
 /** A house's tax, fee and cash rounding. */
 export const charges = z.looseObject({
   tax: tax.optional(),
   fee: fee.optional(),
   roundsEuro: z.boolean().optional(),
+  productions: chargesByProduction.optional(),
 })
 export type Charges = z.infer<typeof charges>
 
-/** The fee on each ticket of this currency that is not free. */
-export const feeIn = (ofTicket: string, { fee: own }: Charges): number =>
-  own?.currency === ofTicket ? own.perTicketMinor : 0
+type Performance = Pick<Event, 'eventId' | 'productionId' | 'currency'>
+
+const inCurrency = (code: string, one: Charges['fee']) => (one?.currency === code ? one : undefined)
+
+/** Undefined for a production that follows the house. */
+export const chargesOfProduction = (
+  productionId: string,
+  { productions = {} }: Pick<Charges, 'productions'>,
+) => (Object.hasOwn(productions, productionId) ? productions[productionId] : undefined)
+
+function feeAt(event: Performance, house: Charges) {
+  const own = chargesOfProduction(productionOf(event), house)
+  return inCurrency(event.currency, own?.fee) ?? inCurrency(event.currency, house.fee)
+}
+
+/** The fee on each ticket of this performance that is not free. */
+export const feeIn = (event: Performance, house: Charges): number => feeAt(event, house)?.perTicketMinor ?? 0
+
+/** What a ticket of this performance carries with it; nothing if its production follows the house. */
+export function ticketCharges(event: Performance, house: Charges): Pick<TicketLine, 'charges'> {
+  const own = chargesOfProduction(productionOf(event), house)
+  if (!own) return {}
+  const included = own.tax ?? house.tax
+  const { name = '', perTicketMinor = 0 } = feeAt(event, house) ?? {}
+  return {
+    charges: {
+      ...(included && { tax: included }),
+      ...(perTicketMinor > 0 && { fee: { name, perTicketMinor } }),
+    },
+  }
+}
 
 /** What a customer pays at this price: for a party, with the fee of each member. */
 export const withFeeMinor = (
@@ -41,8 +76,11 @@ export function charged(
   house: Charges,
 ): Pick<Order, 'fees' | 'taxes'> {
   const { tax: included, fee: { name = '' } = {} } = house
-  const fees = feesOf({ lines, fees: [{ name, perTicketMinor: feeIn(ofOrder, house), amountMinor: 0 }] })
-  const due = fees.filter(one => one.amountMinor > 0)
+  const fees = feesOf({
+    lines,
+    fees: [{ name, perTicketMinor: inCurrency(ofOrder, house.fee)?.perTicketMinor ?? 0, amountMinor: 0 }],
+  })
+  const due = lines.some(line => line.priceMinor > 0) ? fees.filter(one => one.perTicketMinor !== 0) : []
   const taxes =
     included && lines.length > 0
       ? [{ name: included.name, basisPoints: included.basisPoints, isOfTotal: true, amountMinor: 0 }]

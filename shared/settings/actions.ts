@@ -5,7 +5,7 @@ import { voucherSettings } from '../codes/contract'
 import { article } from '../codes/goods-contract'
 import { printerSettings } from '../paper/printer'
 import { systemPrinterSettings } from '../paper/system-printer'
-import { houseSettings, sellingSettings } from './contract'
+import { houseSettings, productionCharges, sellingSettings } from './contract'
 
 const folder = z.object({ folder: text.nullable() })
 
@@ -18,8 +18,14 @@ export const houseActions = {
   imported: nothing,
   'import-taken-back': nothing,
   'house-raised': fromTo(number),
-  'accounts-set': z.object({ names: z.record(text, text) }),
+  'accounts-set': z.object({
+    names: z.record(text, text),
+    titles: z.record(text, text).optional(),
+    noTaxName: text.optional(),
+  }),
   'selling-set': fromTo(sellingSettings),
+  'charges-set': productionCharges.extend({ productionId: text }),
+  'month-closed': z.object({ month: text, lines: number }),
   'gift-issued': z.object({ amountMinor: number, currency: text }),
   /** `amountMinor` is what was taken off the card. */
   'gift-cancelled': z.object({ amountMinor: number, currency: text }),

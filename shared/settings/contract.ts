@@ -61,6 +61,13 @@ export const sellingSettings = z.strictObject({
 })
 export type SellingSettings = z.infer<typeof sellingSettings>
 
+/** A production's own tax and fee. `null`: as the house. A fee of zero is none. */
+export const productionCharges = z.strictObject({
+  tax: sellingSettings.shape.tax,
+  fee: sellingSettings.shape.fee.unwrap().extend({ perTicketMinor: priceMinor }).nullable(),
+})
+export type ProductionCharges = z.infer<typeof productionCharges>
+
 const settings = z.looseObject({
   /** Absent until somebody gave the house a name. */
   house: z.looseObject(houseSettings.shape).optional(),
@@ -99,6 +106,11 @@ export const settingsContract = {
     .input(z.strictObject({ seen: sellingSettings, wanted: sellingSettings }))
     .output(z.looseObject(sellingSettings.shape))
     .errors(refusing('EDITED_MEANWHILE')),
+  /** They hold for every date of the production, also for later ones. Tickets that are held or sold keep theirs. */
+  setCharges: writes('manager')
+    .input(z.strictObject({ productionId: id, seen: productionCharges, wanted: productionCharges }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND', 'HOUSE_NOT_RAISED')),
   /** The languages of the house's books and tickets, and its own names in each. */
   setLanguages: writes('manager')
     .input(z.strictObject({ seen: houseLanguages.strict(), wanted: houseLanguages.strict() }))

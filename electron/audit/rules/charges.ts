@@ -6,7 +6,16 @@ import type { Rule } from '../rule'
 const orderCharges: Rule<Read<Order>> = {
   name: 'order-charges',
   *findings({ key, value: { lines, discounts, fees, taxes } }) {
-    const paying = lines.filter(({ priceMinor }) => priceMinor > 0).length
+    const paid = lines.filter(({ priceMinor }) => priceMinor > 0)
+    const paying = paid.filter(({ charges }) => !charges).length
+    const borne = paid.flatMap(({ charges }) => charges?.fee ?? [])
+    const own = fees.filter(({ isOwn }) => isOwn)
+    for (const name of new Set([...borne, ...own].map(fee => fee.name))) {
+      const each = borne.filter(fee => fee.name === name).map(fee => fee.perTicketMinor)
+      const saidMinor = own.find(fee => fee.name === name)?.amountMinor ?? 0
+      if (BigInt(saidMinor) !== sum(each.map(BigInt)))
+        yield { keys: [key], detail: coded.finding.feeWrong(name, saidMinor, each.length, each[0] ?? 0) }
+    }
     for (const { name, perTicketMinor, amountMinor } of fees)
       if (perTicketMinor !== undefined && amountMinor !== paying * perTicketMinor)
         yield { keys: [key], detail: coded.finding.feeWrong(name, amountMinor, paying, perTicketMinor) }
@@ -22,7 +31,10 @@ const orderCharges: Rule<Read<Order>> = {
     }
     for (const { name, basisPoints, amountMinor } of taxes) {
       if (basisPoints === undefined) continue
-      const parts = [...left, ...fees.map(fee => BigInt(fee.amountMinor))]
+      const parts = [
+        ...left.filter((_, n) => !lines[n]?.charges),
+        ...fees.filter(fee => !fee.isOwn).map(fee => BigInt(fee.amountMinor)),
+      ]
       const dueMinor = sum(parts.map(minor => taxIn(minor, BigInt(basisPoints))))
       if (BigInt(amountMinor) !== dueMinor)
         yield { keys: [key], detail: coded.finding.taxWrong(name, amountMinor, String(dueMinor)) }

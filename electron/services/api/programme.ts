@@ -78,7 +78,7 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
       ...event,
       ...row({ house, event }),
       timeZone: timeZone(),
-      feeMinor: feeIn(event.currency, houseCharges(replica.state)),
+      feeMinor: feeIn(event, houseCharges(replica.state)),
       ticketTypes: types.map(type => offeredType({ house, event }, type)),
     }
   }

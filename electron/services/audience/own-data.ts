@@ -1,4 +1,5 @@
 import type { PersonExport } from '#shared/customers/records-contract'
+import { feesByName } from '#shared/orders/fees'
 import type { Order } from '#shared/orders/order'
 
 const only = <From, Field extends keyof From>(from: From, ...fields: Field[]) =>
@@ -16,7 +17,7 @@ const ownOrder = (order: Order) => ({
   ),
   goods: order.goods?.map(line => only(line, 'kind', 'name', 'priceMinor')),
   discounts: amounts(order.discounts),
-  fees: amounts(order.fees),
+  fees: amounts(feesByName(order.fees)),
   payments: order.payments.map(one => only(one, 'method', 'status', 'amountMinor', 'cardLastFour', 'at')),
   refunds: order.refunds.map(one => only(one, 'method', 'status', 'amountMinor', 'at')),
 })

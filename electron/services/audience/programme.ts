@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { EventSummary } from '#shared/events/contract'
 import type { Event } from '#shared/events/event'
 import { feeIn } from '#shared/selling/charges'
 import { type Feed, type FeedItem, houseCharges, listedEvent, type Replica } from '../../replica'
@@ -15,13 +16,13 @@ export function requireListed({ replica, clock }: Uses<'replica' | 'clock'>, eve
 export function createProgramme(parts: Uses<'replica' | 'clock'>) {
   const { replica, clock } = parts
   const charges = () => houseCharges(replica.state)
+  const withFee = (row: EventSummary) => shownRow(row, feeIn(row, charges()))
   return {
     async *events(signal: AbortSignal | undefined) {
       for await (const item of atEachFee(replica, replica.events, signal))
-        if (item.kind === 'snapshot')
-          yield { ...item, value: { events: item.value.events.map(row => shownRow(row, charges())) } }
+        if (item.kind === 'snapshot') yield { ...item, value: { events: item.value.events.map(withFee) } }
         else {
-          const changed = item.value.changed.map(row => shownRow(row, charges()))
+          const changed = item.value.changed.map(withFee)
           yield { ...item, value: { changed, removed: item.value.removed } }
         }
     },
@@ -37,7 +38,7 @@ export function createProgramme(parts: Uses<'replica' | 'clock'>) {
       const feed = found(replica.house(eventId), 'event', eventId)
       return (async function* () {
         for await (const item of atEachFee(replica, feed, signal)) {
-          const feeMinor = feeIn(requireListed(parts, eventId).currency, charges())
+          const feeMinor = feeIn(requireListed(parts, eventId), charges())
           yield item.kind === 'snapshot'
             ? { ...item, value: shownHouse(item.value, feeMinor) }
             : { ...item, value: shownChange(item.value, feeMinor) }
@@ -47,17 +48,17 @@ export function createProgramme(parts: Uses<'replica' | 'clock'>) {
   }
 }
 
-/** Follows a feed, and begins again with a snapshot whenever the house's fee changes. */
+/** Follows a feed, and begins again with a snapshot whenever a fee changes. */
 async function* atEachFee<S, C>(
   replica: Replica,
   feed: Feed<S, C>,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<FeedItem<S, C>, void> {
   while (!signal?.aborted) {
-    const { fee } = houseCharges(replica.state)
+    const charges = houseCharges(replica.state)
     const outdated = new AbortController()
     const stop = replica.onChange(({ welcome }) => {
-      if (welcome && !isDeepStrictEqual(houseCharges(replica.state).fee, fee)) outdated.abort()
+      if (welcome && !isDeepStrictEqual(houseCharges(replica.state), charges)) outdated.abort()
     })
     try {
       yield* feed.follow(undefined, signal ? AbortSignal.any([signal, outdated.signal]) : outdated.signal)

@@ -337,12 +337,15 @@ it('shows full prices and only whether a seat is free, and sells no comp and no 
   const { keys, staff } = foyer
   const { selling: seen } = await staff.settings.read()
   const fee = { name: 'Fee', perTicketMinor: 1_50, currency: 'EUR' }
-  await staff.settings.setSelling({ seen, wanted: { ...seen, fee } })
+  await staff.settings.setSelling({ seen, wanted: { ...seen, fee: { ...fee, perTicketMinor: 9_00 } } })
+  const none = { tax: null, fee: null }
+  await staff.settings.setCharges({ productionId: eventId, seen: none, wanted: { ...none, fee } })
   await staff.events.setPrice({ eventId, type: 'hall', priceType: 'child', priceMinor: 0, seenMinor: 20_00 })
   await staff.selling.hold({ basketId: newId(), orderId: newId(), wanted: seats(1) })
   const guest = foyer.guest()
   const house = async () => (await firstOf(guest.window.house({ eventId }))).value
   await expect.poll(house).toMatchObject({
+    event: { feeMinor: 1_50 },
     ticketTypes: [
       { prices: [{ priceType: 'adult', priceMinor: 41_50 }] },
       { prices: [{ priceMinor: 16_50 }] },

@@ -68,7 +68,8 @@ export function createAudience(parts: AudienceParts) {
       timeZone,
       businessDayStartsAt,
       languages: settingOf(replica.state, 'venue')?.languages,
-      charges: houseCharges(replica.state),
+      // The list would name productions that are still drafts.
+      charges: { ...houseCharges(replica.state), productions: undefined },
       rules: audienceRulesOf(replica.state),
       at: origin.at,
       ...devicesAt(parts, origin),

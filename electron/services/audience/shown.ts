@@ -4,7 +4,7 @@ import type { Event, TicketType } from '#shared/events/event'
 import { pricesForGuests } from '#shared/events/outsider-prices'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { feesBorneMinor, paidPricesMinor } from '#shared/orders/order-rules'
-import { type Charges, feeIn, withFeeMinor } from '#shared/selling/charges'
+import { withFeeMinor } from '#shared/selling/charges'
 import type { Basket } from '#shared/selling/contract'
 import { canBeTaken, type SlotState, slotState } from '#shared/selling/occupancy'
 
@@ -15,13 +15,16 @@ const shownType = (type: TicketType, feeMinor: number): TicketType => ({
   prices: pricesForGuests(type).map(price => ({ ...price, priceMinor: withFeeMinor(price, feeMinor) })),
 })
 
-export const shownRow = (row: EventSummary, charges: Charges): ListedEvent => ({
+export const shownRow = (row: EventSummary, feeMinor: number): ListedEvent => ({
   ...row,
-  fromMinor: row.fromMinor && row.fromMinor + feeIn(row.currency, charges),
+  fromMinor: row.fromMinor && row.fromMinor + feeMinor,
 })
 
-/** These two name the staff. */
-const shownEvent = ({ cancellation: _by, move: _moved, ...event }: Event): Event => event
+/** Without the two fields that name the staff. */
+const shownEvent = ({ cancellation: _by, move: _moved, ...event }: Event, feeMinor: number): Event => ({
+  ...event,
+  feeMinor,
+})
 
 const shownState = (state: SlotState): SlotState =>
   canBeTaken(state) || state === slotState.none ? state : slotState.sold
@@ -31,7 +34,7 @@ const heldBack = /,"heldFor":"[^"]*"/g
 
 export const shownHouse = ({ holdRules: _forStaff, ...house }: House, feeMinor: number): House => ({
   ...house,
-  event: shownEvent(house.event),
+  event: shownEvent(house.event, feeMinor),
   ticketTypes: house.ticketTypes.map(type => shownType(type, feeMinor)),
   areas: house.areas.map(({ area, sectionJson, states }) => ({
     area,
@@ -42,7 +45,7 @@ export const shownHouse = ({ holdRules: _forStaff, ...house }: House, feeMinor: 
 })
 
 export const shownChange = ({ event, ticketTypes, slots }: HouseChange, feeMinor: number): HouseChange => ({
-  event: event && shownEvent(event),
+  event: event && shownEvent(event, feeMinor),
   ticketTypes: ticketTypes?.map(type => shownType(type, feeMinor)),
   slots:
     slots &&

@@ -75,7 +75,8 @@ export function editEvent(
     const types = await readTypes(options.connection, eventId)
     const retype = changed.value.status === 'cancelled' ? closed : asked
     const { edit, encode } = keyspace.ticketType
-    const also = retype ? types.kvs.map(kv => put(kv.key, encode(retype(edit(kv))))) : rewritten(types)
+    const writes = retype ? types.kvs.map(kv => put(kv.key, encode(retype(edit(kv))))) : rewritten(types)
+    const also = [...writes, ...(changed.also ?? [])]
     return { ...changed, compare: [...types.unchanged, ...(changed.compare ?? [])], also }
   })
 }

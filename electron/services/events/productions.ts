@@ -10,6 +10,7 @@ import type { ReplicaState } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { caughtUp } from '../../terminal/caught-up'
 import { editTries } from '../../terminal/edit-record'
+import { bringingCharges } from '../settings'
 import { editEvent } from './edits'
 import { openEvents } from './known-events'
 import { createEvent, type MakingOptions } from './making'
@@ -26,12 +27,15 @@ export function createProductions(
     addPerformance: (by, step) => addPerformance(options, by, step),
 
     async joinProduction(by, { productionId, eventIds }) {
+      const houses = [...options.replica.state.houses.values()]
+      const isNew = !houses.some(({ event }) => event && productionOf(event.value) === productionId)
       for (const eventId of eventIds)
-        await editEvent(options, by, eventId, value =>
+        await editEvent(options, by, eventId, async value =>
           value.productionId
             ? { value }
             : {
                 value: { ...value, productionId },
+                ...(isNew && (await bringingCharges(options.connection, eventId, productionId))),
                 action: 'event-edited',
                 detail: { productionId: { from: null, to: productionId } },
               },

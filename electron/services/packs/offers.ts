@@ -12,7 +12,7 @@ export function offersAt(
   house: HouseState,
   { areaId, slot, zone }: { areaId: string; slot?: number; zone?: string },
 ): BlankOffer[] {
-  const feeMinor = feeIn(house.event?.value.currency ?? '', houseCharges(state))
+  const feeMinor = house.event ? feeIn(house.event.value, houseCharges(state)) : 0
   const areaName = house.areas.get(areaId)?.area?.value.name ?? ''
   return [...house.ticketTypes.values()]
     .map(({ value }) => value)

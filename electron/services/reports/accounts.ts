@@ -1,6 +1,7 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
-import { type Accounts, accountsOf } from '#shared/reports/accounts'
+import { accountsOf, type ChartOfAccounts } from '#shared/reports/accounts'
 import type { Connection } from '../../cluster/model'
 import { keyspace } from '../../keyspace'
 import { withChangedFields } from '../../terminal/changed-fields'
@@ -9,21 +10,31 @@ import { type EditOptions, editRecord } from '../../terminal/edit-record'
 const kind = keyspace.config.accounts
 const what = coded.thing.accounts()
 
+const chartOf = (stored?: ReturnType<typeof kind.read>): ChartOfAccounts => ({
+  numbers: accountsOf(stored?.names),
+  titles: stored?.titles ?? {},
+  noTaxName: stored?.noTaxName ?? '',
+})
+
 /** The accounts of the house's booking lines. */
-export async function readAccounts(connection: Connection): Promise<Accounts> {
+export async function readAccounts(connection: Connection): Promise<ChartOfAccounts> {
   const kv = await connection.get(kind.key())
-  return accountsOf(kv && kind.read(kv).names)
+  return chartOf(kv && kind.read(kv))
 }
 
 export const createAccounts = (options: EditOptions): Service<'reports', 'accounts' | 'setAccounts'> => ({
   accounts: () => readAccounts(options.connection),
   async setAccounts(by, { seen, wanted }) {
     const settled = await editRecord(options, { kind, key: kind.key(), by, what }, stored => {
-      const names = withChangedFields(what, { now: accountsOf(stored?.names), seen, wanted })
-      if (!names) return { value: stored }
-      const value = { ...stored, names: { ...stored?.names, ...names } }
-      return { value, action: 'accounts-set', detail: { names } }
+      const now = chartOf(stored)
+      const merged = <Part extends object>(of: (chart: ChartOfAccounts) => Part) =>
+        withChangedFields(what, { now: of(now), seen: of(seen), wanted: of(wanted) }) ?? of(now)
+      const names = { ...stored?.names, ...merged(chart => chart.numbers) }
+      const titles = merged(chart => chart.titles)
+      const detail = { names, titles, ...merged(({ noTaxName }) => ({ noTaxName })) }
+      if (isDeepStrictEqual(chartOf(detail), now)) return { value: stored }
+      return { value: { ...stored, ...detail }, action: 'accounts-set', detail }
     })
-    return accountsOf(settled?.names)
+    return chartOf(settled)
   },
 })

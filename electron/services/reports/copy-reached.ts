@@ -19,7 +19,7 @@ export async function copyReached(warehouse: Copy, revision: number, signal?: Ab
 /** Resolves when the copy has all that was sold up to now. In a quiet house that takes up to ten seconds. */
 export async function copyIsCurrent(
   { connection, warehouse }: { connection: Pick<Connection, 'range'>; warehouse: Copy },
-  signal: AbortSignal,
+  signal?: AbortSignal,
 ): Promise<void> {
   const { revision } = await connection.range('', '\0', { limit: 1 })
   await copyReached(warehouse, revision, signal)

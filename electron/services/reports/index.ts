@@ -8,6 +8,7 @@ import { letterheadOf } from '../paper'
 import type { Settings } from '../settings'
 import type { Pins } from '../users'
 import { createAccounts } from './accounts'
+import { createMonths } from './months'
 import { reportRoutes } from './routes'
 import { keepSummaries } from './summaries'
 import { createTargets } from './targets'
@@ -32,6 +33,7 @@ export const reportsCapability = capability({
     return {
       warehouse,
       accounts: createAccounts(terminal),
+      months: createMonths(parts),
       settlements: createSettlements({
         ...parts,
         ...drawers.forSteps,

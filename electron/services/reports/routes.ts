@@ -4,12 +4,13 @@ import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
 import type { Warehouse } from '../../warehouse'
 import type { Settlements } from '../drawers'
-import type { Settings } from '../settings'
+import { onceSwitchedOn, type Settings } from '../settings'
 import type { Summaries } from './summaries'
 
 interface Parts {
   warehouse: Warehouse
   accounts: Service<'reports', 'accounts' | 'setAccounts'>
+  months: Service<'reports', 'closeMonth'>
   settlements: Settlements
   summaries: Summaries
   settings: Settings
@@ -19,6 +20,7 @@ interface Parts {
 export const reportRoutes = ({
   warehouse,
   accounts,
+  months,
   settlements,
   summaries,
   settings,
@@ -27,6 +29,7 @@ export const reportRoutes = ({
   reports: {
     ...warehouse,
     ...accounts,
+    closeMonth: onceSwitchedOn(settings, months.closeMonth),
     ...settlements,
     ...targets,
     async settle(by, input) {

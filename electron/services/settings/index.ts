@@ -1,5 +1,6 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
+import { onceSwitchedOn } from './raising'
 import { createSettings } from './service'
 import { welcomeOf } from './welcome'
 
@@ -7,11 +8,14 @@ export { type AgoMs, changeLimits } from './change-limits'
 export { firstNames } from './first-names'
 export { freeToAll } from './free-to-all'
 export { holdLimits } from './hold-limits'
+export { bringingCharges } from './production-charges'
 export { onceSwitchedOn } from './raising'
 export type { Settings } from './service'
 
 export const settingsCapability = capability({
   alsoIn: ['training', 'hosted'],
   start: (terminal: Terminal) => ({ settings: createSettings(terminal), welcome: () => welcomeOf(terminal) }),
-  routes: ({ settings }): Routes<'settings'> => ({ settings }),
+  routes: ({ settings }): Routes<'settings'> => ({
+    settings: { ...settings, setCharges: onceSwitchedOn(settings, settings.setCharges) },
+  }),
 })

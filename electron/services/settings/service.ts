@@ -19,6 +19,7 @@ import type { Uses } from '../../terminal/uses'
 import { changeLimits } from './change-limits'
 import { freeToAll, keepingFreeToAll } from './free-to-all'
 import { holdLimits } from './hold-limits'
+import { setCharges } from './production-charges'
 
 /** The settings of the house. Every till follows them, so a change holds at all of them at once. */
 export interface Settings extends Service<'settings'>, Service<'backups', 'giveUpTill' | 'confirmReentry'> {
@@ -54,6 +55,7 @@ export function createSettings(options: SettingsOptions): Settings {
   return {
     raiseLevel: by => raiseLevel(options, by),
     raiseFor: (by, level) => raiseFor(options, by, levels[level]),
+    setCharges: (by, step) => setCharges(options, by, step),
     async setCardDevice(by, { operationId, kind }) {
       await editTill(options, by, { operationId, terminalId }, till => ({
         value: { ...till, cardDevice: kind, cardTerminal: undefined },

@@ -53,6 +53,12 @@ export function payoutRows(settlement: Settlement, momentOf: MomentOf, key: stri
   return [{ settlement_key: key, paper: markOfPaper(settlement), day, currency, amount_minor: dueMinor }]
 }
 
+/** Whom a settlement is with. Where its performances name no promoter, their own names stand in. */
+export function payeeRow(settlement: Settlement, key: string) {
+  const names = new Set(settlement.lines.map(({ presenter, event }) => presenter || event))
+  return { settlement_key: key, paper: markOfPaper(settlement), payee: [...names].join(', ') }
+}
+
 /** What the count of a closed shift found. The safe's shift lasts for days, so its count stands on the last one. */
 export function countRows({ z, shift, report, at }: Closing, momentOf: MomentOf, key: string): CountRow[] {
   const counted = shift.counts.at(-1)?.cash ?? {}

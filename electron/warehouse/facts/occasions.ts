@@ -1,4 +1,5 @@
 import { type HouseMoment, onDay } from '#shared/base/business-day'
+import { isCalledOff } from '#shared/cancelling/called-off'
 import { isAction } from '#shared/contract/actions'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, OrderStep } from '#shared/orders/order'
@@ -26,3 +27,12 @@ export const tillOf = (order: Order, step?: OrderStep) =>
 /** A void undoes its seller's sale, whoever pressed the key. */
 export const sellerOf = (order: Order, step: OrderStep | undefined) =>
   step && order.status !== 'void' ? step.by : order.seller
+
+/** Why the step with this id moved tickets or money. */
+export function causeOf(order: Order, operationId: string | undefined) {
+  if (order.exchanges?.some(own => own.operationId === operationId)) return 'exchange'
+  const refund = order.refunds.find(own => own.operationId === operationId)
+  if (!refund) return 'sale'
+  if (isCalledOff(order, refund)) return refund.postponedEventId ? 'postponement' : 'cancellation'
+  return isAction(stepOf(order, operationId)?.action ?? '', 'void') ? 'void' : 'refund'
+}

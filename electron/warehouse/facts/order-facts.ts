@@ -1,6 +1,7 @@
 import type { Order, TicketLine } from '#shared/orders/order'
 import { dueBackMinor, keptLines, nameOn } from '#shared/orders/order-rules'
 import { countsAsRevenue, stateOf } from '#shared/orders/order-states'
+import { rateOn } from '#shared/orders/taxes'
 import { flowsOf, type TicketFlow } from '#shared/orders/ticket-flows'
 import { deposits, goods } from '../schema/books'
 import type { RowOf } from '../schema/column'
@@ -16,7 +17,7 @@ import {
 } from '../schema/tables'
 import { goneTicketRows } from './entry-rows'
 import { depositRows, soldGoodsRows } from './goods-rows'
-import { type MomentOf, momentIn, sellerOf, shiftOf, stepOf, tillOf } from './occasions'
+import { causeOf, type MomentOf, momentIn, sellerOf, shiftOf, stepOf, tillOf } from './occasions'
 import { paymentRows, strayChargeRows } from './payment-rows'
 
 /** The tables in which an order has rows. */
@@ -140,11 +141,12 @@ function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, moment
     discount_minor: worth.discountMinor,
     fee_minor: worth.feeMinor,
     tax_minor: worth.taxMinor,
-    tax_rate: order.taxes[0]?.basisPoints ?? 0,
+    tax_rate: rateOn(line, order),
     paid_minor: worth.paidMinor - dueMinor,
     due_minor: dueMinor,
     refunded_minor: kind === 'refund' ? worth.paidMinor - dueMinor : 0,
     owed_minor: owedMinor,
     event_day: momentOf(Date.parse(line.eventStart)).day,
+    cause: causeOf(order, owedIn),
   }
 }

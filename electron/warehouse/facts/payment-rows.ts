@@ -3,7 +3,7 @@ import { type Order, type OrderStep, type Payment, paymentMethod } from '#shared
 import { countsAsRevenue } from '#shared/orders/order-states'
 import { payingStep } from '#shared/orders/ticket-flows'
 import type { PaymentRow } from '../schema/tables'
-import { type MomentOf, momentIn, sellerOf, stepOf, tillOf } from './occasions'
+import { causeOf, type MomentOf, momentIn, sellerOf, stepOf, tillOf } from './occasions'
 
 /** The money that was taken for an order, deposits included, and the money that went back. */
 export function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
@@ -13,7 +13,15 @@ export function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
     ...taken.map(own => takenRow(order, own, momentOf)),
     ...returned.map(own => {
       const step = stepOf(order, (own.dueSince && payingStep(order.steps, own.at)) || own.operationId)
-      return rowOf(order, own, own.refundId, step, -own.amountMinor, momentOf)
+      return rowOf(
+        order,
+        own,
+        own.refundId,
+        step,
+        causeOf(order, own.operationId),
+        -own.amountMinor,
+        momentOf,
+      )
     }),
   ]
 }
@@ -26,7 +34,7 @@ export function strayChargeRows(order: Order, momentOf: MomentOf): PaymentRow[] 
     if (own.status !== 'refunded') return [taken]
     const step = order.steps?.find(({ action, at }) => isAction(action, 'paid-back') && at >= own.at)
     const back = { method: own.method, at: step?.at ?? own.at, shift: step?.shift }
-    return [taken, rowOf(order, back, own.paymentId, step, -own.amountMinor, momentOf)]
+    return [taken, rowOf(order, back, own.paymentId, step, 'refund', -own.amountMinor, momentOf)]
   })
 }
 
@@ -36,7 +44,8 @@ const isForOrder = (order: Order, { status, isDeposit }: Payment) =>
 function takenRow(order: Order, payment: Payment, momentOf: MomentOf): PaymentRow {
   // A step's payments are numbered under its id.
   const step = stepOf(order, payment.paymentId.replace(/\.\d+$/, ''))
-  return rowOf(order, payment, payment.paymentId, step, payment.amountMinor, momentOf)
+  const cause = payment.isDeposit ? 'deposits' : causeOf(order, step?.operationId)
+  return rowOf(order, payment, payment.paymentId, step, cause, payment.amountMinor, momentOf)
 }
 
 function rowOf(
@@ -44,6 +53,7 @@ function rowOf(
   paid: Pick<Payment, 'at' | 'method' | 'receipt' | 'roundingMinor' | 'shift'>,
   id: string,
   step: OrderStep | undefined,
+  cause: string,
   amountMinor: number,
   momentOf: MomentOf,
 ): PaymentRow {
@@ -64,5 +74,6 @@ function rowOf(
     rounding_minor: Math.sign(amountMinor) * (paid.roundingMinor ?? 0) || 0,
     amount_minor: amountMinor,
     shift: paid.shift?.number,
+    cause,
   }
 }

@@ -11,6 +11,7 @@ import { rivalsIn } from '#shared/selling/rivals'
 import {
   type Aggregate,
   type Claim,
+  type ClosedMonth,
   type Deed,
   keyspace,
   type StoredBasket,
@@ -18,12 +19,13 @@ import {
   type StoredTerminal,
   type User,
 } from '../../keyspace'
-import { counts, issuedGifts, movements, payouts } from '../schema/books'
+import { closedLines, closedMonths, counts, issuedGifts, movements, payees, payouts } from '../schema/books'
 import type { AnyTable } from '../schema/tables'
 import * as tables from '../schema/tables'
-import { countRows, issuedGiftRows, movementRow, payoutRows } from './cash-rows'
+import { countRows, issuedGiftRows, movementRow, payeeRow, payoutRows } from './cash-rows'
 import { passageRows } from './entry-rows'
 import { holdRows } from './hold-rows'
+import { monthRows } from './month-rows'
 import { factsOf, orderTables, rowsByTable } from './order-facts'
 import { zoneRows } from './zone-rows'
 
@@ -189,8 +191,16 @@ const all: readonly Telling[] = [
   },
   {
     kind: keyspace.settlement,
-    tables: [payouts],
-    rows: (value, momentOf, key) => [[payouts, payoutRows(value as Settlement, momentOf, key)]],
+    tables: [payouts, payees],
+    rows: (value, momentOf, key) => [
+      [payouts, payoutRows(value as Settlement, momentOf, key)],
+      [payees, [payeeRow(value as Settlement, key)]],
+    ],
+  },
+  {
+    kind: keyspace.closedMonth,
+    tables: [closedMonths, closedLines],
+    rows: value => monthRows(value as ClosedMonth),
   },
   {
     kind: keyspace.closing,

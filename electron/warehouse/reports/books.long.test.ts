@@ -3,10 +3,21 @@ import { newId } from '#shared/base/ids'
 import { markOf } from '#shared/drawers/shift'
 import type { Order } from '#shared/orders/order'
 import { usualAccounts } from '#shared/reports/accounts'
+import { layouts } from '#shared/reports/book-files'
+import { lastDayOf, monthOf } from '#shared/reports/months'
 import type { ReportName } from '#shared/reports/reports'
+import { checkFigures } from '../../book-keeper'
+import { answerOf } from '../../cli/testing'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { closeWith, drawersWhen, openShift, sellFor, startDrawerHouse } from '../../testing/drawer-house'
+import {
+  closeWith,
+  drawersWhen,
+  openShift,
+  sellFor,
+  settlementAt,
+  startDrawerHouse,
+} from '../../testing/drawer-house'
 import { smallHouse } from '../../testing/house'
 import { quietLog } from '../../testing/log'
 import { cash, newSale, standing } from '../../testing/terminal'
@@ -135,6 +146,12 @@ it('owes a ticket until its performance, and earns its fee and what is kept of a
     // The encore was postponed by two days.
     {},
     { 'ticketsOwed 700': 15_00, 'tickets 700': -15_00 },
+  ])
+  const journal = await house.books(read => read('journal', 1))
+  expect(journal.filter(row => row[1] === 'ticketsOwed').map(row => row.slice(3, 6))).toEqual([
+    [-15_00, 'exchange', `encore, ${house.days[7]}`],
+    [15_00, 'exchange', `${eventId}, ${house.days[2]}`],
+    [15_00, 'refund', eventId],
   ])
   const owed = await house.owed(0, 1, 2, 6, 7)
   expect(owed.map(([tickets]) => tickets)).toEqual([60_00, 45_00, 15_00, 15_00, 0])
@@ -309,11 +326,88 @@ it('keeps the house’s names for its accounts, and refuses an empty one or one 
   await using house = await startDrawerHouse()
   const { reports } = (await house.start()).manager
   const seen = await reports.accounts({})
-  expect(seen).toEqual(usualAccounts)
-  const name = (own: object) => reports.setAccounts({ seen, wanted: { ...seen, ...own } })
+  expect(seen.numbers).toEqual(usualAccounts)
+  const name = (own: object) =>
+    reports.setAccounts({ seen, wanted: { ...seen, numbers: { ...seen.numbers, ...own } } })
   await name({ tickets: '8300' })
   await name({ cash: ' Till ' })
   await expect(name({ tickets: '8400' })).rejects.toMatchObject({ code: 'EDITED_MEANWHILE' })
   await expect(name({ fees: ' ' })).rejects.toThrow()
-  expect(await reports.accounts({})).toEqual({ ...usualAccounts, tickets: '8300', cash: 'Till' })
+  const named = { titles: { tax: 'VAT control' }, noTaxName: 'No VAT' }
+  await reports.setAccounts({ seen, wanted: { ...seen, ...named } })
+  expect(await reports.accounts({})).toEqual({
+    ...named,
+    numbers: { ...usualAccounts, tickets: '8300', cash: 'Till' },
+  })
 })
+
+it('never changes a closed December, and books what comes later in January', async () => {
+  await using house = await openHouse({ needsShifts: true })
+  const { page, keys } = house
+  const reach = async (day: string) => {
+    house.passDays((Date.parse(day) - Date.parse(house.day())) / 86_400_000)
+    await drawersWhen(page, ({ today }) => today === day)
+  }
+  const eve = `${Number(house.day().slice(0, 4)) + 1}-12-31`
+  const [december, january] = [monthOf(eve), monthOf(lastDayOf(eve, 1))]
+  await reach(eve)
+  for (const id of [eventId, 'encore']) await house.schedule(id, 0)
+  const { selling } = await page.settings.read()
+  const rules = { correctWithinMs: 9 * 86_400_000, tax: { name: 'VAT', basisPoints: 2_000 } }
+  await page.settings.setSelling({ seen: selling, wanted: { ...selling, ...rules } })
+  await expect.poll(async () => (await page.system.welcome()).charges.tax).toBeDefined()
+  const shift = await openShift(page, 1, 0)
+  const misbooked = await sellFor(page, 'cash')
+  await page.reports.settle({ ...(await settlementAt(page, 1)), paidBy: 'transfer' })
+  const { order } = await page.selling.commit({ ...(await house.basket(2, 'encore')), payments: card(30_00) })
+  await page.codes.issueGift({ ...step(), code: 'PRIZE', amountMinor: 20_00, currency: 'CHF' })
+  await expect(page.reports.closeMonth({ month: december })).rejects.toMatchObject({ code: 'MONTH_NOT_OVER' })
+
+  const where = ['--endpoints', house.endpoint, '--namespace', keys.namespace]
+  const file = async (month: string, layout = 'journal', currency = 'EUR') => {
+    const flags = `--from ${month}-01 --until ${lastDayOf(month)} --layout ${layout} --currency ${currency}`
+    return (await answerOf(['bookings', ...flags.split(' '), ...where])).out.join('\n')
+  }
+  const ofDecember = () =>
+    Promise.all([...layouts.map(layout => file(december, layout)), file(december, 'journal', 'CHF')])
+  const sent = await ofDecember()
+  expect(sent[0]).toContain(
+    `BO-${eve.replaceAll('-', '')}-EUR,${eve},4000,Tickets earned,Sale: encore,20,-25.00,-5.00,-30.00`,
+  )
+  expect(sent[0]).toContain(`: ${eventId}, #1"`)
+  expect(sent.at(-1)).toContain('-20.00')
+  await reach(`${january}-02`)
+  await Promise.all([1, 2].map(() => page.reports.closeMonth({ month: december })))
+
+  await closeWith(page, shift, 1_00)
+  await page.orders.correctPayment({
+    ...on(misbooked),
+    paymentId: misbooked.payments[0]?.paymentId ?? '',
+    method: 'card',
+  })
+  await house.schedule(eventId, 40)
+  await page.events.cancel({ eventId: 'encore' })
+  await expect.poll(async () => (await page.orders.get({ orderId: order.orderId })).refunds).toHaveLength(1)
+  expect(await ofDecember()).toEqual(sent)
+  const corrected = await file(january)
+  for (const line of [
+    `-C,${january}-01,1300,Card payments,Correction of ${eve}. Sale,,15.00,0.00,15.00`,
+    `later performances,Correction of ${eve}. Sale: ${eventId},20,-12.50,-2.50,-15.00`,
+    `Correction of ${eve}. Cash differences: Z 1,,-1.00`,
+    `${january}-02,4000,Tickets earned,"Cancellation: encore, ${eve}",20,25.00,5.00,30.00`,
+  ])
+    expect(corrected).toContain(line)
+
+  // Corrections that were closed in their turn are not booked again, and a new name is no correction.
+  await reach(lastDayOf(eve, 2))
+  await page.reports.closeMonth({ month: january })
+  const kv = await keys.get(keyspace.event.key('encore'))
+  if (kv)
+    await keys.txn({
+      compare: [],
+      success: [put(kv.key, keyspace.event.encode({ ...keyspace.event.read(kv), name: 'Other' }))],
+    })
+  expect(await file(january)).toBe(corrected)
+  expect(await file(monthOf(house.day()))).not.toContain('Correction')
+  expect((await checkFigures(keys, quietLog)).differences).toEqual([])
+}, 180_000)

@@ -1,4 +1,4 @@
-import { count, day, minor, optional, type RowOf, table, text } from './column'
+import { count, day, instant, minor, optional, type RowOf, table, text } from './column'
 import { ofOrder, when, who } from './common'
 
 /* What the books need beside tickets and payments. */
@@ -64,3 +64,25 @@ export const issuedGifts = table('issued_gifts', 'audit_key', {
   amount_minor: minor,
 })
 export type IssuedGiftRow = RowOf<typeof issuedGifts.columns>
+
+export const payees = table('payees', 'settlement_key', { settlement_key: text, paper: text, payee: text })
+
+export const closedMonths = table('closed_months', 'month', {
+  month: text,
+  last_day: day,
+  closed_at: instant,
+  username: text,
+})
+
+export const closedLines = table('closed_lines', 'month', {
+  month: text,
+  report: text,
+  ...booked,
+  account: text,
+  tax_rate: optional(count),
+  amount_minor: minor,
+  what: text,
+  detail: optional(text),
+  tax_minor: minor,
+  corrects: optional(day),
+})

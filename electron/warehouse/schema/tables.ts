@@ -1,4 +1,14 @@
-import { counts, deposits, goods, issuedGifts, movements, payouts } from './books'
+import {
+  closedLines,
+  closedMonths,
+  counts,
+  deposits,
+  goods,
+  issuedGifts,
+  movements,
+  payees,
+  payouts,
+} from './books'
 import {
   count,
   day,
@@ -42,6 +52,7 @@ export const tickets = table('tickets', 'order_id', {
   refunded_minor: minor,
   owed_minor: minor,
   event_day: day,
+  cause: text,
 })
 export type TicketRow = RowOf<typeof tickets.columns>
 
@@ -56,6 +67,7 @@ export const payments = table('payments', 'order_id', {
   rounding_minor: minor,
   amount_minor: minor,
   shift: optional(count),
+  cause: text,
 })
 export type PaymentRow = RowOf<typeof payments.columns>
 
@@ -252,6 +264,9 @@ export const tables: readonly AnyTable[] = [
     counts,
     payouts,
     issuedGifts,
+    payees,
+    closedMonths,
+    closedLines,
   ],
 ]
 

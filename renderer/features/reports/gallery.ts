@@ -12,6 +12,27 @@ const bookings = { path: '/reports/bookings?period=today', role: 'manager' } as 
 /** The first tray was closed 20 short, and the second is still in the till. */
 const afterClosing = ({ answers, drawers, day }: Recording) => Object.assign(answers, drawers, day)
 
+/** The first day after a closed month, with a correction. */
+function withJournal(recording: Recording) {
+  const journal = [
+    ['2026-02-01', 'ticketsOwed', 700, -53_50, 'performed', 'Night Freight, 2026-01-31', -3_50, '2026-01-31'],
+    ['2026-02-01', 'tickets', 700, 53_50, 'performed', 'Night Freight, 2026-01-31', 3_50, '2026-01-31'],
+    ['2026-02-01', 'card', null, 1_190_00, 'sale', null, 0, null],
+    ['2026-02-01', 'ticketsOwed', 1_900, -1_190_00, 'sale', 'Salt Road', -190_00, null],
+  ]
+  afterClosing(recording)['reports.read'][0]?.reports.push(
+    { name: 'journal', rows: journal },
+    {
+      name: 'tax',
+      rows: [
+        [1_900, 1_000_00, 190_00, 1_190_00, 0],
+        [700, 50_00, 3_50, 53_50, 3_50],
+      ],
+    },
+    { name: 'closed-months', rows: [['2026-01-31', '2026-02-02T09:00:00.000Z', 'Marta Reis']] },
+  )
+}
+
 function withoutSales({ answers, day }: Recording) {
   for (const report of day['reports.read'].flatMap(page => page.reports))
     report.rows = report.name === 'owed' ? report.rows.map(([account = '']) => [account, 0]) : []
@@ -87,8 +108,14 @@ export const states: Record<string, State> = {
   },
   'bookings/full': {
     ...bookings,
-    change: afterClosing,
+    change: withJournal,
     shows: ({ accountsText }) => accountsText.columns.rate,
+  },
+  'bookings/tax': {
+    ...bookings,
+    path: '/reports/tax',
+    change: withJournal,
+    shows: ({ booksText }) => booksText.headings.correctedTax,
   },
   'bookings/empty': { ...bookings, change: withoutSales, shows: ({ accountsText }) => accountsText.none },
   'bookings/failing': {

@@ -3,6 +3,7 @@ import { reportsText, runsText, visitorsText } from '../../ui/text/later'
 import { BestCustomers } from './audience/best-customers'
 import { Lists, NotBack } from './audience/lists'
 import { BookingsView } from './books/bookings-view'
+import { TaxPage } from './books/tax-page'
 import { DayPage } from './day/day-page'
 import { Overview } from './overview/overview'
 import type { PlainReport } from './pages'
@@ -67,7 +68,10 @@ const views: Record<keyof typeof reportsText.topics, readonly [View, ...View[]]>
 
   day: [{ path: 'day', name: names.day, Component: DayPage }, plain('corrections'), plain('due-back')],
 
-  accountant: [{ path: 'bookings', name: names.bookings, Component: BookingsView }],
+  accountant: [
+    { path: 'bookings', name: names.bookings, words: 'Xero QuickBooks Journal', Component: BookingsView },
+    { path: 'tax', name: names.tax, words: 'VAT GST MwSt Umsatzsteuer', Component: TaxPage },
+  ],
 
   promoter: [{ path: 'statement', name: names.statement, Component: StatementPage }, plain('settlement')],
 }

@@ -15,6 +15,18 @@ describe('billOf', () => {
     expect(bill.taxes).toMatchObject([{ amountMinor: expect.any(Number) }])
   })
 
+  it('gives the tickets of a production its own tax and fee, beside those of the house', () => {
+    const fee = { name: 'Fee', perTicketMinor: 2_00, currency: 'EUR' }
+    const gala = { tax: { name: 'VAT', basisPoints: 500 }, fee: { ...fee, perTicketMinor: 3_50 } }
+    const charges = { fee, tax: { name: 'VAT', basisPoints: 2_000 }, productions: { gala } }
+    const picks = [picked(1), { ...picked(1), eventId: 'gala-2', productionId: 'gala' }]
+    expect(billOf(undefined, picks, { charges, discounts: [] })).toMatchObject({
+      totalMinor: 61_50,
+      fees: [{ amountMinor: 5_50 }],
+      taxes: [{ amountMinor: 5_00 }, { amountMinor: 1_50 }],
+    })
+  })
+
   it('is empty at first', () => {
     expect(billOf(undefined, [])).toMatchObject({
       groups: [],

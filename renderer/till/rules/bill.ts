@@ -1,9 +1,11 @@
 import { goodsRows } from '#shared/codes/goods'
 import { type UnmetPrice, unmetPrice } from '#shared/events/price-terms'
 import { seatOf } from '#shared/halls/place-label'
+import { feesByName } from '#shared/orders/fees'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
-import { owedMinor, taxesIn } from '#shared/orders/order-rules'
-import { type Charges, charged } from '#shared/selling/charges'
+import { owedMinor } from '#shared/orders/order-rules'
+import { taxesIn } from '#shared/orders/taxes'
+import { type Charges, charged, ticketCharges } from '#shared/selling/charges'
 import { named, placeText, tillText } from '../../ui/text'
 import { goodsName, type Piece } from './goods'
 import { type Picked, sameKind, ticketsOf } from './picks'
@@ -69,9 +71,10 @@ const plainPrices: Pricing = { charges: {}, discounts: [] }
 
 export function billOf(
   basket: Held | undefined,
-  picks: readonly Picked[],
+  picked: readonly Picked[],
   { charges, discounts, goods = [] }: Pricing = plainPrices,
 ): Bill {
+  const picks = picked.map(own => ({ ...own, ...ticketCharges(own, charges) }))
   const groups: BillGroup[] = []
   for (const line of basket?.lines ?? []) addHeld(groupOf(groups, line), line)
   for (const own of picks)
@@ -87,8 +90,8 @@ export function billOf(
     itemCount: lines.length + goods.length,
     ticketsMinor: ticketsMinor(lines),
     discounts,
-    fees,
-    taxes: taxesIn({ taxes, ...priced }),
+    fees: feesByName(fees),
+    taxes: taxesIn({ lines, discounts, taxes, ...priced }),
     currency,
     unmet: unmetPrice(lines),
   }

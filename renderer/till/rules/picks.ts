@@ -11,6 +11,7 @@ import type { Wanted } from '#shared/selling/contract'
  */
 export const picked = z.object({
   eventId: id,
+  productionId: id.optional(),
   eventName: z.string(),
   eventStart: instant,
   currency,
@@ -41,6 +42,7 @@ export function pickedOf(
 ): Picked {
   return {
     eventId: event.eventId,
+    productionId: event.productionId,
     eventName: event.name,
     eventStart: event.start,
     currency: event.currency,

@@ -84,6 +84,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   NOT_OWN_CLUSTER: { runBy: 'inviting-till' },
   NOT_BROUGHT_BACK: { why: 'taken', places: ['Row A, seat 4'] },
   STARTING: {},
+  MONTH_NOT_OVER: {},
   REPORTS_NOT_READY: {},
   QUERY_FAILED: { detail: 'Table with name sale does not exist.' },
   NO_QUORUM: {},

@@ -2,10 +2,12 @@ import { townLine } from '#shared/base/postal-address'
 import { goodsRows } from '#shared/codes/goods'
 import type { PaperLine } from '#shared/drawers/paper/index'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
+import { feesByName } from '#shared/orders/fees'
 import { noPostalCode } from '#shared/orders/invoice'
 import { type Order, type Payment, type TicketLine, ticketsMinor } from '#shared/orders/order'
-import { goodsMinor, keptLines, nameOn, taxesIn } from '#shared/orders/order-rules'
+import { goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
+import { rateOn, taxesIn, taxOn } from '#shared/orders/taxes'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { issuerOf, type PaperHouse } from './house'
 import { whereabouts } from './places'
@@ -136,7 +138,8 @@ export function common(order: Order, house: PaperHouse) {
   const { text, formatMoney, named } = wordingOf(house)
   const money = (minor: number) => formatMoney(minor, order.currency)
   const less = (minor: number) => `−${money(minor)}`
-  const adjusted = order.discounts.length + order.fees.length > 0
+  const fees = feesByName(order.fees)
+  const adjusted = order.discounts.length + fees.length > 0
   return {
     house,
     issuer: issuerOf(house),
@@ -149,7 +152,7 @@ export function common(order: Order, house: PaperHouse) {
             name: text.discount(name, code),
             amount: less(amountMinor),
           })),
-          ...order.fees.map(({ name, amountMinor }) => ({ name: named(name), amount: money(amountMinor) })),
+          ...fees.map(({ name, amountMinor }) => ({ name: named(name), amount: money(amountMinor) })),
           ...(order.goods ? [{ name: text.goods, amount: money(goodsMinor(order.goods)) }] : []),
         ]
       : [],
@@ -170,13 +173,15 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
   const kept = new Set(hasValidTickets(order) && !order.invoice ? keptLines(order) : order.lines)
   for (const line of order.lines) {
     const { eventId, ticketType, priceType, priceMinor } = line
-    const kind = [eventId, ticketType, priceType, priceMinor, kept.has(line)].join(' ')
+    const kind = [eventId, ticketType, priceType, priceMinor, rateOn(line, order), kept.has(line)].join(' ')
     kinds.set(kind, [...(kinds.get(kind) ?? []), line])
   }
+  const hasSeveralRates = new Set(order.lines.map(line => rateOn(line, order))).size > 1
   return [...kinds.values()].flatMap(lines => {
     const [first] = lines
     if (!first) return []
     const { eventName, eventStart, ticketName, priceName, priceMinor } = first
+    const tax = hasSeveralRates && taxOn(first, order)
     const when = `${shortDate(eventStart)}, ${timeOfDay(eventStart)}`
     return {
       quantity: lines.length,
@@ -185,6 +190,7 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
         when,
         `${named(ticketName)}, ${named(priceName)}`,
         whereabouts(lines, house),
+        ...(tax ? [text.includes(named(tax.name), tax.basisPoints)] : []),
         ...(kept.has(first) ? [] : [text.returned]),
       ].join(' · '),
       each: formatMoney(priceMinor, order.currency),

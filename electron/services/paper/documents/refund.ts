@@ -2,6 +2,7 @@ import { goodsFlowsOf } from '#shared/codes/goods'
 import { amountOf } from '#shared/drawers/figures'
 import type { Order, Refund } from '#shared/orders/order'
 import { nameOn } from '#shared/orders/order-rules'
+import { taxOn } from '#shared/orders/taxes'
 import { flowsOf } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
 import { type BillPaper, common } from './bill'
@@ -47,7 +48,7 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
   const isFirst = given.find(isOfSteps)?.receipt === last.receipt
   const taxes = new Map<string, number>()
   for (const { tax, taxMinor } of [
-    ...flows.map(({ worth }) => ({ tax: order.taxes[0], taxMinor: worth.taxMinor })),
+    ...flows.map(({ line, worth }) => ({ tax: taxOn(line, order), taxMinor: worth.taxMinor })),
     ...goods.map(({ line, taxMinor }) => ({ tax: line.tax, taxMinor })),
   ]) {
     const name = tax && text.includes(named(tax.name), tax.basisPoints)

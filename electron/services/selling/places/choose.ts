@@ -4,6 +4,7 @@ import { termsOf } from '#shared/events/price-terms'
 import { coded } from '#shared/languages/coded'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
+import { ticketCharges } from '#shared/selling/charges'
 import type { Wanted } from '#shared/selling/contract'
 import { largestGroup } from '#shared/selling/group'
 import { slotState } from '#shared/selling/occupancy'
@@ -13,6 +14,7 @@ import {
   type AreaState,
   freeSlots,
   type HouseState,
+  houseCharges,
   type NeededFree,
   type PlaceFound,
   placeAt,
@@ -66,7 +68,7 @@ export function choose(
   const lines: TicketLine[] = []
   const ticketTypes = new Map<string, Versioned<TicketType>>()
   const currencies = new Set<string>()
-  const free = freeToAll(state)
+  const rules = rulesOf(state)
   /** What each wish for the best may get, one group after another. */
   const best: TicketLine[][][] = []
   // Wishes for the best seats go last, and choose from what the other wishes leave.
@@ -80,7 +82,7 @@ export function choose(
     if (want.pick === 'best') {
       const prices = (n: number) => want.priceTypes?.[n] ?? want.priceType ?? ''
       const groups = bestPlaces(state, house, type.value, want, { few: 8, ...options, taken }).map(group =>
-        group.map((place, n) => ticket(event, type.value, prices(n), place, free)),
+        group.map((place, n) => ticket(event, type.value, prices(n), place, rules)),
       )
       best.push(groups)
       lines.push(...(groups[0] ?? []))
@@ -91,7 +93,7 @@ export function choose(
         ? [oneSlot(state, house, type.value, want)]
         : anySlots(state, house, type.value, want, taken, options.random)
     for (const place of places)
-      lines.push(once(lines, ticket(event, type.value, want.priceType, place, free)))
+      lines.push(once(lines, ticket(event, type.value, want.priceType, place, rules)))
   }
   const all = [...options.already, ...lines]
   requireNoRivals(state, lines, all)
@@ -148,7 +150,7 @@ function once(lines: readonly TicketLine[], line: TicketLine): TicketLine {
 export function ticketAt(state: ReplicaState, want: Wanted & { pick: 'slot' }) {
   const { house, event, type } = find(state, want)
   const place = oneSlot(state, house, type.value, want)
-  return { event, type, line: ticket(event, type.value, want.priceType, place, freeToAll(state)) }
+  return { event, type, line: ticket(event, type.value, want.priceType, place, rulesOf(state)) }
 }
 
 function find(state: ReplicaState, want: Wanted) {
@@ -230,12 +232,14 @@ function draw(
   return [...drawn]
 }
 
+const rulesOf = (state: ReplicaState) => ({ free: freeToAll(state), charges: houseCharges(state) })
+
 function ticket(
   event: Event,
   type: TicketType,
   priceType: string,
   place: PlaceFound,
-  free: readonly string[],
+  { free, charges }: ReturnType<typeof rulesOf>,
 ): TicketLine {
   const price = type.prices.find(candidate => candidate.priceType === priceType)
   if (!price) throw new Refusal('NOT_FOUND', { what: 'price', id: priceType })
@@ -253,6 +257,7 @@ function ticket(
     priceName: price.name,
     priceMinor: price.priceMinor,
     ...termsOf(price),
+    ...ticketCharges(event, charges),
     ...(isComp({ priceType, prices: type.prices }, free) && { isComp: true }),
     ...(place.kind && place.kind !== 'seat' && { seatKind: place.kind }),
     ...(place.door && { door: place.door }),

@@ -84,7 +84,7 @@ async function bookingOf(options: SalesOptions, sale: BlankSale) {
     articleId: 'blank',
     name: sale.clashName,
     priceMinor: amountMinor,
-    tax: charges.tax,
+    tax: (line.charges ?? charges).tax,
   }
   const others: Other[] = [
     await sale.mark(line),

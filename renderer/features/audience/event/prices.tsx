@@ -4,7 +4,6 @@ import { classes } from '../../../ui/classes'
 import { linesAt, withMore, without } from '../basket/wishes'
 import { cardLook, Key } from '../parts/controls'
 import { choose } from '../state/basket'
-import { useWelcome } from '../state/visit'
 import { money, named, text } from '../words'
 import type { Sale, Stock } from './use-house'
 
@@ -16,14 +15,11 @@ interface PricesProps {
 
 /** Every ticket type with its full prices, and how many of each the guest takes. */
 export function Prices({ sale, isPicked }: PricesProps) {
-  const { fee } = useWelcome().charges
-  const { currency } = sale.event
+  const { currency, feeMinor = 0 } = sale.event
   return (
     <section className="grid gap-2">
       <h2 className="text-title">{text.event.prices}</h2>
-      {fee?.currency === currency && fee.perTicketMinor > 0 && (
-        <p className="text-ink-soft">{text.event.withFee(money(fee.perTicketMinor, currency))}</p>
-      )}
+      {feeMinor > 0 && <p className="text-ink-soft">{text.event.withFee(money(feeMinor, currency))}</p>}
       <div className="grid grid-cols-[repeat(auto-fill,minmax(min(100%,--spacing(74)),1fr))] items-start gap-3">
         {sale.stocks.map(stock => (
           <section key={stock.type.type} className={classes(cardLook, 'grid gap-1.5 p-4')}>

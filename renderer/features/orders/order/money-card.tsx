@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { restMinor } from '#shared/orders/deposits'
+import { feesByName } from '#shared/orders/fees'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/orders/order'
 import {
   capturedMinor,
@@ -7,9 +8,9 @@ import {
   goodsMinor,
   isSomething,
   returnedMinor,
-  taxesIn,
 } from '#shared/orders/order-rules'
 import { orderStates } from '#shared/orders/order-states'
+import { taxesIn } from '#shared/orders/taxes'
 import { handedMinor, roundingIn } from '#shared/selling/cash'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
@@ -38,7 +39,7 @@ export function MoneyCard({ order }: { order: Order }) {
         {discounts.map(({ name, amountMinor, code }) => (
           <Row key={`${name} ${code}`} name={name} detail={code} minor={-amountMinor} currency={currency} />
         ))}
-        {fees.map(({ name, amountMinor }) => (
+        {feesByName(fees).map(({ name, amountMinor }) => (
           <Row key={name} name={name} minor={amountMinor} currency={currency} />
         ))}
         {goods && (

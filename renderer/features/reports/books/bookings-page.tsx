@@ -1,110 +1,80 @@
-import { Download } from 'lucide-react'
-import { languageFor } from '#shared/base/house-languages'
-import { type Booking, bookingsCsv, bookingsOf, rateText } from '#shared/reports/bookings'
-import { useTerminal } from '../../../stores/terminal'
+import { rateText } from '#shared/reports/bookings'
+import { type JournalLine, journalOf } from '#shared/reports/journal'
 import { terminal } from '../../../transport'
-import { Button } from '../../../ui/button'
-import { saveFile } from '../../../ui/documents'
 import { FailureCallout } from '../../../ui/failure-callout'
 import type { Column } from '../../../ui/table'
 import { format } from '../../../ui/text'
-import { catalogueOf } from '../../../ui/text/language'
-import { booksText, accountsText as text } from '../../../ui/text/later'
+import { laterText, accountsText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
-import { usePageKeys } from '../../../ui/use-page-keys'
-import { Answer } from '../answer'
-import { CurrencyField } from '../filter/currency-field'
-import { PeriodField } from '../filter/filter-bar'
-import { ReportHead } from '../report-head'
-import { daysOf, type Period } from '../rules/days'
-import { periodText } from '../rules/period-text'
+import type { Period } from '../rules/days'
 import { dayText } from '../rules/value-text'
-import { Stamp } from '../stamp'
 import { moneyColumn, TableCard } from '../table/table-card'
-import { useAsked } from '../use-asked'
-import { useHouseMoment } from '../use-house'
-import { rowsOf, useReports } from '../use-reports'
+import { rowsOf } from '../use-reports'
 import { AccountsForm } from './accounts-form'
+import { BooksFrame, useBooks } from './books-frame'
+import { MonthsCard } from './months-card'
 import { OwedCard } from './owed-card'
+import { SaveBooks } from './save-books'
 
 /** The page lists this many lines; the file has all. */
-const mostShown = 300
+const mostShown = 150
 
-/** The booking lines of a day or a period, what was owed at its end, and the house's accounts. */
+/** The booking lines of a day or a period, what was owed at its end, the closed months, and the house's accounts. */
 export function BookingsPage({ opening }: { opening: Period }) {
-  const [asked, ask] = useAsked()
-  const { day: today } = useHouseMoment()
-  const period = asked.period ?? opening
-  const days = daysOf(period, today)
-  const filter = { ...days, ...(asked.currency && { currency: asked.currency }) }
-  const {
-    pages: [page] = [],
-    state,
-    again,
-    isOld,
-    isWaiting,
-  } = useReports([{ names: ['bookings', 'owed'], filter }])
-  const { answer: accounts, ...reading } = useRead(() => terminal.reports.accounts({}))
-  const language = useTerminal(({ welcome }) => languageFor('books', welcome?.languages))
-  const rows = rowsOf(page, 'bookings')
-
-  async function save() {
-    if (!page || !accounts || isOld || rows.length === 0) return
-    const books = await catalogueOf(language)
-    const csv = bookingsCsv(bookingsOf(rows, accounts, books), page.currency, books)
-    const name = [books.accountsText.fileName, ...new Set([rows[0]?.[0], rows.at(-1)?.[0]]), page.currency]
-    saveFile(csv, `${name.join('_')}.csv`)
-  }
-  usePageKeys({ 'Alt+S': save })
-
+  const books = useBooks(['journal', 'owed', 'closed-months'], opening)
+  const { answer: chart, ...reading } = useRead(() => terminal.reports.accounts({}))
+  const rows = rowsOf(books.page, 'journal')
   return (
-    <div className="grid h-full min-h-0 min-w-0 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4 print:block print:h-auto print:space-y-3 print:overflow-visible print:p-0">
-      <ReportHead
-        title={booksText.reports.bookings.question}
-        about={booksText.reports.bookings.about}
-        when={periodText(period, today)}
-      >
-        <Stamp page={page} isWaiting={isWaiting} onAgain={again} />
-        <Button
-          keys="Alt+S"
-          icon={<Download size={15} aria-hidden />}
-          className="print:hidden"
-          disabled={isOld || rows.length === 0}
-          onClick={() => void save()}
-        >
-          {text.save}
-        </Button>
-      </ReportHead>
-      <div className="flex flex-wrap items-center gap-2 print:hidden">
-        <PeriodField {...{ period, today }} onPeriod={next => ask({ ...asked, period: next })} />
-        {page && <CurrencyField currency={page.currency} currencies={page.currencies} />}
-      </div>
-      <FailureCallout state={state.status === 'failed' ? state : reading.state} />
-      {page && accounts && (
-        <Answer isOld={isOld}>
-          <div className="grid grid-cols-1 items-start gap-3 xl:grid-cols-2">
-            <OwedCard rows={rowsOf(page, 'owed')} day={days.until} currency={page.currency} />
-            <AccountsForm accounts={accounts} onSaved={() => void reading.run()} />
+    <BooksFrame books={books} tools={chart && <SaveBooks books={books} chart={chart} />}>
+      {({ currency }) => (
+        <>
+          <FailureCallout state={reading.state} />
+          <div className="grid grid-cols-2 gap-3">
+            <OwedCard rows={rowsOf(books.page, 'owed')} day={books.filter.until} currency={currency} />
+            <MonthsCard books={books} />
           </div>
-          <TableCard
-            title={rows.length > mostShown ? text.firstLines(mostShown, rows.length) : text.lines}
-            columns={columnsIn(page.currency)}
-            rows={bookingsOf(rows.slice(0, mostShown), accounts, { accountsText: text, booksText }).map(
-              (own, n) => ({ ...own, n }),
-            )}
-            rowKey={({ n }) => String(n)}
-            empty={text.none}
-          />
-        </Answer>
+          {chart && (
+            <>
+              <AccountsForm chart={chart} currency={currency} onSaved={() => void reading.run()} />
+              <TableCard
+                title={rows.length > mostShown ? text.firstLines(mostShown, rows.length) : text.lines}
+                columns={columnsIn(currency)}
+                rows={journalOf(rows.slice(0, mostShown), { chart, currency, books: laterText }).map(
+                  (line, n, all) => ({ ...line, n, isFirst: line.journal !== all[n - 1]?.journal }),
+                )}
+                rowKey={({ n }) => String(n)}
+                empty={text.none}
+              />
+            </>
+          )}
+        </>
       )}
-    </div>
+    </BooksFrame>
   )
 }
 
-const columnsIn = (currency: string): Column<Booking & { n: number }>[] => [
-  { id: 'day', title: text.columns.date, className: 'whitespace-nowrap', cell: ({ day }) => dayText(day) },
-  { id: 'account', title: text.columns.account, className: 'figures', cell: ({ account }) => account },
-  { id: 'rate', title: text.columns.rate, align: 'end', cell: own => rateText(own.basisPoints, format) },
-  moneyColumn(text.columns.amount, currency, ({ amountMinor }) => amountMinor),
-  { id: 'text', title: text.columns.text, className: 'wrap-anywhere', cell: own => own.text },
+const columnsIn = (currency: string): Column<JournalLine & { n: number; isFirst: boolean }>[] => [
+  {
+    id: 'journal',
+    title: text.columns.journal,
+    className: 'whitespace-nowrap',
+    cell: line => line.isFirst && <Noted main={dayText(line.day)} note={line.journal} />,
+  },
+  {
+    id: 'text',
+    title: text.columns.text,
+    className: 'min-w-36 wrap-anywhere',
+    cell: line => <Noted main={line.text} note={`${line.account} ${line.accountName}`} />,
+  },
+  { id: 'rate', title: text.columns.rate, align: 'end', cell: line => rateText(line.basisPoints, format) },
+  moneyColumn(text.columns.net, currency, line => line.netMinor),
+  moneyColumn(text.columns.tax, currency, line => line.taxMinor || undefined),
+  moneyColumn(text.columns.gross, currency, line => line.amountMinor),
 ]
+
+const Noted = ({ main, note }: { main: string; note: string }) => (
+  <div className="py-1">
+    <p>{main}</p>
+    <p className="text-ink-soft text-meta">{note}</p>
+  </div>
+)

@@ -8,5 +8,7 @@ export const reportSentences: Sentences<typeof reportRefusals> = {
       'Die Berichte sind noch nicht bereit.',
       'Sie können weiter verkaufen. Sehen Sie gleich wieder nach.',
     ),
+  MONTH_NOT_OVER: () =>
+    says('Dieser Monat ist noch nicht vorbei.', 'Schließen Sie ihn nach seinem letzten Geschäftstag ab.'),
   QUERY_FAILED: ({ detail }) => says('Diese Abfrage ist gescheitert.', detail),
 }

@@ -224,6 +224,22 @@ export const booksText: Catalogue['booksText'] = {
       question: 'Was wurde an einem Tag mit Karte bezahlt und erstattet?',
       about: 'Am letzten Tag des Zeitraums, nach Kasse und Uhrzeit.',
     },
+    journal: {
+      sheet: 'Journal',
+      question: 'Was bekommt die Buchhaltung?',
+      about: 'Soll ist positiv, Haben negativ. Die Bruttobeträge jedes Belegs ergeben null.',
+    },
+    tax: {
+      sheet: 'Steuer nach Satz',
+      question: 'Wie viel Steuer steckt im Umsatz?',
+      about:
+        'Tickets, Gebühren und Artikel abzüglich Erstattungen, nach dem Tag des Verkaufs, wie auf den Belegen.',
+    },
+    'closed-months': {
+      sheet: 'Abgeschlossene Monate',
+      question: 'Welche Monate sind abgeschlossen?',
+      about: 'Jeder mit seinem letzten Tag, der jüngste zuerst.',
+    },
     bookings: {
       sheet: 'Buchungen',
       question: 'Was bucht die Buchhaltung?',
@@ -314,6 +330,11 @@ export const booksText: Catalogue['booksText'] = {
     givenBackOrUsed: 'Erstattet oder verrechnet',
     shift: 'Schicht',
     account: 'Konto',
+    taxAmount: 'Steuer',
+    withoutTax: 'Ohne Steuer',
+    withTax: 'Mit Steuer',
+    correctedTax: 'Davon Steuer aus abgeschlossenen Monaten',
+    correctedDay: 'Korrigierter Tag',
     taxRate: 'Steuersatz',
     atTheEnd: 'Am Ende',
     now: 'Jetzt',

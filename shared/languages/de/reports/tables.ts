@@ -50,6 +50,7 @@ const tickets = {
   paid_minor: 'Die Einnahme mit Steuer und Gebühr; negativ bei Erstattung.',
   refunded_minor: 'paid_minor bei einer Erstattung, sonst 0: Die Summe ist das Erstattete.',
   owed_minor: 'Wie viel mehr bis zur Vorstellung in Tickets geschuldet ist, ohne Gebühren.',
+  cause: 'Der Anlass, etwa sale, refund, exchange oder cancellation.',
   event_day: 'Der Geschäftstag der Vorstellung laut Ticket.',
 }
 
@@ -61,6 +62,7 @@ const payments = {
   ...when,
   ...who,
   receipt: 'Die Belegnummer.',
+  cause: 'Der Anlass, etwa sale, refund, exchange oder cancellation.',
   rounding_minor: 'Was die Kassenlade durch Rundung mehr hat als amount_minor.',
   amount_minor: 'Der beglichene Betrag; negativ bei Erstattung.',
   shift: 'Die Nummer der Schicht.',
@@ -335,6 +337,38 @@ export const tablesText: Catalogue['tablesText'] = {
       paper: '#3 ist Abrechnung 3, und #3.1 ihr erster Nachtrag.',
       ...booked,
       amount_minor: 'Was der Veranstalter erhält; negativ, was er schuldet.',
+    },
+  },
+  payees: {
+    about: 'Mit wem jede Abrechnung geschlossen wurde.',
+    columns: {
+      settlement_key: 'Nummer und Nachtrag zusammen.',
+      paper: 'Ihre gedruckte Nummer.',
+      payee: 'Der Veranstalter.',
+    },
+  },
+  closed_months: {
+    about: 'Die für die Buchhaltung abgeschlossenen Monate.',
+    columns: {
+      month: 'Etwa 2026-11.',
+      last_day: 'Sein letzter Geschäftstag.',
+      closed_at: 'Wann er abgeschlossen wurde.',
+      username: 'Wer ihn abschloss.',
+    },
+  },
+  closed_lines: {
+    about: 'Die Buchungszeilen der abgeschlossenen Monate.',
+    columns: {
+      month: 'Etwa 2026-11.',
+      report: 'journal oder bookings; jedes enthält den ganzen Monat.',
+      ...booked,
+      account: 'Das Konto.',
+      tax_rate: 'In Hundertstelprozent.',
+      amount_minor: 'Mit Steuer; Soll ist positiv.',
+      what: 'Der Anlass.',
+      detail: 'Was die Zeile nennt.',
+      tax_minor: 'Im Journal: die Steuer im Betrag.',
+      corrects: 'Der abgeschlossene Tag, den die Zeile korrigiert.',
     },
   },
   issued_gifts: {

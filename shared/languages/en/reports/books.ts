@@ -221,6 +221,21 @@ export const booksText = {
       question: 'Which card payments and refunds did a day have?',
       about: 'Those of the period’s last day, by till and time.',
     },
+    journal: {
+      sheet: 'Journal',
+      question: 'What does the accountant get?',
+      about: 'Debits are positive and credits negative. The gross amounts of each journal add up to zero.',
+    },
+    tax: {
+      sheet: 'Tax by rate',
+      question: 'How much tax is in the sales?',
+      about: 'Tickets, fees and merchandise less refunds, by the day of the sale, as on the receipts.',
+    },
+    'closed-months': {
+      sheet: 'Closed months',
+      question: 'Which months are closed?',
+      about: 'Each with its last day, the latest first.',
+    },
     bookings: {
       sheet: 'Bookings',
       question: 'What does the accountant book?',
@@ -311,6 +326,11 @@ export const booksText = {
     givenBackOrUsed: 'Given back or set off',
     shift: 'Shift',
     account: 'Account',
+    taxAmount: 'Tax',
+    withoutTax: 'Without tax',
+    withTax: 'With tax',
+    correctedTax: 'Of the tax, from closed months',
+    correctedDay: 'Corrected day',
     taxRate: 'Tax rate',
     atTheEnd: 'At the end',
     now: 'Now',

@@ -48,6 +48,7 @@ const tickets = {
   paid_minor: 'What was taken for it, tax and fee included; below zero what was given back.',
   refunded_minor: 'paid_minor where the movement is a refund, else 0: its sum is what was given back.',
   owed_minor: 'How much more is owed in tickets until the performance. Fees are not part of it.',
+  cause: 'Why, such as sale, refund, exchange or cancellation.',
   event_day: 'The business day of the performance, as the ticket says it.',
 }
 
@@ -59,6 +60,7 @@ const payments = {
   ...when,
   ...who,
   receipt: 'The number of its receipt.',
+  cause: 'Why, such as sale, refund, exchange or cancellation.',
   rounding_minor: 'What the drawer has more than amount_minor, for want of smaller coins.',
   amount_minor: 'What it settled; below zero what was given back.',
   shift: 'The number of its shift.',
@@ -334,6 +336,38 @@ export const tablesText = {
       paper: '#3 is settlement 3, and #3.1 its first supplement.',
       ...booked,
       amount_minor: 'What the promoter gets; below zero what the promoter owes.',
+    },
+  },
+  payees: {
+    about: 'Whom each settlement is with.',
+    columns: {
+      settlement_key: 'Number and supplement together.',
+      paper: 'Its number as it is printed.',
+      payee: 'The promoter.',
+    },
+  },
+  closed_months: {
+    about: 'The months that were closed for the accountant.',
+    columns: {
+      month: 'Such as 2026-11.',
+      last_day: 'Its last business day.',
+      closed_at: 'When it was closed.',
+      username: 'Who closed it.',
+    },
+  },
+  closed_lines: {
+    about: 'The booking lines of the closed months.',
+    columns: {
+      month: 'Such as 2026-11.',
+      report: 'journal or bookings; each has the whole month.',
+      ...booked,
+      account: 'The account.',
+      tax_rate: 'In hundredths of a percent.',
+      amount_minor: 'With tax; a debit is positive.',
+      what: 'The cause.',
+      detail: 'What the line names.',
+      tax_minor: 'In the journal: the tax in the amount.',
+      corrects: 'The closed day that the line corrects.',
     },
   },
   issued_gifts: {

@@ -12,6 +12,7 @@ import { decodedPart } from '../../../../ui/paths'
 import { eventsText, productionText } from '../../../../ui/text/later'
 import { useRead } from '../../../../ui/use-latest'
 import { BackLink } from '../../../settings/parts/back-link'
+import { ProductionChargesCard } from '../../../settings/parts/production-charges-card'
 import { SavedTogether } from '../../../settings/parts/saved-together'
 import { Namesakes } from './namesakes'
 import { PricesCard } from './prices-card'
@@ -71,6 +72,7 @@ export function ProductionPage() {
 
 function Cards(props: { production: Production; onChanged(): Promise<void> }) {
   const { production } = props
+  const currency = production.dates.at(-1)?.currency
   const takings = useTakings(production)
   return (
     <div className="-m-4 mt-0 grid min-h-0 grid-cols-1 content-start gap-3 overflow-y-auto px-4 pb-4">
@@ -81,6 +83,7 @@ function Cards(props: { production: Production; onChanged(): Promise<void> }) {
         <div className="grid grid-cols-1 gap-3">
           {production.dates.some(date => date.isOpen) && <TimesCard {...props} />}
           <PricesCard {...props} />
+          {currency && <ProductionChargesCard productionId={production.productionId} currency={currency} />}
         </div>
       </div>
     </div>

@@ -1,0 +1,27 @@
+import type { Order } from '#shared/orders/order'
+import { rateOf, ticketEntries, total, wasPaid } from './entries'
+import { includedTax } from './figures'
+import { goodsEntries, withoutGoods } from './goods'
+import { addTo, type Figures } from './reported'
+
+/** The tax of all time by rate. Each receipt rounds it once for its tickets, and once for its articles. */
+export function taxFigures(orders: readonly Order[]): Figures {
+  const figures: Figures = new Map()
+  const paid = orders.filter(wasPaid)
+  // Releases up to 0.4.0 rounded for each ticket.
+  const isOneRule = paid.every(order => order.taxes.every(tax => tax.isOfTotal))
+  for (const order of paid) {
+    const tickets = ticketEntries(withoutGoods(order)).map(own => ({
+      rate: rateOf(order, own.line),
+      net: own.kept,
+    }))
+    const articles = goodsEntries(order).flatMap(({ rate, net }) => (rate === undefined ? [] : { rate, net }))
+    for (const sold of [tickets, articles])
+      for (const rate of new Set(sold.map(own => own.rate))) {
+        const gross = total(sold.filter(own => own.rate === rate).map(own => own.net))
+        const tax = includedTax(gross, rate)
+        addTo(figures, 'tax', String(rate), { gross, ...(isOneRule && { tax, net: gross - tax }) })
+      }
+  }
+  return figures
+}

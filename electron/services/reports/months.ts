@@ -1,0 +1,94 @@
+import { dayText } from '#shared/base/business-day'
+import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import { coded } from '#shared/languages/coded'
+import { lastDayOf, monthOf } from '#shared/reports/months'
+import { put } from '../../cluster/txn'
+import { type ClosedMonth, keyspace, prefixEnd } from '../../keyspace'
+import type { Actor } from '../../terminal/book'
+import { instantOf } from '../../terminal/clock'
+import { editTries } from '../../terminal/edit-record'
+import { houseClockMs } from '../../terminal/house-clock'
+import type { Uses } from '../../terminal/uses'
+import type { Warehouse } from '../../warehouse'
+import { houseDays } from '../../warehouse/house-days'
+import { copyIsCurrent, copyReached } from './copy-reached'
+
+type Options = Uses<'connection' | 'replica' | 'book' | 'clock'> & { warehouse: Warehouse }
+
+const kind = keyspace.closedMonth
+const allMonths = { key: kind.prefix(), rangeEnd: prefixEnd(kind.prefix()) }
+const frozen = ['bookings', 'journal'] as const
+
+/** Money also moves in currencies in which nothing was sold. */
+const bookedCurrencies = ['orders', 'movements', 'counts', 'payouts', 'issued_gifts', 'closed_lines']
+  .map(table => `SELECT currency FROM ${table}`)
+  .join(' UNION ')
+
+/** Closes months by storing their lines. Selling goes on meanwhile: whatever the lines lack becomes a correction. */
+export const createMonths = (options: Options): Service<'reports', 'closeMonth'> => ({
+  async closeMonth(by, { month }) {
+    const { connection, replica, clock } = options
+    const { momentOf } = await houseDays(connection)
+    const today = dayText(momentOf(houseClockMs(replica.state.presences, clock.now())).day)
+    if (month >= monthOf(today)) throw new Refusal('MONTH_NOT_OVER', {})
+    for (let tries = 0; tries < editTries; tries++) if (await closeUntil(options, by, month)) return
+    throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.accounts() })
+  },
+})
+
+/** Closes each open month that has lines, the oldest first, and `last`. @returns false if another till closed one meanwhile */
+async function closeUntil(options: Options, by: Actor, last: string): Promise<boolean> {
+  const { books, closedUntil, revision } = await readBooks(options, last)
+  const months = new Set([...books.flatMap(({ rows }) => rows.map(([day]) => monthOf(String(day)))), last])
+  let known = revision
+  for (const month of [...months].filter(own => own > closedUntil).sort()) {
+    const own = books.map(book => ({
+      ...book,
+      rows: book.rows.filter(([day]) => monthOf(String(day)) === month),
+    }))
+    const lines = own.flatMap(({ report, rows }) => (report === 'journal' ? rows : [])).length
+    const written = await options.book.administer({
+      compare: [{ ...allMonths, target: 'mod', is: '<', revision: known + 1 }],
+      success: [
+        put(
+          kind.key(month),
+          kind.encode({ month, at: instantOf(options.clock), by: by.username, books: own }),
+        ),
+      ],
+      entry: {
+        actor: by.username,
+        subject: kind.key(month),
+        action: 'month-closed',
+        detail: { month, lines },
+      },
+    })
+    if (!written.succeeded) return false
+    known = written.revision
+  }
+  await copyReached(options.warehouse, known)
+  return true
+}
+
+async function readBooks(options: Options, last: string) {
+  const { warehouse } = options
+  await copyIsCurrent(options)
+  const filter = { from: '1970-01-01', until: lastDayOf(last) }
+  const { rows: currencies } = await warehouse.query(bookedCurrencies)
+  const [closed, ...pages] = await warehouse.read([
+    { names: ['closed-months'], filter },
+    ...currencies.map(([currency]) => ({
+      names: [...frozen],
+      filter: { ...filter, currency: String(currency) },
+    })),
+  ])
+  if (!closed) throw new Refusal('REPORTS_NOT_READY', {})
+  const books: ClosedMonth['books'] = pages.flatMap(({ currency, reports }) =>
+    frozen.map((report, n) => ({ report, currency, rows: reports[n]?.rows ?? [] })),
+  )
+  return {
+    books,
+    revision: closed.revision,
+    closedUntil: monthOf(String(closed.reports[0]?.rows[0]?.[0] ?? '')),
+  }
+}

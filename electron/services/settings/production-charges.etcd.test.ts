@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { taxesIn } from '#shared/orders/taxes'
+import { startDrawerHouse } from '../../testing/drawer-house'
+import { smallHouse } from '../../testing/house'
+import { newSale, standing } from '../../testing/terminal'
+
+const { eventId } = smallHouse
+const none = { tax: null, fee: null }
+const own = {
+  tax: { name: 'VAT', basisPoints: 500 },
+  fee: { name: 'Levy', perTicketMinor: 75, currency: 'EUR' },
+}
+const change = { productionId: eventId, seen: none, wanted: own }
+const card = (amountMinor: number) => [{ method: 'card' as const, amountMinor }]
+
+it('charges a production’s own tax and fee, keeps them when it gets more dates, and leaves sold tickets alone', async () => {
+  await using house = await startDrawerHouse()
+  const { manager: page } = await house.start()
+  const { selling } = await page.settings.read()
+  const ofHouse = {
+    tax: { name: 'VAT', basisPoints: 2_000 },
+    fee: { ...own.fee, name: 'Fee', perTicketMinor: 3_00 },
+  }
+  await page.settings.setSelling({ seen: selling, wanted: { ...selling, ...ofHouse } })
+  await page.settings.setCharges(change)
+  await expect(page.settings.setCharges({ ...change, wanted: ofHouse })).rejects.toMatchObject({
+    code: 'EDITED_MEANWHILE',
+  })
+  await expect(page.settings.setCharges({ ...change, productionId: 'none' })).rejects.toMatchObject({
+    code: 'NOT_FOUND',
+  })
+  await page.events.joinProduction({ productionId: 'run', eventIds: [eventId] })
+  await expect.poll(async () => (await page.system.welcome()).charges.productions).toEqual({ run: own })
+  const { orderId } = newSale()
+  const { order } = await page.selling.sellAtOnce({
+    orderId,
+    wanted: standing(2),
+    expectedMinor: 31_50,
+    payments: card(31_50),
+  })
+  expect(taxesIn(order)).toMatchObject([{ basisPoints: 500, amountMinor: 1_50 }])
+
+  await page.settings.setCharges({ productionId: 'run', seen: own, wanted: none })
+  const sale = newSale()
+  await page.selling.hold({ ...sale, wanted: standing(1) })
+  const from = order.lines.slice(0, 1).map(({ areaId, slot }) => ({ eventId, areaId, slot }))
+  await page.orders.exchange({
+    orderId,
+    operationId: newId(),
+    from,
+    basketId: sale.basketId,
+    payments: card(2_25),
+  })
+  const mixed = await page.orders.get({ orderId })
+  expect(mixed.fees).toMatchObject([
+    { name: 'Fee', amountMinor: 3_00 },
+    { name: 'Levy', amountMinor: 75 },
+  ])
+  expect(taxesIn(mixed)).toMatchObject([
+    { basisPoints: 2_000, amountMinor: 3_00 },
+    { basisPoints: 500, amountMinor: 75 },
+  ])
+})

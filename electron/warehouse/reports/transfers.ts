@@ -1,0 +1,168 @@
+import type { PaymentMethod } from '#shared/orders/order'
+import { type Account, accountNames } from '#shared/reports/accounts'
+
+/*
+ * The books; docs/office/accountant.md has their rules. Everything that happens is a transfer from one account to another, so
+ * each day balances. An order's money goes to `deposits` first, and from there to what it buys. So that account keeps
+ * only what has bought nothing yet.
+ */
+
+const accountByMethod: Partial<Record<PaymentMethod, Account>> = {
+  cash: 'cash',
+  card: 'card',
+  transfer: 'bank',
+  gift: 'giftsOwed',
+}
+const ofMethod = `CASE method ${Object.entries(accountByMethod)
+  .map(([method, account]) => `WHEN '${method}' THEN '${account}'`)
+  .join(' ')} ELSE 'otherMoney' END`
+
+/** Each part is an SQL expression, but for the accounts, which may also be plain names. */
+interface Transfer {
+  from: string
+  debit: string
+  credit: string
+  amount: string
+  day?: string
+  rate?: string
+  /** What both lines say. By default, each names its account. */
+  what?: string
+  detail?: string
+  /** The tax in the amount. */
+  tax?: string
+  /** What the journal says instead of `what` and `detail`. */
+  cause?: string
+  subject?: string
+}
+
+const withPayee = "concat_ws(', ', nullif(payee, ''), paper)"
+const ofMovement = "trim('#' || number || if(reverses > 0, ' (#' || reverses || ')', '') || ' ' || reason)"
+
+const transfers: Transfer[] = [
+  { from: 'paid', debit: ofMethod, credit: 'deposits', amount: 'amount_minor', cause: 'cause' },
+  { from: 'paid', debit: 'cash', credit: 'rounding', amount: 'rounding_minor', cause: "'rounding'" },
+  {
+    from: 'stray_charges',
+    debit: ofMethod,
+    credit: 'dueBack',
+    amount: 'amount_minor',
+    cause: "'mischarged'",
+  },
+  { from: 'deposits', debit: 'dueBack', credit: 'deposits', amount: 'due_minor', cause: "'refund'" },
+  ...[
+    { debit: 'dueBack', credit: 'deposits', amount: 'due' },
+    { debit: 'deposits', credit: 'fees', amount: 'fees', tax: 'fees_tax' },
+    {
+      debit: 'deposits',
+      credit: 'tickets',
+      amount: 'earned',
+      tax: 'kept_tax - fees_tax - ahead_tax',
+      detail: 'event',
+    },
+    { debit: 'deposits', credit: 'ticketsOwed', amount: 'ahead', tax: 'ahead_tax', detail: 'event' },
+  ].map(own => ({ ...own, from: 'by_event', rate: 'tax_rate', cause: 'cause', subject: 'named' })),
+  {
+    from: 'by_event',
+    debit: 'ticketsOwed',
+    credit: 'tickets',
+    amount: 'ahead',
+    tax: 'ahead_tax',
+    rate: 'tax_rate',
+    day: 'performed_on',
+    what: "'performed'",
+    detail: 'event',
+  },
+  ...[
+    {
+      from: "goods WHERE kind = 'article'",
+      credit: 'articles',
+      rate: 'tax_rate',
+      tax: 'tax_minor',
+      detail: 'name',
+    },
+    {
+      from: "goods WHERE kind = 'gift'",
+      credit: 'giftsOwed',
+      what: "'gift-cards'",
+      cause: "if(quantity > 0, 'gift-cards', 'refund')",
+    },
+  ].map(own => ({
+    debit: 'deposits',
+    amount: 'paid_minor',
+    ...own,
+    cause: own.cause ?? "if(quantity > 0, 'sale', 'refund')",
+  })),
+  {
+    from: 'issued_gifts',
+    debit: 'giftsIssued',
+    credit: 'giftsOwed',
+    amount: 'amount_minor',
+    what: "'giftsIssued'",
+  },
+  {
+    from: "movements LEFT JOIN payees ON kind = 'promoter' AND reason = paper WHERE from_account <> to_account",
+    debit: 'to_account',
+    credit: 'from_account',
+    amount: 'amount_minor',
+    what: "if(reverses > 0, 'reversal', kind)",
+    detail: ofMovement,
+    subject: `if(payee IS NULL, ${ofMovement}, ${withPayee})`,
+  },
+  {
+    from: 'payouts LEFT JOIN payees USING (settlement_key, paper)',
+    debit: 'promoters',
+    credit: 'bank',
+    amount: 'amount_minor',
+    what: "'promoter'",
+    detail: 'paper',
+    subject: withPayee,
+  },
+  {
+    from: 'counts LEFT JOIN cash_taken USING (shift, currency)',
+    debit: 'account',
+    credit: 'differences',
+    amount: 'found_minor - coalesce(taken, 0)',
+    what: "'differences'",
+    detail: "'Z ' || z",
+  },
+]
+
+const account = (given: string) => (accountNames.some(name => name === given) ? `'${given}'` : given)
+
+function selecting(transfer: Transfer): string {
+  const { from, debit, credit, amount, day = 'day', rate = 'NULL', tax = '0' } = transfer
+  const { what = 'NULL', detail = 'NULL', cause = what, subject = detail } = transfer
+  return `
+      SELECT currency, ${day} AS day, ${account(debit)} AS debit, ${account(credit)} AS credit, ${rate} AS rate,
+        ${what} AS what, ${detail} AS detail, ${cause} AS cause, ${subject} AS subject, ${amount} AS amount, ${tax} AS tax
+      FROM ${from}`
+}
+
+const taxIn = (gross: string) => `round(${gross} * tax_rate / (10000 + tax_rate))::BIGINT`
+
+/**
+ * `lines`: both sides of every transfer, a debit above zero. A performance counts on the day that it has now. The tax
+ * is that of the receipts: fees and owed tickets get their share by the rate, and the last part gets what is left.
+ */
+export const lines = `
+    , by_event AS MATERIALIZED (
+        SELECT own.*, coalesce(events.day, event_day) AS performed_on, if(own.day < performed_on, owed, 0) AS ahead,
+          kept - fees - ahead AS earned,
+          if(ahead = 0 AND earned = 0 AND fees <> 0, kept_tax, ${taxIn('fees')}) AS fees_tax,
+          if(earned = 0 AND ahead <> 0, kept_tax - fees_tax, ${taxIn('ahead')}) AS ahead_tax,
+          coalesce(name || ', ' || events.day, event_id) AS event,
+          if(cause IN ('sale', 'refund', 'void'), coalesce(name, event_id), event) AS named
+        FROM (
+          SELECT currency, day, event_id, event_day, tax_rate, cause, sum(paid_minor) + sum(due_minor) AS kept,
+            sum(due_minor) AS due, sum(fee_minor) AS fees, sum(owed_minor) AS owed, sum(tax_minor) AS kept_tax
+          FROM tickets GROUP BY ALL) AS own LEFT JOIN events USING (event_id)),
+      paid AS MATERIALIZED (
+        SELECT currency, day, shift, method, cause, sum(amount_minor) AS amount_minor, sum(rounding_minor) AS rounding_minor
+        FROM payments GROUP BY ALL),
+      cash_taken AS (
+        SELECT shift, currency, sum(amount_minor + rounding_minor) AS taken FROM paid WHERE method = 'cash' GROUP BY ALL),
+      transfers AS (${transfers.map(selecting).join(' UNION ALL ')}),
+      lines AS (
+        SELECT day, unnest([debit, credit]) AS account, unnest([amount, -amount]) AS amount, unnest([tax, -tax]) AS tax,
+          rate, what, detail, cause, subject
+        FROM transfers WHERE currency = $currency AND (transfers.amount <> 0 OR transfers.tax <> 0))`

@@ -1,0 +1,48 @@
+import type { ReactNode } from 'react'
+import type { ReportPage } from '#shared/reports/contract'
+import type { ReportName } from '#shared/reports/reports'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { booksText } from '../../../ui/text/later'
+import { Answer } from '../answer'
+import { CurrencyField } from '../filter/currency-field'
+import { PeriodField } from '../filter/filter-bar'
+import { ReportHead } from '../report-head'
+import { daysOf, type Period } from '../rules/days'
+import { periodText } from '../rules/period-text'
+import { Stamp } from '../stamp'
+import { useAsked } from '../use-asked'
+import { useHouseMoment } from '../use-house'
+import { useReports } from '../use-reports'
+
+/** Reads reports of the books, which know no filter but days and currency. The first one names the page. */
+export function useBooks(names: [ReportName, ...ReportName[]], opening: Period) {
+  const [asked, ask] = useAsked()
+  const { day: today } = useHouseMoment()
+  const period = asked.period ?? opening
+  const filter = { ...daysOf(period, today), ...(asked.currency && { currency: asked.currency }) }
+  const { pages, ...reading } = useReports([{ names, filter }])
+  const onPeriod = (next: Period) => ask({ ...asked, period: next })
+  return { ...reading, name: names[0], page: pages?.[0], filter, period, today, onPeriod }
+}
+export type Books = ReturnType<typeof useBooks>
+
+/** The head and the filter of the accountant's pages. */
+export function BooksFrame(props: { books: Books; tools: ReactNode; children(page: ReportPage): ReactNode }) {
+  const { name, page, period, today, onPeriod, state, again, isOld, isWaiting } = props.books
+  const { question, about } = booksText.reports[name]
+  return (
+    <div className="grid h-full min-h-0 min-w-0 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4 print:block print:h-auto print:space-y-3 print:overflow-visible print:p-0">
+      <ReportHead title={question} about={about} when={periodText(period, today)}>
+        <Stamp page={page} isWaiting={isWaiting} onAgain={again} />
+      </ReportHead>
+      <div className="flex flex-wrap items-center gap-2 print:hidden">
+        <PeriodField {...{ period, today, onPeriod }} />
+        {page && <CurrencyField currency={page.currency} currencies={page.currencies} />}
+        <span className="grow" />
+        {props.tools}
+      </div>
+      <FailureCallout state={state} />
+      {page && <Answer isOld={isOld}>{props.children(page)}</Answer>}
+    </div>
+  )
+}

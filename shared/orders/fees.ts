@@ -1,0 +1,34 @@
+import type { Order, TicketLine } from './order'
+
+type Line = Pick<TicketLine, 'priceMinor' | 'charges'>
+type Fees = Order['fees']
+
+/** One ticket's fees, in minor units; 0 for a free ticket. */
+export function feeOn({ priceMinor, charges }: Line, fees: Fees): number {
+  if (priceMinor === 0) return 0
+  if (charges) return charges.fee?.perTicketMinor ?? 0
+  return fees.reduce((sum, { perTicketMinor = 0 }) => sum + perTicketMinor, 0)
+}
+
+/** An order's fees for its current lines. The house's fee stays even at zero, for the tickets of a later exchange. */
+export function feesOf({ lines, fees }: { lines: readonly Line[]; fees: Fees }): Fees {
+  const paying = lines.filter(({ priceMinor }) => priceMinor > 0)
+  const count = paying.filter(({ charges }) => !charges).length
+  const ofHouse = fees
+    .filter(({ isOwn }) => !isOwn)
+    .map(fee =>
+      fee.perTicketMinor === undefined ? fee : { ...fee, amountMinor: count * fee.perTicketMinor },
+    )
+  const own = paying
+    .flatMap(({ charges }) => charges?.fee ?? [])
+    .map(({ name, perTicketMinor }) => ({ name, amountMinor: perTicketMinor, isOwn: true }))
+  return [...ofHouse, ...feesByName(own)]
+}
+
+/** Fees as screens and papers list them: one sum for each name, and none of zero. */
+export function feesByName(fees: Fees): Fees {
+  const sums = new Map<string, Fees[number]>()
+  for (const fee of fees)
+    sums.set(fee.name, { ...fee, amountMinor: fee.amountMinor + (sums.get(fee.name)?.amountMinor ?? 0) })
+  return [...sums.values()].filter(({ amountMinor }) => amountMinor > 0)
+}

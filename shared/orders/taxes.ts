@@ -1,0 +1,54 @@
+import { feeOn } from './fees'
+import type { Order, TicketLine } from './order'
+import { goodsMinor, type Priced, paidPricesMinor, taxIn } from './order-rules'
+
+/** A tax, and the sum that includes it. */
+type IncludedTax = Order['taxes'][number] & { grossMinor: number }
+type Taxed = Priced & Pick<Order, 'taxes' | 'totalMinor' | 'goods'>
+
+/** The tax in a ticket's price and fee. */
+export const taxOn = ({ charges }: Pick<TicketLine, 'charges'>, { taxes }: Pick<Order, 'taxes'>) =>
+  charges ? charges.tax : taxes[0]
+
+/** Its rate, in hundredths of a percent. */
+export const rateOn = (...ticket: Parameters<typeof taxOn>): number => taxOn(...ticket)?.basisPoints ?? 0
+
+/**
+ * An order's taxes as screens, papers and reports show them: calculated once on the total of each rate, as EN 16931
+ * requires. An order from a release up to 0.4.0 keeps the amount that was printed. Articles are taxed once for each
+ * rate, and share the tickets' line where the rate is the same.
+ */
+export function taxesIn(order: Taxed): IncludedTax[] {
+  const { goods = [] } = order
+  const included = ticketsByRate(order).map(tax =>
+    tax.isOfTotal ? { ...tax, amountMinor: taxIn(tax.grossMinor, tax.basisPoints ?? 0) } : tax,
+  )
+  for (const [basisPoints, tax] of new Map(goods.map(line => [line.tax?.basisPoints, line.tax]))) {
+    if (!tax) continue
+    const ofRateMinor = goodsMinor(goods.filter(line => line.tax?.basisPoints === basisPoints))
+    const shared = included.find(other => other.basisPoints === basisPoints)
+    const own = shared ?? { ...tax, amountMinor: 0, grossMinor: 0 }
+    own.amountMinor += taxIn(ofRateMinor, tax.basisPoints)
+    own.grossMinor += ofRateMinor
+    if (!shared) included.push(own)
+  }
+  return included
+}
+
+/** What the tickets and fees of each rate cost. */
+function ticketsByRate(order: Taxed): IncludedTax[] {
+  const { lines, taxes, totalMinor, goods } = order
+  const paid = paidPricesMinor(order)
+  const own = lines.flatMap((line, n) =>
+    line.charges ? { tax: line.charges.tax, grossMinor: (paid[n] ?? 0) + feeOn(line, []) } : [],
+  )
+  const restMinor = own.reduce((rest, { grossMinor }) => rest - grossMinor, totalMinor - goodsMinor(goods))
+  const rates: IncludedTax[] =
+    own.length > 0 && restMinor === 0 ? [] : taxes.map(tax => ({ ...tax, grossMinor: restMinor }))
+  for (const { tax, grossMinor } of own) {
+    const shared = rates.find(other => other.isOfTotal && other.basisPoints === tax?.basisPoints)
+    if (shared) shared.grossMinor += grossMinor
+    else if (tax) rates.push({ ...tax, isOfTotal: true, amountMinor: 0, grossMinor })
+  }
+  return rates
+}

@@ -1,0 +1,92 @@
+import { csvFile, csvLines, csvText } from '../base/csv'
+import { amountText } from '../base/money'
+import type { Catalogue } from '../languages'
+import { bookingsCsv, bookingsOf, rateText } from './bookings'
+import { journalOf, type Keeping } from './journal'
+import { type Posted, postedFiles } from './journal-parts'
+import { exportedDay } from './report-sheet'
+import type { ReportValue } from './value'
+
+export const layouts = ['journal', 'xero', 'quickbooks', 'simple'] as const
+export type Layout = (typeof layouts)[number]
+
+type Rows = readonly (readonly ReportValue[])[]
+type Writer = (rows: Rows, keeping: Keeping<Catalogue>) => string[]
+
+/** The report whose rows a layout needs. */
+export const reportOf = (layout: Layout) => (layout === 'simple' ? 'bookings' : 'journal')
+
+const noTaxNames: Record<string, string> = { GBP: 'No VAT', AUD: 'BAS Excluded', NZD: 'No GST' }
+export const usualNoTaxName = (currency: string): string => noTaxNames[currency] ?? 'Tax Exempt'
+
+const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
+
+/** A program's import: commas and points in every language, no byte order mark, and `most` lines with the headings. */
+const forProgram =
+  (most: number, headings: string, cells: (line: Posted, keeping: Keeping) => string[]): Writer =>
+  (rows, keeping) =>
+    postedFiles(journalOf(rows, keeping), most - 1, keeping).map(lines =>
+      csvLines([headings.split(','), ...lines.map(line => cells(line, keeping))], { decimalMark: '.' }),
+    )
+
+const writers: Record<Layout, Writer> = {
+  simple: (rows, { chart, currency, books }) => [
+    bookingsCsv(bookingsOf(rows, chart.numbers, books), currency, books),
+  ],
+  journal(rows, keeping) {
+    const { currency, books } = keeping
+    const { journal, date, account, accountName, text, rate, net, tax, gross } = books.accountsText.columns
+    const amounts = [net, tax, gross].map(heading => `${heading} (${currency})`)
+    const lines = journalOf(rows, keeping).map(line => [
+      line.journal,
+      exportedDay(line.day, books),
+      ...[line.account, line.accountName, line.text].map(csvText),
+      rateText(line.basisPoints, books.format),
+      ...[line.netMinor, line.taxMinor, line.amountMinor].map(minor =>
+        books.format.amountText(minor, currency),
+      ),
+    ])
+    return [csvFile([[journal, date, account, accountName, text, rate, ...amounts], ...lines], books.format)]
+  },
+  xero: forProgram(
+    300,
+    '*Narration,*Date,Description,*AccountCode,*TaxRate,*Amount',
+    ({ journal, day, text, account, netMinor }, { chart, currency, books }) => [
+      books.accountsText.narration(journal),
+      // With the month's name, no region takes the day for the month.
+      `${day.slice(8)} ${monthNames[Number(day.slice(5, 7)) - 1]} ${day.slice(0, 4)}`,
+      // Xero adds the tax of a line's rate, and the tax has its own lines already.
+      ...[text, account, chart.noTaxName || usualNoTaxName(currency)].map(csvText),
+      amountText(netMinor, currency),
+    ],
+  ),
+  quickbooks: forProgram(
+    1_000,
+    'JournalNo,JournalDate,AccountName,Debits,Credits,Description,Name',
+    ({ journal, day, accountName, netMinor, text }, { currency }) => [
+      journal,
+      `${day.slice(5, 7)}/${day.slice(8)}/${day.slice(0, 4)}`,
+      csvText(accountName),
+      ...[netMinor, -netMinor].map(minor => (minor > 0 ? amountText(minor, currency) : '')),
+      csvText(text),
+      '',
+    ],
+  ),
+}
+
+/** The accountant's files: one, unless the layout limits its lines. `stem` begins each name. */
+export function bookFiles(layout: Layout, rows: Rows, keeping: Keeping<Catalogue>) {
+  const days = new Set([rows[0]?.[0], rows.at(-1)?.[0]])
+  const words = [
+    keeping.books.accountsText.fileName,
+    ...days,
+    keeping.currency,
+    layout !== 'simple' && layout,
+  ]
+  const stem = words.filter(Boolean).join('_')
+  const files = writers[layout](rows, keeping).map((csv, n, all) => ({
+    name: `${stem}${all.length > 1 ? `_${n + 1}` : ''}.csv` as const,
+    csv,
+  }))
+  return { stem, files }
+}

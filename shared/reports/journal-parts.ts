@@ -1,0 +1,54 @@
+import type { Catalogue } from '../languages'
+import { rateText } from './bookings'
+import { accountIn, type JournalLine, type Keeping } from './journal'
+
+/** A line as an accounting program posts it. The `netMinor` of each journal add up to zero. */
+export type Posted = Omit<JournalLine, 'basisPoints' | 'taxMinor' | 'amountMinor'>
+
+/** Net lines with their tax on lines of its own, in files of at most `most` lines. No journal spans two files. */
+export function postedFiles(
+  lines: readonly JournalLine[],
+  most: number,
+  keeping: Keeping<Catalogue>,
+): Posted[][] {
+  const journals = new Map<string, JournalLine[]>()
+  for (const line of lines) {
+    if (!journals.has(line.journal)) journals.set(line.journal, [])
+    journals.get(line.journal)?.push(line)
+  }
+  const files: Posted[][] = [[]]
+  for (const journal of journals.values())
+    for (const part of inParts(withTaxApart(journal, keeping), most, keeping)) {
+      const last = files.at(-1)
+      if (last && last.length + part.length <= most) last.push(...part)
+      else files.push(part)
+    }
+  return files
+}
+
+function withTaxApart(journal: readonly JournalLine[], keeping: Keeping<Catalogue>): Posted[] {
+  const { accountsText, format } = keeping.books
+  const taxes = new Map<number | null, Posted>()
+  for (const line of journal)
+    taxes.set(line.basisPoints, {
+      ...line,
+      ...accountIn('tax', keeping),
+      text: accountsText.taxAt(rateText(line.basisPoints, format)),
+      netMinor: (taxes.get(line.basisPoints)?.netMinor ?? 0) + line.taxMinor,
+    })
+  return [...journal, ...taxes.values()].filter(({ netMinor }) => netMinor !== 0)
+}
+
+/** Cuts a journal that no file can hold. Each part is balanced on the account of deposits, where these lines cancel out. */
+function inParts(journal: Posted[], most: number, keeping: Keeping): Posted[][] {
+  const [first] = journal
+  if (!first || journal.length <= most) return [journal]
+  const size = most - 1
+  return Array.from({ length: Math.ceil(journal.length / size) }, (_, n) => {
+    const part = journal.slice(n * size, (n + 1) * size)
+    const netMinor = -part.reduce((sum, line) => sum + line.netMinor, 0)
+    const text = keeping.books.accountsText.carried
+    if (netMinor !== 0) part.push({ ...first, ...accountIn('deposits', keeping), text, netMinor })
+    return part.map(line => ({ ...line, journal: `${line.journal}-${n + 1}` }))
+  })
+}

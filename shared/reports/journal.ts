@@ -1,0 +1,49 @@
+import type { Account, ChartOfAccounts } from './accounts'
+import { type BookWords, lineTexts } from './bookings'
+import { exportedDay } from './report-sheet'
+import type { ReportValue } from './value'
+
+/** One line of a journal. A debit is positive, and the `amountMinor` of each journal add up to zero. */
+export interface JournalLine {
+  /** Such as `BO-20261120-EUR`. The corrections of closed months have a journal of their own, which ends in `-C`. */
+  journal: string
+  day: string
+  account: string
+  accountName: string
+  text: string
+  /** In hundredths of a percent; null where tax does not apply. */
+  basisPoints: number | null
+  netMinor: number
+  taxMinor: number
+  amountMinor: number
+}
+
+/** How one house writes the books of one currency. */
+export interface Keeping<Words extends BookWords = BookWords> {
+  chart: ChartOfAccounts
+  currency: string
+  books: Words
+}
+
+export const accountIn = (account: Account, { chart, books }: Keeping) => ({
+  account: chart.numbers[account],
+  accountName: chart.titles[account] || books.accountsText.accounts[account],
+})
+
+/** The rows of the report `journal`, with the house's accounts and in the words of one language. */
+export function journalOf(rows: readonly (readonly ReportValue[])[], keeping: Keeping): JournalLine[] {
+  const { currency, books } = keeping
+  const textOf = lineTexts(books)
+  return rows.map(([day, account, basisPoints, amount, what, detail, tax, corrects]) => ({
+    journal: `BO-${String(day).replaceAll('-', '')}-${currency}${corrects ? '-C' : ''}`,
+    day: String(day),
+    ...accountIn(account as Account, keeping),
+    text: corrects
+      ? books.accountsText.corrects(exportedDay(String(corrects), books), textOf(what, detail))
+      : textOf(what, detail),
+    basisPoints: basisPoints === null ? null : Number(basisPoints),
+    netMinor: Number(amount) - Number(tax),
+    taxMinor: Number(tax),
+    amountMinor: Number(amount),
+  }))
+}

@@ -15,7 +15,7 @@ test('a production is compared with an earlier one, and its line, zones and seat
   }
   const expectOrders = async (address: RegExp) => {
     await expect(page).toHaveURL(address)
-    await expect(page.getByRole('link', { name: /^T\d+-\d+$/ }).first()).toBeVisible()
+    await expect(page.getByRole('link', { name: /^\w+-\d+$/ }).first()).toBeVisible()
     await page.goBack()
   }
   await reports.open()

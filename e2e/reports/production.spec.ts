@@ -43,6 +43,7 @@ test('a production is compared with an earlier one, and its line, zones and seat
   while (!/Sold on [1-3] of/.test(await seat())) await page.keyboard.press('ArrowDown')
   await page.keyboard.press('Enter')
   await expectOrders(/seat=salt-road-3/)
+  await expect(plan).toBeVisible()
   // The plan of a production that is over.
   await choose('Weighmaster')
   await expect(page.getByRole('heading', { name: /Plan of 1 date/ })).toBeVisible()

@@ -137,6 +137,7 @@ function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, moment
       line.priceMinor === 0 &&
       (line.repriced !== undefined || line.isComp === true || line.priceType === 'comp'),
     listed_minor: quantity === 0 ? 0 : quantity * listedMinor,
+    face_minor: listedMinor,
     price_minor: worth.priceMinor,
     discount_minor: worth.discountMinor,
     fee_minor: worth.feeMinor,

@@ -39,7 +39,7 @@ export const statementQueries = {
   'statement-sales': `
     SELECT coalesce(name, ticket_type), price_name, listed, sum(tickets - comps), sum(comps), sum(takings)
     FROM (
-      SELECT event_id, ticket_type, price_name, abs(listed_minor) AS listed, sum(quantity) AS tickets,
+      SELECT event_id, ticket_type, price_name, face_minor AS listed, sum(quantity) AS tickets,
         coalesce(sum(quantity) FILTER (is_comp), 0) AS comps, sum(${takings}) AS takings
       FROM ever WHERE currency = $currency GROUP BY ALL
     ) LEFT JOIN ticket_types USING (event_id, ticket_type)

@@ -42,6 +42,7 @@ export const tickets = table('tickets', 'order_id', {
   price_key: text,
   is_comp: flag,
   listed_minor: minor,
+  face_minor: minor,
   price_minor: minor,
   discount_minor: minor,
   fee_minor: minor,

@@ -40,6 +40,7 @@ const tickets = {
   price_key: 'Veranstaltung, Ticketart und Preisart, durch Doppelpunkte getrennt: gut zum Gruppieren.',
   is_comp: 'Ob es eine Freikarte war.',
   listed_minor: 'Der Listenpreis.',
+  face_minor: 'Der Listenpreis des Tickets, auch wenn nur Geld floss. Zum Gruppieren, nicht zum Addieren.',
   price_minor: 'Der verlangte Preis vor Rabatten und Gebühren.',
   discount_minor: 'Der Abzug durch Rabatte und Gutscheine.',
   fee_minor: 'Die Gebühr darauf.',

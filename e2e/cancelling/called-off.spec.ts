@@ -43,7 +43,7 @@ test('a night is postponed, then cancelled within twenty keys, and a cashier ser
   const goTo = (on: typeof page, topic = '') => on.evaluate(`location.hash = '/tonight/${eventId}${topic}'`)
   const serve = async (guest: number) => {
     await goTo(page, '/cancel')
-    await page.getByLabel('Name, telephone or number').fill(numbers[guest] ?? '')
+    await page.getByLabel('Name, seat or number').fill(numbers[guest] ?? '')
     await press('Enter')
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(numbers[guest] ?? '')
   }
@@ -96,7 +96,7 @@ test('a night is postponed, then cancelled within twenty keys, and a cashier ser
     await press('Enter')
     await expect(acts).toContainText(`These tickets replace those of ${numbers[2]}`)
     await press('Escape')
-    await page.getByLabel('Name, telephone or number').fill('-0')
+    await page.getByLabel('Name, seat or number').fill('-0')
     await press('Enter')
     await expect(page.getByRole('main')).toContainText('4 orders match')
     await press('ArrowDown')

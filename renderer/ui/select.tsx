@@ -1,4 +1,5 @@
 import { ChevronDown } from 'lucide-react'
+import type { KeyboardEventHandler } from 'react'
 import { classes } from './classes'
 import { controlLook } from './field'
 
@@ -10,6 +11,7 @@ export interface SelectProps<T extends string> {
   value: T
   options: readonly { value: T; label: string }[]
   onValue(value: T): void
+  onKeyDown?: KeyboardEventHandler
   disabled?: boolean
   size?: 'small' | 'medium' | 'touch'
 }
@@ -25,6 +27,7 @@ export function Select<T extends string>(props: SelectProps<T>) {
           name={name}
           value={value}
           disabled={disabled}
+          onKeyDown={props.onKeyDown}
           onChange={event => {
             const chosen = options.find(option => option.value === event.target.value)
             if (chosen) onValue(chosen.value)

@@ -27,6 +27,8 @@ const party = z.looseObject({
   /** With those that they lost or gave up. */
   tickets: z.number(),
   keptTickets: z.number(),
+  /** The labels of all those places. */
+  seats: z.array(z.string()).optional(),
   /** Given up after a postponement. Others may have bought those places since. */
   givenUpTickets: z.number().optional(),
   state: z.enum([

@@ -98,7 +98,7 @@ export const ushersContract = {
   state: withoutCluster.output(eventIterator(doorState)),
   /** `readings` are the ways in which the scanner's keys can be read. */
   scan: withoutCluster
-    .input(wish.extend({ readings: z.array(z.string().max(400)).min(1).max(4) }))
+    .input(wish.extend({ readings: z.array(z.string().max(400)).min(1).max(6) }))
     .output(verdicts),
   /** By three letters of a name, an order's number, or a seat. A seat gives its ticket alone. */
   find: withoutCluster

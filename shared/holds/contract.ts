@@ -95,7 +95,14 @@ export const holdsContract = {
           .max(guestsAtOnce),
       }),
     )
-    .output(z.looseObject({ added: z.number(), known: z.number(), apart: z.array(z.string()) }))
+    .output(
+      z.looseObject({
+        added: z.number(),
+        known: z.number(),
+        differing: z.array(z.string()),
+        apart: z.array(z.string()),
+      }),
+    )
     .errors({
       ...cannotTakeBlocks,
       ...refusing('TOO_FEW_HELD', 'ORDER_ABANDONED', 'DISK_FAILED', 'PRICE_NOT_MET'),

@@ -21,6 +21,7 @@ it.each([
   ['Sue Bell, two comps, Press', 'Sue Bell', 2, 'Press'],
   ['Sue Bell (2 seats)', 'Sue Bell', 2, 'Band'],
   ['Sue Bell: 3', 'Sue Bell', 3, 'Band'],
+  ['Press:\nAda', 'Ada', 1, 'Press'],
   ['Ada (4)', 'Ada', 4, 'Band'],
 ])('reads %j', (line, name, count, host) => {
   expect(readGuestLines(line, 'Band')).toEqual({ guests: [{ name, count, host }], wrong: [] })

@@ -75,17 +75,25 @@ function guestIn(written: string): ListedGuest {
   }
 }
 
-/** Reads a pasted list. A line has a name, how many, and whose guests; `Ada +1` is two, and a name alone is one. */
+/**
+ * Reads a pasted list. A line has a name, how many, and whose guests; `Ada +1` is two, and a name alone is one. A line
+ * such as `Press:` names the host of those below it.
+ */
 export function readGuestLines(
   text: string,
   usualHost: string,
 ): { guests: ListedGuest[]; wrong: WrongLine[] } {
   const guests = new Map<string, ListedGuest>()
   const wrong: WrongLine[] = []
+  let hostAbove = usualHost
   for (const [n, typed] of text.split(/\r?\n/).entries()) {
     if (/^[\s,;]*$/.test(typed) || heading.test(typed.split(/[\t,;]/)[0]?.trim() ?? '')) continue
+    if (/^[^:]{1,80}:\s*$/.test(typed)) {
+      hostAbove = typed.replace(':', '').trim()
+      continue
+    }
     const { name, count, host } = guestIn(typed.replace(/^ *([-•*]|\d+[.)])\s+/, ''))
-    const guest = { name, count, host: host || usualHost }
+    const guest = { name, count, host: host || hostAbove }
     const line = n + 1
     if (name === '' || Math.max(name.length, host.length) > longestName) wrong.push({ line, problem: 'name' })
     else if (!Number.isInteger(count) || count < 1 || count > placesOfGuest)

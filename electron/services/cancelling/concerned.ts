@@ -100,6 +100,7 @@ function rowOf(party: Party, event: Event): ConcernedParty {
     email,
     tickets: keptTickets + lost(losses),
     keptTickets,
+    seats: [...lines, ...losses.flatMap(loss => loss.lines)].map(line => line.placeLabel),
     givenUpTickets: lost(losses.filter(loss => loss.refunds[0]?.postponedEventId)),
     state: isClash ? 'has-tickets' : stateOf(party, losses, money),
     knowsDate:

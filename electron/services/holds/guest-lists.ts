@@ -50,7 +50,11 @@ export function createGuestLists(options: Options): Service<'holds', 'guests' | 
     // No order of an earlier try may arrive after the list was read.
     await book.fenceOff()
     const missing = new Map(guests.map(guest => [guestKey(guest), guest]))
-    for (const known of await guestsAt(eventId)) missing.delete(guestKey(known))
+    const listed = await guestsAt(eventId)
+    const differing = listed
+      .filter(known => (missing.get(guestKey(known))?.count ?? known.places.length) !== known.places.length)
+      .map(known => known.name)
+    for (const known of listed) missing.delete(guestKey(known))
     const coming = [...missing.values()]
     const stretches = stretchesOf(await caughtUp(options), eventId, from)
     const sizes = coming.map(({ count }) => count)
@@ -60,7 +64,7 @@ export function createGuestLists(options: Options): Service<'holds', 'guests' | 
     for (const [n, guest] of coming.entries())
       await invite(options, { username, name, approvedBy: username }, guest, seated[n]?.places ?? [], reason)
     const apart = coming.filter((_, n) => seated[n]?.isApart).map(guest => guest.name)
-    return { added: coming.length, known: guests.length - coming.length, apart }
+    return { added: coming.length, known: guests.length - coming.length, differing, apart }
   }
 
   return {

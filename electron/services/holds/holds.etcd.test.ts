@@ -260,7 +260,12 @@ describe('a guest list', () => {
     const heard = new Set<boolean | undefined>()
     north.selling.onDone(({ isUnattended }) => heard.add(isUnattended))
     await add(2, 2)
-    expect(await add(...Array(40).fill(2))).toEqual({ added: 38, known: 2, apart: [] })
+    expect(await add(3, ...Array(39).fill(2))).toEqual({
+      added: 38,
+      known: 2,
+      differing: ['Guest 10'],
+      apart: [],
+    })
     const guests = await listed()
     expect(guests).toHaveLength(40)
     expect(guests[0]).toMatchObject({ name: 'Guest 10', host: 'The singer', isFree: true })

@@ -188,3 +188,19 @@ it('counts an envelope as collected at its first scan, but not while a part of t
   })
   await told(Promise.resolve(live), ({ rows }) => rows[0]?.state === 'in')
 })
+
+it('sells no seat of an overdue reservation whose people were let in', async () => {
+  const { door, selling } = till.page
+  await bringToTonight((await workerCluster()).connection(till.namespace), eventId)
+  await expect.poll(() => door.open({ eventId, admitsSales: false })).toEqual({})
+  const [came, away] = [await basket([0]), await basket([1])]
+  const end = new Date(Date.now() + 5_000).toISOString()
+  for (const sale of [came, away])
+    await selling.reserve({ ...sale, until: end, customerName: sale === came ? 'Vance' : 'Abel' })
+  await expect.poll(async () => (await door.find({ text: 'Vance' })).parties).toHaveLength(1)
+  const { orderId } = came
+  await door.admit({ orderId, scanId: 'named', way: 'in', eventId, ticketIds: ['hall.0'], despite: 'unpaid' })
+  await told(list(), ({ rows }) => rows.some(row => row.came))
+  await expect.poll(() => basket([1])).toBeDefined()
+  await expect(basket([0])).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
+})

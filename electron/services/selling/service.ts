@@ -44,7 +44,7 @@ export interface Selling extends Omit<Holding, 'hold'>, Repricing, Sales, OrderC
   overduePlaces: Service<'selling'>['overdue']
   /** Reserves free places for somebody on a waiting list. No listener of `onDone` hears of it. */
   reserveOffer(offer: Offer): ReturnType<typeof reserveOffer>
-  readonly overdue: Pick<Overdue, 'list' | 'release'>
+  readonly overdue: Pick<Overdue, 'list' | 'noShows' | 'release'>
   readonly till: Feed<Till, Till>
   readonly blocks: Blocks & BlockBasket & UnblockIntoBasket
   readonly baskets: Baskets
@@ -153,7 +153,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
       if (!unsettled) journal.writeAhead(orderId)
     },
     overdue,
-    overduePlaces: async ({ eventId }) => ({ places: placesAt(eventId, await overdue.list()) }),
+    overduePlaces: async ({ eventId }) => ({ places: placesAt(eventId, await overdue.noShows()) }),
     reserveOffer: offer => reserveOffer(options, offer),
     ...createRepricing({ ...options, baskets }),
     ...steps,

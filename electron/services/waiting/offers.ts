@@ -96,7 +96,7 @@ async function offerNext(parts: Parts, eventId: string): Promise<boolean> {
 /** An offer ends on time. Any other overdue reservation stays until a wish needs its places, as it does for a sale. */
 async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
   const { replica, selling, terminalId } = parts
-  const overdue = (await selling.overdue.list()).filter(({ lines }) =>
+  const overdue = (await selling.overdue.noShows()).filter(({ lines }) =>
     lines.some(line => line.eventId === eventId),
   )
   if (overdue.length === 0) return

@@ -22,6 +22,8 @@ const tries = createTryIds()
 interface BankFormProps {
   event: Event
   listed: readonly ConcernedParty[]
+  /** Those of them that the search has left. */
+  found: readonly ConcernedParty[]
   /** Ids of orders. One that a till pays meanwhile stays here, so that the answer names it. */
   ticked: readonly string[]
   onTicked(orderIds: readonly string[]): void
@@ -52,6 +54,7 @@ export const tickColumn = (
 export function BankForm({
   event: { eventId, currency },
   listed,
+  found,
   ticked,
   onTicked,
   onChanged,
@@ -88,8 +91,8 @@ export function BankForm({
         <div className="flex items-start gap-3">
           <CheckBox
             label={text.all}
-            checked={chosen.length === listed.length}
-            onChecked={is => onTicked(is ? listed.map(own => own.orderId) : [])}
+            checked={found.length > 0 && found.every(own => isTicked.has(own.orderId))}
+            onChecked={is => onTicked(is ? found.map(own => own.orderId) : [])}
           />
           <TextField
             label={text.reference}

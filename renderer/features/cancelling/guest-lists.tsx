@@ -1,6 +1,5 @@
 import { useRef, useState } from 'react'
 import { useLocation } from 'wouter'
-import { searchText, seeker } from '#shared/base/folded'
 import { localAt } from '#shared/base/local-time'
 import type { Concerned } from '#shared/cancelling/contract'
 import { amountOf } from '#shared/drawers/figures'
@@ -19,7 +18,7 @@ import { useIsPrinting } from '../../ui/use-printing'
 import { useBooksWords } from '../halls/files/save'
 import { BankForm, tickColumn } from './bank-form'
 import { columnsOf } from './columns'
-import { dueByBank, type ListName, listAsCsv, mustBeTold, rowsOn } from './lists'
+import { dueByBank, fitting, type ListName, listAsCsv, mustBeTold, rowsOn } from './lists'
 
 const text = laterText.cancellingText
 const shownAtMost = 200
@@ -47,11 +46,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
   const [ticked, setTicked] = useState<readonly string[]>([])
   const listed = rowsOn(list, concerned)
   const sought = typed.trim()
-  const answers = seeker(sought)
-  const found = listed.filter(
-    ({ name = '', phone, number }) =>
-      number.includes(sought.toUpperCase()) || answers(searchText(name, { phone })),
-  )
+  const found = listed.filter(fitting(sought))
   const orders = sought ? found.filter(own => own.state !== 'waiting') : []
   const table = useRef<HTMLDivElement>(null)
   const search = useRef<HTMLFormElement>(null)
@@ -144,7 +139,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
           {text.bank.total(listed.length, formatMoney(amountOf(listed.flatMap(dueByBank)), event.currency))}
         </p>
       )}
-      {isBooking && <BankForm {...{ event, listed, ticked, onChanged }} onTicked={setTicked} />}
+      {isBooking && <BankForm {...{ event, listed, found, ticked, onChanged }} onTicked={setTicked} />}
     </>
   )
 }

@@ -1,4 +1,5 @@
 import { csvFile, csvText } from '#shared/base/csv'
+import { joined, searchText, seeker } from '#shared/base/folded'
 import { localAt } from '#shared/base/local-time'
 import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/contract'
 import { amountOf } from '#shared/drawers/figures'
@@ -37,6 +38,18 @@ export function rowsOn(list: ListName, { parties, waiting, sendsMail = false }: 
     }),
   )
   return [...parties.filter(party => isOn[list](party, sendsMail)), ...waiters]
+}
+
+const seatOf = (label: string) => joined(label.replace(/\b(row|seat|reihe|platz)\b/gi, ''))
+
+/** Whether a typed name, telephone, order number, seat or end of a card's number is a party's. */
+export function fitting(sought: string): (party: ConcernedParty) => boolean {
+  const answers = seeker(sought)
+  return ({ name = '', phone, number, seats = [], money }) =>
+    number.includes(sought.toUpperCase()) ||
+    answers(searchText(name, { phone })) ||
+    seats.map(seatOf).includes(seatOf(sought)) ||
+    money.some(({ cardLastFour }) => cardLastFour?.split(' / ').includes(sought))
 }
 
 /** The money that has not gone back, by its way, and the money that has. Cash is rounded as the window will pay it. */

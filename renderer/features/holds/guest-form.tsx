@@ -72,7 +72,9 @@ export function GuestForm({ event: { eventId, blocked }, onDone }: { event: Even
       >
         {made && (
           <Callout tone={made.known + made.apart.length > 0 ? 'warn' : 'ok'} title={text.added(made.added)}>
-            {made.known > 0 && text.known(made.known)} {made.apart.length > 0 && text.apart(made.apart)}
+            {made.known > 0 && text.known(made.known)}{' '}
+            {made.differing.length > 0 && text.differing(made.differing.join('; '))}{' '}
+            {made.apart.length > 0 && text.apart(made.apart)}
           </Callout>
         )}
         <FailureCallout state={action.state} />

@@ -1,5 +1,7 @@
-import { useCallback, useRef, useState } from 'react'
+import { type KeyboardEvent, useCallback, useRef, useState } from 'react'
+import { folded } from '#shared/base/folded'
 import { newId } from '#shared/base/ids'
+import { typedMinor } from '#shared/base/money'
 import { isRefusal } from '#shared/contract/refusals'
 import type { EventSummary } from '#shared/events/contract'
 import type { BlankOffer } from '#shared/packs/contract'
@@ -17,14 +19,22 @@ import { useOwnKeys } from '../../ui/use-own-keys'
 import { useAnswer } from '../customers/use-answer'
 
 const text = laterText.packsText.blanks
-const empty = { number: '', seat: '', area: '', price: '' }
+const empty = { number: '', seat: '', area: '', price: '', typedPrice: '' }
 const keyOf = ({ choice }: BlankOffer) => `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
 
-/** The areas that have the typed place, the prices in the chosen or only one, and the chosen or first of these. */
-function narrowed(offers: readonly BlankOffer[], { area, price }: typeof empty) {
+/** The areas that have the typed place, the prices in the chosen or only one, and the typed, chosen or first of these. */
+function narrowed(
+  offers: readonly BlankOffer[],
+  currency: string,
+  { area, price, typedPrice }: typeof empty,
+) {
   const areas = new Map(offers.map(own => [own.choice.areaId, own.areaName]))
   const prices = offers.filter(own => areas.size === 1 || own.choice.areaId === area)
-  return { areas, prices, meant: prices.find(own => keyOf(own) === price) ?? prices[0] }
+  const isTyped = (own: BlankOffer) =>
+    own.totalMinor === typedMinor(typedPrice, currency) ||
+    folded(named(own.priceName)).startsWith(folded(typedPrice))
+  const meant = typedPrice ? prices.find(isTyped) : (prices.find(own => keyOf(own) === price) ?? prices[0])
+  return { areas, prices, meant }
 }
 
 export function BlankForm({
@@ -37,7 +47,7 @@ export function BlankForm({
   const [said, setSaid] = useState<{ tone: 'ok' | 'warn'; title: string }>()
   const ask = useCallback(() => terminal.packs.offers({ eventId, seat }), [eventId, seat])
   const offers = useAnswer(ask).answer?.offers ?? []
-  const { areas, prices, meant } = narrowed(offers, draft)
+  const { areas, prices, meant } = narrowed(offers, currency, draft)
   /** The order of each blank whose outcome is not known, so that another try is the same booking. */
   const unanswered = useRef(new Map<number, string>()).current
   const edit = (field: keyof typeof empty) => (value: string) =>
@@ -53,7 +63,9 @@ export function BlankForm({
     if (!/^[1-9]\d{0,4}$/.test(number.trim())) return tell('warn', text.noNumber, 'number')
     // Enter may come before the offers for the last letter.
     const now = (await ask()).offers
-    const choice = narrowed(now, draft).meant?.choice
+    const fitting = narrowed(now, currency, draft)
+    const choice = fitting.meant?.choice
+    if (!choice && fitting.prices.length > 0) return tell('warn', text.noPrice(draft.typedPrice), 'price')
     if (!choice)
       return now.length > 0 ? tell('warn', text.whichArea, 'area') : tell('warn', text.noSeat, 'seat')
     const blank = Number(number)
@@ -80,6 +92,14 @@ export function BlankForm({
       document.activeElement === fieldOf('number') ? fieldOf('seat')?.focus() : book('cash'),
     F9: (): void => book('card'),
   })
+
+  /** The list itself would find a price only by its currency's sign. */
+  function typePrice(event: KeyboardEvent) {
+    const isErasing = event.key === 'Backspace'
+    if (event.ctrlKey || event.altKey || event.metaKey || !(isErasing || /^\S$/.test(event.key))) return
+    event.preventDefault()
+    edit('typedPrice')(isErasing ? '' : draft.typedPrice + event.key)
+  }
 
   const areaOptions = [...areas].map(([value, name]) => ({ value, label: named(name) }))
   const priceOptions = prices.map(own => ({
@@ -109,9 +129,11 @@ export function BlankForm({
         <Select
           name="area"
           label={text.area}
-          value={meant?.choice.areaId ?? ''}
+          value={prices[0]?.choice.areaId ?? ''}
           options={
-            meant ? areaOptions : [{ value: '', label: areas.size > 1 ? text.choose : '' }, ...areaOptions]
+            prices.length > 0
+              ? areaOptions
+              : [{ value: '', label: areas.size > 1 ? text.choose : '' }, ...areaOptions]
           }
           onValue={edit('area')}
         />
@@ -119,8 +141,9 @@ export function BlankForm({
           name="price"
           label={text.price}
           value={meant ? keyOf(meant) : ''}
-          options={priceOptions}
-          onValue={edit('price')}
+          options={meant ? priceOptions : [{ value: '', label: draft.typedPrice }, ...priceOptions]}
+          onValue={price => setDraft(before => ({ ...before, price, typedPrice: '' }))}
+          onKeyDown={typePrice}
         />
       </div>
       <div className="flex flex-wrap items-center gap-2">

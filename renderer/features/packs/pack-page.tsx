@@ -35,7 +35,11 @@ export function PackPage({ event }: { event: EventSummary }) {
   return (
     <div className="grid min-h-0 grow grid-cols-[minmax(0,2fr)_minmax(0,3fr)] gap-3">
       <div className="grid grid-cols-1 content-start gap-3 overflow-y-auto">
-        {pack && <SavedCard eventId={event.eventId} pack={pack} says={says} />}
+        {event.status === 'cancelled' ? (
+          <Callout tone="warn" title={text.cancelled} />
+        ) : (
+          pack && <SavedCard eventId={event.eventId} pack={pack} says={says} />
+        )}
         {pack && isManager && <RulesCard pack={pack} />}
       </div>
       <BlanksCard event={event} />

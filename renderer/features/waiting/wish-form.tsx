@@ -1,4 +1,6 @@
 import { useState } from 'react'
+import { joined } from '#shared/base/folded'
+import { nationalNumber } from '#shared/base/national-number'
 import { emailAddress, phoneNumber } from '#shared/customers/contract'
 import type { BuyerName } from '#shared/orders/find-orders'
 import type { WaitingList } from '#shared/waiting/contract'
@@ -38,9 +40,15 @@ type Draft = typeof blank
 
 const filled = (typed: string) => typed.trim() || undefined
 
-function problemsOf(draft: Draft): Problems {
+function problemsOf(draft: Draft, { wishes }: WaitingList): Problems {
   const [phone, email] = [filled(draft.phone), filled(draft.email)]
+  const whoIs = (one: { name: string; phone?: string | undefined }) =>
+    joined(one.name + nationalNumber(one.phone ?? ''))
+  const isListed = wishes.some(
+    own => !['bought', 'lapsed'].includes(own.standing) && whoIs(own) === whoIs(draft),
+  )
   return {
+    ...(phone && isListed && { name: text.listed }),
     ...(!filled(draft.name) && { name: text.noName }),
     ...(!phone && !email && !draft.isHere && { phone: text.noContact }),
     ...(phone && !phoneNumber.safeParse(phone).success && { phone: text.wrongPhone }),
@@ -88,7 +96,7 @@ export function WishForm(props: {
     onLeave()
   })
   const { problems, submit } = useChecked(
-    () => problemsOf(draft),
+    () => problemsOf(draft, list),
     () => run(),
   )
   const root = useOwnKeys<HTMLFormElement>({ Escape: onLeave, Enter: () => root.current?.requestSubmit() })

@@ -43,6 +43,13 @@ const named = (key: string, more?: Partial<ScannerKey>) => ({
 })
 
 describe('a scanner', () => {
+  it.each([2, 12])('that stalls before key %i is also heard whole', stallsAt => {
+    const bursts = createBursts()
+    for (const [n, key] of keysOf(`${code}${code}\r`).entries())
+      bursts.press({ ...key, metaKey: false, repeat: false, timeStamp: n * 5 + (n < stallsAt ? 0 : 300) })
+    expect(bursts.quiet()).toMatchObject({ withStalls: [...code, ...code].map(key => ({ key })) })
+  })
+
   it('at 5 to 30 ms a character is heard as one code, and neither its digits nor its Enter reach the sale', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 5, max: 30 }), { minLength: 11, maxLength: 11 }), gapsMs => {

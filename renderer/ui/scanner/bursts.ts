@@ -5,6 +5,8 @@ import { roleOf, type Stroke } from './strokes'
 const longestGapMs = 40
 /** Once a scan has clearly begun, it may stall for this long, as wireless scanners do. */
 export const longestStallMs = 200
+/** After this time, keys are no longer taken for the beginning of a code that stalled. */
+const pauseMs = 1_000
 /** The mean gap of a scan is at most this: scanners take up to 30 ms a character, fifteen keys a second are 67 ms. */
 const longestMeanGapMs = 34
 /** The fewest characters of a code, with and without Enter or Tab after them. A person may hit a few keys together. */
@@ -15,6 +17,8 @@ export interface Scan {
   codes: Stroke[][]
   /** Whether Enter or Tab followed a code. */
   isEnded: boolean
+  /** The last code with the keys shortly before it. If the scanner stalled, these are the whole code. */
+  withStalls?: Stroke[]
 }
 
 /** What the keys since the last verdict were. */
@@ -38,6 +42,9 @@ export function createBursts(): Bursts {
   let lastAt = Number.NEGATIVE_INFINITY
   /** The keys that the timer has judged last. A busy computer may still deliver the rest of their code. */
   let timedOut: Stroke[] = []
+  /** The characters since the last pause or end, and those that the last end followed. */
+  let run: Stroke[] = []
+  let endedRun: Stroke[] = []
 
   const patienceMs = () => (isCode(open, shortest.open) ? longestStallMs : longestGapMs)
 
@@ -48,12 +55,16 @@ export function createBursts(): Bursts {
     codes = []
     open = []
     if (all.length === 0) return undefined
-    return isScan ? { codes: all, isEnded } : 'typed'
+    const hasStalled = isEnded && endedRun.length > (all.at(-1)?.length ?? 0)
+    return isScan ? { codes: all, isEnded, ...(hasStalled && { withStalls: endedRun }) } : 'typed'
   }
 
   /** Adds the key to the burst, if a scanner could have sent it now. */
   function take(stroke: Stroke): boolean {
     const role = roleOf(stroke)
+    if (stroke.timeStamp - lastAt > pauseMs) run = []
+    if (role === 'character') run.push(stroke)
+    else if (role === 'end' && run.length > 0) endedRun = run.splice(0)
     const isScanning = codes.length > 0 || isCode(open, shortest.ended)
     // A space presses buttons, so it never begins a code.
     if (role === 'character' && (stroke.key !== ' ' || open.length > 0)) open.push(stroke)

@@ -53,7 +53,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     phone: 'Von den Betroffenen hat niemand eine Telefonnummer hinterlassen.',
     bank: 'Auf Karten und Konten ist nichts zu erstatten.',
   },
-  find: 'Name, Telefon oder Nummer',
+  find: 'Name, Platz, Nummer',
   several: n => `${orders(n)} passen. Wählen Sie mit ↑ und ↓, und drücken Sie Enter.`,
   more: n => `${count(n)} weitere. Suchen Sie danach; Ausdruck und Datei enthalten alle.`,
   noMail: 'Das Haus verschickt keine E-Mails. Schreiben Sie selbst an alle, die kein Telefon haben.',

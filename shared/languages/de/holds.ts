@@ -22,7 +22,7 @@ export const holdsText: Catalogue['holdsText'] = {
   releaseDue: n => `Fällige freigeben (${count(n)})`,
   typeSeats: 'Plätze wählen',
   typeSeatsHint: 'F 9-12, oder im Plan klicken',
-  noSuchSeats: 'Keiner dieser Plätze ist frei oder gesperrt.',
+  noSuchSeats: 'Solche Plätze sind weder frei noch gesperrt. Schreiben Sie F 7-14.',
   standing: (area, free) => `${area} (${count(free)} frei)`,
   selectedSeat: 'Gewählt',
   selected: n => `${seats(n)} gewählt`,
@@ -117,6 +117,8 @@ export const guestListsText: Catalogue['guestListsText'] = {
   },
   reason: 'Gästeliste',
   added: n => `${names(n)} eingetragen.`,
+  differing: names =>
+    `Ihre Liste nennt für ${names} eine andere Zahl. Streichen Sie den Namen dafür, und tragen Sie ihn neu ein.`,
   known: n => `Schon auf der Liste und unverändert: ${count(n)}.`,
   apart: apart => `Nicht nebeneinander: ${listOf([...apart])}.`,
   again: 'Sie können dieselbe Liste erneut senden: Kein Name wird doppelt eingetragen.',

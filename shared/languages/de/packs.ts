@@ -5,6 +5,7 @@ export const packsText: Catalogue['packsText'] = {
   title: 'Notfallmappe',
   intro: 'Für den Verkauf auf Papier, wenn das System ausfällt: Gäste, Plätze und Blankotickets.',
   meanwhile: 'Verkaufen Sie solange auf Papier: Die Notfallmappe liegt unten links.',
+  cancelled: 'Eine abgesagte Vorstellung hat keine Mappe. Drucken Sie die Gästeliste der Absage.',
   notInTraining: 'In der Übung gibt es keine Mappe.',
   savesAt: time => `Wird ${time} gespeichert`,
   savedAt: time => `Gespeichert ${time}`,
@@ -44,6 +45,7 @@ export const packsText: Catalogue['packsText'] = {
     hint: 'Für einen Stehplatz lassen Sie den Platz leer.',
     noNumber: 'Geben Sie die Nummer ein, die auf dem Blankoticket steht.',
     noSeat: 'Diesen Platz gibt es nicht. Geben Sie ihn so ein: F 12.',
+    noPrice: typed => `Für diesen Platz gibt es keinen Preis „${typed}“. Wählen Sie einen aus der Liste.`,
     whichArea: 'Diesen Platz gibt es in mehreren Bereichen. Wählen Sie den, der auf dem Ticket steht.',
     seated: (blank, order) => `Blankoticket ${blank} hat seinen Platz, als ${order}.`,
     clashed: (blank, order) =>

@@ -49,6 +49,7 @@ export const waitingText: Catalogue['waitingText'] = {
     count: 'Plätze',
     ticket: 'Ticket',
     known: 'Schon Kunde?',
+    listed: 'Dieser Name steht mit dieser Nummer schon auf der Liste.',
     noName: 'Geben Sie einen Namen ein.',
     noContact: 'Geben Sie eine Nummer oder eine E-Mail-Adresse ein.',
     wrongPhone: 'Das ist keine Telefonnummer.',

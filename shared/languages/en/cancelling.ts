@@ -54,7 +54,7 @@ export const cancellingText = {
     phone: 'Nobody who must be told has left a telephone number.',
     bank: 'Nothing is due to a card or an account.',
   },
-  find: 'Name, telephone or number',
+  find: 'Name, seat or number',
   several: (n: number) => `${orders(n)} match. Choose with ↑ and ↓, then press Enter.`,
   more: (n: number) => `${count(n)} more. Search for them; paper and file have all.`,
   noMail: 'The house has not set up e-mail, so nobody gets one. Write to those who have no telephone.',

@@ -22,7 +22,7 @@ export const holdsText = {
   releaseDue: (n: number) => `Release ${count(n)} due`,
   typeSeats: 'Select seats',
   typeSeatsHint: 'F 9-12, or click the map',
-  noSuchSeats: 'None of these seats is free or held.',
+  noSuchSeats: 'No such seats are free or held. Type them like F 7-14.',
   standing: (area: string, free: number) => `${area} (${count(free)} free)`,
   selectedSeat: 'Selected',
   selected: (n: number) => `${places(n)} selected`,
@@ -115,6 +115,8 @@ export const guestListsText = {
   },
   reason: 'Guest list',
   added: (n: number) => `${counted(n, 'name')} added.`,
+  differing: (names: string) =>
+    `Your list has another number for ${names}. To change it, take the name off and add it again.`,
   known: (n: number) => `On the list already, and unchanged: ${count(n)}.`,
   apart: (names: readonly string[]) => `Not side by side: ${listOf([...names])}.`,
   again: 'You can send the same list again: no name is added twice.',

@@ -4,6 +4,7 @@ export const packsText = {
   title: 'Emergency pack',
   intro: 'For selling on paper when the system is down: guests, seats and blank tickets.',
   meanwhile: 'Meanwhile, sell on paper: the emergency pack is at the bottom left.',
+  cancelled: 'A cancelled performance has no pack. Print its guests under Call off.',
   notInTraining: 'A training has no pack.',
   savesAt: (time: string) => `Saves itself ${time}`,
   savedAt: (time: string) => `Saved ${time}`,
@@ -42,6 +43,7 @@ export const packsText = {
     hint: 'Leave the seat empty for a standing place.',
     noNumber: 'Type the number that is printed on the blank.',
     noSeat: 'There is no such place. Type a seat like F 12.',
+    noPrice: (typed: string) => `This place has no price “${typed}”. Choose one from the list.`,
     whichArea: 'Several sections have this place. Choose the one on the blank.',
     seated: (blank: number, order: string) => `Blank ${blank} has its place, as ${order}.`,
     clashed: (blank: number, order: string) =>

@@ -50,6 +50,7 @@ export const waitingText = {
     count: 'Places',
     ticket: 'Ticket',
     known: 'Already a customer?',
+    listed: 'This name and number are on the list already.',
     noName: 'Type a name.',
     noContact: 'Type a number or an e-mail address.',
     wrongPhone: 'This is not a telephone number.',

@@ -7,6 +7,7 @@ import { keyspace } from '../../../keyspace'
 import { locksIn } from '../../../replica'
 import { slowestClockMs } from '../../../terminal/house-clock'
 import type { Uses } from '../../../terminal/uses'
+import { readEntries } from '../../orders'
 import type { OrderChanges } from '../changes'
 import { placesWanted } from '../places/sold-out'
 import type { Seller } from '../seller'
@@ -17,6 +18,8 @@ export type OverdueOrder = Order & { reservedUntil: string }
 export interface Overdue {
   /** The reservations that are overdue on every clock, the earliest end first. One with a deposit never is. */
   list(): Promise<OverdueOrder[]>
+  /** Those of them whose places can go to others, because no door has let their people in. */
+  noShows(): Promise<OverdueOrder[]>
   /** Releases a reservation. @returns whether it could still be released */
   release(by: Seller, order: OverdueOrder): Promise<boolean>
   /**
@@ -78,6 +81,12 @@ export function createOverdue(options: OverdueOptions): Overdue {
       .sort((a, b) => Date.parse(a.reservedUntil) - Date.parse(b.reservedUntil))
   }
 
+  const noShows = async (): Promise<OverdueOrder[]> => {
+    const overdue = await list()
+    const entries = await Promise.all(overdue.map(order => readEntries(options, order)))
+    return overdue.filter((_, n) => entries[n]?.length === 0)
+  }
+
   const release = async (by: Seller, { orderId, reservedUntil: until }: OverdueOrder): Promise<boolean> => {
     // The same step at every terminal: the second one finds it done.
     const operationId = `expired.${orderId}.${Date.parse(until)}`
@@ -99,7 +108,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
     if (isRefusal(refusal, 'SEAT_TAKEN')) {
       const { taken } = refusal.data
       if (taken.length === 0 || taken.some(({ state }) => state !== 'reservation')) return []
-      const overdue = await list()
+      const overdue = await noShows()
       const owners = taken.map(place =>
         overdue.find(({ lines }) => lines.some(own => isSamePlace(own, place))),
       )
@@ -109,7 +118,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
     const isWanted = placesWanted(replica, wanted, refusal)
     let missing = countOf(wanted, refusal) - refusal.data.left
     const needed: OverdueOrder[] = []
-    for (const order of isWanted ? await list() : []) {
+    for (const order of isWanted ? await noShows() : []) {
       const count = order.lines.filter(line => isWanted?.(line)).length
       if (count === 0) continue
       needed.push(order)
@@ -121,6 +130,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
 
   return {
     list,
+    noShows,
     release,
     async makingRoom(by, wanted, hold, onReleased) {
       for (let tries = 1; ; tries++) {

@@ -44,8 +44,12 @@ export function Scanning({ state, lost, children }: ScanningProps) {
   }
   useScans(
     isLongerThanName,
-    ({ codes: [strokes = []] }) =>
-      void check({ readings: readingsOf(strokes).map(one => one.text.slice(0, longestCode)) }),
+    ({ codes: [strokes = []], withStalls }) =>
+      void check({
+        readings: [...readingsOf(strokes), ...(withStalls ? readingsOf(withStalls) : [])].map(one =>
+          one.text.slice(0, longestCode),
+        ),
+      }),
     { atOnce: true },
   )
   usePageKeys({

@@ -5,7 +5,8 @@ import { drivesCards } from '../../../stores/card-terminal'
 import { ordersText } from '../../../ui/text/later'
 
 /** What has become of the money that a step gave back, or what the cashier must do for it. All cash is one sum. */
-export function moneyBackOf({ refunds, currency }: Order, operationId: string): string[] {
+export function moneyBackOf({ refunds, currency, blank, status }: Order, operationId: string): string[] {
+  if (blank !== undefined && status === 'void') return [ordersText.voidOfBlank]
   const parts = refunds.filter(own => own.operationId === operationId && own.amountMinor > 0)
   const cash = parts.filter(({ method, status }) => method === 'cash' && status !== 'due')
   return [

@@ -46,7 +46,11 @@ export function VoidForm(props: ActFormProps) {
       title={`${ordersText.acts.void} ${number}`}
       kind="danger"
       question={(isPickUp || isPartChosen(props)) && whole.ask}
-      confirm={ordersText.confirm.void(capturedMinor(order), currency)}
+      confirm={
+        order.blank !== undefined
+          ? ordersText.acts.void
+          : ordersText.confirm.void(capturedMinor(order), currency)
+      }
       {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
     >

@@ -41,7 +41,8 @@ it('has a date beside every performance, and orders behind every chart of sales'
       if (columnsOf(name).some(({ heading }) => heading === 'event')) expect(keys, name).toContain('starts')
       if (!plan) continue
       expect(keys, name).toEqual(expect.arrayContaining([...plan.by, plan.value]))
-      if (view !== 'abandoned') expect(chartLink?.(keys), name).toMatch(/^\/reports\/orders/)
+      if (view !== 'abandoned' && view !== 'first-visits')
+        expect(chartLink?.(keys), name).toMatch(/^\/reports\/orders/)
     }
 })
 

@@ -9,6 +9,9 @@ const seatFirst = /^(\d{1,4})\s*(\p{L}{1,2})$/u
 /** `F 12`, `f12-14`, or `13` for the row before. A row with a number stands first, and needs a gap before its seat. */
 const piece = /(?:(\p{L}{1,3})\s*|^(\d{1,3})\s+)?(\d{1,4})(?!\d)(?:\s*[-–]\s*(\d{1,4})(?!\d))?\s*/guy
 
+/** `G7-G14` or `G 7 to 14`. */
+const spelledRange = /(\p{L}{1,3})\s*(\d{1,4})\s*(?:[-–]|to|bis)\s*\1?\s*(?=\d)/giu
+
 interface Range {
   row: string | undefined
   ends: (string | undefined)[]
@@ -17,7 +20,12 @@ interface Range {
 function rangesOf(typed: string): Range[] {
   // `12,50` is a sum.
   if (/^\s*\d+,/.test(typed)) return []
-  const text = typed.replace(fillers, ' ').trim().replace(leadingWord, '').replace(seatFirst, '$2 $1')
+  const text = typed
+    .replace(fillers, ' ')
+    .trim()
+    .replace(leadingWord, '')
+    .replace(seatFirst, '$2 $1')
+    .replace(spelledRange, '$1 $2-')
   if (text.replace(piece, '') !== '') return []
   const ranges: Range[] = []
   for (const [, letters, digits, from, to = from] of text.matchAll(piece))

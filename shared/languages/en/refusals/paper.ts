@@ -12,7 +12,7 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
   }),
   BLANK_ENTERED: ({ blank, number }) => ({
     what: `Blank ${blank} is already typed in, as ${number}.`,
-    next: 'Nothing was booked again. If that entry is wrong, void its order first.',
+    next: 'Nothing was booked again. If that entry is wrong, void its order first, unless its money is due back already.',
   }),
   BLANK_IN_BASKET: ({ till }) => ({
     what: `This seat is in a basket at ${till}.`,

@@ -224,7 +224,7 @@ it('queues the morning’s page once, whichever tills look, and writes it with t
       rows: [
         ['Sold', '3', '0', '3'],
         ['Comps', '1', '0', '1'],
-        ['Kept', '€40.00', '€0.00', '€40.00'],
+        ['Net sales', '€40.00', '€0.00', '€40.00'],
       ],
     })
     expect(await tills[0]?.writer.write({ day, eventId: 'other' }, reader)).toBeUndefined()

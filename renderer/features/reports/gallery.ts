@@ -4,7 +4,7 @@ import type { State } from '../../gallery/state'
 import { longTitle, refused } from '../../gallery/troubles'
 import { audienceStates } from './audience/gallery'
 import { plusDays } from './rules/days'
-import { withRun } from './statement/examples'
+import { withRun } from './statement/gallery'
 
 const day = { path: '/reports/day?period=today', role: 'manager' } as const
 const bookings = { path: '/reports/bookings?period=today', role: 'manager' } as const

@@ -38,7 +38,13 @@ export function useList(usual: CustomerFilter, hasPeriod = true) {
   const [total = 0, once = 0, returned = 0, spent = 0] = rowsOf(answer, 'audience')[0]?.map(Number) ?? []
   return {
     ...reading,
-    asked, who, today, period, hasPeriod, filter, answer,
+    asked,
+    who,
+    today,
+    period,
+    hasPeriod,
+    filter,
+    answer,
     rows: rowsOf(answer, 'customers'),
     sums: { total, once, returned, spent },
     told: useTelling(answer?.currency),

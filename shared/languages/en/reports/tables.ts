@@ -38,7 +38,8 @@ const tickets = {
   price_key: 'Event, ticket type and price type with colons between them: quick to group by.',
   is_comp: 'Whether it was given away.',
   listed_minor: 'What it is listed at.',
-  face_minor: 'The list price of the row’s ticket, also where only money moved. Group by it; do not add it up.',
+  face_minor:
+    'The list price of the row’s ticket, also where only money moved. Group by it; do not add it up.',
   price_minor: 'What was asked for it, before discounts and fees.',
   discount_minor: 'What discounts and vouchers took off that.',
   fee_minor: 'The fee on it.',

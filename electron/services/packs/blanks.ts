@@ -12,7 +12,7 @@ import { claimKey, keyspace } from '../../keyspace'
 import { freeSlots, type Touched } from '../../replica'
 import { readingAgain } from '../../terminal/read-again'
 import { orderKey, readOrder, readOrders } from '../orders'
-import { paperHouse } from '../paper'
+import { paperHouse, wordingOf } from '../paper'
 import type { Approved } from '../selling'
 import { blanksOf, readDivision } from './division'
 import { offersFor } from './offers'
@@ -107,13 +107,17 @@ export function createBlanks(parts: Parts) {
       const division = await readDivision(parts, eventId)
       if (division?.series.every(till => !blanksOf(division, till).includes(blank)))
         throw new Refusal('BLANK_UNKNOWN', { blank })
-      const text = catalogues[paperHouse(replica.state).language].packsText
+      const house = paperHouse(replica.state)
+      const text = catalogues[house.language].packsText
+      const { named, shortDate, timeOfDay } = wordingOf(house)
       const { order } = await selling.sellBlank(by, {
         orderId,
         blank,
         method,
         name: text.paper.blank(blank),
         clashName: text.clashArticle,
+        clashNote: ({ eventName, eventStart: start, placeLabel }) =>
+          `${named(eventName)}, ${shortDate(start)} ${timeOfDay(start)}: ${named(placeLabel)}`,
         wanted: () => ({ pick: 'slot', eventId, ...choice, slot: slotOf(typed) }),
         mark: line => mark(typed, line),
       })

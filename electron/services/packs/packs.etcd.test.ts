@@ -190,6 +190,7 @@ it('gives a blank its seat after sales have ended, and books only its money if t
   ])
   expect(await page.orders.get({ orderId: clash.orderId })).toMatchObject({
     customerName: 'Blank 102',
+    note: expect.stringContaining('Row A, seat 1'),
     lines: [],
     payments: [{ method: 'card', status: 'captured', amountMinor: 40_00 }],
   })

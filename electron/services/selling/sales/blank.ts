@@ -24,6 +24,8 @@ export interface BlankSale {
   name?: string
   /** What the books call the money if the place cannot be had. */
   clashName: string
+  /** The order's note then, because no ticket names the performance and the seat. */
+  clashNote?(line: TicketLine): string
   wanted(): Wanted & { pick: 'slot' }
   /** The key that keeps the blank from being booked twice. It may refuse. */
   mark(line: TicketLine): Promise<Other>
@@ -72,7 +74,7 @@ async function bookingOf(options: SalesOptions, sale: BlankSale) {
   const tenderedMinor = inCoins(amountMinor, coinOf(currency, charges))
   const making: Making = {
     status: 'sold',
-    guest: { customerName: sale.name },
+    guest: { customerName: sale.name, ...(!isFree && { note: sale.clashNote?.(line) }) },
     payments: [
       sale.method === 'cash'
         ? { method: 'cash', amountMinor, tenderedMinor }

@@ -33,7 +33,7 @@ export type Making =
   | {
       status: 'sold'
       payments: readonly Tender[]
-      guest?: Pick<Order, 'customerName' | 'guestOf' | 'isForCollection'>
+      guest?: Pick<Order, 'customerName' | 'guestOf' | 'isForCollection' | 'note'>
     }
   | { status: 'paying'; payments: readonly Tender[] }
   | {

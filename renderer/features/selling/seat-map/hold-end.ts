@@ -8,6 +8,7 @@ import { mapText } from '../../../ui/text'
 export function endInWords(rules: HoldRules, why: BlockWhy, start: string): string {
   const { atMs, whenSoldOut, goesByItself } = endOf(rules, why, start)
   const text = mapText.blocked
+  if (!goesByItself && atMs !== undefined && atMs < Date.now()) return text.untilReleased
   const ends = [
     atMs !== undefined && dayAndTime(atMs, Date.now(), timeZoneNow()),
     whenSoldOut !== 'never' && text.soldOut[whenSoldOut],

@@ -72,7 +72,7 @@ export function DetailsFields(props: DetailsFieldsProps) {
   const controls: Record<EventField, ReactNode> = {
     name: (
       <>
-        <div className={hall ? '@xl:col-span-2' : 'col-span-full'}>
+        <div className={hall ? 'col-span-2 narrow:col-span-1' : 'col-span-full'}>
           <TextField
             {...field('name')}
             autoComplete="off"
@@ -122,14 +122,13 @@ export function DetailsFields(props: DetailsFieldsProps) {
   return (
     <Card
       title={text.title}
-      className="@container"
       aside={
         dates && (
           <CheckBox label={productionText.several} checked={dates.isSeveral} onChecked={dates.onSeveral} />
         )
       }
     >
-      <div className="grid @xl:grid-cols-[3fr_4fr_3fr] grid-cols-2 gap-3 p-4">{inSight.map(control)}</div>
+      <div className="grid grid-cols-[3fr_4fr_3fr] narrow:grid-cols-2 gap-3 p-4">{inSight.map(control)}</div>
       <details
         className="group border-line border-t"
         // The section opens if one of its fields has a problem.

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { settingsText } from '../../../ui/text/later'
@@ -30,7 +30,8 @@ export function SettingsCard(props: SettingsCardProps) {
   const { changed, saved, saveAll } = useCardsPage()
   const form = useRef<HTMLFormElement>(null)
   const isBusy = state.status === 'busy'
-  useEffect(() => {
+  // The page must know of the change before the Enter that follows it.
+  useLayoutEffect(() => {
     if (isDirty && form.current) return changed({ title, isBusy, form: form.current })
     return undefined
   }, [changed, title, isDirty, isBusy])

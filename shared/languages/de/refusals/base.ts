@@ -81,7 +81,7 @@ export const callSentences: Sentences<typeof callRefusals> = {
           'Nichts wurde geändert. Versuchen Sie es in einer halben Minute noch einmal.',
         )
       : says(
-          'Verkauf gestoppt: Die Daten des Hauses sind nicht erreichbar.',
+          'Die Daten des Hauses waren nicht erreichbar.',
           `${unchanged} Versuchen Sie es erneut, oder folgen Sie dem roten Hinweis oben.`,
         ),
   OUTCOME_UNKNOWN: () =>

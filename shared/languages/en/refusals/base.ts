@@ -37,7 +37,7 @@ export const callSentences: Sentences<typeof callRefusals> = {
           next: 'Nothing was changed. Try again in half a minute.',
         }
       : {
-          what: 'Selling is stopped: the house’s data cannot be reached.',
+          what: 'The house’s data could not be reached.',
           next: 'Nothing was changed. Try again, or do what a red strip at the top says.',
         },
   OUTCOME_UNKNOWN: () => ({

@@ -119,7 +119,7 @@ test('a second computer keeps a copy, and a manager takes over there when the ma
     await expect(page.getByText('Office is shut out.')).toBeVisible()
     await expect(story(page)).toContainText('An admin shut Office out')
     await expect(story(page)).not.toContainText(/(joined|left) the cluster/)
-    await open(page, 'Tills')
+    await open(page, 'Tills and updates')
     await expect(page.getByRole('listitem').filter({ hasText: /^T01/ })).toContainText('shut out')
   })
 

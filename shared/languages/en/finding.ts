@@ -37,7 +37,7 @@ export const otherWordsText = {
   pin: 'supervisor, approval',
   settings: 'settings, preferences, options',
   house: 'address, zip, IBAN, company, letterhead',
-  languages: 'translation, German, English',
+  languages: 'translation, German',
   tax: 'VAT rate, GST, sales tax',
   fee: 'service charge, surcharge, levy',
   rounding: 'coins, cents',

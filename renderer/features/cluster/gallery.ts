@@ -7,7 +7,7 @@ export const states: Record<string, State> = {
   'starting/full': {
     ...notUp,
     ...withStatus({ phase: 'starting', starting: coded.start.startingNodes() }),
-    shows: () => '3 etcd',
+    shows: ({ messages }) => messages.start.startingNodes,
   },
   'health/full': { path: '/cluster/health', shows: ({ healthText }) => healthText.mayFail.question },
   'health/no-quorum': {

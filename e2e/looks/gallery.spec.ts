@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { catalogues } from '#shared/languages/all'
 import { pretended } from '#shared/languages/pretend'
 import { untranslated } from '../../electron/testing/english-words'
+import { soaking } from '../../electron/testing/seed'
 import { sizes } from '../../renderer/gallery/state'
 import { expectAccessible } from '../drivers/accessible'
 import { textsOf } from '../drivers/page-texts'
@@ -67,10 +68,17 @@ for (const { name, capability, shows } of states.filter(({ name }) => pictured.i
   })
 }
 
+const screenOf = (name: string) => name.split('/')[0]
+
 for (const { name, shows } of states) {
-  test(`${name} is whole in German, fits, and passes axe`, async ({ gallery: { page, open, errors } }) => {
+  // Axe is slow, and a screen's states share most of their parts. The soak checks them all.
+  const isFirst = states.find(other => screenOf(other.name) === screenOf(name))?.name === name
+  const withAxe = soaking || isFirst || pictured.includes(name)
+  test(`${name} is whole in German, and fits${withAxe ? ' and passes axe' : ''}`, async ({
+    gallery: { page, open, errors },
+  }) => {
     await open(name, 'de', shows(catalogues.de))
-    await expectAccessible(page, { isMain: inBothThemes.includes(name) })
+    if (withAxe) await expectAccessible(page, { isMain: inBothThemes.includes(name) })
     for (const size of sizes) {
       await page.setViewportSize(size)
       await expect.poll(async () => (await cutOff(page)).spilled, `at ${size.width}`).toEqual([])

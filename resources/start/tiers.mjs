@@ -23,9 +23,8 @@ const quickStages = [alone(unitTests), [[withOneNode], sourceChecks]]
 /** The long tests kill processes and wait for elections, and the machines of continuous integration are shared. */
 const retries = process.env.CI ? 1 : 0
 
-/** @param {import('./steps.mjs').Step[]} meanwhile these use the time in which the tests with etcd wait */
-const longStages = (meanwhile = []) => [
-  [[vitestStep('long tests with etcd', ['long'], [`--retry=${retries}`])], meanwhile],
+const longStages = [
+  alone(vitestStep('long tests with etcd', ['long'], [`--retry=${retries}`])),
   alone(vitestStep('sales under faults', ['campaign'], [`--retry=${retries}`])),
   alone(vitestStep('builds and packages', ['built'], [`--retry=${retries}`])),
 ]
@@ -38,18 +37,14 @@ export const tiers = {
   },
   long: {
     needsServers: true,
-    stages(projects) {
-      const hosts = projects.filter(project => project !== 'gallery')
-      const gallery = projects.includes('gallery') ? [specs('the gallery', ['gallery'], 'long')] : []
-      return [alone(specs('the other specs', hosts, 'long')), ...longStages(gallery)]
-    },
+    stages: projects => [alone(specs('the other specs and the gallery', projects, 'long')), ...longStages],
   },
   soak: {
     needsServers: true,
     env: { TICKETCD_SOAK: '1' },
     stages: projects => [
       ...quickStages,
-      ...longStages(),
+      ...longStages,
       alone(vitestStep('mutants, sweeps and benches', ['soak'])),
       alone(
         script("the model's deep search", 'electron/lab/model/run.ts', `--seed=${Date.now() % 1_000_000}`),
@@ -82,15 +77,13 @@ function script(name, path, ...flags) {
 
 /** @param {string} [tier] without one, every spec runs in each host */
 function specs(name, projects, tier) {
-  const id = name.replaceAll(' ', '-')
-  const report = playwrightReport(id)
+  const report = playwrightReport(`specs-${tier ?? 'soak'}`)
   const firstHost = projects.includes('desktop') ? 'desktop' : 'browser'
   return {
     name,
     args: [
       ...[inProject('node_modules/@playwright/test/cli.js'), 'test', '--reporter=list,json'],
       ...projects.map(project => `--project=${project}`),
-      `--output=${inProject('test-results', id)}`,
       `--retries=${tier === 'long' ? retries : 0}`,
     ],
     env: {

@@ -14,7 +14,7 @@ test('row 2: an admin fails a node to see that selling goes on, and reads for ho
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Cluster' }).click()
   await expect(page.getByText(/A test write was confirmed in/)).toBeVisible()
-  await expect(page.getByText(/^Only T01.* has the data. Without it, every till stops/)).toBeVisible()
+  await expect(page.getByText(/^If T01.* stops, selling stops. Only it has the data/)).toBeVisible()
   await expectAccessible(page)
 
   await page.getByRole('link', { name: 'Maintenance' }).click()

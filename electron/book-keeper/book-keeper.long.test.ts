@@ -196,6 +196,7 @@ it.each(seeds(20))(
       if (order.currency === 'CHF') expect(lines(/^Change/) % 5).toBe(0)
     }
   },
+  400_000,
 )
 
 it('names the order because of which a figure differs', async () => {

@@ -44,7 +44,7 @@ export function answersIn(state: State): Record<string, unknown> {
     'audienceDesk.left': { orders: [] },
     ...answers,
     'events.programme': answers['events.feed'],
-    'reports.settlements': { settlements: [], letterhead: ['12 Harbour Street, Cork'] },
+    'reports.settlements': { settlements: [], letterhead: ['Hafenweg 12, Kiel'] },
     'reports.accounts': { numbers: usualAccounts, titles: {}, noTaxName: '' },
     'standstill.house': houseOf('one', [{ ...leader, name: 'T01' }]),
     ...holdsAnswers(seated.value),

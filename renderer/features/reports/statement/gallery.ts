@@ -10,7 +10,7 @@ export function withRun(recording: Recording): void {
     {
       name: 'statement-sales',
       rows: [
-        ['Circle', 'Adult', 20_00, 150, 0, 3_000_00],
+        ['Rang', 'Adult', 20_00, 150, 0, 3_000_00],
         ['Stalls', 'Adult', 28_00, 300, 12, 8_250_00],
         ['Stalls', 'Child', 15_00, 150, 0, 2_250_00],
       ],

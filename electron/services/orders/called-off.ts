@@ -35,11 +35,11 @@ export async function calledOffIn(
   return { ...(losses.length > 0 && { losses }), ...(postponed.length > 0 && { postponed }) }
 }
 
-/** The other dates of the same production that are on sale; the next first. */
+/** The other dates that are on sale, the next first: of the same production, or of its name. */
 export function otherDatesOf({ replica, clock }: Uses<'replica' | 'clock'>, own: Event) {
   return [...replica.state.houses.values()]
     .flatMap(house => (house.event ? [{ house, event: house.event.value }] : []))
-    .filter(({ event }) => productionOf(event) === productionOf(own))
+    .filter(({ event }) => productionOf(event) === productionOf(own) || event.name === own.name)
     .filter(({ event }) => event.eventId !== own.eventId && event.currency === own.currency)
     .filter(({ event }) => event.status === 'on-sale' && salesEndMs(event) > clock.now())
     .sort((one, other) => Date.parse(one.event.start) - Date.parse(other.event.start))

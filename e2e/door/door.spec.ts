@@ -151,6 +151,10 @@ test('an usher scans, overrules and finds a party by keyboard, and a phone helps
   await shows(phone, 'Scan a ticket')
   await scan(phone, companion)
   await shows(phone, 'In')
+  await phone.keyboard.press('F6')
+  await expect(phone.getByText(doorText.last.done)).toBeVisible()
+  await scan(phone, companion)
+  await shows(phone, 'In')
   expect(await phone.evaluate(() => localStorage.length + sessionStorage.length)).toBe(0)
 
   const unsigned = await till.openWindow()

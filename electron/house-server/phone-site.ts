@@ -34,6 +34,7 @@ function ushersRouter(routes: Door['routes'], log: Log) {
       scan: door.scan.handler(({ input }) => routes.scan(input)),
       find: door.find.handler(({ input }) => routes.find(input)),
       admit: door.admit.handler(({ input }) => routes.admit(input)),
+      takeBack: door.takeBack.handler(({ input }) => routes.takeBack(input).then(() => ({}))),
     },
   }
 }

@@ -70,7 +70,7 @@ it('needs no sign-in only for the programme, the till’s state, signing in, the
   })
   expect(Object.fromEntries(open)).toEqual({
     events: 'programme',
-    door: 'state scan find admit notice open close setPhones',
+    door: 'state scan find admit takeBack notice open close setPhones',
     system: 'welcome status stayOpen end',
     session: 'signIn resume standing setUp setUpDemo',
     training: 'join leave',

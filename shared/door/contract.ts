@@ -74,6 +74,8 @@ const doorState = z.object({
   waiting: z.number(),
   allowsReentry: z.boolean(),
   tally,
+  /** The people in the house, also those without a valid ticket. */
+  heads: z.number(),
   /** Where phones connect, each with tonight's code. */
   phoneAddresses: z.array(z.string()),
 })
@@ -110,6 +112,11 @@ export const ushersContract = {
       wish.extend({ orderId: id, eventId: id, ticketIds: z.array(z.string().max(200)).min(1).max(2_000) }),
     )
     .output(verdicts),
+  /** Takes back all that this door recorded under a `scanId`. Asking again changes nothing. */
+  takeBack: withoutCluster
+    .input(wish.pick({ scanId: true }))
+    .output(nothing)
+    .errors(refusing('NOT_FOUND')),
 }
 
 /** This till's door. A cashier opens it for the night; while the cluster does not answer, anybody at the till may. */
@@ -136,6 +143,7 @@ export type DoorException = z.infer<typeof exception>
 const entries = z.object({
   /** Absent for a performance after tomorrow. */
   tally: tally.optional(),
+  heads: z.number(),
   /** The latest first. */
   exceptions: z.array(exception),
   allowsReentry: z.boolean(),
@@ -143,11 +151,23 @@ const entries = z.object({
 })
 export type Entries = z.infer<typeof entries>
 
+/** A paid order of which somebody has not come. `seats` are theirs, and `tickets` counts the whole party. */
+const noShow = party.pick({ orderId: true, number: true, name: true }).extend({
+  phone: z.string().optional(),
+  seats: z.array(seat),
+  tickets: z.number(),
+})
+export type NoShow = z.infer<typeof noShow>
+
 /** What all doors have done at a performance, and their rules. */
 export const entriesContract = {
   of: reads('cashier')
     .input(z.strictObject({ eventId: id }))
     .output(eventIterator(entries)),
+  /** By surname. */
+  noShows: reads('cashier')
+    .input(z.strictObject({ eventId: id }))
+    .output(z.looseObject({ parties: z.array(noShow) })),
   setReentry: writes('manager')
     .input(z.strictObject({ eventId: id, isAllowed: z.boolean() }))
     .output(nothing)

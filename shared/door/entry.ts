@@ -44,6 +44,8 @@ export const passage = z.looseObject({
   isAlone: z.boolean().optional(),
   /** What was wrong with the ticket when such a passage reached the cluster. */
   found: z.string().optional(),
+  /** Nobody went through: the usher says that the passage with this `scanId` was a mistake. */
+  takesBack: id.optional(),
 })
 export type Passage = z.infer<typeof passage>
 
@@ -56,6 +58,10 @@ export const withPassages = (known: readonly Passage[], more: readonly Passage[]
     (one, other) => Date.parse(one.at) - Date.parse(other.at),
   )
 
+/** The stored passages without those that were taken back. The rules below take only these. */
+export const passagesThatCount = (stored: readonly Passage[]): Passage[] =>
+  stored.filter(one => !one.takesBack && !stored.some(({ takesBack }) => takesBack === one.scanId))
+
 /** The passage by which a ticket counts as having come. A door without the network also lets out whom nobody let in. */
 export const arrivalIn = (passages: readonly Passage[]): Passage | undefined =>
   passages.find(one => one.way === 'in')
@@ -66,6 +72,13 @@ export function insideSince(passages: readonly Passage[]): Passage | undefined {
     .slice(passages.findLastIndex(one => one.way === 'out') + 1)
     .find(({ despite, found }) => (despite ?? found) !== 'replaced')
 }
+
+/** How many people are inside on one ticket. Whoever says that she left at another door is the same person. */
+export const headsIn = (passages: readonly Passage[]): number =>
+  passages.reduce((heads, { way, despite }, at) => {
+    if (way === 'out') return Math.max(0, heads - 1)
+    return despite === 'ask' && insideSince(passages.slice(0, at)) ? heads : heads + 1
+  }, 0)
 
 /** A passage that a manager should know of. `why` is what a door that knew everything would have said. */
 export interface Exception {

@@ -14,9 +14,9 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { cash, type TestTerminal } from '../../testing/terminal'
 import { readNow } from '../../warehouse/read-now'
 import { createSigner, newPrivateKey, type Signer } from '../codes'
-import { readOrder } from '../orders'
+import { readEntries, readOrder } from '../orders'
 import { admitSale, entriesRoutes } from './entries'
-import { exceptionsAt, tallyOf } from './views'
+import { exceptionsAt, headsAt, tallyOf } from './views'
 
 const house = houseForEachTest()
 const { eventId } = smallHouse
@@ -118,6 +118,39 @@ it('records whom the usher lets in anyway, but only despite what the screen said
   await door.following.look()
   await expect.poll(exceptions(door)).toEqual(['already-in', 'refunded-since', 'unreadable'])
 })
+
+it.each(['with', 'without'])(
+  'takes an admission back %s the cluster, counts heads, and names who has not come',
+  async cluster => {
+    const sold = await sellSeats(till, 0, 1)
+    await buyingAt(till).reserve(4, { customerName: 'Ada' })
+    const door = await doorAt()
+    if (cluster === 'without') door.connect(undefined)
+    const heads = () => headsAt(door, door.list.admitting(eventId))
+    await door.scan(codeOf(sold, 0), { scanId: 'slip' })
+    await door.scan(codeOf(sold, 1), { scanId: 'slipper' })
+    await door.scan(codeOf(sold, 1), { despite: 'already-in' })
+    await door.scan('smudged', { despite: 'unreadable' })
+    expect(heads()).toBe(4)
+    await door.routes.takeBack({ scanId: 'slip' })
+    await door.routes.takeBack({ scanId: 'slip' })
+    await expect(door.routes.takeBack({ scanId: 'other' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
+    expect(heads()).toBe(3)
+
+    await door.link.handingIn.look()
+    expect((await rules(door).noShows({ eventId })).parties).toMatchObject([
+      { orderId: sold.orderId, tickets: 2, seats: [{ placeLabel: 'Row A, seat 1' }] },
+    ])
+    const order = await readOrder(house.keys, sold.orderId)
+    expect(order && (await readEntries(till, order))).toMatchObject([{ ticketId: 'hall.1' }])
+    const filter = { from: '2000-01-01', until: '2100-01-01' }
+    const { reports } = await readNow(house.keys, { names: ['attendance'], filter }, till.log)
+    expect(reports[0]?.rows[0]?.slice(3, 5)).toEqual([2, 1])
+    const other = await doorAt()
+    await expect.poll(exceptions(other)).toEqual(['already-in', 'unreadable'])
+    expect(await resultOf(other, codeOf(sold, 0))).toBe('admitted')
+  },
+)
 
 it('alone refuses nothing that may be valid, and afterwards names what was not', async () => {
   const sold = await sellSeats(till, 0, 1, 2, 3)

@@ -7,17 +7,19 @@ import { keyspace } from '../../keyspace'
 import { editRecord, found } from '../../terminal/edit-record'
 import type { Served } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
+import type { Orders } from '../orders'
 import type { DoneStep } from '../selling'
 import { byCode, byName } from './comers'
 import type { Wish } from './judge'
+import { readNoShows } from './no-shows'
 import type { Door } from './outpost'
-import { exceptionsAt, tallyOf, ticketsAt } from './views'
+import { exceptionsAt, headsAt, tallyOf, ticketsAt } from './views'
 
 const { reentry, doorQuestion } = keyspace
 
 export function entriesRoutes(
-  terminal: Uses<'connection' | 'replica' | 'book'> & { door: Door },
-): Pick<Served<'entries'>, 'of'> & Service<'entries', 'setReentry' | 'setQuestion'> {
+  terminal: Uses<'connection' | 'replica' | 'book'> & { door: Door; orders: Orders },
+): Pick<Served<'entries'>, 'of'> & Service<'entries', 'noShows' | 'setReentry' | 'setQuestion'> {
   const { replica, door } = terminal
   const { list, looks } = door
   const onWritten = (revision: number) => replica.reached(revision).then(looks.wake)
@@ -30,6 +32,7 @@ export function entriesRoutes(
     )
     return {
       tally: performance && list.whole?.eventIds.includes(eventId) ? tallyOf(door, [performance]) : undefined,
+      heads: performance ? headsAt(door, [performance]) : 0,
       exceptions: exceptionsAt(list, eventId).map(one => ({
         ...one,
         by: replica.state.staff.get(one.by ?? '')?.name ?? one.by,
@@ -45,6 +48,7 @@ export function entriesRoutes(
 
   return {
     of: ({ eventId }, signal) => looks.at(() => entriesOf(eventId), signal),
+    noShows: async ({ eventId }) => ({ parties: await readNoShows(terminal, eventId) }),
     async setReentry(by, { eventId, isAllowed }) {
       const { name } = found(replica.state.houses.get(eventId)?.event, 'event', eventId).value
       await editRecord(terminal, { kind: reentry, key: reentry.key(eventId), by, what: name }, now =>

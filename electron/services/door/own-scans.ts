@@ -1,4 +1,4 @@
-import { type Passage, withPassages } from '#shared/door/entry'
+import { type Passage, passagesThatCount, withPassages } from '#shared/door/entry'
 import type { Paper } from '#shared/door/listed-order'
 import { cutTornLine, type JournalFile, linesOf, openJournalFile } from '../../files/journal-file'
 import { writeWhole } from '../../files/write-whole'
@@ -78,11 +78,12 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
     },
     that: (are: Standing): Scan[] =>
       [...lines.values()].filter(({ is }) => is === are).map(({ scan }) => scan),
-    /** An entry's passages: those on the list, and this door's own. */
+    /** An entry's passages that count: those on the list, and this door's own. */
     passagesOf(key: string): Passage[] {
       const [listed = [], own] = [list.entries.get(key)?.passages, byEntry.get(key)]
-      return own ? withPassages(listed, own) : listed
+      return passagesThatCount(own ? withPassages(listed, own) : listed)
     },
+    entryKeys: (): string[] => [...new Set([...list.entries.keys(), ...byEntry.keys()])],
     close: async () => file?.then(journal => journal.close()).catch(complain),
   }
 }

@@ -9,7 +9,8 @@ import type { Knowledge, Wish } from './judge'
 import type { Performance } from './list/house'
 import type { Looks } from './looks'
 import type { KeptPost } from './post'
-import { doorsOf, findParties, tallyOf } from './views'
+import { takeBack } from './take-back'
+import { doorsOf, findParties, headsAt, tallyOf } from './views'
 
 export interface DoorParts extends Knowledge {
   post: KeptPost
@@ -58,6 +59,7 @@ export function doorRoutes(parts: DoorParts): OutpostRoutes<'door'> {
       waiting: own.that('waiting').length,
       allowsReentry: admitting.some(({ allowsReentry }) => allowsReentry),
       tally: tallyOf(parts, admitting),
+      heads: headsAt(parts, admitting),
       phoneAddresses: post.phoneAddresses(),
     }
   }
@@ -75,6 +77,11 @@ export function doorRoutes(parts: DoorParts): OutpostRoutes<'door'> {
     notice: (_, _user, signal) => looks.at(notice, signal),
     scan: (asked, user) => ask({ ...asked, how: 'scan' }, user, byCode(list, asked.readings)),
     admit: (asked, user) => ask({ ...asked, how: 'name' }, user, byName(list, asked)),
+    async takeBack({ scanId }, user) {
+      const { by } = requireOpen()
+      await takeBack(parts, scanId, user?.username ?? by)
+      looks.wake()
+    },
     find: async ({ text }) => findParties(parts, list.admitting(requireOpen().choice.eventId), text),
     async open(choice, user) {
       requireStaff(user)

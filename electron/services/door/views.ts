@@ -1,7 +1,14 @@
 import { joined, searchText, seeker } from '#shared/base/folded'
 import { bySurname } from '#shared/customers/surname'
 import type { DoorException, DoorParty, Tally } from '#shared/door/contract'
-import { arrivalIn, exceptionsIn, insideSince, type Passage } from '#shared/door/entry'
+import {
+  arrivalIn,
+  exceptionsIn,
+  headsIn,
+  insideSince,
+  type Passage,
+  passagesThatCount,
+} from '#shared/door/entry'
 import type { ListedOrder, ListedTicket } from '#shared/door/listed-order'
 import { seatOf } from '#shared/halls/place-label'
 import { keyspace } from '../../keyspace'
@@ -13,7 +20,7 @@ import { keyOf } from './own-scans'
 const partiesShown = 20
 const fewestLetters = 3
 
-export const ticketsAt = ({ tickets }: ListedOrder, { eventId }: Performance): ListedTicket[] =>
+export const ticketsAt = ({ tickets }: ListedOrder, { eventId }: { eventId: string }): ListedTicket[] =>
   tickets.filter(own => own.eventId === eventId && !own.gone)
 
 export function tallyOf({ list, own }: Knowledge, performances: readonly Performance[]): Tally {
@@ -40,6 +47,25 @@ export function tallyOf({ list, own }: Knowledge, performances: readonly Perform
     }
   }
   return tally
+}
+
+/** The people in the house: all who were let in today, whatever their tickets were, and have not gone out. */
+export function headsAt({ list, own }: Knowledge, performances: readonly Performance[]): number {
+  let heads = 0
+  for (const performance of performances) {
+    const { eventId } = performance
+    const { day } = list.dayOf(performance)
+    const prefix = keyspace.entry.prefix(eventId, day)
+    for (const key of own.entryKeys()) if (key.startsWith(prefix)) heads += headsIn(own.passagesOf(key))
+    for (const order of list.orders.values()) {
+      const { orderId, blank } = order
+      if (blank?.eventId !== eventId) continue
+      const isUnscanned = ({ ticketId }: ListedTicket) =>
+        own.passagesOf(keyOf({ eventId, day, orderId, ticketId })).length === 0
+      if (order.isPaid && (blank.isWithoutPlace || ticketsAt(order, performance).some(isUnscanned))) heads++
+    }
+  }
+  return heads
 }
 
 /** The doors that a performance's tickets name. */
@@ -95,11 +121,12 @@ export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
   const prefix = keyspace.entry.prefix(eventId)
   const isCancelled = list.performance(eventId)?.isCancelled
   const found: DoorException[] = []
-  for (const [key, { passages }] of list.entries) {
+  for (const [key, stored] of list.entries) {
     if (!key.startsWith(prefix)) continue
     const [, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
     const { number, name, tickets } = list.orders.get(orderId) ?? {}
     const seat = tickets?.find(one => one.eventId === eventId && one.ticketId === ticketId)
+    const passages = passagesThatCount(stored.passages)
     const exceptions = exceptionsIn(passages)
     const first = arrivalIn(passages)
     if (first && seat?.gone === 'refunded' && exceptions[0]?.passage !== first && !isCancelled)

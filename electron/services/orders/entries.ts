@@ -1,5 +1,5 @@
 import { dayNumber, dayText } from '#shared/base/business-day'
-import { arrivalIn, type Passage } from '#shared/door/entry'
+import { arrivalIn, type Passage, passagesThatCount } from '#shared/door/entry'
 import { listedOrder } from '#shared/door/listed-order'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
@@ -42,9 +42,8 @@ export async function readEntries(
     .flatMap(({ key, value }) => {
       const [eventId = '', , , ticketId = ''] = entry.parts(key) ?? []
       const decoded = entry.decode(value)
-      return decoded.ok && arrivalIn(decoded.value.passages)
-        ? { eventId, ticketId, passages: decoded.value.passages }
-        : []
+      const passages = decoded.ok ? passagesThatCount(decoded.value.passages) : []
+      return arrivalIn(passages) ? { eventId, ticketId, passages } : []
     })
 }
 

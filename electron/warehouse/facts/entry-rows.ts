@@ -1,15 +1,16 @@
 import { dayNumber } from '#shared/base/business-day'
-import { arrivalIn, exceptionsIn, type Passage } from '#shared/door/entry'
+import { arrivalIn, exceptionsIn, type Passage, passagesThatCount } from '#shared/door/entry'
 import { goneTickets, listedOrder } from '#shared/door/listed-order'
 import type { Order } from '#shared/orders/order'
 import type { RowOf } from '../schema/column'
 import type * as tables from '../schema/tables'
 
 export function passageRows(
-  passages: readonly Passage[],
+  stored: readonly Passage[],
   key: string,
 ): RowOf<typeof tables.passages.columns>[] {
   const [eventId = '', day = '', orderId = '', ticket = ''] = key.split(':')
+  const passages = passagesThatCount(stored)
   const exceptions = exceptionsIn(passages)
   return passages.map(passage => ({
     entry_key: key,

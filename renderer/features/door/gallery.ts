@@ -15,6 +15,7 @@ const open: DoorState = {
   waiting: 0,
   allowsReentry: true,
   tally: entries.tally,
+  heads: entries.heads,
   phoneAddresses: ['http://192.168.1.20:8481/#k7dq3xw9hc4p'],
 }
 const late = { ...guest, seat, at: '2026-11-20T19:11:00.000Z', till: 'Foyer' }
@@ -34,6 +35,12 @@ export const states: Record<string, State> = {
     scans: 'ABCDEFGHIJKL',
     shows: ({ doorText }) => doorText.anyway,
   },
+  'door/in': {
+    path: '/door',
+    answers: { 'door.state': open, 'door.scan': { verdicts: [{ ...guest, result: 'admitted', seat }] } },
+    scans: 'ABCDEFGHIJKL',
+    shows: ({ doorText }) => doorText.last.takeBack,
+  },
   'door/setup': {
     path: '/door?setup',
     answers: { 'door.state': open },
@@ -43,5 +50,13 @@ export const states: Record<string, State> = {
     path: '/tonight/:seated/door',
     answers: { 'entries.of': { ...entries, exceptions } },
     shows: ({ doorText }) => doorText.rules.reentry,
+  },
+  'door/no-shows': {
+    path: '/tonight/:seated/door',
+    answers: {
+      'entries.noShows': { parties: [{ ...guest, phone: '087 555 0112', seats: [seat], tickets: 2 }] },
+    },
+    keys: ['Alt+n'],
+    shows: () => guest.name,
   },
 }

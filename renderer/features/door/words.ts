@@ -1,4 +1,4 @@
-import type { DoorSeat, Passed } from '#shared/door/contract'
+import type { DoorSeat, Passed, Tally } from '#shared/door/contract'
 import { shortDay, timeOfDay } from '../../ui/dates'
 import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
@@ -6,6 +6,9 @@ import { laterText } from '../../ui/text/later'
 export const text = laterText.doorText
 
 export const dotted = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(' · ')
+
+export const tallyWords = ({ sold, came, inside }: Tally, heads: number): string =>
+  dotted(text.tally(came, sold), inside < came && text.outside(came - inside), text.heads(heads))
 
 export const seatWords = ({ areaName, placeLabel }: DoorSeat): string =>
   dotted(named(areaName), placeLabel !== areaName && named(placeLabel))

@@ -12,7 +12,8 @@ import { KeyedButton } from '../../../ui/keyed-button'
 import { orderPath } from '../../../ui/paths'
 import { type Column, Table } from '../../../ui/table'
 import { doorPath } from '../notice'
-import { dotted, passedWords, seatWords, text } from '../words'
+import { dotted, passedWords, seatWords, tallyWords, text } from '../words'
+import { NoShows } from './no-shows'
 import { RulesCard } from './rules-card'
 
 const words = text.evening
@@ -83,17 +84,18 @@ export function EntriesPage({ event: { eventId } }: { event: EventSummary }) {
   const [, navigate] = useLocation()
   const timeZone = useTimeZone()
   const entries = useEntries(eventId)
-  const { tally, exceptions = [] } = entries ?? {}
+  const { tally, heads = 0, exceptions = [] } = entries ?? {}
+  const [showsNoShows, setShowsNoShows] = useState(false)
+  const otherList = (
+    <KeyedButton kind="quiet" keys="Alt+N" onPress={() => setShowsNoShows(!showsNoShows)}>
+      {showsNoShows ? words.toLookAt(exceptions.length) : text.noShows.title}
+    </KeyedButton>
+  )
   return (
     <>
       <div className="flex shrink-0 items-center justify-between gap-3">
         <p className={tally ? 'figures text-figure' : 'text-ink-soft'}>
-          {tally
-            ? dotted(
-                text.tally(tally.came, tally.sold),
-                tally.inside < tally.came && text.outside(tally.came - tally.inside),
-              )
-            : entries && words.notYet}
+          {tally ? tallyWords(tally, heads) : entries && words.notYet}
         </p>
         <KeyedButton
           keys="F8"
@@ -107,16 +109,22 @@ export function EntriesPage({ event: { eventId } }: { event: EventSummary }) {
       </div>
       {entries && (
         <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(76)] grid-rows-1 gap-3">
-          <Card title={words.exceptions}>
-            <Table
-              caption={text.name}
-              columns={columnsIn(timeZone)}
-              rows={exceptions.slice(0, rowsShown)}
-              rowKey={({ scanId }) => scanId}
-              empty={words.none}
-            />
-            {exceptions.length > rowsShown && (
-              <p className="px-4 py-2 text-ink-soft">{words.more(exceptions.length - rowsShown)}</p>
+          <Card title={showsNoShows ? text.noShows.title : words.exceptions} aside={otherList}>
+            {showsNoShows ? (
+              <NoShows eventId={eventId} />
+            ) : (
+              <>
+                <Table
+                  caption={text.name}
+                  columns={columnsIn(timeZone)}
+                  rows={exceptions.slice(0, rowsShown)}
+                  rowKey={({ scanId }) => scanId}
+                  empty={words.none}
+                />
+                {exceptions.length > rowsShown && (
+                  <p className="px-4 py-2 text-ink-soft">{words.more(exceptions.length - rowsShown)}</p>
+                )}
+              </>
             )}
           </Card>
           <RulesCard eventId={eventId} entries={entries} />

@@ -7,7 +7,8 @@ import type { Scan } from '../../../ui/scanner/bursts'
 import { readingsOf } from '../../../ui/scanner/strokes'
 import { useScans } from '../../../ui/scanner/use-scans'
 import { usePageKeys } from '../../../ui/use-page-keys'
-import { dotted, momentWords, performanceWords, text } from '../words'
+import { dotted, momentWords, performanceWords, tallyWords, text } from '../words'
+import { LastPassageBar } from './last-passage'
 import { PartySearch } from './party-search'
 import { isOfNumber, readySound } from './signal'
 import { useAnswers, type Who } from './use-door'
@@ -27,14 +28,14 @@ interface ScanningProps {
 
 /** The door's screen, at the till and on a phone. */
 export function Scanning({ state, lost, children }: ScanningProps) {
-  const { choice, performances, timeZone, tally, isAlone, listAt, waiting, allowsReentry } = state
+  const { choice, performances, timeZone, tally, heads, isAlone, listAt, waiting, allowsReentry } = state
   const performance = performances.find(({ eventId }) => eventId === choice?.eventId)
   const [isLeaving, setIsLeaving] = useState(false)
   const [isTurnRefused, setTurnRefused] = useState(false)
   const way: Way = isLeaving && allowsReentry ? 'out' : 'in'
   const [search, setSearch] = useState({ round: 0, begunWith: '' })
   const searchAnew = (begunWith = '') => setSearch(({ round }) => ({ round: round + 1, begunWith }))
-  const { answer, ask, overrule, clear } = useAnswers()
+  const { answer, last, takeBack, ask, overrule, clear } = useAnswers()
 
   async function check(who: Who) {
     setTurnRefused(false)
@@ -78,11 +79,7 @@ export function Scanning({ state, lost, children }: ScanningProps) {
                 : text.setup.allOfToday}
           </h1>
           <p className="figures text-ink-soft">
-            {dotted(
-              choice?.door && text.door(choice.door),
-              text.tally(tally.came, tally.sold),
-              tally.inside < tally.came && text.outside(tally.came - tally.inside),
-            )}
+            {dotted(choice?.door && text.door(choice.door), tallyWords(tally, heads))}
           </p>
         </div>
         {allowsReentry && (
@@ -131,6 +128,7 @@ export function Scanning({ state, lost, children }: ScanningProps) {
           )}
         </div>
       </div>
+      {last && !lost && <LastPassageBar last={last} onTakeBack={() => takeBack(last)} />}
     </main>
   )
 }

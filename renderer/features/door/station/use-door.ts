@@ -31,9 +31,25 @@ const answerWithinMs = 3_000
 /** A green that stays would let the next guest in on a scan that failed. */
 const greenForMs = 8_000
 
+/** What the till answers, or nothing if it fails or is late. */
+async function inTime<T>(call: Promise<T>) {
+  const waiting = new AbortController()
+  const said = await Promise.race([call, pause(answerWithinMs, waiting.signal)]).catch((failure: unknown) => {
+    if (!isCallFailure(failure)) reportError(failure)
+  })
+  waiting.abort()
+  return said
+}
+
+/** The last people whom this screen let through. `back` says how taking that back has ended. */
+export interface LastPassage extends Pick<Answer, 'scanId' | 'way' | 'verdicts'> {
+  back?: 'done' | 'unanswered'
+}
+
 /** Asks the till about people, and keeps its last answer. */
 export function useAnswers() {
   const [answer, setAnswer] = useState<Answer>()
+  const [last, setLast] = useState<LastPassage>()
   /** The till may have let these in. Asked again under the same id, it says so instead of "already in". */
   const unanswered = useRef(new Map<string, string>())
   const asked = useRef(0)
@@ -50,24 +66,28 @@ export function useAnswers() {
     const wish = { scanId, way, despite }
     const call =
       'readings' in who ? terminal.door.scan({ ...wish, ...who }) : terminal.door.admit({ ...wish, ...who })
-    const waiting = new AbortController()
-    const said = await Promise.race([call, pause(answerWithinMs, waiting.signal)]).catch(
-      (failure: unknown) => {
-        if (!isCallFailure(failure)) reportError(failure)
-      },
-    )
-    waiting.abort()
+    const said = await inTime(call)
     if (said) unanswered.current.delete(JSON.stringify([way, who]))
     else unanswered.current.set(JSON.stringify([way, who]), scanId)
     const verdicts = said ? said.verdicts : []
     const verdict = leading(verdicts)
     if (turn === asked.current) setAnswer({ scanId, way, who, verdicts })
+    if (verdicts.some(isThrough)) setLast({ scanId, way, verdicts: verdicts.filter(isThrough) })
     sound(verdict ? signals[verdict.result] : 'stop')
     return verdict
   }
 
+  async function takeBack(passage: LastPassage) {
+    setAnswer(undefined)
+    const said = await inTime(terminal.door.takeBack({ scanId: passage.scanId }))
+    setLast(now => (now?.scanId === passage.scanId ? { ...now, back: said ? 'done' : 'unanswered' } : now))
+    sound(said ? 'out' : 'stop')
+  }
+
   return {
     answer,
+    last,
+    takeBack,
     ask: (way: Way, who: Who) =>
       send({ way, who, scanId: unanswered.current.get(JSON.stringify([way, who])) ?? newId() }),
     overrule: () => answer && send(answer, leading(answer.verdicts)?.result),

@@ -1,0 +1,34 @@
+import { found } from '../../terminal/edit-record'
+import type { Knowledge } from './judge'
+import type { Scan } from './own-scans'
+
+/**
+ * Notes that the people of one scan did not go through after all. An entry only grows, so this is one more passage for
+ * each of them, which is handed in like any other.
+ * @throws Refusal `NOT_FOUND` unless this door recorded the scan
+ */
+export async function takeBack(
+  { list, own }: Knowledge,
+  scanId: string,
+  by: string | undefined,
+): Promise<void> {
+  const mistaken = [...own.that('handed-in'), ...own.that('waiting')].filter(
+    ({ passage }) => !passage.takesBack && passage.scanId.startsWith(`${scanId}.`),
+  )
+  found(mistaken[0], 'record', scanId)
+  const corrections = mistaken.map(
+    ({ passage, ...entry }): Scan => ({
+      ...entry,
+      passage: {
+        ...passage,
+        scanId: `${passage.scanId}.back`,
+        takesBack: passage.scanId,
+        at: new Date(Math.max(list.now(), Date.parse(passage.at) + 1)).toISOString(),
+        by,
+      },
+    }),
+  )
+  // Only this first note waits for the disk.
+  await own.note(corrections, 'deciding')
+  await own.note(corrections, 'waiting')
+}

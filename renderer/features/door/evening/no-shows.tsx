@@ -1,0 +1,65 @@
+import { Link } from 'wouter'
+import type { NoShow } from '#shared/door/contract'
+import { terminal } from '../../../transport'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { orderPath } from '../../../ui/paths'
+import { type Column, Table } from '../../../ui/table'
+import { useRead } from '../../../ui/use-latest'
+import { useNow } from '../../../ui/use-now'
+import { seatWords, text } from '../words'
+
+const words = text.noShows
+/** Each reading takes all of the performance's orders, so it does not follow each scan. */
+const readEveryMs = 15_000
+const rowsShown = 1_000
+
+const columns: Column<NoShow>[] = [
+  {
+    id: 'name',
+    title: words.name,
+    cell: ({ orderId, name, number, phone }) => (
+      <>
+        <Link href={orderPath(orderId)} className="text-accent underline">
+          {name ?? number}
+        </Link>
+        <p className="select-text text-ink-soft text-meta">{phone}</p>
+      </>
+    ),
+  },
+  {
+    id: 'seats',
+    title: words.seats,
+    className: 'whitespace-pre-line',
+    cell: ({ seats }) => [...new Set(seats.map(seatWords))].join('\n'),
+  },
+  {
+    id: 'missing',
+    title: words.missing,
+    align: 'end',
+    cell: ({ seats, tickets }) => words.some(seats.length, tickets),
+  },
+]
+
+/** Who has paid and not come, by name. */
+export function NoShows({ eventId }: { eventId: string }) {
+  const { answer, state } = useRead(
+    () => terminal.entries.noShows({ eventId }),
+    `${eventId} ${useNow(readEveryMs)}`,
+  )
+  const parties = answer?.parties ?? []
+  return (
+    <>
+      <FailureCallout state={state} />
+      <Table
+        caption={text.name}
+        columns={columns}
+        rows={parties.slice(0, rowsShown)}
+        rowKey={({ orderId }) => orderId}
+        empty={answer && words.none}
+      />
+      {parties.length > rowsShown && (
+        <p className="px-4 py-2 text-ink-soft">{words.more(parties.length - rowsShown)}</p>
+      )}
+    </>
+  )
+}

@@ -7,6 +7,7 @@ import type { KeyValue } from '../../cluster/model'
 import { claimKey, keyspace, prefixEnd, type StoredOrder } from '../../keyspace'
 import { lostSalesIn, withEventsNow } from '../../replica'
 import type { Uses } from '../../terminal/uses'
+import { createCancelledSeats } from './cancelled-seats'
 import { createKeptNames } from './kept-names'
 import { mentions, type Reading, readingsOf, terminalForm } from './readings'
 import { orderRow } from './rows'
@@ -48,6 +49,7 @@ interface Candidate {
 export function createOrderSearch(options: FindOptions): (asked: FindOrders) => Promise<FoundOrders> {
   const { replica, clock, buyers } = options
   const keptNames = createKeptNames(options)
+  const whoLost = createCancelledSeats(options)
 
   /** Reservations and invoices made under a name, without a customer record. Unpaid ones come first. */
   const byNameKept = async (text: string): Promise<Candidate[]> => {
@@ -84,7 +86,10 @@ export function createOrderSearch(options: FindOptions): (asked: FindOrders) => 
           case 'seat': {
             const seats = seatsNamed(replica.state, reading, clock.now())
             notSold.push(...seats.notSold.slice(0, 3))
-            return byPlaces(options, seats.sold)
+            const lost = (await whoLost(seats.cancelled)).map(
+              (orderId): Candidate => ({ orderKey: keyspace.order.key(orderId), matched: 'seat' }),
+            )
+            return [...(await byPlaces(options, seats.sold)), ...lost]
           }
           case 'buyer': {
             const [people, kept] = await Promise.all([

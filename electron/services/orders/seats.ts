@@ -12,6 +12,8 @@ const lookBackMs = 30 * 86_400_000
 /** The seats with this name in the matching events: those that belong to an order, and the state of the others. */
 export interface SeatsFound {
   sold: Place[]
+  /** Of cancelled events, where no claim says whose they were. */
+  cancelled: Place[]
   notSold: SeatNotSold[]
 }
 
@@ -21,8 +23,8 @@ export function seatsNamed(
   asked: { row: string; seat: string; words: readonly string[] },
   nowMs: number,
 ): SeatsFound {
-  const found: SeatsFound = { sold: [], notSold: [] }
-  for (const { eventId, name, start, areas } of eventsFor(state, asked.words, nowMs))
+  const found: SeatsFound = { sold: [], cancelled: [], notSold: [] }
+  for (const { eventId, name, start, areas, cancellation } of eventsFor(state, asked.words, nowMs))
     for (const [areaId, kept] of areas) {
       const { area } = kept
       if (area?.value.kind !== 'seated') continue
@@ -33,6 +35,7 @@ export function seatsNamed(
         const standing = shownState(kept, seat.slot)
         if (standing === slotState.sold || standing === slotState.reserved)
           found.sold.push({ eventId, areaId, slot: seat.slot })
+        else if (cancellation) found.cancelled.push({ eventId, areaId, slot: seat.slot })
         else
           found.notSold.push({
             eventId,

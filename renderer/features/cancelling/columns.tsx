@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import type { ConcernedParty, MoneyPart } from '#shared/cancelling/contract'
+import type { MoneyPart } from '#shared/cancelling/contract'
 import { Tag } from '../../ui/chip'
 import { shortDay } from '../../ui/dates'
 import { orderPath } from '../../ui/paths'
@@ -7,6 +7,7 @@ import type { Column } from '../../ui/table'
 import { count, formatMoney } from '../../ui/text'
 import { laterText, ordersText } from '../../ui/text/later'
 import { dueByBank, type ListName } from './lists'
+import { partsOf, type Row } from './people'
 
 const { columns: titles, states } = laterText.cancellingText
 
@@ -16,12 +17,12 @@ const shown = {
   bank: ['name', 'number', 'payment', 'money'],
 } as const
 
-export function columnsOf(list: ListName, currency: string, timeZone: string): Column<ConcernedParty>[] {
+export function columnsOf(list: ListName, currency: string, timeZone: string): Column<Row>[] {
   const payment = ({ paidAt, cardLastFour, reference }: MoneyPart) =>
     [paidAt && shortDay(paidAt, timeZone), cardLastFour && ordersText.lastFour(cardLastFour), reference]
       .filter(Boolean)
       .join(' · ')
-  const columns: Record<(typeof shown)[ListName][number], Omit<Column<ConcernedParty>, 'id' | 'title'>> = {
+  const columns: Record<(typeof shown)[ListName][number], Omit<Column<Row>, 'id' | 'title'>> = {
     name: {
       className: 'wrap-anywhere min-w-32',
       cell: ({ name }) => (
@@ -32,14 +33,21 @@ export function columnsOf(list: ListName, currency: string, timeZone: string): C
     email: { className: 'wrap-anywhere select-text', cell: own => own.email },
     number: {
       className: 'whitespace-nowrap',
-      cell: ({ orderId, number, state }) =>
-        state === 'waiting' ? (
-          states.waiting
-        ) : (
-          <Link href={orderPath(orderId)} className="text-accent underline print:text-ink print:no-underline">
-            {number}
-          </Link>
-        ),
+      cell: row =>
+        partsOf(row).map(({ orderId, number, state }) => (
+          <div key={orderId}>
+            {state === 'waiting' ? (
+              states.waiting
+            ) : (
+              <Link
+                href={orderPath(orderId)}
+                className="text-accent underline print:text-ink print:no-underline"
+              >
+                {number}
+              </Link>
+            )}
+          </div>
+        )),
     },
     tickets: {
       align: 'end',

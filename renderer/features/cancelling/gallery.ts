@@ -3,7 +3,7 @@ import type { Recording } from '../../gallery/recording'
 import type { State } from '../../gallery/state'
 import { refused } from '../../gallery/troubles'
 
-const names = ['Maeve Brennan', 'Tomás Costa', 'Priya Desai', 'Jon Eklund', 'Ruth Tansey', undefined]
+const names = ['Maeve Brennan', 'Tomás Costa', 'Tomás Costa', 'Jon Eklund', 'Ruth Tansey', undefined]
 const at = '2026-03-12T10:00:00.000Z'
 const cancellation = { operationId: 'off', terminalId: 'T01', by: 'manager', at, done: true }
 
@@ -15,7 +15,7 @@ const guests =
         orderId: `order-${n}`,
         number: `T01-00012${n}`,
         name,
-        phone: name && `087 555 01${n}2`,
+        phone: name && `087 555 01${names.indexOf(name)}2`,
         tickets: n + 1,
         keptTickets: isCancelled ? 0 : n + 1,
         state: isCancelled ? 'due' : 'has-tickets',

@@ -19,6 +19,7 @@ import { useBooksWords } from '../halls/files/save'
 import { BankForm, tickColumn } from './bank-form'
 import { columnsOf } from './columns'
 import { dueByBank, fitting, type ListName, listAsCsv, mustBeTold, rowsOn } from './lists'
+import { partsOf } from './people'
 
 const text = laterText.cancellingText
 const shownAtMost = 200
@@ -47,7 +48,12 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
   const listed = rowsOn(list, concerned)
   const sought = typed.trim()
   const found = listed.filter(fitting(sought))
-  const orders = sought ? found.filter(own => own.state !== 'waiting') : []
+  const orders = sought
+    ? found
+        .flatMap(partsOf)
+        .filter(fitting(sought))
+        .filter(own => own.state !== 'waiting')
+    : []
   const table = useRef<HTMLDivElement>(null)
   const search = useRef<HTMLFormElement>(null)
   /** Moves the focus between the search field and the links of the orders. */

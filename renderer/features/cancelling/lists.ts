@@ -6,6 +6,7 @@ import { amountOf } from '#shared/drawers/figures'
 import type { Catalogue } from '#shared/languages/index'
 import { sum } from '#shared/orders/worth'
 import { inCash } from '../../stores/terminal'
+import { byPerson, partsOf, type Row } from './people'
 
 export type ListName = 'all' | 'phone' | 'bank'
 
@@ -25,8 +26,10 @@ const isOn: Record<ListName, (party: ConcernedParty, sendsMail: boolean) => bool
 }
 
 /** A list's rows. The telephone list ends with the waiting list, whose people get no e-mail and have no order's number. */
-export function rowsOn(list: ListName, { parties, waiting, sendsMail = false }: Concerned): ConcernedParty[] {
-  const waiters = (list === 'phone' ? waiting : []).map(
+export function rowsOn(list: ListName, { parties, waiting, sendsMail = false }: Concerned): Row[] {
+  const listed = parties.filter(party => isOn[list](party, sendsMail))
+  if (list !== 'phone') return listed
+  const waiters = waiting.map(
     (own): ConcernedParty => ({
       ...own,
       orderId: own.username,
@@ -37,7 +40,7 @@ export function rowsOn(list: ListName, { parties, waiting, sendsMail = false }: 
       money: [],
     }),
   )
-  return [...parties.filter(party => isOn[list](party, sendsMail)), ...waiters]
+  return byPerson([...listed, ...waiters])
 }
 
 const seatOf = (label: string) => joined(label.replace(/\b(row|seat|reihe|platz)\b/gi, ''))
@@ -101,7 +104,7 @@ export function listAsCsv(list: ListName, concerned: Concerned, words: Catalogue
             ...who(party),
             ...money(amountOf(party.money)),
             String(party.tickets),
-            states[party.state],
+            [...new Set(partsOf(party).map(own => states[own.state]))].join(' / '),
           ]),
         ]
   return csvFile(lines, format)

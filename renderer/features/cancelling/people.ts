@@ -1,0 +1,38 @@
+import { joined } from '#shared/base/folded'
+import { nationalNumber } from '#shared/base/national-number'
+import type { ConcernedParty } from '#shared/cancelling/contract'
+import { sum } from '#shared/orders/worth'
+
+/** A row of a list. With `parts`, it adds up several orders of one person. */
+export type Row = ConcernedParty & { parts?: ConcernedParty[] }
+
+export const partsOf = (row: Row): ConcernedParty[] => row.parts ?? [row]
+
+/** Guests of one hotel share a telephone, so the name counts too. */
+const personOf = ({ name = '', phone, email, orderId }: ConcernedParty) =>
+  `${joined(name)} ${(phone && nationalNumber(phone)) || email || orderId}`
+
+/** One row for each person, so that nobody is called twice. A wish on the waiting list adds no tickets to an order. */
+export function byPerson(parties: readonly ConcernedParty[]): Row[] {
+  const rows = new Map<string, Row>()
+  for (const party of parties) {
+    const first = rows.get(personOf(party))
+    rows.set(personOf(party), first ? together(first, party) : party)
+  }
+  return [...rows.values()]
+}
+
+function together(row: Row, party: ConcernedParty): Row {
+  const parts = [...partsOf(row), party]
+  const counted = party.state === 'waiting' ? [row] : [row, party]
+  return {
+    ...row,
+    parts,
+    email: row.email ?? party.email,
+    number: counted.map(own => own.number).join(' '),
+    tickets: sum(counted.map(own => own.tickets)),
+    keptTickets: sum(counted.map(own => own.keptTickets)),
+    seats: counted.flatMap(own => own.seats ?? []),
+    money: counted.flatMap(own => own.money),
+  }
+}

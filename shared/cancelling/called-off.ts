@@ -17,6 +17,10 @@ export const isCalledOff = ({ orderId }: Order, { operationId, postponedEventId 
 export const dueCalledOff = (order: Order): Refund[] =>
   order.refunds.filter(own => own.status === 'due' && isCalledOff(order, own))
 
+/** Whether the order is a blank whose money is all due back, and none has left. A void can then still correct its typing. */
+export const isBlankDueBack = (order: Order): boolean =>
+  order.blank !== undefined && order.refunds.length > 0 && dueCalledOff(order).length === order.refunds.length
+
 /** Whether such money is due to this card. Booking the payment as cash would let it leave the drawer. */
 export const isDueToCard = (order: Order, payment: Payment): boolean =>
   payment.method === 'card' && dueFor(order, payment).some(own => isCalledOff(order, own))
@@ -39,6 +43,7 @@ export interface Loss {
 }
 
 export function lossesAt(order: Order, { eventId, cancellation }: Event): Loss[] {
+  if (order.blank !== undefined && order.status === 'void') return []
   const cancelledIn = cancellation && cancellingStep(cancellation, order.orderId)
   return order.operations.flatMap(operationId => {
     const refunds = order.refunds.filter(own => own.operationId === operationId)

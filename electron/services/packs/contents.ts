@@ -89,7 +89,7 @@ export function packOf(parts: Parts, records: Records): Bundle {
       price: gap,
       orderNumber: String(blank),
       issue: 1,
-      code: `BLANK-${blank}`,
+      code: '',
     })),
   }
 }

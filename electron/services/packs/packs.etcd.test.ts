@@ -130,6 +130,7 @@ it('saves and prints a pack before the start, gives each free seat to one window
   expect(atob((await page.standstill.pack({ eventId })).base64)).toMatch(/^%PDF/)
   await expect(second.page().standstill.pack({ eventId })).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
   await printer.printed(6)
+  expect(printer.sheets.flatMap(({ code }) => code ?? [])).toEqual([])
 
   // The second till's pack is on paper, while the first one's follows a void.
   await other.orders.void({ orderId: sale.orderId, operationId: newId() })
@@ -265,6 +266,33 @@ it('owes the money of a cancelled night’s blanks, also of a clash and of one t
   await page.orders.paidBack({ orderId, operationId: newId() })
   expect(await listed()).toEqual(['due', 'paid', 'due'].map(state => [1, state, 40_00]))
   expect(await checkFigures(keys, quietLog)).toMatchObject({ differences: [] })
+})
+
+it('corrects a blank of a cancelled night, until its money has left', async () => {
+  const { page } = till
+  const step = ({ orderId }: { orderId: string }) => ({ orderId, operationId: newId() })
+  const owed = async () => (await page.cancelling.concerned({ eventId })).parties.flatMap(own => own.money)
+  const seated = await enter(page, 101, 'A 1', 'card')
+  await page.events.cancel({ eventId })
+  await expect.poll(owed).toMatchObject([{ state: 'due' }])
+  await page.orders.void(step(seated))
+  await page.orders.void(step(await enter(page, 101, 'A 2')))
+  const right = await enter(page, 101, '')
+  expect(await owed()).toMatchObject([{ state: 'due', method: 'cash', amountMinor: 15_00 }])
+  await page.orders.paidBack(step(right))
+  await expect(page.orders.void(step(right))).rejects.toMatchObject({ code: 'ORDER_IS' })
+  expect(await checkFigures(keys, quietLog)).toMatchObject({ differences: [] })
+})
+
+it('finds the order of a cancelled seat, not who had it before, and calls no such seat free', async () => {
+  const { page } = till
+  await page.orders.void({ orderId: (await sellSeats(page, 0)).order.orderId, operationId: newId() })
+  const { orderId } = (await sellSeats(page, 0)).order
+  await page.events.cancel({ eventId })
+  await expect.poll(async () => dueBackMinor(await page.orders.get({ orderId }))).toBe(seatMinor)
+  const find = (text: string) => page.orders.find({ of: { by: 'text', text } })
+  expect(await find('A 1')).toMatchObject({ rows: [{ orderId, matched: 'seat' }], notSold: [] })
+  expect(await find('A 2')).toMatchObject({ rows: [], notSold: [] })
 })
 
 it('opens a pack without a sign-in at a till that starts while the cluster is gone', async () => {

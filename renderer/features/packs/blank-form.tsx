@@ -32,7 +32,7 @@ function narrowed(
   const prices = offers.filter(own => areas.size === 1 || own.choice.areaId === area)
   const isTyped = (own: BlankOffer) =>
     own.totalMinor === typedMinor(typedPrice, currency) ||
-    folded(named(own.priceName)).startsWith(folded(typedPrice))
+    (folded(typedPrice) !== '' && folded(named(own.priceName)).startsWith(folded(typedPrice)))
   const meant = typedPrice ? prices.find(isTyped) : (prices.find(own => keyOf(own) === price) ?? prices[0])
   return { areas, prices, meant }
 }
@@ -53,8 +53,11 @@ export function BlankForm({
   const edit = (field: keyof typeof empty) => (value: string) =>
     setDraft(before => ({ ...before, [field]: value }))
   const fieldOf = (name: keyof typeof empty) => root.current?.querySelector<HTMLElement>(`[name=${name}]`)
+  /** After a message, or after `Tab`, typing begins a new price. */
+  const isPriceBegun = useRef(false)
   function tell(tone: 'ok' | 'warn', title: string, next: keyof typeof empty) {
     setSaid({ tone, title })
+    isPriceBegun.current = false
     fieldOf(next)?.focus()
   }
 
@@ -95,10 +98,12 @@ export function BlankForm({
 
   /** The list itself would find a price only by its currency's sign. */
   function typePrice(event: KeyboardEvent) {
+    if (event.key === 'Tab') isPriceBegun.current = false
     const isErasing = event.key === 'Backspace'
     if (event.ctrlKey || event.altKey || event.metaKey || !(isErasing || /^\S$/.test(event.key))) return
     event.preventDefault()
-    edit('typedPrice')(isErasing ? '' : draft.typedPrice + event.key)
+    edit('typedPrice')(isErasing ? '' : (isPriceBegun.current ? draft.typedPrice : '') + event.key)
+    isPriceBegun.current = true
   }
 
   const areaOptions = [...areas].map(([value, name]) => ({ value, label: named(name) }))

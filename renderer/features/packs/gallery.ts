@@ -22,6 +22,14 @@ const blanks = ['seated', 'clash', 'back'].map((state, n) => ({
   ...(state === 'clash' && { takenBy: { orderId: 'other', number: 'T02-000087' } }),
 }))
 
+const offers = Object.entries({ Adult: 38_00, Student: 19_00 }).map(([priceName, totalMinor]) => ({
+  choice: { areaId: 'floor', ticketType: 'floor', priceType: priceName.toLowerCase() },
+  areaName: 'Floor',
+  ticketName: 'Floor',
+  priceName,
+  totalMinor,
+}))
+
 export const states: Record<string, State> = {
   'pack/full': {
     path,
@@ -29,6 +37,14 @@ export const states: Record<string, State> = {
     shows: ({ packsText }) => packsText.blanks.states.clash,
   },
   'pack/empty': { path: '/manage/blanks/:seated', shows: ({ packsText }) => packsText.blanks.none },
+  'pack/cancelled': {
+    path,
+    change({ answers }) {
+      for (const event of answers['events.feed'].value.events) event.status = 'cancelled'
+    },
+    answers: { 'packs.offers': { offers } },
+    shows: ({ packsText }) => packsText.cancelled,
+  },
   'pack/system-down': {
     path,
     change: ({ answers }) => Object.assign(answers['system.status'].value, { phase: 'no-quorum' }),

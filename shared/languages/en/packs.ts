@@ -70,7 +70,7 @@ export const packsText = {
     noWindow: 'This till has no seats to sell.',
     record: ['Section ___________  Row ____  Seat ____', 'Price _____________  [ ] cash  [ ] card'],
     blank: (n: number) => `Blank ${n}`,
-    byEye: 'Admits one if the box office has filled it in. Do not scan.',
+    byEye: 'Admits one if the box office has filled it in. It needs no scan.',
     due: (sum: string) => `to pay ${sum}`,
     toCollect: 'paid, to collect',
     paid: 'paid',

@@ -35,7 +35,7 @@ export interface TicketPaper {
   orderNumber: string
   /** 1 for the first paper. Above that the paper says that it is a reprint. */
   issue: number
-  /** What the QR code says, signed. */
+  /** What the QR code says, signed. A blank ticket's is empty, and is not drawn. */
   code: string
 }
 

@@ -27,7 +27,7 @@ export function drawOnStock(pen: Pen, paper: TicketPaper | GiftPaper, width: num
   const { name, address, mark } = paper.house
   write(pen, name.toUpperCase(), margin, 18, room.width, { size: 8, weight: 800 })
   if (address) write(pen, address, margin, 136, room.width, { size: 6.5 })
-  pen.code(paper.code, codeX, 12, codeSize)
+  if (paper.code) pen.code(paper.code, codeX, 12, codeSize)
   if (isGift(paper)) drawGift(pen, paper, room)
   else drawTicket(pen, paper, room)
   drawMark(pen, { width: room.width, height: high }, mark)

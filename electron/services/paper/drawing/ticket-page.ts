@@ -159,8 +159,8 @@ function drawStub(pen: Pen, paper: TicketPaper): void {
   dashed(pen.sheet, [stub, 14], [stub, height - 14])
   const width = right - stub - 20
   const x = stub + 20
-  pen.code(paper.code, x, 24, width)
-  let y = 24 + width + 22
+  if (paper.code) pen.code(paper.code, x, 24, width)
+  let y = 24 + (paper.code ? width : width / 2) + 22
   const { seat, areaName, issue, orderNumber } = paper
   const place = seat ? `${seat.row} · ${seat.seat}` : areaName
   const whole = pen.measure(place, { size: 15, weight: 800 })

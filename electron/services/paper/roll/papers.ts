@@ -61,7 +61,7 @@ async function rollTicket(roll: Roll, paper: TicketPaper): Promise<void> {
     await roll.text(`${forDoor('door')} ${paper.door}`, { size: 2, bold: true, align: 'center' }, 2)
   if (paper.warning) await roll.text(paper.warning, { align: 'center' }, 4)
   roll.rule()
-  roll.code(paper.code)
+  if (paper.code) roll.code(paper.code)
   if (issue > 1)
     await roll.text(` ${text.reprint} ${issue} `, { size: 2, bold: true, align: 'center', invert: true })
   await roll.pair(`${paper.ticketName}, ${paper.priceName}`, paper.price, { bold: true })

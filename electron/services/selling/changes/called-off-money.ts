@@ -5,7 +5,7 @@ import type { Order, Refund } from '#shared/orders/order'
 import { put } from '../../../cluster/txn'
 import { keyspace } from '../../../keyspace'
 import type { Seller } from '../seller'
-import { asPaid } from './paid-back'
+import { asPaid } from './refunds'
 import type { Other, PlanStep, StepNumbers, StepPlan } from './step-plan'
 
 /* Further ways for the money of a cancelled or postponed performance. None of them touches a drawer. */

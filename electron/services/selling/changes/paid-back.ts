@@ -2,8 +2,8 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Refund } from '#shared/orders/order'
 import type { Connection } from '../../../cluster/model'
 import type { Seller } from '../seller'
-import { creditOf, moneyBack } from './refunds'
-import type { PlanStep, StepNumbers } from './step-plan'
+import { asPaid, creditOf } from './refunds'
+import type { PlanStep } from './step-plan'
 import type { RefundMethod } from './tenders'
 
 /**
@@ -43,14 +43,3 @@ export function paidBackPlan(
     }
   }
 }
-
-/** A due refund once it is paid, by its own method or the way `to`. */
-export const asPaid = (refund: Refund, by: Seller, numbers: StepNumbers, to?: RefundMethod): Refund => ({
-  ...refund,
-  status: 'paid',
-  dueSince: refund.at,
-  receipt: numbers.receipt(),
-  at: numbers.at,
-  by: by.username,
-  ...(to && moneyBack(to, numbers)),
-})

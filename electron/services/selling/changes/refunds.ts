@@ -1,4 +1,5 @@
-import { leftForTicketsMinor } from '#shared/codes/goods'
+import { isBlankDueBack } from '#shared/cancelling/called-off'
+import { keptGoods, leftForTicketsMinor } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/orders/order'
@@ -97,7 +98,8 @@ export function voidPlan(
   const { operationId, agoMs, voidWithinMs, reason } = step
   return async (order, numbers): Promise<StepPlan> => {
     requireStatus(order, 'sold')
-    if (order.refunds.length > 0 || order.exchanges) throw notPlain(order)
+    const isDueBack = isBlankDueBack(order)
+    if ((order.refunds.length > 0 && !isDueBack) || order.exchanges) throw notPlain(order)
     const { payments } = await asFirstPaid(connection, order)
     const captured = payments.filter(({ status }) => status === 'captured')
     // Typing a blank in charged no card, so its void refunds none.
@@ -106,9 +108,11 @@ export function voidPlan(
       to: { ...wayBack(payment), ...onPaper },
       amountMinor: payment.amountMinor,
     }))
-    const refunds = refundsOf(back, order.lines, { by, reason, numbers })
+    const refunds = isDueBack
+      ? order.refunds.map(due => asPaid(due, by, numbers))
+      : refundsOf(back, order.lines, { by, reason, numbers })
     return {
-      order: { ...withReturned(order, order.goods ?? [], operationId), status: 'void', refunds },
+      order: { ...withReturned(order, keptGoods(order), operationId), status: 'void', refunds },
       action: 'void',
       // A deposit was paid before this sale, so giving it back corrects no slip.
       isLate: depositedMinor(order) > 0 || agoMs(order, order.settledAt ?? order.startedAt) > voidWithinMs,
@@ -164,3 +168,14 @@ export function creditOf(
   )
   return giftMoves(connection, credited, currency)
 }
+
+/** A due refund once it is paid, by its own method or the way `to`. */
+export const asPaid = (refund: Refund, by: Seller, numbers: StepNumbers, to?: RefundMethod): Refund => ({
+  ...refund,
+  status: 'paid',
+  dueSince: refund.at,
+  receipt: numbers.receipt(),
+  at: numbers.at,
+  by: by.username,
+  ...(to && moneyBack(to, numbers)),
+})

@@ -23,6 +23,13 @@ describe('what can be done with an order', () => {
     expect(whyNot(reservedWith(40_01), 'part')).toEqual({ why: 'only-whole' })
   })
 
+  it('is to void a blank whose money is due after a cancellation, but no other such order', () => {
+    const { orderId, lines } = anOrder()
+    const refunds = [aRefund({ operationId: `off.${orderId}`, status: 'due', lines })]
+    expect(acts(anOrder({ blank: 101, refunds }))).toContainEqual({ name: 'void', key: 'Alt+V' })
+    expect(names(anOrder({ refunds }))).not.toContain('void')
+  })
+
   it('depends on how it stands', () => {
     expect(names(anOrder())).toEqual([
       ...['exchange', 'refund', 'reprint', 'void', 'tendered', 'correct', 'swap'],

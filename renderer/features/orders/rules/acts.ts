@@ -1,4 +1,4 @@
-import { dueCalledOff } from '#shared/cancelling/called-off'
+import { dueCalledOff, isBlankDueBack } from '#shared/cancelling/called-off'
 import { keptGoods } from '#shared/codes/goods'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { OrderView } from '#shared/orders/find-orders'
@@ -129,6 +129,7 @@ function namesFor(order: Order): ActName[] {
         ...due,
         ...(isKept ? (['exchange', 'refund', 'reprint', 'void'] as const) : []),
         ...(!isKept && keptGoods(order).length > 0 ? (['refund', 'void'] as const) : []),
+        ...(isBlankDueBack(order) ? (['void'] as const) : []),
         ...tendered,
         ...correct,
         ...(hasSeats(order) ? (['swap'] as const) : []),
@@ -165,7 +166,7 @@ function whyNow(name: ActName, order: Order, limits: OrderView['limits'], nowMs:
     return { why: 'due-first' }
   if (name === 'part' && !canBeSplit(order)) return { why: 'only-whole' }
   if (name === 'void' && order.exchanges) return { why: 'exchanged' }
-  if (name === 'void' && order.refunds.length > 0) return { why: 'not-plain' }
+  if (name === 'void' && order.refunds.length > 0 && !isBlankDueBack(order)) return { why: 'not-plain' }
   if (name === 'correct' || name === 'tendered') {
     const inTime = ({ at }: Payment) => nowMs - Date.parse(at) <= limits.correctWithinMs
     const meant = name === 'correct' ? correctable(order) : tenderedOf(order)

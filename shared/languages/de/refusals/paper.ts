@@ -16,7 +16,7 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
   BLANK_ENTERED: ({ blank, number }) =>
     says(
       `Blankoticket ${blank} ist schon erfasst, als ${number}.`,
-      'Nichts wurde doppelt gebucht. Ist der Eintrag falsch, stornieren Sie zuerst seinen Auftrag, solange dessen Geld nicht zurückzuzahlen ist.',
+      'Nichts wurde doppelt gebucht. Ist der Eintrag falsch, stornieren Sie zuerst seinen Auftrag, solange dessen Geld nicht zurückgezahlt ist.',
     ),
   BLANK_IN_BASKET: ({ till }) => ({
     what: `Dieser Platz liegt bei ${till} im Warenkorb.`,

@@ -12,7 +12,7 @@ export const paperSentences: Sentences<typeof paperRefusals> = {
   }),
   BLANK_ENTERED: ({ blank, number }) => ({
     what: `Blank ${blank} is already typed in, as ${number}.`,
-    next: 'Nothing was booked again. If that entry is wrong, void its order first, unless its money is due back already.',
+    next: 'Nothing was booked again. If that entry is wrong, void its order first, unless its money has been paid back.',
   }),
   BLANK_IN_BASKET: ({ till }) => ({
     what: `This seat is in a basket at ${till}.`,

@@ -20,7 +20,11 @@ const text = tenderText.reserve
 const mostName = 80
 
 const nameOf = (choice: UntilChoice) =>
-  choice.kind === 'before' ? text.beforeStart(choice.minutes) : text.inHours(choice.hours)
+  choice.kind === 'in'
+    ? text.inHours(choice.hours)
+    : choice.minutes > 0
+      ? text.beforeStart(choice.minutes)
+      : text.atStart
 
 /** The form for reserving places until a set time, to be paid on collection. */
 export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }) {

@@ -13,8 +13,9 @@ it('offers an hour before the first event of the basket, and hours from now that
   expect(names([inHours(1.5)])).toEqual(['-60', '-30', '-10', '+1h'])
 })
 
-it('offers nothing that is over', () => {
+it('offers nothing that ends within a quarter of an hour', () => {
   expect(names([inHours(0.75)])).toEqual(['-30', '-10'])
-  expect(names([inHours(0.4)])).toEqual(['-10'])
+  expect(names([inHours(62 / 60)])).toEqual(['-30', '-10', '+1h'])
+  expect(names([inHours(0.4)])).toEqual(['-0'])
   expect(names([inHours(-1)])).toEqual([])
 })

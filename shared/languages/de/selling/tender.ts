@@ -146,6 +146,7 @@ export const tenderText: Catalogue['tenderText'] = {
     whoMissing: 'Geben Sie an, wer abholt.',
     nameTooLong: most => `Höchstens ${most} Zeichen.`,
     until: 'Bis',
+    atStart: 'Beginn',
     beforeStart: minutes => (minutes % 60 === 0 ? `${minutes / 60} Std. vorher` : `${minutes} Min. vorher`),
     inHours: hours => `In ${hours} Std.`,
     past: 'Diese Zeit ist vorbei: Wählen Sie eine spätere.',

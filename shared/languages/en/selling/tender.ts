@@ -151,6 +151,7 @@ export const tenderText = {
     whoMissing: 'Say who will collect it.',
     nameTooLong: (most: number) => `At most ${most} characters.`,
     until: 'Until',
+    atStart: 'The start',
     beforeStart: (minutes: number) =>
       minutes % 60 === 0
         ? `${minutes / 60} ${minutes === 60 ? 'hour' : 'hours'} before`

@@ -22,6 +22,15 @@ it.each([
   ['Sue Bell (2 seats)', 'Sue Bell', 2, 'Band'],
   ['Sue Bell: 3', 'Sue Bell', 3, 'Band'],
   ['Press:\nAda', 'Ada', 1, 'Press'],
+  ['Tom Hale, Irish Times, 2', 'Tom Hale', 2, 'Irish Times'],
+  ['Tom Hale, Radio 4, 2', 'Tom Hale', 2, 'Radio 4'],
+  ['Tom Hale, Guardian +1', 'Tom Hale', 2, 'Guardian'],
+  ['Tom Hale\tIrish Times\t2', 'Tom Hale', 2, 'Irish Times'],
+  ['Van Dyke, Mary Ann, 2', 'Van Dyke, Mary Ann', 2, 'Band'],
+  ['Tom Hale +1 (press)', 'Tom Hale', 2, 'press'],
+  ['Tom Hale plus guest (press)', 'Tom Hale', 2, 'press'],
+  ['Tom Hale (+1)', 'Tom Hale', 2, 'Band'],
+  ['Tom Hale (senior)', 'Tom Hale (senior)', 1, 'Band'],
   ['Ada (4)', 'Ada', 4, 'Band'],
 ])('reads %j', (line, name, count, host) => {
   expect(readGuestLines(line, 'Band')).toEqual({ guests: [{ name, count, host }], wrong: [] })
@@ -44,7 +53,8 @@ it.each([
   'Sue Bell 2 in the stalls',
   'Liz Orr + guests',
   'Ann Poe, two',
-  'Ann Lee, The band, 2',
+  'Ann Lee, The band, 2, Director',
+  'Tom Hale +1 (and two children)',
 ])('does not guess at %j', line => {
   expect(readGuestLines(line, '').wrong).toEqual([{ line: 1, problem: 'count' }])
 })

@@ -43,8 +43,19 @@ const inDigits = (count: string) =>
 /** Such a name may stand for several people, so it needs a number after it. */
 const several = /[+&\d]|\b(two|three|four|five|six|zwei|drei|vier|fünf|sechs)\b|\s(plus|and|with|und|mit)\s/i
 
+const particle = /^(van|von|de|del|della|di|da|du|la|le|mac|mc|ní|nic|ó|st\.?) /i
+/** Whether a cell is more than the surname of `Van Dyke, Mary Ann`. */
+const isWholeName = (cell = '') => cell.includes(' ') && !particle.test(cell)
+
 function guestIn(written: string): ListedGuest {
+  // Brackets after the number name the host. Without a number, they may tell namesakes apart.
+  const [, before = '', bracketed = ''] = /^(.*\S) *\(([^()]+)\)\s*$/.exec(written) ?? []
+  if (several.test(before) && !several.test(bracketed)) {
+    const guest = guestIn(before)
+    if (guest.host === '') return { ...guest, host: bracketed.trim() }
+  }
   const line = written
+    .replace(/\((\+[^()]+)\)/, '$1')
     .replace(companions, (_, count = '1') => ` +${inDigits(count)}`)
     .replace(places, (_, count) => ` ${inDigits(count)}`)
     .replace(/ *[:–-] +(?=\d)/, ' ')
@@ -63,16 +74,16 @@ function guestIn(written: string): ListedGuest {
   }
   const own = cells.findIndex(cell => looksLikeCount.test(cell))
   const end = own < 0 ? at : own
-  // In `Ann Lee, The band, 2`, nobody can tell where the name ends.
-  if (own > 1 && !line.includes('"') && cells.slice(0, 2).every(cell => cell.includes(' ')))
-    return { name: line, count: 0, host: '' }
   const cell = cells[end] ?? ''
   const typed = own < 0 ? (countAtEnd.exec(cell)?.[0] ?? '') : cell
-  return {
-    name: joined([...cells.slice(0, end), cell.slice(0, -typed.length)]),
-    count: Number(typed.replace(/[^\d.-]/g, '')) + Number(typed.includes('+')),
-    host: joined(cells.slice(end + 1)),
-  }
+  const [name = '', ...more] = [...cells.slice(0, end), cell.slice(0, -typed.length)].filter(Boolean)
+  const count = Number(typed.replace(/[^\d.-]/g, '')) + Number(typed.includes('+'))
+  const host = joined(cells.slice(end + 1))
+  // `Tom Hale, Irish Times, 2`. In a sheet, a second column of one word may be the surname.
+  const isHostFirst =
+    more.length > 0 && isWholeName(name) && !line.includes('"') && (!hasColumns || isWholeName(more[0]))
+  if (isHostFirst && host === '') return { name, count, host: joined(more) }
+  return { name: joined([name, ...more]), count: isHostFirst && isWholeName(more[0]) ? 0 : count, host }
 }
 
 /**

@@ -15,6 +15,7 @@ import { editTries, found } from '../../terminal/edit-record'
 import { addressKey } from './addresses'
 import { type Dossier, dossierOf, erasureOf, exportOf } from './dossier'
 import { withDatesNow } from './history'
+import { forgetAsHost } from './hosts'
 import { isSameName, isSamePhone } from './likeness'
 import { forgetInLostSales } from './lost-names'
 import { erasedMark, futureTickets, isOpen, type Moment, makeNameless, withTypedNames } from './nameless'
@@ -90,6 +91,10 @@ async function forgetTypedNames(connection: Connection, { records }: Dossier, mo
   for await (const record of withTypedNames(connection))
     if (isTheirs(record.order) && (await withDatesNow(connection, [record.order])).every(isOver))
       await makeNameless(connection, record, moment)
+  await forgetAsHost(
+    connection,
+    records.map(({ user }) => user.name),
+  )
   await forgetInLostSales(
     connection,
     moment,

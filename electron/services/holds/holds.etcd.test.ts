@@ -8,6 +8,7 @@ import type { Role } from '#shared/users/roles'
 import { keyspace } from '../../keyspace'
 import { eventRow } from '../../replica'
 import { systemClock } from '../../terminal/clock'
+import { newCustomerAt } from '../../testing/buying'
 import { publishPlan } from '../../testing/halls'
 import { smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
@@ -271,6 +272,22 @@ describe('a guest list', () => {
     expect(guests[0]).toMatchObject({ name: 'Guest 10', host: 'The singer', isFree: true })
     expect(await holdsAt()).toMatchObject([{ ranges: [{ first: 80, last: 89 }] }])
     expect([...heard]).toEqual([true])
+  })
+
+  it('and its hold stay, but no longer name an erased customer', async () => {
+    const from = { ...band, holder: 'Xylander, Quilla' }
+    await block(from, 0, 149, 'floor')
+    await block(band, 0)
+    const guests = [
+      { name: 'Ada', count: 1, host: 'Quilla Xylander (director)' },
+      { name: 'Bo', count: 1, host: 'Quilla Young' },
+    ]
+    await north.holds.addGuests(north.seller, { eventId, from, reason: 'Guest list', guests })
+    const username = await newCustomerAt(north, { name: 'Quilla Xylander' })
+    await north.customers.erase(north.seller, { username, operationId: newId() })
+    expect((await house.all('')).filter(({ value }) => value.includes('Xylander')).length).toBe(0)
+    expect((await listed()).map(({ host }) => host)).toEqual(['', 'Quilla Young'])
+    expect((await holdsAt()).map(({ why }) => why.holder).sort()).toEqual(['The band', undefined])
   })
 
   it('seats parties in one row, adds nobody if places lack, and gives a struck name’s seats back', async () => {

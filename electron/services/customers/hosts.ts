@@ -1,0 +1,41 @@
+import type { Connection, KeyValue, Op } from '../../cluster/model'
+import { nested, put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { allOrders, isOfLaterRelease, putOrder } from '../orders'
+import { isSameName, wordsOf } from './likeness'
+import { asRead } from './records'
+
+const keysAtOnce = 100
+
+/** `Ada Byrne (director)` names Ada Byrne. A name of one word must stand alone. */
+function isNamedIn(text: string, name: string): boolean {
+  const [words, all] = [wordsOf(name), wordsOf(text)]
+  return words.length > 1 ? words.every(word => all.includes(word)) : isSameName(name, text)
+}
+
+/** Takes a person's names off the holds that they own and the orders of their guests. Places and guests stay. */
+export async function forgetAsHost(connection: Connection, names: readonly string[]): Promise<void> {
+  const isTheirs = (text = '') => text !== '' && names.some(name => isNamedIn(text, name))
+  // A place may be sold or come back meanwhile, so this looks again until it finds nothing.
+  for (;;) {
+    const steps = await rewrites(connection, isTheirs)
+    if (steps.length === 0) return
+    while (steps.length > 0) await connection.txn({ compare: [], success: steps.splice(0, keysAtOnce) })
+  }
+}
+
+async function rewrites(connection: Connection, isTheirs: (text?: string) => boolean): Promise<Op[]> {
+  const steps: Op[] = []
+  const rewrite = (kv: KeyValue, op: Op) => steps.push(nested({ compare: [asRead(kv)], success: [op] }))
+  for (const kind of [keyspace.claim, keyspace.lent])
+    for await (const { kvs } of connection.pages(kind.prefix()))
+      for (const kv of kvs.filter(({ value }) => value.includes('"holder":'))) {
+        const read = kind.decode(kv.value)
+        if (read.ok && !read.readOnly && read.value.state === 'block' && isTheirs(read.value.holder))
+          rewrite(kv, put(kv.key, kind.encode({ ...read.value, holder: undefined })))
+      }
+  for await (const record of allOrders(connection, { where: ({ value }) => value.includes('"guestOf":') }))
+    if (isTheirs(record.order.guestOf) && !isOfLaterRelease(record))
+      rewrite(record.kv, putOrder({ ...record.order, guestOf: '' }))
+  return steps
+}

@@ -10,12 +10,23 @@ import { instantOf } from '../../terminal/clock'
 import { type Duty, duty } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
 import { bypassAt, choose, dueAt, isHere, wishesAt } from '../selling'
+import { dropSpareWishes } from './doubles'
 import { offerMail, offerMailId } from './letter'
 import { houseNow, listedEvents, offerMinutesOf, type Parts } from './parts'
 
 /** Makes the offers that are due, and ends what is over. Every till does so, and the transactions let one succeed. */
 export function keepOffering(parts: Parts): Duty {
   const { replica } = parts
+  /** The lists in which nobody stands twice, since a customer last changed. */
+  let checked = new Set<string>()
+  async function serve(eventId: string, signal: AbortSignal): Promise<void> {
+    const before = checked
+    if (!before.has(eventId)) await dropSpareWishes(parts, eventId)
+    before.add(eventId)
+    let hasOffered = true
+    while (hasOffered && !signal.aborted) hasOffered = await offerNext(parts, eventId)
+    await releaseOverdue(parts, eventId)
+  }
   const offering = duty(parts, {
     name: 'waiting-list',
     does: 'serve a waiting list',
@@ -24,22 +35,17 @@ export function keepOffering(parts: Parts): Duty {
       await forgetEnded(parts)
       const failures: unknown[] = []
       for (const eventId of listedEvents(replica.state))
-        await serve(parts, eventId, signal).catch((error: unknown) => failures.push(error))
+        await serve(eventId, signal).catch((error: unknown) => failures.push(error))
       if (failures.length > 0) throw failures[0]
     },
-    onClose: replica.onChange(({ events }) => {
+    onClose: replica.onChange(({ anew, kinds, events }) => {
+      if (anew || kinds.has(keyspace.user.name)) checked = new Set()
       if (events.size > 0 && listedEvents(replica.state).some(eventId => events.has(eventId)))
         // Tills that all looked at once would all try the same offer.
         offering.soon(20 + Math.random() * 200)
     }),
   })
   return offering
-}
-
-async function serve(parts: Parts, eventId: string, signal: AbortSignal): Promise<void> {
-  let hasOffered = true
-  while (hasOffered && !signal.aborted) hasOffered = await offerNext(parts, eventId)
-  await releaseOverdue(parts, eventId)
 }
 
 /** Reserves places for the first in line whose wish fits. @returns whether it did */

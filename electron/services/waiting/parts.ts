@@ -1,11 +1,13 @@
 import { Refusal } from '#shared/contract/refusals'
+import { stateOf } from '#shared/orders/order-states'
 import type { WaitingReason } from '#shared/waiting/refusals'
 import { usualOfferMinutes } from '#shared/waiting/times'
-import { keyspace } from '../../keyspace'
+import { keyspace, type StoredWish } from '../../keyspace'
 import { keptOf, type ReplicaState, settingOf } from '../../replica'
 import { houseClockMs } from '../../terminal/house-clock'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Customers } from '../customers'
+import { readOrders } from '../orders'
 import type { Selling } from '../selling'
 import type { Settings } from '../settings'
 
@@ -25,5 +27,13 @@ export const listedEvents = (state: ReplicaState): string[] =>
   [...new Set([...keptOf(state, keyspace.wish).values()].map(({ eventId }) => eventId))].filter(
     eventId => state.houses.get(eventId)?.event?.value.status !== 'cancelled',
   )
+
+export const offerOf = async ({ connection }: Parts, wish: StoredWish | undefined) =>
+  wish?.orderId ? (await readOrders(connection, [wish.orderId]))[0]?.order : undefined
+
+export async function hasOpenOffer(parts: Parts, wish: StoredWish): Promise<boolean> {
+  const order = await offerOf(parts, wish)
+  return order !== undefined && stateOf(order).owes
+}
 
 export const refused = (reason: WaitingReason) => new Refusal('WAITING_REFUSED', { reason })

@@ -1,17 +1,15 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { Event } from '#shared/events/event'
-import { stateOf } from '#shared/orders/order-states'
 import { acceptedEndMs, bypassEnd } from '#shared/waiting/times'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredWish } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
 import { editRecord, found } from '../../terminal/edit-record'
 import { reachable } from '../customers'
-import { readOrders } from '../orders'
 import { type Approved, typesFor, wishesAt } from '../selling'
 import { editList, editWish, type WishStep } from './edit-list'
-import { houseNow, type Parts, refused } from './parts'
+import { hasOpenOffer, houseNow, offerOf, type Parts, refused } from './parts'
 
 type Staff = Pick<Approved, 'username' | 'name'>
 
@@ -26,17 +24,9 @@ const waitingAgain = { orderId: undefined, call: undefined }
 export function createWaiting(parts: Parts): Waiting {
   const { connection, replica, selling, terminalId, clock } = parts
 
-  const offerOf = async (wish: StoredWish | undefined) =>
-    wish?.orderId ? (await readOrders(connection, [wish.orderId]))[0]?.order : undefined
-
-  async function hasOpenOffer(wish: StoredWish): Promise<boolean> {
-    const order = await offerOf(wish)
-    return order !== undefined && stateOf(order).owes
-  }
-
   async function offerTo({ username, eventId }: WishStep) {
     const kv = await connection.get(keyspace.wish.key(username, eventId))
-    return offerOf(kv && keyspace.wish.read(kv))
+    return offerOf(parts, kv && keyspace.wish.read(kv))
   }
 
   async function release(by: Staff, step: WishStep): Promise<void> {
@@ -63,22 +53,23 @@ export function createWaiting(parts: Parts): Waiting {
     })
 
   const againIfLapsed = async (wish: StoredWish) =>
-    (await offerOf(wish))?.status === 'released' ? waitingAgain : {}
+    (await offerOf(parts, wish))?.status === 'released' ? waitingAgain : {}
 
   /** A wish stays with its record when that is merged into another. */
   async function wishesOfDoubles({ username, eventId }: WishStep): Promise<StoredWish[]> {
     const kv = await connection.get(keyspace.user.key(username))
-    if (!kv || !keyspace.user.read(kv).doubles?.length) return []
+    const user = kv && keyspace.user.read(kv)
+    if (!user?.doubles?.length && !user?.mergedInto) return []
     const others = wishesAt(replica.state, eventId).filter(wish => wish.username !== username)
-    const people = await parts.customers.named(others.map(wish => wish.username))
-    return others.filter(wish => people.get(wish.username)?.username === username)
+    const people = await parts.customers.named([username, ...others.map(wish => wish.username)])
+    return others.filter(wish => people.get(wish.username)?.username === people.get(username)?.username)
   }
 
   const enter: Waiting['enter'] = (by, step) =>
     editWish(parts, by, step, async (before, event) => {
       const { operationId: _, isHere, ...wish } = step
       for (const earlier of [before, ...(await wishesOfDoubles(wish))])
-        if (earlier && (!earlier.orderId || (await hasOpenOffer(earlier)))) throw refused('listed')
+        if (earlier && (!earlier.orderId || (await hasOpenOffer(parts, earlier)))) throw refused('listed')
       if (typesFor(replica.state, wish, houseNow(parts)).length === 0) throw refused('no-ticket')
       const kv = found(await connection.get(keyspace.user.key(wish.username)), 'customer', wish.username)
       const { erasedAt, phone, email } = await reachable(connection, { kv, user: keyspace.user.read(kv) })
@@ -119,7 +110,7 @@ export function createWaiting(parts: Parts): Waiting {
 
     remove: (by, step) =>
       editWish(parts, by, step, async wish => {
-        if (!wish || (await hasOpenOffer(wish))) throw refused('changed')
+        if (!wish || (await hasOpenOffer(parts, wish))) throw refused('changed')
         return { action: 'wish-removed', detail: { turn: wish.turn } }
       }),
 

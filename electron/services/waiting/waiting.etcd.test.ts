@@ -12,6 +12,7 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { codeOf, refusedWith } from '../../testing/refused'
 import { newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
 import { mailWrites } from '../mail/outbox'
+import { readOrder } from '../orders'
 import { offerWriter } from './letter'
 import { keepOffering } from './offers'
 import { readFigures, readList } from './views'
@@ -314,4 +315,24 @@ it('exports and erases a wish with its customer, and keeps a cancelled night’s
   ])
   nowMs = startMs + 7 * 24 * 60 * minuteMs
   expect(await served()).toEqual([])
+})
+
+it('keeps the earlier wish of two merged records, and makes one offer, in the list’s name', async () => {
+  const username = await enter('A. Byrne')
+  await enter('Cy')
+  const into = await enter('Ada Byrne')
+  await till.customers.merge(till.seller, { username, into, isConfirmed: true })
+  await refund('floor', [0, 1, 2])
+  expect(await served()).toEqual(['Ada Byrne to-call', 'Cy to-call'])
+  const offer = await readOrder(till.connection, (await rows())[0]?.orderId ?? '')
+  expect(offer.sellerName).toBe('Waiting list')
+})
+
+it('keeps the wish that has an offer when its record is merged with one further ahead', async () => {
+  const into = await enter('Ada Byrne', { count: 4 })
+  const username = await enter('A. Byrne')
+  await refund('floor', [0])
+  await served()
+  await till.customers.merge(till.seller, { username, into, isConfirmed: true })
+  expect(await served()).toEqual(['Ada Byrne to-call'])
 })

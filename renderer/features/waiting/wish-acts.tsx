@@ -7,6 +7,7 @@ import type { Chord } from '../../ui/chord'
 import { Doubt, unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeyedButton } from '../../ui/keyed-button'
+import { keysWaitFor } from '../../ui/next-screen'
 import { orderPath } from '../../ui/paths'
 import { formatMoney, named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
@@ -25,14 +26,13 @@ export function WishActs({ eventId, currency, wish }: { eventId: string; currenc
   const { count, ticketType, hasWheelchair, maySitApart } = wish
   const { waiting } = terminal
   const [, navigate] = useLocation()
-  const { state, busy, run } = useAction(async (call: () => Promise<unknown>) => void (await call()))
+  const { state, run } = useAction(async (call: () => Promise<unknown>) => void (await call()))
   const step = () => ({ eventId, username, operationId: newId() })
   const act = (keys: Chord, label: string, call: () => Promise<unknown>, question?: string) => (
     <KeyedButton
       keys={keys}
-      busy={busy}
       className="justify-between!"
-      onPress={() => unlessDoubtful(question, () => run(call))}
+      onPress={() => unlessDoubtful(question, () => keysWaitFor(run(call)))}
     >
       {label}
     </KeyedButton>

@@ -1,4 +1,6 @@
-import { houseCharges } from '../../../replica'
+import { languageFor } from '#shared/base/house-languages'
+import { catalogues } from '#shared/languages/all'
+import { houseCharges, settingOf } from '../../../replica'
 import { instantOf } from '../../../terminal/clock'
 import type { TerminalParts } from '../../../terminal/uses'
 import type { Choice } from '../places/choose'
@@ -12,7 +14,7 @@ export interface Offer extends Pick<Sale, 'orderId' | 'buyer' | 'language' | 'ot
 }
 
 /**
- * Reserves free places in the till's own name, in one try. It needs neither journal nor tombstone: nobody is told that
+ * Reserves free places in the list's name, in one try. It needs neither journal nor tombstone: nobody is told that
  * it has failed, and `others` has the wish, so of all tries and their late copies only one succeeds.
  * @returns the revision of the reservation; undefined if something that it compares has changed
  */
@@ -23,11 +25,12 @@ export function reserveOffer(
   const { book, connection, replica, terminalId, clock } = options
   return book.inTurn(async () => {
     const at = instantOf(clock)
+    const language = languageFor('books', settingOf(replica.state, 'venue')?.languages)
     const sale: Omit<Sale, 'lines'> = {
       ...offer,
       terminalId,
       seller: terminalId,
-      sellerName: terminalId,
+      sellerName: catalogues[language].waitingText.title,
       startedAt: at,
       at,
       currency: choice.currency,

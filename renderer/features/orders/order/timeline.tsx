@@ -62,9 +62,9 @@ function titleOf({ id, what, refunds }: Happening, { rebooked }: OrderView['orde
   return isDue ? ordersText.returnedAndDue : (ordersText.what[what] ?? ordersText.otherStep)
 }
 
-/** A till that recovers an order by itself acts under its own id. */
+/** A till that recovers or releases an order by itself acts under its own id. */
 function whoOf({ what, who, terminalId }: Happening): string {
-  if (what === 'brought-back' && who === terminalId) return ordersText.recoveredByItself
+  if (who === terminalId) return what === 'brought-back' ? ordersText.recoveredByItself : ordersText.byItself
   return terminalId ? ordersText.by(who, terminalId) : who
 }
 

@@ -51,6 +51,7 @@ export const ordersText: Catalogue['ordersText'] = {
   back: 'Aufträge',
   notThere: 'Diesen Auftrag gibt es nicht',
   notThereHint: 'Vielleicht kam der Verkauf nicht zustande. Suchen Sie nach Nummer oder Platz.',
+  byItself: 'Automatisch',
   recoveredByItself: 'Automatisch zurückgeholt',
   by: (name, terminalId) => `${name} an ${terminalId}`,
   reservedUntil: when => `reserviert bis ${when}`,

@@ -58,6 +58,7 @@ export const ordersText = {
   back: 'Orders',
   notThere: 'This order does not exist',
   notThereHint: 'The sale may not have gone through. Search by order number or seat.',
+  byItself: 'Automatically',
   recoveredByItself: 'Recovered automatically',
   by: (name: string, terminalId: string) => `${name} at ${terminalId}`,
   reservedUntil: (when: string) => `kept until ${when}`,

@@ -7,6 +7,9 @@ export const counterPath = (eventId: string) => `/counter/${encodeURIComponent(e
 export const tonightPath = (eventId: string, topic?: string) =>
   `/tonight/${encodeURIComponent(eventId)}${topic ? `/${topic}` : ''}`
 
+/** In `tonightPath`, this stands for the performance that Tonight has chosen. */
+export const chosenTonight = '~'
+
 /** The address at which a manager cancels or postpones a performance, and finds its guests even when it is long over. */
 export const cancellingPath = (eventId: string) => `/manage/events/cancel/${encodeURIComponent(eventId)}`
 

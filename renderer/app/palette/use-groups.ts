@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { useLocation } from 'wouter'
-import { answersTo } from '#shared/base/folded'
+import { answersTo, folded } from '#shared/base/folded'
 import { inOrder, type Screen } from '../../declared/feature'
 import { useDeclared } from '../../declared/features'
 import { possibleNow } from '../../features/selling/keys/commands'
@@ -101,6 +101,10 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
       { heading: laterText.actionsText.menu, entries: menu },
     ]),
   ]
+  // A screen's whole name means that screen, although `tonight` also finds today's events.
+  const named = isWide ? screens.find(({ name }) => folded(name) === folded(text.trim())) : undefined
+  const isNamed = ({ entries }: Group) => Number(entries.some(({ id }) => id === named?.path))
+  all.sort((one, other) => isNamed(other) - isNamed(one))
   return {
     groups: all.filter(({ entries }) => entries.length > 0),
     search: seats.length > 0 && search === 'old' ? 'partial' : search,

@@ -1,7 +1,9 @@
+import { useRoute } from 'wouter'
 import { mayCall, type RequiredRole } from '#shared/users/roles'
 import { addressOf, inOrder, type Screen, settingsPath } from '../../declared/feature'
 import { useDeclared } from '../../declared/features'
 import { useUser } from '../../stores/session'
+import { chosenTonight, decodedPart, tonightPath } from '../../ui/paths'
 import { paletteText } from '../../ui/text'
 import { laterText as words } from '../../ui/text/later'
 import { labelsIn } from './closest'
@@ -41,7 +43,12 @@ export function usePlaces(screens: readonly Screen[], open: (path: string) => vo
   const pages = inOrder(
     useDeclared('pages').flatMap(page => (page.entry ? { ...page.entry, path: addressOf(page) } : [])),
   )
-  const topics = inOrder(useDeclared('evening')).map(topic => ({ ...topic, path: '/tonight' }))
+  const [, shown] = useRoute<{ eventId: string }>('/tonight/:eventId/*?')
+  const eventId = shown ? decodedPart(shown.eventId) : chosenTonight
+  const topics = inOrder(useDeclared('evening')).map(topic => ({
+    ...topic,
+    path: tonightPath(eventId, topic.path),
+  }))
   return {
     actions: useDeclared('actions').flatMap(action => entryOf({ ...action, title: action.name(words) })),
     pages: [...pages, ...topics].flatMap(page =>

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo } from 'react'
-import { useLocation } from 'wouter'
+import { Redirect, useLocation } from 'wouter'
 import { create } from 'zustand'
 import { businessDays, dayText } from '#shared/base/business-day'
 import type { EventSummary } from '#shared/events/contract'
@@ -15,7 +15,7 @@ import { appText } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useNow } from '../../ui/use-now'
 import { usePageKeys } from '../../ui/use-page-keys'
-import { byDay, shownDayOf, upcoming, wasPostponedFrom } from './days'
+import { byDay, shownDayOf, todayOf, upcoming, wasPostponedFrom } from './days'
 import { PerformanceCard, PostponedCard } from './performance-card'
 
 const text = laterText.tonightText
@@ -27,9 +27,12 @@ const useLastShown = create<{ day: number; on?: number }>(() => ({ day: 0 }))
 /** The performances on the day of the chosen one, or else on the day shown last, or else today's. */
 export function DayOverview({
   chosen,
+  wanted,
   topics,
 }: {
   chosen: EventSummary | undefined
+  /** The topic to open at once. */
+  wanted: EveningTopic | undefined
   topics: readonly EveningTopic[]
 }) {
   const [, navigate] = useLocation()
@@ -39,9 +42,7 @@ export function DayOverview({
   const dayOf = (at: number) => momentOf(at).day
   const now = useNow(minuteMs)
   const all = inOrder(useEvents())
-  // After midnight the evening goes on only while it has a performance.
-  const isEvening = byDay(all, dayOf(now), dayOf).get(dayOf(now))?.length
-  const today = isEvening ? dayOf(now) : businessDays(timeZone, '00:00')(now).day
+  const today = todayOf(all, dayOf(now), businessDays(timeZone, '00:00')(now).day, dayOf)
   const days = byDay(all, today, dayOf)
   const lastShown = useLastShown(last => (last.on === today && days.has(last.day) ? last.day : today))
   const day = chosen ? shownDayOf(chosen, today, dayOf) : lastShown
@@ -52,9 +53,9 @@ export function DayOverview({
 
   const choose = (event: EventSummary | undefined) =>
     navigate(event ? tonightPath(event.eventId) : '/tonight', { replace: true })
-  function showDay(wanted = day) {
-    useLastShown.setState({ day: wanted })
-    choose(upcoming(days.get(wanted) ?? [], now))
+  function showDay(other = day) {
+    useLastShown.setState({ day: other })
+    choose(upcoming(days.get(other) ?? [], now))
   }
   const beside = (step: number) => current && choose(events[events.indexOf(current) + step] ?? current)
   usePageKeys({
@@ -68,6 +69,8 @@ export function DayOverview({
       )),
   })
 
+  if (wanted)
+    return <Redirect to={current ? tonightPath(current.eventId, wanted.path) : '/tonight'} replace />
   return (
     <Page
       title={day === today ? appText.screens.tonight : dayInWords(day)}

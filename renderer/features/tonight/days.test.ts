@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { businessDays, dayNumber, dayText } from '#shared/base/business-day'
-import { byDay, upcoming, wasPostponedFrom } from './days'
+import { byDay, todayOf, upcoming, wasPostponedFrom } from './days'
 
 const momentOf = businessDays('UTC')
 const at = (time: string) => `2026-11-${time}:00Z`
@@ -23,6 +23,14 @@ it('counts a show after midnight and a running festival as today’s', () => {
     ['2026-11-20', [festival, matinee, late]],
     ['2026-11-21', [next]],
   ])
+})
+
+it('stays with the evening after midnight, unless the house was dark', () => {
+  const [before, after] = [dayNumber('2026-11-20'), dayNumber('2026-11-21')]
+  const days = [[evening, next], [late, next], [next]].map(all =>
+    todayOf(all, before, after, ms => momentOf(ms).day),
+  )
+  expect(days).toEqual([before, before, after])
 })
 
 it('keeps a postponed performance on its old day, unless it only begins later or is cancelled', () => {

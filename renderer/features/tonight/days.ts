@@ -24,6 +24,10 @@ export function byDay<Row extends Timed>(
   return new Map([...days].sort(([one], [other]) => one - other))
 }
 
+/** After midnight, the evening before goes on only if it has a performance. */
+export const todayOf = (events: readonly Timed[], businessDay: number, calendarDay: number, dayOf: DayOf) =>
+  byDay(events, businessDay, dayOf).get(businessDay)?.length ? businessDay : calendarDay
+
 /** Whether the performance was to be on this day, and will be on another. */
 export const wasPostponedFrom = (
   day: number,

@@ -4,7 +4,7 @@ import { inOrder } from '../../declared/feature'
 import { useDeclared } from '../../declared/features'
 import { useEvent, useEvents } from '../../stores/events'
 import { useUser } from '../../stores/session'
-import { decodedPart } from '../../ui/paths'
+import { chosenTonight, decodedPart } from '../../ui/paths'
 import { DayOverview } from './day-overview'
 import { TopicPage } from './topic-page'
 
@@ -16,14 +16,14 @@ export function TonightScreen() {
   const role = useUser()?.role
   const topics = inOrder(useDeclared('evening')).filter(({ needs }) => mayCall(needs, role))
   if (!isKnown) return null
-  if (params && !event) return <Redirect to="/tonight" replace />
+  if (params && !event && params.eventId !== chosenTonight) return <Redirect to="/tonight" replace />
   const topic = topics.find(({ path }) => path === params?.topic)
   return (
     <div className="grid h-full grid-cols-1 grid-rows-1 print:block print:h-auto">
       {event && topic ? (
         <TopicPage event={event} topic={topic} topics={topics} />
       ) : (
-        <DayOverview chosen={event} topics={topics} />
+        <DayOverview chosen={event} wanted={topic} topics={topics} />
       )}
     </div>
   )

@@ -19,9 +19,15 @@ test('a telephone sale is handed out in six keys, a reservation takes one key a 
   await press('F1', 'Control+Enter', ...'Xerxes', 'Enter')
   await expect(lastSale).toContainText('Reserved')
 
-  await page.goto(`${tonight}/pick-ups`)
+  await press('Control+k', ...'tonight', 'Enter')
+  await expect(page).toHaveURL(/#\/tonight$/)
+  await page.goto(tonight)
+  await press('Control+k', ...'pick-ups', 'Enter')
   await expect(rowOf('Xerxes')).toContainText('€16.00')
-  await shownDocument(page, () => press('Alt+v'))
+  await shownDocument(page, () => press('Alt+v', ...'xan'))
+  await expect(screen.getByRole('combobox')).toHaveValue('xan')
+  await expect(screen).toContainText('Have you printed it?')
+  await press('Alt+y')
   await expect(rowOf('Xanthe')).toContainText('In its envelope')
 
   await page.goto(tonight)

@@ -112,7 +112,8 @@ beforeEach(async () => {
   await invite()
   soldHolds = [await sellHeld(slots.frontHold), await sellHeld(slots.backHold)]
   await wish(buyer)
-  await page.pickUps.document({ eventId })
+  const { envelopes } = await page.pickUps.document({ eventId })
+  await page.pickUps.markPrinted({ envelopes })
   await page.packs.save({ eventId })
   await page.door.open({ eventId, admitsSales: false })
   await expect.poll(admit).toMatchObject({ result: 'admitted' })

@@ -17,6 +17,10 @@ export type PickUpList = z.infer<typeof pickUpList>
 /** Where the cashier finds the tickets. `gone`: somebody has got them before. */
 const source = z.enum(['envelope', 'printer', 'document', 'gone'])
 
+/** The envelopes in a PDF, each with a hash of what its tickets say there. */
+const envelopes = z.array(z.object({ orderId: id, hash: z.string().max(64) }))
+export type EnvelopesInPdf = z.infer<typeof envelopes>
+
 export const pickUpsContract = {
   /** A performance's pick-ups from A to Z, live. Those that were collected stay in it. */
   list: reads('cashier').input(ofEvent).output(eventIterator(pickUpList)),
@@ -34,9 +38,11 @@ export const pickUpsContract = {
   print: writes('cashier').input(ofEvent).output(done).errors(refusing('NO_PRINTER')),
   /** Stops after the envelope that is being printed. */
   stopPrinting: reads('cashier').input(ofEvent).output(done),
-  /** The missing envelopes as a PDF; they then count as printed. If none is missing, it has all that wait. */
+  /** The missing envelopes as a PDF. If none is missing, it has all that wait, and `envelopes` is empty. */
   document: changes
     .input(ofEvent)
-    .output(z.looseObject({ fileName: z.string(), base64: z.string() }))
+    .output(z.looseObject({ fileName: z.string(), base64: z.string(), envelopes }))
     .errors(refusing('TICKET_KEY_REVOKED')),
+  /** Records that a PDF's envelopes are on paper. One whose tickets have changed since is out of date. */
+  markPrinted: changes.input(z.strictObject({ envelopes })).output(done),
 }

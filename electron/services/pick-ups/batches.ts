@@ -8,7 +8,7 @@ import { readOrder } from '../orders'
 import { closeToOutsiders, editEnvelope, jobIdOf, noteOnEnvelope } from './envelopes'
 import { mayBeListed, type Parts, standingsOf, stateOf, ticketsHash } from './standing'
 
-interface Batches extends Service<'pickUps', 'print' | 'stopPrinting' | 'document'> {
+interface Batches extends Service<'pickUps', 'print' | 'stopPrinting' | 'document' | 'markPrinted'> {
   isPrinting(eventId: string): boolean
 }
 
@@ -20,7 +20,7 @@ export function createBatches(parts: Parts, onChange: () => void): Batches {
   const standingsAt = async (eventId: string) =>
     standingsOf(parts, (await orders.partiesAt(eventId)).filter(mayBeListed))
 
-  async function markPrinted(by: Actor, order: Order, printed = ticketsHash(parts, order)) {
+  async function markPrinted(by: Actor, order: Order, printed: string) {
     await noteOnEnvelope(parts, by, order, { printed, printingAt: undefined })
     await closeToOutsiders(parts, by, order)
   }
@@ -77,15 +77,24 @@ export function createBatches(parts: Parts, onChange: () => void): Batches {
       if (batch) batch.isStopped = true
       onChange()
     },
-    async document(by, { eventId }) {
+    async document(_by, { eventId }) {
       const waiting = (await standingsAt(eventId)).filter(({ row }) => isToHandOut(row))
       const missing = waiting.filter(({ row }) => isToPrint(row))
       if (waiting.length === 0) throw new Refusal('NOT_FOUND', { what: 'order', id: eventId })
+      const envelopes = missing.map(({ order }) => ({
+        orderId: order.orderId,
+        hash: ticketsHash(parts, order),
+      }))
       const bytes = await paper.envelopesPdf(
         (missing.length > 0 ? missing : waiting).map(({ order }) => order),
       )
-      for (const { order } of missing) await markPrinted(by, order)
-      return { fileName: 'envelopes.pdf', base64: bytes.toString('base64') }
+      return { fileName: 'envelopes.pdf', base64: bytes.toString('base64'), envelopes }
+    },
+    async markPrinted(by, { envelopes }) {
+      for (const { orderId, hash } of envelopes) {
+        const order = await readOrder(connection, orderId)
+        if (await take(by, order)) await markPrinted(by, order, hash)
+      }
     },
   }
 }

@@ -148,11 +148,13 @@ it('hands an envelope out at one of two tills, and prints anew what has changed 
     await left('Max Moor', 1, 2),
     await left('Ada Young', 3),
   ]
-  await other.pickUps.document({ eventId })
+  const { envelopes } = await other.pickUps.document({ eventId })
+  expect(await states()).toEqual(['unprinted', 'unprinted', 'unprinted'])
+  await other.orders.refund({ ...step(moor), places: [place(1)], amountMinor: seatMinor })
+  await other.pickUps.markPrinted({ envelopes })
 
   const answers = await Promise.all([page, other].map(own => own.pickUps.handOut(step(abel))))
   expect(answers.map(({ from }) => from).sort()).toEqual(['envelope', 'gone'])
-  await other.orders.refund({ ...step(moor), places: [place(1)], amountMinor: seatMinor })
   await other.paper.reprint({ ...step(young), places: [place(3)] })
   expect(await states()).toEqual(['collected', 'outdated', 'collected'])
 

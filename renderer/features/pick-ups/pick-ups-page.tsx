@@ -3,7 +3,7 @@ import { useLocation } from 'wouter'
 import { searchText, seeker } from '#shared/base/folded'
 import type { EventSummary } from '#shared/events/contract'
 import type { PickUpList } from '#shared/pick-ups/contract'
-import { isAwaited, isToPay, type PickUp } from '#shared/pick-ups/pick-up'
+import { isAwaited, isToHandOut, isToPay, type PickUp } from '#shared/pick-ups/pick-up'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { Doubt, unlessDoubtful } from '../../ui/doubt'
@@ -17,6 +17,7 @@ import { useOwnKeys } from '../../ui/use-own-keys'
 import { PaperLine } from '../selling/paper/paper-line'
 import { printAgain } from '../selling/paper/print-again'
 import { type Act, extend, handOut, leave, markCall, release, useActs } from './acts'
+import { useEnvelopesPdf } from './envelopes-pdf'
 import { Printing } from './printing'
 import { Rows } from './rows'
 import { usePickUps } from './use-list'
@@ -48,6 +49,7 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
   // It is kept by id, so that no key meets another guest when the list changes under it.
   const [chosenId, setChosenId] = useState<string>()
   const acts = useActs()
+  const pdf = useEnvelopesPdf(event.eventId)
   const field = useRef<HTMLInputElement>(null)
   const listId = useId()
   const rows = rowsFor(list.rows, typed)
@@ -97,7 +99,9 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
           onValue={type}
         />
         <Printing eventId={event.eventId} list={list} run={run} />
+        {!list.isPrinting && list.rows.some(isToHandOut) && pdf.button}
       </div>
+      {pdf.question}
       <PaperLine sale={undefined} />
       <Card className="min-h-0 grow overflow-hidden">
         {rows.length > 0 ? (

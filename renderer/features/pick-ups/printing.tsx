@@ -1,19 +1,18 @@
 import type { PickUpList } from '#shared/pick-ups/contract'
-import { isToHandOut, isToPrint } from '#shared/pick-ups/pick-up'
+import { isToPrint } from '#shared/pick-ups/pick-up'
 import { usePaper } from '../../stores/paper'
 import { terminal } from '../../transport'
-import { showDocument } from '../../ui/documents'
 import { KeyedButton } from '../../ui/keyed-button'
 import { laterText } from '../../ui/text/later'
 import type { Act } from './acts'
 
 const text = laterText.pickUpsText.acts
 
-/** The buttons that print the envelopes. */
+/** The button that prints the envelopes, or stops that. */
 export function Printing({ eventId, list, run }: { eventId: string; list: PickUpList; run(act: Act): void }) {
   const hasPrinter = usePaper(paper => paper.known && paper.printer.state !== 'none')
   const missing = list.rows.filter(isToPrint).length
-  const { print, stopPrinting, document } = terminal.pickUps
+  const { print, stopPrinting } = terminal.pickUps
   const pressing = (work: () => Promise<unknown>) => () => run(async () => void (await work()))
   if (list.isPrinting)
     return (
@@ -21,18 +20,10 @@ export function Printing({ eventId, list, run }: { eventId: string; list: PickUp
         {text.stop(missing)}
       </KeyedButton>
     )
+  if (!hasPrinter || missing === 0) return null
   return (
-    <>
-      {hasPrinter && missing > 0 && (
-        <KeyedButton keys="Alt+P" onPress={pressing(() => print({ eventId }))}>
-          {text.print(missing)}
-        </KeyedButton>
-      )}
-      {list.rows.some(isToHandOut) && (
-        <KeyedButton keys="Alt+V" onPress={pressing(() => document({ eventId }).then(showDocument))}>
-          {text.document}
-        </KeyedButton>
-      )}
-    </>
+    <KeyedButton keys="Alt+P" onPress={pressing(() => print({ eventId }))}>
+      {text.print(missing)}
+    </KeyedButton>
   )
 }

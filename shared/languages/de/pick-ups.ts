@@ -42,6 +42,11 @@ export const pickUpsText: Catalogue['pickUpsText'] = {
     stop: n => `Druck anhalten (noch ${count(n)})`,
     document: 'Umschläge als PDF',
   },
+  pdf: {
+    ask: n => `Das PDF enthält ${counted(n, 'Umschlag', 'Umschläge')}. Haben Sie es gedruckt?`,
+    yes: 'Gedruckt',
+    no: 'Nicht gedruckt',
+  },
   from: {
     envelope: name => `Umschlag aushändigen: ${name}`,
     printer: name => `Tickets aus dem Drucker aushändigen: ${name}`,

@@ -41,6 +41,11 @@ export const pickUpsText = {
     stop: (n: number) => `Stop printing (${count(n)} left)`,
     document: 'Envelopes as PDF',
   },
+  pdf: {
+    ask: (n: number) => `The PDF has ${counted(n, 'envelope')}. Have you printed it?`,
+    yes: 'Printed',
+    no: 'Not printed',
+  },
   from: {
     envelope: (name: string) => `Hand over the envelope: ${name}`,
     printer: (name: string) => `Hand over the tickets from the printer: ${name}`,

@@ -1,0 +1,51 @@
+import { create } from 'zustand'
+import type { EnvelopesInPdf } from '#shared/pick-ups/contract'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { showDocument } from '../../ui/documents'
+import { FailureCallout } from '../../ui/failure-callout'
+import { KeyedButton } from '../../ui/keyed-button'
+import { laterText } from '../../ui/text/later'
+import { useAction } from '../../ui/use-action'
+
+const text = laterText.pickUpsText
+
+/** By event, what its last PDF had. The cashier may serve somebody on another screen while that prints. */
+const useOpened = create<Record<string, EnvelopesInPdf>>(() => ({}))
+
+/** The button for the PDF, and the question whether it was printed. Both can take long, so no key waits for them. */
+export function useEnvelopesPdf(eventId: string) {
+  const envelopes = useOpened(all => all[eventId]) ?? []
+  const forget = () => useOpened.setState({ [eventId]: [] })
+  const { state, busy, run } = useAction((work: () => Promise<void>) => work())
+  async function open() {
+    const made = await terminal.pickUps.document({ eventId })
+    showDocument(made)
+    useOpened.setState({ [eventId]: made.envelopes })
+  }
+  const confirm = () => terminal.pickUps.markPrinted({ envelopes }).then(forget)
+  return {
+    button: (
+      <KeyedButton keys="Alt+V" busy={busy} onPress={() => run(open)}>
+        {text.acts.document}
+      </KeyedButton>
+    ),
+    question: (
+      <>
+        <FailureCallout state={state} />
+        {envelopes.length > 0 && (
+          <Callout tone="warn" title={text.pdf.ask(envelopes.length)}>
+            <span className="mt-1.5 flex flex-wrap gap-1.5">
+              <KeyedButton keys="Alt+Y" busy={busy} onPress={() => run(confirm)}>
+                {text.pdf.yes}
+              </KeyedButton>
+              <KeyedButton keys="Alt+N" onPress={forget}>
+                {text.pdf.no}
+              </KeyedButton>
+            </span>
+          </Callout>
+        )}
+      </>
+    ),
+  }
+}

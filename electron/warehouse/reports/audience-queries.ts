@@ -2,18 +2,20 @@ import type { CustomerFilter } from '#shared/reports/audience'
 import type { ReportFilter } from '#shared/reports/contract'
 
 /**
- * `owners` names the living customer behind each record, however often it was merged. A visit is a performance that has
+ * `owners` numbers the living customer behind each record, however often it was merged. A visit is a performance that has
  * begun, was not cancelled, and for which the customer has kept a ticket, in whichever currency.
  */
 const visited = `
     , owners AS MATERIALIZED (
         WITH RECURSIVE linked(customer, person) AS (
-          SELECT username, username FROM people WHERE role = 'customer' AND merged_into IS NULL AND NOT is_erased
+          SELECT username, row_number() OVER ()::INTEGER FROM people
+          WHERE role = 'customer' AND merged_into IS NULL AND NOT is_erased
           UNION ALL SELECT username, person FROM people JOIN linked ON merged_into = customer)
-        FROM linked),
+        -- Without the grouping, the planner expects millions of rows, and joins them the slow way round.
+        SELECT username AS customer, min(person) AS person FROM people JOIN linked ON customer = username GROUP BY username),
       nights AS MATERIALIZED (
         SELECT event_id, production_id, name, day, starts_at <= $now::TIMESTAMP AS has_begun,
-          row_number() OVER (ORDER BY starts_at, event_id) AS night
+          row_number() OVER (ORDER BY starts_at, event_id)::INTEGER AS night
         FROM events WHERE status <> 'cancelled'),
       booked AS MATERIALIZED (
         SELECT DISTINCT person, night
@@ -57,7 +59,7 @@ function listed(filter: ReportFilter): string {
           FROM chosen WHERE customer IS NOT NULL GROUP BY customer
         ) JOIN owners USING (customer) GROUP BY person),
       listed AS (
-        SELECT person, name, first_visit, last_visit, coalesce(visits, 0) AS visits, coalesce(quantity, 0), coalesce(spent, 0) AS spent
+        SELECT username, name, first_visit, last_visit, coalesce(visits, 0) AS visits, coalesce(quantity, 0), coalesce(spent, 0) AS spent
         FROM owners JOIN people ON username = customer LEFT JOIN bought USING (person) LEFT JOIN visited USING (person)
         WHERE ${['merged_into IS NULL', ...asked].join(' AND ')})`
 }
@@ -65,12 +67,15 @@ function listed(filter: ReportFilter): string {
 /** The queries of the reports about who comes; see queries.ts. */
 export const audienceQueries = {
   customers: (filter: ReportFilter) => `${listed(filter)}
-    FROM listed ORDER BY spent DESC, name, person ${filter.mostCustomers ? 'LIMIT $mostCustomers' : ''}`,
+    FROM listed ORDER BY spent DESC, name, username ${filter.mostCustomers ? 'LIMIT $mostCustomers' : ''}`,
   audience: (filter: ReportFilter) => `${listed(filter)}
     SELECT count(*), count(*) FILTER (visits = 1), count(*) FILTER (visits > 1), coalesce(sum(spent), 0) FROM listed`,
   'first-visits': `${visited}
-    SELECT production_id, arg_min(name, night), min(day), count(DISTINCT person) AS came,
-      count(*) FILTER (night = first_night) AS newcomers, newcomers / came, count(*) FILTER (night = first_night AND visits > 1)
-    FROM booked JOIN nights USING (night) JOIN visited USING (person) SEMI JOIN chosen_events USING (event_id)
-    WHERE has_begun GROUP BY production_id ORDER BY min(night) DESC`,
+    SELECT production_id, name, day, came, newcomers, newcomers / came, returned
+    FROM (
+      SELECT min(night) AS night, count(DISTINCT person) AS came, count_if(night = first_night) AS newcomers,
+        count_if(night = first_night AND visits > 1) AS returned
+      FROM booked JOIN (FROM nights SEMI JOIN chosen_events USING (event_id)) USING (night) JOIN visited USING (person)
+      WHERE has_begun GROUP BY production_id
+    ) JOIN nights USING (night) ORDER BY night DESC`,
 }

@@ -14,19 +14,23 @@ const takenAt = `
 /** The accounts whose amounts include tax, and so name its rate. */
 const isTaxed = `account IN (${quoted(['ticketsOwed', 'tickets', 'fees', 'articles'] satisfies Account[])})`
 
-const closedUntil = "(SELECT coalesce(max(last_day), DATE '1900-01-01') FROM closed_months)"
+const ever = "DATE '1900-01-01'"
+const closedUntil = `(SELECT coalesce(max(last_day), ${ever}) FROM closed_months)`
+/** The first open day has the corrections of all closed months. No other day depends on those before the period. */
+const firstNeeded = `(
+  SELECT if(max(last_day) + 1 BETWEEN $from::DATE AND $until::DATE, ${ever}, $from::DATE) FROM closed_months)`
 const inPeriod = 'day BETWEEN $from::DATE AND $until::DATE'
 
 /**
  * `open`: a report's lines after the closed months. `closed`: those that were stored when their month was closed.
  * `changed`: lines whose sum is what has changed in the closed months since, each on the day that it is about.
  */
-const book = (report: string, what: string, detail: string) => `${lines},
+const book = (report: string, what: string, detail: string) => `${lines(firstNeeded)},
       live AS MATERIALIZED (
         SELECT day, account, if(${isTaxed}, rate, NULL) AS rate, sum(amount) AS amount,
           if(account = 'deposits', account, coalesce(${what}, account)) AS what,
           if(account = 'deposits', NULL, ${detail}) AS detail, sum(if(${isTaxed}, tax, 0)) AS tax
-        FROM lines WHERE day <= $until::DATE GROUP BY ALL),
+        FROM lines GROUP BY ALL),
       closed AS (
         SELECT day, account, tax_rate AS rate, amount_minor AS amount, what, detail, tax_minor AS tax, corrects
         FROM closed_lines WHERE report = '${report}' AND currency = $currency),
@@ -74,9 +78,14 @@ export const bookQueries = {
   'closed-months': `
     SELECT last_day, closed_at, coalesce(name, username) FROM closed_months LEFT JOIN people USING (username)
     ORDER BY last_day DESC`,
-  owed: `${bookings}
-    SELECT account, -coalesce(sum(amount) FILTER (day <= $until::DATE), 0)
-    FROM unnest([${quoted(owedAccounts)}]) AS owed(account) LEFT JOIN bookings USING (account)
+  owed: `${lines()},
+      -- From the first open day on, the corrections make the books equal to what the orders say.
+      booked AS (
+        SELECT account, sum(amount) AS amount FROM lines WHERE $until::DATE > ${closedUntil} GROUP BY account
+        UNION ALL SELECT account, amount_minor FROM closed_lines
+        WHERE report = 'bookings' AND currency = $currency AND $until::DATE BETWEEN day AND ${closedUntil})
+    SELECT account, -coalesce(sum(amount), 0)
+    FROM unnest([${quoted(owedAccounts)}]) AS owed(account) LEFT JOIN booked USING (account)
     GROUP BY account ORDER BY ${inOrder(owedAccounts)}`,
   safe: `
     SELECT coalesce(sum(amount) FILTER (day <= $until::DATE), 0), coalesce(sum(amount), 0),

@@ -134,17 +134,24 @@ function selecting(transfer: Transfer): string {
   const { what = 'NULL', detail = 'NULL', cause = what, subject = detail } = transfer
   return `
       SELECT currency, ${day} AS day, ${account(debit)} AS debit, ${account(credit)} AS credit, ${rate} AS rate,
-        ${what} AS what, ${detail} AS detail, ${cause} AS cause, ${subject} AS subject, ${amount} AS amount, ${tax} AS tax
+        ${what} AS what, ${detail} AS detail, ${cause} AS cause, ${subject} AS subject, (${amount})::BIGINT AS amount, ${tax} AS tax
       FROM ${from}`
 }
+
+/** A plain sum has 128 bits, which makes all that is worked out from it slow. */
+const total = (amount: string) => `sum(${amount})::BIGINT`
+
+const isSoldOrPlayedSince = (since: string) =>
+  `greatest(day, event_day) >= ${since} OR event_id IN (SELECT event_id FROM events WHERE day >= ${since})`
 
 const taxIn = (gross: string) => `round(${gross} * tax_rate / (10000 + tax_rate))::BIGINT`
 
 /**
  * `lines`: both sides of every transfer, a debit above zero. A performance counts on the day that it has now. The tax
  * is that of the receipts: fees and owed tickets get their share by the rate, and the last part gets what is left.
+ * @param since an SQL expression for the first day that is wanted
  */
-export const lines = `
+export const lines = (since?: string) => `
     , by_event AS MATERIALIZED (
         SELECT own.*, coalesce(events.day, event_day) AS performed_on, if(own.day < performed_on, owed, 0) AS ahead,
           kept - fees - ahead AS earned,
@@ -153,9 +160,10 @@ export const lines = `
           coalesce(name || ', ' || events.day, event_id) AS event,
           if(cause IN ('sale', 'refund', 'void'), coalesce(name, event_id), event) AS named
         FROM (
-          SELECT currency, day, event_id, event_day, tax_rate, cause, sum(paid_minor) + sum(due_minor) AS kept,
-            sum(due_minor) AS due, sum(fee_minor) AS fees, sum(owed_minor) AS owed, sum(tax_minor) AS kept_tax
-          FROM tickets GROUP BY ALL) AS own LEFT JOIN events USING (event_id)),
+          SELECT currency, day, event_id, event_day, tax_rate, cause, ${total('paid_minor')} + ${total('due_minor')} AS kept,
+            ${total('due_minor')} AS due, ${total('fee_minor')} AS fees, ${total('owed_minor')} AS owed,
+            ${total('tax_minor')} AS kept_tax
+          FROM tickets ${since ? `WHERE ${isSoldOrPlayedSince(since)}` : ''} GROUP BY ALL) AS own LEFT JOIN events USING (event_id)),
       paid AS MATERIALIZED (
         SELECT currency, day, shift, method, cause, sum(amount_minor) AS amount_minor, sum(rounding_minor) AS rounding_minor
         FROM payments GROUP BY ALL),
@@ -165,4 +173,5 @@ export const lines = `
       lines AS (
         SELECT day, unnest([debit, credit]) AS account, unnest([amount, -amount]) AS amount, unnest([tax, -tax]) AS tax,
           rate, what, detail, cause, subject
-        FROM transfers WHERE currency = $currency AND (transfers.amount <> 0 OR transfers.tax <> 0))`
+        FROM transfers
+        WHERE currency = $currency AND day BETWEEN ${since ?? 'day'} AND $until::DATE AND (transfers.amount <> 0 OR transfers.tax <> 0))`

@@ -29,7 +29,7 @@ const steps = {
 export function ChooseEvent({ name }: { name: ReportName }) {
   const [asked, ask] = useAsked()
   const { day: today } = useHouseMoment()
-  const choices = useChoices(today, asked.currency)
+  const choices = useChoices()
   const { list, by, title } = asked.productionId ? steps.date : steps.production
   const filter = filterOf({ ...asked, period: 'everything' }, 'everything', today)
   const { pages, state, isOld } = useReports([{ names: [list], filter }])

@@ -45,7 +45,7 @@ export function ReportPage({ view, opening }: { view: PlainReport; opening?: Per
   const page = reportPages[view]
   const [asked, ask] = useAsked(opening)
   const { day: today } = useHouseMoment()
-  const choices = useChoices(today, asked.currency)
+  const choices = useChoices()
   const { event, other } = comparedIn(choices.events, page, asked)
   const { label } = chosenIn(choices, asked)
   const period = asked.period ?? usualPeriod(page)

@@ -2,6 +2,7 @@ import { useEffect } from 'react'
 import { Redirect, useLocation } from 'wouter'
 import { followReportingCopy, useReportingCopy } from '../../stores/reporting-copy'
 import { CopyState } from './copy-state'
+import { WithChoices } from './filter/use-choices'
 import { pathOf } from './pages'
 import { PlainView } from './plain-view'
 import { ReportsNav, ViewTabs } from './reports-nav'
@@ -22,13 +23,11 @@ export function ReportsScreen() {
       <ReportsNav here={topic} />
       <div className="flex min-h-0 flex-col print:block">
         <ViewTabs topic={topic} here={view} />
-        <div key={path} className="min-h-0 flex-1">
+        <div className="min-h-0 flex-1">
           {copy.phase === 'live' ? (
-            view.Component ? (
-              <view.Component />
-            ) : (
-              <PlainView name={view.path} />
-            )
+            <WithChoices>
+              {view.Component ? <view.Component key={path} /> : <PlainView key={path} name={view.path} />}
+            </WithChoices>
           ) : (
             <CopyState state={copy} />
           )}

@@ -31,7 +31,7 @@ interface ListPageProps {
 /** A table of customers, each of whom leads to their page. */
 export function ListPage({ list, question, about, fields, conditions = [], chart, children }: ListPageProps) {
   const { asked, onAsk, today, answer, rows, sums, told, isOld } = list
-  const choices = useChoices(today, asked.currency)
+  const choices = useChoices()
   const event = [chosenIn(choices, asked).label, ...conditions].filter(Boolean).join(' · ')
   const when = [event, asked.eventType, ...narrowedTo(asked), periodText(list.period, today)]
     .filter(Boolean)

@@ -33,10 +33,7 @@ export function Chart({ data, height }: { data: ChartData; height: number }) {
   useLayoutEffect(() => {
     if (!box.current) return
     const made = init(box.current, undefined, { renderer: 'svg' })
-    const size = new ResizeObserver(() => {
-      made.resize({ width: 'auto' })
-      setWidth(made.getWidth())
-    })
+    const size = new ResizeObserver(() => setWidth(box.current?.clientWidth ?? 0))
     size.observe(box.current)
     setChart(made)
     setWidth(made.getWidth())
@@ -48,7 +45,8 @@ export function Chart({ data, height }: { data: ChartData; height: number }) {
   useLayoutEffect(() => {
     if (!chart || chart.isDisposed()) return
     const drawn = isPrinting ? Math.min(width, paperWidth) : width
-    chart.resize({ width: drawn })
+    // Resizing lays the page out and draws the old chart once more.
+    if (chart.getWidth() !== drawn || chart.getHeight() !== height) chart.resize({ width: drawn, height })
     chart.setOption(optionOf(data, look, drawn), { notMerge: true })
     chart.getZr().flush()
     // The viewBox lets the chart scale for printing.

@@ -28,7 +28,7 @@ export function Overview() {
   const [asked, ask] = useAsked(usual)
   const { period = usual } = asked
   const { day: today } = useHouseMoment()
-  const choices = useChoices(today, asked.currency)
+  const choices = useChoices()
   const figures = useOverview(asked)
   const { reading, now, earlier, before, table, told, legend } = figures
   const rows = rowsOf(now, table.name)

@@ -13,7 +13,7 @@ import { type Run, runOf, runsOf, usualRun } from './runs'
 export function useRun() {
   const [asked] = useAsked()
   const { day: today } = useHouseMoment()
-  const choices = useChoices(today, undefined)
+  const choices = useChoices()
   const always = daysOf('everything', today)
   const listed = useReports([{ names: ['runs'], filter: always }])
   const runs = useMemo(() => runsOf(rowsOf(listed.pages?.[0], 'runs')), [listed.pages])

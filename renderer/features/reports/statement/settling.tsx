@@ -6,7 +6,6 @@ import { statementText as text } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { useChoices } from '../filter/use-choices'
 import { useAsked } from '../use-asked'
-import { useHouseMoment } from '../use-house'
 import { type Closed, DraftSheet } from './draft-sheet'
 import { RunChoice } from './run-choice'
 import { runsOf } from './runs'
@@ -28,7 +27,7 @@ interface SettlingProps {
 /** The choice of dates and the terms, beside the statement that they make. The address may name the first choice. */
 export function Settling({ closed, lines, currency, isHidden, onClosed, children }: SettlingProps) {
   const [{ productionId, eventId }] = useAsked()
-  const { events } = useChoices(useHouseMoment().day, currency)
+  const { events } = useChoices()
   const settled = settlementsByEvent(closed.settlements, currency)
   const runs = runsOf(lines, events, settled, useNow(60_000))
   const [ticked, setTicked] = useState<readonly string[]>()

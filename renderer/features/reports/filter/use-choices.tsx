@@ -1,0 +1,52 @@
+import { createContext, type ReactNode, useContext, useEffect, useMemo } from 'react'
+import { useLocation } from 'wouter'
+import { useReportingCopy } from '../../../stores/reporting-copy'
+import { terminal } from '../../../transport'
+import { useLatest } from '../../../ui/use-latest'
+import { type Programme, programmeOf } from '../rules/choices'
+import { daysOf } from '../rules/days'
+import { useHouseMoment, useTelling } from '../use-house'
+import { rowsOf } from '../use-reports'
+
+export interface Choices extends Programme {
+  types: readonly string[]
+  currencies: readonly string[]
+}
+
+const Shared = createContext<Choices>({ events: [], productions: [], types: [], currencies: [] })
+
+/** What there is to choose from: the productions with their dates, their types, and the currencies. */
+export const useChoices = () => useContext(Shared)
+
+const readAll = async (today: string) => {
+  const [page] = await terminal.reports.read([
+    { names: ['performances'], filter: daysOf('everything', today) },
+  ])
+  return page
+}
+
+/** A page's own figures come first. */
+const afterPageMs = 1_500
+
+/** Keeps the choices from page to page, because five years of them take as long as a report. Each page renews them. */
+export function WithChoices({ children }: { children: ReactNode }) {
+  const told = useTelling()
+  const { day: today } = useHouseMoment()
+  const [path] = useLocation()
+  const { answer, run } = useLatest(readAll)
+  useEffect(() => void run(today), [run, today])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each page, not after each answer
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      const copy = useReportingCopy.getState()
+      if (copy.phase === 'live' && copy.revision !== answer?.revision) void run(today)
+    }, afterPageMs)
+    return () => clearTimeout(timer)
+  }, [path, answer === undefined])
+  const choices = useMemo(() => {
+    const programme = programmeOf(rowsOf(answer, 'performances'), told)
+    const types = new Set(programme.events.map(({ type }) => type).filter(Boolean))
+    return { ...programme, types: [...types].sort(), currencies: answer?.currencies ?? [] }
+  }, [answer, told])
+  return <Shared value={choices}>{children}</Shared>
+}

@@ -8,6 +8,7 @@ import { houseRules } from './rules/house'
 import { leaseRules } from './rules/leases'
 import { outboxIndex } from './rules/mail'
 import { moneyRules, oneCurrency } from './rules/money'
+import { monthSeal } from './rules/months'
 import { numberFormRules, numberRules } from './rules/numbers'
 import { ownerClaim, ownerRules } from './rules/owners'
 import { peopleRules } from './rules/people'
@@ -35,6 +36,7 @@ const rulesOf: Record<ProofTopic, readonly { name: string }[]> = {
     ...postingRules,
     ...drawerMoneyRules,
     ...settlementRules,
+    monthSeal,
   ],
   numbers: [...numberFormRules, ...numberRules, ...drawerNumberRules],
   trail: [

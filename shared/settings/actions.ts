@@ -25,7 +25,7 @@ export const houseActions = {
   }),
   'selling-set': fromTo(sellingSettings),
   'charges-set': productionCharges.extend({ productionId: text }),
-  'month-closed': z.object({ month: text, lines: number }),
+  'month-closed': z.object({ month: text, lines: number, hash: text }),
   'gift-issued': z.object({ amountMinor: number, currency: text }),
   /** `amountMinor` is what was taken off the card. */
   'gift-cancelled': z.object({ amountMinor: number, currency: text }),

@@ -2,6 +2,7 @@ import { detailOf, isAction } from '#shared/contract/actions'
 import { type Deed, keyspace } from '../../keyspace'
 import { violationsOf } from '../rule'
 import { linkRules } from '../rules'
+import { recordHash } from '../rules/record-hash'
 import { givenBy, numberOf, skipping } from '../rules/trail'
 import { noteCustomer } from './customer-notes'
 import { markText } from './drawer-facts'
@@ -38,6 +39,8 @@ function noteDeed(key: string, record: Deed, facts: Facts): void {
     facts.pricedByHand.add(byHandText({ approvedBy, reason }))
   const removed = detailOf(record, 'price-removed')?.priceType
   if (removed) facts.pricesRemoved.set(subject, [...(facts.pricesRemoved.get(subject) ?? []), removed])
+  const closed = detailOf(record, 'month-closed')
+  if (closed) facts.monthRecords.push({ key, subject, hash: closed.hash })
   if (isAction(action, 'customer-created')) facts.customersMade.add(subject)
   if (isAction(action, 'pin-set')) facts.pinsSet.add(subject)
   if (isAction(action, 'pin-last-try')) facts.pinsLastTried.add(subject)
@@ -100,6 +103,10 @@ export const bookNotes: NamedNote[] = [
     if (status !== 'sold' || facts.sales.has(subject)) return
     const total = totalMinor - exchanges.reduce((sum, { differenceMinor }) => sum + differenceMinor, 0)
     noteSale(facts, subject, { key, terminalId: order.settledBy ?? order.terminalId, total })
+  }),
+
+  noteOf(keyspace.closedMonth, ({ key, value: { books } }, { facts }) => {
+    facts.months.set(key, recordHash(JSON.stringify({ books })))
   }),
 
   noteOf(keyspace.purchase, ({ key, value }, { facts }) => {

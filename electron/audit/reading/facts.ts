@@ -167,6 +167,9 @@ export interface Facts {
   pricedByHand: Set<string>
   pinsSet: Set<string>
   pinsLastTried: Set<string>
+  /** The hash of each closed month's lines by its key, and the audit records that closed a month. */
+  months: Map<string, string | undefined>
+  monthRecords: { key: string; subject: string; hash: string | undefined }[]
   customersMade: Set<string>
   /** Price types that a ticket type had once, by its key. */
   pricesRemoved: Map<string, string[]>
@@ -254,6 +257,8 @@ export function noFacts(): Facts {
     pricedByHand: new Set(),
     pinsSet: new Set(),
     pinsLastTried: new Set(),
+    months: new Map(),
+    monthRecords: [],
     customersMade: new Set(),
     pricesRemoved: new Map(),
     users: new Map(),

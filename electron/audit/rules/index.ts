@@ -7,6 +7,7 @@ import { houseRules } from './house'
 import { leaseRules } from './leases'
 import { outboxIndex } from './mail'
 import { moneyRules, oneCurrency } from './money'
+import { monthSeal } from './months'
 import { numberFormRules, numberRules } from './numbers'
 import { ownerClaim, ownerRules } from './owners'
 import { peopleRules } from './people'
@@ -52,6 +53,7 @@ export const keyspaceRules = [
   ...drawerMoneyRules,
   ...postingRules,
   ...settlementRules,
+  monthSeal,
   ...signatureRules,
   terminalCounts,
 ]

@@ -5,6 +5,7 @@ import { coded } from '#shared/languages/coded'
 import { lastDayOf, monthOf } from '#shared/reports/months'
 import { put } from '../../cluster/txn'
 import { type ClosedMonth, keyspace, prefixEnd } from '../../keyspace'
+import { chainHash } from '../../keyspace/audit-chain'
 import type { Actor } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import { editTries } from '../../terminal/edit-record'
@@ -60,7 +61,7 @@ async function closeUntil(options: Options, by: Actor, last: string): Promise<bo
         actor: by.username,
         subject: kind.key(month),
         action: 'month-closed',
-        detail: { month, lines },
+        detail: { month, lines, hash: chainHash({ books: own }) },
       },
     })
     if (!written.succeeded) return false

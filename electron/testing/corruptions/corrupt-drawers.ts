@@ -39,6 +39,26 @@ const wrongSettlements: [what: string, changes: Partial<Settlement>][] = [
   ['in cash that the safe did not pay', { paidBy: 'cash', movement: 2 }],
 ]
 
+const october = keyspace.closedMonth.key('2026-10')
+const booksOf = (minor: number) => [
+  { report: 'bookings' as const, currency: 'EUR', rows: [['2026-10-31', 'cash', null, minor]] },
+]
+const storedOctober = (minor: number) =>
+  put(
+    october,
+    keyspace.closedMonth.encode({
+      month: '2026-10',
+      at: '2026-11-20T12:00:00.000Z',
+      by: 'ada',
+      books: booksOf(minor),
+    }),
+  )
+
+function closingOctober(b: DrawerBusiness, minor: number): Op[] {
+  const detail = { month: '2026-10', lines: 1, hash: chainHash({ books: booksOf(minor) }) }
+  return oneMoreRecord(b, { action: 'month-closed', subject: october, detail, posting: undefined })
+}
+
 /** A record that leaves out the Z numbers after the last report, up to `lastZ`. */
 function skipping(b: DrawerBusiness, lastZ: number): Op[] {
   const from = JSON.parse(storedAt(b, seriesKey))
@@ -113,6 +133,14 @@ export const corruptDrawers: NamedCorruption<DrawerBusiness>[] = [
         found: [`settlement-seal ${one}`, `settlement-seal ${two}`, `settlement-order ${two}`],
       }
     },
+  ],
+  [
+    'a closed month whose lines were changed',
+    b => ({ plant: [...closingOctober(b, 100), storedOctober(99)], found: [`month-seal ${october}`] }),
+  ],
+  [
+    'a closed month that was opened again',
+    b => ({ plant: closingOctober(b, 100), found: [`month-seal ${recordKey(12)}`] }),
   ],
   ...wrongSettlements.map(
     ([what, changes]): NamedCorruption<DrawerBusiness> => [
@@ -193,6 +221,7 @@ export const corruptDrawers: NamedCorruption<DrawerBusiness>[] = [
 /** Changes to the same keyspace that break no rule. */
 export const harmlessToDrawers: [what: string, plant: (business: DrawerBusiness) => Op[]][] = [
   ['a day with shifts', () => []],
+  ['a closed month', b => [...closingOctober(b, 100), storedOctober(100)]],
   ['Z numbers that a restore has left out', b => [...skipping(b, 4), edited(b, seriesKey, { lastZ: 4 })]],
   [
     'a Z report with a note and an approval',

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { scannedPaper } from '#shared/moves/moved-tickets'
+import { lastDayOf, monthOf } from '#shared/reports/months'
 import { checkFigures } from '../../../book-keeper'
 import { storedAt } from '../../../book-keeper/stored'
 import { keyspace } from '../../../keyspace'
@@ -9,6 +10,7 @@ import { quietLog } from '../../../testing/log'
 import { admin } from '../../../testing/printing-till'
 import { reserveSeat, sellSeat, step } from '../../../testing/restored-trade'
 import {
+  dayMs,
   missingAt,
   type RestoringHouse,
   type RestoringTill,
@@ -16,6 +18,7 @@ import {
   untilRecovered,
 } from '../../../testing/restoring-house'
 import { cash } from '../../../testing/terminal'
+import { readNow } from '../../../warehouse/read-now'
 import { readEra } from './era'
 
 const byCard = { payments: [{ method: 'card' as const, amountMinor: 40_00 }] }
@@ -101,7 +104,7 @@ it('leaves a recovered sale with its till, seller and receipt, and tells of one 
   expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
 }, 180_000)
 
-it('keeps both a note and a payment, whichever of them was lost', async () => {
+it('keeps both a note and a payment, whichever was lost, and books the late payment after the closed month', async () => {
   await using house = await startRestoringHouse()
   const away = await house.start('away')
   const orders = [await reserveSeat(house, away, 0), await reserveSeat(house, away, 1)] as const
@@ -109,13 +112,24 @@ it('keeps both a note and a payment, whichever of them was lost', async () => {
   const note = 'Comes late'
   await away.page.orders.collect({ ...stepOn(orders[0]), payments: cash(40_00) })
   await away.page.orders.setNote({ ...stepOn(orders[1]), seen: '', note })
-  const till = await restoreOnNewTill(house, away, backup)
+  let till = await restoreOnNewTill(house, away, backup)
   await till.page.orders.setNote({ ...stepOn(orders[0]), seen: '', note })
   await till.page.orders.collect({ ...stepOn(orders[1]), payments: cash(40_00) })
+  const day = new Date(house.clock.now()).toISOString().slice(0, 10)
+  house.moveClocks(32 * dayMs)
+  await till.stop()
+  till = await house.start('new')
+  await till.page.reports.closeMonth({ month: monthOf(day) })
   await house.start('away')
   await missing(till).toMatchObject({ sales: [], tills: [] })
   for (const { orderId } of orders)
     expect(await till.page.orders.get({ orderId })).toMatchObject({ status: 'sold', note, payments: [{}] })
+  const filter = { from: day, until: lastDayOf(day, 2) }
+  const { reports } = await readNow(house.keys, { names: ['journal'], filter }, quietLog)
+  expect(reports[0]?.rows.filter(([, account]) => account === 'cash')).toEqual([
+    [day, 'cash', null, 40_00, 'sale', null, 0, null],
+    [`${monthOf(lastDayOf(day, 1))}-01`, 'cash', null, 40_00, 'sale', null, 0, day],
+  ])
 }, 180_000)
 
 it('gives a late standing ticket another place as soon as its area has one, and keeps its paper valid', async () => {

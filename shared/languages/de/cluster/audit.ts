@@ -93,6 +93,7 @@ export const rule: Catalogue['messages']['rule'] = {
     'Abrechnungen und ihre Nachträge sind lückenlos nummeriert, außer ein Eintrag vermerkt die Lücke, und keine Veranstaltung steht in zwei Abrechnungen.',
   'settlement-sums':
     'Die Summen einer Abrechnung ergeben sich aus Veranstaltungen, Anteil und Kosten; bei Barzahlung hat der Tresor genau den fälligen Betrag bewegt.',
+  'month-seal': 'Ein abgeschlossener Monat bleibt abgeschlossen und behält seine Buchungszeilen.',
   'signature-paper':
     'Eine Signatur nennt den Protokolleintrag und die Prüfsumme ihres Belegs oder Z-Berichts.',
   'signature-value':
@@ -222,6 +223,7 @@ export const finding: Catalogue['messages']['finding'] = {
   noStep: (action, subject) => `„${action}“ ist kein Schritt von ${subject}`,
   priceWithoutReason: 'ein Preis wurde ohne Grund geändert',
   priceUnrecorded: approver => `kein Eintrag nennt einen Preis, dem ${approver} zustimmte`,
+  noMonth: 'der damit abgeschlossene Monat ist wieder offen',
   noSettlement: 'die Abrechnung dazu fehlt',
   gapBefore: 'die Nummer davor fehlt',
   settledTwice: 'enthält eine Veranstaltung einer anderen Abrechnung',

@@ -88,6 +88,7 @@ export const rule = {
     'Settlements and their supplements are numbered without gaps, but for those a record leaves out, and no event is in two settlements.',
   'settlement-sums':
     "A settlement's sums follow from its events, its terms and its costs, and in cash the safe has moved exactly what is due.",
+  'month-seal': 'A closed month stays closed, with the booking lines that it had then.',
   'signature-paper': 'A signature names the audit record and the hash of its receipt or Z report.',
   'signature-value':
     "A signature of the stand-in is the checksum of the stand-in's name, its counter, the time and the hash.",
@@ -222,6 +223,7 @@ export const finding = {
   noStep: (action: string, subject: string) => `"${action}" is no step of ${subject}`,
   priceWithoutReason: 'a price was changed without a reason',
   priceUnrecorded: (approver: string) => `no record tells of a price that ${approver} agreed to`,
+  noMonth: 'the month that it closed is open again',
   noSettlement: 'its settlement is not there',
   gapBefore: 'the number before it is missing',
   settledTwice: 'has an event of another settlement',

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { taxesIn } from '#shared/orders/taxes'
+import { makeKey, programAt, serveApi } from '../../testing/api-house'
 import { startDrawerHouse } from '../../testing/drawer-house'
 import { smallHouse } from '../../testing/house'
-import { newSale, standing } from '../../testing/terminal'
+import { startPrintingTill } from '../../testing/printing-till'
+import { cash, newSale, standing } from '../../testing/terminal'
 
 const { eventId } = smallHouse
 const none = { tax: null, fee: null }
@@ -61,4 +63,22 @@ it('charges a production’s own tax and fee, keeps them when it gets more dates
     { basisPoints: 2_000, amountMinor: 3_00 },
     { basisPoints: 500, amountMinor: 75 },
   ])
+})
+
+it('charges them to a web shop too, and names them on the receipt of what goes back', async () => {
+  await using till = await startPrintingTill({ printsTickets: false, printsReceipt: true })
+  const { page, printer } = till
+  await page.settings.setCharges(change)
+  const shop = programAt(await serveApi(page), await makeKey(page, 'sell'))
+  await expect.poll(async () => (await shop(`GET /events/${eventId}`)).body.feeMinor).toBe(75)
+  const tickets = [{ eventId, ticketType: smallHouse.floor.ticketType, priceType: 'adult', count: 2 }]
+  const { body } = await shop('POST /orders', { tickets })
+  expect(body).toMatchObject({ totalMinor: 31_50 })
+
+  const step = () => ({ orderId: body.orderId, operationId: newId() })
+  await page.settings.setCharges({ ...change, seen: own, wanted: none })
+  await page.orders.collect({ ...step(), payments: cash(31_50) })
+  await page.orders.void({ ...step(), reason: 'Ill' })
+  await printer.printed(2)
+  expect(printer.sheets[1]?.lines.join('\n')).toMatch(/Levy +€1\.50.*€31\.50.*VAT.*€1\.50/s)
 })

@@ -1,5 +1,6 @@
 import { goodsFlowsOf } from '#shared/codes/goods'
 import { amountOf } from '#shared/drawers/figures'
+import { feesByName, feesOf } from '#shared/orders/fees'
 import type { Order, Refund } from '#shared/orders/order'
 import { nameOn } from '#shared/orders/order-rules'
 import { taxOn } from '#shared/orders/taxes'
@@ -42,6 +43,8 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
   const money = (minor: number) => formatMoney(minor, order.currency)
   const listedMinor = sum([...lines, ...(returned.goods ?? [])].map(({ priceMinor }) => priceMinor))
   const backMinor = amountOf(refunds)
+  const paysFeesBack = flows.some(({ kind, worth }) => kind === 'refund' && worth.feeMinor < 0)
+  const fees = paysFeesBack ? feesByName(feesOf({ lines, fees: order.fees })) : []
   // A card's part is confirmed later, and has a receipt of its own. The step's first receipt names the tax.
   const elsewhereMinor = amountOf(refunds.filter(own => own.receipt !== last.receipt))
   const due = refunds.filter(({ status }) => status === 'due')
@@ -54,6 +57,11 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
     const name = tax && text.includes(named(tax.name), tax.basisPoints)
     if (name) taxes.set(name, (taxes.get(name) ?? 0) - taxMinor)
   }
+  const deductions = [
+    { name: text.notRefunded, minor: listedMinor + amountOf(fees) - backMinor },
+    { name: text.onOtherReceipt, minor: elsewhereMinor - amountOf(due) },
+    ...due.map(own => ({ name: text.stillDue(methodWords[own.method]), minor: own.amountMinor })),
+  ]
   const name = nameOn(order)
   return {
     ...bill,
@@ -66,10 +74,9 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
     ],
     billTo: name ? [name] : [],
     sums: [
-      { name: text.notRefunded, minor: listedMinor - backMinor },
-      { name: text.onOtherReceipt, minor: elsewhereMinor - amountOf(due) },
-      ...due.map(own => ({ name: text.stillDue(methodWords[own.method]), minor: own.amountMinor })),
-    ].flatMap(({ name, minor }) => (minor > 0 ? { name, amount: `−${money(minor)}` } : [])),
+      ...fees.map(fee => ({ name: named(fee.name), amount: money(fee.amountMinor) })),
+      ...deductions.flatMap(({ name, minor }) => (minor > 0 ? { name, amount: `−${money(minor)}` } : [])),
+    ],
     total: { name: text.refundTotal, amount: money(backMinor - elsewhereMinor) },
     taxes: isFirst ? [...taxes].map(([tax, minor]) => ({ name: tax, amount: money(minor) })) : [],
     toSign: text.customerSigns,

@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
@@ -44,6 +44,18 @@ it('every command prints the JSON line and ends with the status that the manual 
       statusFor('done,'),
       documentedKeys(command),
     ])
+
+  const xero = (...more: string[]) => answerOf(['bookings', '--layout', 'xero', ...more, ...where])
+  const [path = ''] = (await xero('--out', join(folder, 'books'))).out
+  expect(await readFile(path, 'utf8')).toMatch(/^\*Narration,.*\r\n.*BO-/)
+  expect(await xero('--out', join(folder, 'books'))).toMatchObject({
+    status: 1,
+    err: [expect.stringContaining('exists already')],
+  })
+  const [production, other] = (await run('report', 'occupancy-by-production')).line.rows
+  expect(other).toBeDefined()
+  const narrowed = await run('report', 'occupancy-by-production', '--production', production.productionId)
+  expect(narrowed.line.rows).toEqual([production])
 
   expect(await run('report', 'orders', '--until', '1999-01-01', '--fail-if-empty')).toMatchObject({
     status: statusFor('--fail-if-empty'),

@@ -15,6 +15,7 @@ import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { rowsOf } from '../use-reports'
 import type { Books } from './books-frame'
+import { asOneFile } from './one-file'
 
 const storageName = 'ticketcd.booksLayout'
 const options = layouts.map(value => ({ value, label: text.layouts[value] }))
@@ -39,13 +40,10 @@ export function SaveBooks({
       { names: [reportOf(layout)], filter: { ...filter, currency } },
     ])
     const keeping = { chart, currency, books: await catalogueOf(language) }
-    const { stem, files } = bookFiles(layout, rowsOf(read, reportOf(layout)), keeping)
-    setFileCount(files.length)
-    const [first, second] = files
-    if (first && !second) return saveFile(first.csv, first.name)
-    const { strToU8, zipSync } = await import('fflate')
-    const archive = zipSync(Object.fromEntries(files.map(({ name, csv }) => [name, strToU8(csv)])))
-    saveFile(new Uint8Array(archive), `${stem}.zip`)
+    const made = bookFiles(layout, rowsOf(read, reportOf(layout)), keeping)
+    setFileCount(made.files.length)
+    const { content, name } = await asOneFile(made)
+    saveFile(content, name)
   })
   usePageKeys({ 'Alt+S': () => void save.run() })
   const choose = (next: Layout) => {

@@ -26,14 +26,14 @@ export interface TableProps<Row> {
 export function Table<Row>({ caption, columns, rows, rowKey, empty }: TableProps<Row>) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-    <section className="min-h-0 grow overflow-auto" aria-label={caption} tabIndex={0}>
+    <section className="min-h-0 grow overflow-auto print:overflow-visible" aria-label={caption} tabIndex={0}>
       <table className="w-full border-separate border-spacing-0">
         <caption className="sr-only">{caption}</caption>
         <thead>
           <tr>
             {columns.map(({ id, title, align }) => {
               const look = classes(
-                'sticky top-0 h-8 whitespace-nowrap border-line border-b bg-sunken px-4 text-meta font-[550] text-ink-soft',
+                'sticky top-0 h-8 whitespace-nowrap border-line border-b bg-sunken px-4 text-meta font-[550] text-ink-soft print:static print:whitespace-normal print:px-2',
                 align === 'end' ? 'text-right' : 'text-left',
               )
               // Screen readers would announce an empty `th`.
@@ -48,12 +48,12 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: TableProps
         </thead>
         <tbody>
           {rows.map(row => (
-            <tr key={rowKey(row)} className="hover:bg-hover/60">
+            <tr key={rowKey(row)} className="not-print:hover:bg-hover/60 print:break-inside-avoid">
               {columns.map(column => (
                 <td
                   key={column.id}
                   className={classes(
-                    'h-8 border-line border-b px-4 py-1',
+                    'h-8 border-line border-b px-4 py-1 print:px-2',
                     column.align === 'end' && 'figures text-right',
                     column.className,
                   )}

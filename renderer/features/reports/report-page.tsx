@@ -135,6 +135,7 @@ export function ReportPage({ view, opening }: { view: PlainReport; opening?: Per
             className={classes(
               'overflow-hidden print:overflow-visible print:border-0 print:shadow-none',
               rows.length > 3 ? 'min-h-44' : 'shrink-0',
+              rows.length > 9 && 'narrow:min-h-88',
             )}
           >
             <ReportTable {...{ name, rows, told }} hrefOf={rowLink} />

@@ -1,6 +1,7 @@
 import { Link } from 'wouter'
 import type { TableColumn } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
+import { classes } from '../../../ui/classes'
 import { Meter } from '../../../ui/meter'
 import { type Telling, valueText } from '../rules/value-text'
 
@@ -12,6 +13,9 @@ export interface CellProps {
   href: string | undefined
 }
 
+/** A text is cut to the width that the sizing row gives its column. On paper it wraps. */
+const textLook = 'block truncate not-print:contain-inline-size print:whitespace-normal'
+
 export function Cell({ column, value, told, href }: CellProps) {
   const text = valueText(value, column.kind, told)
   if (href !== undefined)
@@ -21,7 +25,10 @@ export function Cell({ column, value, told, href }: CellProps) {
         dir="auto"
         title={text}
         // The whole row is this link: it can be clicked anywhere, and opened in a tab of its own.
-        className="block truncate text-label print:[white-space:inherit] print:text-meta print:font-[550] outline-offset-0 after:absolute after:inset-0 not-print:hover:text-accent"
+        className={classes(
+          column.kind === 'text' && textLook,
+          'font-[550] outline-offset-0 after:absolute after:inset-0 not-print:hover:text-accent',
+        )}
       >
         {text}
       </Link>
@@ -29,14 +36,14 @@ export function Cell({ column, value, told, href }: CellProps) {
   if (column.kind === 'share')
     return (
       <span className="flex items-center justify-end gap-2.5">
-        <Meter share={Number(value)} className="w-16 print:hidden" />
+        <Meter share={Number(value)} className="w-12 narrow:hidden print:hidden" />
         <span className="w-10">{text}</span>
       </span>
     )
   // Refund columns are mostly zero: a faint dash lets the other amounts stand out.
   if (column.kind === 'money' && value === 0) return <span className="text-ink-faint">–</span>
   return (
-    <span dir="auto" title={column.kind === 'text' ? text : undefined}>
+    <span dir="auto" {...(column.kind === 'text' && { title: text, className: textLook })}>
       {text}
     </span>
   )

@@ -7,10 +7,11 @@ import { useVirtualRows } from '../../../ui/use-virtual-rows'
 import { isFigure, nameOf, type ReportRow } from '../rules/table'
 import type { Telling } from '../rules/value-text'
 import { Cell } from './cell'
+import { cellPadding } from './cell-look'
+import { SizingRow } from './sizing-row'
 import { SumRow } from './sum-row'
 import { TableHead } from './table-head'
 import { useSorted } from './use-sorted'
-import { nameWidth, widthOf } from './widths'
 
 export interface ReportTableProps {
   name: ReportName
@@ -35,10 +36,6 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
     heightOf: () => rowHeight,
     overscan: 12,
   })
-  const widths = columns.map(column => {
-    const width = widthOf(column, rows, told)
-    return width && width * scale
-  })
   const isPrinting = useIsPrinting()
   const items = virtual.getVirtualItems()
   const first = isPrinting ? 0 : (items[0]?.index ?? 0)
@@ -54,20 +51,9 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
     >
       <table
         aria-rowcount={shown.length + 2}
-        className="w-full table-fixed border-separate border-spacing-0 print:min-w-0! print:table-auto print:text-meta"
-        style={{
-          minWidth: widths.reduce<number>(
-            (sum, width, place) => sum + (width ?? nameWidth(place) * scale),
-            0,
-          ),
-        }}
+        className="w-full border-separate border-spacing-0 narrow:text-meta print:text-meta"
       >
         <caption className="sr-only">{question}</caption>
-        <colgroup>
-          {columns.map(({ key }, at) => (
-            <col key={key} style={{ width: widths[at] }} className="print:w-auto!" />
-          ))}
-        </colgroup>
         <TableHead columns={columns} order={order} onOrder={sortBy} />
         <tbody>
           <Gap height={first * rowHeight * scale} />
@@ -84,10 +70,8 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
                 <td
                   key={column.key}
                   className={classes(
-                    'h-8 truncate border-line border-b px-3 first:pl-4 last:pr-4',
-                    'print:px-1.5 print:first:pl-2 print:last:pr-2',
-                    widths[place] === undefined && 'print:whitespace-normal',
-                    widths[place] === undefined && (place === 0 ? 'print:min-w-44' : 'print:min-w-32'),
+                    'h-8 whitespace-nowrap border-line border-b',
+                    cellPadding,
                     isFigure(column) && 'figures text-right',
                     place > 0 && column.kind === 'text' && 'text-ink-soft',
                   )}
@@ -103,6 +87,7 @@ export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
             </tr>
           ))}
           <Gap height={(shown.length - end) * rowHeight * scale} />
+          <SizingRow {...{ columns, rows, told }} />
         </tbody>
         <SumRow columns={columns} rows={rows} told={told} />
       </table>

@@ -3,6 +3,7 @@ import { classes } from '../../../ui/classes'
 import { booksText } from '../../../ui/text/later'
 import { isFigure, type ReportRow, sumOf } from '../rules/table'
 import { type Telling, valueText } from '../rules/value-text'
+import { cellPadding } from './cell-look'
 
 /** The totals, pinned below the rows. A table with a single row has none. */
 export function SumRow({
@@ -22,7 +23,8 @@ export function SumRow({
           <td
             key={column.key}
             className={classes(
-              'sticky bottom-0 h-9 truncate border-line border-t bg-sunken px-3 first:pl-4 last:pr-4 font-semibold print:static print:px-1.5 print:first:pl-2 print:last:pr-2',
+              'sticky bottom-0 h-9 whitespace-nowrap border-line border-t bg-sunken font-semibold print:static',
+              cellPadding,
               isFigure(column) && 'figures text-right',
             )}
           >

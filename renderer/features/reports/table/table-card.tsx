@@ -4,8 +4,6 @@ import { classes } from '../../../ui/classes'
 import { type Column, Table, type TableProps } from '../../../ui/table'
 import { moneyText } from '../rules/value-text'
 
-const cardLook = 'overflow-hidden print:break-inside-avoid print:shadow-none'
-
 /** A short table in a card. Without rows it shows only a sentence. */
 export function TableCard<Row>({
   title,
@@ -13,8 +11,10 @@ export function TableCard<Row>({
   ...table
 }: Omit<TableProps<Row>, 'caption'> & { title: string }) {
   return (
-    <Card className={cardLook}>
-      <h2 className="flex min-h-11 items-center border-line border-b px-4 text-panel">{title}</h2>
+    <Card className="overflow-hidden print:block print:overflow-visible print:text-meta print:shadow-none">
+      <h2 className="flex min-h-11 items-center border-line border-b px-4 text-panel print:break-after-avoid print:px-2">
+        {title}
+      </h2>
       {table.rows.length > 0 ? (
         <Table caption={title} {...table} />
       ) : (
@@ -56,7 +56,7 @@ export function SumsCard(props: {
 }) {
   const { title, sums, currency, hasTotal, children } = props
   return (
-    <Card title={title} className={cardLook}>
+    <Card title={title} className="overflow-hidden print:break-inside-avoid print:shadow-none">
       <dl className="grid gap-1.5 px-4 py-3">
         {sums.map(([name, minor]) => (
           <div

@@ -3,6 +3,7 @@ import { meaningOfColumn, type TableColumn } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
 import { booksText } from '../../../ui/text/later'
 import { isFigure, type Order } from '../rules/table'
+import { cellPadding } from './cell-look'
 
 export interface TableHeadProps {
   columns: readonly TableColumn[]
@@ -25,7 +26,10 @@ export function TableHead({ columns, order, onOrder }: TableHeadProps) {
               scope="col"
               aria-sort={direction}
               align={isFigure(column) ? 'right' : 'left'}
-              className="group sticky top-0 z-1 h-8 border-line border-b bg-sunken p-0 font-[550] text-ink-soft text-meta print:static print:px-1.5 print:first:pl-2 print:last:pr-2"
+              className={classes(
+                'sticky top-0 z-1 h-8 border-line border-b bg-sunken font-[550] text-ink-soft text-meta print:static',
+                cellPadding,
+              )}
             >
               <button
                 type="button"
@@ -33,8 +37,8 @@ export function TableHead({ columns, order, onOrder }: TableHeadProps) {
                 onClick={() => onOrder({ key: column.key, direction: next })}
                 className={classes(
                   // Chromium omits buttons from a table head that it repeats on later printed pages.
-                  'flex h-8 w-full items-center print:contents gap-1 truncate px-3 group-first:pl-4 group-last:pr-4 transition-colors -outline-offset-2 hover:text-ink',
-                  isFigure(column) && 'flex-row-reverse',
+                  'flex min-h-8 w-full items-center gap-1 py-0.5 outline-offset-0 transition-colors hover:text-ink print:contents',
+                  isFigure(column) ? 'flex-row-reverse text-right' : 'text-left',
                 )}
               >
                 {booksText.headings[column.heading]}

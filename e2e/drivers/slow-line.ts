@@ -1,15 +1,18 @@
 import type { Page } from '@playwright/test'
 
-/** Delays every further request from this page to the terminal by `delayMs`. */
-export async function slowLine(page: Page, delayMs: number): Promise<void> {
-  await page.evaluate(ms => {
+/** Delays every further request from this page to the terminal by `delayMs`. @returns what ends the delay */
+export async function slowLine(page: Page, delayMs: number): Promise<() => Promise<void>> {
+  const line = await page.evaluateHandle(ms => {
+    const delay = { ms }
     const { send } = WebSocket.prototype
     WebSocket.prototype.send = function (data) {
-      setTimeout(() => send.call(this, data), ms)
+      setTimeout(() => send.call(this, data), delay.ms)
     }
     const { postMessage } = MessagePort.prototype
     MessagePort.prototype.postMessage = function (...message: [unknown]) {
-      setTimeout(() => postMessage.apply(this, message), ms)
+      setTimeout(() => postMessage.apply(this, message), delay.ms)
     }
+    return delay
   }, delayMs)
+  return () => line.evaluate(delay => void Object.assign(delay, { ms: 0 }))
 }

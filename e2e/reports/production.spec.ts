@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { slowLine } from '../drivers/slow-line'
 import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
 import { ReportsPage } from '../pages/reports-page'
@@ -19,9 +20,19 @@ test('a production is compared with an earlier one, and its line, zones and seat
     await page.goBack()
   }
   await reports.open()
+  // Each of a manager's questions is at most two clicks away.
+  await reports.openReport('Audience', 'Who are our best customers?')
+  await reports.openReport('Audience → First visits', 'Who came for the first time?')
+  await page.getByRole('link', { name: 'The day' }).click()
+  await expect(page.getByText(/^Owed to customers/)).toBeVisible()
+  // What is typed before the productions have arrived stays in the field.
+  const mendLine = await slowLine(page, 700)
   await reports.openReport('Productions', 'How is this production selling?')
+  await production.pressSequentially('Weigh')
+  await mendLine()
   await expect(page.getByText(/% of the potential/)).toBeVisible()
-  await choose('Weighmaster')
+  await expect(production).toHaveValue('Weigh')
+  await page.keyboard.press('Enter')
   await expect(page.getByText('there is nothing to compare')).toBeVisible()
   await choose('The Salt Road')
   await expect(page.getByRole('combobox', { name: 'Compared with', exact: true })).toHaveValue(/Weighmaster/)
@@ -48,5 +59,12 @@ test('a production is compared with an earlier one, and its line, zones and seat
   await choose('Weighmaster')
   await expect(page.getByRole('heading', { name: /Plan of 1 date/ })).toBeVisible()
   await expect(page.getByText('Never sold')).toBeVisible()
+
+  await page.setViewportSize({ width: 960, height: 600 })
+  await page.getByRole('link', { name: 'Tickets and prices' }).click()
+  const table = page
+    .getByRole('region')
+    .filter({ has: page.getByRole('columnheader', { name: 'Given back' }) })
+  expect(await table.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
   await page.close()
 })

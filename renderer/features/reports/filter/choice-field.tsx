@@ -1,5 +1,6 @@
 import { Combobox } from '@base-ui/react/combobox'
 import { ChevronDown, X } from 'lucide-react'
+import { useLayoutEffect, useRef, useState } from 'react'
 import { answersTo } from '#shared/base/folded'
 import { classes } from '../../../ui/classes'
 import { controlLook } from '../../../ui/field'
@@ -32,20 +33,37 @@ interface ChoiceFieldProps {
 /** Picks one of a long list, by typing. */
 export function ChoiceField({ label, none, choices, id, onId, isShort }: ChoiceFieldProps) {
   const chosen = choices.find(choice => choice.id === id) ?? null
+  // What is being typed stays, even if the choices or the page's own choice arrive meanwhile.
+  const [typed, setTyped] = useState<string>()
+  const input = useRef<HTMLInputElement>(null)
+  // The next letter replaces the name that the field shows.
+  useLayoutEffect(() => {
+    if (chosen?.label && typed === undefined && document.activeElement === input.current)
+      input.current?.select()
+  }, [chosen?.label, typed])
   return (
     <Combobox.Root
       items={choices}
       value={chosen}
       onValueChange={choice => onId(choice?.id)}
+      inputValue={typed ?? chosen?.label ?? ''}
+      onInputValueChange={(value, { reason }) => {
+        if (reason === 'input-change') setTyped(value)
+        if (reason === 'clear-press') setTyped(undefined)
+      }}
+      onOpenChange={isOpen => isOpen || setTyped(undefined)}
       itemToStringLabel={choice => choice.label}
       isItemEqualToValue={(one, other) => one.id === other.id}
-      filter={(choice: { label: string }, typed) => answersTo(typed, choice.label)}
+      filter={(choice: { label: string }, query) => answersTo(typed ?? query, choice.label)}
       limit={mostListed}
       autoHighlight
     >
       <div title={chosen?.label} className={classes('relative', isShort ? 'w-52' : 'w-72')}>
         <Combobox.Input
+          ref={input}
           aria-label={label}
+          onFocus={({ target }) => target.select()}
+          onBlur={() => setTyped(undefined)}
           placeholder={none}
           className={classes(controlLook, 'h-8 truncate pr-8 placeholder:text-ink!')}
         />

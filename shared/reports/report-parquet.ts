@@ -1,6 +1,7 @@
 import type { SchemaElement } from 'hyparquet-writer'
+import type { ReportColumnKind } from './column'
 import type { ToldReport } from './report-sheet'
-import { columnsOf, type ReportColumnKind } from './reports'
+import { columnsOf } from './reports'
 import type { ReportValue } from './value'
 
 /** How Parquet stores a column: the suffix of its name, its type, and the conversion of its values. */

@@ -3,14 +3,8 @@ import { currencyDigits } from '../base/currencies'
 import { localAt } from '../base/local-time'
 import { currencySymbol } from '../base/money'
 import type { Catalogue } from '../languages'
-import {
-  type ReportColumnKind,
-  type ReportName,
-  shownColumnsOf,
-  type TableColumn,
-  totalRow,
-  valueInWords,
-} from './reports'
+import type { ReportColumnKind } from './column'
+import { type ReportName, shownColumnsOf, type TableColumn, totalRow, valueInWords } from './reports'
 import type { ReportValue } from './value'
 
 /** A report for export, with the context that its reader needs. */

@@ -1,6 +1,7 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
+import type { ReportColumnKind } from '#shared/reports/column'
 import type { ReportFilter, ReportPage, ReportQuestion } from '#shared/reports/contract'
-import { type ReportColumnKind, type ReportName, reports } from '#shared/reports/reports'
+import { type ReportName, reports } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { Store } from '../store'
 import { chosen, queries } from './queries'

@@ -1,5 +1,6 @@
 import { currencyDigits } from '#shared/base/currencies'
-import { type ReportColumnKind, valueInWords } from '#shared/reports/reports'
+import type { ReportColumnKind } from '#shared/reports/column'
+import { valueInWords } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { count, format, formatMoney, named } from '../../../ui/text'

@@ -1,0 +1,116 @@
+import { id, ofDate, ofProduction, sum, text } from './column'
+
+/** The columns that sales reports share, whatever they group by. */
+const taken = {
+  tickets: sum('tickets', 'count'),
+  gross: sum('taken', 'money'),
+  refunds: sum('givenBack', 'money'),
+  due: { ...sum('dueBack', 'money'), isRare: true },
+  net: sum('kept', 'money'),
+}
+
+/** What came in for articles, gift cards and deposits: the balance of `by-goods`. */
+const beside = { ...sum('besideTickets', 'money'), isRare: true }
+
+const givenUp = {
+  step: text('howItEnded'),
+  baskets: sum('baskets', 'count'),
+  tickets: { ...sum('tickets', 'count'), means: 'ticketsOfRow' },
+  worth: sum('worth', 'money'),
+} as const
+
+/** The reports of ticket sales: of what, when and by whom. */
+export const salesReports = {
+  overview: {
+    ...taken,
+    orders: sum('orders', 'count'),
+    reserved: sum('reservedNotPaid', 'money'),
+    beside,
+  },
+  'by-event-type': { type: text('type'), ...taken },
+  'by-event': {
+    eventId: id('eventId'),
+    event: text('event'),
+    starts: { heading: 'performance', kind: 'instant' },
+    type: text('type'),
+    ...taken,
+    sold: { heading: 'houseSold', kind: 'share' },
+  },
+  'by-production': { ...ofProduction, ...taken, sold: { heading: 'houseSold', kind: 'share' } },
+  'tickets-by-production': {
+    ...ofProduction,
+    priceKey: id('priceId'),
+    ticket: text('ticket'),
+    price: text('price'),
+    ...taken,
+  },
+  'abandoned-by-production': { ...ofProduction, ...givenUp },
+  'by-time': { hour: { heading: 'hour', kind: 'hour' }, ...taken },
+  /** The figures that organisers get. */
+  'with-comps': {
+    eventId: id('eventId'),
+    tickets: taken.tickets,
+    comps: sum('comps', 'count'),
+    net: taken.net,
+  },
+  'by-ticket-type': {
+    priceKey: id('priceId'),
+    event: text('event'),
+    ticket: text('ticket'),
+    price: text('price'),
+    ...taken,
+    ...ofDate,
+  },
+  'by-seller': { seller: id('username'), name: text('seller'), ...taken, beside },
+  'by-terminal': { terminal: text('till'), name: text('name'), ...taken, beside },
+  'by-day': { day: { heading: 'day', kind: 'day' }, ...taken },
+  /** Every order on each business day on which its money moved. It names nobody. */
+  'by-order': {
+    day: { heading: 'day', kind: 'day' },
+    orderId: id('orderId'),
+    number: text('order'),
+    ...taken,
+    fees: sum('feesInKept', 'money'),
+    tax: sum('taxInKept', 'money'),
+    beside,
+  },
+  'by-hour': {
+    weekday: { heading: 'weekday', kind: 'weekday' },
+    hour: { heading: 'hour', kind: 'hour' },
+    tickets: { ...sum('tickets', 'count'), means: 'ticketsOfSales' },
+    gross: sum('taken', 'money'),
+  },
+  load: {
+    hour: { heading: 'hour', kind: 'hour' },
+    orders: sum('orders', 'count'),
+    tickets: sum('tickets', 'count'),
+    perMinute: { heading: 'mostInA', kind: 'count' },
+    seconds: { heading: 'secondsPerSale', kind: 'count' },
+  },
+  corrections: {
+    what: text('what'),
+    tickets: { heading: 'tickets', kind: 'count', means: 'ticketsOfRow' },
+    amount: { heading: 'amount', kind: 'money' },
+  },
+  orders: {
+    orderId: id('orderId'),
+    number: text('order'),
+    at: { heading: 'sold', kind: 'instant', means: 'soldAt' },
+    seller: text('seller'),
+    till: text('till'),
+    ...taken,
+  },
+  abandoned: { event: text('event'), ...givenUp, ...ofDate },
+  settlement: {
+    ticket: text('ticket'),
+    price: text('price'),
+    tickets: sum('tickets', 'count'),
+    listed: sum('atListPrice', 'money'),
+    comps: sum('comps', 'count'),
+    discounts: sum('discounts', 'money'),
+    fees: sum('fees', 'money'),
+    gross: sum('kept', 'money'),
+    tax: sum('taxInTickets', 'money'),
+    net: sum('net', 'money'),
+  },
+} as const

@@ -102,7 +102,7 @@ test('an exported table is sorted as on the screen', async ({ till }) => {
   await reports.open()
   await reports.openReport('Sales → Event types', 'Which kinds of events earn most?')
   await page.getByRole('columnheader').first().getByRole('button').click()
-  const shown = await page.locator('main tbody td:first-child').allTextContents()
+  const shown = await page.locator('main tr[aria-rowindex] td:first-child').allTextContents()
   expect(shown.length).toBeGreaterThan(2)
   expect(shown).toEqual(shown.toSorted())
 

@@ -34,7 +34,7 @@ export function Shell({ user }: { user: SessionUser }) {
       </button>
       <Slot name="top" />
       {/* A strip may lie over the top bar, but not over what stands above that. */}
-      <div className="relative shrink-0">
+      <div className="relative shrink-0 print:hidden">
         <TopBar user={user} screens={screens} />
         <Banners />
         <Slot name="strips" />

@@ -1,6 +1,6 @@
 import { daysOf, type Period, plusDays } from './days'
 
-/** The last day with sales up to the `usual` one, by its name if it has one. Without any, the `usual` one. */
+/** The last day with sales up to the `usual` one, by its name if it has one. Without any, today if it has sales. */
 export function openingPeriod(
   usual: 'today' | 'yesterday',
   daysWithSales: readonly string[],
@@ -11,6 +11,7 @@ export function openingPeriod(
     .filter(day => day <= until)
     .sort()
     .at(-1)
-  if (last === undefined || last === until) return usual
+  if (last === undefined) return daysWithSales.includes(today) ? 'today' : usual
+  if (last === until) return usual
   return last === plusDays(today, -1) ? 'yesterday' : { from: last, until: last }
 }

@@ -10,6 +10,8 @@ import type { HouseDays } from './days'
 /** The currency and time settings for formatting a page's values. */
 export interface Telling extends HouseDays {
   currency: string
+  /** Days name their year, however near they are. */
+  withYears?: boolean
 }
 
 const nothing = '–'
@@ -29,9 +31,9 @@ export function valueText(value: ReportValue, kind: ReportColumnKind, told: Tell
     case 'share':
       return shareText(Number(value))
     case 'day':
-      return dayText(String(value))
+      return dayText(String(value), 'UTC', told.withYears)
     case 'instant':
-      return `${dayText(String(value), told.timeZone)} ${timeOfDay(String(value), told.timeZone)}`
+      return `${dayText(String(value), told.timeZone, told.withYears)} ${timeOfDay(String(value), told.timeZone)}`
     case 'weekday':
       return booksText.weekdays[Number(value) - 1] ?? nothing
     case 'hour':
@@ -57,11 +59,11 @@ export function shareText(share: number): string {
 
 /** A day at least this far from now is shown with its year. */
 const halfYearMs = 182 * 86_400_000
+export const isFar = (day: string) => Math.abs(Date.parse(day) - Date.now()) >= halfYearMs
 
 /** `Fri 20 Nov`, and half a year away or more `Fri 20 Nov 2025`. */
-export function dayText(day: string, timeZone = 'UTC'): string {
-  const isNear = Math.abs(Date.parse(day) - Date.now()) < halfYearMs
-  return isNear ? shortDay(day, timeZone) : `${shortDay(day, timeZone)} ${day.slice(0, 4)}`
+export function dayText(day: string, timeZone = 'UTC', withYear = isFar(day)): string {
+  return withYear ? `${shortDay(day, timeZone)} ${day.slice(0, 4)}` : shortDay(day, timeZone)
 }
 
 /** A minus as wide as a figure, so that columns stay in line. */

@@ -5,7 +5,7 @@ import { booksText } from '../../../ui/text/later'
 import { useIsPrinting } from '../../../ui/use-printing'
 import { useVirtualRows } from '../../../ui/use-virtual-rows'
 import { isFigure, nameOf, type ReportRow } from '../rules/table'
-import type { Telling } from '../rules/value-text'
+import { isFar, type Telling } from '../rules/value-text'
 import { Cell } from './cell'
 import { cellPadding } from './cell-look'
 import { SizingRow } from './sizing-row'
@@ -23,13 +23,18 @@ export interface ReportTableProps {
 
 const rowHeight = 32
 /** A report's sortable rows with their sums. Only the visible rows are rendered. */
-export function ReportTable({ name, rows, told, hrefOf }: ReportTableProps) {
+export function ReportTable({ name, rows, told: ofPage, hrefOf }: ReportTableProps) {
   const scrollRef = useRef<HTMLElement>(null)
-  const { sorted: shown, order, sortBy } = useSorted(name, rows, told)
+  const { sorted: shown, order, sortBy } = useSorted(name, rows, ofPage)
   const columns = useMemo(
     () => shownColumnsOf(name).filter(({ isRare, at }) => !isRare || rows.some(row => row[at])),
     [name, rows],
   )
+  // Either all days of a table name their year, or none does.
+  const told = useMemo(() => {
+    const dated = columns.filter(({ kind }) => kind === 'day' || kind === 'instant')
+    return { ...ofPage, withYears: dated.some(({ at }) => rows.some(row => isFar(String(row[at])))) }
+  }, [columns, rows, ofPage])
   const { virtual, scale } = useVirtualRows({
     count: shown.length,
     scroller: scrollRef,

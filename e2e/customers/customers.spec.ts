@@ -110,9 +110,10 @@ test('a manager saves a list for the newsletter, and a no takes a customer out o
   await link('Customers').click()
   await page.getByRole('button', { name: 'Lists and mailings' }).click()
   await page.getByLabel('Spend from').fill('100', { timeout: 60_000 })
-  await page.keyboard.press('Enter')
-  await expect(page).toHaveURL(/leastSpentMinor=10000/)
   const before = await file()
+  await expect(page).toHaveURL(/leastSpentMinor=10000/)
+  await page.getByLabel('Has said yes to').selectOption('Contact details for promoters')
+  await expect(page.getByRole('button', { name: 'File for the promoter' })).toBeDisabled()
   await page.getByLabel('Has said yes to').selectOption('News by e-mail')
   expect(await file()).toEqual(before)
 

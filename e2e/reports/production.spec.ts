@@ -59,6 +59,7 @@ test('a production is compared with an earlier one, and its line, zones and seat
   await choose('Weighmaster')
   await expect(page.getByRole('heading', { name: /Plan of 1 date/ })).toBeVisible()
   await expect(page.getByText('Never sold')).toBeVisible()
+  await expect(page.getByRole('link', { name: 'Promoter' })).toHaveAttribute('href', /statement$/)
 
   await page.setViewportSize({ width: 960, height: 600 })
   await page.getByRole('link', { name: 'Tickets and prices' }).click()

@@ -17,7 +17,7 @@ test('a settlement assumes no terms, asks before it pays more cash than the safe
     .check()
   await expect(page.getByText('Enter the promoter’s share, a guarantee, or both.')).toBeVisible()
   await page.getByLabel('Promoter’s share').fill('70')
-  await page.getByLabel('Guarantee').fill('900000')
+  await page.getByLabel('Guarantee').fill('€900,000')
   await page.getByLabel('Card commission').fill('2.5')
   await page.getByLabel('Royalties').fill('8')
   await page.getByLabel('Cost 1: what for').focus()
@@ -25,6 +25,8 @@ test('a settlement assumes no terms, asks before it pays more cash than the safe
     await page.keyboard.type(typed)
     await page.keyboard.press('Tab')
   }
+  await reports.openReport('Sales', 'How are we doing?')
+  await reports.openReport('Promoter', 'Promoter’s statement')
   await expect(page.getByText(/The safe holds €[1-9]/)).toBeVisible()
   await expect.soft(page.getByText(/Songs for the Homeward Boat, .* has not begun yet/)).toBeVisible()
   await page.getByLabel('These figures are right').check()

@@ -10,7 +10,7 @@ import { type Topic, topics, type View } from './views'
 /** The filter carries over from one view to the next. What only one view heeds does not. */
 function useAddressOf() {
   const [{ against: _against, rows: _rows, extra: _extra, ...asked }] = useAsked()
-  return ({ path }: View) => addressOf(pathOf(path), asked)
+  return ({ path, opensUnfiltered }: View) => addressOf(pathOf(path), opensUnfiltered ? {} : asked)
 }
 
 /** Lists the pages, each with the question that it answers. */

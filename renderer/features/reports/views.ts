@@ -17,6 +17,8 @@ export type View = {
   name: string
   /** Further words by which the palette finds it. */
   words?: string
+  /** It takes no filter over from another view, because that would narrow a mailing or join a payout unnoticed. */
+  opensUnfiltered?: true
 } & ({ path: PlainReport; Component?: undefined } | { path: string; Component: ComponentType })
 
 const names = reportsText.pages
@@ -51,8 +53,14 @@ const views: Record<keyof typeof reportsText.topics, readonly [View, ...View[]]>
   audience: [
     { path: 'audience', name: visitorsText.views.best, Component: BestCustomers },
     plain('first-visits'),
-    { path: 'not-back', name: visitorsText.views.away, Component: NotBack },
-    { path: 'customers', name: visitorsText.views.lists, words: visitorsText.listWords, Component: Lists },
+    { path: 'not-back', name: visitorsText.views.away, Component: NotBack, opensUnfiltered: true },
+    {
+      path: 'customers',
+      name: visitorsText.views.lists,
+      words: visitorsText.listWords,
+      Component: Lists,
+      opensUnfiltered: true,
+    },
     plain('attendance'),
     plain('door-exceptions'),
   ],
@@ -73,7 +81,10 @@ const views: Record<keyof typeof reportsText.topics, readonly [View, ...View[]]>
     { path: 'tax', name: names.tax, words: 'VAT GST MwSt Umsatzsteuer', Component: TaxPage },
   ],
 
-  promoter: [{ path: 'statement', name: names.statement, Component: StatementPage }, plain('settlement')],
+  promoter: [
+    { path: 'statement', name: names.statement, Component: StatementPage, opensUnfiltered: true },
+    plain('settlement'),
+  ],
 }
 
 /** The pages of the reports, in the order of the navigation. Each answers a question, and opens on its first view. */

@@ -1,10 +1,9 @@
-import { useEffect, useState } from 'react'
-import { typedMinor } from '#shared/base/money'
+import { type KeyboardEvent, useEffect, useState } from 'react'
 import type { CustomerFilter } from '#shared/reports/audience'
-import { MoneyField } from '../../../ui/money-field'
 import { Select } from '../../../ui/select'
 import { format } from '../../../ui/text'
 import { visitorsText } from '../../../ui/text/later'
+import { typedSum } from '../rules/typed-sum'
 import { type Condition, chosenOf } from './conditions'
 
 interface FieldProps {
@@ -27,27 +26,29 @@ export function ConditionField({ condition, who, onWho }: FieldProps & { conditi
   )
 }
 
-/** The amount counts on Enter, or when the field is left. */
-export function SpendField({ currency, who, onWho }: FieldProps & { currency: string }) {
+/** The field of the least spend. Its amount counts on Enter, when the field is left, and on `take`. */
+export function useSpendField({ who, onWho }: FieldProps, currency: string) {
   const text = visitorsText.filter
-  const inForce = who.leastSpentMinor ? format.amountText(who.leastSpentMinor, currency) : ''
+  const inForce = currency && who.leastSpentMinor ? format.amountText(who.leastSpentMinor, currency) : ''
   const [typed, setTyped] = useState(inForce)
   const [refused, setRefused] = useState<string>()
   useEffect(() => setTyped(inForce), [inForce])
-  const take = () => {
-    const minor = typed.trim() === '' ? 0 : typedMinor(typed, currency)
-    if (minor === undefined) setRefused(typed)
-    else if (typed !== inForce) onWho({ ...who, leastSpentMinor: minor || undefined })
+  /** @returns the conditions with what is typed; undefined if that is no amount */
+  function take(): CustomerFilter | undefined {
+    const minor = typedSum(typed.trim() || '0', currency)
+    if (minor === undefined) return void setRefused(typed)
+    const next = { ...who, leastSpentMinor: minor || undefined }
+    if (next.leastSpentMinor !== who.leastSpentMinor) onWho(next)
+    return next
   }
-  return (
-    <MoneyField
-      label={text.leastSpent}
-      currency={currency}
-      value={typed}
-      error={typed === refused ? text.badAmount : undefined}
-      onValue={setTyped}
-      onBlur={take}
-      onKeyDown={({ key }) => key === 'Enter' && take()}
-    />
-  )
+  const field = {
+    label: text.leastSpent,
+    currency,
+    value: typed,
+    error: typed === refused ? text.badAmount : undefined,
+    onValue: setTyped,
+    onBlur: take,
+    onKeyDown: ({ key }: KeyboardEvent) => key === 'Enter' && take(),
+  }
+  return { field, take }
 }

@@ -25,7 +25,7 @@ interface ListPageProps {
   conditions?: readonly string[]
   chart?: ChartData | undefined
   /** What stands above the table, if anybody is listed. */
-  children: ReactNode
+  children?: ReactNode
 }
 
 /** A table of customers, each of whom leads to their page. */

@@ -1,5 +1,6 @@
+import { MoneyField } from '../../../ui/money-field'
 import { visitorsText as text } from '../../../ui/text/later'
-import { ConditionField, SpendField } from './condition-fields'
+import { ConditionField, useSpendField } from './condition-fields'
 import { byAbsence, byConsent, byLastVisit, byVisits, type Condition, conditionsText } from './conditions'
 import { ListPage } from './list-page'
 import { Mailing } from './mailing'
@@ -23,18 +24,20 @@ function MailingList({
   question: string
   about: string
 }) {
-  const { who, onWho, filter, sums, answer } = page.list
+  const { who, onWho, answer, told } = page.list
+  const spend = useSpendField(page.list, told.currency)
   const fields = (
-    <div className="grid max-w-220 shrink-0 grid-cols-[5fr_4fr_4fr_3fr] items-start gap-2 print:hidden">
-      {[byConsent, byVisits, lastVisit].map(condition => (
-        <ConditionField key={condition.label} {...{ condition, who, onWho }} />
-      ))}
-      {answer && <SpendField currency={answer.currency} {...{ who, onWho }} />}
-    </div>
+    <>
+      <div className="grid max-w-220 shrink-0 grid-cols-[5fr_4fr_4fr_3fr] items-start gap-2 print:hidden">
+        {[byConsent, byVisits, lastVisit].map(condition => (
+          <ConditionField key={condition.label} {...{ condition, who, onWho }} />
+        ))}
+        {answer && <MoneyField {...spend.field} />}
+      </div>
+      {answer && <Mailing list={page.list} takeTyped={spend.take} />}
+    </>
   )
   return (
-    <ListPage {...page} fields={fields} conditions={answer ? conditionsText(who, answer.currency) : []}>
-      <Mailing key={JSON.stringify(filter)} filter={filter} total={sums.total} />
-    </ListPage>
+    <ListPage {...page} fields={fields} conditions={answer ? conditionsText(who, answer.currency) : []} />
   )
 }

@@ -1,7 +1,7 @@
 import { Download } from 'lucide-react'
 import { useState } from 'react'
 import { mailingFile } from '#shared/customers/mailing-file'
-import type { ReportFilter } from '#shared/reports/contract'
+import type { CustomerFilter } from '#shared/reports/audience'
 import { terminal } from '../../../transport'
 import { saveFile } from '../../../ui/documents'
 import { FailureCallout } from '../../../ui/failure-callout'
@@ -9,35 +9,49 @@ import { KeyedButton } from '../../../ui/keyed-button'
 import { format } from '../../../ui/text'
 import { visitorsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import { useHouseMoment } from '../use-house'
 import { rowsOf } from '../use-reports'
+import type { List } from './use-list'
 
 const text = visitorsText.mailing
 
+interface MailingProps {
+  list: List
+  /** The list's conditions with what is still being typed; undefined if that cannot be read. */
+  takeTyped(): CustomerFilter | undefined
+}
+
 /** Saves those of a list who have said yes: to the list's consent, or else to the newsletter. */
-export function Mailing({ filter, total }: { filter: ReportFilter; total: number }) {
-  const purpose = filter.consent ?? 'newsletter'
-  const { day } = useHouseMoment()
-  const [outcome, setOutcome] = useState<string>()
+export function Mailing({ list, takeTyped }: MailingProps) {
+  const { consent: purpose = 'newsletter', productionId, eventId } = list.filter
+  // A promoter gets only the customers of his own production.
+  const lacksProduction = purpose === 'presenters' && !productionId && !eventId
+  const [outcome, setOutcome] = useState<{ filter: string; words: string }>()
   const { state, busy, run } = useAction(async () => {
+    const who = takeTyped()
+    if (!who || lacksProduction) return
+    const filter = { ...list.filter, ...who }
     const [page] = await terminal.reports.read([{ names: ['customers'], filter }])
     const listed = rowsOf(page, 'customers').map(([username]) => String(username))
     const { recipients } = await terminal.customerRecords.consenting({ purpose })
     const { csv, count } = mailingFile({ listed, consenting: recipients, purpose }, format)
-    if (count > 0) saveFile(csv, `${text.fileName[purpose]}-${day}.csv`)
-    setOutcome(count > 0 ? text.saved(count, listed.length) : text.nobody)
+    if (count > 0) saveFile(csv, `${text.fileName[purpose]}-${list.today}.csv`)
+    const words = count > 0 ? text.saved(count, listed.length) : text.nobody
+    setOutcome({ filter: JSON.stringify(filter), words })
   })
+  const hint = lacksProduction ? text.chooseProduction : text.onlyYes(list.sums.total)
   return (
     <>
       <div className="flex shrink-0 items-center justify-between gap-3 print:hidden">
         <p role="status" className="text-ink-soft">
-          {outcome ?? text.onlyYes(total)}
+          {outcome?.filter === JSON.stringify(list.filter) ? outcome.words : hint}
+          {list.period !== 'everything' && ` ${text.onlyPeriod}`}
         </p>
         <KeyedButton
           kind="primary"
           keys="Alt+S"
           icon={<Download size={16} aria-hidden />}
           busy={busy}
+          disabled={lacksProduction}
           onPress={() => void run()}
         >
           {text.save[purpose]}

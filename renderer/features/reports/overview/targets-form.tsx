@@ -1,7 +1,6 @@
 import { Popover } from '@base-ui/react/popover'
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useState } from 'react'
-import { typedMinor } from '#shared/base/money'
 import { type Targets, targetKey } from '#shared/reports/targets'
 import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
@@ -12,6 +11,7 @@ import { MoneyField } from '../../../ui/money-field'
 import { format } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
 import { useForm } from '../../../ui/use-form'
+import { typedSum } from '../rules/typed-sum'
 
 const text = reportsText.target
 
@@ -55,7 +55,7 @@ function TargetsForm({ targets, currency, day, onChanged }: TargetsProps) {
   const [year, setYear] = useState(Number(day.slice(0, 4)))
   const amountsIn = (draft: Record<string, string>) =>
     Object.entries(draft).map(
-      ([key, typed]) => [key, typed.trim() ? typedMinor(typed, currency) : null] as const,
+      ([key, typed]) => [key, typed.trim() ? typedSum(typed, currency) : null] as const,
     )
   const unread = (draft: Record<string, string>) =>
     amountsIn(draft).filter(([, minor]) => minor === undefined)

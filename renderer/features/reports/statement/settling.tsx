@@ -4,13 +4,14 @@ import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { statementText as text } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
+import { unsavedDrafts } from '../../../ui/use-unsaved'
 import { useChoices } from '../filter/use-choices'
 import { useAsked } from '../use-asked'
 import { type Closed, DraftSheet } from './draft-sheet'
 import { RunChoice } from './run-choice'
 import { runsOf } from './runs'
 import { CostFields, TermsFields } from './terms-fields'
-import { blankTerms } from './typed-terms'
+import { blankTerms, type TypedTerms } from './typed-terms'
 
 interface SettlingProps {
   closed: Closed
@@ -24,6 +25,11 @@ interface SettlingProps {
   children: ReactNode
 }
 
+/** Terms that were typed wait with their dates while another page is open. */
+const useUnsaved = unsavedDrafts<{ typed: TypedTerms; chosen: readonly string[] }>(
+  ({ chosen }) => chosen.length > 0,
+)
+
 /** The choice of dates and the terms, beside the statement that they make. The address may name the first choice. */
 export function Settling({ closed, lines, currency, isHidden, onClosed, children }: SettlingProps) {
   const [{ productionId, eventId }] = useAsked()
@@ -31,24 +37,32 @@ export function Settling({ closed, lines, currency, isHidden, onClosed, children
   const settled = settlementsByEvent(closed.settlements, currency)
   const runs = runsOf(lines, events, settled, useNow(60_000))
   const [ticked, setTicked] = useState<readonly string[]>()
-  const [typed, onTyped] = useState(blankTerms)
+  const [unsaved, keep] = useUnsaved(currency)
+  const typed = unsaved?.typed ?? blankTerms
   const asked = eventId
     ? lines.flatMap(line => (line.eventId === eventId ? eventId : []))
     : runs.find(run => run.productionId === productionId)?.due
-  const chosen = ticked ?? asked ?? []
+  const chosen = unsaved?.chosen ?? ticked ?? asked ?? []
   const isTooMany = chosen.length > mostSettled
   const scope = chosen.length > 0 && !isTooMany && scopeOf(closed.settlements, chosen, currency)
-  const fields = { typed, currency, onTyped }
+  const fields = { typed, currency, onTyped: (next: TypedTerms) => keep(() => ({ typed: next, chosen })) }
+  /** A tick that cannot be settled together with the earlier ones replaces them. */
+  function choose(wanted: readonly string[]) {
+    const added = wanted.filter(id => !chosen.includes(id))
+    const next = added.length === 0 || scopeOf(closed.settlements, wanted, currency) ? wanted : added
+    setTicked(next)
+    keep(before => before && { ...before, chosen: next })
+  }
   function close(draft: Draft) {
     setTicked(chosen)
-    onTyped(blankTerms)
+    keep(() => undefined)
     onClosed(draft)
   }
   if (isHidden) return null
   return (
     <div className="grid items-start gap-3 xl:grid-cols-[22rem_1fr] print:block">
       <div className="grid auto-cols-fr items-start gap-3 max-xl:grid-flow-col xl:sticky xl:top-0 print:hidden">
-        <RunChoice {...{ runs, settled, chosen }} onChosen={setTicked} />
+        <RunChoice {...{ runs, settled, chosen }} onChosen={choose} />
         {scope && (
           <Card className="gap-3 p-3">
             {scope.before.length === 0 && <TermsFields {...fields} />}

@@ -70,7 +70,7 @@ export function Prices({ sales: { prices, holds, capacity }, told }: { sales: Sa
         nameOf={own => `${named(own.ticket)} · ${named(own.price)} · ${moneyText(own.each, told.currency)}`}
         columns={[
           [headings.comps, 'count', own => own.comps],
-          [headings.sold, 'count', own => own.sold],
+          [text.paidFor, 'count', own => own.sold],
           [text.adjustments, 'money', own => own.takings - own.sold * own.each],
           [statementText.sums.takings, 'money', own => own.takings],
         ]}

@@ -1,8 +1,8 @@
-import { typedMinor } from '#shared/base/money'
 import { longestCostName, mostCosts } from '#shared/drawers/terms'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
 import { statementText } from '../../../ui/text/later'
+import { typedSum } from '../rules/typed-sum'
 import { amountIn, isBlank, rateIn, type TypedCost, type TypedTerms } from './typed-terms'
 
 const text = statementText.terms
@@ -70,9 +70,7 @@ export function CostFields({ typed, currency, onTyped, title }: FieldsProps & { 
             value={cost.amount}
             onValue={amount => set(n, { ...cost, amount })}
             error={
-              cost.amount.trim() && typedMinor(cost.amount, currency) === undefined
-                ? text.noAmount
-                : undefined
+              cost.amount.trim() && typedSum(cost.amount, currency) === undefined ? text.noAmount : undefined
             }
           />
         </div>

@@ -1,6 +1,6 @@
-import { typedMinor } from '#shared/base/money'
 import { type Terms, terms } from '#shared/drawers/terms'
 import { typedBasisPoints } from '../../../ui/typed-numbers'
+import { typedSum } from '../rules/typed-sum'
 
 export interface TypedCost {
   what: string
@@ -20,7 +20,7 @@ export type TypedTerms = typeof blankTerms
 export const isBlank = ({ what, amount }: TypedCost) => !what.trim() && !amount.trim()
 
 /** An empty field is 0. Undefined if the text is no amount. */
-export const amountIn = (typed: string, currency: string) => typedMinor(typed.trim() || '0', currency)
+export const amountIn = (typed: string, currency: string) => typedSum(typed.trim() || '0', currency)
 export const rateIn = (typed: string) => typedBasisPoints(typed.trim() || '0')
 
 /**
@@ -36,7 +36,7 @@ export function readTerms(
     .filter(cost => !isBlank(cost))
     .map(({ what, amount }) => ({
       what: what.trim() || undefined,
-      amountMinor: typedMinor(amount, currency),
+      amountMinor: typedSum(amount, currency),
     }))
   const agreed = {
     shareBasisPoints: rateIn(typed.share),

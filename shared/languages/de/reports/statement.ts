@@ -42,11 +42,12 @@ export const statementText: Catalogue['statementText'] = {
     byDate: 'Verkäufe nach Termin',
     changes: 'Änderungen seit der letzten Abrechnung',
     tax: 'Steuer',
+    paidFor: 'Bezahlt',
     adjustments: 'Abweichungen',
     adjustmentsAre:
       'Abweichungen sind Rabatte, an der Kasse geänderte Preise und bei Rückgaben einbehaltenes Geld.',
     places: (of, kinds) =>
-      `${counted(of.capacity, 'Platz', 'Plätze')}: ${count(of.sold)} verkauft, ${counted(of.comps, 'Freikarte', 'Freikarten')}, ${count(of.held)} gesperrt${kinds && ` (${kinds})`}, ${count(of.unsold)} unverkauft.`,
+      `${counted(of.capacity, 'Platz', 'Plätze')}: ${count(of.sold)} bezahlt, ${counted(of.comps, 'Freikarte', 'Freikarten')}, ${count(of.held)} gesperrt${kinds && ` (${kinds})`}, ${count(of.unsold)} unverkauft.`,
   },
   sums: {
     paid: 'Von Kunden bezahlt',

@@ -71,7 +71,9 @@ export const visitorsText: Catalogue['visitorsText'] = {
     fileName: { newsletter: 'verteiler', post: 'briefe', telephone: 'anrufe', presenters: 'veranstalter' },
     onlyYes: all => `${customers(all)}. In die Datei kommt nur, wer eingewilligt hat.`,
     saved: (saved, all) =>
-      `Die Datei enthält ${count(saved)} von ${count(all)} Kunden.${saved < all ? ' Die übrigen haben nicht eingewilligt oder sind so nicht erreichbar.' : ''}`,
+      `Für die Datei: ${count(saved)} von ${count(all)} Kunden.${saved < all ? ' Die übrigen haben nicht eingewilligt oder sind so nicht erreichbar.' : ''}`,
+    chooseProduction: 'Wählen Sie zuerst die Produktion des Veranstalters.',
+    onlyPeriod: 'Wer in diesem Zeitraum nichts gekauft hat, fehlt.',
     nobody: 'Keine Datei: Niemand auf dieser Liste hat eingewilligt und ist so erreichbar.',
   },
 }

@@ -42,11 +42,12 @@ export const statementText = {
     byDate: 'Sales by date',
     changes: 'Changes since the last statement',
     tax: 'Tax',
+    paidFor: 'Paid for',
     adjustments: 'Adjustments',
     adjustmentsAre:
       'Adjustments are discounts, prices changed at the counter, and money kept from returned tickets.',
     places: (of: Record<'capacity' | 'sold' | 'comps' | 'held' | 'unsold', number>, kinds: string) =>
-      `${counted(of.capacity, 'place')}: ${count(of.sold)} sold, ${counted(of.comps, 'comp')}, ${count(of.held)} held${kinds && ` (${kinds})`}, ${count(of.unsold)} unsold.`,
+      `${counted(of.capacity, 'place')}: ${count(of.sold)} paid for, ${counted(of.comps, 'comp')}, ${count(of.held)} held${kinds && ` (${kinds})`}, ${count(of.unsold)} unsold.`,
   },
   sums: {
     paid: 'Paid by customers',

@@ -69,7 +69,9 @@ export const visitorsText = {
     fileName: { newsletter: 'newsletter', post: 'letters', telephone: 'calls', presenters: 'promoter' },
     onlyYes: (all: number) => `${customers(all)}. The file takes only those who have said yes.`,
     saved: (saved: number, all: number) =>
-      `The file has ${count(saved)} of ${customers(all)}.${saved < all ? ' The others have not said yes, or cannot be reached this way.' : ''}`,
+      `The file takes ${count(saved)} of ${customers(all)}.${saved < all ? ' The others have not said yes, or cannot be reached this way.' : ''}`,
+    chooseProduction: 'Choose the promoter’s production first.',
+    onlyPeriod: 'Whoever bought nothing in this period is left out.',
     nobody: 'No file: nobody on this list has said yes and can be reached this way.',
   },
 }

@@ -44,7 +44,7 @@ export type StandingBasket = z.infer<typeof standingBasket>
 const standing = z.looseObject({ baskets: z.array(standingBasket) })
 export type StandingBaskets = z.infer<typeof standing>
 
-/** A moved basket gets a new id, which the page generates. Resending the same id retries the same move. */
+/** A moved basket gets a new id, which the page generates. Resending the same id retries the same relocation. */
 const moved = z.strictObject({ basketId: id, newBasketId: id })
 const cannotMove = refusing('NOT_FOUND', 'BASKET_TAKEN', 'BASKET_CHANGED', 'HOLD_EXPIRED', 'NOT_ON_SALE')
 

@@ -23,7 +23,7 @@ export interface BasketActsOptions {
 }
 
 /**
- * Extends a basket, puts it aside, or recalls it. Each move generates the new basket's id, so a retry is the same move.
+ * Extends a basket, puts it aside, or recalls it. Each relocation generates the new basket's id, so a retry is the same relocation.
  * After a lost answer the till retries until the outcome is certain. Failures reject with a `CallFailure`, which the
  * caller reports.
  */
@@ -113,8 +113,8 @@ export function createBasketActs(options: BasketActsOptions) {
 }
 
 /**
- * Sends a move, and resends it after a lost answer: the terminal carries it out once and repeats the result.
- * @throws a `CallFailure` if the move was not made
+ * Sends a relocation, and resends it after a lost answer: the terminal carries it out once and repeats the result.
+ * @throws a `CallFailure` if the relocation was not made
  */
 async function moved<T>(
   outcomes: Outcomes,

@@ -10,7 +10,7 @@ interface WatchArrivalsOptions extends Uses<'connection' | 'replica' | 'terminal
   baskets: OpenBaskets
 }
 
-/** Opens the baskets that a move brought to this terminal after its answer was lost. */
+/** Opens the baskets that a relocation brought to this terminal after its answer was lost. */
 export function watchArrivals(options: WatchArrivalsOptions): { close(): void } {
   const { replica, terminalId, log, baskets } = options
   const arriving = new Set<string>()

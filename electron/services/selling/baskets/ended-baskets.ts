@@ -20,7 +20,7 @@ interface End {
 export interface EndedBaskets {
   has(basketId: string): boolean
   remember(basketId: string, end: End): void
-  /** The basket that `basketId` became by a move of ours. */
+  /** The basket that `basketId` became by a relocation of ours. */
   movedTo(basketId: string): string | undefined
   refusal(basketId: string): Refusal
 }
@@ -48,7 +48,12 @@ export function createEndedBaskets(replica: Replica): EndedBaskets {
       const cancelled = lines.find(
         line => replica.state.houses.get(line.eventId)?.event?.value.status === 'cancelled',
       )
-      if (cancelled) return new Refusal('NOT_ON_SALE', { name: cancelled.eventName, reason: 'cancelled' })
+      if (cancelled)
+        return new Refusal('NOT_ON_SALE', {
+          name: cancelled.eventName,
+          start: cancelled.eventStart,
+          reason: 'cancelled',
+        })
       return holdExpired(replica.state, lines, end?.why === 'expired' ? 'ran-out' : 'gone')
     },
   }

@@ -7,8 +7,8 @@ import { holdLimits } from '../../settings'
 import { readBack } from '../places/conflicts'
 import type { Seller } from '../seller'
 import type { HoldLeases } from './hold-lease'
-import type { Moves } from './moving'
 import type { OpenBasket, OpenBaskets } from './open-basket'
+import type { Relocations } from './relocating'
 import { dropTxn } from './transactions'
 
 /** Giving a basket more time. */
@@ -31,19 +31,19 @@ export function oneMore(replica: Replica, stored: { extensions?: number | undefi
 interface ExtendingOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
   leases: HoldLeases
   baskets: OpenBaskets
-  moves: Moves
+  relocations: Relocations
   holdTtlMs: () => number
 }
 
 export function createExtending(options: ExtendingOptions): Extending {
-  const { connection, replica, terminalId, clock, leases, baskets, moves, holdTtlMs } = options
+  const { connection, replica, terminalId, clock, leases, baskets, relocations, holdTtlMs } = options
 
   /** @returns nothing when the lease is not to be renewed. */
   const renewed = async (basket: OpenBasket): Promise<OpenBasket | undefined> => {
     const extensions = oneMore(replica, basket.stored)
     const leftMs = await leases.renew(basket.leaseId).catch(async (error: unknown) => {
       if (!(error instanceof ClusterFailure) || error.reason !== 'lease-not-found') throw error
-      throw baskets.moved(basket, await connection.get(basket.key))
+      throw baskets.adopt(basket, await connection.get(basket.key))
     })
     if (leftMs === undefined) return undefined
     // The house's hold time may have changed since the lease was granted, but a lease's TTL is fixed.
@@ -56,7 +56,7 @@ export function createExtending(options: ExtendingOptions): Extending {
     const { result } = await baskets.send(basket, txn)
     if (result.succeeded) baskets.changed(basket, next, result.revision)
     else {
-      const refusal = baskets.moved(basket, readBack(result.results)[0])
+      const refusal = baskets.adopt(basket, readBack(result.results)[0])
       if (basket.stored.stepId !== next.stepId) throw refusal
     }
     baskets.extendTo(basket, Math.max(deadline, basket.deadline))
@@ -69,7 +69,7 @@ export function createExtending(options: ExtendingOptions): Extending {
       if (already) return already
       const basket = await baskets.withBasket(basketId, renewed)
       if (basket) return basket
-      const moved = await moves.move({ terminalId, basketId }, newBasketId, stored => ({
+      const moved = await relocations.relocate({ terminalId, basketId }, newBasketId, stored => ({
         how: 'moved' as const,
         by: seller,
         forMs: holdTtlMs(),

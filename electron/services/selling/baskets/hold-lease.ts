@@ -27,9 +27,9 @@ export interface HoldLeases {
   opened(leaseId: string): void
   /**
    * A separate lease for a moved basket that should last `forMs`. This terminal does not revoke it before a basket was
-   * opened on it, since the move may be carried out late.
+   * opened on it, since the relocation may be carried out late.
    */
-  forMovedBasket(forMs: number): Promise<string>
+  forRelocation(forMs: number): Promise<string>
   /**
    * Resets a lease to its full time.
    * @returns how long a basket on it may now last. Undefined if a message on it had no answer: renewing such a lease
@@ -138,7 +138,7 @@ export function createHoldLeases(options: HoldLeasesOptions): HoldLeases {
         inUse(leaseId)
         return leaseId
       }),
-    async forMovedBasket(forMs) {
+    async forRelocation(forMs) {
       requireSettled()
       return connection.leases.grant(Math.ceil((forMs + beyondHoldMs) / 1000))
     },

@@ -107,14 +107,14 @@ export function createHolding(options: HoldingOptions): Holding {
     }
     const [seen, ...read] = readBack(result.results)
     if (seen && (seen.modRevision !== basketRevision || basketRevision === 0)) {
-      const refusal = baskets.moved(basket, seen)
+      const refusal = baskets.adopt(basket, seen)
       // An earlier copy of this step may have changed the basket. Only our opening creates this id, so if the basket
       // exists, the opening succeeded. Report the basket as stored, even if somebody has changed it since.
       const isOpened = basketRevision === 0 && basket.modRevision > 0
       if (isOpened || basket.stored.stepId === next.stepId) return true
       throw refusal
     }
-    if (!seen && basketRevision > 0) throw baskets.moved(basket, undefined)
+    if (!seen && basketRevision > 0) throw baskets.adopt(basket, undefined)
     if (unanswered) await makeHarmless(options, basket)
     const taken = takenPlaces(step.asked, read.slice(ticketTypes.length))
     // A retry can replace taken places, unless the cashier named them.
@@ -197,7 +197,7 @@ export function createHolding(options: HoldingOptions): Holding {
     const { result } = await baskets.send(basket, dropTxn({ basket: next, basketRevision, dropped, leaseId }))
     if (result.succeeded) baskets.changed(basket, next, result.revision)
     else {
-      const refusal = baskets.moved(basket, readBack(result.results)[0])
+      const refusal = baskets.adopt(basket, readBack(result.results)[0])
       if (basket.stored.stepId !== next.stepId) throw refusal
     }
     return basket

@@ -2,8 +2,8 @@ import type { Log } from '../../../logging/log'
 import { type AsideFeed, createAsideFeed } from './aside-feed'
 import { createExtending, type Extending } from './extending'
 import { takeLeftovers } from './leftovers'
-import { createMoves, type MovesOptions } from './moving'
 import { createPassingOn, type PassingOn } from './passing-on'
+import { createRelocations, type RelocationOptions } from './relocating'
 import { createSupervision, type Supervision } from './supervision'
 
 /** What happens to baskets beside taking places into them and selling them. */
@@ -12,12 +12,12 @@ export interface Baskets extends Extending, PassingOn, Supervision, AsideFeed {
   takeLeftovers(): Promise<void>
 }
 
-export function createBaskets(options: MovesOptions & { log: Log; holdTtlMs: () => number }): Baskets {
-  const moves = createMoves(options)
+export function createBaskets(options: RelocationOptions & { log: Log; holdTtlMs: () => number }): Baskets {
+  const relocations = createRelocations(options)
   return {
-    ...createExtending({ ...options, moves }),
-    ...createPassingOn({ ...options, moves }),
-    ...createSupervision({ ...options, moves }),
+    ...createExtending({ ...options, relocations }),
+    ...createPassingOn({ ...options, relocations }),
+    ...createSupervision({ ...options, relocations }),
     ...createAsideFeed(options),
     takeLeftovers: () => takeLeftovers(options),
   }

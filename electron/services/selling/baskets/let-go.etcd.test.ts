@@ -5,7 +5,7 @@ import { keyspace, slotPart } from '../../../keyspace'
 import { smallHouse } from '../../../testing/house'
 import { houseForEachTest } from '../../../testing/house-for-each-test'
 import { cash, held, newSale, type TestTerminal } from '../../../testing/terminal'
-import { freeStep } from './move-transactions'
+import { freeStep } from './relocation-transactions'
 
 const { eventId, hall } = smallHouse
 const chief = { username: 'ines', name: 'Ines Calder', approvedBy: 'ines' }

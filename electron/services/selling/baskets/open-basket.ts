@@ -34,7 +34,7 @@ export interface OpenBaskets {
   /** The step was carried out at `revision`; the basket is now `stored`. */
   changed(basket: OpenBasket, stored: StoredBasket, revision: number): void
   /** Adopts the cluster's version of the basket (undefined: it is gone). @returns the refusal that reports this */
-  moved(basket: OpenBasket, kv: KeyValue | undefined): Refusal
+  adopt(basket: OpenBasket, kv: KeyValue | undefined): Refusal
   ended(basket: OpenBasket, why: EndReason): void
   /** This terminal moved the basket to a new id. */
   movedAway(basket: OpenBasket, newBasketId: string, by: BasketEndDetail): void

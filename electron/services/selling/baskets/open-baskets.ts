@@ -65,7 +65,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
       const { stored, modRevision, leaseId } = basket
       const { result } = await baskets.send(basket, fenceTxn(stored, modRevision, leaseId))
       if (result.succeeded) baskets.changed(basket, stored, result.revision)
-      else baskets.moved(basket, readBack(result.results)[0])
+      else baskets.adopt(basket, readBack(result.results)[0])
     },
 
     async send(basket, txn) {
@@ -85,7 +85,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
       onChange()
     },
 
-    moved(basket, kv) {
+    adopt(basket, kv) {
       const decoded = kv && keyspace.basket.decode(kv.value)
       if (kv && decoded?.ok) {
         baskets.changed(basket, decoded.value, kv.modRevision)
@@ -110,7 +110,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
         )
         if (result.succeeded) baskets.ended(basket, why)
         else {
-          const refusal = baskets.moved(basket, readBack(result.results)[0])
+          const refusal = baskets.adopt(basket, readBack(result.results)[0])
           if (open.has(stored.basketId)) continue
           if (isElsewhere(refusal, unanswered)) throw refusal
         }
@@ -209,7 +209,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
     const { basketId } = basket.stored
     baskets
       .inTurn(basketId, async () => {
-        if (open.has(basketId) && isBehind(basket)) baskets.moved(basket, await connection.get(basket.key))
+        if (open.has(basketId) && isBehind(basket)) baskets.adopt(basket, await connection.get(basket.key))
       })
       .catch((error: unknown) => {
         log.warn(

@@ -4,8 +4,8 @@ import type { Replica } from '../../../replica'
 import { holdLimits } from '../../settings'
 import type { Seller } from '../seller'
 import { oneMore } from './extending'
-import type { Moves } from './moving'
 import type { OpenBasket } from './open-basket'
+import type { Relocations } from './relocating'
 import { waitsAs } from './waiting'
 
 /** What a cashier does with a basket that is not to be sold here and now. The page draws `newBasketId`. */
@@ -22,14 +22,14 @@ export interface PassingOn {
 export function createPassingOn(options: {
   replica: Replica
   terminalId: string
-  moves: Moves
+  relocations: Relocations
   holdTtlMs: () => number
 }): PassingOn {
-  const { replica, terminalId, moves, holdTtlMs } = options
+  const { replica, terminalId, relocations, holdTtlMs } = options
 
   return {
     async putAside(seller, { basketId, newBasketId, customerName, forMs, goods, entered }) {
-      const basket = await moves.move({ terminalId, basketId }, newBasketId, stored => {
+      const basket = await relocations.relocate({ terminalId, basketId }, newBasketId, stored => {
         const { asideTtlMs } = holdLimits(replica)
         return {
           how: 'put-aside' as const,
@@ -42,7 +42,7 @@ export function createPassingOn(options: {
     },
 
     async recall(seller, { terminalId: from, basketId, newBasketId, orderId }) {
-      const basket = await moves.move({ terminalId: from, basketId }, newBasketId, stored => {
+      const basket = await relocations.relocate({ terminalId: from, basketId }, newBasketId, stored => {
         if (waitsAs(options, stored) === undefined)
           throw new Refusal('NOT_FOUND', { what: 'basket put aside', id: basketId })
         return {
@@ -57,7 +57,7 @@ export function createPassingOn(options: {
   }
 }
 
-/** Refuses a retried move whose basket has ended since. */
+/** Refuses a retried relocation whose basket has ended since. */
 export function orChanged(basket: OpenBasket | undefined): OpenBasket {
   if (!basket) throw new Refusal('BASKET_CHANGED', {})
   return basket

@@ -62,7 +62,7 @@ export function createRepricing({ book, baskets }: { book: Book; baskets: OpenBa
             if (succeeded) baskets.changed(basket, next, revision)
             else {
               const [now] = results.map(result => (result.op === 'get' ? result.kvs[0] : undefined))
-              throw baskets.moved(basket, now)
+              throw baskets.adopt(basket, now)
             }
           } catch (error) {
             if (isUnanswered(error)) basket.inDoubt = true

@@ -6,10 +6,10 @@ import { claimKey } from '../../../keyspace'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
 import type { Seller } from '../seller'
-import { freeStep, nameForOlderTills } from './move-transactions'
-import type { Moves } from './moving'
 import type { OpenBasket, OpenBaskets } from './open-basket'
 import { orChanged } from './passing-on'
+import type { Relocations } from './relocating'
+import { freeStep, nameForOlderTills } from './relocation-transactions'
 
 interface BasketName {
   terminalId: string
@@ -29,17 +29,17 @@ export interface Supervision {
 
 interface SupervisionOptions extends Uses<'terminalId' | 'book' | 'replica'> {
   baskets: OpenBaskets
-  moves: Moves
+  relocations: Relocations
   holdTtlMs: () => number
 }
 
 export function createSupervision(options: SupervisionOptions): Supervision {
-  const { terminalId: here, book, baskets, moves, holdTtlMs } = options
+  const { terminalId: here, book, baskets, relocations, holdTtlMs } = options
 
   return {
     free: (supervisor, { places, ...name }) =>
       book.inTurn(() =>
-        moves.withFound(name, async (found, own) => {
+        relocations.withFound(name, async (found, own) => {
           const asked = places && new Set(places.map(claimKey))
           const freed = found.stored.lines.filter(line => !asked || asked.has(claimKey(line)))
           if (freed.length === 0) return
@@ -66,7 +66,7 @@ export function createSupervision(options: SupervisionOptions): Supervision {
             })
             if (!succeeded) {
               const [now] = results.map(result => (result.op === 'get' ? result.kvs[0] : undefined))
-              throw own ? baskets.moved(own, now) : new Refusal('BASKET_CHANGED', {})
+              throw own ? baskets.adopt(own, now) : new Refusal('BASKET_CHANGED', {})
             }
             if (own && whole) baskets.ended(own, 'released')
             else if (own) baskets.changed(own, kept, revision)
@@ -79,7 +79,7 @@ export function createSupervision(options: SupervisionOptions): Supervision {
 
     async takeOver(supervisor, { newBasketId, orderId, keepsEnd, ...name }) {
       const { username: seller, name: sellerName } = supervisor
-      const basket = await moves.move(name, newBasketId, () => ({
+      const basket = await relocations.relocate(name, newBasketId, () => ({
         how: 'taken-over' as const,
         by: supervisor,
         forMs: keepsEnd ? undefined : holdTtlMs(),

@@ -49,7 +49,7 @@ export function createBlockBasket(
               entry: first,
               moreEntries,
             })
-            if (!succeeded) throw baskets.moved(basket, readBack(results)[0])
+            if (!succeeded) throw baskets.adopt(basket, readBack(results)[0])
             baskets.ended(basket, 'released')
           } catch (error) {
             if (isUnanswered(error)) basket.inDoubt = true

@@ -136,7 +136,7 @@ async function tryOnce(
     return true
   }
   const [seen, ...read] = readBack(result.results)
-  if ((seen?.modRevision ?? 0) !== basketRevision) throw baskets.moved(basket, seen)
+  if ((seen?.modRevision ?? 0) !== basketRevision) throw baskets.adopt(basket, seen)
   const taken = takenPlaces(rivals, read.slice(ticketTypes.length + lines.length))
   if (taken.length > 0) throw new Refusal('SEAT_TAKEN', { taken })
   const edits = read.slice(0, ticketTypes.length).map(type => type?.modRevision ?? 0)

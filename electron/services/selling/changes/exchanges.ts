@@ -105,7 +105,7 @@ export function basketOf(baskets: OpenBaskets, basket: OpenBasket): Other {
     key: basket.key,
     modRevision: basket.modRevision,
     ops: [remove(basket.key)],
-    refused: now => baskets.moved(basket, now),
+    refused: now => baskets.adopt(basket, now),
   }
 }
 

@@ -93,7 +93,7 @@ export function createSales(options: SalesOptions): Sales {
               async refused([basketKv]) {
                 // The order and the ledger are unchanged. If the basket changed, no copy of this try can still succeed.
                 if ((basketKv?.modRevision ?? 0) !== basket.modRevision)
-                  return { refusal: baskets.moved(basket, basketKv), copiesAreDead: true }
+                  return { refusal: baskets.adopt(basket, basketKv), copiesAreDead: true }
                 beside = await besides(input, what)
                 return undefined
               },

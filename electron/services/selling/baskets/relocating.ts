@@ -7,8 +7,8 @@ import type { Uses } from '../../../terminal/uses'
 import type { Seller } from '../seller'
 import { adopt } from './arrivals'
 import type { HoldLeases } from './hold-lease'
-import { type Found, moveStep, nameForOlderTills } from './move-transactions'
 import type { OpenBasket, OpenBaskets } from './open-basket'
+import { type Found, nameForOlderTills, relocationStep } from './relocation-transactions'
 
 /** How a basket comes to this terminal, and what is different about it then. */
 export interface Destination {
@@ -22,16 +22,16 @@ export interface Destination {
 }
 
 /** Moves a basket with all its claims to a new key and a new lease, in one transaction. */
-export interface Moves {
+export interface Relocations {
   /**
-   * Moves the basket here from wherever it is; the same move asked for again is done once.
+   * Moves the basket here from wherever it is; the same relocation asked for again is done once.
    * @param newBasketId never used before
-   * @returns the new basket, unless the move is repeated after that basket has ended.
+   * @returns the new basket, unless the relocation is repeated after that basket has ended.
    */
-  move(
+  relocate(
     from: { terminalId: string; basketId: string },
     newBasketId: string,
-    /** Chooses the destination from the current basket. @throws Refusal if the move is not allowed */
+    /** Chooses the destination from the current basket. @throws Refusal if the relocation is not allowed */
     decide: (stored: StoredBasket) => Destination,
   ): Promise<OpenBasket | undefined>
   /** Runs `work` with the basket as the cluster has it, in the basket's turn if it is this terminal's. */
@@ -41,15 +41,15 @@ export interface Moves {
   ): Promise<T>
 }
 
-export interface MovesOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'> {
+export interface RelocationOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'book'> {
   leases: HoldLeases
   baskets: OpenBaskets
 }
 
-export function createMoves(options: MovesOptions): Moves {
+export function createRelocations(options: RelocationOptions): Relocations {
   const { connection, replica, terminalId: here, clock, book, leases, baskets } = options
 
-  const withFound: Moves['withFound'] = async (from, work) => {
+  const withFound: Relocations['withFound'] = async (from, work) => {
     if (from.terminalId === here && (baskets.get(from.basketId) || baskets.isSpent(from.basketId)))
       return baskets.withBasket(from.basketId, own => work(own, own))
     const key = keyspace.basket.key(from.terminalId, from.basketId)
@@ -58,7 +58,7 @@ export function createMoves(options: MovesOptions): Moves {
     throw takenBy(key) ?? new Refusal('NOT_FOUND', { what: 'basket', id: from.basketId })
   }
 
-  /** Carries the move out. @throws Refusal if nothing was moved and no copy of the move can still succeed. */
+  /** Carries the relocation out. @throws Refusal if nothing was moved and no copy of the relocation can still succeed. */
   const carryOut = async (
     found: Found,
     own: OpenBasket | undefined,
@@ -82,8 +82,8 @@ export function createMoves(options: MovesOptions): Moves {
     const detail = { how, byName: by.name, terminalId: here }
     const places = stored.lines.length
     const startedAt = clock.monotonic()
-    const leaseId = await leases.forMovedBasket(forMs)
-    const step = moveStep(found, stored, leaseId)
+    const leaseId = await leases.forRelocation(forMs)
+    const step = relocationStep(found, stored, leaseId)
     try {
       const { succeeded, revision, results } = await book.administerInTurn({
         ...step,
@@ -113,14 +113,14 @@ export function createMoves(options: MovesOptions): Moves {
     } catch (error) {
       if (isUnanswered(error)) {
         if (own) own.inDoubt = true
-        // The move certainly failed, so nothing will ever use the new lease.
+        // The relocation certainly failed, so nothing will ever use the new lease.
       } else if (error instanceof ClusterFailure) leases.revoke(leaseId)
       throw error
     }
   }
 
   const refusalOf = (found: Found, own: OpenBasket | undefined, now: KeyValue | undefined): Refusal => {
-    if (own) return baskets.moved(own, now)
+    if (own) return baskets.adopt(own, now)
     return takenBy(found.key) ?? new Refusal('BASKET_CHANGED', {})
   }
 
@@ -131,11 +131,11 @@ export function createMoves(options: MovesOptions): Moves {
 
   return {
     withFound,
-    move: (from, newBasketId, decide) =>
+    relocate: (from, newBasketId, decide) =>
       book.inTurn(async () => {
         if (from.terminalId === here && baskets.movedTo(from.basketId) === newBasketId)
           return baskets.get(newBasketId)
-        // A copy of this move whose answer was lost may have brought it here already.
+        // A copy of this relocation whose answer was lost may have brought it here already.
         await baskets.inTurn(newBasketId, () => adopt(options, newBasketId))
         const already = baskets.get(newBasketId)
         if (already) return already

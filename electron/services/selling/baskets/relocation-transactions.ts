@@ -17,10 +17,10 @@ export interface Found {
 
 /**
  * Moves a basket: deletes the old key and rewrites every claim on the new basket's lease. Both baskets are compared, so
- * no later message about the old basket succeeds, and the move happens only once. Reads back when refused: the old
+ * no later message about the old basket succeeds, and the relocation happens only once. Reads back when refused: the old
  * basket, the new basket.
  */
-export function moveStep(from: Found, to: StoredBasket, leaseId: string): BasketStep {
+export function relocationStep(from: Found, to: StoredBasket, leaseId: string): BasketStep {
   const key = keyspace.basket.key(to.terminalId, to.basketId)
   const { terminalId, basketId, sellerName } = to
   const claimText = claimTextsOf({ state: 'hold', terminalId, basketId, sellerName })
@@ -51,7 +51,7 @@ export function freeStep(from: Found, kept: StoredBasket, freed: readonly Place[
   }
 }
 
-/** Adds the user's name to the audit record of a move or a freeing, for older tills that cannot look it up. */
+/** Adds the user's name to the audit record of a relocation or a freeing, for older tills that cannot look it up. */
 export const nameForOlderTills = ({ state }: Replica, { name }: { name: string }) => ({
   byName: houseLevel(state) < levels.trailWithoutNames ? name : undefined,
 })

@@ -1,55 +1,45 @@
 import { terminal } from '../../transport'
-import { TextField } from '../../ui/field'
+import { CheckBox } from '../../ui/check-box'
+import { named } from '../../ui/text'
 import { settingsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
-import type { Problems } from '../../ui/use-form'
+import { useRead } from '../../ui/use-latest'
 import { SettingsCard } from './parts/settings-card'
 import { useDraft } from './parts/use-draft'
 import type { SellingCardProps } from './parts/use-settings'
 
 const text = settingsText.free
-const longestName = 40
-
-/** The names between the commas. */
-const namesIn = (typed: string): string[] => [
-  ...new Set(
-    typed
-      .split(',')
-      .map(name => name.trim())
-      .filter(Boolean),
-  ),
-]
 
 /** Sets the price types that are free to everybody eligible, for which a cashier needs no supervisor's PIN. */
 export function FreeTicketsCard({ now, onSaved }: SellingCardProps) {
-  const { draft, seen, isDirty, set, forget } = useDraft('free-tickets', { names: now.freeToAll.join(', ') })
+  const { draft, seen, isDirty, set, forget } = useDraft('free-tickets', { names: now.freeToAll })
   const save = useAction(async (before: string[], wanted: string[]) => {
     const step = { seen: { ...now, freeToAll: before }, wanted: { ...now, freeToAll: wanted } }
     onSaved(await terminal.settings.setSelling(step))
     forget()
   })
-  const findProblems = (): Problems =>
-    namesIn(draft.names).some(name => name.length > longestName) ? { names: text.tooLong(longestName) } : {}
+  const { answer: lists } = useRead(() => terminal.events.lists())
+  const offered = new Set([...(lists?.priceTypes.map(({ name }) => name) ?? []), ...seen.names])
+  const tick = (name: string, isFree: boolean) =>
+    set({ names: isFree ? [...draft.names, name] : draft.names.filter(other => other !== name) })
   return (
     <SettingsCard
       title={text.title}
       isDirty={isDirty}
       state={save.state}
-      findProblems={findProblems}
-      onSave={() => save.run(namesIn(seen.names), namesIn(draft.names))}
+      findProblems={() => ({})}
+      onSave={() => save.run(seen.names, draft.names)}
     >
-      {problems => (
-        <div className="col-span-2">
-          <TextField
-            name="names"
-            label={text.names}
-            hint={text.hint}
-            maxLength={400}
-            value={draft.names}
-            error={problems.names}
-            onValue={names => set({ names })}
-          />
-        </div>
+      {() => (
+<fieldset className="col-span-2">
+<legend className="font-[550]">{text.names}</legend>
+<div className="flex flex-wrap gap-x-5">
+{[...offered].map(name => (
+<CheckBox key={name} label={named(name)} checked={draft.names.includes(name)} onChecked={isFree => tick(name, isFree)} />
+))}
+</div>
+<p className="text-ink-soft text-meta">{text.hint}</p>
+</fieldset>
       )}
     </SettingsCard>
   )

@@ -57,8 +57,7 @@ export const settingsText: Catalogue['settingsText'] = {
   free: {
     title: 'Freikarten',
     names: 'Freikarten ohne PIN',
-    hint: 'Namen von Preisarten, durch Kommas getrennt. Jede andere Freikarte braucht die PIN einer Aufsicht.',
-    tooLong: atMost => `Höchstens ${atMost} Zeichen je Name.`,
+    hint: 'Jede andere Freikarte braucht die PIN einer Aufsicht.',
   },
   charges: {
     title: 'Ticketgebühr',

@@ -62,8 +62,7 @@ export const settingsText = {
   free: {
     title: 'Free tickets',
     names: 'Free tickets that need no PIN',
-    hint: 'Names of price types, with commas between them. For any other free ticket, a cashier asks for a supervisor’s PIN.',
-    tooLong: (atMost: number) => `At most ${atMost} characters for each name.`,
+    hint: 'For any other free ticket, a cashier asks for a supervisor’s PIN.',
   },
 
   charges: {

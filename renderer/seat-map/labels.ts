@@ -1,4 +1,5 @@
 import { boxAround, middleOf, middleOfShape } from '#shared/halls/edits/geometry'
+import { noRow } from '#shared/halls/place-label'
 import { distance } from '#shared/halls/seating-blocks'
 import { angleOf, type Plan, type PlanRow } from '../seat-plan/plan'
 import type { GridIndex } from './grid-index'
@@ -28,6 +29,7 @@ function rowLabels(plan: Plan, grid: GridIndex): PlanLabel[] {
   const isNear = (one: PlanLabel, x: number, y: number) =>
     (one.x - x) ** 2 + (one.y - y) ** 2 < (2 * reach) ** 2
   for (const [of, row] of plan.rows.entries()) {
+    if (row.label === noRow) continue
     const same = byText.get(row.label) ?? []
     byText.set(row.label, same)
     const spots = row.isTable

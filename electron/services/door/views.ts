@@ -10,7 +10,7 @@ import {
   passagesThatCount,
 } from '#shared/door/entry'
 import type { ListedOrder, ListedTicket } from '#shared/door/listed-order'
-import { seatOf } from '#shared/halls/place-label'
+import { noRow, seatOf } from '#shared/halls/place-label'
 import { keyspace } from '../../keyspace'
 import type { Knowledge } from './judge'
 import type { DoorList } from './list'
@@ -88,9 +88,13 @@ export function findParties({ list, own }: Knowledge, performances: readonly Per
         : typed && name.split(' ').map(joined).includes(typed)))
   const [, row, number] =
     /^(.*[^\d\s,/-]|.*\d(?=[\s,/-]))[\s,/-]*(\d+\p{L}?)$/u.exec(text.trim().toLowerCase()) ?? []
-  const isSeat = ({ placeLabel }: ListedTicket) => {
+  const isSeat = ({ areaName, placeLabel }: ListedTicket) => {
     const seat = row && seatOf(placeLabel)
-    return seat && seat.row.toLowerCase() === row && seat.seat.toLowerCase() === number
+    return (
+      seat &&
+      (seat.row === noRow ? areaName : seat.row).toLowerCase() === row &&
+      seat.seat.toLowerCase() === number
+    )
   }
   const found = performances.flatMap(performance =>
     [...list.orders.values()].flatMap(order => {

@@ -60,3 +60,12 @@ it('knows a terminal by any spelling of its id', () => {
   expect(terminalForm('T30')).not.toBe(terminalForm('T03'))
   expect(terminalForm('F01')).toBe('F1')
 })
+
+it('reads the name of a box in place of a row', () => {
+  expect(readingsOf('Box A, seat 2 lear')).toContainEqual({
+    by: 'seat',
+    row: 'Box A',
+    seat: '2',
+    words: ['lear'],
+  })
+})

@@ -16,6 +16,9 @@ const terminalLike = /^[a-z]{1,4}\d{1,4}$/i
 /** `Row F 9`, `F9`, `row 12, seat 4`, each with words of an event after it. */
 const seatForm = /^(row\s+)?([a-z]{1,3}|\d{1,3})(\s*,?\s*seat\s+|[\s,/-]+|)(\d{1,4}[a-z]?)(?:[\s,]+(.*))?$/i
 
+/** `Box A 2` or `Loge 1, seat 3`: a box's name stands for the row that it lacks. */
+const boxForm = /^()((?:box|loge)\s+[\p{L}\d]+)(\s*,?\s*seat\s+|[\s,/-]+)(\d{1,2})(?:[\s,]+(.*))?$/iu
+
 const kinds: Record<string, NumberKind> = { '': 'order', r: 'receipt', i: 'invoice' }
 
 /** Every way to understand `text`, the most certain first. The stored orders decide which one applies. */
@@ -30,7 +33,7 @@ export function readingsOf(text: string): Reading[] {
   // `T03-000123` is nobody's name and no seat.
   if (readings.length > 0 && terminalLike.test(number?.[1] ?? '')) return readings
   const seat = inEnglish(asked)
-    .map(read => seatForm.exec(read))
+    .map(read => boxForm.exec(read) ?? seatForm.exec(read))
     .find(Boolean)
   if (seat && isSeat(seat))
     readings.push({

@@ -1,4 +1,5 @@
 import { answersTo } from '#shared/base/folded'
+import { noRow } from '#shared/halls/place-label'
 import type { SeatNotSold } from '#shared/orders/find-orders'
 import type { Place } from '#shared/orders/order'
 import { slotState } from '#shared/selling/occupancy'
@@ -29,7 +30,7 @@ export function seatsNamed(
       const { area } = kept
       if (area?.value.kind !== 'seated') continue
       for (const row of sectionOf(state, area.value)?.rows ?? []) {
-        if (!isSame(row.label, asked.row)) continue
+        if (!isSame(row.label === noRow ? area.value.name : row.label, asked.row)) continue
         const seat = row.seats.find(({ label }) => isSame(label, asked.seat))
         if (!seat) continue
         const standing = shownState(kept, seat.slot)

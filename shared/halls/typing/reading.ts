@@ -1,6 +1,7 @@
 import { folded } from '../../base/folded'
 import { newIdFor, newSeatIds } from '../ids'
 import type { Obstacle } from '../obstacles'
+import { noRow } from '../place-label'
 import { type PlanSeat, type PlanSection, seatsAtMost, zonesAtMost } from '../plan'
 import type { Zone } from '../venue'
 import { changesSeats, idleIn, marksSeats } from './effects'
@@ -72,7 +73,7 @@ export function readHall(lines: readonly Line[], usual: UsualNames): TypedHall {
     if (heading) section = sectionNamed(hall, heading, number)
     const isBox =
       line.seats?.every(({ first }) => first <= boxSeatsAtMost) &&
-      section?.rows.every(({ label }) => label === boxRows[0])
+      section?.rows.every(({ label }) => label === noRow)
     const rows = line.rows ?? (isBox ? boxRows : undefined)
     if (!rows) isAfterGap ||= line.isGap === true
     if (!rows && (line.seats || (!heading && changesSeats(line)))) return { kind: 'no-rows', what: '' }
@@ -163,8 +164,7 @@ export function readHall(lines: readonly Line[], usual: UsualNames): TypedHall {
   return hall
 }
 
-/** Every seat is stored in a row. The seats of a box, which are typed without one, are in row 1. */
-const boxRows: [string, string] = ['1', '1']
+const boxRows: [string, string] = [noRow, noRow]
 /** `Stalls: 300 seats` is no box. */
 const boxSeatsAtMost = 40
 

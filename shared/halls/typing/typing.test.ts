@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { typingText as german } from '../../languages/de/halls/typing'
 import { typingText as english } from '../../languages/en/halls/typing'
+import { noRow } from '../place-label'
 import { emptyPlan, type HallPlan, hallPlan, placesOf, seatsIn } from '../plan'
 import { problemsOf } from '../problems'
 import { hallTyper } from '.'
@@ -148,6 +149,7 @@ it('sets boxes beside the stalls, one behind the other', () => {
     Math.round(rows[0]?.seats[0]?.x ?? 0),
     rows[0]?.seats[0]?.y,
   ])
+  expect(plan.sections[1]?.rows).toMatchObject([{ label: noRow }])
   expect(firsts).toEqual([
     ['Stalls', -5, 0],
     ['Box A', -13, 0],

@@ -1,3 +1,4 @@
+import { noRow } from '#shared/halls/place-label'
 import type { GiftPaper } from '../documents/gift'
 import type { TicketPaper } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
@@ -73,7 +74,8 @@ function drawTicket(pen: Pen, paper: TicketPaper, { width, codeX }: Room): void 
 function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, house }: TicketPaper, width: number): void {
   const { forDoor } = wordingOf(house)
   const details = [
-    ...(seat ? [[forDoor('row'), seat.row] as const, [forDoor('seat'), seat.seat] as const] : []),
+    ...(seat && seat.row !== noRow ? [[forDoor('row'), seat.row] as const] : []),
+    ...(seat ? [[forDoor('seat'), seat.seat] as const] : []),
     ...(door ? [[forDoor('door'), door] as const] : []),
   ]
   const each = width / 5

@@ -1,3 +1,4 @@
+import { noRow } from '#shared/halls/place-label'
 import type { GiftPaper } from '../documents/gift'
 import type { TicketPaper } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
@@ -120,7 +121,8 @@ function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, house 
   if (warning) pen.line(warning, left, y - 4, stub - left - 20, { size: 8.5, weight: 600, align: 'right' })
   const width = seat && door ? 58 : 86
   const details = [
-    ...(seat ? [[forDoor('row'), seat.row] as const, [forDoor('seat'), seat.seat] as const] : []),
+    ...(seat && seat.row !== noRow ? [[forDoor('row'), seat.row] as const] : []),
+    ...(seat ? [[forDoor('seat'), seat.seat] as const] : []),
     ...(door ? [[forDoor('door'), door] as const] : []),
   ].map(([name, value]) => ({ name, value, width, size: large.size }))
   const area = {
@@ -162,7 +164,7 @@ function drawStub(pen: Pen, paper: TicketPaper): void {
   if (paper.code) pen.code(paper.code, x, 24, width)
   let y = 24 + (paper.code ? width : width / 2) + 22
   const { seat, areaName, issue, orderNumber } = paper
-  const place = seat ? `${seat.row} · ${seat.seat}` : areaName
+  const place = seat ? `${seat.row === noRow ? areaName : seat.row} · ${seat.seat}` : areaName
   const whole = pen.measure(place, { size: 15, weight: 800 })
   pen.line(place, x, y, width, {
     size: Math.max(8, Math.min(15, (15 * width * 0.98) / whole)),

@@ -1,3 +1,4 @@
+import { noRow } from '#shared/halls/place-label'
 import type { BillPaper } from '../documents/bill'
 import type { GiftPaper } from '../documents/gift'
 import type { PaperHouse } from '../documents/house'
@@ -49,7 +50,9 @@ async function rollTicket(roll: Roll, paper: TicketPaper): Promise<void> {
   roll.rule()
   const area = placeLabel === areaName || seat ? areaName : `${areaName} ${placeLabel}`
   await roll.text(area, { size: 2, bold: true, align: 'center' }, 2)
-  if (seat) {
+  if (seat?.row === noRow)
+    await roll.text(`${forDoor('seat')} ${seat.seat}`, { size: 2, bold: true, align: 'center' }, 2)
+  else if (seat) {
     roll.space()
     await roll.fields(
       { name: forDoor('row').toUpperCase(), value: seat.row },

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { noRow } from '#shared/halls/place-label'
 import { planOf } from '../../../seat-plan/plan'
 import { hallSection } from '../../../testing/hall'
 import { typedSeats } from './seat-list'
@@ -27,4 +28,18 @@ it('takes the first number for a numbered row, but no sum', () => {
   const numbered = { ...plan, rows: plan.rows.map((row, n) => ({ ...row, label: `${n + 1}` })) }
   expect(typedSeats(numbered, 'row 2 seats 1, 2')).toEqual([[6, 7]])
   expect(typedSeats(numbered, '2,1')).toEqual([])
+})
+
+it('does not take a box for the row of its letter', () => {
+  const box = hallSection({ sectionId: 'box', rows: [4], at: [20, 0] })
+  const rows = box.rows.map(row => ({ ...row, label: noRow }))
+  const house = planOf(
+    [
+      { areaId: 'stalls', section },
+      { areaId: 'box', section: { ...box, name: 'Box A', rows } },
+    ],
+    [],
+  )
+  expect(typedSeats(house, 'box a 2-3')).toEqual([[13, 14]])
+  expect(typedSeats(house, 'Box A, seat 5')).toEqual([])
 })

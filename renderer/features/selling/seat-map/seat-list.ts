@@ -1,3 +1,4 @@
+import { noRow } from '#shared/halls/place-label'
 import { areaOf, labelOf, type Plan } from '../../../seat-plan/plan'
 
 /** The words around rows and seats, in every language of the screens. */
@@ -44,8 +45,22 @@ function seatsIn(plan: Plan, range: Range): number[][] {
     })
 }
 
+/** A box has no row, so `Box A 2` is not seat 2 of row A. Undefined if the text names no box. */
+function seatsOfBox(plan: Plan, text: string): number[][] | undefined {
+  const typed = text.trim().toUpperCase()
+  for (const row of plan.rows.filter(({ label }) => label === noRow)) {
+    const name = areaOf(plan, row.first).name.toUpperCase()
+    const rest = typed.slice(name.length)
+    if (typed.startsWith(name) && !(/\d$/.test(name) ? /^[\p{L}\d]/u : /^\p{L}/u).test(rest))
+      return typedSeats({ ...plan, rows: [{ ...row, label: 'A' }] }, `A ${rest}`)
+  }
+  return undefined
+}
+
 /** The seats that a text such as `F 12-14`, `L 1,2` or `row L seat 3` names, for each section that has all of them. */
 export function typedSeats(plan: Plan, text: string): number[][] {
+  const inBox = seatsOfBox(plan, text)
+  if (inBox) return inBox
   const [first = [], ...others] = rangesOf(text).map(range => seatsIn(plan, range))
   const sectionOf = ([index = 0]: number[]) => areaOf(plan, index).areaId
   return first.flatMap(seats => {

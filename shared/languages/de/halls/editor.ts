@@ -1,5 +1,6 @@
 import type { Catalogue } from '../..'
 import { count, counted, seats } from '../format'
+import { placeText } from './places'
 
 export const editorText: Catalogue['editorText'] = {
   plan: 'Plan des Saals',
@@ -97,7 +98,7 @@ export const editorText: Catalogue['editorText'] = {
   selected: {
     seats,
     seatsIn: (n, where) => `${seats(n)}: ${where}`,
-    row: (section, row) => `${section}, Reihe ${row}`,
+    row: placeText.row,
     shapes: n => counted(n, 'Form', 'Formen'),
     selectRows: 'Reihe',
     selectSections: 'Block',

@@ -1,5 +1,6 @@
 import type { Catalogue } from '../..'
 import { count, counted, isOne, seats } from '../format'
+import { placeText } from './places'
 
 const have = (n: number) => (isOne(n) ? 'hat' : 'haben')
 const first = (of: { count: number; where: string }) => `${isOne(of.count) ? ':' : ', etwa'} ${of.where}.`
@@ -8,7 +9,7 @@ export const planText: Catalogue['planText'] = {
   stage: 'Bühne',
   level: name => (/^-?\d+$/.test(name) ? `Ebene ${name}` : name),
   places: seats,
-  seatAt: (section, row, seat) => `${section}, Reihe ${row}, Platz ${seat}`,
+  seatAt: placeText.seat,
   kinds: {
     seat: 'Normaler Platz',
     wheelchair: 'Rollstuhlplatz',

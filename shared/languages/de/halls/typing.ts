@@ -1,3 +1,4 @@
+import { noRow } from '../../../halls/place-label'
 import type { Catalogue } from '../..'
 import { count, counted } from '../format'
 
@@ -33,10 +34,10 @@ export const typingText: Catalogue['typingText'] = {
     'empty-section': name => `„${name}“ beginnt einen Block, aber es folgen keine Plätze.`,
     unknown: words => `„${words}“ ist unbekannt.`,
     'row-order': rows => `Die Reihen ${rows} folgen nicht aufeinander.`,
-    'no-seats': row => `Nennen Sie die Plätze der Reihe ${row}, etwa 1-20.`,
+    'no-seats': row => `Nennen Sie die Plätze der ${rowOrBox(row)}, etwa 1-20.`,
     'row-twice': row =>
-      `Reihe ${row} ist schon gezeichnet. Beginnen Sie einen Block, oder nennen Sie andere Reihen.`,
-    'no-such-seat': row => `Reihe ${row} hat keinen solchen Platz.`,
+      `Die ${rowOrBox(row)} ist schon gezeichnet. Beginnen Sie einen Block, oder nennen Sie andere Reihen.`,
+    'no-such-seat': row => `Die ${rowOrBox(row)} hat keinen solchen Platz.`,
     'no-rows': () => 'Beginnen Sie mit den Reihen, etwa A-F.',
     'too-many': () => 'Diese Zahl von Plätzen kann ein Plan nicht haben.',
   },
@@ -81,3 +82,5 @@ export const typingText: Catalogue['typingText'] = {
     quota: 'kontingent',
   },
 }
+
+const rowOrBox = (row: string) => (row === noRow ? 'Loge' : `Reihe ${row}`)

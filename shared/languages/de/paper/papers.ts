@@ -1,3 +1,4 @@
+import { noRow } from '../../../halls/place-label'
 import type { Catalogue } from '../..'
 import { count, listOf } from '../format'
 
@@ -62,7 +63,7 @@ export const paperText: Catalogue['paperText'] = {
   plainThanks: 'Vielen Dank.',
   page: (page, of) => `Seite ${page} von ${of}`,
   unnamedHouse: 'Kasse',
-  rowSeats: (row, labels) => `Reihe ${row}: ${labels}`,
+  rowSeats: (row, labels) => (row === noRow ? `Platz ${labels}` : `Reihe ${row}: ${labels}`),
   items: 'Positionen',
   goods: 'Weitere Positionen',
   giftDetail: tail => `···· ${tail} · ohne Steuer`,

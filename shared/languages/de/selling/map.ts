@@ -1,3 +1,4 @@
+import { noRow } from '../../../halls/place-label'
 import type { Catalogue } from '../..'
 import { count, seats } from '../format'
 
@@ -26,5 +27,5 @@ export const mapText: Catalogue['mapText'] = {
     release: 'Für alle freigeben',
   },
   andMore: n => `und ${count(n)} weitere`,
-  rowSeats: (row, labels) => `Reihe ${row}, ${labels}`,
+  rowSeats: (row, labels) => (row === noRow ? `Platz ${labels}` : `Reihe ${row}, ${labels}`),
 }

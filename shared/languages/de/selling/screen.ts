@@ -1,3 +1,4 @@
+import { noRow } from '../../../halls/place-label'
 import type { Catalogue } from '../..'
 import { commonText } from '../common'
 import { count, formatMoney, isOne, seats, tickets } from '../format'
@@ -191,7 +192,7 @@ export const counterText: Catalogue['counterText'] = {
   inPatches: (n, patches) => `${seats(n)} in ${count(patches)} getrennten Gruppen`,
   inRows: (n, rows) => `${seats(n)} zusammen: Reihen ${rows}`,
   foldedSeats: (priceName, rows) => `${priceName}, ${/[–,]/.test(rows) ? 'Reihen' : 'Reihe'} ${rows}`,
-  pieceOf: (row, labels) => `Reihe ${row}, ${labels}`,
+  pieceOf: (row, labels) => (row === noRow ? `Platz ${labels}` : `Reihe ${row}, ${labels}`),
   whyThese: 'Warum diese Plätze',
   bestSeats: 'Bestplatz',
   theBest: 'die besten',

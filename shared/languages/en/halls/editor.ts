@@ -1,4 +1,5 @@
 import { count, counted, seats } from '../format'
+import { placeText } from './places'
 
 /** The editor of a hall's plan. */
 export const editorText = {
@@ -90,7 +91,7 @@ export const editorText = {
   selected: {
     seats,
     seatsIn: (n: number, where: string) => `${seats(n)} in ${where}`,
-    row: (section: string, row: string) => `${section}, row ${row}`,
+    row: placeText.row,
     shapes: (n: number) => counted(n, 'shape'),
     selectRows: 'Row',
     selectSections: 'Section',

@@ -1,10 +1,16 @@
+import { noRow } from '../../../halls/place-label'
 import { count, isOne } from '../format'
+
+const rowIn = (section: string, row: string) => (row === noRow ? section : `${section}, row ${row}`)
 
 /** Where a seat is, in words. */
 export const placeText = {
-  row: (section: string, row: string) => `${section}, row ${row}`,
-  seat: (section: string, row: string, label: string) => `${section}, row ${row}, seat ${label}`,
-  inRow: (row: string, labels: string, n: number) => `Row ${row}, ${isOne(n) ? 'seat' : 'seats'} ${labels}`,
+  row: rowIn,
+  seat: (section: string, row: string, label: string) => `${rowIn(section, row)}, seat ${label}`,
+  inRow: (row: string, labels: string, n: number) =>
+    row === noRow
+      ? `${isOne(n) ? 'Seat' : 'Seats'} ${labels}`
+      : `Row ${row}, ${isOne(n) ? 'seat' : 'seats'} ${labels}`,
   andMore: (named: string, more: number) => `${named} and ${count(more)} more`,
 }
 

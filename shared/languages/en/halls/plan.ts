@@ -2,6 +2,7 @@ import type { PlanSeat } from '../../../halls/plan'
 import type { ProblemKind } from '../../../halls/problems'
 import type { HoldKind } from '../../../selling/block'
 import { count, counted, isOne, seats } from '../format'
+import { placeText } from './places'
 
 /** `where` names the first seat or the area that has the problem. */
 type ProblemSentence = (of: { count: number; limit: number; where: string }) => string
@@ -15,7 +16,7 @@ export const planText = {
   /** A tier that is only a number gets its noun. */
   level: (name: string) => (/^-?\d+$/.test(name) ? `Tier ${name}` : name),
   places: (n: number) => counted(n, 'place'),
-  seatAt: (section: string, row: string, seat: string) => `${section}, row ${row}, seat ${seat}`,
+  seatAt: placeText.seat,
   kinds: {
     seat: 'Ordinary seat',
     wheelchair: 'Wheelchair place',

@@ -1,3 +1,4 @@
+import { noRow } from '../../../halls/place-label'
 import { count, counted, isOne } from '../format'
 
 /** Typing a hall. */
@@ -34,9 +35,9 @@ export const typingText = {
     'empty-section': (name: string) => `“${name}” begins a section, but no seats follow.`,
     unknown: (words: string) => `“${words}” is not understood.`,
     'row-order': (rows: string) => `the rows ${rows} do not follow each other.`,
-    'no-seats': (row: string) => `say which seats row ${row} has, such as 1-20.`,
-    'row-twice': (row: string) => `row ${row} is drawn already. Begin a new section, or name other rows.`,
-    'no-such-seat': (row: string) => `row ${row} has no such seat.`,
+    'no-seats': (row: string) => `say which seats ${rowOrBox(row)} has, such as 1-20.`,
+    'row-twice': (row: string) => `${rowOrBox(row)} is drawn already. Begin a new section, or name other rows.`,
+    'no-such-seat': (row: string) => `${rowOrBox(row)} has no such seat.`,
     'no-rows': (_: string) => 'begin with the rows, such as A-F.',
     'too-many': (_: string) => 'a plan cannot have this number of places.',
   },
@@ -83,3 +84,5 @@ export const typingText = {
     quota: 'quota',
   },
 }
+
+const rowOrBox = (row: string) => (row === noRow ? 'the box' : `row ${row}`)

@@ -1,3 +1,5 @@
+import { noRow } from '../../../halls/place-label'
+
 /** All fixed wording on papers. */
 export const paperText = {
   row: 'Row',
@@ -62,7 +64,7 @@ export const paperText = {
   plainThanks: 'Thank you.',
   page: (page: number, of: number) => `Page ${page} of ${of}`,
   unnamedHouse: 'Box office',
-  rowSeats: (row: string, labels: string) => `row ${row}: ${labels}`,
+  rowSeats: (row: string, labels: string) => (row === noRow ? `seat ${labels}` : `row ${row}: ${labels}`),
   items: 'Items',
   goods: 'Other items',
   giftDetail: (tail: string) => `···· ${tail} · no tax`,

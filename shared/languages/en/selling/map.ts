@@ -1,3 +1,4 @@
+import { noRow } from '../../../halls/place-label'
 import { count, seats } from '../format'
 
 /** The strings of the seat map. */
@@ -33,5 +34,5 @@ export const mapText = {
     release: 'Release for all',
   },
   andMore: (n: number) => `and ${count(n)} more`,
-  rowSeats: (row: string, labels: string) => `row ${row}, ${labels}`,
+  rowSeats: (row: string, labels: string) => (row === noRow ? `seat ${labels}` : `row ${row}, ${labels}`),
 }

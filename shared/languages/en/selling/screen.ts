@@ -1,3 +1,4 @@
+import { noRow } from '../../../halls/place-label'
 import { commonText } from '../common'
 import { count, formatMoney, isOne, seats, tickets } from '../format'
 import { cashText } from '../forms'
@@ -207,7 +208,7 @@ export const counterText = {
   inRows: (n: number, rows: string) => `${seats(n)} together: rows ${rows}`,
   foldedSeats: (priceName: string, rows: string) =>
     `${priceName}, ${/[–,]/.test(rows) ? 'rows' : 'row'} ${rows}`,
-  pieceOf: (row: string, labels: string) => `Row ${row}, ${labels}`,
+  pieceOf: (row: string, labels: string) => (row === noRow ? `Seat ${labels}` : `Row ${row}, ${labels}`),
   whyThese: 'Why these seats',
   bestSeats: 'Best seats',
   theBest: 'the best',

@@ -2,6 +2,7 @@ import { knownLanguage, type Language } from '#shared/base/language'
 import { useSession } from '../stores/session'
 import { useTerminal } from '../stores/terminal'
 import { isCallFailure, terminal } from '../transport'
+import { setRefusalTimeZone } from '../ui/text/failures'
 import { computerLanguage, showIn } from '../ui/text/language'
 import { setOwnNames } from '../ui/text/own-names'
 
@@ -10,7 +11,9 @@ const storageName = 'ticketcd.language-followed'
 /** Shows each user their own language, and the computer's to everybody who has not chosen one. */
 export function followLanguage(): void {
   useTerminal.subscribe(({ welcome }, before) => {
-    if (welcome !== before.welcome) setOwnNames(welcome?.languages?.names ?? [])
+    if (welcome === before.welcome) return
+    setOwnNames(welcome?.languages?.names ?? [])
+    setRefusalTimeZone(welcome?.timeZone)
   })
   useSession.subscribe(session => {
     // A reload would hide why the user was signed out.

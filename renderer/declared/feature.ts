@@ -69,6 +69,8 @@ export interface SidePage {
   /** The path after the `#`. A page with subpaths ends it with `/*?`. */
   path: string
   help: ManualPage
+  /** For a page without an entry: the address of the entry that is marked while it is open. */
+  partOf?: string
   /** A page without an entry is reached only by links. It goes before a page whose path includes its own. */
   entry?: Placed &
     Findable & {

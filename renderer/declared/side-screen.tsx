@@ -1,5 +1,5 @@
 import { Suspense } from 'react'
-import { Link, Redirect, Route, Switch, useRoute } from 'wouter'
+import { Link, matchRoute, Redirect, Route, Switch, useLocation, useRouter } from 'wouter'
 import { classes } from '../ui/classes'
 import { KeysWait } from '../ui/next-screen'
 import { laterText } from '../ui/text/later'
@@ -17,6 +17,10 @@ export function SideScreen({ label, under }: { label: string; under: string }) {
   const pages = [...own.filter(({ entry }) => !entry), ...own.filter(({ entry }) => entry)]
   const entries = inOrder(own.flatMap(({ path, entry }) => (entry ? { ...entry, path } : [])))
   const first = entries[0]
+  const [location] = useLocation()
+  const { parser } = useRouter()
+  const covers = ({ path }: { path: string }, address: string) => matchRoute(parser, path, address)[0]
+  const here = pages.find(page => covers(page, location))?.partOf ?? location
   return (
     <div className="group/side grid h-full grid-cols-[--spacing(49)_minmax(0,1fr)] has-data-whole-width:grid-cols-1">
       <nav
@@ -28,7 +32,10 @@ export function SideScreen({ label, under }: { label: string; under: string }) {
             <p className="px-2 py-1 font-semibold text-[11px] text-ink-faint uppercase leading-4 tracking-wider">
               {laterText.manageText.groups[group]}
             </p>
-            {entries.map(page => page.group === group && <PageLink key={page.path} page={page} />)}
+            {entries.map(
+              page =>
+                page.group === group && <PageLink key={page.path} page={page} isHere={covers(page, here)} />,
+            )}
           </div>
         ))}
       </nav>
@@ -46,8 +53,7 @@ export function SideScreen({ label, under }: { label: string; under: string }) {
   )
 }
 
-function PageLink({ page }: { page: Entry }) {
-  const [isHere] = useRoute(page.path)
+function PageLink({ page, isHere }: { page: Entry; isHere: boolean }) {
   return (
     <Link
       href={addressOf(page)}

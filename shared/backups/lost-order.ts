@@ -16,6 +16,7 @@ const lostOrder = lostSale
     status: true,
     currency: true,
     places: true,
+    starts: true,
     tickets: true,
   })
   .extend({

@@ -41,6 +41,8 @@ export const lostSale = z.looseObject({
   totalMinor: amountMinor,
   /** The customer's tickets, such as `A Recital, Row A, seat 4`; only the first ones if there are many. */
   places: z.array(z.string()),
+  /** The start of each place's performance. Earlier releases stored none. */
+  starts: z.array(z.string()).optional(),
   tickets: z.number().int().min(0),
   buyer: nameId.optional(),
   customerName: z.string().max(80).optional(),

@@ -34,6 +34,8 @@ export const conflict = z.looseObject({
   topic: changeTopic,
   /** Which one: the number on its paper, a code, a username, or an event's or hall's name. */
   name: z.string().optional(),
+  /** For an event or its places. */
+  start: instant.optional(),
   money: z.looseObject({ amountMinor: z.number().int(), currency }).optional(),
   /** For a movement: whether the cash went into its drawer, or out of it. */
   moved: z.looseObject({ kind: movementKind, way: z.enum(['in', 'out']) }).optional(),

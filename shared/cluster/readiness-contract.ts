@@ -32,6 +32,8 @@ const finding = z.looseObject({
   figure: z.number().optional(),
   /** The nodes, terminals, events or sales concerned. */
   names: z.array(z.string()).optional(),
+  /** The `names` mean nothing to a manager, so the screen only counts them. */
+  isNameless: z.boolean().optional(),
   /** The printer's state, the reason why nothing can be sold, `given-up` for tills, or `unknown`. */
   state: z.string().optional(),
 })

@@ -95,8 +95,13 @@ export const productionsContract = {
     .input(newEvent.extend({ productionId }))
     .output(event)
     .errors({ ...cannotEdit, ...refusing('IN_THE_PAST') }),
-  /** Makes these events performances of the production, unless they belong to one already. */
+  /** Makes these events performances of the production, unless they share one with other dates already. */
   joinProduction: writes('manager')
+    .input(z.strictObject({ productionId, eventIds }))
+    .output(z.looseObject({}))
+    .errors(cannotEdit),
+  /** Makes these performances of the production single events. */
+  leaveProduction: writes('manager')
     .input(z.strictObject({ productionId, eventIds }))
     .output(z.looseObject({}))
     .errors(cannotEdit),

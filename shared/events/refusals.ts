@@ -18,7 +18,10 @@ export const eventRefusals = {
   /** An area cannot shrink below the number of its claimed places. */
   CAPACITY_CLAIMED: { status: 409, data: z.looseObject({ areaName: z.string(), claimed: z.number() }) },
   /** An event, area or ticket type with claimed places cannot be removed, and the event's currency cannot change. */
-  STILL_CLAIMED: { status: 409, data: z.looseObject({ name: z.string(), claimed: z.number() }) },
+  STILL_CLAIMED: {
+    status: 409,
+    data: z.looseObject({ name: z.string(), start: z.string().optional(), claimed: z.number() }),
+  },
   /** An area that a ticket type sells is not removed. */
   STILL_SOLD_BY: { status: 409, data: z.looseObject({ name: z.string(), ticketNames: z.array(z.string()) }) },
 } as const

@@ -20,7 +20,11 @@ export const sellingRefusals = {
   },
   NOT_ON_SALE: {
     status: 409,
-    data: z.looseObject({ name: z.string(), reason: z.enum(['cancelled', 'closed', 'not-yet', 'ended']) }),
+    data: z.looseObject({
+      name: z.string(),
+      start: z.string().optional(),
+      reason: z.enum(['cancelled', 'closed', 'not-yet', 'ended']),
+    }),
   },
   PRICE_CHANGED: {
     status: 409,

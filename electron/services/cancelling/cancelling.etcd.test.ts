@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { cancellingStep } from '#shared/cancelling/called-off'
 import type { Event } from '#shared/events/event'
+import { detailsOf } from '#shared/events/event-details'
 import type { Seat } from '#shared/halls/venue'
 import type { Order } from '#shared/orders/order'
 import { checkFigures } from '../../book-keeper'
@@ -366,6 +367,22 @@ describe('a postponement', () => {
       '2099-03-01T19:00:00.000Z',
       deadlines[1],
     ])
+  })
+
+  it('takes the deadlines along when the start is only corrected, and not at a later edit', async () => {
+    const until = '2099-03-01T19:00:00.000Z'
+    const order = await reserved([1], until)
+    const hold = { eventId, ranges: [{ areaId, first: 0, last: 0 }], kind: 'house' as const, reason: '' }
+    await till.selling.blocks.block(till.seller, { ...hold, operationId: newId(), releaseAt: until })
+    const seen = detailsOf(await readEvent(till, eventId))
+    const wanted = { ...seen, start: '2099-03-01T20:00:00.000Z' }
+    for (let tries = 0; tries < 2; tries++) await till.events.edit(till.seller, { eventId, seen, wanted })
+    const later = await reserved([2], until)
+    await till.events.edit(till.seller, { eventId, seen: wanted, wanted: { ...wanted, name: 'Lear' } })
+    await till.caughtUp()
+    expect((await stored(order)).reservedUntil).toBe('2099-03-01T19:30:00.000Z')
+    expect(heldPlaces(till.replica.state, eventId)[0]?.why.releaseAt).toBe('2099-03-01T19:30:00.000Z')
+    expect((await stored(later)).reservedUntil).toBe(until)
   })
 
   it('refunds without a PIN those who bought for the old date, until the doors open', async () => {

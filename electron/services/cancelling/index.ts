@@ -1,14 +1,22 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
+import type { Events } from '../events'
 import { onceSwitchedOn, type Settings } from '../settings'
 import type { Parts } from './parts'
+import { shiftDeadlines } from './postponing'
 import { createCancelling } from './service'
 
 export const cancellingCapability = capability({
   alsoIn: ['training'],
-  start: (terminal: Terminal & Pick<Parts, 'customers' | 'orders' | 'selling'> & { settings: Settings }) => ({
-    cancelling: createCancelling(terminal),
-  }),
+  start: (
+    terminal: Terminal &
+      Pick<Parts, 'customers' | 'orders' | 'selling'> & { settings: Settings; events: Events },
+  ) => {
+    terminal.events.onNewStart((by, event, from) =>
+      shiftDeadlines(terminal, { name: by.username, ...by, approvedBy: undefined }, event, from),
+    )
+    return { cancelling: createCancelling(terminal) }
+  },
   // An older till would not know that the guests may have their money back.
   routes: ({ cancelling, settings }): Routes<'cancelling'> => ({
     cancelling: { ...cancelling, postpone: onceSwitchedOn(settings, cancelling.postpone) },

@@ -44,13 +44,19 @@ export async function postpone(
   by: Approved,
   step: Input<'cancelling', 'postpone'>,
 ): Promise<Event> {
-  const { orders, selling, replica, log } = parts
   const event = await postponeEvent(parts, by, step)
-  if (!event.postponement) return event
-  const { from, to } = event.postponement
-  const { time } = movingWith(from, to, venueOf(replica.state)?.timeZone)
+  if (event.postponement?.to === event.start) await shiftDeadlines(parts, by, event, event.postponement.from)
+  return event
+}
+
+/** Gives the reservations and holds that were to last until the start `from` as long before the event's new start, once. */
+export async function shiftDeadlines(parts: Parts, by: Approved, event: Event, from: string): Promise<void> {
+  const { orders, selling, replica, log } = parts
+  const { time } = movingWith(from, event.start, venueOf(replica.state)?.timeZone)
   const isOnTheNight = (until: string) => Date.parse(until) >= Date.parse(from) - onTheNightMs
-  const stepOf = (id: string) => `${id}.postponed-${event.rescheduled?.times}`
+  // A draft does not count its new starts.
+  const turn = event.status === 'draft' ? Date.parse(event.start) : event.rescheduled?.times
+  const stepOf = (id: string) => `${id}.postponed-${turn}`
   // What was collected, sold or released meanwhile must not hold up the rest.
   const passOver = (err: unknown) => {
     if (!isRefusal(err)) throw err
@@ -75,5 +81,4 @@ export async function postpone(
       .change(by, { operationId: stepOf('hold'), eventId, ranges, releaseAt: time(until) })
       .catch(passOver)
   }
-  return event
 }

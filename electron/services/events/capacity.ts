@@ -128,5 +128,5 @@ export async function setCapacity(
     if (succeeded) return next
     await replica.reached(revision)
   }
-  throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+  throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.performance() })
 }

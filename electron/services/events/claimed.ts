@@ -31,7 +31,7 @@ export function houseBlockIn(kv: KeyValue) {
  */
 export async function requireOnlyBlocks(
   connection: Connection,
-  { name, eventId }: { name: string; eventId: string },
+  { name, start, eventId }: { name: string; start: string; eventId: string },
 ): Promise<Compare> {
   const key = keyspace.claim.prefix(eventId)
   let claimed = 0
@@ -40,7 +40,7 @@ export async function requireOnlyBlocks(
     claimed += kvs.filter(kv => !houseBlockIn(kv)).length
     readAt ||= revision
   }
-  if (claimed > 0) throw new Refusal('STILL_CLAIMED', { name, claimed })
+  if (claimed > 0) throw new Refusal('STILL_CLAIMED', { name, start, claimed })
   return { key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision: readAt + 1 }
 }
 

@@ -45,6 +45,11 @@ export function isToSet<T>(what: string, { now, seen, wanted }: { now: T; seen: 
   return true
 }
 
+/** @throws Refusal `NOT_ON_SALE` */
+export function requireNotCancelled({ name, start, status }: Event): void {
+  if (status === 'cancelled') throw new Refusal('NOT_ON_SALE', { name, start, reason: 'cancelled' })
+}
+
 /** Edits a ticket type. @throws Refusal `NOT_FOUND`, and as `editRecord` does */
 export function editType(
   options: EditOptions,
@@ -52,7 +57,12 @@ export function editType(
   { eventId, type }: { eventId: string; type: string },
   change: (value: TicketType) => Change<TicketType> | Promise<Change<TicketType>>,
 ): Promise<TicketType> {
-  const edit = { kind: keyspace.ticketType, key: keyspace.ticketType.key(eventId, type), by, what: eventId }
+  const edit = {
+    kind: keyspace.ticketType,
+    key: keyspace.ticketType.key(eventId, type),
+    by,
+    what: coded.thing.performance(),
+  }
   return editRecord(options, edit, value => change(found(value, 'ticket type', type)))
 }
 
@@ -86,7 +96,7 @@ export const eventEdit = (by: Actor, eventId: string) => ({
   kind: keyspace.event,
   key: keyspace.event.key(eventId),
   by,
-  what: eventId,
+  what: coded.thing.performance(),
 })
 
 const closed = (type: TicketType): TicketType => ({ ...type, state: 'closed' })

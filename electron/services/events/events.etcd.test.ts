@@ -230,7 +230,10 @@ describe('what is on sale', () => {
     await setWindow(null, null)
     await reopened()
     await setWindow(future, null)
-    expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({ reason: 'not-yet' })
+    expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({
+      reason: 'not-yet',
+      start: expect.any(String),
+    })
     await setWindow(null, null)
     await reopened()
     await north.events.setEventState(by, { eventId, state: 'closed' })

@@ -10,6 +10,7 @@ export { entriesOf, listSetting, withEntries } from './lists/entries'
 export { movingWith } from './moving-times'
 export { postponeEvent } from './postponing'
 export { heldBack, seatedArea } from './seated-area'
+export type { Events } from './service'
 
 export const eventsCapability = capability({
   alsoIn: ['training'],

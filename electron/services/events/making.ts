@@ -13,7 +13,7 @@ import type { Clock } from '../../terminal/clock'
 import { editRecord, found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { requireOnlyBlocks } from './claimed'
-import { editEvent, eventEdit } from './edits'
+import { editEvent, eventEdit, requireNotCancelled } from './edits'
 import { firstBlocks } from './first-blocks'
 import { listedPrices } from './lists/listed-prices'
 import { closingWith, movingWith } from './moving-times'
@@ -82,8 +82,7 @@ export function editDetails(
     const now = detailsOf(event)
     const next = withChangedFields(event.name, { now, seen, wanted })
     if (!next) return { value: event }
-    if (event.status === 'cancelled')
-      throw new Refusal('NOT_ON_SALE', { name: event.name, reason: 'cancelled' })
+    requireNotCancelled(event)
     const timeZone = venueOf(replica.state)?.timeZone
     const hasMoved = next.start !== now.start
     if (hasMoved) requireFuture(next.start, clock)

@@ -9,7 +9,7 @@ import type { Actor } from '../../terminal/book'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { editRecord, found } from '../../terminal/edit-record'
 import { claimedOf, nothingClaimed, requireNothingClaimed } from './claimed'
-import { editType, eventEdit, isToSet, readTypes, rewritten } from './edits'
+import { editType, eventEdit, isToSet, readTypes, requireNotCancelled, rewritten } from './edits'
 import { listedPrices } from './lists/listed-prices'
 import { type MakingOptions, ticketTypeOf } from './making'
 import { areaOf, type MadeArea, requireSells } from './new-areas'
@@ -73,7 +73,7 @@ function ticketTypeEdits(
       const kind = keyspace.ticketType
       return editRecord(
         options,
-        { kind, key: kind.key(eventId, wanted.type), by, what: eventId },
+        { kind, key: kind.key(eventId, wanted.type), by, what: coded.thing.performance() },
         async before => {
           const { event, kv } = await openEvent(options, eventId)
           const types = await readTypes(connection, eventId)
@@ -188,7 +188,7 @@ function areaEdit(by: Actor, eventId: string, areaId: string) {
     kind: keyspace.area,
     key: keyspace.area.key(eventId, areaId),
     by,
-    what: eventId,
+    what: coded.thing.performance(),
   }
 }
 
@@ -212,7 +212,6 @@ async function openEvent(
 ): Promise<{ kv: KeyValue; event: Event }> {
   const kv = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
   const event = keyspace.event.edit(kv)
-  if (event.status === 'cancelled')
-    throw new Refusal('NOT_ON_SALE', { name: event.name, reason: 'cancelled' })
+  requireNotCancelled(event)
   return { kv, event }
 }

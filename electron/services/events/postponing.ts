@@ -1,4 +1,3 @@
-import { Refusal } from '#shared/contract/refusals'
 import { type Event, isNeverSold } from '#shared/events/event'
 import { detailsOf, withDetails } from '#shared/events/event-details'
 import { put } from '../../cluster/txn'
@@ -6,7 +5,7 @@ import { keyspace } from '../../keyspace'
 import { venueOf } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { editRecord, found } from '../../terminal/edit-record'
-import { eventEdit, isToSet, readTypes } from './edits'
+import { eventEdit, isToSet, readTypes, requireNotCancelled } from './edits'
 import { type MakingOptions, requireFuture, shown, withRescheduling } from './making'
 import { closingWith, movingWith } from './moving-times'
 import { detailsChange } from './words'
@@ -25,7 +24,7 @@ export function postponeEvent(
   return editRecord(options, eventEdit(by, eventId), async stored => {
     const event = found(stored, 'event', eventId)
     const { name } = event
-    if (event.status === 'cancelled') throw new Refusal('NOT_ON_SALE', { name, reason: 'cancelled' })
+    requireNotCancelled(event)
     const starts = { now: Date.parse(event.start), seen: Date.parse(seenStart), wanted: Date.parse(start) }
     if (!isToSet(name, starts)) return { value: event }
     requireFuture(start, clock)

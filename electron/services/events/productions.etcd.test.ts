@@ -90,9 +90,9 @@ describe('a production', () => {
     const plan = await inHall(till)
     await addDates(till, plan, [1, 4, 370])
     await addDates(till, plan, [5], 'CHF')
-    for (const id of ['loose', 'revival'])
+    for (const id of ['loose', 'revival', 'encore'])
       await till.events.create(by, newPerformance(id, { plan }, inDays(6)))
-    await till.events.joinProduction(by, { productionId: 'second', eventIds: ['revival'] })
+    await till.events.joinProduction(by, { productionId: 'second', eventIds: ['revival', 'encore'] })
     await till.caughtUp()
     const read = (id: string) => readProduction(till.replica.state, id, Date.parse(inDays(3)))
     expect(read(productionId)).toMatchObject({
@@ -106,9 +106,27 @@ describe('a production', () => {
       listEvents(till.replica.state, { which: 'over', offset, limit: 3 }, Date.parse(inDays(400)))
     expect([past(0), past(4)].map(({ events, more }) => [events.length, more])).toEqual([
       [4, true],
-      // The two namesakes, and the house's recital.
+      // The three namesakes, and the house's recital.
       [3, false],
     ])
+  })
+
+  it.each(['first', 'second'])('gives up its %s date, and takes it back', async eventId => {
+    await using till = await house.start()
+    const plan = await inHall(till)
+    const eventIds = ['first', 'second', 'third']
+    for (const [n, id] of eventIds.entries())
+      await till.events.create(by, newPerformance(id, { plan }, inDays(n + 1)))
+    const read = async () => {
+      await till.caughtUp()
+      return readProduction(till.replica.state, 'first', Date.now())
+    }
+    await till.events.joinProduction(by, { productionId: 'first', eventIds })
+    const one = { productionId: 'first', eventIds: [eventId] }
+    await till.events.leaveProduction(by, one)
+    expect(await read()).toMatchObject({ dates: { length: 2 }, namesakes: [{ eventId }] })
+    await till.events.joinProduction(by, one)
+    expect(await read()).toMatchObject({ dates: { length: 3 }, namesakes: [] })
   })
 
   it('moves the times that the editor of a start did not see', async () => {

@@ -10,8 +10,8 @@ import type { ReplicaState } from '../../replica'
 import type { Actor } from '../../terminal/book'
 import { caughtUp } from '../../terminal/caught-up'
 import { editTries } from '../../terminal/edit-record'
-import { bringingCharges } from '../settings'
 import { editEvent } from './edits'
+import { joinProduction, leaveProduction } from './joining'
 import { openEvents } from './known-events'
 import { createEvent, type MakingOptions } from './making'
 import { createEventParts } from './parts'
@@ -26,21 +26,8 @@ export function createProductions(
   return {
     addPerformance: (by, step) => addPerformance(options, by, step),
 
-    async joinProduction(by, { productionId, eventIds }) {
-      const houses = [...options.replica.state.houses.values()]
-      const isNew = !houses.some(({ event }) => event && productionOf(event.value) === productionId)
-      for (const eventId of eventIds)
-        await editEvent(options, by, eventId, async value =>
-          value.productionId
-            ? { value }
-            : {
-                value: { ...value, productionId },
-                ...(isNew && (await bringingCharges(options.connection, eventId, productionId))),
-                action: 'event-edited',
-                detail: { productionId: { from: null, to: productionId } },
-              },
-        )
-    },
+    joinProduction: (by, step) => joinProduction(options, by, step),
+    leaveProduction: (by, step) => leaveProduction(options, by, step),
 
     async timeProduction(by, { productionId, times }) {
       const skipped = new Set<string>()

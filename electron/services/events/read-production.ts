@@ -3,6 +3,7 @@ import { productionOf } from '#shared/events/production-of'
 import type { PriceList, Production } from '#shared/events/productions'
 import { eventRow, type ReplicaState } from '../../replica'
 import { found } from '../../terminal/edit-record'
+import { dateCounts } from './joining'
 import { isOpen, type KnownEvent, knownEvents } from './known-events'
 
 /** A production with all its dates, past and cancelled ones too. @throws Refusal `NOT_FOUND` */
@@ -12,6 +13,8 @@ export function readProduction(state: ReplicaState, productionId: string, nowMs:
   const open = own.filter(({ event }) => isOpen(event, nowMs))
   const next = open.find(({ event }) => Date.parse(event.start) > nowMs) ?? own.at(-1)
   const { name } = found(next, 'event', productionId).event
+  const counts = dateCounts(state)
+  const isOtherSingle = (id: string) => id !== productionId && counts.get(id) === 1
   return {
     productionId,
     name,
@@ -23,9 +26,7 @@ export function readProduction(state: ReplicaState, productionId: string, nowMs:
     }),
     priceLists: priceListsOf(open.length > 0 ? open : own),
     namesakes: all
-      .filter(
-        ({ event }) => !event.productionId && event.eventId !== productionId && isSameName(event.name, name),
-      )
+      .filter(({ event }) => isOtherSingle(productionOf(event)) && isSameName(event.name, name))
       .map(({ event: { eventId, start, location } }) => ({ eventId, start, location })),
   }
 }

@@ -1,13 +1,14 @@
 import { newId } from '#shared/base/ids'
-import { Refusal } from '#shared/contract/refusals'
 import type { ProcedureName, Service } from '#shared/contract/service'
+import type { Event } from '#shared/events/event'
 import { keyspace } from '../../keyspace'
+import type { Actor } from '../../terminal/book'
 import { instantOf } from '../../terminal/clock'
 import { found } from '../../terminal/edit-record'
 import type { TerminalParts } from '../../terminal/uses'
 import { type Cancellations, createCancellations, type RefundEvent } from './cancellation'
 import { setCapacity } from './capacity'
-import { editEvent, editType, isToSet } from './edits'
+import { editEvent, editType, isToSet, requireNotCancelled } from './edits'
 import { editList } from './lists/editing'
 import { createEvent, editDetails, removeEvent } from './making'
 import { createEventParts } from './parts'
@@ -19,7 +20,11 @@ type ReadFromReplica = 'feed' | 'programme' | 'house' | 'search' | 'list' | 'cho
 /** Creates and edits events while selling goes on. No hold can miss an edit. */
 export interface Events extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {
   readonly cancellations: Cancellations
+  /** An edit that gave an event a new start waits for `listener`. So does its repetition. */
+  onNewStart(listener: NewStartListener): void
 }
+
+type NewStartListener = (by: Actor, event: Event, from: string) => Promise<void>
 
 interface EventsOptions extends TerminalParts {
   refundEvent: RefundEvent
@@ -28,6 +33,7 @@ interface EventsOptions extends TerminalParts {
 export function createEvents(options: EventsOptions): Events {
   const { connection, replica, terminalId, clock, book } = options
   const cancellations = createCancellations(options)
+  const listeners: NewStartListener[] = []
 
   return {
     cancellations,
@@ -36,7 +42,13 @@ export function createEvents(options: EventsOptions): Events {
     ...createProductions(options),
     editList: (by, step) => editList(options, by, step),
     create: (by, event) => createEvent(options, by, event),
-    edit: (by, step) => editDetails(options, by, step),
+    onNewStart: listener => void listeners.push(listener),
+    async edit(by, step) {
+      const event = await editDetails(options, by, step)
+      if (Date.parse(step.seen.start) !== Date.parse(step.wanted.start))
+        for (const listener of listeners) await listener(by, event, step.seen.start)
+      return event
+    },
     remove: (by, { eventId }) => removeEvent(options, by, eventId),
 
     setLimit: (by, { perOrder, seenPerOrder, ...step }) =>
@@ -53,8 +65,7 @@ export function createEvents(options: EventsOptions): Events {
 
     setEventState: (by, { eventId, state }) =>
       editEvent(options, by, eventId, value => {
-        if (value.status === 'cancelled')
-          throw new Refusal('NOT_ON_SALE', { name: value.name, reason: 'cancelled' })
+        requireNotCancelled(value)
         return { value: { ...value, status: state }, action: 'event-state-set', detail: { state } }
       }),
 

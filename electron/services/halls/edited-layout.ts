@@ -2,6 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Hall, PlanVersion } from '#shared/halls/halls'
 import { unpackPlan } from '#shared/halls/packed'
 import { type HallPlan, hallPlan } from '#shared/halls/plan'
+import { coded } from '#shared/languages/coded'
 import type { Compare, Connection } from '../../cluster/model'
 import { unchanged } from '../../cluster/txn'
 import { keyspace, planKey, prefixEnd } from '../../keyspace'
@@ -53,7 +54,7 @@ export async function asEditor<Result>(
     const result = await step({ hall, all, versions, draft, unchanged: compares })
     if (result !== undefined) return result
   }
-  throw new Refusal('EDITED_MEANWHILE', { what: hallId })
+  throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.hall() })
 }
 
 type Text = Pick<PlanVersion, 'hallId' | 'textId' | 'pieces'>
@@ -65,7 +66,7 @@ export const pieceKey = ({ hallId, textId }: Omit<Text, 'pieces'>, n: number) =>
 export function readPieces(connection: Connection, text: Text): Promise<string[]> {
   const pieces = Array.from({ length: text.pieces }, async (_, n) => {
     const kv = await connection.get(pieceKey(text, n))
-    if (!kv) throw new Refusal('EDITED_MEANWHILE', { what: text.hallId })
+    if (!kv) throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.hall() })
     return keyspace.planText.read(kv).text
   })
   return Promise.all(pieces)

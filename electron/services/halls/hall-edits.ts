@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { Hall } from '#shared/halls/halls'
+import { coded } from '#shared/languages/coded'
 import { removePrefix } from '../../cluster/txn'
 import { keyspace, prefixEnd } from '../../keyspace'
 import type { Actor } from '../../terminal/book'
@@ -20,7 +21,7 @@ export function createHallEdits(options: HallsOptions): HallEdits {
   const edit = async (by: Actor, hallId: string, change: (hall?: Hall) => Change<Hall | undefined>) => {
     await editRecord(
       options,
-      { kind: keyspace.hall, key: keyspace.hall.key(hallId), by, what: hallId },
+      { kind: keyspace.hall, key: keyspace.hall.key(hallId), by, what: coded.thing.hall() },
       change,
     )
   }

@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { type Event, isListed, type PlanVersionId } from '#shared/events/event'
+import { coded } from '#shared/languages/coded'
 import { obstacleOf } from '#shared/moves/obstacles'
 import { planKey } from '../../keyspace'
 import type { HouseState } from '../../replica'
@@ -90,7 +91,7 @@ export function createMoves(options: MovesOptions): Moves {
         const step = moveStep(options, by, { operationId, survey: surveyed, orders, newSeats })
         if ((await book.administer(step)).succeeded) return finish(eventId)
       }
-      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+      throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.performance() })
     },
 
     async guests({ eventId }) {

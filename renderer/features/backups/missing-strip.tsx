@@ -6,7 +6,7 @@ import type { Conflict } from '#shared/backups/recovery'
 import { mayCall } from '#shared/users/roles'
 import { useMissing } from '../../stores/missing'
 import { useUser } from '../../stores/session'
-import { useTimeZone } from '../../stores/terminal'
+import { timeZoneNow, useTimeZone } from '../../stores/terminal'
 import { Button } from '../../ui/button'
 import { classes } from '../../ui/classes'
 import { dayAndTime } from '../../ui/dates'
@@ -66,7 +66,7 @@ function saleItem(sale: LostSale): Item {
   const details = [
     action && (ordersText.what[action] ?? ordersText.otherStep),
     customerName,
-    lostPlaces(sale),
+    lostPlaces(sale, timeZoneNow()),
   ]
   return { id: `${terminalId} ${lostId}`, name: number, at, details: details.flatMap(part => part || []) }
 }

@@ -11,6 +11,7 @@ export const feature: Feature = {
     },
     {
       path: '/manage/productions/:productionId',
+      partOf: '/manage/events',
       help: 'office/events#see-a-production',
       Component: loadedLater('ProductionPage', () => import('./production/page/production-page')),
     },

@@ -6,6 +6,7 @@ export const feature: Feature = {
   pages: [
     {
       path: '/manage/blanks/:eventId',
+      partOf: '/manage/events',
       help: 'counter/emergency-pack#type-in-the-blanks',
       Component: loadedLater('LateBlanksPage', () => import('./late-blanks-page')),
     },

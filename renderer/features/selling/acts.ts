@@ -210,7 +210,11 @@ async function refusePrice(
 }
 
 function refuseToSell({ house }: Choice, type: TicketType, reason: NonNullable<Offer['whyNot']>) {
-  const failure = new Refusal('NOT_ON_SALE', { name: `${house.event.name}, ${type.name}`, reason })
+  const failure = new Refusal('NOT_ON_SALE', {
+    name: `${house.event.name}, ${type.name}`,
+    start: house.event.start,
+    reason,
+  })
   notify(notHeld(noticeOf({ failure, lines: [] })))
 }
 

@@ -1,6 +1,7 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { isCoded } from '#shared/languages/wording'
 import { Disconnected } from '../../transport/failures'
+import { performanceName } from '../dates'
 import { failureText, named, refusalText, type Sentence, worded } from '.'
 
 /** Whatever a call to the terminal rejected with, in words. */
@@ -13,7 +14,21 @@ export function failureSentence(failure: unknown): Sentence {
 /** What happened and what to do next, for a refusal. */
 export function refusalSentence({ code, data }: Refusal): Sentence {
   const sentence = refusalText[code] as (data: unknown) => Sentence
-  return sentence(inOwnWords(data))
+  return sentence(inOwnWords(withDate(data)))
+}
+
+let timeZone: string | undefined
+
+/** Sets the zone in which refusals tell a performance's start. */
+export function setRefusalTimeZone(ofHouse: string | undefined): void {
+  timeZone = ofHouse
+}
+
+/** A `name` beside a `start` is a performance's. */
+function withDate(data: object = {}): object {
+  const { name, start } = data as Record<string, unknown>
+  if (!timeZone || typeof name !== 'string' || typeof start !== 'string') return data
+  return { ...data, name: performanceName({ eventName: name, eventStart: start }, timeZone) }
 }
 
 /** The fields of a refusal that hold stored names. */

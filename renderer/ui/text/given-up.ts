@@ -15,7 +15,7 @@ export const moneyWords = (
 ) => dotted([ordersText.detail.money(amountMinor, currency, method), code, shift && text.inShift(shift)])
 
 /** What was given up, and what to do about it. */
-export function givenUpWords(sale: LostSale): { facts: string; advice: string } {
+export function givenUpWords(sale: LostSale, timeZone: string): { facts: string; advice: string } {
   const { action, currency, customerName, totalMinor } = sale
   const left = sale.settled?.left
   const steps = action
@@ -25,7 +25,7 @@ export function givenUpWords(sale: LostSale): { facts: string; advice: string } 
     totalMinor > 0 && formatMoney(totalMinor, currency),
   ]
   return {
-    facts: dotted([...steps, customerName, lostPlaces(sale), ...money]),
+    facts: dotted([...steps, customerName, lostPlaces(sale, timeZone), ...money]),
     advice: `${text.unlessDone} ${adviceOn({ exists: action !== undefined, currency }, left)}`,
   }
 }

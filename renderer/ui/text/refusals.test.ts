@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Refusal, type RefusalCode, type RefusalData, refusals } from '#shared/contract/refusals'
 import { Disconnected, TerminalFault } from '../../transport/failures'
-import { failureSentence, refusalSentence } from './failures'
+import { failureSentence, refusalSentence, setRefusalTimeZone } from './failures'
 
 const taken = {
   eventId: 'e1',
@@ -127,6 +127,14 @@ describe('the sentence for a refusal', () => {
       expect(sentence).toMatch(/^.{10,}[.]$/)
       expect(sentence).not.toMatch(/undefined|NaN|\[object|[A-Z]{3,}_/)
     }
+  })
+
+  it('names a performance with its date, by the clock of the house', () => {
+    setRefusalTimeZone('Europe/Berlin')
+    const data = { name: 'Hamlet', start: '2026-11-20T18:30:00Z', reason: 'cancelled' as const }
+    expect(refusalSentence(new Refusal('NOT_ON_SALE', data)).what).toBe(
+      'Hamlet, Fri 20 Nov 19:30 is cancelled.',
+    )
   })
 
   it('names the till and the seller who have a seat', () => {

@@ -19,7 +19,7 @@ export async function described(
   loss: Loss,
 ): Promise<LostOrder> {
   const { before, after, records } = loss
-  const { terminalId, lostId, orderId, number, status, currency, places, tickets } = loss.last.lost
+  const { terminalId, lostId, orderId, number, status, currency, places, starts, tickets } = loss.last.lost
   const order = after ?? before
   const buyer = order?.buyer === undefined ? undefined : await buyerNamed(connection, order.buyer)
   const steps = (after ? lostSteps({ before, after }) : []).map(({ action, at, terminalId, by }) => ({
@@ -43,6 +43,7 @@ export async function described(
     status,
     currency,
     places,
+    starts,
     tickets,
     exists: before !== undefined,
     happened: happened.length > 0 ? happened : listed,
@@ -69,7 +70,7 @@ function beginningOf({ orderId, invoice, payments, status, startedAt, terminalId
 
 function dealOf(
   states: OrderStates,
-): Pick<LostOrder, 'money' | 'goods' | 'places' | 'tickets' | 'askedMinor'> {
+): Pick<LostOrder, 'money' | 'goods' | 'places' | 'starts' | 'tickets' | 'askedMinor'> {
   const { before, after } = states
   const { payments, refunds } = lostMoney(states)
   const part = (sign: number) => (own: Payment | Refund) => ({

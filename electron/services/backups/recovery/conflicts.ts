@@ -59,7 +59,7 @@ export async function listing(
 function subjectOf(
   change: Change,
   state: ReplicaState,
-): Pick<Conflict, 'topic' | 'name' | 'money' | 'moved'> {
+): Pick<Conflict, 'topic' | 'name' | 'start' | 'money' | 'moved'> {
   const idIn = (...kinds: unknown[]) =>
     change.writes.map(({ key }) => kindAndParts(key)).find(one => kinds.includes(one?.kind))?.parts[0]
   const [closed] = valuesOf(change, closing)
@@ -91,14 +91,17 @@ function subjectOf(
   if (idIn(voucher)) return { topic: 'voucher', name: idIn(voucher) }
   if (idIn(keyspace.user)) return { topic: 'person', name: idIn(keyspace.user) }
   if (idIn(keyspace.config.apiKeys)) return { topic: 'api-key' }
-  const eventName = (eventId: string) =>
-    (valuesOf(change, keyspace.event)[0] ?? state.houses.get(eventId)?.event?.value)?.name
+  const performance = (eventId: string) => {
+    const { name, start } =
+      valuesOf(change, keyspace.event)[0] ?? state.houses.get(eventId)?.event?.value ?? {}
+    return { name, start }
+  }
   const edited = idIn(keyspace.event, keyspace.area, keyspace.ticketType)
-  if (edited) return { topic: 'event', name: eventName(edited) }
+  if (edited) return { topic: 'event', ...performance(edited) }
   const hallId = idIn(keyspace.hall, keyspace.plan)
   if (hallId) return { topic: 'hall', name: state.halls.get(hallId)?.value.name }
   const blocked = idIn(keyspace.claim)
-  if (blocked && !idIn(keyspace.lost)) return { topic: 'places', name: eventName(blocked) }
+  if (blocked && !idIn(keyspace.lost)) return { topic: 'places', ...performance(blocked) }
   return { topic: idIn(keyspace.venue, ...Object.values(keyspace.config)) ? 'setting' : 'other' }
 }
 

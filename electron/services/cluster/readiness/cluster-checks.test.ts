@@ -18,7 +18,11 @@ it('names the nodes whose disk is slow by etcd’s own alerts, for a write or fo
     node('b', { fsyncMs: 700, commitMs: 90 }),
     node('c', { fsyncMs: 40, commitMs: 300 }),
   ]
-  expect(checksOf({ nodes }).disks()).toEqual({ is: 'mind', names: ['b', 'c'], figure: 700 })
+  expect(checksOf({ nodes }, { computers: nodes }).disks()).toEqual({
+    is: 'mind',
+    names: ['b', 'c'],
+    figure: 700,
+  })
   expect(checksOf({ nodes: nodes.slice(0, 1) }).disks()).toMatchObject({ is: 'ready', figure: 90 })
 })
 
@@ -39,7 +43,12 @@ it('counts the nodes of the cluster, not those that this till has an address of'
     names: ['b'],
   })
   const unknown = node('b', { answers: false })
-  expect(checksOf({ nodes: [a, unknown] }).nodes()).toEqual({ is: 'mind', names: ['b'], state: 'no-address' })
+  expect(checksOf({ nodes: [a, unknown] }).nodes()).toEqual({
+    is: 'mind',
+    names: ['b'],
+    isNameless: true,
+    state: 'no-address',
+  })
 })
 
 it('holds nothing against a cluster that does not tell this till’s user how it is', () => {

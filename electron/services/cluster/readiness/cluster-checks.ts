@@ -26,6 +26,11 @@ export function clusterChecks(options: {
 }): Pick<Checks, 'selling' | 'nodes' | 'disks' | 'space' | 'picture' | 'clocks' | 'backups' | 'values'> {
   const { connection, status, health, clock } = options
   const isStopped = () => stoppedPhases.includes(status().phase)
+  /** A manager knows her computers by name, but no nodes: those are only counted. */
+  const aboutNodes = (wrong: readonly { name: string }[]): Found => ({
+    ...about(wrong),
+    ...(wrong.some(({ name }) => !options.computers?.some(one => one.name === name)) && { isNameless: true }),
+  })
   return {
     async selling() {
       await options.lookAtDisk?.()
@@ -39,11 +44,11 @@ export function clusterChecks(options: {
       const { nodes } = health()
       const unasked = nodes.filter(({ endpoint }) => endpoint === undefined)
       const silent = nodes.filter(({ answers, endpoint }) => !answers && endpoint !== undefined)
-      if (silent.length === 0 && unasked.length > 0) return { ...about(unasked), state: 'no-address' }
+      if (silent.length === 0 && unasked.length > 0) return { ...aboutNodes(unasked), state: 'no-address' }
       const copies = options.computers?.filter(({ role, isOn }) => role === 'copy' && !isOn) ?? []
       if (silent.length === 0 && copies.length > 0) return { ...about(copies), state: 'copy' }
       if (silent.length === 0 && lacksThirdVoter(options.computers)) return { is: 'mind', state: 'two' }
-      return { ...about(silent), figure: nodes.length }
+      return { ...aboutNodes(silent), figure: nodes.length }
     },
     /** Applies the thresholds of etcd's own alerts to the last five minutes. */
     disks() {
@@ -53,7 +58,7 @@ export function clusterChecks(options: {
         ({ fsyncMs = 0, commitMs = 0 }) => fsyncMs > troubleAt.fsyncMs || commitMs > troubleAt.commitMs,
       )
       const figure = Math.max(...known.flatMap(({ fsyncMs = 0, commitMs = 0 }) => [fsyncMs, commitMs]))
-      return { ...about(slow), figure }
+      return { ...aboutNodes(slow), figure }
     },
     space() {
       const { fileBytes, quotaBytes, endsWithDisk } = health().space

@@ -47,7 +47,7 @@ it('names the events of the next day and night that cannot be sold', () => {
     NextDay: { start: '2026-11-21T20:00:00Z', status: 'closed' },
     CalledOff: { start: '2026-11-20T20:00:00Z', status: 'cancelled' },
   })
-  expect(eventsAhead(state, nowMs)).toEqual({ is: 'not-ready', figure: 2, names: ['LateShow'] })
+  expect(eventsAhead(state, nowMs)).toEqual({ is: 'not-ready', figure: 2, names: ['LateShow (01:00)'] })
 })
 
 it('has nothing against a day without events', () => {

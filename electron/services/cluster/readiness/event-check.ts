@@ -1,20 +1,23 @@
+import { localAt } from '#shared/base/local-time'
 import { whyNotOnSale } from '#shared/events/event'
-import type { ReplicaState } from '../../../replica'
+import { type ReplicaState, venueOf } from '../../../replica'
 import type { Found } from '.'
 
 const dayMs = 24 * 3_600_000
 
-/** Whether every event that begins within a day can be sold; `names` are those that cannot. */
-export function eventsAhead({ houses }: Pick<ReplicaState, 'houses'>, nowMs: number): Found {
+/** Whether every event that begins within a day can be sold; `names` are those that cannot, with their times. */
+export function eventsAhead(state: ReplicaState, nowMs: number): Found {
+  const timeZone = venueOf(state)?.timeZone ?? 'UTC'
   let figure = 0
   const names: string[] = []
-  for (const { event, ticketTypes } of houses.values()) {
+  for (const { event, ticketTypes } of state.houses.values()) {
     if (!event || event.value.status === 'cancelled' || event.value.status === 'archived') continue
     const beginsInMs = Date.parse(event.value.start) - nowMs
     if (beginsInMs < 0 || beginsInMs > dayMs) continue
     figure++
     const types = [...ticketTypes.values()]
-    if (types.every(type => whyNotOnSale(event.value, type.value, nowMs))) names.push(event.value.name)
+    if (types.every(type => whyNotOnSale(event.value, type.value, nowMs, timeZone)))
+      names.push(`${event.value.name} (${localAt(nowMs + beginsInMs, timeZone).slice(11, 16)})`)
   }
   return { is: names.length > 0 ? 'not-ready' : 'ready', figure, names }
 }

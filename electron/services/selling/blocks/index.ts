@@ -52,7 +52,7 @@ export function createBlocks(options: BlocksOptions): Blocks {
         if (taken.length > 0) throw new Refusal('SEAT_TAKEN', { taken })
         await replica.reached(result.revision)
       }
-      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+      throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.performance() })
     },
   }
 }
@@ -94,7 +94,7 @@ async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', '
         entry: entry(by.username, 'block-changed', eventId, part, detail),
       })
       if (succeeded) break
-      if (attempt >= tries) throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+      if (attempt >= tries) throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.performance() })
     }
   }
   return { count: places.length }

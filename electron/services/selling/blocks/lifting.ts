@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
+import { coded } from '#shared/languages/coded'
 import type { Place } from '#shared/orders/order'
 import { blockedAtOnce, slotsOf } from '#shared/selling/block'
 import type { Compare } from '../../../cluster/model'
@@ -43,7 +44,7 @@ export function createLifting(options: Uses<'connection' | 'replica' | 'terminal
         if (succeeded) return { count: places.length }
         await replica.reached(revision)
       }
-      throw new Refusal('EDITED_MEANWHILE', { what: eventId })
+      throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.performance() })
     },
 
     async releaseDue(due) {

@@ -88,6 +88,7 @@ export function lostStep(order: Order, operationId: string, terminalId: string):
 
 export const placesNamed = (lines: readonly TicketLine[]) => ({
   places: lines.slice(0, namedPlaces).map(line => `${line.eventName}, ${line.placeLabel}`),
+  starts: lines.slice(0, namedPlaces).map(line => line.eventStart),
   tickets: lines.length,
 })
 

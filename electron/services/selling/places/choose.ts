@@ -75,7 +75,12 @@ export function choose(
   for (const want of [...wanted].sort((a, b) => Number(a.pick === 'best') - Number(b.pick === 'best'))) {
     const { house, event, type } = find(state, want)
     const reason = whyNotOnSale(event, type.value, options.nowMs, venueOf(state)?.timeZone)
-    if (reason) throw new Refusal('NOT_ON_SALE', { name: `${event.name}, ${type.value.name}`, reason })
+    if (reason)
+      throw new Refusal('NOT_ON_SALE', {
+        name: `${event.name}, ${type.value.name}`,
+        start: event.start,
+        reason,
+      })
     ticketTypes.set(keyspace.ticketType.key(event.eventId, type.value.type), type)
     currencies.add(event.currency)
     const taken = [...options.taken, ...lines]

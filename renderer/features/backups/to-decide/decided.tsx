@@ -1,3 +1,4 @@
+import { timeZoneNow } from '../../../stores/terminal'
 import type { ReactNode } from 'react'
 import { givenUpAmong } from '#shared/backups/given-up'
 import type { Review } from '#shared/backups/lost-order'
@@ -30,7 +31,7 @@ export function Decided({
       <summary className="cursor-pointer rounded-key text-ink-soft">{text.decided(count)}</summary>
       <ul>
         {givenUp.map(sale => {
-          const { facts, advice } = givenUpWords(sale)
+          const { facts, advice } = givenUpWords(sale, timeZoneNow())
           return (
             <Line
               key={`${sale.terminalId} ${sale.lostId}`}

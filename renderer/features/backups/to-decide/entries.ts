@@ -2,6 +2,8 @@ import { lockOn } from '#shared/backups/locks'
 import type { LostOrder, Review } from '#shared/backups/lost-order'
 import type { Conflict, Lock } from '#shared/backups/recovery'
 import { sum } from '#shared/orders/worth'
+import { timeZoneNow } from '../../../stores/terminal'
+import { performanceName } from '../../../ui/dates'
 import { formatMoney, listOf, named } from '../../../ui/text'
 import { adviceOn, moneyWords } from '../../../ui/text/given-up'
 import { drawerPaperText, ordersText, toDecideText as text } from '../../../ui/text/later'
@@ -60,7 +62,7 @@ export function orderEntry(order: LostOrder): Entry {
       who: whoAt(byName, terminalId),
     })),
     customer: order.customer.join(' · '),
-    bought: joined([lostPlaces(order), ...goods], '; '),
+    bought: joined([lostPlaces(order, timeZoneNow()), ...goods], '; '),
     money: money.map(part => moneyWords(part, currency)),
     why:
       obstacle &&
@@ -81,7 +83,10 @@ export function conflictEntry(conflict: Conflict, names: Review['names']): Entry
   const { topic, name = '', money, moved, action = '', actor = '', at, terminalId } = conflict
   const locks = conflict.locks.map(lockOn)
   // A person is stored by username, and an import by its id.
-  const which = topic === 'person' ? names[name] : topic !== 'import' && named(name)
+  const which =
+    topic === 'person'
+      ? names[name]
+      : topic !== 'import' && performanceName({ eventName: name, eventStart: conflict.start }, timeZoneNow())
   const amount = money && formatMoney(money.amountMinor, money.currency)
   const advice = joined(
     [text.topics[topic].next, topic === 'z-report' && locks.length > 0 && text.closeAgain],

@@ -1,6 +1,6 @@
 import type { Order } from '#shared/orders/order'
 import { useMissing } from '../../../stores/missing'
-import { useTimeZone } from '../../../stores/terminal'
+import { timeZoneNow, useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { dayAndTime } from '../../../ui/dates'
 import { formatMoney } from '../../../ui/text'
@@ -17,7 +17,7 @@ export function MissingOrder({ orderId }: { orderId: string }) {
     <div className="mx-auto w-full max-w-180 shrink-0 p-4">
       {sale ? (
         <Callout tone="warn" title={text.order(sale.number)}>
-          <p>{[sale.customerName, lostPlaces(sale)].filter(Boolean).join(' · ')}</p>
+          <p>{[sale.customerName, lostPlaces(sale, timeZoneNow())].filter(Boolean).join(' · ')}</p>
           <p>{text.orderNext}</p>
         </Callout>
       ) : (
@@ -33,7 +33,7 @@ export const useGivenUp = (orderId: string) =>
 /** Says what an admin gave up of an order. Its money may still be owed. */
 export function GivenUp({ orderId }: { orderId: string }) {
   return useGivenUp(orderId).map(sale => {
-    const { facts, advice } = givenUpWords(sale)
+    const { facts, advice } = givenUpWords(sale, timeZoneNow())
     return (
       <Callout
         key={`${sale.terminalId} ${sale.lostId}`}

@@ -4,8 +4,10 @@ import { paperNumbersText } from '../backups/left-open'
 import { bytes, count, counted, duration, isOne, listOf } from '../format'
 import { healthText } from './health'
 
-const listed = ({ names = [] }: ReadinessFinding) =>
-  listOf(names.length > 3 ? [...names.slice(0, 3), `${count(names.length - 3)} weitere`] : names)
+const listed = ({ names = [], isNameless }: ReadinessFinding) =>
+  isNameless
+    ? `${counted(names.length, 'Kopie', 'Kopien')} der Daten`
+    : listOf(names.length > 3 ? [...names.slice(0, 3), `${count(names.length - 3)} weitere`] : names)
 
 const namesOne = ({ names = [] }: ReadinessFinding) => names.length === 1
 
@@ -93,7 +95,7 @@ export const readinessText: Catalogue['readinessText'] = {
           copy: 'Schalten Sie ihn ein. Bis dahin liegen neue Verkäufe nur auf dem Hauptcomputer.',
           two: 'Ein Admin lädt unter Cluster → Zustand einen dritten ein oder macht einen zum Hauptcomputer.',
         })[state ?? ''] ??
-        'Schalten Sie seinen Computer ein, oder lassen Sie einen Admin unter Cluster → Zustand nachsehen: Der nächste Ausfall kann den Verkauf stoppen.',
+        'Schalten Sie den zugehörigen Computer ein, oder lassen Sie einen Admin unter Cluster → Zustand nachsehen: Der nächste Ausfall kann den Verkauf stoppen.',
       unanswered: 'Ob die Daten des Hauses erreichbar sind, ist unbekannt',
     },
     disks: {

@@ -119,9 +119,16 @@ export const productionText: Catalogue['productionText'] = {
       `${counted(n, 'Einzeltermin', 'Einzeltermine')} dieses Namens ${isOne(n) ? 'gehört' : 'gehören'} nicht zu dieser Produktion.`,
     choose: 'Termine aufnehmen…',
     leave: 'Getrennt lassen',
+    follows: 'Sie behalten Tickets und Preise und zählen zu dieser Produktion, mit deren Steuer und Gebühr.',
+    confirm: n => `${counted(n, 'Termin', 'Termine')} aufnehmen`,
+  },
+  takingOut: {
+    found: n => `${counted(n, 'Termin', 'Termine')} zählen zu dieser Produktion.`,
+    choose: 'Termine herausnehmen…',
+    leave: 'Zusammen lassen',
     follows:
-      'Sie behalten Tickets und Preise und zählen zu dieser Produktion. Das lässt sich nicht zurücknehmen.',
-    join: n => `${counted(n, 'Termin', 'Termine')} aufnehmen`,
+      'Sie werden Einzeltermine, mit ihren Tickets und Preisen, aber ohne die eigene Steuer und Gebühr dieser Produktion. Ein Termin muss bleiben.',
+    confirm: n => `${counted(n, 'Termin', 'Termine')} herausnehmen`,
   },
   card: {
     page: 'Alle Termine, Preise, Verkäufe',

@@ -7,6 +7,8 @@ export const thing: Catalogue['messages']['thing'] = {
   mailServer: 'Mailserver',
   languages: 'Sprachen',
   sellingRules: 'Verkaufsregeln',
+  performance: 'Vorstellung',
+  hall: 'Saal',
   targets: 'Ziele',
   accounts: 'Konten',
   drawers: 'Kassenladen',

@@ -12,8 +12,12 @@ export interface CheckText {
   unanswered: string
 }
 
-const listed = ({ names = [] }: ReadinessFinding) =>
-  names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${count(names.length - 3)} more` : names.join(', ')
+const listed = ({ names = [], isNameless }: ReadinessFinding) =>
+  isNameless
+    ? `${counted(names.length, 'copy', 'copies')} of the house’s data`
+    : names.length > 3
+      ? `${names.slice(0, 3).join(', ')} and ${count(names.length - 3)} more`
+      : names.join(', ')
 const gigabytes = ({ figure = 0 }: ReadinessFinding) =>
   `${(figure / 1_000_000_000).toFixed(figure < 1e10 ? 1 : 0)} GB`
 const namesOne = ({ names = [] }: ReadinessFinding) => names.length === 1

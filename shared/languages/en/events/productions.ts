@@ -126,8 +126,16 @@ export const productionText = {
       `${counted(n, 'single event')} of this name ${isOne(n) ? 'is' : 'are'} not part of this production.`,
     choose: 'Join dates…',
     leave: 'Leave them apart',
-    follows: 'They keep their tickets and prices, and count as this production. This cannot be undone.',
-    join: (n: number) => `Join ${counted(n, 'date')}`,
+    follows: 'They keep their tickets and prices, and count as this production, with its tax and fee.',
+    confirm: (n: number) => `Join ${counted(n, 'date')}`,
+  },
+  takingOut: {
+    found: (n: number) => `${counted(n, 'date')} count as this production.`,
+    choose: 'Take dates out…',
+    leave: 'Keep them together',
+    follows:
+      'They become single events, with their tickets and prices, but without this production’s own tax and fee. One date must stay.',
+    confirm: (n: number) => `Take out ${counted(n, 'date')}`,
   },
   card: {
     page: 'All dates, prices and sales',

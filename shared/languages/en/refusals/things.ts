@@ -8,6 +8,8 @@ export const thing = {
   sellingRules: 'selling rules',
   targets: 'the targets',
   accounts: 'the accounts',
+  performance: 'the performance',
+  hall: 'the hall',
   drawers: 'the drawers',
   settlement: 'the settlement',
   tills: 'the list of tills',

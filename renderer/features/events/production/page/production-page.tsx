@@ -14,7 +14,7 @@ import { useRead } from '../../../../ui/use-latest'
 import { BackLink } from '../../../settings/parts/back-link'
 import { ProductionChargesCard } from '../../../settings/parts/production-charges-card'
 import { SavedTogether } from '../../../settings/parts/saved-together'
-import { Namesakes } from './namesakes'
+import { Namesakes, TakingOut } from './joining'
 import { PricesCard } from './prices-card'
 import { RunCard } from './run-card'
 import { SalesTiles } from './sales-tiles'
@@ -86,6 +86,7 @@ function Cards(props: { production: Production; onChanged(): Promise<void> }) {
           {currency && <ProductionChargesCard productionId={production.productionId} currency={currency} />}
         </div>
       </div>
+      {production.dates.length > 1 && <TakingOut {...props} />}
     </div>
   )
 }

@@ -12,35 +12,68 @@ import { useAction } from '../../../../ui/use-action'
 import { withKeys } from '../date-grid'
 import { inSameRun } from './same-run'
 
-const text = productionText.namesakes
+interface JoiningProps {
+  production: Production
+  onChanged(): Promise<void>
+}
 
 /** Offers to make single events of the same name dates of this production. */
-export function Namesakes({ production, onChanged }: { production: Production; onChanged(): Promise<void> }) {
-  const { productionId, dates, namesakes } = production
+export function Namesakes({ production: { productionId, dates, namesakes }, onChanged }: JoiningProps) {
+  // A production of one date is a single event itself.
+  const own = dates.some(date => date.eventId === productionId) ? [productionId] : []
+  return (
+    <DateChoice
+      text={productionText.namesakes}
+      dates={namesakes}
+      proposed={inSameRun(dates, namesakes)}
+      most={namesakes.length}
+      send={chosen =>
+        terminal.events.joinProduction({ productionId, eventIds: [...own, ...chosen] }).then(onChanged)
+      }
+    />
+  )
+}
+
+/** Offers to make dates of this production single events. */
+export function TakingOut({ production: { productionId, dates }, onChanged }: JoiningProps) {
+  return (
+    <DateChoice
+      text={productionText.takingOut}
+      dates={dates}
+      proposed={[]}
+      most={dates.length - 1}
+      send={eventIds => terminal.events.leaveProduction({ productionId, eventIds }).then(onChanged)}
+    />
+  )
+}
+
+interface DateChoiceProps {
+  text: typeof productionText.namesakes
+  dates: Production['namesakes']
+  proposed: string[]
+  most: number
+  send(eventIds: string[]): Promise<void>
+}
+
+function DateChoice({ text, dates, proposed, most, send }: DateChoiceProps) {
   const timeZone = useTimeZone()
   const [chosen, setChosen] = useState<string[]>()
   const { state, busy, run } = useAction(async (eventIds: string[]) => {
-    // A production of one date is a single event itself.
-    const own = dates.some(date => date.eventId === productionId) ? [productionId] : []
-    await terminal.events.joinProduction({ productionId, eventIds: [...own, ...eventIds] })
-    await onChanged()
+    await send(eventIds)
     setChosen(undefined)
   })
   return (
     <Card className="gap-2 px-4 py-2">
       <div className="flex items-center justify-between gap-3">
-        <p>{text.found(namesakes.length)}</p>
-        <Button
-          aria-expanded={chosen !== undefined}
-          onClick={() => setChosen(chosen ? undefined : inSameRun(dates, namesakes))}
-        >
+        <p>{text.found(dates.length)}</p>
+        <Button aria-expanded={chosen !== undefined} onClick={() => setChosen(chosen ? undefined : proposed)}>
           {chosen ? text.leave : text.choose}
         </Button>
       </div>
       {chosen && (
         <>
           <div className="grid max-h-60 grid-cols-2 gap-x-3 overflow-y-auto px-1">
-            {namesakes.map(({ eventId, start, location }) => (
+            {dates.map(({ eventId, start, location }) => (
               <CheckBox
                 key={eventId}
                 label={`${fullMoment(start, timeZone)} · ${location}`}
@@ -54,10 +87,10 @@ export function Namesakes({ production, onChanged }: { production: Production; o
             <Button
               kind="primary"
               busy={busy}
-              disabled={chosen.length === 0}
+              disabled={chosen.length === 0 || chosen.length > most}
               onClick={() => void run(chosen)}
             >
-              {text.join(chosen.length)}
+              {text.confirm(chosen.length)}
             </Button>
           </div>
         </>

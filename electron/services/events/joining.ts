@@ -1,0 +1,55 @@
+import type { Input } from '#shared/contract/service'
+import type { Event } from '#shared/events/event'
+import { freeId } from '#shared/events/event-details'
+import { productionOf } from '#shared/events/production-of'
+import type { ReplicaState } from '../../replica'
+import type { Actor } from '../../terminal/book'
+import { caughtUp } from '../../terminal/caught-up'
+import type { Change } from '../../terminal/edit-record'
+import { bringingCharges } from '../settings'
+import { editEvent } from './edits'
+import { knownEvents } from './known-events'
+import type { MakingOptions } from './making'
+
+type Dates = Input<'events', 'joinProduction'>
+
+/** How many dates each production has. */
+export function dateCounts(state: ReplicaState): Map<string, number> {
+  const counts = new Map<string, number>()
+  for (const id of knownEvents(state).map(({ event }) => productionOf(event)))
+    counts.set(id, (counts.get(id) ?? 0) + 1)
+  return counts
+}
+
+/** Makes single events dates of a production. @throws Refusal as `editEvent` does */
+export async function joinProduction(options: MakingOptions, by: Actor, { productionId, eventIds }: Dates) {
+  const counts = dateCounts(await caughtUp(options))
+  for (const eventId of eventIds)
+    await editEvent(options, by, eventId, async value => {
+      const own = value.productionId
+      if (own === productionId || (own && counts.get(own) !== 1)) return { value }
+      return {
+        ...givenTo(value, productionId),
+        ...(!counts.has(productionId) &&
+          (await bringingCharges(options.connection, productionOf(value), productionId))),
+      }
+    })
+}
+
+/** Makes dates of a production single events. @throws Refusal as `editEvent` does */
+export async function leaveProduction(options: MakingOptions, by: Actor, { productionId, eventIds }: Dates) {
+  const taken = [...dateCounts(await caughtUp(options)).keys()]
+  for (const eventId of eventIds) {
+    // A production that grew from this event keeps the event's id, so the event needs another.
+    const own = taken.includes(eventId) ? freeId(`${eventId.slice(0, 80)}-single`, taken) : undefined
+    await editEvent(options, by, eventId, value =>
+      productionOf(value) === productionId ? givenTo(value, own) : { value },
+    )
+  }
+}
+
+const givenTo = (event: Event, productionId: string | undefined): Change<Event> => ({
+  value: { ...event, productionId },
+  action: 'event-edited',
+  detail: { productionId: { from: event.productionId ?? null, to: productionId ?? null } },
+})

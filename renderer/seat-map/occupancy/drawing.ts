@@ -2,7 +2,7 @@ import { ruleOf } from '#shared/holds/rules'
 import { seatKinds } from '../../seat-plan/plan'
 import { type Palette, zoneColourCount } from '../palette'
 import { type Context, isPlain, pitchOf, type Scene, type SeatDrawing } from '../scene'
-import { circle, clockHands, cross, disc, dot, type Ink, numbers, square, words } from '../shapes'
+import { circle, clockHands, cross, disc, dot, type Ink, numbers, slash, square, words } from '../shapes'
 import { type Board, blockOf } from './board'
 import { litBy } from './filter'
 import { type Look, look } from './looks'
@@ -34,6 +34,8 @@ const numbersFromPitch = 24
 const ownNumbersFromPitch = 10
 /** A wheelchair place carries a circle. */
 const wheelchair = seatKinds.indexOf('wheelchair')
+const companion = seatKinds.indexOf('companion')
+const restrictedView = seatKinds.indexOf('restricted-view')
 /** The opacity of seats that the legend's filter does not highlight. */
 const dimmed = 0.22
 
@@ -134,10 +136,13 @@ function drawMarks(ctx: Context, scene: Scene, own: Look, colour: number, seats:
   const { palette, plan } = scene
   if (own === look.free) {
     const on = palette.zones[colour]?.on
-    const isWheelchair = (index: number) => plan.kind[index] === wheelchair
-    circle(ctx, scene, seats.filter(isWheelchair), 0.17, on)
+    const ofKind = (kind: number) => seats.filter(index => plan.kind[index] === kind)
+    circle(ctx, scene, ofKind(wheelchair), 0.17, on)
+    dot(ctx, scene, ofKind(companion), 0.1, on ?? palette.ink)
+    slash(ctx, scene, ofKind(restrictedView), 0.3, palette.zones[colour]?.line ?? palette.ink)
     if (pitchOf(scene) >= numbersFromPitch) {
-      const others = seats.filter(index => !isWheelchair(index))
+      const marked = [wheelchair, companion]
+      const others = seats.filter(index => !marked.includes(plan.kind[index] ?? -1))
       numbers(ctx, scene, others, on)
     }
   } else if (own === look.overdue) clockHands(ctx, scene, seats, 0.22, palette.ink)

@@ -2,16 +2,15 @@ import { create } from 'zustand'
 import { type Plan, seatKinds } from '../../seat-plan/plan'
 import { look } from './looks'
 
+const markedKinds = ['wheelchair', 'companion', 'restricted-view'] as const
+export type MarkedKind = (typeof markedKinds)[number]
+
+/** The kinds of seat that this plan has, and that the map marks. */
+export const markedKindsIn = (plan: Plan): MarkedKind[] =>
+  markedKinds.filter(kind => plan.kind.includes(seatKinds.indexOf(kind)))
+
 /** What the legend can highlight besides the price zones. */
-export type LegendEntry =
-  | 'unknown'
-  | 'ours'
-  | 'asked'
-  | 'other'
-  | 'blocked'
-  | 'overdue'
-  | 'gone'
-  | 'wheelchair'
+export type LegendEntry = 'unknown' | 'ours' | 'asked' | 'other' | 'blocked' | 'overdue' | 'gone' | MarkedKind
 export type MapFilter = { by: 'zones'; zones: readonly string[] } | { by: 'entry'; entry: LegendEntry }
 
 /** The map's current highlight. Other seats are dimmed but can still be sold. */
@@ -32,7 +31,7 @@ export function isSame(a: MapFilter | undefined, b: MapFilter): boolean {
   return a?.by === 'zones' && b.by === 'zones' && a.zones.join('\n') === b.zones.join('\n')
 }
 
-const looksOfEntry: Record<Exclude<LegendEntry, 'wheelchair'>, readonly number[]> = {
+const looksOfEntry: Partial<Record<LegendEntry, readonly number[]>> = {
   unknown: [look.unknown],
   ours: [look.ours],
   asked: [look.asked],
@@ -41,7 +40,6 @@ const looksOfEntry: Record<Exclude<LegendEntry, 'wheelchair'>, readonly number[]
   overdue: [look.overdue],
   gone: [look.gone],
 }
-const wheelchair = seatKinds.indexOf('wheelchair')
 
 /** Returns a test for the seats that are not dimmed. */
 export function litBy(
@@ -54,7 +52,7 @@ export function litBy(
     const zones = plan.zones.map(zone => filter.zones.includes(zone))
     return index => zones[plan.zone[index] ?? -1] ?? false
   }
-  if (filter.entry === 'wheelchair') return index => plan.kind[index] === wheelchair
   const own = looksOfEntry[filter.entry]
+  if (!own) return index => seatKinds[plan.kind[index] ?? -1] === filter.entry
   return index => own.includes(looks[index] ?? -1)
 }

@@ -1,12 +1,13 @@
 import { type Camera, type Size, toPlan, wholeHouse } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
+import { markedKindsIn } from '../../../seat-map/occupancy/filter'
 import type { Plan } from '../../../seat-plan/plan'
 
 /** Where the legend and zoom buttons go: in the lower corners if those are empty, else in a strip below. */
 export type LegendPlace = 'corners' | 'strip'
 
 /** Their sizes in the corners, in CSS pixels. */
-const legend = { width: 136, height: 184 }
+const legendOf = (plan: Plan) => ({ width: 136, height: 154 + 24 * markedKindsIn(plan).length })
 const zoom = { width: 54, height: 126 }
 const stripHeight = { mouse: 36, touch: 52 }
 
@@ -31,7 +32,7 @@ export function layOutWithLegend(
       points.some(([, y]) => y >= from.y)
     return !hasSeats && ![...plan.standing, ...plan.fixtures].some(reachesIn)
   }
-  return !forTouch && isFree(0, legend) && isFree(size.width - zoom.width, zoom)
+  return !forTouch && isFree(0, legendOf(plan)) && isFree(size.width - zoom.width, zoom)
     ? { camera, legend: 'corners' }
     : { camera: wholeHouse(plan, size, stripHeight[forTouch ? 'touch' : 'mouse']), legend: 'strip' }
 }

@@ -1,14 +1,19 @@
 import { Shapes, X } from 'lucide-react'
 import { memo, type ReactNode, useState } from 'react'
+import type { HoldRules } from '#shared/holds/rules'
 import {
   clearFilter,
   isSame,
   type LegendEntry,
+  type MarkedKind,
+  markedKindsIn,
   toggleFilter,
   useMapFilter,
 } from '../../../seat-map/occupancy/filter'
+import type { Plan } from '../../../seat-plan/plan'
 import { classes } from '../../../ui/classes'
 import { counterText, mapText } from '../../../ui/text'
+import { HoldLetter } from '../house-seats/hold-letter'
 import type { LegendPlace } from './legend-place'
 
 const text = counterText.legendEntries
@@ -19,14 +24,44 @@ const places: Record<LegendPlace, string> = {
   strip: 'bottom-full left-2 mb-1 rounded-control border border-line-strong bg-surface p-1 shadow-floating',
 }
 
+/** On the map, these seats have the colour of their price zone. */
+const uncoloured = 'fill-surface stroke-ink-soft'
+const seat = <rect x="2" y="2" width="10" height="10" rx="3" />
+const marks: Record<MarkedKind, ReactNode> = {
+  wheelchair: (
+    <g className={uncoloured}>
+      <circle cx="7" cy="7" r="5.5" />
+      <circle cx="7" cy="7" r="2.4" strokeWidth="1.4" />
+    </g>
+  ),
+  companion: (
+    <g className={uncoloured}>
+      {seat}
+      <circle cx="7" cy="7" r="1" className="fill-ink-soft" />
+    </g>
+  ),
+  'restricted-view': (
+    <g className={uncoloured}>
+      {seat}
+      <path d="M4.5 9.5l5-5" strokeWidth="1.4" />
+    </g>
+  ),
+}
+
+interface LegendProps {
+  plan: Plan
+  hasUnknown: boolean
+  /** Its letter stands for those of all kinds of hold. */
+  houseRule: HoldRules['house']
+}
+
 /** Explains the map's marks; a click on an entry highlights its seats. The zones have their own row above the map. */
 export const Legend = memo(function Legend({
   place,
   hasUnknown,
-}: {
-  place: LegendPlace
-  hasUnknown: boolean
-}) {
+  plan,
+  houseRule,
+}: LegendProps & { place: LegendPlace }) {
   return (
     <ul
       aria-label={counterText.legend}
@@ -83,7 +118,14 @@ export const Legend = memo(function Legend({
         />
         <circle cx="7" cy="7" r="1.6" className="fill-seat-other-ring" />
       </Entry>
-      <Entry entry="blocked">
+      <Entry
+        entry="blocked"
+        after={
+          <span aria-hidden className="flex scale-75">
+            <HoldLetter rule={houseRule} />
+          </span>
+        }
+      >
         <rect x="2" y="2" width="10" height="10" rx="3" className="fill-seat-block stroke-seat-block-line" />
         <path d="M4.5 4.5l5 5m0-5l-5 5" className="stroke-seat-block-line" strokeWidth="1.2" />
       </Entry>
@@ -94,16 +136,17 @@ export const Legend = memo(function Legend({
       <Entry entry="gone">
         <rect x="2.5" y="2.5" width="9" height="9" rx="3" className="fill-seat-sold" />
       </Entry>
-      <Entry entry="wheelchair">
-        <circle cx="7" cy="7" r="5.5" className="fill-zone-c stroke-zone-c-line" />
-        <circle cx="7" cy="7" r="2.4" fill="none" className="stroke-on-zone-c" strokeWidth="1.4" />
-      </Entry>
+      {markedKindsIn(plan).map(kind => (
+        <Entry key={kind} entry={kind}>
+          {marks[kind]}
+        </Entry>
+      ))}
     </ul>
   )
 })
 
 /** The strip below a house with no free corner. It has a button that opens the legend, and `children`. */
-export function LegendStrip({ hasUnknown, children }: { hasUnknown: boolean; children: ReactNode }) {
+export function LegendStrip({ children, ...legend }: LegendProps & { children: ReactNode }) {
   const [isOpen, setOpen] = useState(false)
   return (
     <div className="absolute inset-x-0 bottom-0 z-1 flex h-9 any-pointer-coarse:h-13 items-center justify-between border-line border-t bg-ground px-2">
@@ -116,13 +159,13 @@ export function LegendStrip({ hasUnknown, children }: { hasUnknown: boolean; chi
         <Shapes size={15} aria-hidden />
         {counterText.legend}
       </button>
-      {isOpen && <Legend place="strip" hasUnknown={hasUnknown} />}
+      {isOpen && <Legend place="strip" {...legend} />}
       {children}
     </div>
   )
 }
 
-function Entry({ entry, children }: { entry: LegendEntry; children: ReactNode }) {
+function Entry({ entry, after, children }: { entry: LegendEntry; after?: ReactNode; children: ReactNode }) {
   const name = text[entry]
   const filter = useMapFilter(state => state.filter)
   const own = { by: 'entry', entry } as const
@@ -139,6 +182,7 @@ function Entry({ entry, children }: { entry: LegendEntry; children: ReactNode })
           {children}
         </svg>
         {name}
+        {after}
       </button>
     </li>
   )

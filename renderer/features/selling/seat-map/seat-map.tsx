@@ -214,8 +214,15 @@ export function SeatMap(props: SeatMapProps) {
       {view && camera && isWalking && hovered === undefined && (
         <SeatTip plan={plan} camera={camera} size={size} index={cursor} words={describe(cursor)} />
       )}
-      {layout?.legend === 'corners' && (props.legend ?? <Legend place="corners" hasUnknown={hasUnknown} />)}
-      {layout?.legend === 'strip' && <LegendStrip hasUnknown={hasUnknown}>{zoom('row')}</LegendStrip>}
+      {layout?.legend === 'corners' &&
+        (props.legend ?? (
+          <Legend place="corners" {...{ plan, hasUnknown }} houseRule={board.holdRules.house} />
+        ))}
+      {layout?.legend === 'strip' && (
+        <LegendStrip {...{ plan, hasUnknown }} houseRule={board.holdRules.house}>
+          {zoom('row')}
+        </LegendStrip>
+      )}
       <ShowAll />
       {layout?.legend === 'corners' && zoom('corner')}
       <LiveState words={isWalking ? describe(cursor) : undefined} />

@@ -102,6 +102,8 @@ export const counterText: Catalogue['counterText'] = {
     overdue: 'Nicht abgeholt',
     gone: 'Verkauft',
     wheelchair: 'Rollstuhl',
+    companion: 'Begleitung',
+    'restricted-view': 'Sichtbehindert',
     unknown: 'Noch unklar',
   },
   zones: 'Preiszonen',

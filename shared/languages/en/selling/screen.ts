@@ -112,6 +112,8 @@ export const counterText = {
     overdue: 'Not picked up',
     gone: 'Sold',
     wheelchair: 'Wheelchair',
+    companion: 'Companion',
+    'restricted-view': 'Restricted view',
     unknown: 'Not known yet',
   },
   zones: 'Price zones',

@@ -3,7 +3,11 @@ import { catalogues } from '#shared/languages/all'
 import { closest, labelsIn } from './closest'
 
 it.each([
-  ['en', 'vat', ['Tax']],
+  ['en', 'vat', ['Tax', 'The house']],
+  ['en', 'VAT number', ['The house']],
+  ['en', 'sort code', ['The house']],
+  ['en', 'ticket footer', ['The house']],
+  ['en', 'change the company name', ['The house']],
   ['en', 'tax', ['Tax', 'The house']],
   ['en', 'time zone', ['The house']],
   ['en', 'receipt printer', ['This till’s printer']],

@@ -8,21 +8,32 @@ export interface Named {
   labels?: readonly string[]
 }
 
-/** 0: its title matches, 1: another word for it, 2: one of its labels. Below zero: nothing does. */
+const furthest = 3
+
+/** 0: its title matches, 1: the first other word for it, 2: any of those, 3: they and a label. Below zero: nothing does. */
 function distance(typed: string, { title, also = '', labels = [] }: Named): number {
-  const texts = [[title], [`${title} ${also}`], labels.map(label => `${title} ${label}`)]
+  const all = `${title} ${also}`
+  const texts = [[title], also.split(',', 1), [all], labels.map(label => `${all} ${label}`)]
   return texts.findIndex(own => own.some(text => answersTo(typed, text)))
 }
+
+/** Words that say what to do with a thing, and not which thing: `change the VAT`. */
+const verbs =
+  /^(?:change|edit|set(?: up)?)\s+(?:the |my |our |an? )?(?=\S)|\s+(?:ändern|einstellen|einrichten|bearbeiten)$/i
 
 /** The entries that match, closest first. The group with the closest entry comes first too, so that Enter takes it. */
 export function closest<Entry extends Named>(
   typed: string,
   groups: readonly { heading: string; entries: readonly Entry[] }[],
 ) {
+  const thing = typed.trim().replace(verbs, '')
+  const farOf = (entry: Entry) => {
+    const far = distance(typed, entry)
+    const loose = far < 0 && thing !== typed ? distance(thing, entry) : -1
+    return loose < 0 ? far : furthest + 1 + loose
+  }
   const ranked = groups
-    .flatMap(({ heading, entries }) =>
-      entries.map(entry => ({ heading, entry, far: distance(typed, entry) })),
-    )
+    .flatMap(({ heading, entries }) => entries.map(entry => ({ heading, entry, far: farOf(entry) })))
     .filter(({ far }) => far >= 0)
     .sort((one, other) => one.far - other.far)
   return [...new Set(ranked.map(({ heading }) => heading))].map(heading => ({

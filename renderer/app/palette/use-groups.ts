@@ -91,15 +91,19 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
       })),
     }),
   )
+  // A report that only mentions the words goes after the settings and actions: `VAT` opens the setting.
+  const isLoose = ({ heading, entries }: Group) =>
+    heading === appText.screens.reports && !entries.some(({ title }) => answersTo(text, title))
   const all: Group[] = [
     { heading: paletteText.seats, entries: seats },
-    ...things,
+    ...things.filter(group => !isLoose(group)),
     ...closest<Entry>(text, [
       { heading: paletteText.actions, entries: [...actions, ...places.actions] },
       { heading: paletteText.screens, entries: [...ownScreens, ...places.pages] },
       { heading: laterText.manageText.groups.settings, entries: places.settings },
       { heading: laterText.actionsText.menu, entries: menu },
     ]),
+    ...things.filter(isLoose),
   ]
   // A screen's whole name means that screen, although `tonight` also finds today's events.
   const named = isWide ? screens.find(({ name }) => folded(name) === folded(text.trim())) : undefined

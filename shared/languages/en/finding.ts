@@ -14,7 +14,7 @@ export const actionsText = {
   retention: 'Retention of customers’ data',
 }
 
-/** What else people type when they look for a page, a setting or an action. No screen shows these words. */
+/** What else people type when they look for a page, a setting or an action. The likeliest comes first. No screen shows these words. */
 export const otherWordsText = {
   counter: 'sell, sale, basket',
   tonight: 'today, front of house, admission, will call',
@@ -25,7 +25,7 @@ export const otherWordsText = {
   retention: 'GDPR, privacy, data protection',
   newEvent: 'new, add, production, performance, show',
   setup: 'scanner, barcode, test ticket, first steps',
-  events: 'productions, performances, shows, dates, cancel, postpone',
+  events: 'productions, performances, shows, dates, cancel, postpone, change prices',
   halls: 'seating plan, seat map, auditorium, layout, new hall, import',
   prices: 'price types, ticket types, concessions, family',
   lists: 'event types, genres, venues, lists',
@@ -36,13 +36,14 @@ export const otherWordsText = {
   outbox: 'sent e-mails, messages, bounced',
   pin: 'supervisor, approval',
   settings: 'settings, preferences, options',
-  house: 'address, zip, IBAN, company, letterhead',
+  house:
+    'address, zip, IBAN, sort code, company, letterhead, logo, VAT number, ticket footer, receipt footer, timezone',
   languages: 'translation, German',
   tax: 'VAT rate, GST, sales tax',
   fee: 'service charge, surcharge, levy',
   rounding: 'coins, cents',
   drawerRules: 'shifts, petty cash, limit',
-  times: 'timeout, expiry, time limit',
+  times: 'basket timeout, expiry, time limit',
   free: 'comps, complimentary, carer',
   window: 'kiosk, self-service, ticket machine',
   ticketKeys: 'stolen, lost, QR code',

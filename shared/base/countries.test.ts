@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { currencyOfTimeZone } from './countries'
+import { currencyOfTimeZone, typedTimeZone } from './countries'
 import { houseAddress } from './postal-address'
 
 it.each([
@@ -23,4 +23,18 @@ it.each([
   ['Europe/London', '', '', 'Mill'],
 ])('writes an address in %s in its country’s order', (timeZone, city, postalCode, line) => {
   expect(houseAddress({ address: 'Mill', city, postalCode, timeZone })).toBe(line)
+})
+
+it.each([
+  ['London', 'Europe/London'],
+  [' new york', 'America/New_York'],
+  ['Zürich', 'Europe/Zurich'],
+  ['europe/berlin', 'Europe/Berlin'],
+  ['Asia/Kolkata', 'Asia/Kolkata'],
+  ['UTC', 'UTC'],
+  ['BST', undefined],
+  ['GMT', undefined],
+  ['+01:00', undefined],
+])('reads “%s” as the time zone %s', (typed, timeZone) => {
+  expect(typedTimeZone(typed)).toBe(timeZone)
 })

@@ -21,6 +21,20 @@ export function countries() {
   return known
 }
 
+/** The time zone with this name or city. An abbreviation is none: the runtime takes BST for Bangladesh, and GMT has no summer. */
+export function typedTimeZone(typed: string): string | undefined {
+  const name = typed.trim()
+  const plain = (text: string) =>
+    text
+      .normalize('NFD')
+      .replace(/[\p{M}\s_]/gu, '')
+      .toLowerCase()
+  const listed = [...Intl.supportedValuesOf('timeZone'), 'UTC'].find(zone =>
+    plain(`/${zone}`).endsWith(plain(`/${name}`)),
+  )
+  return listed ?? (name.includes('/') && isTimeZone(name) ? name : undefined)
+}
+
 /** The country of a time zone: `IE` for `Europe/Dublin`. Empty if there is none, as for UTC. */
 export function countryOfTimeZone(timeZone: string): string {
   const of = (name: string) => countries().find(({ timeZones }) => timeZones.includes(name))?.code

@@ -99,3 +99,14 @@ it('offers notes that exist', () => {
   expect(likelyTenders(8_90, 'CHF')).toEqual([10_00, 20_00, 50_00])
   expect(likelyTenders(135_000, 'VND')).toEqual([200_000, 500_000, 1_000_000])
 })
+
+it.each([
+  ['£12.50', 'GBP', 12_50],
+  ['1.000,50 €', 'EUR', 1_000_50],
+  ['chf 22', 'CHF', 22_00],
+  ['$5', 'CAD', 5_00],
+  ['€22', 'GBP', undefined],
+  ['1£2', 'GBP', undefined],
+])('takes the sign of “%s” only if it is that of %s', (typed, code, minor) => {
+  expect(typedMinor(typed, code)).toBe(minor)
+})

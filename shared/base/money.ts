@@ -17,11 +17,20 @@ export const currency = z.string().regex(/^[A-Z]{3}$/)
  */
 export function typedMinor(typed: string, currency: string): number | undefined {
   const digits = currencyDigits(currency)
-  const match = /^(\d{1,9})(?:[.,](\d*))?$/.exec(ungrouped(typed))
+  const match = /^(\d{1,9})(?:[.,](\d*))?$/.exec(ungrouped(unsigned(typed, currency)))
   const fraction = match?.[2] ?? ''
   if (!match || fraction.length > digits) return undefined
   const minor = Number(`${match[1]}${fraction.padEnd(digits, '0')}`)
   return amountMinor.safeParse(minor).success ? minor : undefined
+}
+
+/** Removes the currency's own sign or code, before or after the amount. */
+function unsigned(typed: string, code: string): string {
+  const [, before = '', amount = typed, after = ''] = /^(\D*)(\d(?:.*\d)?)(\D*)$/.exec(typed) ?? []
+  const sign = (before + after).trim().toUpperCase()
+  if (sign === '' || !currency.safeParse(code).success) return typed
+  const symbol = currencySymbol(code)
+  return [code, symbol, symbol.replace(/^[A-Z]+/, '')].includes(sign) ? amount : typed
 }
 
 /** Removes the thousands separators of `1.000,50`, `1,000.50` and `1 000`. `1.000` is ambiguous, and stays. */

@@ -31,15 +31,20 @@ export function FreeTicketsCard({ now, onSaved }: SellingCardProps) {
       onSave={() => save.run(seen.names, draft.names)}
     >
       {() => (
-<fieldset className="col-span-2">
-<legend className="font-[550]">{text.names}</legend>
-<div className="flex flex-wrap gap-x-5">
-{[...offered].map(name => (
-<CheckBox key={name} label={named(name)} checked={draft.names.includes(name)} onChecked={isFree => tick(name, isFree)} />
-))}
-</div>
-<p className="text-ink-soft text-meta">{text.hint}</p>
-</fieldset>
+        <fieldset className="col-span-2">
+          <legend className="font-[550]">{text.names}</legend>
+          <div className="flex flex-wrap gap-x-5">
+            {[...offered].map(name => (
+              <CheckBox
+                key={name}
+                label={named(name)}
+                checked={draft.names.includes(name)}
+                onChecked={isFree => tick(name, isFree)}
+              />
+            ))}
+          </div>
+          <p className="text-ink-soft text-meta">{text.hint}</p>
+        </fieldset>
       )}
     </SettingsCard>
   )

@@ -1,7 +1,6 @@
 import { useState } from 'react'
 import { usualDayStart } from '#shared/base/business-day'
-import { currencyOfTimeZone } from '#shared/base/countries'
-import { isTimeZone } from '#shared/base/local-time'
+import { currencyOfTimeZone, typedTimeZone } from '#shared/base/countries'
 import { type HouseSettings, houseSettings } from '#shared/settings/contract'
 import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../stores/session'
@@ -56,10 +55,19 @@ export function HouseCard({
   const takesPostcode = useTerminal(({ welcome }) => welcome?.isSwitchedOn !== false)
   // A new house's currency follows its time zone, until somebody chooses one.
   const [isCurrencyChosen, setCurrencyChosen] = useState(false)
+  const zone = draft.timeZone === seen.timeZone ? seen.timeZone : typedTimeZone(draft.timeZone)
+  const usualCurrency = zone !== seen.timeZone && zone ? currencyOfTimeZone(zone) : undefined
+  const zoneHint =
+    usualCurrency && usualCurrency !== draft.currency
+      ? text.usualCurrency(usualCurrency)
+      : zone === draft.timeZone
+        ? undefined
+        : zone
   const setZone = (timeZone: string) => {
-    const currency = !exists && !isCurrencyChosen && currencyOfTimeZone(timeZone)
+    const currency = !exists && !isCurrencyChosen && currencyOfTimeZone(typedTimeZone(timeZone) ?? '')
     set({ timeZone, ...(currency && { currency }) })
   }
+  const wanted = { ...draft, timeZone: zone ?? '' }
   const field = (name: keyof HouseSettings, problems: Problems) => ({
     name,
     label: text[name],
@@ -72,8 +80,8 @@ export function HouseCard({
       title={text.title}
       isDirty={isDirty}
       state={save.state}
-      findProblems={() => problemsOf(draft)}
-      onSave={() => save.run(seen, draft)}
+      findProblems={() => problemsOf(wanted)}
+      onSave={() => save.run(seen, wanted)}
       locked={mayCall('admin', user?.role) ? undefined : text.adminOnly}
     >
       {problems => (
@@ -91,6 +99,7 @@ export function HouseCard({
             {...field('timeZone', problems)}
             onValue={setZone}
             offers={zones}
+            hint={zoneHint}
             spellCheck={false}
           />
           <CurrencySelect
@@ -128,7 +137,7 @@ function problemsOf({ name, city, address, paperNote, accent, timeZone }: HouseS
     address: textProblem(shape.address, address, say),
     paperNote: textProblem(shape.paperNote, paperNote, say),
     accent: !shape.accent.safeParse(accent).success && say.accent,
-    timeZone: !isTimeZone(timeZone) && say.zone,
+    timeZone: !timeZone && say.zone,
   }
   return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as Problems
 }

@@ -26,6 +26,7 @@ export const settingsText: Catalogue['settingsText'] = {
     bankAccount: 'Bankverbindung',
     paperNote: 'Fußzeile auf Tickets und Belegen',
     accent: 'Farbe auf Dokumenten',
+    usualCurrency: code => `Dort zahlt man in ${code}. Prüfen Sie die Währung.`,
     accentHint: 'Zum Beispiel #1f4fd6',
     currency: 'Standardwährung',
     timeZone: 'Zeitzone',
@@ -208,7 +209,7 @@ export const settingsText: Catalogue['settingsText'] = {
   problems: {
     missing: 'Bitte ausfüllen.',
     tooLong: atMost => `Höchstens ${atMost} Zeichen.`,
-    zone: 'Diese Zeitzone gibt es nicht. Ein Beispiel ist Europe/Berlin.',
+    zone: 'Nennen Sie eine große Stadt mit Ihrer Uhrzeit, etwa Berlin oder Vienna, und keine Abkürzung.',
     accent: 'Geben Sie eine Farbe wie #1f4fd6 ein, oder lassen Sie das Feld leer.',
     minutes: 'Von 1 bis 1.440 Minuten.',
     voidMinutes: 'Von 0 bis 1.440 Minuten.',

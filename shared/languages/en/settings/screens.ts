@@ -28,6 +28,7 @@ export const settingsText = {
     bankAccount: 'Bank account',
     paperNote: 'Note at the bottom of tickets and receipts',
     accent: 'Colour on documents',
+    usualCurrency: (code: string) => `People there pay in ${code}. Check the currency.`,
     accentHint: 'For example #1f4fd6',
     currency: 'Currency of new events',
     timeZone: 'Time zone',
@@ -220,7 +221,7 @@ export const settingsText = {
   problems: {
     missing: 'Please fill this in.',
     tooLong: (atMost: number) => `At most ${atMost} characters.`,
-    zone: 'There is no such time zone. An example is Europe/Dublin.',
+    zone: 'Type a large city with your time, such as London, and no abbreviation.',
     accent: 'Type a colour such as #1f4fd6, or leave it empty.',
     minutes: 'From 1 to 1,440 minutes.',
     voidMinutes: 'From 0 to 1,440 minutes.',

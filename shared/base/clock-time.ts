@@ -3,9 +3,9 @@
 /** The words that say in which part of the day a time lies, with its first hour and the hour after its last. */
 const dayParts: readonly [string, number, number][] = [
   ['mornings?|morgens|vormittags?|früh', 0, 12],
-  ['matin[eé]e[sn]?', 9, 18],
+  ['matin[eé]e[sn]?|mats?', 9, 18],
   ['afternoons?|nachmittags?', 12, 19],
-  ['evenings?|abends?', 16, 24],
+  ['evenings?|eves?|abends?', 16, 24],
 ]
 
 /** The source of a regular expression for any of those words. */

@@ -19,7 +19,7 @@ export type Word = Meaning & { text: string; leads: Lead[] }
 
 /** Where a pattern cannot be read without asking. `text` quotes the words. */
 export type PatternProblem =
-  | { problem: 'unknown' | 'no-time' | 'mixed' | 'limit' | 'turn'; text: string }
+  | { problem: 'unknown' | 'no-time' | 'mixed' | 'limit' | 'turn' | 'exception'; text: string }
   | { problem: 'half'; text: string; time: string; orLater: string }
 
 const weekdays = [
@@ -65,6 +65,8 @@ const meanings: [string, (((parts: Parts) => Meaning) | Lead)?][] = [
     asTurns,
   ],
   [`(?<part>${dayPart})\\s+(?:at |um )?${clock}(?:${half})?(?![\\d:])`, asTime],
+  // In `matinees Thu and Sat 2.30pm`, the time says it all.
+  [`${whole(dayPart)}(?=\\s+${weekday}\\D*\\d[\\d.:]*\\s*pm)`],
   [`${clock}(?:${half})?\\s+(?<part>${whole(dayPart)})`, asTime],
   [clock + half, asTime],
   ['(?<hour>\\d\\d?)[:h]?(?<=[:h]|\\d\\d)(?<minute>\\d\\d)(?!\\d)', asTime],

@@ -32,7 +32,8 @@ export function readPattern(typed: string): DatePattern | PatternProblem {
     ({ weekdays, turns, days }) => weekdays.length + turns.length > 0 && days.length > 0,
   )
   if (mixed) return { problem: 'mixed', text: `${mixed.text} …` }
-  const on = (weekday: number) => (clause: Clause) => clause.weekdays.includes(weekday) || !hasDays(clause)
+  const idle = unwanted.map(exception => withoutEffect(exception, wanted)).find(Boolean)
+  if (idle) return idle
   const week = everyWeekday.map(weekday => {
     const isLeftOut = (time: string) =>
       unwanted.filter(on(weekday)).some(({ times }) => times.length === 0 || times.includes(time))
@@ -44,6 +45,19 @@ export function readPattern(typed: string): DatePattern | PatternProblem {
 }
 
 const hasDays = ({ weekdays, days, turns }: Clause) => weekdays.length + days.length + turns.length > 0
+
+const on = (weekday: number) => (clause: Clause) => clause.weekdays.includes(weekday) || !hasDays(clause)
+
+/** An exception for weekdays leaves only weekly times out. `except Thu 7pm` may instead mean another time on Thursdays. */
+function withoutEffect(exception: Clause, wanted: readonly Clause[]): PatternProblem | undefined {
+  const weekdays = everyWeekday.filter(weekday => on(weekday)(exception))
+  if (weekdays.length === 0) return undefined
+  if (wanted.some(({ days }) => days.some(({ from, to }) => from.day !== to.day || from.month !== to.month)))
+    return { problem: 'mixed', text: `${exception.text} …` }
+  const played = weekdays.flatMap(weekday => wanted.filter(on(weekday))).flatMap(({ times }) => times)
+  const text = exception.times.find(time => !played.includes(time))
+  return text ? { problem: 'exception', text } : undefined
+}
 
 function clausesOf(words: readonly Word[]): Clause[] | PatternProblem {
   const clauses: Clause[] = []
@@ -77,6 +91,7 @@ function clausesOf(words: readonly Word[]): Clause[] | PatternProblem {
 function ownerOfTime(clauses: Clause[]): Clause | undefined {
   const [before, last] = [clauses.at(-2), clauses.at(-1)]
   if (!last?.isNot || !before || before.isNot || before.times.length > 0) return last
+  if (before.weekdays.length === 0) return before
   before.weekdays = before.weekdays.filter(weekday => !last.weekdays.includes(weekday))
   last.weekdays = []
   if (!hasDays(last)) clauses.pop()

@@ -104,9 +104,9 @@ describe('a production', () => {
     expect(() => read('revival')).toThrow()
     const past = (offset: number) =>
       listEvents(till.replica.state, { which: 'over', offset, limit: 3 }, Date.parse(inDays(400)))
-    expect([past(0), past(4)].map(({ events, more }) => [events.length, more])).toEqual([
+    expect([past(0), past(5)].map(({ events, more }) => [events.length, more])).toEqual([
       [4, true],
-      // The three namesakes, and the house's recital.
+      // The last of eight events.
       [3, false],
     ])
   })

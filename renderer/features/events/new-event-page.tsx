@@ -4,6 +4,7 @@ import type { EventChoices } from '#shared/events/make-events'
 import { showHouse, useHouse } from '../../stores/house'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
+import { fullMoment } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Page } from '../../ui/page'
 import { eventsText, productionText } from '../../ui/text/later'
@@ -42,6 +43,7 @@ export function NewEventPage({ copied, isSeries = false, layout }: NewEventPageP
   return (
     <Page
       title={original ? titleOf(original.event.name) : text.newTitle}
+      intro={original ? productionText.addFrom(fullMoment(original.event.start, timeZone)) : ''}
       before={<BackLink href="/manage/events" label={text.back} />}
     >
       <FailureCallout state={state} />

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { House } from '#shared/events/contract'
+import { daysAfter } from '#shared/events/date-pattern'
 import type { EventChoices } from '#shared/events/make-events'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
@@ -14,6 +15,7 @@ import { EventForm } from './event-form'
 import { isSameLayout, onPublished } from './on-plan'
 import { DatesCard } from './production/dates-card'
 import { OverlapQuestion } from './production/overlap-question'
+import { kinOf } from './production/placing'
 import { isDay, type Series } from './production/series'
 import { useCreation, type Wish } from './production/use-creation'
 import { useDates } from './production/use-dates'
@@ -48,9 +50,14 @@ interface NewEventProps {
 export function NewEvent({ origin, choices, first, original, isSeries, onFailed }: NewEventProps) {
   const timeZone = useTimeZone()
   const today = dayKey(Date.now(), timeZone)
+  const run = isSeries ? kinOf(first, choices.schedule, original?.event).performances : []
+  const afterRun = run
+    .map(({ start }) => daysAfter(dayKey(start, timeZone), 1))
+    .sort()
+    .at(-1)
   const [blank] = useState<Typed>({
     edited: first,
-    pattern: { pattern: '', first: today, until: '', dropped: [] },
+    pattern: { pattern: '', first: afterRun ?? today, until: '', dropped: [] },
     isSeveral: isSeries,
     keepsBlocks: true,
   })

@@ -37,6 +37,11 @@ describe('a series of dates', () => {
     expect(of({ pattern: `${usual}, until 16 Jan`, until: '' }).dates).toEqual(dates)
   })
 
+  it('needs no last day if it names each of its dates', () => {
+    const { dates } = of({ pattern: '16-17 Feb 7.30pm, 31 Dec 5pm', until: '' })
+    expect(dates).toEqual(['2026-12-31T17:00', '2027-02-16T19:30', '2027-02-17T19:30'])
+  })
+
   it('has no time that has passed, and none that the clocks skip', () => {
     expect(of({ first: '2026-11-01', until: '1' }).dates).toEqual(['2026-12-02T19:30'])
     const nights = of({ pattern: 'Sun 02:30', first: '2027-03-21', until: '2' })
@@ -49,6 +54,7 @@ describe('a series of dates', () => {
     [{ pattern: 'Mon 19:30', until: '2026-12-09' }, 'pattern'],
     [{ pattern: 'Tue 19:30, 31 Dec 17:00', until: '2026-12-30' }, 'pattern'],
     [{ pattern: 'Tue 19:30, Fri 26 Dec 17:00' }, 'pattern'],
+    [{ pattern: 'Tue-Sat 19:30, Sun 19:00, except 10 Dec 19:00' }, 'pattern'],
     [{ first: 'soon' }, 'first'],
     [{ until: '' }, 'until'],
     [{ until: '0' }, 'until'],

@@ -48,14 +48,36 @@ function wrongWeekday({ also, not, from, until }: DatePattern, first: string): s
   return wrong && dayNamed(wrong, first)
 }
 
+/** The last day of a pattern that names each of its dates, but not before `first`. Empty for one that repeats. */
+function lastNamed({ week, also }: DatePattern, first: string): string {
+  const ends = also.map(one => ('to' in one && one.to.month ? dayNamed(one.to, first) : ''))
+  if (week.flat().length > 0 || ends.includes('')) return ''
+  return ends.reduce((last, end) => (end > last ? end : last), first)
+}
+
+/** A time that is left out on days which are played, but never at that time. */
+function timeNotPlayed({ week, also, not }: DatePattern, dates: readonly string[], beginning: string) {
+  const timesOn = (day: string) => [
+    ...(week[weekdayOf(day)] ?? []),
+    ...also.flatMap(dated => (covers(dated, day, beginning) ? dated.times : [])),
+  ]
+  const days = dates.map(date => date.slice(0, 10))
+  return not.flatMap(dated => {
+    const played = days.filter(day => covers(dated, day, beginning)).flatMap(timesOn)
+    const isOneDay = !('to' in dated) || dated.from.day === dated.to.day
+    return isOneDay && played.length > 0 ? dated.times.filter(time => !played.includes(time)) : []
+  })[0]
+}
+
 /** The dates of a series on the venue's clock, the dropped ones included, or why it has none. Past times are left out. */
 export function datesIn(
   series: Series,
   nowMs: number,
   timeZone: string,
 ): { dates: string[]; problems: Problems } {
-  const { first, until } = series
+  const { first } = series
   const pattern = readPattern(series.pattern)
+  const until = series.until || ('problem' in pattern || !isDay(first) ? '' : lastNamed(pattern, first))
   const count = typedCount(until)
   const endsItself = until === '' && 'until' in pattern
   const problems: Problems = {
@@ -79,6 +101,8 @@ export function datesIn(
   }
   if (dates.length === 0) return { dates, problems: { pattern: text.noDates } }
   const beginning = beginningOf(pattern, first)
+  const idle = timeNotPlayed(pattern, dates, beginning)
+  if (idle) return { dates: [], problems: { pattern: text.exception(idle) } }
   const isLeftOut = pattern.also.some(
     dated => !dates.some(date => covers(dated, date.slice(0, 10), beginning)),
   )

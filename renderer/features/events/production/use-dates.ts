@@ -51,7 +51,7 @@ export function useDates({ typed, series, schedule, original, hasSent }: DatesOp
     return { key: local, local, isChosen, warning, fixed: isThere ? text.dates.exists : undefined }
   })
   const none = made ? { pattern: text.problems.noneNew } : { start: text.dates.exists }
-  const problems: Problems = { ...(wanted.length === 0 && none), ...made?.problems }
+  const problems: Problems = { ...(all.length > 0 && wanted.length === 0 && none), ...made?.problems }
   return {
     drafts: wanted.map(date => date.draft),
     dates,

@@ -8,6 +8,7 @@ export const productionText: Catalogue['productionText'] = {
   firstStart: 'Der erste der Termine unten',
   ofFirst: 'Für den ersten Termin; verschiebt sich mit jedem weiteren',
   addDates: 'Termine hinzufügen',
+  addFrom: when => `Mit den Preisen von ${when}`,
   addTitle: name => `Weitere Termine für ${name}`,
   performances,
   until: (n, last) => `${performances(n)} bis ${last}`,
@@ -55,6 +56,8 @@ export const productionText: Catalogue['productionText'] = {
       `Welche Tage sind „${days}“? Geben Sie jedem eine Uhrzeit, oder begrenzen Sie die Wochentage: Fr 19:30 vom 12.2. bis 3.3.`,
     limit: day =>
       `Begrenzt „${day}“ alle Termine? Dann schreiben Sie es mit Monat an den Anfang: ab 12.2., Fr 19:30. Sonst fügen Sie diese Termine danach hinzu.`,
+    exception: time =>
+      `Um ${time} beginnt dann nichts, also entfällt nichts. Für eine andere Uhrzeit lassen Sie die übliche aus und ergänzen die neue: Di bis Sa 19:30, nicht Do 19:30, Do 19:00.`,
     'no-time': days => `Schreiben Sie eine Uhrzeit hinter „${days}“.`,
     until: 'Ein Tag, der nicht vor dem ersten liegt, oder eine Zahl.',
     tooMany: most => `Höchstens ${count(most)} Termine auf einmal. Weitere können Sie später hinzufügen.`,

@@ -11,6 +11,7 @@ export const productionText = {
   firstStart: 'The first of the dates below',
   ofFirst: 'For the first date; it shifts with each later one',
   addDates: 'Add dates',
+  addFrom: (when: string) => `With the prices of ${when}`,
   addTitle: (name: string) => `More dates for ${name}`,
   performances,
   until: (n: number, last: string) => `${performances(n)} until ${last}`,
@@ -62,6 +63,8 @@ export const productionText = {
       `Which days are “${days}”? Give each its own time, or limit the weekdays: Fri 19:30 from 12 Feb to 3 Mar.`,
     limit: (day: string) =>
       `Does “${day}” limit all dates? Then write it first, with its month: from 12 Feb, Fri 19:30. Otherwise add those dates afterwards.`,
+    exception: (time: string) =>
+      `Nothing starts at ${time} then, so nothing is left out. For another time, leave out the usual one and add the new: Tue to Sat 19:30, not Thu 19:30, Thu 19:00.`,
     'no-time': (days: string) => `Write a time after “${days}”.`,
     until: 'A day that is not before the first day, or a number.',
     tooMany: (most: number) => `At most ${count(most)} dates at once. You can add more later.`,

@@ -36,7 +36,8 @@ export const typingText = {
     unknown: (words: string) => `“${words}” is not understood.`,
     'row-order': (rows: string) => `the rows ${rows} do not follow each other.`,
     'no-seats': (row: string) => `say which seats ${rowOrBox(row)} has, such as 1-20.`,
-    'row-twice': (row: string) => `${rowOrBox(row)} is drawn already. Begin a new section, or name other rows.`,
+    'row-twice': (row: string) =>
+      `${rowOrBox(row)} is drawn already. Begin a new section, or name other rows.`,
     'no-such-seat': (row: string) => `${rowOrBox(row)} has no such seat.`,
     'no-rows': (_: string) => 'begin with the rows, such as A-F.',
     'too-many': (_: string) => 'a plan cannot have this number of places.',

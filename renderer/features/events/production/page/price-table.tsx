@@ -5,17 +5,19 @@ import { ruleOf } from '../../price-kinds'
 import type { Problems } from '../../problems'
 
 /** The name of a price's field. */
-export const cellOf = (type: string, { priceType }: PriceKind) => `${type}:${priceType}`
+export const cellOf = ({ eventIds }: PriceList, type: string, { priceType }: PriceKind) =>
+  `${eventIds[0]}:${type}:${priceType}`
 
 interface PriceTableProps {
-  tickets: PriceList['tickets']
+  list: PriceList
   typed: Record<string, string>
   problems: Problems
   onTyped(part: Record<string, string>): void
 }
 
 /** A field for each price that is offered: tickets down, price types across. */
-export function PriceTable({ tickets, typed, problems, onTyped }: PriceTableProps) {
+export function PriceTable({ list, typed, problems, onTyped }: PriceTableProps) {
+  const { tickets } = list
   const kinds = [
     ...new Map(tickets.flatMap(({ prices }) => prices.map(one => [one.priceType, one] as const))).values(),
   ]
@@ -40,7 +42,7 @@ export function PriceTable({ tickets, typed, problems, onTyped }: PriceTableProp
                 {ticket.name}
               </th>
               {kinds.map(kind => {
-                const name = cellOf(ticket.type, kind)
+                const name = cellOf(list, ticket.type, kind)
                 const value = typed[name]
                 return (
                   <td key={name} className="align-top">

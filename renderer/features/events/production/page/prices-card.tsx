@@ -28,31 +28,42 @@ export function PricesCard({
   const timeZone = useTimeZone()
   const [chosen, choose] = useState('')
   const [skipped, setSkipped] = useState(0)
-  const list = priceLists.find(one => one.eventIds.includes(chosen)) ?? priceLists[0]
-  const { eventIds = [], currency = '', tickets = [] } = list ?? {}
-  const cells = tickets.flatMap(({ type, prices }) =>
-    prices.map(price => ({ name: cellOf(type, price), type, price })),
+  const current = priceLists.find(one => one.eventIds.includes(chosen)) ?? priceLists[0]
+  const { eventIds = [], currency = '' } = current ?? {}
+  const cells = priceLists.flatMap(list =>
+    list.tickets.flatMap(({ type, prices }) =>
+      prices.map(price => ({ name: cellOf(list, type, price), list, type, price })),
+    ),
   )
   const saved = Object.fromEntries(
-    cells.map(({ name, price }) => [name, amountText(price.priceMinor, currency)]),
+    cells.map(({ name, list, price }) => [name, amountText(price.priceMinor, list.currency)]),
   )
-  const { draft, seen, isDirty, set, forget } = useDraft(`prices ${eventIds[0]}`, saved)
+  const { draft, seen, isDirty, set, forget } = useDraft(`prices ${productionId}`, saved)
   const changed = cells
     .filter(({ name }) => draft[name] !== seen[name])
-    .map(cell => ({ ...cell, minor: typedPrice(draft[cell.name]?.trim() ?? '', currency) }))
+    .map(cell => ({ ...cell, minor: typedPrice(draft[cell.name]?.trim() ?? '', cell.list.currency) }))
+  const edited = new Set(changed.map(({ list }) => list))
+  // What is not saved yet stays in sight.
+  const shown = priceLists.filter(list => list === current || edited.has(list))
   const { state, run } = useAction(async () => {
-    const prices = changed.flatMap(({ type, price, minor }) =>
-      minor === undefined ? [] : { type, priceType: price.priceType, price: priceFrom(price, minor) },
-    )
-    const step = { productionId, eventIds, currency, prices, newTickets: [] }
-    setSkipped((await terminal.events.priceProduction(step)).skipped.length)
+    let left = 0
+    for (const own of edited) {
+      const prices = changed.flatMap(({ list, type, price, minor }) =>
+        list !== own || minor === undefined
+          ? []
+          : { type, priceType: price.priceType, price: priceFrom(price, minor) },
+      )
+      const step = { productionId, eventIds: own.eventIds, currency: own.currency, prices, newTickets: [] }
+      left += (await terminal.events.priceProduction(step)).skipped.length
+    }
+    setSkipped(left)
     await onChanged()
     forget()
   })
   const unread = changed.filter(({ minor }) => minor === undefined)
   const optionOf = ({ eventIds: own }: PriceList) => {
     const first = dates.find(date => date.eventId === own[0])
-    return first ? { value: first.eventId, label: text.dates(whenOf(first, timeZone), own.length - 1) } : []
+    return { value: own[0] ?? '', label: first ? text.dates(whenOf(first, timeZone), own.length - 1) : '' }
   }
   return (
     <SettingsCard
@@ -63,7 +74,7 @@ export function PricesCard({
       }
       locked={dates.some(date => date.isOpen) ? undefined : text.over}
       findProblems={() =>
-        Object.fromEntries(unread.map(({ name }) => [name, eventsText.problems.amount(currency)]))
+        Object.fromEntries(unread.map(({ name, list }) => [name, eventsText.problems.amount(list.currency)]))
       }
       onSave={run}
     >
@@ -73,11 +84,23 @@ export function PricesCard({
             <Select
               label={text.of}
               value={eventIds[0] ?? ''}
-              options={priceLists.flatMap(optionOf)}
+              options={priceLists.map(optionOf)}
               onValue={choose}
             />
           )}
-          <PriceTable {...{ tickets, problems }} typed={{ ...saved, ...draft }} onTyped={set} />
+          {shown.map(list => (
+            <fieldset key={list.eventIds[0]} className="min-w-0">
+              {shown.length > 1 && <legend className="font-[550]">{optionOf(list).label}</legend>}
+              <PriceTable
+                {...{ list, problems }}
+                typed={{ ...saved, ...draft }}
+                onTyped={part => {
+                  choose(optionOf(list).value)
+                  set(part)
+                }}
+              />
+            </fieldset>
+          ))}
           <p className="text-ink-faint text-meta">{text.hint}</p>
           {skipped > 0 && <Callout tone="warn" title={productionText.bar.skipped(skipped)} />}
         </div>

@@ -39,6 +39,8 @@ export function ProductionPage() {
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
   const [first, last] = [production?.dates[0], production?.dates.at(-1)]
+  // The last night may be a gala, so new dates copy one with the usual prices.
+  const usual = production?.priceLists[0]?.eventIds.at(-1)
   const days = first && last ? [first, last].map(({ start }) => dayAndYear(start, timeZone)) : []
   return (
     <SavedTogether>
@@ -56,7 +58,7 @@ export function ProductionPage() {
               >
                 {productionText.page.report}
               </Button>
-              <Button onClick={() => navigate(`/manage/events/dates/${last.eventId}`)}>
+              <Button onClick={() => navigate(`/manage/events/dates/${usual ?? last.eventId}`)}>
                 {productionText.addDates}
               </Button>
             </>

@@ -121,7 +121,7 @@ test(
       await button('Join 1 date').click()
       await expect(page.getByRole('table').getByRole('link')).toHaveText([/14:30/, /19:30/, /20:00/])
       await button('Take dates out…').click()
-      await page.getByLabel(/20:00/).check()
+      await page.getByRole('checkbox', { name: '20:00' }).check()
       await button('Take out 1 date').click()
       await expect(page.getByRole('table').getByRole('link')).toHaveCount(2)
       await expect(page.locator('[aria-current=page]', { hasText: 'Events' })).toBeVisible()

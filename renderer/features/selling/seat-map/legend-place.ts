@@ -7,7 +7,7 @@ import type { Plan } from '../../../seat-plan/plan'
 export type LegendPlace = 'corners' | 'strip'
 
 /** Their sizes in the corners, in CSS pixels. */
-const legendOf = (plan: Plan) => ({ width: 136, height: 154 + 24 * markedKindsIn(plan).length })
+const legend = { width: 136, height: 184 }
 const zoom = { width: 54, height: 126 }
 const stripHeight = { mouse: 36, touch: 52 }
 
@@ -32,7 +32,9 @@ export function layOutWithLegend(
       points.some(([, y]) => y >= from.y)
     return !hasSeats && ![...plan.standing, ...plan.fixtures].some(reachesIn)
   }
-  return !forTouch && isFree(0, legendOf(plan)) && isFree(size.width - zoom.width, zoom)
+  // The left corner has room for one kind of seat. The others stand above the zoom buttons.
+  const right = markedKindsIn(plan).length > 1 ? legend : zoom
+  return !forTouch && isFree(0, legend) && isFree(size.width - right.width, right)
     ? { camera, legend: 'corners' }
     : { camera: wholeHouse(plan, size, stripHeight[forTouch ? 'touch' : 'mouse']), legend: 'strip' }
 }

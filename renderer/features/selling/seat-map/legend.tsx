@@ -18,6 +18,7 @@ import type { LegendPlace } from './legend-place'
 
 const text = counterText.legendEntries
 
+const list = 'pointer-events-none absolute z-1 grid justify-items-start text-ink-soft text-meta'
 const places: Record<LegendPlace, string> = {
   corners: 'bottom-2 left-2 rounded-control bg-ground/85',
   // Opened from the strip.
@@ -62,86 +63,96 @@ export const Legend = memo(function Legend({
   plan,
   houseRule,
 }: LegendProps & { place: LegendPlace }) {
+  const kinds = markedKindsIn(plan).map(kind => (
+    <Entry key={kind} entry={kind}>
+      {marks[kind]}
+    </Entry>
+  ))
+  const fitting = place === 'corners' ? 1 : kinds.length
   return (
-    <ul
-      aria-label={counterText.legend}
-      className={classes(
-        'pointer-events-none absolute z-1 grid justify-items-start text-ink-soft text-meta',
-        places[place],
-      )}
-    >
-      {hasUnknown && (
-        <Entry entry="unknown">
+    <>
+      <ul aria-label={counterText.legend} className={classes(list, places[place])}>
+        {hasUnknown && (
+          <Entry entry="unknown">
+            <rect
+              x="1.5"
+              y="1.5"
+              width="11"
+              height="11"
+              rx="3"
+              className="fill-surface stroke-danger"
+              strokeWidth="1.5"
+              strokeDasharray="3 2"
+            />
+          </Entry>
+        )}
+        <Entry entry="ours">
           <rect
-            x="1.5"
-            y="1.5"
-            width="11"
-            height="11"
-            rx="3"
-            className="fill-surface stroke-danger"
+            x="1"
+            y="1"
+            width="12"
+            height="12"
+            rx="3.5"
+            className="fill-seat-ours stroke-seat-ours-ring"
             strokeWidth="1.5"
-            strokeDasharray="3 2"
           />
         </Entry>
-      )}
-      <Entry entry="ours">
-        <rect
-          x="1"
-          y="1"
-          width="12"
-          height="12"
-          rx="3.5"
-          className="fill-seat-ours stroke-seat-ours-ring"
-          strokeWidth="1.5"
-        />
-      </Entry>
-      <Entry entry="asked">
-        <rect
-          x="2"
-          y="2"
-          width="10"
-          height="10"
-          rx="3"
-          className="fill-surface stroke-accent-fill"
-          strokeWidth="2"
-        />
-      </Entry>
-      <Entry entry="other">
-        <rect
-          x="2"
-          y="2"
-          width="10"
-          height="10"
-          rx="3"
-          className="fill-seat-other stroke-seat-other-ring"
-          strokeWidth="2"
-        />
-        <circle cx="7" cy="7" r="1.6" className="fill-seat-other-ring" />
-      </Entry>
-      <Entry
-        entry="blocked"
-        after={
-          <span aria-hidden className="flex scale-75">
-            <HoldLetter rule={houseRule} />
-          </span>
-        }
-      >
-        <rect x="2" y="2" width="10" height="10" rx="3" className="fill-seat-block stroke-seat-block-line" />
-        <path d="M4.5 4.5l5 5m0-5l-5 5" className="stroke-seat-block-line" strokeWidth="1.2" />
-      </Entry>
-      <Entry entry="overdue">
-        <rect x="2" y="2" width="10" height="10" rx="3" className="fill-seat-sold stroke-ink-soft" />
-        <path d="M7 4v3h3" fill="none" className="stroke-ink-soft" strokeWidth="1.4" />
-      </Entry>
-      <Entry entry="gone">
-        <rect x="2.5" y="2.5" width="9" height="9" rx="3" className="fill-seat-sold" />
-      </Entry>
-      {markedKindsIn(plan).map(kind => (
-        <Entry key={kind} entry={kind}>
-          {marks[kind]}
+        <Entry entry="asked">
+          <rect
+            x="2"
+            y="2"
+            width="10"
+            height="10"
+            rx="3"
+            className="fill-surface stroke-accent-fill"
+            strokeWidth="2"
+          />
         </Entry>
-      ))}
-    </ul>
+        <Entry entry="other">
+          <rect
+            x="2"
+            y="2"
+            width="10"
+            height="10"
+            rx="3"
+            className="fill-seat-other stroke-seat-other-ring"
+            strokeWidth="2"
+          />
+          <circle cx="7" cy="7" r="1.6" className="fill-seat-other-ring" />
+        </Entry>
+        <Entry
+          entry="blocked"
+          after={
+            <span aria-hidden className="flex scale-75">
+              <HoldLetter rule={houseRule} />
+            </span>
+          }
+        >
+          <rect
+            x="2"
+            y="2"
+            width="10"
+            height="10"
+            rx="3"
+            className="fill-seat-block stroke-seat-block-line"
+          />
+          <path d="M4.5 4.5l5 5m0-5l-5 5" className="stroke-seat-block-line" strokeWidth="1.2" />
+        </Entry>
+        <Entry entry="overdue">
+          <rect x="2" y="2" width="10" height="10" rx="3" className="fill-seat-sold stroke-ink-soft" />
+          <path d="M7 4v3h3" fill="none" className="stroke-ink-soft" strokeWidth="1.4" />
+        </Entry>
+        <Entry entry="gone">
+          <rect x="2.5" y="2.5" width="9" height="9" rx="3" className="fill-seat-sold" />
+        </Entry>
+        {kinds.slice(0, fitting)}
+      </ul>
+      {kinds.length > fitting && (
+        <ul className={classes(list, 'right-2 bottom-32 rounded-control bg-ground/85')}>
+          {kinds.slice(fitting)}
+        </ul>
+      )}
+    </>
   )
 })
 

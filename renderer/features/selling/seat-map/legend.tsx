@@ -1,6 +1,7 @@
 import { Shapes, X } from 'lucide-react'
 import { memo, type ReactNode, useState } from 'react'
-import type { HoldRules } from '#shared/holds/rules'
+import { ruleOf } from '#shared/holds/rules'
+import type { Board } from '../../../seat-map/occupancy/board'
 import {
   clearFilter,
   isSame,
@@ -10,7 +11,7 @@ import {
   toggleFilter,
   useMapFilter,
 } from '../../../seat-map/occupancy/filter'
-import type { Plan } from '../../../seat-plan/plan'
+import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { classes } from '../../../ui/classes'
 import { counterText, mapText } from '../../../ui/text'
 import { HoldLetter } from '../house-seats/hold-letter'
@@ -50,20 +51,17 @@ const marks: Record<MarkedKind, ReactNode> = {
 }
 
 interface LegendProps {
-  plan: Plan
+  board: Board
   hasUnknown: boolean
-  /** Its letter stands for those of all kinds of hold. */
-  houseRule: HoldRules['house']
 }
 
 /** Explains the map's marks; a click on an entry highlights its seats. The zones have their own row above the map. */
 export const Legend = memo(function Legend({
   place,
   hasUnknown,
-  plan,
-  houseRule,
+  board,
 }: LegendProps & { place: LegendPlace }) {
-  const kinds = markedKindsIn(plan).map(kind => (
+  const kinds = markedKindsIn(board.plan).map(kind => (
     <Entry key={kind} entry={kind}>
       {marks[kind]}
     </Entry>
@@ -120,14 +118,7 @@ export const Legend = memo(function Legend({
           />
           <circle cx="7" cy="7" r="1.6" className="fill-seat-other-ring" />
         </Entry>
-        <Entry
-          entry="blocked"
-          after={
-            <span aria-hidden className="flex scale-75">
-              <HoldLetter rule={houseRule} />
-            </span>
-          }
-        >
+        <Entry entry="blocked" after={<HoldLetters board={board} />}>
           <rect
             x="2"
             y="2"
@@ -173,6 +164,22 @@ export function LegendStrip({ children, ...legend }: LegendProps & { children: R
       {isOpen && <Legend place="strip" {...legend} />}
       {children}
     </div>
+  )
+}
+
+/** The letters of the holds that the map shows, as many as the corner has room for. */
+function HoldLetters({ board }: { board: Board }) {
+  const rules = () => {
+    const blocks = board.views.flatMap(view => Object.values(view?.blocks ?? {}))
+    return [...new Set(blocks.flatMap(block => ruleOf(board.holdRules, block) ?? []))].slice(0, 3)
+  }
+  useBoard(board, () => JSON.stringify(rules()))
+  return (
+    <span aria-hidden className="flex origin-left scale-75 gap-0.5">
+      {rules().map(rule => (
+        <HoldLetter key={rule.letter} rule={rule} />
+      ))}
+    </span>
   )
 }
 

@@ -215,14 +215,8 @@ export function SeatMap(props: SeatMapProps) {
         <SeatTip plan={plan} camera={camera} size={size} index={cursor} words={describe(cursor)} />
       )}
       {layout?.legend === 'corners' &&
-        (props.legend ?? (
-          <Legend place="corners" {...{ plan, hasUnknown }} houseRule={board.holdRules.house} />
-        ))}
-      {layout?.legend === 'strip' && (
-        <LegendStrip {...{ plan, hasUnknown }} houseRule={board.holdRules.house}>
-          {zoom('row')}
-        </LegendStrip>
-      )}
+        (props.legend ?? <Legend place="corners" {...{ board, hasUnknown }} />)}
+      {layout?.legend === 'strip' && <LegendStrip {...{ board, hasUnknown }}>{zoom('row')}</LegendStrip>}
       <ShowAll />
       {layout?.legend === 'corners' && zoom('corner')}
       <LiveState words={isWalking ? describe(cursor) : undefined} />

@@ -27,11 +27,23 @@ export const isDueToCard = (order: Order, payment: Payment): boolean =>
 
 /** What goes back for these tickets when the house calls their performance off: their price and their fees. */
 export const calledOffMinor = (order: Order, lines: readonly TicketLine[]): number =>
-  Math.min(refundableMinor(order, lines) + feesBorneMinor(order, lines), leftForTicketsMinor(order))
+  unplaced(order).length > 0
+    ? order.totalMinor
+    : Math.min(refundableMinor(order, lines) + feesBorneMinor(order, lines), leftForTicketsMinor(order))
 
 /** Whether the order is a paid blank of this performance that got no place, and has not been given back. */
 export const isClashAt = (order: Order, eventId: string): boolean =>
   order.blankOf === eventId && keptGoods(order).length > 0
+
+/** The ticket that a blank without a place was sold as. Any other order has none. */
+export const unplaced = ({ lines, blankTicket }: Order): TicketLine[] =>
+  blankTicket && lines.length === 0 ? [blankTicket] : []
+
+/** The tickets that the guests have paid for or reserved, with the one that a clash still owes its guest. */
+const ticketsOwed = (order: Order): TicketLine[] => [
+  ...keptLines(order),
+  ...unplaced(order).filter(line => isClashAt(order, line.eventId)),
+]
 
 /** The tickets that one step took from an order because their performance was called off, and their money. */
 export interface Loss {
@@ -51,17 +63,17 @@ export function lossesAt(order: Order, { eventId, cancellation }: Event): Loss[]
     const returned = refunds
       .flatMap(own => own.lines)
       .flatMap(place => order.lines.findLast(line => isSamePlace(line, place)) ?? [])
-    const unpaid =
+    const others =
       order.cancelled?.find(own => own.operationId === operationId)?.lines ??
-      order.lines.filter(line => line.eventId === eventId)
+      [...order.lines, ...unplaced(order)].filter(line => line.eventId === eventId)
     const rebookedIn = order.rebooked?.findLast(own => own.lostIn === operationId)?.orderId
-    return { operationId, lines: returned.length > 0 ? returned : unpaid, refunds, rebookedIn }
+    return { operationId, lines: returned.length > 0 ? returned : others, refunds, rebookedIn }
   })
 }
 
 /** Whether the tickets were paid, and their money is still in the house, so that it can pay for another date. */
-export const canPayAgain = ({ refunds }: Pick<Loss, 'refunds'>): boolean =>
-  refunds.some(own => own.lines.length > 0) &&
+export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =>
+  refunds.some(own => own.lines.length > 0 || unplaced(order).length > 0) &&
   refunds.every(own => own.status === 'due' || own.method === 'gift' || own.amountMinor === 0)
 
 /**
@@ -70,7 +82,7 @@ export const canPayAgain = ({ refunds }: Pick<Loss, 'refunds'>): boolean =>
  */
 export const forOldDate = (order: Order, { eventId, start, postponement }: Event): TicketLine[] =>
   postponement
-    ? keptLines(order).filter(
+    ? ticketsOwed(order).filter(
         line => line.eventId === eventId && ![start, postponement.to].includes(line.eventStart),
       )
     : []

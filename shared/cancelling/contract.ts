@@ -33,6 +33,7 @@ const party = z.looseObject({
   givenUpTickets: z.number().optional(),
   state: z.enum([
     'has-tickets',
+    'no-place',
     'reserved',
     'paying',
     'due',
@@ -42,7 +43,7 @@ const party = z.looseObject({
     'released',
     'waiting',
   ]),
-  /** They booked after the postponement, and so know the date. */
+  /** They booked after the postponement, or have made their choice since, and so know what became of the date. */
   knowsDate: z.boolean(),
   money: z.array(part),
 })

@@ -31,8 +31,10 @@ export const verdict = z.object({
   number: z.string().optional(),
   name: z.string().optional(),
   used: passed.optional(),
-  /** For `other-performance`: the one that the ticket is for. */
+  /** The one that the ticket is for, if this door does not admit to it. */
   performance: performance.optional(),
+  /** The door admits to nothing now, so the usher cannot overrule it. */
+  isFinal: z.boolean().optional(),
 })
 export type Verdict = z.infer<typeof verdict>
 
@@ -42,6 +44,8 @@ const party = z.object({
   number: z.string(),
   name: z.string().optional(),
   isPaid: z.boolean(),
+  /** A blank that was sold for this day, and so counts as in. One without a place has no `tickets`. */
+  needsNoScan: z.boolean().optional(),
   tickets: z.array(seat.extend({ ticketId: z.string(), used: passed.optional() })),
 })
 export type DoorParty = z.infer<typeof party>
@@ -64,6 +68,8 @@ const doorState = z.object({
   /** Absent while the door is closed. */
   choice: doorChoice.optional(),
   performances: z.array(performance.extend({ doors: z.array(z.string()) })),
+  /** The chosen performance, if it has been postponed to a later day. */
+  postponed: performance.optional(),
   /** The performance whose start is nearest. */
   nextId: z.string().optional(),
   timeZone: z.string(),

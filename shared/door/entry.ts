@@ -11,6 +11,7 @@ export const doorResult = z.enum([
   'replaced',
   'unpaid',
   'cancelled',
+  'postponed',
   'other-performance',
   'other-day',
   'other-door',

@@ -23,8 +23,8 @@ export interface ListedOrder {
   number: string
   name: string | undefined
   isPaid: boolean
-  /** It was sold on paper, and its guest gets in without a scan. After a clash that guest has no place, and so no ticket. */
-  blank?: { eventId: string; isWithoutPlace: boolean }
+  /** It was sold on paper, for the start `soldFor`. After a clash its guest has no place, and so no ticket. */
+  blank?: { eventId: string; soldFor: string | undefined; isWithoutPlace: boolean }
   /** Tells the later of two readings. */
   steps: number
   tickets: ListedTicket[]
@@ -55,7 +55,13 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
     isPaid: hasValidTickets(order),
     steps: order.operations.length,
     tickets,
-    ...(blankOf && { blank: { eventId: blankOf, isWithoutPlace: goods.some(one => !one.returnedIn) } }),
+    ...(blankOf && {
+      blank: {
+        eventId: blankOf,
+        soldFor: order.blankTicket?.eventStart,
+        isWithoutPlace: goods.some(one => !one.returnedIn),
+      },
+    }),
   }
 }
 

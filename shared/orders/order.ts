@@ -285,6 +285,8 @@ export const order = z.looseObject({
   blank: z.number().int().optional(),
   /** The event of that blank, which may have got no place. */
   blankOf: id.optional(),
+  /** What that blank was sold as: its place, its price, and the start on its paper. */
+  blankTicket: ticketLine.optional(),
   /** What a cashier has noted for the other cashiers. */
   note: z.string().max(500).optional(),
   /** Set on the orders of a guest list: whose guests they are. It may be empty. */

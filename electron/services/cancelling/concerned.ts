@@ -102,15 +102,17 @@ function rowOf(party: Party, event: Event): ConcernedParty {
     keptTickets,
     seats: [...lines, ...losses.flatMap(loss => loss.lines)].map(line => line.placeLabel),
     givenUpTickets: lost(losses.filter(loss => loss.refunds[0]?.postponedEventId)),
-    state: isClash ? 'has-tickets' : stateOf(party, losses, money),
+    state: isClash ? 'no-place' : stateOf(party, losses, money),
     knowsDate:
-      event.postponement !== undefined &&
-      !isClash &&
-      !event.cancellation &&
-      forOldDate(order, event).length === 0,
+      (keptTickets === 0 && hasChosen(losses.at(-1))) ||
+      (event.postponement !== undefined && !event.cancellation && forOldDate(order, event).length === 0),
     money,
   }
 }
+
+/** Whether the guest gave the tickets up, or asked for a gift card. One that had paid for them is credited unasked. */
+const hasChosen = (loss: Loss | undefined): boolean =>
+  loss?.refunds.some(own => own.dueBy || own.postponedEventId) ?? false
 
 /** What a cancellation would give back now. */
 function wouldGetMinor({ order, lines }: Party): number {

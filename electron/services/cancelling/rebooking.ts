@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 import { language } from '#shared/base/language'
-import { type Loss, lossesAt } from '#shared/cancelling/called-off'
+import { type Loss, lossesAt, unplaced } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { amountOf } from '#shared/drawers/figures'
@@ -29,8 +29,8 @@ async function readLoss(parts: Parts, { eventId, orderId, lostIn }: Asked) {
 }
 
 export async function otherDates(parts: Parts, asked: Asked) {
-  const { event, loss } = await readLoss(parts, asked)
-  const dates = otherDatesOf(parts, event).map(({ house, event: { eventId, start } }) => {
+  const { event, order, loss } = await readLoss(parts, asked)
+  const dates = otherDatesOf(parts, event, order).map(({ house, event: { eventId, start } }) => {
     const like = likePlaces(parts.replica.state, house, loss.lines, parts.clock.now())
     const seats = (like?.lines ?? []).map(({ areaName, placeLabel }) => ({ areaName, placeLabel }))
     return { eventId, start, places: like?.places ?? ('none' as const), seats }
@@ -65,7 +65,7 @@ export async function rebook(
   if (begun) return collected(begun, order)
 
   const to = found(
-    otherDatesOf(parts, event).find(own => own.event.eventId === toEventId),
+    otherDatesOf(parts, event, order).find(own => own.event.eventId === toEventId),
     'event',
     toEventId,
   )
@@ -128,7 +128,7 @@ function dearerThanPaid(house: HouseState, held: readonly TicketLine[], order: O
     const at = left.findIndex(
       old => old.priceType === line.priceType && likeType(house, old)?.type === line.ticketType,
     )
-    const paidMinor = refundableMinor(order, left.splice(at, 1))
+    const paidMinor = unplaced(order)[0]?.priceMinor ?? refundableMinor(order, left.splice(at, 1))
     if (line.priceMinor > paidMinor) byPaid.set(paidMinor, [...(byPaid.get(paidMinor) ?? []), line])
   }
   return byPaid

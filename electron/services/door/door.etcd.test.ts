@@ -370,3 +370,34 @@ it('admits a sale or a collected reservation once, and no order that is only cha
   ])
   expect((await entries()).flat()).toHaveLength(3)
 })
+
+it('uses no ticket up before a postponed performance’s new day, which begins at zero, and sends nobody to a cancelled one', async () => {
+  const sold = await sellSeats(till, 0, 1, 2)
+  const door = await doorAt()
+  for (const slot of [0, 1]) await door.scan(codeOf(sold, slot))
+  const [from, to] = [new Date().toISOString(), new Date(Date.now() + 3 * dayMs).toISOString()]
+  await bringToTonight(house.keys, eventId, { start: to, postponement: { by: 'boss', from, to } })
+  await refund(sold, 1)
+  await till.caughtUp()
+  expect(await door.scan(codeOf(sold, 2), { despite: 'postponed' })).toMatchObject({
+    result: 'postponed',
+    performance: { start: to },
+  })
+  expect(await resultOf(door, codeOf(sold, 1))).toBe('refunded')
+  expect(exceptions(door)()).toEqual([])
+
+  const then = await doorAt({}, { ...systemClock, now: () => Date.parse(to) })
+  expect(await resultOf(then, codeOf(sold, 2))).toBe('admitted')
+  expect((await rules(then).noShows({ eventId })).parties).toMatchObject([{ seats: { length: 1 } }])
+  const filter = { from: '2000-01-01', until: '2100-01-01' }
+  const { reports } = await readNow(
+    house.keys,
+    { names: ['attendance', 'door-exceptions'], filter },
+    till.log,
+  )
+  expect(reports.map(({ rows }) => rows[0]?.slice(3, 5))).toEqual([[2, 1], undefined])
+
+  await bringToTonight(house.keys, eventId, { status: 'cancelled' })
+  expect(await resultOf(await doorAt({ eventId: 'matinee' }), codeOf(sold, 0))).toBe('cancelled')
+  await bringToTonight(house.keys, eventId, { status: 'on-sale' })
+})

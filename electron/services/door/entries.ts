@@ -48,7 +48,7 @@ export function entriesRoutes(
 
   return {
     of: ({ eventId }, signal) => looks.at(() => entriesOf(eventId), signal),
-    noShows: async ({ eventId }) => ({ parties: await readNoShows(terminal, eventId) }),
+    noShows: async ({ eventId }) => ({ parties: await readNoShows(terminal, list, eventId) }),
     async setReentry(by, { eventId, isAllowed }) {
       const { name } = found(replica.state.houses.get(eventId)?.event, 'event', eventId).value
       await editRecord(terminal, { kind: reentry, key: reentry.key(eventId), by, what: name }, now =>

@@ -35,11 +35,8 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
   const about = { number, name, seat: ticket, isUnlisted }
   const admitting = list.admitting(wish.eventId)
   const performance = admitting.find(({ eventId }) => eventId === holds?.eventId)
-  const stranger: Verdict = holds
-    ? { result: 'other-performance', performance: list.performance(holds.eventId) }
-    : { result: comer.flaw ?? 'unreadable' }
   const entered = performance ?? admitting[0]
-  if (!entered) return { verdict: { ...about, ...stranger } }
+  if (!entered) return { verdict: { ...about, ...notForHere(list, comer), isFinal: true } }
 
   const { day, isValid: isItsDay } = list.dayOf(entered, ticket?.ticketType)
   const entry =
@@ -53,7 +50,7 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
 
   const objection = performance
     ? objectionTo({ list, wish, comer, performance, passages, isItsDay, isFresh })
-    : stranger
+    : notForHere(list, comer)
   // The usher overrules what the screen said, and not something that has happened since.
   if (objection && (way === 'out' || objection.result !== wish.despite))
     return { verdict: { ...about, ...objection }, key }
@@ -69,6 +66,18 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
     despite: objection?.result,
   }
   return { verdict: through, key, scan: { ...entry, passage } }
+}
+
+/** Why somebody has no ticket for this door. Nobody is sent on to a performance that would turn them away. */
+function notForHere(list: DoorList, { holds, flaw }: Comer): Verdict {
+  if (!holds) return { result: flaw ?? 'unreadable' }
+  const performance = list.performance(holds.eventId)
+  if (!performance) return { result: 'other-performance' }
+  if (performance.isCancelled) return { result: 'cancelled', performance }
+  return {
+    result: flaw ?? (list.awaitsNewDate(performance) ? 'postponed' : 'other-performance'),
+    performance,
+  }
 }
 
 interface Case {

@@ -5,25 +5,30 @@ import { allUnder } from '../../cluster/all-under'
 import { keyspace } from '../../keyspace'
 import type { Uses } from '../../terminal/uses'
 import type { Orders } from '../orders'
+import type { DoorList } from './list'
 import { ticketsAt } from './views'
 
 const { entry } = keyspace
 
-/** Who has paid for a performance and has come on none of its days. A blank gets in without a scan. */
+/** Who has paid for a performance and has come on none of its days. */
 export async function readNoShows(
-  { connection, orders }: Uses<'connection'> & { orders: Orders },
+  { connection, replica, orders }: Uses<'connection' | 'replica'> & { orders: Orders },
+  list: DoorList,
   eventId: string,
 ): Promise<NoShow[]> {
+  const event = replica.state.houses.get(eventId)?.event?.value
+  if (!event) return []
   const came = new Set<string>()
   for (const { key, value } of await allUnder(connection, entry.prefix(eventId))) {
+    if (!list.isEntryOf(key, event)) continue
     const [, , orderId, ticketId] = entry.parts(key) ?? []
     const decoded = entry.decode(value)
     if (decoded.ok && arrivalIn(passagesThatCount(decoded.value.passages))) came.add(`${orderId} ${ticketId}`)
   }
   return (await orders.partiesAt(eventId)).flatMap(({ order, name, phone }) => {
     const listed = listedOrder(order, name)
-    const { orderId, number, isPaid, blank } = listed
-    if (!isPaid || blank?.eventId === eventId) return []
+    const { orderId, number, isPaid } = listed
+    if (!isPaid || list.needsNoScan(listed, event)) return []
     const tickets = ticketsAt(listed, { eventId })
     const seats = tickets.filter(({ ticketId }) => !came.has(`${orderId} ${ticketId}`))
     return seats.length > 0 ? { orderId, number, name, phone, seats, tickets: tickets.length } : []

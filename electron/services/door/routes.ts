@@ -46,13 +46,16 @@ export function doorRoutes(parts: DoorParts): OutpostRoutes<'door'> {
   function state(): DoorState {
     const choice = post.current()?.choice
     const admitting = choice ? list.admitting(choice.eventId) : []
+    const chosen = list.performance(choice?.eventId)
     const near = list.near()
     const awayMs = ({ start }: Performance) => Math.abs(Date.parse(start) - list.now())
     return {
       choice,
       performances: near.map(one => ({ ...one, doors: doorsOf(list, one) })),
-      nextId: near.filter(one => !one.isCancelled).sort((one, other) => awayMs(one) - awayMs(other))[0]
-        ?.eventId,
+      postponed: chosen && list.awaitsNewDate(chosen) ? chosen : undefined,
+      nextId: near
+        .filter(one => !one.isCancelled && !list.awaitsNewDate(one))
+        .sort((one, other) => awayMs(one) - awayMs(other))[0]?.eventId,
       timeZone: list.house.timeZone,
       isAlone: isAlone(),
       listAt: list.whole && new Date(list.whole.atMs).toISOString(),

@@ -38,7 +38,7 @@ export function tallyOf({ list, own }: Knowledge, performances: readonly Perform
     const usual = list.dayOf(performance)
     for (const order of list.orders.values()) {
       if (!order.isPaid) continue
-      const isBlank = order.blank?.eventId === performance.eventId
+      const isBlank = list.needsNoScan(order, performance)
       if (isBlank && order.blank?.isWithoutPlace) count([], true)
       for (const { eventId, ticketId, ticketType } of ticketsAt(order, performance)) {
         const { day, isValid } = days.get(ticketType) ?? usual
@@ -59,7 +59,7 @@ export function headsAt({ list, own }: Knowledge, performances: readonly Perform
     for (const key of own.entryKeys()) if (key.startsWith(prefix)) heads += headsIn(own.passagesOf(key))
     for (const order of list.orders.values()) {
       const { orderId, blank } = order
-      if (blank?.eventId !== eventId) continue
+      if (!blank || !list.needsNoScan(order, performance)) continue
       const isUnscanned = ({ ticketId }: ListedTicket) =>
         own.passagesOf(keyOf({ eventId, day, orderId, ticketId })).length === 0
       if (order.isPaid && (blank.isWithoutPlace || ticketsAt(order, performance).some(isUnscanned))) heads++
@@ -100,7 +100,11 @@ export function findParties({ list, own }: Knowledge, performances: readonly Per
     [...list.orders.values()].flatMap(order => {
       const all = ticketsAt(order, performance)
       const tickets = all.length > 0 && isNamed(order) ? all : all.filter(isSeat)
-      return tickets.length > 0 ? [{ ...order, performance, tickets }] : []
+      const isClash =
+        order.isPaid && order.blank?.isWithoutPlace && order.blank.eventId === performance.eventId
+      return tickets.length > 0 || (isClash && isNamed(order))
+        ? [{ ...order, performance, tickets, needsNoScan: list.needsNoScan(order, performance) }]
+        : []
     }),
   )
   const parties = found
@@ -122,11 +126,12 @@ export function findParties({ list, own }: Knowledge, performances: readonly Per
 
 /** Everybody who got in twice or without a valid ticket, or was paid back afterwards, as far as the cluster has heard. */
 export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
-  const prefix = keyspace.entry.prefix(eventId)
-  const isCancelled = list.performance(eventId)?.isCancelled
+  const performance = list.performance(eventId)
+  if (!performance) return []
+  const { isCancelled } = performance
   const found: DoorException[] = []
   for (const [key, stored] of list.entries) {
-    if (!key.startsWith(prefix)) continue
+    if (!list.isEntryOf(key, performance)) continue
     const [, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
     const { number, name, tickets } = list.orders.get(orderId) ?? {}
     const seat = tickets?.find(one => one.eventId === eventId && one.ticketId === ticketId)

@@ -1,4 +1,4 @@
-import { canPayAgain, lossesAt, mayGiveUp } from '#shared/cancelling/called-off'
+import { canPayAgain, lossesAt, mayGiveUp, unplaced } from '#shared/cancelling/called-off'
 import { type Event, salesEndMs } from '#shared/events/event'
 import { productionOf } from '#shared/events/production-of'
 import type { OrderView } from '#shared/orders/find-orders'
@@ -13,12 +13,13 @@ export async function calledOffIn(
 ): Promise<Pick<OrderView, 'losses' | 'postponed'>> {
   const losses: NonNullable<OrderView['losses']> = []
   const postponed: NonNullable<OrderView['postponed']> = []
-  for (const eventId of new Set([...order.lines, ...(order.cancelled ?? [])].map(own => own.eventId))) {
+  const tickets = [...order.lines, ...unplaced(order)]
+  for (const eventId of new Set([...tickets, ...(order.cancelled ?? [])].map(own => own.eventId))) {
     const event = replica.state.houses.get(eventId)?.event?.value
     if (!event?.cancellation && !event?.postponement) continue
     const about = { eventId, name: event.name, start: event.start }
     const lines = mayGiveUp(order, event, clock.now())
-    if (lines.length > 0) postponed.push({ ...about, lines: lines.map(line => order.lines.indexOf(line)) })
+    if (lines.length > 0) postponed.push({ ...about, lines: lines.map(line => tickets.indexOf(line)) })
     for (const loss of lossesAt(order, event)) {
       const next = loss.rebookedIn ? orderIn(await connection.get(orderKey(loss.rebookedIn))) : undefined
       losses.push({
@@ -27,7 +28,7 @@ export async function calledOffIn(
         isCancelled: event.cancellation !== undefined,
         mayRebook: next
           ? next.status === 'reserved'
-          : canPayAgain(loss) && otherDatesOf({ replica, clock }, event).length > 0,
+          : canPayAgain(order, loss.refunds) && otherDatesOf({ replica, clock }, event, order).length > 0,
         rebookedIn: next && { orderId: next.orderId, number: next.number },
       })
     }
@@ -35,12 +36,16 @@ export async function calledOffIn(
   return { ...(losses.length > 0 && { losses }), ...(postponed.length > 0 && { postponed }) }
 }
 
-/** The other dates that are on sale, the next first: of the same production, or of its name. */
-export function otherDatesOf({ replica, clock }: Uses<'replica' | 'clock'>, own: Event) {
+/**
+ * The other dates that are on sale, the next first: of the same production, or of its name.
+ * @param order if it is a blank without a place, the performance's own new date counts too
+ */
+export function otherDatesOf({ replica, clock }: Uses<'replica' | 'clock'>, own: Event, order?: Order) {
+  const hadNoPlace = order !== undefined && unplaced(order).length > 0
   return [...replica.state.houses.values()]
     .flatMap(house => (house.event ? [{ house, event: house.event.value }] : []))
     .filter(({ event }) => productionOf(event) === productionOf(own) || event.name === own.name)
-    .filter(({ event }) => event.eventId !== own.eventId && event.currency === own.currency)
+    .filter(({ event }) => (hadNoPlace || event.eventId !== own.eventId) && event.currency === own.currency)
     .filter(({ event }) => event.status === 'on-sale' && salesEndMs(event) > clock.now())
     .sort((one, other) => Date.parse(one.event.start) - Date.parse(other.event.start))
 }

@@ -16,7 +16,7 @@ import { paperHouse, wordingOf } from '../paper'
 import type { Approved } from '../selling'
 import { blanksOf, readDivision } from './division'
 import { offersFor } from './offers'
-import { type Parts, performanceOf, tillName } from './parts'
+import { type Parts, performanceOf, rulesOf, tillName } from './parts'
 
 type Typed = Input<'packs', 'enter'>
 
@@ -63,6 +63,13 @@ export function createBlanks(parts: Parts) {
     if (!area?.area || area.section)
       throw new Refusal('NOT_FOUND', { what: 'standing area', id: choice.areaId })
     return freeSlots(area.claims, area.area.value.capacity)[0] ?? 0
+  }
+
+  /** Until the new date's packs are due, a postponed performance's blanks are those of its old date. */
+  function oldStartOf(eventId: string): string | undefined {
+    const { start, postponement } = performanceOf(parts, eventId).event
+    const packsDueMs = Date.parse(start) - rulesOf(parts).minutesBefore * 60_000
+    return parts.clock.now() < packsDueMs ? postponement?.from : undefined
   }
 
   /** Only a void frees a blank's number: a refunded blank was really sold. */
@@ -115,6 +122,7 @@ export function createBlanks(parts: Parts) {
         blank,
         method,
         name: text.paper.blank(blank),
+        soldFor: oldStartOf(eventId),
         clashName: text.clashArticle,
         clashNote: ({ eventName, eventStart: start, placeLabel }) =>
           `${named(eventName)}, ${shortDate(start)} ${timeOfDay(start)}: ${named(placeLabel)}`,

@@ -89,6 +89,8 @@ async function packAt({ dataDir }: { dataDir: string }) {
   return { html, free, blanks: pack.bundle.tickets.map(({ orderNumber }) => orderNumber) }
 }
 
+const viewOf = async (orderId: string) => (await told(till.page.orders.view({ orderId }))).value
+
 async function enter(
   page: TerminalClient,
   blank: number,
@@ -222,6 +224,48 @@ it('counts a head for each blank, and a door that admits sales admits neither a 
     return undefined
   }
   await expect.poll(tally, { timeout: 20_000 }).toEqual({ sold: 4, came: 3, inside: 3 })
+  await expect
+    .poll(async () => (await page.door.find({ text: 'blank' })).parties)
+    .toMatchObject([
+      { needsNoScan: true, tickets: [] },
+      { needsNoScan: true, tickets: { length: 1 } },
+    ])
+})
+
+it('lets a postponed night’s blanks choose, seated or not, typed in before or after, and counts none as come', async () => {
+  const { page } = till
+  await startIn(30)
+  const blanks = [await enter(page, 101, 'A 1'), await enter(page, 102, 'A 1')]
+  const concerned = () => page.cancelling.concerned({ eventId })
+  const start = new Date(Date.now() + 3 * 86_400_000).toISOString()
+  await page.cancelling.postpone({ eventId, seenStart: (await concerned()).event.start, start })
+  blanks.push(await enter(page, 103, 'A 2'), await enter(page, 104, 'A 2'))
+  expect((await concerned()).parties).toMatchObject(
+    ['has-tickets', 'no-place', 'has-tickets', 'no-place'].map(state => ({ state, knowsDate: false })),
+  )
+  expect((await page.entries.noShows({ eventId })).parties).toMatchObject([
+    { name: 'Blank 101' },
+    { name: 'Blank 103' },
+  ])
+
+  for (const [n, { orderId, hasPlace }] of [...blanks.entries()].reverse()) {
+    expect(await viewOf(orderId)).toMatchObject({ postponed: [{ lines: [0] }] })
+    const [lostIn, places] = [newId(), [{ eventId, areaId: 'hall', slot: Math.floor(n / 2) }]]
+    const given = await page.cancelling.giveUp({ orderId, operationId: lostIn, eventId, places })
+    expect(dueBackMinor(given)).toBe(40_00)
+    expect(await viewOf(orderId)).toMatchObject({ losses: [{ mayRebook: !hasPlace }] })
+    if (!hasPlace)
+      expect(
+        await page.cancelling.rebook({ orderId, lostIn, eventId, toEventId: eventId, code: `GIFT-${n}` }),
+      ).toMatchObject({ status: 'sold', totalMinor: 40_00, lines: [{ eventStart: start }] })
+  }
+  await page.events.cancel({ eventId })
+  await expect
+    .poll(async () =>
+      (await concerned()).parties.flatMap(own => own.money).filter(own => own.state === 'due'),
+    )
+    .toMatchObject(Array(4).fill({ method: 'cash', amountMinor: 40_00 }))
+  expect(await checkFigures(keys, quietLog)).toMatchObject({ differences: [] })
 })
 
 it('books the same blank once, also at two tills at once, unless its order is voided', async () => {
@@ -262,9 +306,16 @@ it('owes the money of a cancelled night’s blanks, also of a clash and of one t
   expect(await listed()).toEqual(Array(2).fill([1, 'taken', 40_00]))
   await page.events.cancel({ eventId })
   await expect.poll(listed).toEqual(Array(2).fill([1, 'due', 40_00]))
-  expect(await enter(page, 103, 'B 1')).toMatchObject({ isDueBack: true })
+  const late = await enter(page, 103, 'B 1')
+  expect(late.isDueBack).toBe(true)
+  expect(await viewOf(late.orderId)).toMatchObject({ losses: [{ isCancelled: true }] })
   await page.orders.paidBack({ orderId, operationId: newId() })
   expect(await listed()).toEqual(['due', 'paid', 'due'].map(state => [1, state, 40_00]))
+  const filter = { from: '2000-01-01', until: '2100-01-01', eventId }
+  const { reports } = await readNow(keys, { names: ['due-back', 'due-by-date'], filter }, quietLog)
+  expect(reports.map(({ rows }) => rows.length)).toEqual([2, 2])
+  await page.cancelling.toGiftCard({ orderId: late.orderId, operationId: newId(), code: 'GIFT-1' })
+  expect((await page.cancelling.concerned({ eventId })).parties[2]).toMatchObject({ knowsDate: true })
   expect(await checkFigures(keys, quietLog)).toMatchObject({ differences: [] })
 })
 

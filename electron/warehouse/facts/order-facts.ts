@@ -94,6 +94,7 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderR
     mischarged_minor: dueBackMinor({ payments: order.payments, refunds: [] }),
     invoice: order.invoice?.number,
     blank_of: order.blankOf,
+    blank_day: order.blankTicket && momentOf(Date.parse(order.blankTicket.eventStart)).day,
   }
 }
 

@@ -1,13 +1,18 @@
-/** The passages, each with what Tonight lists it for. A cancellation refunds everybody, which is no exception. */
+/**
+ * The passages, each with what Tonight lists it for. A cancellation refunds everybody, which is no exception. A
+ * postponement leaves the old day's behind.
+ */
 const judged = `judged AS (
         SELECT passages.* REPLACE (coalesce(objection,
             CASE WHEN is_arrival AND is_refunded AND status <> 'cancelled' THEN 'refunded-since' END) AS objection),
           is_refunded IS NOT NULL AS is_gone
-        FROM passages JOIN chosen_events USING (event_id) LEFT JOIN gone_tickets USING (event_id, order_id, ticket))`
+        FROM passages JOIN chosen_events USING (event_id) LEFT JOIN gone_tickets USING (event_id, order_id, ticket)
+        WHERE passages.day >= chosen_events.day)`
 
 /** The queries of the reports about the door; see queries.ts. The door's own rules fill `is_arrival` and `gone_tickets`. */
 export const doorQueries = {
-  // A blank ticket gets in without a scan. One without a place is an article, and counts as a guest all the same.
+  // A blank ticket gets in without a scan on the day that it was sold for.
+  // One without a place is an article, and counts as a guest all the same.
   attendance: `
     , ${judged},
       scanned AS (
@@ -18,7 +23,9 @@ export const doorQueries = {
       seen AS (
         SELECT event_id, order_id, count(DISTINCT ticket) AS seen FROM judged
         WHERE is_arrival AND NOT is_gone GROUP BY ALL),
-      blanks AS (SELECT blank_of AS event_id, order_id, 1 AS blank FROM orders WHERE blank_of IS NOT NULL),
+      blanks AS (
+        SELECT event_id, order_id, 1 AS blank FROM orders JOIN events ON event_id = blank_of
+        WHERE coalesce(blank_day, events.day) = events.day),
       guests AS (
         FROM bought
         UNION ALL SELECT blanks.event_id, order_id, sum(quantity) FROM blanks JOIN goods USING (order_id) GROUP BY ALL),

@@ -103,6 +103,11 @@ function countedFor({ method, extra }: ReportFilter): string {
 /** Deposits and cards charged in error belong to no performance, so only the whole house has them. */
 const isWholeHouse = '($eventId IS NULL AND $productionId IS NULL)'
 
+/** What is due back for deposits and articles. A blank without a place is an article, but of a performance. */
+const dueBesideTickets = `(
+            SELECT order_id, blank_of AS event_id, due_minor FROM deposits JOIN orders USING (order_id)
+            WHERE ${isWholeHouse} OR blank_of IN (SELECT event_id FROM chosen_events))`
+
 /** The orders of this many latest movements are listed individually; earlier ones are summed. */
 const mostListed = 5_000
 
@@ -274,7 +279,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
         SELECT order_id, string_agg(DISTINCT name, ', ' ORDER BY name) AS events, -sum(due_minor) AS due
         FROM (
           SELECT order_id, event_id, due_minor FROM ever
-          UNION ALL SELECT order_id, NULL, due_minor FROM deposits WHERE ${isWholeHouse}
+          UNION ALL SELECT order_id, event_id, due_minor FROM ${dueBesideTickets}
         ) LEFT JOIN events USING (event_id) WHERE due_minor <> 0 GROUP BY order_id)
     SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone), events,
       coalesce(due, 0), mischarged_minor
@@ -285,7 +290,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
         SELECT order_id, event_id, -sum(due_minor) AS due, sum(wrong) AS wrong
         FROM (
           SELECT order_id, event_id, due_minor, 0 AS wrong FROM ever WHERE due_minor <> 0
-          UNION ALL SELECT order_id, NULL, due_minor, 0 FROM deposits WHERE ${isWholeHouse}
+          UNION ALL SELECT order_id, event_id, due_minor, 0 FROM ${dueBesideTickets}
           UNION ALL SELECT order_id, NULL, 0, mischarged_minor FROM orders WHERE mischarged_minor > 0 AND ${isWholeHouse})
         GROUP BY ALL)
     SELECT order_id, number, coalesce(people.name, orders.name), coalesce(orders.phone, people.phone),

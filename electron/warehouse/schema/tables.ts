@@ -92,6 +92,7 @@ export const orders = table('orders', 'order_id', {
   mischarged_minor: minor,
   invoice: optional(text),
   blank_of: optional(text),
+  blank_day: optional(day),
 })
 export type OrderRow = RowOf<typeof orders.columns>
 
@@ -292,4 +293,4 @@ export const sales = {
 }
 
 /** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
-export const schemaVersion = 17
+export const schemaVersion = 18

@@ -85,6 +85,10 @@ export function BankForm({
         setTried(isMissing)
         const sum = formatMoney(amountOf(chosen.flatMap(dueByBank)), currency)
         if (!isMissing) unlessDoubtful(text.ask(chosen.length, sum), booking.run)
+        else
+          submit.currentTarget
+            .querySelector<HTMLElement>(ticked.length > 0 ? '[name=reference]' : 'input')
+            ?.focus()
       }}
     >
       {listed.length + ticked.length > 0 && (
@@ -95,6 +99,7 @@ export function BankForm({
             onChecked={is => onTicked(is ? found.map(own => own.orderId) : [])}
           />
           <TextField
+            name="reference"
             label={text.reference}
             labelShown={false}
             placeholder={text.reference}

@@ -76,7 +76,7 @@ export function columnsOf(list: ListName, currency: string, timeZone: string): C
     },
     state: {
       cell: ({ state }) => (
-        <Tag tone={state === 'due' || state === 'paying' ? 'warn' : 'neutral'}>{states[state]}</Tag>
+        <Tag tone={['due', 'paying', 'no-place'].includes(state) ? 'warn' : 'neutral'}>{states[state]}</Tag>
       ),
     },
   }

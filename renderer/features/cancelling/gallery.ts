@@ -75,6 +75,17 @@ function notReached({ answers }: Recording) {
   for (const event of answers['events.feed'].value.events) event.status = 'cancelled'
 }
 
+function postponedClash({ answers }: Recording) {
+  const view = answers['orders.view'].value
+  const { order } = view
+  const [blankTicket] = order.lines.splice(0)
+  if (!blankTicket) return
+  const { eventId, eventName: name, eventStart: start } = blankTicket
+  const goods = [{ kind: 'article', name: 'Blank ticket without a place', priceMinor: order.totalMinor }]
+  Object.assign(order, { blank: 104, blankOf: eventId, blankTicket, goods })
+  view.postponed = [{ eventId, name, start, lines: [0] }]
+}
+
 export const states: Record<string, State> = {
   'cancelling/asking': {
     path: '/tonight/:seated/cancel',
@@ -116,6 +127,12 @@ export const states: Record<string, State> = {
     },
     keys: ['Alt+o'],
     shows: () => '7–9',
+  },
+  'cancelling/clash': {
+    path: '/orders/:order',
+    change: postponedClash,
+    keys: ['Alt+l'],
+    shows: ({ cancellingText }) => cancellingText.window.thenPlace,
   },
   'cancelling/not-reached': {
     path: '/orders/:order',

@@ -93,6 +93,12 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
             autoFocus
             value={typed}
             onValue={setTyped}
+            onKeyDown={key => {
+              if (key.key !== 'Escape' || typed === '') return
+              key.preventDefault()
+              key.stopPropagation()
+              setTyped('')
+            }}
           />
         </form>
         {listKeys.map(([name, keys]) => (

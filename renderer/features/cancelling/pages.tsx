@@ -70,7 +70,10 @@ function Standing({
   const timeZone = useTimeZone()
   const { standing } = text
   const { cancellation, postponement } = event
-  const left = parties.filter(({ state }) => ['has-tickets', 'reserved', 'paying'].includes(state))
+  const left = parties.filter(({ state }) =>
+    ['has-tickets', 'no-place', 'reserved', 'paying'].includes(state),
+  )
+  const clashes = parties.filter(({ state }) => state === 'no-place').length
   if (cancellation)
     return (
       <Callout tone="warn" title={cancellation.done ? standing.done : standing.going(left.length)}>
@@ -83,7 +86,7 @@ function Standing({
       tone="ok"
       title={standing.postponed(whenOf({ start: postponement.from }, timeZone), whenOf(event, timeZone))}
     >
-      {standing.stayValid}{' '}
+      {standing.stayValid} {clashes > 0 && <strong>{standing.clashes(clashes)}</strong>}{' '}
       {isManager && event.plan && (
         <Link href={performancePath(event.eventId)} className="text-accent underline">
           {standing.otherPlan}

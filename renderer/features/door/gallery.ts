@@ -6,9 +6,10 @@ const entries = doorAnswers['entries.of']
 const seat = { areaName: 'Parterre', placeLabel: 'Row F, seat 12', door: '2', priceName: 'Adult' }
 const used = { at: '2026-11-20T19:02:00.000Z', door: '2', till: 'Foyer' }
 const guest = { orderId: 'order', number: 'T01-000123', name: 'Ada Lovelace' }
+const carmen = { eventId: 'carmen', name: 'Carmen', start: '2026-11-20T19:30:00.000Z' }
 const open: DoorState = {
   choice: { eventId: 'carmen', door: '2', admitsSales: false },
-  performances: [{ eventId: 'carmen', name: 'Carmen', start: '2026-11-20T19:30:00.000Z', doors: ['1', '2'] }],
+  performances: [{ ...carmen, doors: ['1', '2'] }],
   timeZone: 'UTC',
   isAlone: false,
   listAt: used.at,
@@ -40,6 +41,15 @@ export const states: Record<string, State> = {
     answers: { 'door.state': open, 'door.scan': { verdicts: [{ ...guest, result: 'admitted', seat }] } },
     scans: 'ABCDEFGHIJKL',
     shows: ({ doorText }) => doorText.last.takeBack,
+  },
+  'door/postponed': {
+    path: '/door',
+    answers: {
+      'door.state': { ...open, postponed: carmen, allowsReentry: false },
+      'door.scan': { verdicts: [{ ...guest, result: 'postponed', seat, performance: carmen, isFinal: true }] },
+    },
+    scans: 'ABCDEFGHIJKL',
+    shows: ({ doorText }) => doorText.advice.postponed,
   },
   'door/setup': {
     path: '/door?setup',

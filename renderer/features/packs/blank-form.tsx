@@ -1,10 +1,7 @@
 import { type KeyboardEvent, useCallback, useRef, useState } from 'react'
-import { folded } from '#shared/base/folded'
 import { newId } from '#shared/base/ids'
-import { typedMinor } from '#shared/base/money'
 import { isRefusal } from '#shared/contract/refusals'
 import type { EventSummary } from '#shared/events/contract'
-import type { BlankOffer } from '#shared/packs/contract'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -17,25 +14,9 @@ import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useOwnKeys } from '../../ui/use-own-keys'
 import { useAnswer } from '../customers/use-answer'
+import { empty, keyOf, narrowed, withSeat } from './blank-draft'
 
 const text = laterText.packsText.blanks
-const empty = { number: '', seat: '', area: '', price: '', typedPrice: '' }
-const keyOf = ({ choice }: BlankOffer) => `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
-
-/** The areas that have the typed place, the prices in the chosen or only one, and the typed, chosen or first of these. */
-function narrowed(
-  offers: readonly BlankOffer[],
-  currency: string,
-  { area, price, typedPrice }: typeof empty,
-) {
-  const areas = new Map(offers.map(own => [own.choice.areaId, own.areaName]))
-  const prices = offers.filter(own => areas.size === 1 || own.choice.areaId === area)
-  const isTyped = (own: BlankOffer) =>
-    own.totalMinor === typedMinor(typedPrice, currency) ||
-    (folded(typedPrice) !== '' && folded(named(own.priceName)).startsWith(folded(typedPrice)))
-  const meant = typedPrice ? prices.find(isTyped) : (prices.find(own => keyOf(own) === price) ?? prices[0])
-  return { areas, prices, meant }
-}
 
 export function BlankForm({
   event: { eventId, currency },
@@ -53,11 +34,11 @@ export function BlankForm({
   const edit = (field: keyof typeof empty) => (value: string) =>
     setDraft(before => ({ ...before, [field]: value }))
   const fieldOf = (name: keyof typeof empty) => root.current?.querySelector<HTMLElement>(`[name=${name}]`)
-  /** After a message, or after `Tab`, typing begins a new price. */
-  const isPriceBegun = useRef(false)
+  /** After a message, or after `Tab`, typing begins anew. */
+  const isBegun = useRef(false)
   function tell(tone: 'ok' | 'warn', title: string, next: keyof typeof empty) {
     setSaid({ tone, title })
-    isPriceBegun.current = false
+    isBegun.current = false
     fieldOf(next)?.focus()
   }
 
@@ -78,6 +59,8 @@ export function BlankForm({
       .enter({ eventId, orderId, blank, choice, method })
       .catch((failure: unknown) => {
         if (isRefusal(failure) && failure.code !== 'OUTCOME_UNKNOWN') unanswered.delete(blank)
+        // What is typed next is another blank.
+        if (isRefusal(failure, 'BLANK_ENTERED')) setDraft({ ...empty, number })
         root.current?.querySelector('input')?.select()
         throw failure
       })
@@ -96,14 +79,15 @@ export function BlankForm({
     F9: (): void => book('card'),
   })
 
-  /** The list itself would find a price only by its currency's sign. */
-  function typePrice(event: KeyboardEvent) {
-    if (event.key === 'Tab') isPriceBegun.current = false
+  /** A list itself would find a price only by its currency's sign, and a section only by its first word. */
+  function typeInto(field: 'typedArea' | 'typedPrice', event: KeyboardEvent) {
+    if (event.key === 'Tab') isBegun.current = false
     const isErasing = event.key === 'Backspace'
-    if (event.ctrlKey || event.altKey || event.metaKey || !(isErasing || /^\S$/.test(event.key))) return
+    const isWriting = event.key.length === 1 && (event.key !== ' ' || isBegun.current)
+    if (event.ctrlKey || event.altKey || event.metaKey || !(isErasing || isWriting)) return
     event.preventDefault()
-    edit('typedPrice')(isErasing ? '' : (isPriceBegun.current ? draft.typedPrice : '') + event.key)
-    isPriceBegun.current = true
+    edit(field)(isErasing ? '' : (isBegun.current ? draft[field] : '') + event.key)
+    isBegun.current = true
   }
 
   const areaOptions = [...areas].map(([value, name]) => ({ value, label: named(name) }))
@@ -121,7 +105,10 @@ export function BlankForm({
           autoComplete="off"
           label={text.blank}
           value={number}
-          onValue={edit('number')}
+          onValue={typed => {
+            edit('number')(typed)
+            if (!meant) edit('typedPrice')('')
+          }}
         />
         <TextField
           name="seat"
@@ -129,7 +116,7 @@ export function BlankForm({
           autoComplete="off"
           label={text.seat}
           value={seat}
-          onValue={edit('seat')}
+          onValue={typed => setDraft(before => withSeat(before, typed))}
         />
         <Select
           name="area"
@@ -138,9 +125,10 @@ export function BlankForm({
           options={
             prices.length > 0
               ? areaOptions
-              : [{ value: '', label: areas.size > 1 ? text.choose : '' }, ...areaOptions]
+              : [{ value: '', label: areas.size > 1 ? draft.typedArea || text.choose : '' }, ...areaOptions]
           }
-          onValue={edit('area')}
+          onValue={area => setDraft(before => ({ ...before, area, typedArea: '' }))}
+          onKeyDown={event => typeInto('typedArea', event)}
         />
         <Select
           name="price"
@@ -148,7 +136,7 @@ export function BlankForm({
           value={meant ? keyOf(meant) : ''}
           options={meant ? priceOptions : [{ value: '', label: draft.typedPrice }, ...priceOptions]}
           onValue={price => setDraft(before => ({ ...before, price, typedPrice: '' }))}
-          onKeyDown={typePrice}
+          onKeyDown={event => typeInto('typedPrice', event)}
         />
       </div>
       <div className="flex flex-wrap items-center gap-2">

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { keysOf, type ScannerKey } from '#shared/testing/scanner'
-import { createBursts, type Verdict } from './bursts'
+import { createBursts, stalledStart, type Verdict } from './bursts'
 
 /**
  * Presses `keys` with these gaps before each. `typed` is what reaches the screen, in order; `scans` has the codes of
@@ -48,6 +48,11 @@ describe('a scanner', () => {
     for (const [n, key] of keysOf(`${code}${code}\r`).entries())
       bursts.press({ ...key, metaKey: false, repeat: false, timeStamp: n * 5 + (n < stallsAt ? 0 : 300) })
     expect(bursts.quiet()).toMatchObject({ withStalls: [...code, ...code].map(key => ({ key })) })
+  })
+
+  it.each([['AI', 'AI'], ['Ai', ''], ['50', '']])('that follows %s has left "%s" in the field', (before, left) => {
+    const withStalls = keysOf(before + code).map(key => ({ ...key, metaKey: false, repeat: false, timeStamp: 0 }))
+    expect(stalledStart({ codes: [withStalls.slice(2)], withStalls, isEnded: true })).toBe(left)
   })
 
   it('at 5 to 30 ms a character is heard as one code, and neither its digits nor its Enter reach the sale', () => {

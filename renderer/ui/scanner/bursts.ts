@@ -21,6 +21,15 @@ export interface Scan {
   withStalls?: Stroke[]
 }
 
+/** What a stalling scanner typed before its last burst. Only capitals tell it from a person's word or sum. */
+export function stalledStart({ codes, withStalls = [] }: Scan): string {
+  const start = withStalls
+    .slice(0, -(codes.at(-1)?.length ?? 0))
+    .map(({ key }) => key)
+    .join('')
+  return /^[A-Z][A-Z\d-]*$/.test(start) ? start : ''
+}
+
 /** What the keys since the last verdict were. */
 export type Verdict = Scan | 'typed'
 

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'react'
 import { hearKeys, pressAgain, withdraw } from '../heard-keys'
-import { createBursts, longestStallMs, type Scan, type Verdict } from './bursts'
-import { type Field, focusedField, remember } from './field'
+import { createBursts, longestStallMs, type Scan, stalledStart, type Verdict } from './bursts'
+import { type Field, focusedField, remember, setValue } from './field'
 import { roleOf } from './strokes'
 
 type OnScan = (scan: Scan) => void
@@ -47,6 +47,8 @@ function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void
     ) {
       withdraw(keys)
       restore?.()
+      const start = stalledStart(verdict)
+      if (start && field?.value.endsWith(start)) setValue(field, field.value.slice(0, -start.length))
       onScan(verdict)
     } else if (verdict.isEnded) {
       // Enter or Tab was held back, so all keys are pressed again in their order.

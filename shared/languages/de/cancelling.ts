@@ -19,6 +19,8 @@ export const cancellingText: Catalogue['cancellingText'] = {
     next: 'Scannen Sie ein Ticket, oder suchen Sie unten den Namen.',
     postponed: (from, to) => `Verschoben von ${from} auf ${to}.`,
     stayValid: 'Tickets und Plätze bleiben gültig. Wer nicht kann, bekommt sein Geld zurück.',
+    clashes: n =>
+      `${counted(n, 'Blankoticket hat', 'Blankotickets haben')} keinen Platz: Bieten Sie einen an, oder das Geld.`,
     otherPlan: 'Auf einen anderen Plan umziehen',
   },
   figures: {
@@ -79,6 +81,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
   },
   states: {
     'has-tickets': 'Hat Tickets',
+    'no-place': 'Hat keinen Platz',
     reserved: 'Reserviert',
     paying: 'Kartenzahlung offen',
     due: 'Zu erstatten',
@@ -106,6 +109,11 @@ export const cancellingText: Catalogue['cancellingText'] = {
     gaveUp: (name, when) => `Tickets für ${name} wurden wegen der Verschiebung auf ${when} zurückgegeben.`,
     inAMoment: 'Erstatten Sie nicht von Hand. Sobald dieser Auftrag an der Reihe ist, steht hier der Betrag.',
     stayValid: 'Die Tickets und ihre Plätze bleiben gültig.',
+    noPlace:
+      'Dieses Blankoticket hat keinen Platz. Nehmen Sie es mit Alt+L zurück, und geben Sie dann einen Platz oder das Geld.',
+    thenPlace:
+      'Der Gast wählt dann: Geld, Geschenkkarte oder einen Platz. Unter „Anderer Termin“ steht auch der neue Termin.',
+    spendsGift: 'Das Geld ist auf der Geschenkkarte des Gastes. Die Buchung zieht es dort ab.',
     takeBack: n => `${tickets(n)} zurücknehmen`,
     thenChoose: 'Die Plätze gehen in den Verkauf. Der Gast wählt dann, was mit dem Geld geschieht.',
     gaveGift: (minor, currency) => `${formatMoney(minor, currency)} sind auf einer neuen Geschenkkarte`,

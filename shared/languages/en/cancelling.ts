@@ -19,6 +19,7 @@ export const cancellingText = {
     next: 'Scan a guest’s ticket, or find the name below.',
     postponed: (from: string, to: string) => `Postponed from ${from} to ${to}.`,
     stayValid: 'Tickets and seats stay valid. Whoever cannot come gets the money back.',
+    clashes: (n: number) => `${counted(n, 'blank has', 'blanks have')} no place: offer one, or the money.`,
     otherPlan: 'Move to another plan',
   },
   figures: {
@@ -80,6 +81,7 @@ export const cancellingText = {
   },
   states: {
     'has-tickets': 'Has tickets',
+    'no-place': 'Has no place',
     reserved: 'Reserved',
     paying: 'Card payment open',
     due: 'Due back',
@@ -109,6 +111,10 @@ export const cancellingText = {
       `Tickets for ${name} were given back, because it moved to ${when}.`,
     inAMoment: 'Do not refund by hand. This page shows what is due as soon as this order has its turn.',
     stayValid: 'The tickets and their seats stay valid.',
+    noPlace: 'This blank has no place. Take it back with Alt+L, and then give a place or the money.',
+    thenPlace:
+      'The guest then chooses: the money, a gift card, or a place. “Another date” also offers the new date.',
+    spendsGift: 'The money is on the guest’s gift card. Booking takes it off that card.',
     takeBack: (n: number) => `Take back ${tickets(n)}`,
     thenChoose: 'The places go on sale. The guest then chooses what becomes of the money.',
     gaveGift: (minor: number, currency: string) => `${formatMoney(minor, currency)} is on a new gift card`,

@@ -9,6 +9,8 @@ export interface Performance extends Pick<Event, 'eventId' | 'name' | 'start' | 
   firstDay: number
   lastDay: number
   isCancelled: boolean
+  /** It was postponed, or a manager changed its start on the day itself. */
+  isPostponed: boolean
   allowsReentry: boolean
   /** The ticket types that are valid on some days only. */
   passes: { ticketType: string; days: number[] }[]
@@ -44,7 +46,7 @@ export function doorHouseOf(state: ReplicaState, terminalId: string, nowMs: numb
 
   function performanceOf({ event, ticketTypes }: HouseState): Performance[] {
     if (!event || event.value.status === 'draft' || !isListed(event.value, nowMs - namedForMs)) return []
-    const { eventId, name, start, end, salesUntil, status } = event.value
+    const { eventId, name, start, end, salesUntil, status, postponement, rescheduled } = event.value
     const passes = [...ticketTypes.values()].flatMap(({ value: { type, validOn } }) =>
       validOn?.length
         ? [{ ticketType: type, days: validOn.map(day => onCalendar(Date.parse(day)).day) }]
@@ -55,6 +57,8 @@ export function doorHouseOf(state: ReplicaState, terminalId: string, nowMs: numb
     const lastDay = momentOf(passes.length > 0 || endMs - startMs > dayMs ? endMs : startMs).day
     const allowsReentry = keptOf(state, reentry).get(reentry.key(eventId))?.isAllowed ?? false
     const isCancelled = status === 'cancelled'
+    const wasToday =
+      rescheduled !== undefined && momentOf(Date.parse(rescheduled.from)).day === momentOf(nowMs).day
     return [
       {
         eventId,
@@ -65,6 +69,7 @@ export function doorHouseOf(state: ReplicaState, terminalId: string, nowMs: numb
         firstDay: momentOf(startMs).day,
         lastDay,
         isCancelled,
+        isPostponed: postponement !== undefined || wasToday,
         allowsReentry,
         passes,
       },

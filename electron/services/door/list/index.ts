@@ -1,4 +1,4 @@
-import { businessDays, dayText } from '#shared/base/business-day'
+import { businessDays, dayNumber, dayText } from '#shared/base/business-day'
 import type { Passed } from '#shared/door/contract'
 import type { Passage } from '#shared/door/entry'
 import type { ListedOrder } from '#shared/door/listed-order'
@@ -15,6 +15,9 @@ export interface ListedEntry {
 
 /** No result depends on a clock that is off by less. */
 export const clockSlackMs = 2 * 3_600_000
+
+const isOn = ({ start, end = start }: Performance, nowMs: number) =>
+  Date.parse(start) - 2 * clockSlackMs <= nowMs && nowMs <= Date.parse(end) + clockSlackMs
 
 /** All that a door decides by: the tickets of today and tomorrow, and who is in. */
 export class DoorList {
@@ -76,12 +79,30 @@ export class DoorList {
   /** The chosen performance, or else all of today. */
   admitting(eventId: string | undefined): Performance[] {
     const [today, now] = [this.today(), this.now()]
-    const isOn = ({ start, end = start }: Performance) =>
-      Date.parse(start) - 2 * clockSlackMs <= now && now <= Date.parse(end) + clockSlackMs
     return this.house.performances.filter(own =>
-      eventId ? own.eventId === eventId : (own.firstDay <= today && today <= own.lastDay) || isOn(own),
+      eventId
+        ? own.eventId === eventId && !this.awaitsNewDate(own)
+        : (own.firstDay <= today && today <= own.lastDay) || isOn(own, now),
     )
   }
+
+  /** A postponed performance admits nobody before its new day, so that no ticket is used up on the old one. */
+  awaitsNewDate = (own: Performance): boolean =>
+    own.isPostponed && !own.isCancelled && this.today() < own.firstDay && !isOn(own, this.now())
+
+  /** A blank counts as in on the day that it was sold for. On a new date its guest has yet to come. */
+  needsNoScan = (
+    { blank }: ListedOrder,
+    { eventId, start }: Pick<Performance, 'eventId' | 'start'>,
+  ): boolean => blank?.eventId === eventId && this.dayAt(blank.soldFor ?? start) === this.dayAt(start)
+
+  /** Whether an entry is of the performance as it is dated now, and not of a night that was given up. */
+  isEntryOf(key: string, { eventId, start }: Pick<Performance, 'eventId' | 'start'>): boolean {
+    const [of, day = ''] = keyspace.entry.parts(key) ?? []
+    return of === eventId && dayNumber(day) >= this.dayAt(start)
+  }
+
+  private dayAt = (at: string): number => this.momentOf(Date.parse(at)).day
 
   /** The day on which a ticket counts now. For a single performance that is its own, whatever the clock says. */
   dayOf({ firstDay, lastDay, passes }: Performance, ticketType?: string): { day: string; isValid: boolean } {

@@ -35,7 +35,10 @@ export const rebookingPlan =
   (order, numbers) => {
     const { rebooked = [] } = order
     const refunds = order.refunds.filter(own => own.operationId === lostIn)
-    if (!canPayAgain({ refunds }) || rebooked.findLast(own => own.lostIn === lostIn)?.orderId !== insteadOf)
+    if (
+      !canPayAgain(order, refunds) ||
+      rebooked.findLast(own => own.lostIn === lostIn)?.orderId !== insteadOf
+    )
       throw new Refusal('EDITED_MEANWHILE', { what: order.number })
     const entry = { operationId: numbers.operationId, lostIn, orderId: newOrderId }
     const due = refunds.filter(own => own.status === 'due')

@@ -27,11 +27,8 @@ export function cancelledEventPlan(
   const { operationId, eventId } = step
   return async (order, numbers) => {
     requireStatus(order, 'sold', 'reserved')
-    if (isClashAt(order, eventId)) {
-      const returned = withReturned(order, order.goods ?? [], operationId)
-      const all = { eventId, lines: [], amountMinor: order.totalMinor, why: { reason } }
-      return takenBack(connection, by, returned, numbers, all)
-    }
+    if (isClashAt(order, eventId))
+      return takenBack(connection, by, order, numbers, { eventId, lines: [], why: { reason } })
     const kept = keptLines(order)
     const lines = kept.filter(line => line.eventId === eventId)
     if (lines.length === 0) throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
@@ -70,31 +67,34 @@ export function giveUpPlan(
   const { eventId } = event
   return (order, numbers) => {
     requireStatus(order, 'sold')
-    const lines = requireKept(order, places)
+    const lines = isClashAt(order, eventId) ? [] : requireKept(order, places)
     const covered = mayGiveUp(order, event, Date.parse(numbers.at))
-    if (!lines.every(line => covered.includes(line))) throw new Refusal('APPROVAL_NEEDED', {})
+    if (covered.length === 0 || !lines.every(line => covered.includes(line)))
+      throw new Refusal('APPROVAL_NEEDED', {})
     const why = { reason: 'The event was postponed', postponedEventId: eventId }
     return takenBack(connection, by, order, numbers, { eventId, lines, why })
   }
 }
 
+/** A clash has no `lines`, and gives its article back. */
 async function takenBack(
   connection: Connection,
   by: Seller,
-  order: Order,
+  before: Order,
   numbers: StepNumbers,
   {
     eventId,
     lines,
-    amountMinor = calledOffMinor(order, lines),
     why,
   }: {
     eventId: string
     lines: TicketLine[]
-    amountMinor?: number
     why: Pick<Refund, 'reason' | 'postponedEventId'>
   },
 ): Promise<StepPlan> {
+  const isClash = isClashAt(before, eventId)
+  const order = isClash ? withReturned(before, before.goods ?? [], numbers.operationId) : before
+  const amountMinor = isClash ? order.totalMinor : calledOffMinor(order, lines)
   const due = await dueBack(connection, by, await asFirstPaid(connection, order), amountMinor, numbers)
   const refunds = due.refunds.map((own, n) => ({ ...own, lines: n === 0 ? lines.map(placeOf) : [], ...why }))
   return {

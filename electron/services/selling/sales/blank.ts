@@ -22,6 +22,8 @@ export interface BlankSale {
   method: 'cash' | 'card'
   /** The order goes by this name, such as `Blank 101`. */
   name?: string
+  /** The start on its paper, if the performance has been postponed since. */
+  soldFor?: string | undefined
   /** What the books call the money if the place cannot be had. */
   clashName: string
   /** The order's note then, because no ticket names the performance and the seat. */
@@ -59,7 +61,8 @@ export function sellBlank(
 
 async function bookingOf(options: SalesOptions, sale: BlankSale) {
   const { connection, replica, clock } = options
-  const { event, type, line } = ticketAt(replica.state, sale.wanted())
+  const { event, type, line: offered } = ticketAt(replica.state, sale.wanted())
+  const line = { ...offered, eventStart: sale.soldFor ?? offered.eventStart }
   requirePricesMet([line])
   const claims = [line, ...rivalsOf(replica.state, line)].map(claimKey)
   const taken = [...(await readKeys(connection, claims)).values()]
@@ -96,7 +99,7 @@ async function bookingOf(options: SalesOptions, sale: BlankSale) {
   const sold = isFree ? { lines: [line] } : { lines: [], goods: [money] }
   return {
     ...sold,
-    blank: { blank: sale.blank, blankOf: event.eventId },
+    blank: { blank: sale.blank, blankOf: event.eventId, blankTicket: line },
     currency,
     startedAt: instantOf(clock),
     making,

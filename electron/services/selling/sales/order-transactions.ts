@@ -57,7 +57,7 @@ export interface Sale {
   buyer?: string | undefined
   isListedWithoutEvent?: boolean
   collector?: Collector | undefined
-  blank?: Pick<Order, 'blank' | 'blankOf'>
+  blank?: Pick<Order, 'blank' | 'blankOf' | 'blankTicket'>
   language?: string | undefined
   startedAt: string
   at: string

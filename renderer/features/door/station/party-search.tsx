@@ -29,6 +29,11 @@ const reveal = (element: HTMLElement | null) => void element?.scrollIntoView({ b
 const isWriting = ({ key, ctrlKey, metaKey }: KeyboardEvent) =>
   /^[\p{L}\d]$/u.test(key) && !ctrlKey && !metaKey
 
+const standingOf = ({ needsNoScan, tickets }: Pick<DoorParty, 'needsNoScan' | 'tickets'>) =>
+  needsNoScan
+    ? text.find.needsNoScan
+    : tickets.length > 0 && text.find.inside(tickets.filter(({ used }) => used).length, tickets.length)
+
 /** Finds people without a ticket in their hand. The field takes the focus at the first letter, and not before. */
 export function PartySearch({
   begunWith,
@@ -107,7 +112,7 @@ export function PartySearch({
       />
       <FailureCallout state={state} />
       <ul className="grid min-h-0 gap-1 overflow-y-auto">
-        {parties.map(({ orderId, eventId, name, number, isPaid, tickets }, n) => (
+        {parties.map(({ orderId, eventId, name, number, isPaid, needsNoScan, tickets }, n) => (
           <li key={`${orderId} ${eventId}`} ref={n === at ? reveal : undefined}>
             <button
               type="button"
@@ -121,10 +126,8 @@ export function PartySearch({
               <span className="text-panel">{name ?? dotted(text.find.noName, number)}</span>
               <span className="text-ink-soft">
                 {dotted(
-                  isPaid
-                    ? text.find.inside(tickets.filter(({ used }) => used).length, tickets.length)
-                    : text.results.unpaid,
-                  tickets[0] && seatWords(tickets[0]),
+                  isPaid ? standingOf({ needsNoScan, tickets }) : text.results.unpaid,
+                  tickets[0] ? seatWords(tickets[0]) : text.find.noPlace,
                 )}
               </span>
             </button>
@@ -167,7 +170,14 @@ function Party({ party, way, timeZone, onChosen, onBack, onOther }: PartyProps) 
   return (
     <>
       <h2 className="text-title">{name ?? text.find.noName}</h2>
-      <p className="-mt-2 text-ink-soft">{dotted(number, !isPaid && text.results.unpaid)}</p>
+      <p className="-mt-2 text-ink-soft">
+        {dotted(
+          number,
+          !isPaid && text.results.unpaid,
+          party.needsNoScan && text.find.needsNoScan,
+          tickets.length === 0 && text.find.noPlace,
+        )}
+      </p>
       <div className="flex gap-2">
         {awaited.length > 0 && (
           <Button

@@ -29,7 +29,7 @@ interface ScanningProps {
 /** The door's screen, at the till and on a phone. */
 export function Scanning({ state, lost, children }: ScanningProps) {
   const { choice, performances, timeZone, tally, heads, isAlone, listAt, waiting, allowsReentry } = state
-  const performance = performances.find(({ eventId }) => eventId === choice?.eventId)
+  const performance = state.postponed ?? performances.find(({ eventId }) => eventId === choice?.eventId)
   const [isLeaving, setIsLeaving] = useState(false)
   const [isTurnRefused, setTurnRefused] = useState(false)
   const way: Way = isLeaving && allowsReentry ? 'out' : 'in'
@@ -79,7 +79,7 @@ export function Scanning({ state, lost, children }: ScanningProps) {
                 : text.setup.allOfToday}
           </h1>
           <p className="figures text-ink-soft">
-            {dotted(choice?.door && text.door(choice.door), tallyWords(tally, heads))}
+            {dotted(choice?.door && text.door(choice.door), !state.postponed && tallyWords(tally, heads))}
           </p>
         </div>
         {allowsReentry && (
@@ -96,6 +96,9 @@ export function Scanning({ state, lost, children }: ScanningProps) {
         )}
         {children}
       </header>
+      {state.postponed && (
+        <Banner tone="warn" title={text.postponed(momentWords(state.postponed.start, timeZone))} />
+      )}
       {isTurnRefused && !allowsReentry && <Banner tone="warn" title={text.noTurn} />}
       {isAlone && !lost && (
         <Banner tone="warn" title={text.alone.title}>

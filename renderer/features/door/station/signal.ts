@@ -17,6 +17,7 @@ export const signals: Record<DoorResult, Signal> = {
   replaced: 'stop',
   unpaid: 'stop',
   cancelled: 'stop',
+  postponed: 'stop',
   'other-performance': 'stop',
   'other-day': 'stop',
   forged: 'stop',

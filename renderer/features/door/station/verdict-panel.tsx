@@ -81,7 +81,7 @@ export function VerdictPanel(props: { answer: Answer; timeZone: string; onOverru
         {seat?.door && result === 'admitted' && <li>→ {text.door(seat.door)}</li>}
       </ul>
       <p className="text-tender">{dotted(name, seat && named(seat.priceName), number)}</p>
-      {!isThrough(verdict) && answer.way === 'in' && !isOfNumber(verdict) && (
+      {!isThrough(verdict) && answer.way === 'in' && !isOfNumber(verdict) && !verdict.isFinal && (
         <KeyedButton keys="F2" size="tender" onPress={onOverrule}>
           {result === 'ask' ? text.letIn : text.anyway}
         </KeyedButton>

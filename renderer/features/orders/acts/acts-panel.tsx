@@ -142,6 +142,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: Choice })
     if (name === 'collect' && view.order.invoice) return ordersText.payInvoice
     if (name === 'exchange') return ordersText.exchangeThese(ordersText.tickets(meant.length))
     if (name === 'money-back') return `${ordersText.acts[name]}: ${dueInWords(view.order)}`
+    if (name === 'give-up' && view.order.lines.length === 0) return ordersText.placeOrMoney
     return key === otherWayKey ? ordersText.payOtherWay : ordersText.acts[name]
   }
 

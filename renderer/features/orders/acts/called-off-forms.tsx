@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { useLocation } from 'wouter'
-import { calledOffMinor } from '#shared/cancelling/called-off'
+import { calledOffMinor, unplaced } from '#shared/cancelling/called-off'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
@@ -25,7 +25,7 @@ export function GiveUpForm({ view: { order, postponed = [] }, chosen, busy, onLe
   const { orderId, currency } = order
   const performance = postponed.find(own => own.eventId === chosen[0]?.eventId) ?? postponed[0]
   if (!performance) return null
-  const lines = order.lines
+  const lines = [...order.lines, ...unplaced(order)]
     .filter((_, n) => performance.lines.includes(n))
     .filter(line => chosen.length === 0 || chosen.some(own => isSamePlace(own, line)))
   const did = ordersText.did.returned(ordersText.tickets(lines.length))
@@ -37,14 +37,14 @@ export function GiveUpForm({ view: { order, postponed = [] }, chosen, busy, onLe
       .then(leaveWhenDone(onLeave))
   return (
     <Form
-      title={ordersText.acts['give-up']}
+      title={order.lines.length > 0 ? ordersText.acts['give-up'] : ordersText.placeOrMoney}
       confirm={text.takeBack(lines.length)}
       disabled={lines.length === 0}
       {...{ busy, onLeave }}
       onConfirm={confirm}
     >
       <Sum name={ordersText.dueBackSum}>{formatMoney(calledOffMinor(order, lines), currency)}</Sum>
-      <p className="text-ink-soft">{text.thenChoose}</p>
+      <p className="text-ink-soft">{order.lines.length > 0 ? text.thenChoose : text.thenPlace}</p>
     </Form>
   )
 }
@@ -77,6 +77,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
         },
   )
   const chosen = options.find(own => own.value === chosenId) ?? options[0]
+  const spendsGift = order.refunds.some(own => own.operationId === lostIn && own.method === 'gift')
   const rebooking = useAction(async () => {
     if (!chosen) return
     const made = await terminal.cancelling.rebook({ ...loss, toEventId: chosen.value, code: drawGiftCode() })
@@ -111,6 +112,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
           {chosen ? text.samePrice : answer.dates.length > 0 ? text.noPlaces : text.noDate}
         </p>
       )}
+      {chosen && spendsGift && <p className="text-warn">{text.spendsGift}</p>}
       <FailureCallout state={state} />
       <FailureCallout state={rebooking.state} />
     </Form>

@@ -27,7 +27,7 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
       )}
       {postponed?.map(({ eventId, name, start }) => (
         <Callout key={eventId} tone="warn" title={text.postponed(name, when(start))}>
-          {text.stayValid}
+          {order.lines.length > 0 ? text.stayValid : text.noPlace}
         </Callout>
       ))}
       {losses?.map(({ lostIn, name, start, isCancelled, rebookedIn }) => (

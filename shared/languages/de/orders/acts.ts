@@ -44,6 +44,7 @@ export const actsText = {
     'cancel-invoice': 'Rechnung stornieren',
   },
   payInvoice: 'Zahlung der Rechnung buchen',
+  placeOrMoney: 'Ein Platz oder das Geld',
   payOtherWay: 'Auf anderem Weg zurückzahlen',
   actHints: {
     'money-back': 'So wie bezahlt wurde, ohne PIN.',

@@ -45,6 +45,7 @@ export const actsText = {
     'cancel-invoice': 'Cancel the invoice',
   },
   payInvoice: 'Take payment for the invoice',
+  placeOrMoney: 'A place, or the money',
   payOtherWay: 'Pay back another way',
   actHints: {
     'money-back': 'The way it came, without a PIN.',

@@ -1,0 +1,34 @@
+import { folded, searchText, seeker } from '#shared/base/folded'
+import { typedMinor } from '#shared/base/money'
+import type { BlankOffer } from '#shared/packs/contract'
+import { named } from '../../ui/text'
+
+export const empty = { number: '', seat: '', area: '', typedArea: '', price: '', typedPrice: '' }
+type Draft = typeof empty
+
+export const keyOf = ({ choice }: BlankOffer) => `${choice.areaId} ${choice.ticketType} ${choice.priceType}`
+
+/** Section and price belong to the seat that they were chosen for. */
+export const withSeat = ({ number }: Draft, seat: string): Draft => ({ ...empty, number, seat })
+
+/** The section with the typed name, or else the only one that has the typed words. */
+function areaNamed(areas: ReadonlyMap<string, string>, typed: string): string | undefined {
+  const fitting = [...areas].filter(([, name]) => seeker(typed)(searchText(named(name))))
+  return fitting.find(([, name]) => fitting.length === 1 || folded(named(name)) === folded(typed))?.[0]
+}
+
+/** The areas that have the typed place, the prices in the chosen or only one, and the typed, chosen or first of these. */
+export function narrowed(
+  offers: readonly BlankOffer[],
+  currency: string,
+  { area, typedArea, price, typedPrice }: Draft,
+) {
+  const areas = new Map(offers.map(own => [own.choice.areaId, own.areaName]))
+  const areaId = typedArea ? areaNamed(areas, typedArea) : area
+  const prices = offers.filter(own => areas.size === 1 || own.choice.areaId === areaId)
+  const isTyped = (own: BlankOffer) =>
+    own.totalMinor === typedMinor(typedPrice, currency) ||
+    (folded(typedPrice) !== '' && folded(named(own.priceName)).startsWith(folded(typedPrice)))
+  const meant = typedPrice ? prices.find(isTyped) : (prices.find(own => keyOf(own) === price) ?? prices[0])
+  return { areas, prices, meant }
+}

@@ -46,7 +46,9 @@ export const states: Record<string, State> = {
     path: '/door',
     answers: {
       'door.state': { ...open, postponed: carmen, allowsReentry: false },
-      'door.scan': { verdicts: [{ ...guest, result: 'postponed', seat, performance: carmen, isFinal: true }] },
+      'door.scan': {
+        verdicts: [{ ...guest, result: 'postponed', seat, performance: carmen, isFinal: true }],
+      },
     },
     scans: 'ABCDEFGHIJKL',
     shows: ({ doorText }) => doorText.advice.postponed,

@@ -50,8 +50,17 @@ describe('a scanner', () => {
     expect(bursts.quiet()).toMatchObject({ withStalls: [...code, ...code].map(key => ({ key })) })
   })
 
-  it.each([['AI', 'AI'], ['Ai', ''], ['50', '']])('that follows %s has left "%s" in the field', (before, left) => {
-    const withStalls = keysOf(before + code).map(key => ({ ...key, metaKey: false, repeat: false, timeStamp: 0 }))
+  it.each([
+    ['AI', 'AI'],
+    ['Ai', ''],
+    ['50', ''],
+  ])('that follows %s has left "%s" in the field', (before, left) => {
+    const withStalls = keysOf(before + code).map(key => ({
+      ...key,
+      metaKey: false,
+      repeat: false,
+      timeStamp: 0,
+    }))
     expect(stalledStart({ codes: [withStalls.slice(2)], withStalls, isEnded: true })).toBe(left)
   })
 

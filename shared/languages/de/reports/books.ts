@@ -110,7 +110,7 @@ export const booksText: Catalogue['booksText'] = {
     'by-day': {
       sheet: 'Nach Tag',
       question: 'Wie laufen die Tage im Vergleich?',
-      about: takenAbout,
+      about: `Nur Tickets, ohne Artikel und Blankotickets ohne Platz. ${takenAbout}`,
     },
     'by-hour': {
       sheet: 'Nach Stunde',

@@ -107,7 +107,7 @@ export const booksText = {
     'by-day': {
       sheet: 'By day',
       question: 'How does one day compare with the next?',
-      about: takenAbout,
+      about: `Tickets only, without articles and blanks that got no place. ${takenAbout}`,
     },
     'by-hour': {
       sheet: 'By hour',

@@ -8,6 +8,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { giveGiftCard } from '../drivers/gift-card'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 /** What a late till would list: a sale by gift card of this order's seat and one more, a note on this order, and a settlement. */
@@ -53,107 +54,109 @@ function lossesBeside(order: Order, slotsFurther: number) {
   return { compare: [], success }
 }
 
-test('what a restore has locked says so at the counter, until an admin decides from one list', async ({
-  startTill,
-}) => {
-  test.slow()
-  const till = await startTill({ demo: true })
-  const keys = await giveGiftCard(till)
-  const counter = await openCounter(till, 'admin')
-  const { page, tender, notice } = counter
-  const go = (name: string) => page.getByRole('link', { name, exact: true }).click()
-  await counter.openEvent('The Salt Road')
-  await counter.goToRow('Stalls centre, row H')
-  const [first = 0, second = 0, third = 0] = await counter.freeSeats()
-  const choose = async (seat: number) => {
-    await counter.clickSeat(String(seat))
-    await expect(counter.basket).toContainText(`Row H, seat ${seat}`)
-  }
-  await choose(first)
-  await page.keyboard.press('Enter')
-  const number = await counter.orderNumber()
-  const kv = (await allUnder(keys, 'order:')).find(({ value }) => value.includes(`"${number}"`))
-  const order = (kv && keyspace.order.read(kv)) as Order
-  const losses = lossesBeside(order, second - first)
-  const strip = page.getByRole('region', { name: 'Missing sales' })
-
-  await test.step('a gift card that is locked in the middle of a sale leaves the sale usable', async () => {
-    await choose(third)
-    await page.keyboard.press('Alt+g')
-    await page.getByLabel('Gift card code').fill('GIFT-25')
-    await page.keyboard.press('Enter')
-    await expect(tender).toContainText('Still to pay')
-    await keys.txn(losses)
-    keys.close()
-    await expect(strip).toContainText('3 changes are missing')
-    await page.keyboard.press('Enter')
-    await page.keyboard.press('Enter')
-    await expect(notice).toContainText('This gift card is locked')
-    await tender.getByRole('button', { name: /Remove.*Gift/i }).click()
-    await page.keyboard.press('Alt+g')
-    await page.getByLabel('Gift card code').fill('gift25')
-    await page.keyboard.press('Enter')
-    await expect(tender).toContainText('This gift card is locked')
-    await page.keyboard.press('Escape')
-    await page.keyboard.press('Enter')
-    await page.keyboard.press('Enter')
-    await counter.orderNumber(number)
-  })
-
-  await test.step('the place, the missing order and the changed order', async () => {
+test(
+  'what a restore has locked says so at the counter, until an admin decides from one list',
+  inSoak,
+  async ({ startTill }) => {
+    test.slow()
+    const till = await startTill({ demo: true })
+    const keys = await giveGiftCard(till)
+    const counter = await openCounter(till, 'admin')
+    const { page, tender, notice } = counter
+    const go = (name: string) => page.getByRole('link', { name, exact: true }).click()
+    await counter.openEvent('The Salt Road')
     await counter.goToRow('Stalls centre, row H')
-    await counter.clickSeat(String(second))
-    await expect(notice).toContainText('kept for T09-000001')
-    await expect(page.getByRole('button', { name: 'Release for all' })).toBeHidden()
-    const isMissing = page.getByText('Order T09-000001 is missing since the restore or take-over.')
-    await scan(page, 'T09-000001')
-    await expect(isMissing).toBeVisible()
-    await go('Counter')
-    await go('Orders')
-    await page.getByRole('textbox', { name: 'Find an order' }).fill('quillfeather')
-    await expect(isMissing).toBeVisible()
-    await page.getByRole('textbox', { name: 'Find an order' }).fill(number)
+    const [first = 0, second = 0, third = 0] = await counter.freeSeats()
+    const choose = async (seat: number) => {
+      await counter.clickSeat(String(seat))
+      await expect(counter.basket).toContainText(`Row H, seat ${seat}`)
+    }
+    await choose(first)
     await page.keyboard.press('Enter')
-    await expect(page.getByText('This order is locked')).toBeVisible()
-    await expect(page.getByRole('button', { name: /^Refund/ })).toBeHidden()
-  })
+    const number = await counter.orderNumber()
+    const kv = (await allUnder(keys, 'order:')).find(({ value }) => value.includes(`"${number}"`))
+    const order = (kv && keyspace.order.read(kv)) as Order
+    const losses = lossesBeside(order, second - first)
+    const strip = page.getByRole('region', { name: 'Missing sales' })
 
-  await go('Counter')
-  await go('Decide')
-  const entry = (name: string) => page.getByRole('listitem', { name })
-  const press = (of: string, name: string) => entry(of).getByRole('button', { name }).click()
-  await expect(entry('T09-000001')).toContainText(
-    `Somebody else now has Row H, seat ${first}.Order ${number}`,
-  )
-  await expect(page.getByRole('button', { name: 'Recover' })).toHaveCount(1)
-  await expect(entry('Settlement 7')).toContainText(order.sellerName)
-  await press('T09-000001', 'Give up…')
-  await expect(entry('T09-000001')).toContainText('This frees 1 place and gift card GIFT-25.')
-  await expectAccessible(page)
-  // Enter is the No.
-  await page.keyboard.press('Enter')
-  for (const name of ['T09-000001', 'Settlement 7']) {
-    await press(name, 'Give up…')
-    await press(name, 'Yes, give it up')
-    await expect(entry(name)).toBeHidden()
-  }
-  await expect(page.getByText('Give €30.00 back without entering a refund').first()).toBeVisible()
-  await press(number, 'Recover')
-  await expect(page.getByText('Nothing is left to decide.')).toBeVisible()
-  await page.getByText('3 changes are decided').click()
-  await go(`Order ${number}`)
-  await expect(page.getByText('Comes late')).toBeVisible()
-  await expect(page.getByRole('button', { name: /^Refund/ })).toBeVisible()
+    await test.step('a gift card that is locked in the middle of a sale leaves the sale usable', async () => {
+      await choose(third)
+      await page.keyboard.press('Alt+g')
+      await page.getByLabel('Gift card code').fill('GIFT-25')
+      await page.keyboard.press('Enter')
+      await expect(tender).toContainText('Still to pay')
+      await keys.txn(losses)
+      keys.close()
+      await expect(strip).toContainText('3 changes are missing')
+      await page.keyboard.press('Enter')
+      await page.keyboard.press('Enter')
+      await expect(notice).toContainText('This gift card is locked')
+      await tender.getByRole('button', { name: /Remove.*Gift/i }).click()
+      await page.keyboard.press('Alt+g')
+      await page.getByLabel('Gift card code').fill('gift25')
+      await page.keyboard.press('Enter')
+      await expect(tender).toContainText('This gift card is locked')
+      await page.keyboard.press('Escape')
+      await page.keyboard.press('Enter')
+      await page.keyboard.press('Enter')
+      await counter.orderNumber(number)
+    })
 
-  await test.step('a sale that was given up is still found, with what is owed', async () => {
-    const owed = page.getByText('Give €30.00 back without entering a refund')
+    await test.step('the place, the missing order and the changed order', async () => {
+      await counter.goToRow('Stalls centre, row H')
+      await counter.clickSeat(String(second))
+      await expect(notice).toContainText('kept for T09-000001')
+      await expect(page.getByRole('button', { name: 'Release for all' })).toBeHidden()
+      const isMissing = page.getByText('Order T09-000001 is missing since the restore or take-over.')
+      await scan(page, 'T09-000001')
+      await expect(isMissing).toBeVisible()
+      await go('Counter')
+      await go('Orders')
+      await page.getByRole('textbox', { name: 'Find an order' }).fill('quillfeather')
+      await expect(isMissing).toBeVisible()
+      await page.getByRole('textbox', { name: 'Find an order' }).fill(number)
+      await page.keyboard.press('Enter')
+      await expect(page.getByText('This order is locked')).toBeVisible()
+      await expect(page.getByRole('button', { name: /^Refund/ })).toBeHidden()
+    })
+
     await go('Counter')
-    await scan(page, 'T09-000001')
-    await expect(page.getByText('Order T09-000001 was given up after a restore.')).toBeVisible()
-    await expect(owed).toBeVisible()
-    await go('Counter')
-    await go('Orders')
-    await page.getByRole('textbox', { name: 'Find an order' }).fill('quillfeather')
-    await expect(owed).toBeVisible()
-  })
-})
+    await go('Decide')
+    const entry = (name: string) => page.getByRole('listitem', { name })
+    const press = (of: string, name: string) => entry(of).getByRole('button', { name }).click()
+    await expect(entry('T09-000001')).toContainText(
+      `Somebody else now has Row H, seat ${first}.Order ${number}`,
+    )
+    await expect(page.getByRole('button', { name: 'Recover' })).toHaveCount(1)
+    await expect(entry('Settlement 7')).toContainText(order.sellerName)
+    await press('T09-000001', 'Give up…')
+    await expect(entry('T09-000001')).toContainText('This frees 1 place and gift card GIFT-25.')
+    await expectAccessible(page)
+    // Enter is the No.
+    await page.keyboard.press('Enter')
+    for (const name of ['T09-000001', 'Settlement 7']) {
+      await press(name, 'Give up…')
+      await press(name, 'Yes, give it up')
+      await expect(entry(name)).toBeHidden()
+    }
+    await expect(page.getByText('Give €30.00 back without entering a refund').first()).toBeVisible()
+    await press(number, 'Recover')
+    await expect(page.getByText('Nothing is left to decide.')).toBeVisible()
+    await page.getByText('3 changes are decided').click()
+    await go(`Order ${number}`)
+    await expect(page.getByText('Comes late')).toBeVisible()
+    await expect(page.getByRole('button', { name: /^Refund/ })).toBeVisible()
+
+    await test.step('a sale that was given up is still found, with what is owed', async () => {
+      const owed = page.getByText('Give €30.00 back without entering a refund')
+      await go('Counter')
+      await scan(page, 'T09-000001')
+      await expect(page.getByText('Order T09-000001 was given up after a restore.')).toBeVisible()
+      await expect(owed).toBeVisible()
+      await go('Counter')
+      await go('Orders')
+      await page.getByRole('textbox', { name: 'Find an order' }).fill('quillfeather')
+      await expect(owed).toBeVisible()
+    })
+  },
+)

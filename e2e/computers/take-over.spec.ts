@@ -5,6 +5,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { inviteOnLoopback } from '../drivers/invite'
 import type { Till } from '../drivers/till'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { CounterPage } from '../pages/counter-page'
 import { demoPassword, SignInPage } from '../pages/sign-in-page'
 
@@ -35,117 +36,119 @@ async function sellOne(page: Page): Promise<string> {
   return counter.orderNumber()
 }
 
-test('a second computer keeps a copy, and a manager takes over there when the main one dies', async ({
-  startTill,
-}) => {
-  test.setTimeout(300_000)
-  const main = await startTill({ demo: true, nodes: 1 })
-  const office = await main.openWindow()
-  await new SignInPage(office).signInAs('admin')
-  await open(office, 'Cluster')
-  await expect(office.getByText(/^All data is on one computer/)).toBeVisible()
-  await expect(office.getByText('Cooperage hatch')).toHaveCount(0)
-  await open(office, 'Invite a computer')
-  await office.getByRole('button', { name: 'Rename T01' }).click()
-  await office.getByRole('textbox', { name: 'Name' }).fill('Office')
-  await office.keyboard.press('Enter')
-  await expect(office.getByText('Office', { exact: true })).toBeVisible()
-  const code = await inviteOnLoopback(main, office, { keepsData: true })
-
-  const copy = await startTill({ nodes: 1 })
-  const page = await copy.openWindow()
-  await page.getByLabel('Invitation code').fill(code)
-  await page.keyboard.press('Enter')
-  await new SignInPage(page).signInAs('admin')
-  const soldAtOffice = await sellOne(office)
-  await open(page, 'Cluster')
-  const officeTile = page.getByRole('listitem', { name: 'Office' })
-  const story = (at: Page) => at.getByRole('region', { name: 'The newest first' })
-  const ownTile = page.getByRole('listitem').filter({ hasText: '· this one' })
-
-  await test.step('the picture shows both, and a drill at the copy shows the pause', async () => {
-    await expect(page.getByText(/^Office is the main computer/)).toBeVisible(patiently)
-    await expect(officeTile).toContainText('Its node leads')
-    await page.getByRole('button', { name: 'Advanced' }).click()
-    await expect(page.locator('body')).not.toContainText('does not know its address')
-    await ownTile.getByRole('button').click()
-    await page.getByRole('button', { name: 'Practise a failure' }).click()
-    await expectAccessible(page)
-    await page.getByRole('button', { name: 'Stop it now' }).click()
-    await expect(page.getByText(/the longest pause in selling was/)).toBeVisible(patiently)
-    await expect(ownTile).toContainText('Has everything')
-    await expect(page.getByRole('button', { name: /2 of 2 computers$/ })).toBeVisible()
+test(
+  'a second computer keeps a copy, and a manager takes over there when the main one dies',
+  inSoak,
+  async ({ startTill }) => {
+    test.setTimeout(300_000)
+    const main = await startTill({ demo: true, nodes: 1 })
+    const office = await main.openWindow()
+    await new SignInPage(office).signInAs('admin')
     await open(office, 'Cluster')
-    await open(office, 'Health')
-    await expect(story(office)).toContainText(/answers again.*Drill: the node of T.*joined the house/)
-    await expect(story(office)).toContainText('now keeps a copy')
-    await open(office, 'Counter')
-  })
+    await expect(office.getByText(/^All data is on one computer/)).toBeVisible()
+    await expect(office.getByText('Cooperage hatch')).toHaveCount(0)
+    await open(office, 'Invite a computer')
+    await office.getByRole('button', { name: 'Rename T01' }).click()
+    await office.getByRole('textbox', { name: 'Name' }).fill('Office')
+    await office.keyboard.press('Enter')
+    await expect(office.getByText('Office', { exact: true })).toBeVisible()
+    const code = await inviteOnLoopback(main, office, { keepsData: true })
 
-  await test.step('the copy names the dead computer, and promises nothing', async () => {
-    await new CounterPage(office).openEvent('The Salt Road')
-    await office.keyboard.press('F1')
-    await expect(office.getByText(/^Row \w+, seat/).first()).toBeVisible()
-    await cutPower(main)
-    await expect(page.getByRole('alert').filter({ hasText: 'Switch on Office.' })).toBeVisible(patiently)
-    await expect(officeTile).toContainText('Does not answer')
-    await expect(story(page)).toContainText('Office does not answer')
-    await expect(page.locator('body')).not.toContainText(/is safe|UNAVAILABLE/)
-  })
+    const copy = await startTill({ nodes: 1 })
+    const page = await copy.openWindow()
+    await page.getByLabel('Invitation code').fill(code)
+    await page.keyboard.press('Enter')
+    await new SignInPage(page).signInAs('admin')
+    const soldAtOffice = await sellOne(office)
+    await open(page, 'Cluster')
+    const officeTile = page.getByRole('listitem', { name: 'Office' })
+    const story = (at: Page) => at.getByRole('region', { name: 'The newest first' })
+    const ownTile = page.getByRole('listitem').filter({ hasText: '· this one' })
 
-  await test.step('only a manager takes over', async () => {
-    await page.getByRole('button', { name: 'Office is broken or gone…' }).click()
-    await expect(page.getByText('This computer’s address is 127.0.0.1.')).toBeVisible()
-    const unlock = async (username: string, password: string) => {
-      await page.getByLabel('Username').fill(username)
-      await page.getByLabel('Password').fill(password)
+    await test.step('the picture shows both, and a drill at the copy shows the pause', async () => {
+      await expect(page.getByText(/^Office is the main computer/)).toBeVisible(patiently)
+      await expect(officeTile).toContainText('Its node leads')
+      await page.getByRole('button', { name: 'Advanced' }).click()
+      await expect(page.locator('body')).not.toContainText('does not know its address')
+      await ownTile.getByRole('button').click()
+      await page.getByRole('button', { name: 'Practise a failure' }).click()
+      await expectAccessible(page)
+      await page.getByRole('button', { name: 'Stop it now' }).click()
+      await expect(page.getByText(/the longest pause in selling was/)).toBeVisible(patiently)
+      await expect(ownTile).toContainText('Has everything')
+      await expect(page.getByRole('button', { name: /2 of 2 computers$/ })).toBeVisible()
+      await open(office, 'Cluster')
+      await open(office, 'Health')
+      await expect(story(office)).toContainText(/answers again.*Drill: the node of T.*joined the house/)
+      await expect(story(office)).toContainText('now keeps a copy')
+      await open(office, 'Counter')
+    })
+
+    await test.step('the copy names the dead computer, and promises nothing', async () => {
+      await new CounterPage(office).openEvent('The Salt Road')
+      await office.keyboard.press('F1')
+      await expect(office.getByText(/^Row \w+, seat/).first()).toBeVisible()
+      await cutPower(main)
+      await expect(page.getByRole('alert').filter({ hasText: 'Switch on Office.' })).toBeVisible(patiently)
+      await expect(officeTile).toContainText('Does not answer')
+      await expect(story(page)).toContainText('Office does not answer')
+      await expect(page.locator('body')).not.toContainText(/is safe|UNAVAILABLE/)
+    })
+
+    await test.step('only a manager takes over', async () => {
+      await page.getByRole('button', { name: 'Office is broken or gone…' }).click()
+      await expect(page.getByText('This computer’s address is 127.0.0.1.')).toBeVisible()
+      const unlock = async (username: string, password: string) => {
+        await page.getByLabel('Username').fill(username)
+        await page.getByLabel('Password').fill(password)
+        await page.keyboard.press('Enter')
+      }
+      await unlock('nora', demoPassword.cashier)
+      await expect(page.getByText('No manager or admin has this username and password.')).toBeVisible()
+      await unlock('aoife', demoPassword.manager)
+      await page.getByRole('button', { name: 'Office is off: go on here' }).click()
+      await expect(page.getByText(/^Switch on Office\./)).toHaveCount(0)
+      await expect(ownTile).toContainText('Its node leads', patiently)
+      await expect(page.getByText(/^A test write was confirmed/)).toBeVisible(patiently)
+      await expect(story(page)).toContainText(/Aoife .* took over at T/)
+      await expect(page.getByRole('button', { name: /1 of 2 computers\./ })).toBeVisible()
+    })
+
+    await test.step('the dead computer is shut out in one step', async () => {
+      await officeTile.getByRole('button').click()
+      await page.getByRole('button', { name: 'This computer was stolen' }).click()
+      await page.getByRole('button', { name: 'Shut it out' }).click()
+      await expect(page.getByText('Office is shut out.')).toBeVisible()
+      await expect(story(page)).toContainText('An admin shut Office out')
+      await expect(story(page)).not.toContainText(/(joined|left) the cluster/)
+      await open(page, 'Tills and updates')
+      await expect(page.getByRole('listitem').filter({ hasText: /^T01/ })).toContainText('shut out')
+    })
+
+    await open(page, 'Backups')
+    await expect(page.getByText(/^T\d\d took over today/)).toBeVisible()
+    expect(await sellOne(page)).not.toMatch(/^T01/)
+
+    await test.step('the dead till’s customer pays for the same basket here', async () => {
+      await page.keyboard.press('Control+ArrowUp')
+      await expect(
+        page.getByRole('button', { name: 'Recall the basket of Office: Fergal Dunne' }),
+      ).toBeFocused(patiently)
       await page.keyboard.press('Enter')
-    }
-    await unlock('nora', demoPassword.cashier)
-    await expect(page.getByText('No manager or admin has this username and password.')).toBeVisible()
-    await unlock('aoife', demoPassword.manager)
-    await page.getByRole('button', { name: 'Office is off: go on here' }).click()
-    await expect(page.getByText(/^Switch on Office\./)).toHaveCount(0)
-    await expect(ownTile).toContainText('Its node leads', patiently)
-    await expect(page.getByText(/^A test write was confirmed/)).toBeVisible(patiently)
-    await expect(story(page)).toContainText(/Aoife .* took over at T/)
-    await expect(page.getByRole('button', { name: /1 of 2 computers\./ })).toBeVisible()
-  })
+      await expect(page.getByText(/^Row \w+, seat/).first()).toBeVisible()
+      await page.keyboard.press('Enter')
+      await expect.poll(() => new CounterPage(page).orderNumber()).toMatch(/-000002$/)
+    })
 
-  await test.step('the dead computer is shut out in one step', async () => {
-    await officeTile.getByRole('button').click()
-    await page.getByRole('button', { name: 'This computer was stolen' }).click()
-    await page.getByRole('button', { name: 'Shut it out' }).click()
-    await expect(page.getByText('Office is shut out.')).toBeVisible()
-    await expect(story(page)).toContainText('An admin shut Office out')
-    await expect(story(page)).not.toContainText(/(joined|left) the cluster/)
-    await open(page, 'Tills and updates')
-    await expect(page.getByRole('listitem').filter({ hasText: /^T01/ })).toContainText('shut out')
-  })
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type(soldAtOffice)
+    await expect(page.getByRole('option').filter({ hasText: soldAtOffice })).toBeVisible()
 
-  await open(page, 'Backups')
-  await expect(page.getByText(/^T\d\d took over today/)).toBeVisible()
-  expect(await sellOne(page)).not.toMatch(/^T01/)
-
-  await test.step('the dead till’s customer pays for the same basket here', async () => {
-    await page.keyboard.press('Control+ArrowUp')
-    await expect(page.getByRole('button', { name: 'Recall the basket of Office: Fergal Dunne' })).toBeFocused(
-      patiently,
-    )
-    await page.keyboard.press('Enter')
-    await expect(page.getByText(/^Row \w+, seat/).first()).toBeVisible()
-    await page.keyboard.press('Enter')
-    await expect.poll(() => new CounterPage(page).orderNumber()).toMatch(/-000002$/)
-  })
-
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type(soldAtOffice)
-  await expect(page.getByRole('option').filter({ hasText: soldAtOffice })).toBeVisible()
-
-  await test.step('closing the desktop application leaves the node running', async () => {
-    await copy.stop()
-    if (test.info().project.name === 'desktop') expect(keepersOf(copy)).toHaveLength(1)
-    for (const pid of keepersOf(copy)) process.kill(pid, 'SIGTERM')
-    await expect.poll(() => keepersOf(copy)).toEqual([])
-  })
-})
+    await test.step('closing the desktop application leaves the node running', async () => {
+      await copy.stop()
+      if (test.info().project.name === 'desktop') expect(keepersOf(copy)).toHaveLength(1)
+      for (const pid of keepersOf(copy)) process.kill(pid, 'SIGTERM')
+      await expect.poll(() => keepersOf(copy)).toEqual([])
+    })
+  },
+)

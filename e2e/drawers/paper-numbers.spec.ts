@@ -2,70 +2,73 @@ import { put } from '../../electron/cluster/txn/index'
 import { keyspace } from '../../electron/keyspace/index'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('a cashier types the last numbers on paper, and the day and the proof name what is missing', async ({
-  startTill,
-}) => {
-  const till = await startTill({ demo: true, nodes: 1 })
-  const { page } = await openCounter(till)
-  const keys = connectTo(till.endpoints)
-  // This is what a restore leaves of a till that is off.
-  const absent = {
-    terminalId: 'T09',
-    name: 'Foyer',
-    enrolledAt: '2026-01-01T12:00:00.000Z',
-    folder: 'foyer',
-    comparedWith: '',
-  }
-  await keys.txn({
-    compare: [],
-    success: [put(keyspace.terminal.key('T09'), keyspace.terminal.encode(absent))],
-  })
-  keys.close()
-  await expect(page.getByRole('button', { name: 'Tell an admin' })).toBeVisible()
+test(
+  'a cashier types the last numbers on paper, and the day and the proof name what is missing',
+  inSoak,
+  async ({ startTill }) => {
+    const till = await startTill({ demo: true, nodes: 1 })
+    const { page } = await openCounter(till)
+    const keys = connectTo(till.endpoints)
+    // This is what a restore leaves of a till that is off.
+    const absent = {
+      terminalId: 'T09',
+      name: 'Foyer',
+      enrolledAt: '2026-01-01T12:00:00.000Z',
+      folder: 'foyer',
+      comparedWith: '',
+    }
+    await keys.txn({
+      compare: [],
+      success: [put(keyspace.terminal.key('T09'), keyspace.terminal.encode(absent))],
+    })
+    keys.close()
+    await expect(page.getByRole('button', { name: 'Tell an admin' })).toBeVisible()
 
-  await page.keyboard.press('Alt+s')
-  const form = page.getByRole('form', { name: 'Last numbers on paper' })
-  const [z, shift] = [form.getByLabel('Z report'), form.getByLabel('Shift')]
-  await expect(z).toBeFocused()
-  const [lostZ, lostShift] = [Number(await z.inputValue()) + 1, Number(await shift.inputValue()) + 1]
-  for (const [typed, sentence] of [
-    ['150.00', 'only the digits'],
-    ['0', 'already given'],
-    ['99999', 'too far above'],
-  ] as const) {
-    await z.fill(typed)
+    await page.keyboard.press('Alt+s')
+    const form = page.getByRole('form', { name: 'Last numbers on paper' })
+    const [z, shift] = [form.getByLabel('Z report'), form.getByLabel('Shift')]
+    await expect(z).toBeFocused()
+    const [lostZ, lostShift] = [Number(await z.inputValue()) + 1, Number(await shift.inputValue()) + 1]
+    for (const [typed, sentence] of [
+      ['150.00', 'only the digits'],
+      ['0', 'already given'],
+      ['99999', 'too far above'],
+    ] as const) {
+      await z.fill(typed)
+      await page.keyboard.press('Enter')
+      await expect(form.getByRole('alert')).toContainText(sentence)
+    }
+    await z.fill(String(lostZ))
+    await page.keyboard.press('Tab')
+    await page.keyboard.type(String(lostShift))
     await page.keyboard.press('Enter')
-    await expect(form.getByRole('alert')).toContainText(sentence)
-  }
-  await z.fill(String(lostZ))
-  await page.keyboard.press('Tab')
-  await page.keyboard.type(String(lostShift))
-  await page.keyboard.press('Enter')
-  await expect(form).toContainText(`Go on after Z report ${lostZ} and Shift ${lostShift}?`)
-  await expect(form.getByRole('button', { name: /^Go on/ })).toBeHidden()
-  await page.keyboard.press('Alt+y')
-  await expect(page.getByLabel('Float')).toBeFocused()
-  await page.keyboard.type('150')
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
+    await expect(form).toContainText(`Go on after Z report ${lostZ} and Shift ${lostShift}?`)
+    await expect(form.getByRole('button', { name: /^Go on/ })).toBeHidden()
+    await page.keyboard.press('Alt+y')
+    await expect(page.getByLabel('Float')).toBeFocused()
+    await page.keyboard.type('150')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('region', { name: 'Cash drawer' })).toContainText('Drawer 1')
 
-  const office = await till.openWindow()
-  await new SignInPage(office).signInAs('admin')
-  const open = async (...names: string[]) => {
-    for (const name of names) await office.getByRole('link', { name, exact: true }).click()
-  }
-  const missing = office.getByRole('status').filter({ hasText: `Z report ${lostZ} is missing` })
-  await open('Reports', 'The day')
-  await expect(missing).toContainText('Foyer (T09) has not reported', { timeout: 60_000 })
-  await expect(missing).not.toContainText('in cash belongs')
-  await open('Cluster', 'Backups')
-  await office.getByRole('button', { name: 'It will not come back' }).click()
-  await office.keyboard.press('Alt+y')
-  await open('Proof')
-  await office.getByRole('button', { name: 'Check now' }).click()
-  await expect(missing).toContainText('In order, apart from the gaps of a restore', { timeout: 60_000 })
-  await expect(missing).not.toContainText('in cash belongs')
-})
+    const office = await till.openWindow()
+    await new SignInPage(office).signInAs('admin')
+    const open = async (...names: string[]) => {
+      for (const name of names) await office.getByRole('link', { name, exact: true }).click()
+    }
+    const missing = office.getByRole('status').filter({ hasText: `Z report ${lostZ} is missing` })
+    await open('Reports', 'The day')
+    await expect(missing).toContainText('Foyer (T09) has not reported', { timeout: 60_000 })
+    await expect(missing).not.toContainText('in cash belongs')
+    await open('Cluster', 'Backups')
+    await office.getByRole('button', { name: 'It will not come back' }).click()
+    await office.keyboard.press('Alt+y')
+    await open('Proof')
+    await office.getByRole('button', { name: 'Check now' }).click()
+    await expect(missing).toContainText('In order, apart from the gaps of a restore', { timeout: 60_000 })
+    await expect(missing).not.toContainText('in cash belongs')
+  },
+)

@@ -2,6 +2,7 @@ import { startFakePrinter } from '../../electron/testing/fake-printer/index'
 import { expectAccessible } from '../drivers/accessible'
 import { expectDocumentTab } from '../drivers/document-tab'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { CounterPage } from '../pages/counter-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
@@ -62,37 +63,39 @@ test('an admin sets the printer up, sees a test page come out, and the house’s
   expect(ticket?.pictures).toBe(1)
 })
 
-test('a stolen till’s ticket key is revoked, and this till signs nothing until it has a new one', async ({
-  startTill,
-}) => {
-  const till = await startTill({ demo: true, nodes: 1 })
-  const page = await till.openWindow()
-  await new SignInPage(page).signInAs('admin')
-  const settings = new SettingsPage(page)
-  await settings.open('Selling')
-  const keys = settings.card('Ticket keys')
-  await keys.getByRole('button', { name: /^Revoke the key .* of T01$/ }).click()
-  await keys.getByRole('button', { name: 'Revoke the key of T01', exact: true }).click()
-  await expect(keys.getByText('Please fill this in.')).toBeVisible()
-  await keys.getByLabel('Why').fill('Stolen from the foyer 🙁')
-  await expectAccessible(page)
-  await keys.getByRole('button', { name: 'Revoke the key of T01', exact: true }).click()
-  await expect(keys.getByText(/Revoked .* by .*: Stolen from the foyer/)).toBeVisible()
+test(
+  'a stolen till’s ticket key is revoked, and this till signs nothing until it has a new one',
+  inSoak,
+  async ({ startTill }) => {
+    const till = await startTill({ demo: true, nodes: 1 })
+    const page = await till.openWindow()
+    await new SignInPage(page).signInAs('admin')
+    const settings = new SettingsPage(page)
+    await settings.open('Selling')
+    const keys = settings.card('Ticket keys')
+    await keys.getByRole('button', { name: /^Revoke the key .* of T01$/ }).click()
+    await keys.getByRole('button', { name: 'Revoke the key of T01', exact: true }).click()
+    await expect(keys.getByText('Please fill this in.')).toBeVisible()
+    await keys.getByLabel('Why').fill('Stolen from the foyer 🙁')
+    await expectAccessible(page)
+    await keys.getByRole('button', { name: 'Revoke the key of T01', exact: true }).click()
+    await expect(keys.getByText(/Revoked .* by .*: Stolen from the foyer/)).toBeVisible()
 
-  const counter = new CounterPage(page)
-  const sell = async () => {
+    const counter = new CounterPage(page)
+    const sell = async () => {
+      await page.getByRole('link', { name: 'Counter' }).click()
+      await counter.openEvent('Night Freight')
+      for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
+      await counter.orderNumber()
+    }
+    await sell()
+    await page.keyboard.press('Alt+t')
+    await expect(counter.notice).toContainText('This till’s ticket key was revoked.')
+
+    await settings.open('Selling')
+    await keys.getByRole('button', { name: 'Create a new key' }).click()
+    await expect(keys.getByText('in use')).toBeVisible()
     await page.getByRole('link', { name: 'Counter' }).click()
-    await counter.openEvent('Night Freight')
-    for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
-    await counter.orderNumber()
-  }
-  await sell()
-  await page.keyboard.press('Alt+t')
-  await expect(counter.notice).toContainText('This till’s ticket key was revoked.')
-
-  await settings.open('Selling')
-  await keys.getByRole('button', { name: 'Create a new key' }).click()
-  await expect(keys.getByText('in use')).toBeVisible()
-  await page.getByRole('link', { name: 'Counter' }).click()
-  await expectDocumentTab(page, () => page.getByRole('button', { name: 'Tickets as PDF' }).click())
-})
+    await expectDocumentTab(page, () => page.getByRole('button', { name: 'Tickets as PDF' }).click())
+  },
+)

@@ -1,7 +1,7 @@
 import { expectAccessible } from '../drivers/accessible'
 import { setPin } from '../drivers/supervisor'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
@@ -68,38 +68,38 @@ test('an order of last week is void with a supervisor’s PIN, and its seat is o
   await expect(orders.timeline).toContainText('approved by Aoife Sexton')
 })
 
-test('five wrong PINs, some at one till and some at another, lock it at both; a new PIN opens it again', async ({
-  counter,
-  till,
-  startTill,
-}) => {
-  await setPin(till, '4711')
-  const other = await openCounter(await startTill({ endpoints: till.endpoints }))
-  const give = async ({ page }: typeof counter, pin: string) => {
-    const form = page.getByRole('form', { name: 'Another price' })
-    await form.getByLabel('PIN').fill(pin)
-    await page.keyboard.press('Enter')
-    return form.getByRole('alert')
-  }
-  for (const window of [counter, other]) {
-    await window.openEvent('Night Freight')
-    for (const key of ['F1', 'Alt+p']) await window.page.keyboard.press(key)
-    const form = window.page.getByRole('form', { name: 'Another price' })
-    await form.getByLabel('Reason').fill('Press')
-    await form.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
-  }
-  for (const [window, left] of [
-    [counter, '4 more tries'],
-    [other, '3 more tries'],
-    [counter, '2 more tries'],
-    [other, 'One more try'],
-  ] as const)
-    await expect(await give(window, '0000')).toContainText(left)
-  await expect(await give(counter, '0000')).toContainText('Aoife Sexton’s PIN is locked')
-  await expect(await give(other, '4711')).toContainText('Aoife Sexton’s PIN is locked')
+test(
+  'five wrong PINs, some at one till and some at another, lock it at both; a new PIN opens it again',
+  inSoak,
+  async ({ counter, till, startTill }) => {
+    await setPin(till, '4711')
+    const other = await openCounter(await startTill({ endpoints: till.endpoints }))
+    const give = async ({ page }: typeof counter, pin: string) => {
+      const form = page.getByRole('form', { name: 'Another price' })
+      await form.getByLabel('PIN').fill(pin)
+      await page.keyboard.press('Enter')
+      return form.getByRole('alert')
+    }
+    for (const window of [counter, other]) {
+      await window.openEvent('Night Freight')
+      for (const key of ['F1', 'Alt+p']) await window.page.keyboard.press(key)
+      const form = window.page.getByRole('form', { name: 'Another price' })
+      await form.getByLabel('Reason').fill('Press')
+      await form.getByLabel('Supervisor').selectOption({ label: 'Aoife Sexton' })
+    }
+    for (const [window, left] of [
+      [counter, '4 more tries'],
+      [other, '3 more tries'],
+      [counter, '2 more tries'],
+      [other, 'One more try'],
+    ] as const)
+      await expect(await give(window, '0000')).toContainText(left)
+    await expect(await give(counter, '0000')).toContainText('Aoife Sexton’s PIN is locked')
+    await expect(await give(other, '4711')).toContainText('Aoife Sexton’s PIN is locked')
 
-  await setPin(till, '8118')
-  await (await give(other, '8118')).waitFor({ state: 'hidden' })
-  await other.expectTotal('€0.00')
-  await expect(other.basket.getByText('Comp · Press')).toBeVisible()
-})
+    await setPin(till, '8118')
+    await (await give(other, '8118')).waitFor({ state: 'hidden' })
+    await other.expectTotal('€0.00')
+    await expect(other.basket.getByText('Comp · Press')).toBeVisible()
+  },
+)

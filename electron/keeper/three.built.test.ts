@@ -7,6 +7,7 @@ import { mayMakeNetworks } from '../testing/computers/network'
 import { keysAt, lackedAt, openHouseAt, Site, untilCopy, untilThree } from '../testing/computers/site'
 import { until } from '../testing/computers/until'
 import { makeDisk } from '../testing/hanging-disk'
+import { soaking } from '../testing/seed'
 
 // Each test goes on with the house that the one before has left, because building one takes long.
 describe.skipIf(!mayMakeNetworks())(
@@ -88,43 +89,45 @@ describe.skipIf(!mayMakeNetworks())(
       expect(await office.command('computers', '--votes', '3')).toMatchObject({ mayFail: 1 })
     })
 
-    it('restore a backup at any of them, and get their votes and later sales back', async () => {
-      const file = join(site.folder, 'backup.db')
-      await bar.command('backup', file)
-      await foyer.sell()
-      const { number = 0 } = (await office.generation()) ?? {}
-      await bar.asAdmin(page => page.rescue.restore({ folder: site.folder, name: 'backup.db' }))
-      await until('the backup is restored', async () => (await office.generation())?.number === number + 1)
-      await untilThree(office)
-    })
+    if (soaking)
+      it('restore a backup at any of them, and get their votes and later sales back', async () => {
+        const file = join(site.folder, 'backup.db')
+        await bar.command('backup', file)
+        await foyer.sell()
+        const { number = 0 } = (await office.generation()) ?? {}
+        await bar.asAdmin(page => page.rescue.restore({ folder: site.folder, name: 'backup.db' }))
+        await until('the backup is restored', async () => (await office.generation())?.number === number + 1)
+        await untilThree(office)
+      })
 
-    it('keep a clone out, shut a stolen computer out, and give its vote to the next', async () => {
-      const clone = site.add('clone')
-      await bar.shutDown()
-      await cp(bar.dataDir, clone.dataDir, { recursive: true })
-      await bar.switchOn()
-      await untilThree(office)
-      await clone.switchOn()
-      await clone.sees('that it is a clone', ({ stop }) => stop?.is === 'clone')
-      await bar.sell()
-      clone.cutPower()
+    if (soaking)
+      it('keep a clone out, shut a stolen computer out, and give its vote to the next', async () => {
+        const clone = site.add('clone')
+        await bar.shutDown()
+        await cp(bar.dataDir, clone.dataDir, { recursive: true })
+        await bar.switchOn()
+        await untilThree(office)
+        await clone.switchOn()
+        await clone.sees('that it is a clone', ({ stop }) => stop?.is === 'clone')
+        await bar.sell()
+        clone.cutPower()
 
-      const [stolen, id] = [bar, await bar.id()]
-      stolen.cutPower()
-      await office.sell()
-      await office.asAdmin(page => page.computers.reportStolen({ id }))
-      await stolen.switchOn()
-      await stolen.sees('that it is shut out', ({ stop }) => stop?.is === 'shut-out')
-      stolen.cutPower()
-      expect(JSON.stringify(await keysAt(office, 'terminal:T03'))).toContain('revoked')
+        const [stolen, id] = [bar, await bar.id()]
+        stolen.cutPower()
+        await office.sell()
+        await office.asAdmin(page => page.computers.reportStolen({ id }))
+        await stolen.switchOn()
+        await stolen.sees('that it is shut out', ({ stop }) => stop?.is === 'shut-out')
+        stolen.cutPower()
+        expect(JSON.stringify(await keysAt(office, 'terminal:T03'))).toContain('revoked')
 
-      await clone.switchOn('--join', await foyer.invite('--keeps-data'))
-      bar = clone
-      await withPowerCuts(3)
-      await bar.sell()
-      await untilThree(office)
-      expect(await lackedAt(office, stolen)).toEqual([])
-    })
+        await clone.switchOn('--join', await foyer.invite('--keeps-data'))
+        bar = clone
+        await withPowerCuts(3)
+        await bar.sell()
+        await untilThree(office)
+        expect(await lackedAt(office, stolen)).toEqual([])
+      })
 
     it('go back to a main computer that sells alone, though the power fails at each step', async () => {
       await office.asAdmin(page => page.computers.setVotes({ votes: 1 }))
@@ -136,20 +139,21 @@ describe.skipIf(!mayMakeNetworks())(
   },
 )
 
-it.skipIf(!mayMakeNetworks())(
-  'two computers sell on while the leader’s disk hangs (needs network namespaces)',
-  { timeout: 400_000 },
-  async () => {
-    await using disk = makeDisk()
-    using site = new Site()
-    const office = await openHouseAt(site.add('office', disk.path))
-    const others = await Promise.all(['foyer', 'bar'].map(name => site.join(name, office)))
-    await office.command('computers', '--votes', '3')
-    await disk.whileFrozen(async () => {
-      for (const one of [...others, ...others]) await one.sell()
-    })
-    await untilThree(office)
-    await office.sell()
-    expect(await lackedAt(office, ...others)).toEqual([])
-  },
-)
+if (soaking)
+  it.skipIf(!mayMakeNetworks())(
+    'two computers sell on while the leader’s disk hangs (needs network namespaces)',
+    { timeout: 400_000 },
+    async () => {
+      await using disk = makeDisk()
+      using site = new Site()
+      const office = await openHouseAt(site.add('office', disk.path))
+      const others = await Promise.all(['foyer', 'bar'].map(name => site.join(name, office)))
+      await office.command('computers', '--votes', '3')
+      await disk.whileFrozen(async () => {
+        for (const one of [...others, ...others]) await one.sell()
+      })
+      await untilThree(office)
+      await office.sell()
+      expect(await lackedAt(office, ...others)).toEqual([])
+    },
+  )

@@ -45,7 +45,7 @@ export const tiers = {
     stages: projects => [
       ...quickStages,
       ...longStages,
-      alone(vitestStep('mutants, sweeps and benches', ['soak'])),
+      alone(vitestStep('rare repairs, sweeps and benches', ['soak'])),
       alone(
         script("the model's deep search", 'electron/lab/model/run.ts', `--seed=${Date.now() % 1_000_000}`),
       ),

@@ -102,6 +102,10 @@ test('a second manager reads a hall that is being edited, takes it over, and the
   await lines(first).fill('A-B 1-5')
   await first.keyboard.press('Control+Enter')
   await places(first, 10)
+  await first.keyboard.press('Alt+t')
+  await lines(first).fill('B 1-2 press')
+  await expect(first.getByText('2 places. Stalls would lose 8 seats.')).toBeVisible()
+  await first.keyboard.press('Escape')
 
   await second.evaluate(hash => location.assign(hash), new URL(first.url()).hash)
   await expect(second.getByText(/Aoife Sexton is editing this hall at T01/)).toBeVisible()

@@ -1,4 +1,5 @@
 import { rulesOf, type Said, type Topic, type Vocabulary } from './rules'
+import { shorthandOf } from './shorthand'
 
 /** What one typed line says. */
 export interface Line extends Said {
@@ -17,10 +18,17 @@ export interface Line extends Said {
   overruled: string[]
 }
 
+/** A typed line as the plain lines that it stands for. */
+export interface Readings {
+  usual: Line[]
+  /** What it says if `A1` is a seat, and not a row. */
+  ofSeats: Line[] | undefined
+}
+
 const lineLength = 400
 
 /** Returns a function that reads one line. It understands the phrases of all `vocabularies`, in any letter case. */
-export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) => Line {
+export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) => Readings {
   const any = (name: keyof Vocabulary) => {
     const phrases = vocabularies.flatMap(words => words[name].split('|')).sort((a, b) => b.length - a.length)
     return `(?:${phrases.join('|').replaceAll(' ', '\\s+')})(?!\\p{L})`
@@ -73,7 +81,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
     return rest.slice(all.length)
   }
 
-  return typed => {
+  function read(typed: string): Line {
     const line: Line = { phrases: new Map(), unknown: [], overruled: [] }
     const text = typed.trim()
     let rest = fromNextWord(readStart(text.slice(0, lineLength), line))
@@ -86,6 +94,15 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
     }
     if (text.length > lineLength) line.unknown.push(`${text.slice(lineLength, lineLength + 20)}…`)
     return line
+  }
+
+  const shorthand = shorthandOf(any)
+  return typed => {
+    const text = typed.trim()
+    const short = text.length > lineLength ? '' : text
+    const usual = (shorthand.rows(short) ?? [text]).map(read)
+    const drawsRows = usual.every(({ seats, unknown }) => seats && unknown.length === 0)
+    return { usual, ofSeats: drawsRows ? undefined : shorthand.seats(short)?.map(read) }
   }
 }
 

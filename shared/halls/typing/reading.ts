@@ -5,7 +5,7 @@ import { noRow } from '../place-label'
 import { type PlanSeat, type PlanSection, seatsAtMost, zonesAtMost } from '../plan'
 import type { Zone } from '../venue'
 import { changesSeats, idleIn, marksSeats } from './effects'
-import type { Line } from './lines'
+import type { Line, Readings } from './lines'
 import { mark } from './marking'
 import { labelsFrom, seatsFrom, type TypedRow, wholeOf } from './rows'
 import { isAmong, type Said, type Span } from './rules'
@@ -45,6 +45,8 @@ export interface TypedHall {
   standing: { name: string; capacity: number; door?: string | undefined; level?: string | undefined }[]
   zones: Zone[]
   hasStage: boolean
+  /** For each line, the name of the area that it belongs to. Empty before the first area. */
+  areaNames: string[]
   problems: LineProblem[]
 }
 
@@ -54,8 +56,15 @@ export type UsualNames = Record<'section' | 'standing', string>
 type Problem = Omit<LineProblem, 'line'>
 
 /** A line draws its rows if they are new to the section, and marks their seats if they are there already. */
-export function readHall(lines: readonly Line[], usual: UsualNames): TypedHall {
-  const hall: TypedHall = { sections: [], standing: [], zones: [], hasStage: true, problems: [] }
+export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHall {
+  const hall: TypedHall = {
+    sections: [],
+    standing: [],
+    zones: [],
+    hasStage: true,
+    areaNames: [],
+    problems: [],
+  }
   const newSeatId = newSeatIds()
   let section: TypedSection | undefined
   let isAfterGap = false
@@ -150,10 +159,14 @@ export function readHall(lines: readonly Line[], usual: UsualNames): TypedHall {
   }
 
   const troubled = new Set<TypedSection | undefined>()
-  for (const [n, line] of lines.entries()) {
-    const found = read(line, n + 1)
-    const problem: Problem | undefined =
-      line.unknown.length > 0 ? { kind: 'unknown', what: line.unknown.join(' ') } : found
+  const isDrawn = ({ rows }: Line) => section?.rows.some(({ label }) => label === rows?.[0])
+  for (const [n, { usual: plain, ofSeats }] of lines.entries()) {
+    const parts = ofSeats?.every(isDrawn) && !plain.some(isDrawn) ? ofSeats : plain
+    const standingBefore = hall.standing.length
+    const found = parts.map(part => read(part, n + 1)).find(Boolean)
+    hall.areaNames.push((hall.standing[standingBefore] ?? section)?.name ?? '')
+    const unknown = parts.find(part => part.unknown.length > 0)?.unknown
+    const problem: Problem | undefined = unknown ? { kind: 'unknown', what: unknown.join(' ') } : found
     if (!problem) continue
     hall.problems.push({ line: n + 1, ...problem })
     troubled.add(section)

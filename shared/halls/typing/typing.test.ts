@@ -6,6 +6,7 @@ import { noRow } from '../place-label'
 import { emptyPlan, type HallPlan, hallPlan, placesOf, seatsIn } from '../plan'
 import { problemsOf } from '../problems'
 import { hallTyper } from '.'
+import { lineKeeper, seatsLost } from './retyping'
 
 const typer = hallTyper([german.word, english.word], { ...english.usual, stage: 'Stage' })
 const type = (text: string, before = emptyPlan) => typer(text, before)
@@ -198,4 +199,35 @@ it('makes a plan that can be stored from whatever is typed', () => {
     }),
     { seed: 22, numRuns: 500 },
   )
+})
+
+it.each([
+  ['Pit: A 10, B 12 and C-D 1-14', 'Pit: A 10\nB 12\nC-D 14'],
+  ['A 1-20, no 13', 'A 1-12, 14-20'],
+  ['10 rows of 14, curved', 'A-J 14 curved'],
+  ['3 Reihen mit je 8 Plätzen', 'A-C 8'],
+  ['A-B 14\nA1 and A14 wheelchair', 'A-B 14\nA 1, 14 wheelchair'],
+  ['A-B 14\nA3-A5, b7 press', 'A-B 14\nA 3-5 press\nB 7 press'],
+  ['A 4\nA1 4\nA1 press', 'A 4\nA1 4 press'],
+])('reads %j as %j', (short, plain) => {
+  const seats = (text: string) =>
+    seatsOf(type(text).plan).map(({ label, x, y, kind, heldFor }) => [label, x, y, kind, heldFor])
+  expect([type(short).problems, seats(short)]).toEqual([[], seats(plain)])
+})
+
+it('counts the seats that typing a section again removes', () => {
+  const { plan } = type('A-E 10\nCircle: A 8')
+  expect(seatsLost(plan, type('Stalls:\nE 1-2 house seats\nCircle: A 9', plan).plan)).toEqual([
+    { name: 'Stalls', count: 48 },
+  ])
+})
+
+it('keeps the lines of the areas that are still drawn and not typed again', () => {
+  const keep = lineKeeper([english.word], english.usual)
+  const earlier = 'Circle:\nA 8\nGallery: 80 standing\nStalls: A-E 10'
+  const { plan } = type(earlier)
+  expect(keep(`${earlier}\nGone: A 2`, 'A-F 10', plan)).toBe(
+    'Circle:\nA 8\nGallery: 80 standing\nStalls:\nA-F 10',
+  )
+  expect(keep(earlier, '', plan)).toBe(earlier)
 })

@@ -39,7 +39,7 @@ function lookOf(worst: PlanProblem | undefined) {
 }
 
 interface ProblemLineProps extends PlanCheck {
-  /** Says what of the typed lines or the file is not in the plan. */
+  /** Says what of the typed lines or the file is not in the plan, or what they would remove. */
   unread?: string | undefined
   children?: ReactNode
 }

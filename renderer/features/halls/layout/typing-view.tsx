@@ -1,6 +1,7 @@
 import { useDeferredValue, useEffect, useId, useMemo, useRef, useState } from 'react'
 import type { HallPlan } from '#shared/halls/plan'
 import { hallTyper } from '#shared/halls/typing/index'
+import { lineKeeper, seatsLost } from '#shared/halls/typing/retyping'
 import { typingText as english } from '#shared/languages/en/halls/typing'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
@@ -11,6 +12,7 @@ import { usePageKeys } from '../../../ui/use-page-keys'
 import { PlanPreview } from '../editor/plan-preview'
 
 const typeHall = hallTyper([text.word, english.word], { ...text.usual, stage: planText.stage })
+const withEarlier = lineKeeper([text.word, english.word], text.usual)
 const problemsShown = 50
 
 interface TypingViewProps {
@@ -26,7 +28,9 @@ interface TypingViewProps {
 /** Lines of text beside the plan that they draw. */
 export function TypingView({ plan, licensedCapacity, keptAs, onDone, onCancel }: TypingViewProps) {
   const storageName = `ticketcd.lines.${keptAs}`
-  const [lines, setLines] = useState(() => localStorage.getItem(storageName) ?? '')
+  const usedName = `ticketcd.used-lines.${keptAs}`
+  const completed = (own: string) => withEarlier(localStorage.getItem(usedName) ?? '', own, plan)
+  const [lines, setLines] = useState(() => completed(localStorage.getItem(storageName) ?? ''))
   useEffect(() => {
     if (lines === '') localStorage.removeItem(storageName)
     else localStorage.setItem(storageName, lines)
@@ -37,12 +41,21 @@ export function TypingView({ plan, licensedCapacity, keptAs, onDone, onCancel }:
   const field = useRef<HTMLTextAreaElement>(null)
   const isEmpty = lines.trim() === ''
   const unread = typed.problems.length
+  const losses = useMemo(() => seatsLost(plan, typed.plan), [plan, typed])
+  const warnings = [
+    unread > 0 && text.unread(unread),
+    ...losses.map(({ name, count }) => text.loses(name, count)),
+    losses.length > 0 && text.typeAll,
+  ]
   // Reads the lines again, because the preview may lag behind them. A line with a problem is selected, not dropped.
   function take() {
     const now = typeHall(lines, plan)
     if (now.problems[0]) selectLine(now.problems[0].line)
     else if (isEmpty) onCancel()
-    else onDone(now.plan)
+    else {
+      localStorage.setItem(usedName, completed(lines))
+      onDone(now.plan)
+    }
   }
   function selectLine(line: number) {
     const end = lines.split('\n', line).join('\n').length
@@ -111,7 +124,7 @@ export function TypingView({ plan, licensedCapacity, keptAs, onDone, onCancel }:
       <PlanPreview
         plan={typed.plan}
         licensedCapacity={licensedCapacity}
-        unread={unread > 0 ? text.unread(unread) : undefined}
+        unread={warnings.filter(Boolean).join(' ')}
       />
     </div>
   )

@@ -28,7 +28,7 @@ const headings = {
   companionOf: 'companionof begleitungvon begleitplatzzu',
   door: 'door entrance gate tur tuer eingang einlass',
   hold: 'hold heldfor sperre gesperrt gesperrtfur',
-  note: 'viewnote note sichthinweis hinweis',
+  note: 'viewnote note notes comment comments remarks sichthinweis hinweis hinweise bemerkung bemerkungen notiz',
   grade: 'grade gute',
 }
 export type Column = keyof typeof headings

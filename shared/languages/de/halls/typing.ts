@@ -7,6 +7,8 @@ export const typingText: Catalogue['typingText'] = {
   take: 'Plan übernehmen',
   cancel: 'Abbrechen',
   keeps: 'Ein getippter Block ersetzt den Block gleichen Namens. Die anderen bleiben.',
+  loses: (section, n) => `${section} würde ${counted(n, 'Platz', 'Plätze')} verlieren.`,
+  typeAll: 'Ein Block behält nur die Plätze, die Sie tippen.',
   usual: { section: 'Parkett', standing: 'Stehplätze', pillar: 'Säule', desk: 'Tonpult' },
   help: 'Was Sie tippen können',
   examples: [
@@ -44,6 +46,7 @@ export const typingText: Catalogue['typingText'] = {
   word: {
     rows: 'reihen|reihe',
     to: 'bis',
+    of: 'zu|à|mit|mit je|zu je',
     and: 'und',
     seats: 'plätze|plätzen|platz|sitze|sitzen|sitz|stühle|stühlen|stuhl',
     box: 'loge',

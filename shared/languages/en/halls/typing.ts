@@ -7,6 +7,8 @@ export const typingText = {
   take: 'Use this plan',
   cancel: 'Cancel',
   keeps: 'A typed section replaces the section of the same name. The others stay.',
+  loses: (section: string, n: number) => `${section} would lose ${counted(n, 'seat')}.`,
+  typeAll: 'A section keeps only the seats that you type.',
   usual: { section: 'Stalls', standing: 'Standing', pillar: 'Pillar', desk: 'Sound desk' },
   help: 'What you can type',
   /** Each example is a line that can be typed, and what it does. */
@@ -46,6 +48,7 @@ export const typingText = {
   word: {
     rows: 'rows|row',
     to: 'to',
+    of: 'of|with|x',
     and: 'and',
     seats: 'seats|seat|places|place|chairs|chair',
     box: 'box',

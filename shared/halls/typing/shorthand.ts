@@ -1,0 +1,39 @@
+import type { Vocabulary } from './rules'
+
+/** Rewrites short forms as the plain lines that they stand for. Each gives undefined for any other text. */
+export function shorthandOf(any: (name: keyof Vocabulary) => string) {
+  const and = `(?:\\s*[,;&+]\\s*|\\s+${any('and')}\\s+)`
+  const itemsOf = (list: string) => list.split(new RegExp(and, 'iu'))
+  const row = `(?:${any('rows')}\\s*)?[a-z]{1,2}(?:-[a-z]{1,2})?\\s+\\d+(?:-\\d+)?(?:\\s*${any('seats')})?`
+  // In `A 1-20, no 13`, `no` is not a row.
+  const rowList = new RegExp(
+    `^([^,:]+:\\s*)?(${row}(?:${and}(?!${any('without')}|${any('filler')}|${any('to')})${row})+)$`,
+    'iu',
+  )
+  const block = new RegExp(
+    `^([^,:]+:\\s*)?([1-9]|1\\d|2[0-6])\\s+${any('rows')}\\s+${any('of')}\\s*(\\d.*)$`,
+    'iu',
+  )
+  const seat = '[a-z]{1,2}\\d+(?:-[a-z]{0,2}\\d+)?'
+  const seatList = new RegExp(`^(${seat}(?:${and}${seat})*)\\s+(\\p{L}.*)$`, 'iu')
+  return {
+    /** `A 10, B 12` and `10 rows of 14` */
+    rows(text: string): string[] | undefined {
+      const [, name = '', count, seats] = block.exec(text) ?? []
+      if (count) return [`${name}A-${String.fromCharCode(64 + Number(count))} ${seats}`]
+      const [, heading = '', list] = rowList.exec(text) ?? []
+      return list ? itemsOf(list).map(item => heading + item) : undefined
+    },
+    /** `A1 and A14 wheelchair` and `C3-C6 press`: a line for each row. */
+    seats(text: string): string[] | undefined {
+      const [, list, marks] = seatList.exec(text) ?? []
+      if (!list) return undefined
+      const byRow = new Map<string, string[]>()
+      for (const item of itemsOf(list.toUpperCase())) {
+        const label = item.replace(/\d.*/, '')
+        byRow.set(label, [...(byRow.get(label) ?? []), item.replaceAll(label, '')])
+      }
+      return [...byRow].map(([label, numbers]) => `${label} ${numbers.join(', ')} ${marks}`)
+    },
+  }
+}

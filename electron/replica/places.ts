@@ -34,7 +34,10 @@ export function placeAt(
   return { area, slot, placeLabel: seatLabel(found.row, label), zone, kind, door, viewNote }
 }
 
-export const isSoldBy = ({ sells }: TicketType, { area, zone }: PlaceFound): boolean =>
+export const isSoldBy = (
+  { sells }: TicketType,
+  { area, zone }: { area: Area; zone?: string | undefined },
+): boolean =>
   sells.by === 'area' ? sells.areaId === area.areaId : zone !== undefined && sells.zones.includes(zone)
 
 /** The ticket types that sell a place, by rank. */

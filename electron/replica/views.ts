@@ -3,6 +3,7 @@ import { type Event, isListed, placeCount, withdrawnOf } from '#shared/events/ev
 import { isPaidByOne } from '#shared/events/price-terms'
 import type { Venue } from '#shared/halls/venue'
 import { settingOf } from './house-settings'
+import { notOffered } from './not-offered'
 import { holderOf } from './packed-claims'
 import { planOf, stagesOf } from './seating'
 import { lostToRivals, rivalSlots, shownState, shownText } from './shown-slots'
@@ -26,9 +27,9 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
   if (!house || !event) return undefined
   // This runs for every sale, so the fields are written out: spreads would take a hundred times as long.
   const { eventId, name, presenter, type, location, start, end, salesUntil, status, currency } = event
-  const { capacity, sold, reserved, held, blocked, ended } = occupancy(house)
+  const { capacity, sold, reserved, held, blocked, unsellable } = occupancy(house)
   const fromMinor = lowestPaidMinor(house)
-  const left = Math.max(0, capacity - sold - reserved - held - blocked - ended)
+  const left = Math.max(0, capacity - sold - reserved - held - blocked - unsellable)
   return {
     eventId,
     name,
@@ -61,10 +62,10 @@ function lowestPaidMinor(house: HouseState): number | undefined {
 }
 
 function occupancy(house: HouseState) {
-  const total = { capacity: 0, sold: 0, reserved: 0, held: 0, blocked: 0, ended: 0 }
+  const total = { capacity: 0, sold: 0, reserved: 0, held: 0, blocked: 0, unsellable: 0 }
   for (const kept of house.areas.values()) {
     const { area, claims } = kept
-    total.ended += lostToRivals(kept)
+    total.unsellable += lostToRivals(kept) + notOffered(house, kept)
     total.capacity += area ? placeCount(area.value) : 0
     total.sold += claims.counts.sold
     total.reserved += claims.counts.reserved

@@ -13,7 +13,7 @@ import { makeEventsContract } from './make-events'
 
 /**
  * A row of the events list, with its availability. Counts are slots: `left` = capacity − sold − reserved − held −
- * blocked, less the seats that are taken out for a wheelchair place.
+ * blocked, less the seats that are taken out for a wheelchair place, and the places that no ticket sells.
  */
 export const eventSummary = z.looseObject({
   eventId: z.string(),

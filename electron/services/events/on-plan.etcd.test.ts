@@ -5,9 +5,10 @@ import { areasAtMost, type HallPlan } from '#shared/halls/plan'
 import { blockedAtOnce } from '#shared/selling/block'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { keyspace } from '../../keyspace'
+import { eventRow } from '../../replica'
 import { publishPlan } from '../../testing/halls'
 import { houseForEachTest } from '../../testing/house-for-each-test'
-import { inDays, newPerformance, seatOf } from '../../testing/performances'
+import { frontTicket, inDays, newPerformance, seatOf } from '../../testing/performances'
 import { newSale } from '../../testing/terminal'
 import { eventChoices } from './choices'
 
@@ -48,6 +49,21 @@ describe('an event on a hall’s plan', () => {
       other.selling.hold(other.seller, { ...newSale(), wanted: seatOf('play', slot) })
     await expect(hold(0)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
     await hold(2)
+  })
+
+  it('counts a place as left only once a ticket sells it', async () => {
+    await using till = await house.start()
+    const plan = await publishPlan(till.halls, theatre())
+    const pit = { ...frontTicket(), type: 'pit', sells: { by: 'area' as const, areaId: 'pit' } }
+    await till.events.create(by, newPerformance('seated', { plan }))
+    await till.events.create(by, newPerformance('standing', { plan, ticketTypes: [pit] }, inDays(2)))
+    const left = async () => {
+      await till.caughtUp()
+      return ['seated', 'standing'].map(id => eventRow(till.replica.state.houses.get(id))?.left)
+    }
+    expect(await left()).toEqual([18, 80])
+    await till.events.addTicketType(by, { eventId: 'standing', ticketType: frontTicket() })
+    expect(await left()).toEqual([18, 98])
   })
 
   it('is offered the published version with its zones’ names, and not its sections one by one', async () => {

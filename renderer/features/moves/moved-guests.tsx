@@ -1,5 +1,5 @@
 import { FileText, Printer } from 'lucide-react'
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { MovedGuests as Guests } from '#shared/moves/contract'
 import { usePaper } from '../../stores/paper'
 import { Callout } from '../../ui/banner'
@@ -20,12 +20,14 @@ interface MovedGuestsProps {
   isMoving: boolean
   guests: readonly Guests[]
   onChanged(): Promise<void>
+  /** What else is left to do after the move. */
+  children: ReactNode
 }
 
 const ticketsOwed = (guests: readonly Guests[]) => guests.flatMap(owedOf).length
 
 /** Lists the moved guests with their telephone numbers, and prints their new tickets. */
-export function MovedGuests({ eventId, planName, isMoving, guests, onChanged }: MovedGuestsProps) {
+export function MovedGuests({ eventId, planName, isMoving, guests, onChanged, children }: MovedGuestsProps) {
   const printer = usePaper(paper => (paper.known ? paper.printer.state : 'unknown'))
   /** The guests whose tickets are about to be replaced. */
   const [asked, setAsked] = useState<readonly Guests[]>()
@@ -51,6 +53,7 @@ export function MovedGuests({ eventId, planName, isMoving, guests, onChanged }: 
         <Callout tone={isMoving ? 'warn' : 'ok'} title={isMoving ? text.isMoving : text.isOn(planName)}>
           {owing.length > 0 ? text.owed(ticketsOwed(owing)) : !isMoving && text.noneOwed}
         </Callout>
+        {children}
         <FailureCallout state={printing.state} />
         <FailureCallout state={opening.state} />
         {asked ? (

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
 import { useLocation } from 'wouter'
 import { useHalls } from '../../stores/shown-states'
 import { useTimeZone } from '../../stores/terminal'
@@ -13,7 +13,8 @@ import { type LayoutId, movePath } from '../halls/paths'
 import { Frame } from './frame'
 import { MovedGuests } from './moved-guests'
 import { Proposals } from './proposals'
-import { guestsPath, isLayout, performancePath, planName, targetsIn } from './targets'
+import { guestsPath, isLayout, performancePath, planName, type Target, targetsIn } from './targets'
+import { Unpriced } from './unpriced'
 
 const againMs = 1_000
 
@@ -31,6 +32,8 @@ export function PerformancePage({ eventId, asked, stays }: PerformancePageProps)
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
   const { answer: performance, state, run: reread } = useRead(() => terminal.moves.guests({ eventId }))
+  /** What no ticket sells on the plan that the performance was last sent to. */
+  const [sent, setSent] = useState<{ to: Target['plan']; unsold: readonly string[] }>()
   useEffect(() => {
     const timer = performance?.isMoving ? setTimeout(reread, againMs) : undefined
     return () => clearTimeout(timer)
@@ -51,6 +54,7 @@ export function PerformancePage({ eventId, asked, stays }: PerformancePageProps)
     one => !isLayout(one.plan, plan) || one.plan.version !== plan?.version,
   )
   const target = stays ? undefined : targets.find(one => isLayout(one.plan, asked ?? plan))
+  const unpriced = sent && isLayout(sent.to, plan) && sent.to.version === plan?.version ? sent.unsold : []
   const own = { value: '', label: text.staysOn(planName(halls, plan)) }
   const options = targets.map(one => ({
     value: performancePath(eventId, one.plan),
@@ -72,9 +76,19 @@ export function PerformancePage({ eventId, asked, stays }: PerformancePageProps)
       }
     >
       {target ? (
-        <Proposals key={target.name} eventId={eventId} target={target} onChanged={reread} />
+        <Proposals
+          key={target.name}
+          eventId={eventId}
+          target={target}
+          onChanged={unsold => {
+            setSent({ to: target.plan, unsold })
+            return reread()
+          }}
+        />
       ) : (
-        <MovedGuests {...performance} planName={planName(halls, plan)} onChanged={reread} />
+        <MovedGuests {...performance} planName={planName(halls, plan)} onChanged={reread}>
+          {unpriced.length > 0 && <Unpriced {...{ eventId, name }} unsold={unpriced} />}
+        </MovedGuests>
       )}
     </Frame>
   )

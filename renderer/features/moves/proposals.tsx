@@ -13,7 +13,11 @@ import { useProposals } from './use-proposals'
 import { obstacleSentence } from './words'
 
 /** What a move would change, and each party's proposals, beside the map. Enter accepts the chosen ones. */
-export function Proposals(props: { eventId: string; target: Target; onChanged(): Promise<void> }) {
+export function Proposals(props: {
+  eventId: string
+  target: Target
+  onChanged(unsold: readonly string[]): Promise<void>
+}) {
   const { eventId, target } = props
   const { preview, parties, reading, accepting, choose } = useProposals(eventId, target, props.onChanged)
   const [wanted, setCursor] = useState(0)

@@ -14,6 +14,7 @@ import { hallsPath, type LayoutId } from '../halls/paths'
 import { Frame } from './frame'
 import { RunTable } from './run-table'
 import { guestsPath, isLayout, type Target, targetsIn } from './targets'
+import { Unpriced } from './unpriced'
 import { useKeys } from './use-keys'
 import { needsNoChoice, useRun } from './use-run'
 
@@ -45,11 +46,20 @@ function Run({ halls, target }: { halls: HallList; target: Target }) {
   const toggle = (eventIds: readonly string[]) =>
     setToggled(new Set([...toggled, ...eventIds].filter(id => toggled.has(id) !== eventIds.includes(id))))
   const unsold = [...new Set(ticked.flatMap(({ effects }) => effects.unsold))]
+  // The first date of a run can give its new ticket to the others.
+  const unpriced = moved
+    .filter(({ effects }) => effects.unsold.length > 0)
+    .filter((one, n, all) => all.findIndex(({ name }) => name === one.name) === n)
   useKeys({ Enter: ticked.length > 0 && (() => moving.run(ticked)) })
   return (
     <>
       <FailureCallout state={reading} />
-      {moved > 0 && <Callout tone="ok" title={text.moved(moved)} />}
+      {moved.length > 0 && <Callout tone="ok" title={text.moved(moved.length)} />}
+      <div className="grid max-h-48 shrink-0 gap-3 overflow-y-auto empty:hidden">
+        {unpriced.map(({ eventId, name, effects }) => (
+          <Unpriced key={eventId} {...{ eventId, name }} unsold={effects.unsold} />
+        ))}
+      </div>
       {listed && (
         <Card className="min-h-24 overflow-hidden">
           <RunTable {...{ halls, target, candidates, ticked, failures }} onToggle={toggle} />

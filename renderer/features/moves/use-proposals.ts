@@ -16,7 +16,11 @@ const choicesOf = (parties: readonly MoveParty[]): MoveChoices =>
   }))
 
 /** The proposals for one move, the manager's choices among them, and accepting those. */
-export function useProposals(eventId: string, { plan }: Target, onChanged: () => Promise<void>) {
+export function useProposals(
+  eventId: string,
+  { plan }: Target,
+  onChanged: (unsold: readonly string[]) => Promise<void>,
+) {
   const [read] = useState(() => (choices: MoveChoices) => terminal.moves.preview({ eventId, plan, choices }))
   const { answer: preview, state, run: ask } = useLatest(read)
   // A choice shows at once. The till's answer replaces it, with other proposals where the choice took their seats.
@@ -40,7 +44,7 @@ export function useProposals(eventId: string, { plan }: Target, onChanged: () =>
       throw failure
     } finally {
       // After a refusal too: another manager may have moved the performance.
-      await onChanged()
+      await onChanged(preview?.unsold ?? [])
     }
   })
 

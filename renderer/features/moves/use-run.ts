@@ -14,19 +14,21 @@ export const needsNoChoice = ({ effects }: MoveCandidate): boolean =>
 /** The performances that could move to `target`, and moving several of them, one after another. */
 export function useRun({ plan }: Target) {
   const { answer: listed, state: reading, run: reread } = useRead(() => terminal.moves.candidates({ plan }))
-  const [moved, setMoved] = useState(0)
+  const [moved, setMoved] = useState<readonly MoveCandidate[]>([])
   const [failures, setFailures] = useState<ReadonlyMap<string, unknown>>(new Map())
   const moving = useAction(async (performances: readonly MoveCandidate[]) => {
     setFailures(new Map())
-    for (const { eventId } of performances)
+    for (const performance of performances) {
+      const { eventId } = performance
       try {
         // A retry needs no id of its own: a performance that is on the plan already is refused.
         await terminal.moves.move({ operationId: newId(), eventId, plan, choices: [] })
-        setMoved(count => count + 1)
+        setMoved(before => [...before, performance])
       } catch (failure) {
         setFailures(before => new Map(before).set(eventId, failure))
         if (!isRefusal(failure, 'NOT_MOVED')) break
       }
+    }
     await reread()
   })
   return { listed, reading, moving, moved, failures }

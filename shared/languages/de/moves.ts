@@ -34,6 +34,7 @@ export const moveText: Catalogue['moveText'] = {
           ? `${name} ist neu und hat ${seats(to)}.`
           : `${name} bekommt ${seats(to)} statt ${count(from)}.`,
     unsold: names => `Keine Ticketart verkauft die Plätze in ${listOf(names.map(name => `„${name}“`))}.`,
+    priceThem: name => `Preise für ${name} festlegen`,
     unsoldNext: 'Legen Sie nach dem Umzug auf der Seite der Vorstellung eine an.',
   },
   parties: (n, people) => `Neue Plätze für ${parties(n)}, ${guests(people)}`,

@@ -35,6 +35,7 @@ export const moveText = {
           : `${name} gets ${counted(to, 'place')} instead of ${count(from)}.`,
     unsold: (names: readonly string[]) =>
       `No ticket type sells the places of ${listOf(names.map(name => `“${name}”`))}.`,
+    priceThem: (name: string) => `Give them a price in ${name}`,
     unsoldNext: 'Add one on the performance’s page after the move.',
   },
   parties: (n: number, people: number) =>

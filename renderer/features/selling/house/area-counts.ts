@@ -1,5 +1,7 @@
 import type { HouseArea } from '#shared/events/contract'
-import type { SlotState } from '#shared/selling/occupancy'
+import type { TicketType } from '#shared/events/event'
+import { type SlotState, slotState } from '#shared/selling/occupancy'
+import type { Plan } from '../../../seat-plan/plan'
 
 type Counts = Readonly<Partial<Record<string, number>>>
 
@@ -21,4 +23,22 @@ export function placesIn(areas: readonly Pick<HouseArea, 'states'>[], ...states:
     (sum, area) => states.reduce((more, state) => more + (countsOf(area)[state] ?? 0), sum),
     0,
   )
+}
+
+/** Returns a function that counts the free places which one of these ticket types sells. */
+export function leftCounter(plan: Plan, types: readonly TicketType[]) {
+  const zones = types.flatMap(({ sells }) => (sells.by === 'zones' ? sells.zones : []))
+  const wholeAreas = types.flatMap(({ sells }) => (sells.by === 'area' ? sells.areaId : []))
+  const isUnsold = plan.zones.map(zone => !zones.includes(zone))
+  const unsoldAmong = (seats: Int32Array) =>
+    isUnsold.includes(true)
+      ? [...seats].flatMap((seat, slot) => (isUnsold[plan.zone[seat] ?? -1] ? slot : []))
+      : []
+  const unsold = new Map(plan.areas.map(({ areaId, indexOfSlot }) => [areaId, unsoldAmong(indexOfSlot)]))
+  const leftIn = (own: HouseArea) => {
+    const slots = wholeAreas.includes(own.area.areaId) ? [] : unsold.get(own.area.areaId)
+    if (!slots) return 0
+    return placesIn([own], slotState.free) - slots.filter(slot => own.states[slot] === slotState.free).length
+  }
+  return (areas: readonly HouseArea[]): number => areas.reduce((sum, own) => sum + leftIn(own), 0)
 }

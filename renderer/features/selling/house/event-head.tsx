@@ -1,21 +1,27 @@
+import { useMemo } from 'react'
 import { placeCount } from '#shared/events/event'
 import { slotState } from '#shared/selling/occupancy'
-import { areasNow, type HouseFacts, useHouse } from '../../../stores/house'
+import { areasNow, type HouseFacts, useHouse, useSeatPlan } from '../../../stores/house'
 import { useTimeZone } from '../../../stores/terminal'
 import { useStaleSince } from '../../../stores/use-selling'
 import { clockTime, dayAndTime, timeOfDay } from '../../../ui/dates'
 import { LiveText } from '../../../ui/live-text'
 import { counterText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { placesIn } from './area-counts'
+import { leftCounter, placesIn } from './area-counts'
 
 const minuteMs = 60_000
 
 /** The event being sold: its name, time, location and occupancy. */
-export function EventHead({ house: { event } }: { house: HouseFacts }) {
+export function EventHead({ house: { event, ticketTypes } }: { house: HouseFacts }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
   const staleSince = useStaleSince()
+  const plan = useSeatPlan()
+  const left = useMemo(() => {
+    const count = leftCounter(plan, ticketTypes)
+    return () => counterText.left(count(areasNow()))
+  }, [plan, ticketTypes])
   // The time comes first because the end of the line may be truncated.
   const about = [
     dayAndTime(event.start, now, timeZone),
@@ -52,8 +58,6 @@ export function EventHead({ house: { event } }: { house: HouseFacts }) {
     </header>
   )
 }
-
-const left = () => counterText.left(placesIn(areasNow(), slotState.free))
 
 function sold(): string {
   const areas = areasNow()

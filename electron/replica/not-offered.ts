@@ -1,0 +1,39 @@
+import { placeCount, withdrawnOf } from '#shared/events/event'
+import type { Section } from '#shared/halls/venue'
+import { slotState } from '#shared/selling/occupancy'
+import { isSoldBy } from './places'
+import { shownState } from './shown-slots'
+import type { AreaState, HouseState } from './state'
+
+/** How many free places of an area no ticket type sells. */
+export function notOffered({ ticketTypes }: HouseState, kept: AreaState): number {
+  const area = kept.area?.value
+  if (!area) return 0
+  const isOffered = (zone?: string) => {
+    for (const { value } of ticketTypes.values()) if (isSoldBy(value, { area, zone })) return true
+    return false
+  }
+  if (area.kind === 'general-admission') {
+    const { sold, reserved, held, blocked } = kept.claims.counts
+    return isOffered() ? 0 : placeCount(area) + withdrawnOf(area) - sold - reserved - held - blocked
+  }
+  let count = 0
+  for (const [zone, slots] of kept.section ? slotsByZone(kept.section) : [])
+    if (!isOffered(zone)) count += slots.filter(slot => shownState(kept, slot) === slotState.free).length
+  return count
+}
+
+const zoneIndex = new WeakMap<Section, Map<string, number[]>>()
+
+function slotsByZone(section: Section) {
+  let index = zoneIndex.get(section)
+  if (!index) {
+    index = new Map()
+    for (const { zone, slot } of section.rows.flatMap(row => row.seats)) {
+      if (!index.has(zone)) index.set(zone, [])
+      index.get(zone)?.push(slot)
+    }
+    zoneIndex.set(section, index)
+  }
+  return index
+}

@@ -105,6 +105,10 @@ it.each([
   ['1.000,50 €', 'EUR', 1_000_50],
   ['chf 22', 'CHF', 22_00],
   ['$5', 'CAD', 5_00],
+  ['50p', 'GBP', 50],
+  ['5 Cent', 'EUR', 5],
+  ['50p', 'EUR', undefined],
+  ['1.50p', 'GBP', undefined],
   ['€22', 'GBP', undefined],
   ['1£2', 'GBP', undefined],
 ])('takes the sign of “%s” only if it is that of %s', (typed, code, minor) => {

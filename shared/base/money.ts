@@ -10,12 +10,16 @@ export const priceMinor = amountMinor.max(250_000_000)
 /** ISO 4217 code. */
 export const currency = z.string().regex(/^[A-Z]{3}$/)
 
+const coinNames: Record<string, string[]> = { GBP: ['p', 'pence'], EUR: ['ct', 'cent', 'cents'] }
+
 /**
- * Parses a typed amount into minor units: `50` is fifty whole units, `7.5` or `7,50` has cents.
+ * Parses a typed amount into minor units: `50` is fifty whole units, `7.5` or `7,50` has cents, and `50p` is pence.
  *
  * @returns undefined if the text is not a valid amount in this currency.
  */
 export function typedMinor(typed: string, currency: string): number | undefined {
+  const [, coins, coin = ''] = /^(\d\d?) ?([a-z]+)$/i.exec(typed) ?? []
+  if (coinNames[currency]?.includes(coin.toLowerCase())) return Number(coins)
   const digits = currencyDigits(currency)
   const match = /^(\d{1,9})(?:[.,](\d*))?$/.exec(ungrouped(unsigned(typed, currency)))
   const fraction = match?.[2] ?? ''

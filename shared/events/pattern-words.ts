@@ -83,7 +83,7 @@ const meanings: [string, (((parts: Parts) => Meaning) | Lead)?][] = [
   [whole('weekdays|wochentags|werktags'), () => span(0, 4)],
   [whole('weekends?|wochenenden?'), () => span(5, 6)],
   [`[-–—]|${whole('to|till|until|through|bis')}`, () => ({ is: 'to' })],
-  [whole('not|except|without|nicht|außer|ausser|ohne'), () => ({ is: 'not' })],
+  [whole('not?|except|excluding|without|nicht|keine?|außer|ausser|ohne'), () => ({ is: 'not' })],
   ['[,;\\n]', () => ({ is: 'comma' })],
   [`[&+/]|${whole('and|also|und|auch')}`, 'and'],
   [whole('from|starting|von|vom|ab'), 'from'],

@@ -20,6 +20,7 @@ describe('a typed pattern of dates', () => {
     'Tuesday to Friday 19:30, Saturday 14:30 and 19:30, Sunday 15:00, not on the 24th',
     'Dienstag bis Freitag 19:30, Samstag 14:30 und 19:30, Sonntag 15:00, nicht am 24.',
     'Di.–Fr. um 19.30 Uhr; samstags 14.30 & 19.30; So 15 Uhr am Sonntag 15 Uhr außer 24.12.',
+    '7.30pm Tue-Sat, 2.30pm Sat, 3pm Sun, no Thursdays',
     'tue-sat 7.30pm sat 2:30 pm sun 3pm except 24 Dec',
     'Tue, Wed, Thu, Fri and Sat at 1930, weekends 1430, Sun 15, not Sun 14:30, not Dec 24',
     'daily except Monday and Sunday 19:30, Sat 14:30, Sun 15h, but not Thu 24/12/2026',
@@ -95,7 +96,7 @@ describe('a typed pattern of dates', () => {
     ['Sat 19:30, not 30 Feb', 'unknown: 30 Feb'],
     ['Sat 19:30, not', 'unknown: not'],
     ['Sat 19:30, Sunday', 'no-time: Sunday'],
-    ['19:30 Saturday', 'no-time: Saturday'],
+    ['19:30, Saturday', 'no-time: Saturday'],
   ])('names the word at which “%s” goes wrong', (typed, expected) => {
     expect(dates(typed)).toBe(expected)
   })

@@ -16,13 +16,13 @@ interface Clause {
 const everyWeekday = [0, 1, 2, 3, 4, 5, 6]
 
 /**
- * Reads a pattern such as `Tuesday to Friday 19:30, Saturday 14:30 and 19:30, not on the 24th`. Days come first, then
- * their times. A time without days is for every day. Every word counts: one that cannot is asked about.
+ * Reads a pattern such as `Tuesday to Friday 19:30, Saturday 14:30 and 19:30, not on the 24th`. Days come before
+ * their times, or always after them. A time without days is for every day. Every word counts: one that cannot is asked about.
  */
 export function readPattern(typed: string): DatePattern | PatternProblem {
   const read = inContext(wordsOf(typed))
   if ('problem' in read) return read
-  const clauses = clausesOf(read.words)
+  const clauses = clausesOf(daysFirst(read.words))
   if (!Array.isArray(clauses)) return clauses
   const [wanted, unwanted] = [clauses.filter(one => !one.isNot), clauses.filter(one => one.isNot)]
   const timeless = wanted.find(({ times }) => times.length === 0)
@@ -42,6 +42,21 @@ export function readPattern(typed: string): DatePattern | PatternProblem {
   })
   const dated = ({ days, turns, times }: Clause) => [...days, ...turns].map(span => ({ ...span, times }))
   return { week, also: wanted.flatMap(dated), not: unwanted.flatMap(dated), ...read.limits }
+}
+
+/** Turns `7.30pm Tue-Sat, 2.30pm Sat` round, if every time before the exceptions is directly followed by its days. */
+function daysFirst(words: readonly Word[]): readonly Word[] {
+  const letters: Partial<Record<Word['is'], string>> = { time: 't', comma: ',', not: '!' }
+  const [shape = ''] = words
+    .map(({ is }) => letters[is] ?? 'd')
+    .join('')
+    .split('!')
+  if (!/^(t+d[d,]*)+$/.test(shape)) return words
+  const turned = [...shape.matchAll(/(t+)[d,]+/g)].flatMap(({ index, 0: part, 1: times = '' }) => [
+    ...words.slice(index + times.length, index + part.length),
+    ...words.slice(index, index + times.length),
+  ])
+  return [...turned, ...words.slice(shape.length)]
 }
 
 const hasDays = ({ weekdays, days, turns }: Clause) => weekdays.length + days.length + turns.length > 0

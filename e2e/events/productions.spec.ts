@@ -30,7 +30,7 @@ test(
     await field('Days and times').fill('Thu to Fri 19:30, Sat 14:30 and 19:30, not on the 9th')
     await field('Last day, or number of dates').fill('4')
     await page.keyboard.press('Enter')
-    await button('Sat 10 Jan 14:30').click()
+    await button('Sat 10 Jan 2099 14:30').click()
     await expect(manage.changes).toContainText('3 new performances')
 
     await test.step('a price for a party is refused until it is switched on, and nothing is lost', async () => {
@@ -54,7 +54,7 @@ test(
       await field('Name').fill('Hamlet II')
       await manage.price('Adult').fill('35')
       await button('Chosen ones…').click()
-      await button('Sat 10 Jan 19:30').click()
+      await button('Sat 10 Jan 2099 19:30').click()
       await manage.save()
       await expect(manage.changes.getByText('Saved.')).toBeVisible()
       const performances = page.getByRole('combobox', { name: 'performances to come' })
@@ -62,7 +62,7 @@ test(
         ['Sat 10 Jan', '35.00'],
         ['Thu 15 Jan', '30.00'],
       ] as const) {
-        await performances.selectOption({ label: `${day} 19:30` })
+        await performances.selectOption({ label: `${day} 2099 19:30` })
         await expect(field('Starts')).toHaveValue(`${day} 2099, 19:30`)
         await expect(field('Doors')).toHaveValue('30')
         await expect(field('Name')).toHaveValue('Hamlet II')
@@ -75,9 +75,9 @@ test(
       await field('Days and times').fill('Sat 19:30 and 21:00, Sun 15:00')
       await field('First day').fill('10 Jan 2099')
       await field('Last day, or number of dates').fill('11 Jan')
-      await expect(button('Sat 10 Jan 19:30')).toBeDisabled()
+      await expect(button('Sat 10 Jan 2099 19:30')).toBeDisabled()
       await manage.putOnSale()
-      await expect(manage.changes).toContainText('Sat 10 Jan 21:00: Hamlet II is in')
+      await expect(manage.changes).toContainText('Sat 10 Jan 2099 21:00: Hamlet II is in')
       await button('Leave this date out').click()
       await manage.putOnSale()
       await expect(page.getByText('4 performances to come')).toBeVisible()
@@ -87,7 +87,14 @@ test(
     })
 
     await test.step('its page opens the sale of the whole run, and changes a price', async () => {
-      await page.getByRole('link', { name: 'Hamlet II' }).first().click()
+      await page.keyboard.press('Control+k')
+      const search = page.getByPlaceholder('Find or do…')
+      await search.fill('how is it selling')
+      await expect(
+        page.getByRole('option', { name: 'How is this production selling?' }).first(),
+      ).toBeVisible()
+      await search.fill('hamlet ii')
+      await page.getByRole('option', { name: 'All dates, prices and sales' }).click()
       await field('Sale opens').fill('26 Dec 2098 10:00')
       await page.keyboard.press('Enter')
       await expect(page.getByText('opens later')).toHaveCount(4)

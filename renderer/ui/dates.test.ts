@@ -14,6 +14,11 @@ describe('dates and times of the venue', () => {
     expect(shortDay(evening, berlin)).toBe('Fri 20 Nov')
   })
 
+  it('have their year when they are far ahead', () => {
+    expect(dayAndTime('2098-12-31T23:30:00Z', now, berlin)).toBe('Thu 1 Jan 2099 00:30')
+    expect(longDay('2099-01-01', berlin)).toBe('Thursday 1 January 2099')
+  })
+
   it('call midnight 00:00', () => {
     expect(timeOfDay('2026-11-20T23:00:00.000Z', berlin)).toBe('00:00')
   })

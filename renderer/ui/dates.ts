@@ -17,14 +17,23 @@ export function clockTime(instant: string | number, timeZone: string): string {
   return date(instant, timeZone, { hour: '2-digit', minute: '2-digit', second: '2-digit' })
 }
 
-/** `Fri 20 Nov` */
-export function shortDay(instant: string | number, timeZone: string): string {
-  return date(instant, timeZone, { weekday: 'short', day: 'numeric', month: 'short' })
+/** A day so far ahead could be taken for the same day of an earlier year. */
+export const isFarAhead = (instant: string | number): boolean =>
+  new Date(instant).getTime() - Date.now() > 300 * 86_400_000
+
+const yearAfter = (instant: string | number, timeZone: string, isShown: boolean) =>
+  isShown ? ` ${date(instant, timeZone, { year: 'numeric' })}` : ''
+
+/** `Fri 20 Nov`, and far ahead `Fri 20 Nov 2099`. */
+export function shortDay(instant: string | number, timeZone: string, withYear = isFarAhead(instant)): string {
+  const day = date(instant, timeZone, { weekday: 'short', day: 'numeric', month: 'short' })
+  return day + yearAfter(instant, timeZone, withYear)
 }
 
-/** `Friday 20 November` */
+/** `Friday 20 November`, and far ahead with its year. */
 export function longDay(instant: string | number, timeZone: string): string {
-  return date(instant, timeZone, { weekday: 'long', day: 'numeric', month: 'long' })
+  const day = date(instant, timeZone, { weekday: 'long', day: 'numeric', month: 'long' })
+  return day + yearAfter(instant, timeZone, isFarAhead(instant))
 }
 
 /** `Fri` */

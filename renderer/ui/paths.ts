@@ -59,3 +59,6 @@ export function decodedPart(part: string): string {
     return part
   }
 }
+
+export const productionReportPath = (productionId: string) =>
+  `/reports/production?productionId=${encodeURIComponent(productionId)}`

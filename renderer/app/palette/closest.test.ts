@@ -23,3 +23,11 @@ it.each([
   }))
   expect(closest(typed, groups).map(({ entries }) => entries[0]?.title)).toEqual(titles)
 })
+
+it('takes a whole word before the beginning of another', () => {
+  const entries = (['signOut', 'house'] as const).map(title => ({
+    title,
+    also: catalogues.en.otherWordsText[title],
+  }))
+  expect(closest('logo', [{ heading: '', entries }])[0]?.entries[0]?.title).toBe('house')
+})

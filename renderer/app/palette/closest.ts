@@ -1,4 +1,4 @@
-import { answersTo } from '#shared/base/folded'
+import { answersTo, folded } from '#shared/base/folded'
 
 export interface Named {
   title: string
@@ -14,7 +14,10 @@ const furthest = 3
 function distance(typed: string, { title, also = '', labels = [] }: Named): number {
   const all = `${title} ${also}`
   const texts = [[title], also.split(',', 1), [all], labels.map(label => `${all} ${label}`)]
-  return texts.findIndex(own => own.some(text => answersTo(typed, text)))
+  const far = texts.findIndex(own => own.some(text => answersTo(typed, text)))
+  // A whole word goes before the beginning of another: `logo` is not `log out`.
+  const isWhole = also.split(',').some(word => folded(word) === folded(typed))
+  return isWhole && far > 0 ? far / furthest : far
 }
 
 /** Words that say what to do with a thing, and not which thing: `change the VAT`. */

@@ -45,7 +45,9 @@ export function EventTable({ events, empty, isOver }: EventTableProps) {
               tabIndex={production ? 0 : -1}
               className="flex gap-2 rounded-key hover:underline"
             >
-              <span className="w-24">{isOver ? shortDay(start, zone) : dayName(start, now, zone)}</span>
+              <span className="min-w-24 whitespace-nowrap">
+                {isOver ? shortDay(start, zone) : dayName(start, now, zone)}
+              </span>
               <span className="text-ink-soft">{timeOfDay(start, zone)}</span>
             </Link>
           ),

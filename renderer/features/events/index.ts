@@ -1,5 +1,6 @@
 import type { Feature } from '../../declared/feature'
 import { loadedLater } from '../../ui/loaded-later'
+import { paletteText } from '../../ui/text'
 
 export const feature: Feature = {
   pages: [
@@ -26,6 +27,14 @@ export const feature: Feature = {
       help: 'office/events#keep-the-lists',
       entry: { place: 30, group: 'programme', also: 'lists', name: words => words.manageText.pages.lists },
       Component: loadedLater('ListsPage', () => import('./lists/lists-page')),
+    },
+  ],
+  finders: [
+    {
+      place: 60,
+      heading: paletteText.programme,
+      screen: '/reports',
+      find: async typed => (await import('./finder')).findInProgramme(typed),
     },
   ],
   actions: [{ name: words => words.setupText.firstEvent, also: 'newEvent', path: '/manage/events/new' }],

@@ -16,7 +16,7 @@ import { isSameLayout, onPublished } from './on-plan'
 import { DatesCard } from './production/dates-card'
 import { OverlapQuestion } from './production/overlap-question'
 import { kinOf } from './production/placing'
-import { isDay, type Series } from './production/series'
+import { isDay, type Series, withFirstDay } from './production/series'
 import { useCreation, type Wish } from './production/use-creation'
 import { useDates } from './production/use-dates'
 import { totalsOf } from './totals'
@@ -50,14 +50,12 @@ interface NewEventProps {
 export function NewEvent({ origin, choices, first, original, isSeries, onFailed }: NewEventProps) {
   const timeZone = useTimeZone()
   const today = dayKey(Date.now(), timeZone)
-  const run = isSeries ? kinOf(first, choices.schedule, original?.event).performances : []
-  const afterRun = run
-    .map(({ start }) => daysAfter(dayKey(start, timeZone), 1))
-    .sort()
-    .at(-1)
+  const played = isSeries ? kinOf(first, choices.schedule, original?.event).performances : []
+  const [begins, ...later] = played.map(({ start }) => dayKey(start, timeZone)).sort()
+  const run = begins ? { begins, dayAfter: daysAfter(later.at(-1) ?? begins, 1) } : undefined
   const [blank] = useState<Typed>({
     edited: first,
-    pattern: { pattern: '', first: afterRun ?? today, until: '', dropped: [] },
+    pattern: { pattern: '', first: today, run, until: '', dropped: [] },
     isSeveral: isSeries,
     keepsBlocks: true,
   })
@@ -70,7 +68,7 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
     dismiss()
     setUnsaved((before = blank) => ({ ...before, ...changed }))
   }
-  const series = isSeveral ? pattern : undefined
+  const series = isSeveral ? withFirstDay(pattern) : undefined
   const typed = onPublished(edited, choices)
   const { schedule } = choices
   const { drafts, isProduction, ...dates } = useDates({

@@ -49,3 +49,13 @@ export const keyAt = (position: number): string | undefined =>
 /** What a price of this type is for, unless it is for any one ticket. */
 export const ruleOf = ({ party, fromCount }: ListEntry): string | undefined =>
   party ? text.party(party) : fromCount ? text.fromCount(fromCount) : undefined
+
+/** The price types of some tickets, each once, in the order of the house's list. */
+export function kindsOf(
+  tickets: readonly { prices: readonly PriceKind[] }[],
+  listed: readonly PriceKind[],
+): PriceKind[] {
+  const used = tickets.flatMap(({ prices }) => prices)
+  const order = new Set([...listed, ...used].map(({ priceType }) => priceType))
+  return [...order].flatMap(id => used.find(({ priceType }) => priceType === id) ?? [])
+}

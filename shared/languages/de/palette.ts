@@ -16,6 +16,7 @@ export const paletteText: Catalogue['paletteText'] = {
   reservations: 'Reservierungen',
   reserved: sum => `${sum} · reserviert`,
   events: 'Veranstaltungen',
+  programme: 'Produktionen und Säle',
   giftBalance: 'Guthaben der Geschenkkarte',
   mentions: 'Veranstaltungen, in deren Programm das steht',
   orders: 'Aufträge',

@@ -15,6 +15,7 @@ export const paletteText = {
   reservations: 'Reservations',
   reserved: (sum: string) => `${sum} · reserved`,
   events: 'Events',
+  programme: 'Productions and halls',
   /** Found by words of their description. */
   giftBalance: 'Left on the gift card',
   mentions: 'Events with this in their programme',

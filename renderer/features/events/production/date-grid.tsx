@@ -1,6 +1,6 @@
 import { daysAfter, weekdayOf } from '#shared/events/date-pattern'
 import { classes } from '../../../ui/classes'
-import { shortDay } from '../../../ui/dates'
+import { isFarAhead, shortDay } from '../../../ui/dates'
 import { format } from '../../../ui/text'
 import { moveAmongButtons } from './arrow-keys'
 import { groupedBy } from './grouped'
@@ -91,7 +91,13 @@ function DateButton({ date, isFirst, onClick }: { date: GridDate; isFirst: boole
         look,
       )}
     >
-      <span>{format.date(day, 'UTC', { day: 'numeric', month: 'short' })}</span>
+      <span>
+        {format.date(day, 'UTC', {
+          day: 'numeric',
+          month: 'short',
+          ...(isFarAhead(day) && { year: 'numeric' }),
+        })}
+      </span>
       <span className="font-[550]">{time}</span>
     </button>
   )

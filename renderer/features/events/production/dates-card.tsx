@@ -51,7 +51,7 @@ export function DatesCard({ series, dates, problems, today, earlier, hasOpening,
         // A time would have no effect here.
         return local?.endsWith('T00:00') ? local.slice(0, 10) : undefined
       },
-      onValue: (typed: string) => set({ [name]: typed }),
+      onValue: (typed: string) => set({ [name]: typed, ...(name === 'first' && { run: undefined }) }),
     }
   }
   const chosen = dates.filter(date => date.isChosen && !date.fixed)

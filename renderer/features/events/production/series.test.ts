@@ -6,7 +6,7 @@ import type { EventDraft } from '../draft'
 import { byField } from '../field-kinds'
 import { detailsFrom } from '../reading'
 import { bookingOf, kinOf } from './placing'
-import { datesIn, type Series, startingAt } from './series'
+import { datesIn, type Series, startingAt, withFirstDay } from './series'
 import { writePattern } from './write-pattern'
 
 const timeZone = 'Europe/Berlin'
@@ -42,6 +42,16 @@ describe('a series of dates', () => {
     expect(dates).toEqual(['2026-12-31T17:00', '2027-02-16T19:30', '2027-02-17T19:30'])
   })
 
+  it.each([
+    ['1 April 2.30pm', '', '2027-04-01T14:30'],
+    ['1 April 2.30pm', '2', '2027-04-01T14:30'],
+    ['from 1 April, Sat 2.30pm', '1', '2027-04-03T14:30'],
+    ['Sat 2.30pm', '1', '2027-09-04T14:30'],
+  ])('adds “%s” (%s) to a run from March to August', (pattern, until, date) => {
+    const run = { begins: '2027-03-23', dayAfter: '2027-09-01' }
+    expect(of(withFirstDay({ pattern, until, run, first: '', dropped: [] })).dates).toEqual([date])
+  })
+
   it('has no time that has passed, and none that the clocks skip', () => {
     expect(of({ first: '2026-11-01', until: '1' }).dates).toEqual(['2026-12-02T19:30'])
     const nights = of({ pattern: 'Sun 02:30', first: '2027-03-21', until: '2' })
@@ -55,6 +65,7 @@ describe('a series of dates', () => {
     [{ pattern: 'Tue 19:30, 31 Dec 17:00', until: '2026-12-30' }, 'pattern'],
     [{ pattern: 'Tue 19:30, Fri 26 Dec 17:00' }, 'pattern'],
     [{ pattern: 'Tue-Sat 19:30, Sun 19:00, except 10 Dec 19:00' }, 'pattern'],
+    [{ pattern: '1 April 2.30pm', first: '2027-04-04', until: '1' }, 'pattern'],
     [{ first: 'soon' }, 'first'],
     [{ until: '' }, 'until'],
     [{ until: '0' }, 'until'],

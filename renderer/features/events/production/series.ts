@@ -24,6 +24,8 @@ export interface Series {
   pattern: string
   /** A day, such as `2027-01-05`. */
   first: string
+  /** The run that gets these dates. It decides the first day, until the manager types one. */
+  run?: { begins: string; dayAfter: string } | undefined
   /** The last day, or the number of dates. */
   until: string
   /** The dates that were taken out one by one. */
@@ -55,6 +57,19 @@ function lastNamed({ week, also }: DatePattern, first: string): string {
   return ends.reduce((last, end) => (end > last ? end : last), first)
 }
 
+/** More dates begin after their run, unless the pattern names an earlier day to begin with. */
+export function withFirstDay(series: Series): Series {
+  const { run } = series
+  if (!run) return series
+  const pattern = readPattern(series.pattern)
+  if ('problem' in pattern) return { ...series, first: run.dayAfter }
+  const dated = lastNamed(pattern, run.begins) ? pattern.also : []
+  const named = [pattern, ...dated].flatMap(one =>
+    'from' in one && one.from ? dayNamed(one.from, run.begins) : [],
+  )
+  return { ...series, first: named.reduce((first, day) => (day < first ? day : first), run.dayAfter) }
+}
+
 /** A time that is left out on days which are played, but never at that time. */
 function timeNotPlayed({ week, also, not }: DatePattern, dates: readonly string[], beginning: string) {
   const timesOn = (day: string) => [
@@ -77,7 +92,8 @@ export function datesIn(
 ): { dates: string[]; problems: Problems } {
   const { first } = series
   const pattern = readPattern(series.pattern)
-  const until = series.until || ('problem' in pattern || !isDay(first) ? '' : lastNamed(pattern, first))
+  const last = 'problem' in pattern || !isDay(first) ? '' : lastNamed(pattern, first)
+  const until = series.until || last
   const count = typedCount(until)
   const endsItself = until === '' && 'until' in pattern
   const problems: Problems = {
@@ -94,12 +110,14 @@ export function datesIn(
   const now = localAt(nowMs, timeZone)
   const dates: string[] = []
   for (const date of datesOf(pattern, first)) {
+    // A named date does not come round again in the next year.
+    if (last && date.slice(0, 10) > last) break
     if (count ? dates.length === count : !endsItself && date.slice(0, 10) > until) break
     if (dates.length === performancesAtMost)
       return { dates: [], problems: { until: text.tooMany(performancesAtMost) } }
     if (date > now && !isSkipped(date, timeZone)) dates.push(date)
   }
-  if (dates.length === 0) return { dates, problems: { pattern: text.noDates } }
+  if (dates.length === 0) return { dates, problems: { pattern: last ? text.dateOutside : text.noDates } }
   const beginning = beginningOf(pattern, first)
   const idle = timeNotPlayed(pattern, dates, beginning)
   if (idle) return { dates: [], problems: { pattern: text.exception(idle) } }

@@ -63,7 +63,7 @@ export const isFar = (day: string) => Math.abs(Date.parse(day) - Date.now()) >= 
 
 /** `Fri 20 Nov`, and half a year away or more `Fri 20 Nov 2025`. */
 export function dayText(day: string, timeZone = 'UTC', withYear = isFar(day)): string {
-  return withYear ? `${shortDay(day, timeZone)} ${day.slice(0, 4)}` : shortDay(day, timeZone)
+  return shortDay(day, timeZone, withYear)
 }
 
 /** A minus as wide as a figure, so that columns stay in line. */

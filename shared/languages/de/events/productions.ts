@@ -62,7 +62,8 @@ export const productionText: Catalogue['productionText'] = {
     until: 'Ein Tag, der nicht vor dem ersten liegt, oder eine Zahl.',
     tooMany: most => `Höchstens ${count(most)} Termine auf einmal. Weitere können Sie später hinzufügen.`,
     noDates: 'Das ergibt zwischen erstem und letztem Tag keinen kommenden Termin.',
-    dateOutside: 'Ein genanntes Datum ist vorbei oder liegt nicht zwischen erstem und letztem Tag.',
+    dateOutside:
+      'Ein genanntes Datum ist vorbei oder liegt nicht zwischen erstem und letztem Tag. Nennen Sie das Jahr, wenn ein späteres gemeint ist.',
     noneNew: 'Es ist kein neuer Termin gewählt.',
   },
   bar: {
@@ -98,6 +99,8 @@ export const productionText: Catalogue['productionText'] = {
   page: {
     report: 'Wie läuft der Verkauf?',
     net: 'Nettoumsatz',
+    withFees: 'Nettoumsatz mit Gebühren',
+    adding: 'Wird addiert…',
     sold: 'Verkaufte Plätze',
     coming: 'Kommende Termine',
     over: 'vorbei',
@@ -114,7 +117,7 @@ export const productionText: Catalogue['productionText'] = {
     title: 'Preise',
     of: 'Die Termine haben verschiedene Preise. Gezeigt für',
     dates: (first, more) => (more > 0 ? `${first} und ${count(more)} weitere` : first),
-    hint: 'Was verkauft oder reserviert ist, behält seinen Preis. Für neue Tickets oder Preisarten öffnen Sie einen Termin.',
+    hint: 'Was verkauft oder reserviert ist, behält seinen Preis. Für neue Tickets oder Preisarten und zum Entfernen eines Preises öffnen Sie einen Termin.',
     over: 'Es kommt kein Termin mehr.',
   },
   namesakes: {

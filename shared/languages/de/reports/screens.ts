@@ -49,6 +49,7 @@ export const reportsText: Catalogue['reportsText'] = {
     abandoned: 'Abbrüche',
   },
   alsoCalled: {
+    production: 'wie läuft der Verkauf',
     overview: 'Umsatz Erlös Ziel Budget Geldeingang',
     'by-event': 'Veranstaltungen Termine',
     'by-goods': 'Waren Artikel Geschenkkarten Anzahlungen',

@@ -69,7 +69,8 @@ export const productionText = {
     until: 'A day that is not before the first day, or a number.',
     tooMany: (most: number) => `At most ${count(most)} dates at once. You can add more later.`,
     noDates: 'The pattern has no future date between the first and the last day.',
-    dateOutside: 'A date in the pattern has passed, or is not between the first and the last day.',
+    dateOutside:
+      'A date in the pattern has passed, or is not between the first and the last day. If it is in a later year, add the year.',
     noneNew: 'No new date is chosen.',
   },
   bar: {
@@ -105,6 +106,8 @@ export const productionText = {
   page: {
     report: 'How is it selling?',
     net: 'Net sales',
+    withFees: 'Net sales, fees included',
+    adding: 'Adding up…',
     sold: 'Places sold',
     coming: 'Dates to come',
     over: 'over',
@@ -121,7 +124,7 @@ export const productionText = {
     title: 'Prices',
     of: 'The dates have different prices. Show those of',
     dates: (first: string, more: number) => (more > 0 ? `${first} and ${count(more)} more` : first),
-    hint: 'What is sold or reserved keeps its price. To add a ticket or a price type, open a date.',
+    hint: 'What is sold or reserved keeps its price. To add a ticket or a price type, or to remove a price, open a date.',
     over: 'No date is to come.',
   },
   namesakes: {

@@ -52,6 +52,7 @@ export const reportsText = {
   },
   /** What else people call a report when they look for it. */
   alsoCalled: {
+    production: 'how is it selling',
     overview: 'dashboard revenue target budget money received',
     'by-event': 'events shows dates',
     'by-goods': 'merchandise articles gift cards deposits',

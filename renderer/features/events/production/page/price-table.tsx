@@ -10,17 +10,15 @@ export const cellOf = ({ eventIds }: PriceList, type: string, { priceType }: Pri
 
 interface PriceTableProps {
   list: PriceList
+  kinds: readonly PriceKind[]
   typed: Record<string, string>
   problems: Problems
   onTyped(part: Record<string, string>): void
 }
 
-/** A field for each price that is offered: tickets down, price types across. */
-export function PriceTable({ list, typed, problems, onTyped }: PriceTableProps) {
+/** A field for each price: tickets down, price types across. */
+export function PriceTable({ list, kinds, typed, problems, onTyped }: PriceTableProps) {
   const { tickets } = list
-  const kinds = [
-    ...new Map(tickets.flatMap(({ prices }) => prices.map(one => [one.priceType, one] as const))).values(),
-  ]
   return (
     <div className="-m-1 relative overflow-x-auto contain-inline-size">
       <table className="w-full border-separate border-spacing-1">
@@ -43,20 +41,18 @@ export function PriceTable({ list, typed, problems, onTyped }: PriceTableProps) 
               </th>
               {kinds.map(kind => {
                 const name = cellOf(list, ticket.type, kind)
-                const value = typed[name]
+                const value = typed[name] ?? ''
                 return (
                   <td key={name} className="align-top">
-                    {value !== undefined && (
-                      <TextField
-                        {...{ name, value }}
-                        label={`${ticket.name}, ${kind.name}`}
-                        labelShown={false}
-                        inputMode="decimal"
-                        className="figures text-right"
-                        error={problems[name]}
-                        onValue={next => onTyped({ [name]: next })}
-                      />
-                    )}
+                    <TextField
+                      {...{ name, value }}
+                      label={`${ticket.name}, ${kind.name}`}
+                      labelShown={false}
+                      inputMode="decimal"
+                      className="figures text-right"
+                      error={problems[name]}
+                      onValue={next => onTyped({ [name]: next })}
+                    />
                   </td>
                 )
               })}

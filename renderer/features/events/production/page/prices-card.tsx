@@ -10,7 +10,9 @@ import { eventsText, productionText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
 import { SettingsCard } from '../../../settings/parts/settings-card'
 import { useDraft } from '../../../settings/parts/use-draft'
+import { kindsOf } from '../../price-kinds'
 import { priceFrom } from '../../reading'
+import { useChoices } from '../../use-choices'
 import { whenOf } from '../overlap-question'
 import { cellOf, PriceTable } from './price-table'
 
@@ -30,14 +32,17 @@ export function PricesCard({
   const [skipped, setSkipped] = useState(0)
   const current = priceLists.find(one => one.eventIds.includes(chosen)) ?? priceLists[0]
   const { eventIds = [], currency = '' } = current ?? {}
+  const listed = useChoices().choices?.priceTypes ?? []
   const cells = priceLists.flatMap(list =>
     list.tickets.flatMap(({ type, prices }) =>
-      prices.map(price => ({ name: cellOf(list, type, price), list, type, price })),
+      kindsOf(list.tickets, listed).map(kind => {
+        const own = prices.find(({ priceType }) => priceType === kind.priceType)
+        const amount = own ? amountText(own.priceMinor, list.currency) : ''
+        return { name: cellOf(list, type, kind), list, type, price: own ?? kind, amount }
+      }),
     ),
   )
-  const saved = Object.fromEntries(
-    cells.map(({ name, list, price }) => [name, amountText(price.priceMinor, list.currency)]),
-  )
+  const saved = Object.fromEntries(cells.map(({ name, amount }) => [name, amount]))
   const { draft, seen, isDirty, set, forget } = useDraft(`prices ${productionId}`, saved)
   const changed = cells
     .filter(({ name }) => draft[name] !== seen[name])
@@ -93,6 +98,7 @@ export function PricesCard({
               {shown.length > 1 && <legend className="font-[550]">{optionOf(list).label}</legend>}
               <PriceTable
                 {...{ list, problems }}
+                kinds={kindsOf(list.tickets, listed)}
                 typed={{ ...saved, ...draft }}
                 onTyped={part => {
                   choose(optionOf(list).value)

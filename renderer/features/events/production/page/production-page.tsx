@@ -8,7 +8,7 @@ import { Button } from '../../../../ui/button'
 import { dayAndYear } from '../../../../ui/dates'
 import { FailureCallout } from '../../../../ui/failure-callout'
 import { Page } from '../../../../ui/page'
-import { decodedPart } from '../../../../ui/paths'
+import { decodedPart, productionReportPath } from '../../../../ui/paths'
 import { eventsText, productionText } from '../../../../ui/text/later'
 import { useRead } from '../../../../ui/use-latest'
 import { BackLink } from '../../../settings/parts/back-link'
@@ -51,11 +51,7 @@ export function ProductionPage() {
         actions={
           last && (
             <>
-              <Button
-                onClick={() =>
-                  navigate(`/reports/production?productionId=${encodeURIComponent(productionId)}`)
-                }
-              >
+              <Button onClick={() => navigate(productionReportPath(productionId))}>
                 {productionText.page.report}
               </Button>
               <Button onClick={() => navigate(`/manage/events/dates/${usual ?? last.eventId}`)}>

@@ -17,13 +17,13 @@ export function SalesTiles({ dates, takings }: { dates: readonly ProductionDate[
   const sold = sum(played, date => date.sold)
   const capacity = sum(played, date => date.capacity)
   const net = [...groupedBy(dates, date => date.currency)].map(([currency, own], _, all) => ({
-    name: all.length > 1 ? `${text.net} (${currency})` : text.net,
+    name: all.length > 1 ? `${text.withFees} (${currency})` : text.withFees,
     value: takings
       ? formatMoney(
           sum(own, date => takings.get(date.eventId) ?? 0),
           currency,
         )
-      : '–',
+      : text.adding,
   }))
   return (
     <Tiles

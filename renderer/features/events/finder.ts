@@ -1,0 +1,28 @@
+import { answersTo } from '#shared/base/folded'
+import { productionOf } from '#shared/events/production-of'
+import { timeZoneNow } from '../../stores/terminal'
+import { terminal } from '../../transport'
+import { dayAndYear } from '../../ui/dates'
+import { type Found, mostOfAKind } from '../../ui/finder'
+import { productionPath, productionReportPath } from '../../ui/paths'
+import { productionText as text } from '../../ui/text/later'
+import { layoutPath } from '../halls/paths'
+import { groupedBy } from './production/grouped'
+
+/** The page and the report of each coming production of this name, and the plans of each such hall. */
+export async function findInProgramme(typed: string): Promise<Found[]> {
+  const { schedule, plans } = await terminal.events.choices()
+  const named = schedule.filter(({ name }) => answersTo(typed, name))
+  const productions = [...groupedBy(named, productionOf)].flatMap(([id, [next]]) => {
+    if (!next) return []
+    const run = { title: next.name, aside: dayAndYear(next.start, timeZoneNow()) }
+    return [
+      { ...run, detail: text.card.page, path: productionPath(id) },
+      { ...run, detail: text.page.report, path: productionReportPath(id) },
+    ]
+  })
+  const halls = plans
+    .filter(plan => plan.isPublished && answersTo(typed, plan.hallName))
+    .map(plan => ({ title: plan.hallName, detail: plan.layoutName, path: layoutPath(plan) }))
+  return [productions, halls].flatMap(own => own.slice(0, mostOfAKind)).map(one => ({ ...one, id: one.path }))
+}

@@ -139,7 +139,8 @@ describe('the replica', () => {
     expect(
       houseView(replica.state, eventId)?.areas.find(({ area }) => area.areaId === floor.areaId)?.states[5],
     ).toBe('b')
-    expect(summarise(replica.state.houses.get(eventId), now())?.left).toBe(219)
+    // The hall's 20 seats cannot be sold while their ticket type is unreadable.
+    expect(summarise(replica.state.houses.get(eventId), now())?.left).toBe(199)
     await connection.txn({ compare: [], success: broken.map(remove) })
     await caughtUp(connection, replica)
     expect(replica.state.unreadable.size).toBe(0)

@@ -234,10 +234,10 @@ const floors = {
   ],
   'renderer/features': [
     ...['settings', 'users', 'halls', 'codes', 'customers', 'paper', 'cards', 'signing', 'drawers', 'door'],
-    ...['selling', 'orders', 'events', 'moves', 'cancelling', 'holds', 'demonstration', 'training'],
+    ...['selling', 'orders', 'events', 'moves', 'cancelling', 'demonstration', 'training'],
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],
-    ...['organisers', 'audience', 'api', 'pick-ups', 'packs', 'tonight', 'help'],
+    ...['organisers', 'audience', 'api', 'pick-ups', 'holds', 'packs', 'tonight', 'help'],
   ],
 }
 

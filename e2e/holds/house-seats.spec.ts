@@ -67,13 +67,14 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
   await test.step('on Tonight, typed seats are held for an owner, and a list takes them', async () => {
     await goTo(page, '/tonight/gala/holds')
     await page.getByLabel('Select seats').fill('3 1-6')
-    await press('Enter', 'Control+h', 'a', 'Tab')
+    await press('Enter', 'Control+h', ...'Artist', 'Tab')
     await page.keyboard.insertText('The band')
     await press('Enter')
     await expect(page.getByRole('button', { name: /Artists · The band.*6 places/ })).toBeVisible()
     await press('Alt+PageDown')
     await expect(page.getByLabel('Places from')).toContainText('The band')
     await page.keyboard.insertText('Ada Lovelace +1\nBo Diddley\t4\tThe drummer')
+    await expect(page.getByRole('row', { name: 'Diddley, Bo The drummer 4' })).toBeVisible()
     await press('Control+Enter')
     await expect(page.getByRole('row', { name: /Lovelace, Ada.*The band.*2 places/ })).toBeVisible()
     await expect(page.getByLabel('Places from')).toHaveValue('')
@@ -89,6 +90,8 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
 
   await test.step('what the list leaves is released, and a hold goes from the list into the basket', async () => {
     await press('Alt+PageUp')
+    await page.getByLabel('Select seats').fill('3 1-8')
+    await expect(page.getByText(/because sold.*because held/)).toBeVisible()
     await page.getByRole('button', { name: /The band.*4 places/ }).press('Enter')
     await press('Alt+r', 'Alt+y')
     await expect(page.getByText('4 places released.')).toBeVisible()

@@ -72,7 +72,7 @@ async function admit() {
 
 /** What the screens of the evening show. */
 const lists = async () => ({
-  envelopes: (await told(page.pickUps.list({ eventId }))).rows,
+  envelopes: (await told(page.pickUps.list({ eventId }))).rows.filter(({ state }) => state !== 'delivered'),
   blanks: (await told(page.packs.blanks({ eventId }))).blanks,
   guests: (await page.holds.guests({ eventId })).guests,
   wishes: (await told(page.waiting.list({ eventId }))).wishes,

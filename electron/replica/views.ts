@@ -47,6 +47,7 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
     capacity,
     left,
     sold,
+    reserved: reserved || undefined,
     held,
     blocked,
   }

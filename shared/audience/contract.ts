@@ -39,7 +39,7 @@ export type AudienceWelcome = z.infer<typeof welcome>
 
 /** A row of the programme. `fromMinor` is the lowest full price that a guest can pay. */
 const listedEvent = z.object(
-  eventSummary.omit({ capacity: true, sold: true, held: true, blocked: true }).shape,
+  eventSummary.omit({ capacity: true, sold: true, reserved: true, held: true, blocked: true }).shape,
 )
 export type ListedEvent = z.infer<typeof listedEvent>
 

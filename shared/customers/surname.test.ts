@@ -21,3 +21,17 @@ it('files people under their surnames, as a box of envelopes does', () => {
     undefined,
   ])
 })
+
+it.each([
+  ['Liam Foy (RTÉ, Radio 1)', 'Foy, Liam (RTÉ, Radio 1)'],
+  ['Liam Foy - Irish Times', 'Foy, Liam - Irish Times'],
+  ['Joe Bloggs Jr.', 'Bloggs, Joe Jr.'],
+  ['Joe Bloggs, Jr.', 'Bloggs, Joe, Jr.'],
+  ['Ann Lee OBE (board)', 'Lee, Ann OBE (board)'],
+  ['Ann Lee and family', 'Lee, Ann and family'],
+  ['Sean O Briain', 'O Briain, Sean'],
+  ['Aine Ni Bhriain', 'Ni Bhriain, Aine'],
+  ['Ó Briain', 'Ó Briain'],
+])('files %j as %j', (name, filed) => {
+  expect(surnameFirst(name)).toBe(filed)
+})

@@ -33,6 +33,8 @@ export const eventSummary = z.looseObject({
   capacity: z.number(),
   left: z.number(),
   sold: z.number(),
+  /** Absent if none is. */
+  reserved: z.number().optional(),
   held: z.number(),
   blocked: z.number(),
 })

@@ -31,9 +31,12 @@ it.each([
   ['Tom Hale plus guest (press)', 'Tom Hale', 2, 'press'],
   ['Tom Hale (+1)', 'Tom Hale', 2, 'Band'],
   ['Tom Hale (senior)', 'Tom Hale (senior)', 1, 'Band'],
+  ['Kate Daly, Irish Examiner', 'Kate Daly', 1, 'Irish Examiner'],
+  ['2 x Lucy Ford', 'Lucy Ford', 2, 'Band'],
+  ['Orla Kent + wife', 'Orla Kent', 2, 'Band'],
   ['Ada (4)', 'Ada', 4, 'Band'],
 ])('reads %j', (line, name, count, host) => {
-  expect(readGuestLines(line, 'Band')).toEqual({ guests: [{ name, count, host }], wrong: [] })
+  expect(readGuestLines(line, 'Band')).toMatchObject({ guests: [{ name, count, host }], wrong: [] })
 })
 
 it('skips a heading and empty lines, and names each line that is wrong', () => {
@@ -49,18 +52,30 @@ it('skips a heading and empty lines, and names each line that is wrong', () => {
 
 it.each([
   '2 Bob Lee',
-  'Al Dunn, Irish Times',
+  'García Márquez, Gabriel',
+  '2 x Lucy Ford +1',
   'Sue Bell 2 in the stalls',
   'Liz Orr + guests',
   'Ann Poe, two',
   'Ann Lee, The band, 2, Director',
   'Tom Hale +1 (and two children)',
 ])('does not guess at %j', line => {
-  expect(readGuestLines(line, '').wrong).toEqual([{ line: 1, problem: 'count' }])
+  expect(readGuestLines(line, '').wrong).toMatchObject([{ line: 1, problem: 'count' }])
 })
 
 it('knows a name again under another host', () => {
-  expect(readGuestLines('Ada Byrne;2;Board\nByrne, Ada;2;Press', '').wrong).toEqual([
+  expect(readGuestLines('Ada Byrne;2;Board\nByrne, Ada;2;Press', '').wrong).toMatchObject([
     { line: 2, problem: 'twice' },
   ])
+})
+
+it.each(['Total: 2', 'TOTAL\t40', 'Grand total = 12 tickets', 'Total guests: 3', 'Summe;4'])(
+  'shows %j as skipped',
+  typed => {
+    expect(readGuestLines(`\n${typed}`, '')).toEqual({ lines: [{ line: 2, typed }], guests: [], wrong: [] })
+  },
+)
+
+it('takes a name that only begins like a total', () => {
+  expect(readGuestLines('Total Theatre, 2', '').guests).toHaveLength(1)
 })

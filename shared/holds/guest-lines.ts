@@ -12,10 +12,13 @@ export interface ListedGuest {
   host: string
 }
 
-export interface WrongLine {
+/** How a line was read. A heading or a total has neither a guest nor a problem. */
+export interface ReadLine {
   /** From 1. */
   line: number
-  problem: 'name' | 'count' | 'twice'
+  typed: string
+  guest?: ListedGuest
+  problem?: 'name' | 'count' | 'twice'
 }
 
 /** A performance's lists have a name once, whoever invites. */
@@ -23,10 +26,13 @@ export const guestKey = ({ name }: Pick<ListedGuest, 'name'>): string => folded(
 
 const looksLikeCount = /^[+-]?\s*\d[\d.]*\s*[x×]?$/i
 const countAtEnd = /\s*(\+\s*\d+)$|\s+[x×(]?(\d+)[x×)]?$/i
-const heading = /^(names?|namen|guests?|gast|gäste)$/i
+const heading = /^((full |guest )?names?|namen|guests?|guest ?list|gast|gäste(liste)?)$/i
+/** Matches the folded line. */
+const total =
+  /^(grand |sub ?)?(totals?|sum|summe|(ins)?gesamt)( (guests|tickets|seats|places|comps|gaste|karten|platze))?( \d|$)/
 const numerals = ['one|ein|eine|eins|einem', 'two|zwei', 'three|drei', 'four|vier', 'five|fünf', 'six|sechs']
 const numeral = `\\d+|${numerals.join('|')}`
-const companion = 'guest|friend|gast|begleitung'
+const companion = 'guest|friend|wife|husband|partner|partnerin|frau|mann|gast|begleitung'
 const companionsWord = `${companion}|guests|friends|others|gästen?|begleitungen|personen`
 /** Such as `+ guest`, `plus two` or `and 2 guests`. */
 const companions = new RegExp(
@@ -48,6 +54,11 @@ const particle = /^(van|von|de|del|della|di|da|du|la|le|mac|mc|ní|nic|ó|st\.?)
 const isWholeName = (cell = '') => cell.includes(' ') && !particle.test(cell)
 
 function guestIn(written: string): ListedGuest {
+  const [, times, rest = ''] = /^\s*(\d+) *[x×] +(.+)/i.exec(written) ?? []
+  if (times) {
+    const guest = guestIn(rest)
+    return { ...guest, count: guest.count === 1 ? Number(times) : 0 }
+  }
   // Brackets after the number name the host. Without a number, they may tell namesakes apart.
   const [, before = '', bracketed = ''] = /^(.*\S) *\(([^()]+)\)\s*$/.exec(written) ?? []
   if (several.test(before) && !several.test(bracketed)) {
@@ -67,9 +78,10 @@ function guestIn(written: string): ListedGuest {
   const joined = (some: string[]) => some.filter(Boolean).join(', ')
   if (at < 0) {
     // A comma alone may be that of `Lovelace, Ada`.
-    const end = hasColumns ? 1 : cells.length
+    const hasHost = hasColumns || (cells.length === 2 && cells.every(isWholeName) && !line.includes('"'))
+    const end = hasHost ? 1 : cells.length
     const name = joined(cells.slice(0, end))
-    const mayHaveHost = !hasColumns && cells.length > 1 && cells[0]?.includes(' ') && !line.includes('"')
+    const mayHaveHost = !hasHost && cells.length > 1 && cells[0]?.includes(' ') && !line.includes('"')
     return { name, count: mayHaveHost || several.test(name) ? 0 : 1, host: joined(cells.slice(end)) }
   }
   const own = cells.findIndex(cell => looksLikeCount.test(cell))
@@ -93,24 +105,25 @@ function guestIn(written: string): ListedGuest {
 export function readGuestLines(
   text: string,
   usualHost: string,
-): { guests: ListedGuest[]; wrong: WrongLine[] } {
+): { lines: ReadLine[]; guests: ListedGuest[]; wrong: ReadLine[] } {
   const guests = new Map<string, ListedGuest>()
-  const wrong: WrongLine[] = []
   let hostAbove = usualHost
-  for (const [n, typed] of text.split(/\r?\n/).entries()) {
-    if (/^[\s,;]*$/.test(typed) || heading.test(typed.split(/[\t,;]/)[0]?.trim() ?? '')) continue
+  function read(typed: string): Pick<ReadLine, 'guest' | 'problem'> {
+    if (total.test(folded(typed)) || heading.test(typed.split(/[\t,;]/)[0]?.trim() ?? '')) return {}
     if (/^[^:]{1,80}:\s*$/.test(typed)) {
       hostAbove = typed.replace(':', '').trim()
-      continue
+      return {}
     }
     const { name, count, host } = guestIn(typed.replace(/^ *([-•*]|\d+[.)])\s+/, ''))
     const guest = { name, count, host: host || hostAbove }
-    const line = n + 1
-    if (name === '' || Math.max(name.length, host.length) > longestName) wrong.push({ line, problem: 'name' })
-    else if (!Number.isInteger(count) || count < 1 || count > placesOfGuest)
-      wrong.push({ line, problem: 'count' })
-    else if (guests.has(guestKey(guest))) wrong.push({ line, problem: 'twice' })
-    else guests.set(guestKey(guest), guest)
+    if (folded(name) === '' || Math.max(name.length, host.length) > longestName) return { problem: 'name' }
+    if (!Number.isInteger(count) || count < 1 || count > placesOfGuest) return { problem: 'count' }
+    if (guests.has(guestKey(guest))) return { problem: 'twice' }
+    guests.set(guestKey(guest), guest)
+    return { guest }
   }
-  return { guests: [...guests.values()], wrong }
+  const lines = text
+    .split(/\r?\n/)
+    .flatMap((typed, n) => (/^[\s,;=_-]*$/.test(typed) ? [] : { line: n + 1, typed, ...read(typed) }))
+  return { lines, guests: [...guests.values()], wrong: lines.filter(({ problem }) => problem) }
 }

@@ -122,6 +122,8 @@ export const ordersContract = {
       step.extend({
         payments: z.array(collectTender).max(10),
         goods: z.array(wantedArticle).min(1).max(goodsLimits.pieces).optional(),
+        /** The guest is not at the window, so the tickets wait among the pick-ups. */
+        isForCollection: z.boolean().optional(),
       }),
     )
     .errors(refusing('PAYMENT_WRONG', 'GIFT_TOO_LOW', 'ARTICLE_CHANGED', 'ONE_CURRENCY', 'INVOICED')),

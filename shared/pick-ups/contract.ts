@@ -22,7 +22,7 @@ const envelopes = z.array(z.object({ orderId: id, hash: z.string().max(64) }))
 export type EnvelopesInPdf = z.infer<typeof envelopes>
 
 export const pickUpsContract = {
-  /** A performance's pick-ups from A to Z, live. Those that were collected stay in it. */
+  /** A performance's pick-ups from A to Z, live. It also has those with a name who have got their tickets. */
   list: reads('cashier').input(ofEvent).output(eventIterator(pickUpList)),
   /** One order's pick-up, live. An order without a name or without tickets has none. */
   ofOrder: reads('cashier')

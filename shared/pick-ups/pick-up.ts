@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { instant } from '../events/event'
+import { callOutcome } from '../waiting/wish'
 
 const deed = z.looseObject({ at: instant, byName: z.string() })
 
@@ -9,6 +10,8 @@ export const pickUp = z.looseObject({
   number: z.string(),
   name: z.string().optional(),
   phone: z.string().optional(),
+  /** For somebody on a guest list; may be empty. */
+  guestOf: z.string().optional(),
   note: z.string().optional(),
   /** Those for the performance that was asked about. */
   places: z.array(z.looseObject({ areaName: z.string(), placeLabel: z.string() })),
@@ -25,6 +28,8 @@ export const pickUp = z.looseObject({
   /** How many of them a door has let in. */
   came: z.number().optional(),
   called: deed.optional(),
+  /** What the waiting list has noted of a call about this offer. */
+  answer: callOutcome.optional(),
   collected: deed.optional(),
 })
 export type PickUp = z.infer<typeof pickUp>

@@ -8,8 +8,8 @@ import { instant } from '../events/event'
 import { approval } from '../users/approvals-contract'
 import { callOutcome, offerMinutes, wished } from './wish'
 
-/** An offer is `to-call` until the mail server has taken its e-mail, or a cashier has noted a call. */
-const standing = z.enum(['waiting', 'to-call', 'mailed', ...callOutcome.options, 'bought', 'lapsed'])
+/** An offer is `to-call` until the mail server has taken its e-mail, or a cashier has noted a call. `rung` is noted among the pick-ups. */
+const standing = z.enum(['waiting', 'to-call', 'mailed', 'rung', ...callOutcome.options, 'bought', 'lapsed'])
 export type Standing = z.infer<typeof standing>
 
 const wishRow = z.looseObject({
@@ -71,6 +71,11 @@ export const waitingContract = {
   /** Puts a customer at the end of the list, also after an offer that is over. `phone` goes before the record's. */
   enter: writes('cashier')
     .input(ofWish.extend({ ...wished.shape, phone: phoneNumber.optional(), isHere: z.boolean().optional() }))
+    .output(done)
+    .errors(cannotEdit),
+  /** Changes a wish without an open offer. It keeps its turn. */
+  amend: writes('cashier')
+    .input(ofWish.extend({ ...wished.shape, phone: phoneNumber.optional() }))
     .output(done)
     .errors(cannotEdit),
   /** Notes who stands in the foyer. Somebody whose offer has lapsed gets their old turn back by coming. */

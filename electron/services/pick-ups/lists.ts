@@ -7,7 +7,14 @@ import { orderIdIn, orderKey, readOrders } from '../orders'
 import { mayBeListed, type Parts, standingsOf } from './standing'
 
 /** Beside the order, a row follows from these. */
-const kinds = [keyspace.envelope, keyspace.pickup, keyspace.mail, keyspace.event, keyspace.entry]
+const kinds = [
+  keyspace.envelope,
+  keyspace.pickup,
+  keyspace.mail,
+  keyspace.event,
+  keyspace.entry,
+  keyspace.wish,
+]
 const mayChangeRows = (touched: Touched) => kinds.some(({ name }) => touched.kinds.has(name))
 
 export function createLists(parts: Parts, isPrinting: (eventId: string) => boolean) {
@@ -25,7 +32,7 @@ export function createLists(parts: Parts, isPrinting: (eventId: string) => boole
         const parties = (await orders.partiesAt(eventId, orderIds)).filter(mayBeListed)
         named = new Set(parties.map(({ order }) => order.orderId))
         const rows = (await standingsOf(parts, parties)).map(({ row }) => row)
-        return { rows: rows.filter(({ state }) => state !== 'delivered'), isPrinting: isPrinting(eventId) }
+        return { rows, isPrinting: isPrinting(eventId) }
       }
       function concerns(touched: Touched) {
         const own = [...touched.orders]

@@ -88,9 +88,23 @@ it('lists reservations and uncollected orders by surname, live, and prints no ti
   await expect(page.pickUps.handOut(step({ orderId }))).rejects.toMatchObject({ code: 'ORDER_IS' })
 
   await page.orders.collect({ ...step({ orderId }), payments: cash(80_00) })
-  expect(await states()).toEqual(['unprinted'])
+  expect(await states()).toEqual(['delivered', 'unprinted'])
   await page.pickUps.leave({ orderId })
   expect(await states()).toEqual(['printed', 'unprinted'])
+})
+
+it('keeps the tickets of a reservation that is paid by telephone', async () => {
+  const { page, printer } = till
+  const sale = await basket([0])
+  await page.selling.reserve({ ...sale, until: new Date(Date.now() + 3_600_000).toISOString() })
+  await page.orders.collect({
+    ...step({ orderId: sale.orderId }),
+    payments: cash(seatMinor),
+    isForCollection: true,
+  })
+  await sellSeats(page, 1)
+  await printer.printed(1)
+  expect([paper(), await states()]).toEqual([['A 2'], ['unprinted']])
 })
 
 it('lists a shop’s order, which the shop cannot take back once its envelope is printed', async () => {

@@ -14,6 +14,7 @@ import { isPaidUnattended } from '../../terminal/hosted'
 import { wasHandedOut } from '../audience'
 import { cameOf, type Orders, type Party, readEntries } from '../orders'
 import type { Paper } from '../paper'
+import { wishesAt } from '../selling'
 
 export type Needs = { orders: Orders; paper: Paper }
 export type Parts = Terminal & Needs
@@ -108,7 +109,8 @@ function rowOf(
   envelope: Envelope | undefined,
   state: PickUp['state'],
 ): PickUp {
-  const { orderId, number, note, currency, reservedUntil } = order
+  const { orderId, number, note, guestOf, currency, reservedUntil } = order
+  const wishes = state === 'reserved' && lines[0] ? wishesAt(replica.state, lines[0].eventId) : []
   const told = (deed: Envelope['called']) =>
     deed && { at: deed.at, byName: replica.state.staff.get(deed.by)?.name ?? deed.by }
   return {
@@ -117,6 +119,7 @@ function rowOf(
     name,
     phone,
     note,
+    guestOf,
     currency,
     reservedUntil,
     state,
@@ -124,6 +127,7 @@ function rowOf(
     otherTickets: keptLines(order).length - lines.length,
     dueMinor: restMinor(order),
     called: told(envelope?.called),
+    answer: wishes.find(wish => wish.orderId === orderId)?.call,
     collected: told(envelope?.collected),
   }
 }

@@ -71,7 +71,7 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
       refund: givingBack(parts, selling.refund),
       void: givingBack(parts, selling.void),
       exchange: givingBack(parts, selling.exchange),
-      collect: withGoods(settings, selling.collect),
+      collect: withCollector(settings, withGoods(settings, selling.collect)),
       deposit: (by, step) => settings.raiseFor(by, 'goods').then(() => selling.deposit(by, step)),
       changeReservation: onceSwitchedOn(settings, selling.changeReservation),
       splitReservation: onceSwitchedOn(settings, selling.splitReservation),
@@ -108,12 +108,12 @@ const withGoods =
 
 /** An older till would not know that such a sale's tickets are still to be handed out. */
 const withCollector =
-  <By extends Actor, Sale extends { collector?: unknown }, Sold>(
+  <By extends Actor, Sale extends { collector?: unknown; isForCollection?: unknown }, Sold>(
     settings: Settings,
     sell: (by: By, sale: Sale) => Promise<Sold>,
   ) =>
   (by: By, sale: Sale) =>
-    (sale.collector ? onceSwitchedOn(settings, sell) : sell)(by, sale)
+    (sale.collector || sale.isForCollection ? onceSwitchedOn(settings, sell) : sell)(by, sale)
 
 /** Where the till does not drive its card terminal, money for a card is due until the cashier has keyed it in. */
 const givingBack =

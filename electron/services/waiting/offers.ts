@@ -11,6 +11,7 @@ import { type Duty, duty } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
 import { bypassAt, choose, dueAt, isHere, wishesAt } from '../selling'
 import { dropSpareWishes } from './doubles'
+import { shortenOffers } from './earlier-start'
 import { offerMail, offerMailId } from './letter'
 import { houseNow, listedEvents, offerMinutesOf, type Parts } from './parts'
 
@@ -19,6 +20,8 @@ export function keepOffering(parts: Parts): Duty {
   const { replica } = parts
   /** The lists in which nobody stands twice, since a customer last changed. */
   let checked = new Set<string>()
+  /** By event, the start that its offers were last compared with. */
+  const starts = new Map<string, string>()
   async function serve(eventId: string, signal: AbortSignal): Promise<void> {
     const before = checked
     if (!before.has(eventId)) await dropSpareWishes(parts, eventId)
@@ -26,6 +29,10 @@ export function keepOffering(parts: Parts): Duty {
     let hasOffered = true
     while (hasOffered && !signal.aborted) hasOffered = await offerNext(parts, eventId)
     await releaseOverdue(parts, eventId)
+    const event = replica.state.houses.get(eventId)?.event?.value
+    if (!event || starts.get(eventId) === event.start) return
+    await shortenOffers(parts, event)
+    starts.set(eventId, event.start)
   }
   const offering = duty(parts, {
     name: 'waiting-list',

@@ -15,7 +15,7 @@ type Staff = Pick<Approved, 'username' | 'name'>
 
 /** What the staff do with a list. */
 export interface Waiting
-  extends Service<'waiting', 'enter' | 'setHere' | 'remove' | 'endBypass' | 'setOfferTime'>,
+  extends Service<'waiting', 'enter' | 'amend' | 'setHere' | 'remove' | 'endBypass' | 'setOfferTime'>,
     Service<'waiting', 'noteCall' | 'passOn', Staff>,
     Service<'waiting', 'bypass', Approved> {}
 
@@ -86,6 +86,14 @@ export function createWaiting(parts: Parts): Waiting {
 
   return {
     enter,
+
+    amend: (by, step) =>
+      change(by, step, async wish => {
+        const { count, ticketType, hasWheelchair, maySitApart, phone = wish.phone } = step
+        if (await hasOpenOffer(parts, wish)) throw refused('changed')
+        if (typesFor(replica.state, step, houseNow(parts)).length === 0) throw refused('no-ticket')
+        return { count, ticketType, hasWheelchair, maySitApart, phone }
+      }),
 
     setHere: (by, step) =>
       change(by, step, async (wish, { start }) =>

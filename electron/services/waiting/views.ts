@@ -13,24 +13,29 @@ import { bypassAt, isHere, typesFor, wishesAt } from '../selling'
 import { offerMailId } from './letter'
 import { houseNow, listedEvents, offerMinutesOf, type Parts } from './parts'
 
-function standingOf({ orderId, call }: StoredWish, order: Order | undefined, isMailed: boolean): Standing {
+function standingOf({ orderId, call }: StoredWish, order: Order | undefined, unanswered: Standing): Standing {
   if (!orderId) return 'waiting'
   if (!order || order.status === 'released') return 'lapsed'
   if (!stateOf(order).owes) return 'bought'
-  return order.payments.length > 0 ? 'coming' : (call ?? (isMailed ? 'mailed' : 'to-call'))
+  return order.payments.length > 0 ? 'coming' : (call ?? unanswered)
 }
 
 /** An event's wishes, each with what has come of it, and with its reservation while that is open. */
 async function standingsAt({ connection, replica }: Parts, eventId: string) {
   const wishes = wishesAt(replica.state, eventId)
   const keysOf = ({ orderId }: StoredWish) =>
-    orderId ? [orderKey(orderId), keyspace.mail.key(orderId, offerMailId)] : []
+    orderId
+      ? [orderKey(orderId), keyspace.mail.key(orderId, offerMailId), keyspace.envelope.key(orderId)]
+      : []
   const kvs = await readKeys(connection, wishes.flatMap(keysOf))
   return wishes.map(wish => {
-    const [orderKv, mailKv] = keysOf(wish).map(key => kvs.get(key))
+    const [orderKv, mailKv, envelopeKv] = keysOf(wish).map(key => kvs.get(key))
     const order = orderIn(orderKv)
     const mail = mailKv && keyspace.mail.decode(mailKv.value)
-    const standing = standingOf(wish, order, mail?.ok === true && mail.value.state === 'sent')
+    const envelope = envelopeKv && keyspace.envelope.decode(envelopeKv.value)
+    const isMailed = mail?.ok && mail.value.state === 'sent'
+    const isRung = envelope?.ok && envelope.value.called
+    const standing = standingOf(wish, order, isRung ? 'rung' : isMailed ? 'mailed' : 'to-call')
     return { wish, standing, open: order && stateOf(order).owes ? order : undefined }
   })
 }
@@ -79,9 +84,13 @@ export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] 
   return { lists: await Promise.all(lists) }
 }
 
-const shownKinds = [keyspace.wish, keyspace.bypass, keyspace.user, keyspace.config.waiting].map(
-  ({ name }) => name,
-)
+const shownKinds = [
+  keyspace.wish,
+  keyspace.bypass,
+  keyspace.envelope,
+  keyspace.user,
+  keyspace.config.waiting,
+].map(({ name }) => name)
 
 /** Yields a view now, and after each change that may concern a list. */
 export async function* following<View>(

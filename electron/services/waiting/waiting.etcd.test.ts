@@ -138,6 +138,32 @@ it('keeps the time of an unanswered offer when the night is postponed', async ()
   expect(await rows()).toEqual(before)
 })
 
+it('knows of a call from the pick-ups, and ends an offer by the doors of an earlier start', async () => {
+  nowMs = startMs - 180 * minuteMs
+  await enter('Ada')
+  await refund('hall', [3])
+  await served()
+  const [{ orderId = '' } = {}] = await rows()
+  const seenStart = till.replica.state.houses.get(eventId)?.event?.value.start ?? ''
+  await till.cancelling.postpone(till.seller, { eventId, seenStart, start: inMinutes(50) })
+  const rung = keyspace.envelope.encode({ orderId, called: { at: inMinutes(0), by: till.seller.username } })
+  await house.keys.txn({ compare: [], success: [put(keyspace.envelope.key(orderId), rung)] })
+  await served()
+  expect(await rows()).toMatchObject([{ standing: 'rung', offer: { until: inMinutes(20) } }])
+})
+
+it('changes a wish in its turn, but not under an open offer', async () => {
+  const ada = await enter('Ada', { count: 4 })
+  await enter('Ben')
+  const amend = (count: number) =>
+    till.waiting.amend(till.seller, { ...stepOn(ada), count, phone: '020 912 1111' })
+  await amend(1)
+  await refund('hall', [3])
+  expect(await served()).toEqual(['Ada to-call', 'Ben waiting'])
+  expect((await rows())[0]?.phone).toBe('020 912 1111')
+  await refusedWith('WAITING_REFUSED', amend(2))
+})
+
 it('stops a hold that was planned before the wish, or before the seat came back', async () => {
   const south = await start('T02')
   await refund('hall', [3])

@@ -9,6 +9,7 @@ import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../stores/session'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
 import { IconButton } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { Doubt, unlessDoubtful } from '../../ui/doubt'
@@ -21,6 +22,8 @@ import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useRead } from '../../ui/use-latest'
 import { useNow } from '../../ui/use-now'
+import { StateTag } from '../pick-ups/state-tag'
+import { usePickUps } from '../pick-ups/use-list'
 import { GuestForm } from './guest-form'
 
 const text = laterText.guestListsText
@@ -44,84 +47,111 @@ export function GuestsPage({ event }: { event: EventSummary }) {
   const [typed, setTyped] = useState('')
   const rows = answer?.guests.filter(({ name, host }) => answersTo(typed, `${name} ${host}`)) ?? []
   const nobody = typed ? text.nobodyFound : text.none
-  const striking = useAction(async ({ orderId, places }: Guest) => {
+  const pickUps = new Map(usePickUps(eventId).value?.rows.map(row => [row.orderId, row]))
+  /** What to do about a guest's printed tickets when they become invalid. */
+  function aboutPaper({ orderId, name }: Guest) {
+    const state = pickUps.get(orderId)?.state
+    if (state === 'collected') return text.hasTickets(name)
+    return state === 'printed' || state === 'outdated' ? text.hasEnvelope(name) : undefined
+  }
+  const [reminder, setReminder] = useState<string>()
+  const striking = useAction(async (guest: Guest) => {
+    const { orderId, places } = guest
     const back = places.map(({ areaId, slot }) => ({ eventId, areaId, slot }))
     await tries.send(terminal.orders.refund, { orderId, places: back, amountMinor: 0 }).finally(read)
+    setReminder(aboutPaper(guest))
   })
   const strike = (guest: Guest) =>
     unlessDoubtful(
-      `${text.askStrike(guest.name)} ${guest.came ? laterText.pickUpsText.areIn : ''}`.trim(),
+      [text.askStrike(guest.name), guest.came ? laterText.pickUpsText.areIn : aboutPaper(guest)]
+        .join(' ')
+        .trim(),
       () => striking.run(guest),
     )
+  const list = (
+    <Card className="min-h-0 min-w-0 grow overflow-hidden">
+      <div className="grid gap-2 px-4 py-3">
+        <TextField
+          label={text.search}
+          labelShown={false}
+          placeholder={text.search}
+          autoFocus={!isManager}
+          autoComplete="off"
+          value={typed}
+          onValue={setTyped}
+        />
+        <FailureCallout state={state.status === 'failed' ? state : striking.state} />
+        {reminder && <Callout tone="warn" title={reminder} />}
+        <Doubt answers={laterText.holdsText.answers} />
+      </div>
+      <Table<Guest>
+        caption={text.title}
+        rows={rows}
+        rowKey={guest => guest.orderId}
+        empty={answer ? nobody : <span className="animate-appear">{text.reading}</span>}
+        columns={[
+          {
+            id: 'name',
+            title: text.name,
+            cell({ orderId, name, came }) {
+              const row = pickUps.get(orderId)
+              return (
+                <>
+                  <Link href={orderPath(orderId)} className="mr-2 text-accent text-label hover:underline">
+                    {surnameFirst(name)}
+                  </Link>
+                  {row && !came && row.state !== 'unprinted' && <StateTag row={row} now={nowMs} />}
+                </>
+              )
+            },
+          },
+          {
+            id: 'host',
+            title: text.host,
+            cell: ({ host, byName }) => (
+              <>
+                {host}
+                <p className="text-ink-faint text-meta">{text.listedBy(byName)}</p>
+              </>
+            ),
+          },
+          {
+            id: 'places',
+            title: text.places,
+            cell: guest => (
+              <>
+                {guest.came
+                  ? laterText.doorText.find.inside(guest.came, guest.places.length)
+                  : laterText.holdsText.places(guest.places.length)}
+                <p className="text-ink-faint text-meta">{seatsOf(guest)}</p>
+              </>
+            ),
+          },
+          {
+            id: 'strike',
+            title: '',
+            align: 'end',
+            cell: guest =>
+              isManager &&
+              guest.isFree && (
+                <IconButton size="small" label={text.strike(guest.name)} onClick={() => strike(guest)}>
+                  <X size={16} aria-hidden />
+                </IconButton>
+              ),
+          },
+        ]}
+      />
+    </Card>
+  )
   return (
     <div className="flex min-h-0 grow gap-3">
-      <Card className="min-w-0 grow overflow-hidden">
-        <div className="grid gap-2 px-4 py-3">
-          <TextField
-            label={text.search}
-            labelShown={false}
-            placeholder={text.search}
-            autoFocus={!isManager}
-            autoComplete="off"
-            value={typed}
-            onValue={setTyped}
-          />
-          <FailureCallout state={state.status === 'failed' ? state : striking.state} />
-          <Doubt answers={laterText.holdsText.answers} />
-        </div>
-        <Table<Guest>
-          caption={text.title}
-          rows={rows}
-          rowKey={guest => guest.orderId}
-          empty={answer ? nobody : <span className="animate-appear">{text.reading}</span>}
-          columns={[
-            {
-              id: 'name',
-              title: text.name,
-              cell: ({ orderId, name }) => (
-                <Link href={orderPath(orderId)} className="text-accent text-label hover:underline">
-                  {surnameFirst(name)}
-                </Link>
-              ),
-            },
-            {
-              id: 'host',
-              title: text.host,
-              cell: ({ host, byName }) => (
-                <>
-                  {host}
-                  <p className="text-ink-faint text-meta">{text.listedBy(byName)}</p>
-                </>
-              ),
-            },
-            {
-              id: 'places',
-              title: text.places,
-              cell: guest => (
-                <>
-                  {guest.came
-                    ? laterText.doorText.find.inside(guest.came, guest.places.length)
-                    : laterText.holdsText.places(guest.places.length)}
-                  <p className="text-ink-faint text-meta">{seatsOf(guest)}</p>
-                </>
-              ),
-            },
-            {
-              id: 'strike',
-              title: '',
-              align: 'end',
-              cell: guest =>
-                isManager &&
-                guest.isFree && (
-                  <IconButton size="small" label={text.strike(guest.name)} onClick={() => strike(guest)}>
-                    <X size={16} aria-hidden />
-                  </IconButton>
-                ),
-            },
-          ]}
-        />
-      </Card>
-      {isManager && <GuestForm event={event} onDone={read} />}
+      {isManager ? (
+        <GuestForm event={event} guestsSoFar={answer?.guests ?? []} onDone={read}>
+          {list}
+        </GuestForm>
+      ) : (
+        list
+      )}
     </div>
   )
 }

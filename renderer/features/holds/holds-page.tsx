@@ -26,8 +26,10 @@ import { useAction } from '../../ui/use-action'
 import { useRead } from '../../ui/use-latest'
 import { useNow } from '../../ui/use-now'
 import { useOwnKeys } from '../../ui/use-own-keys'
+import { OpenOffers } from '../waiting/open-offers'
 import { HoldList } from './hold-list'
 import { HoldMap } from './hold-map'
+import { releaseQuestion } from './release-question'
 import { RulesCard } from './rules-card'
 import { whyAt } from './selection'
 import { type Outcome, SelectionCard } from './selection-card'
@@ -107,6 +109,7 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
                 {outcome.next}
               </Callout>
             )}
+            {outcome && <OpenOffers eventId={eventId} />}
             <FailureCallout state={state.status === 'failed' ? state : releasing.state} />
             {isManager && due.length > 0 && (
               <KeyedButton
@@ -114,7 +117,7 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
                 keys="Alt+R"
                 busy={releasing.busy}
                 onPress={() =>
-                  unlessDoubtful(text.askRelease(due.length), () => releasing.run(rangesOf(due)))
+                  unlessDoubtful(releaseQuestion(eventId, due.length), () => releasing.run(rangesOf(due)))
                 }
               >
                 {text.releaseDue(due.length)}

@@ -25,6 +25,7 @@ import { usePageKeys } from '../../ui/use-page-keys'
 import { HoldForm } from '../selling/house-seats/hold-form'
 import { toldOfRun } from '../selling/house-seats/in-run'
 import { sellBlocked } from '../selling/seat-map/blocked-seats'
+import { releaseQuestion } from './release-question'
 import { placesInWords, ticketsFor } from './selection'
 
 const text = laterText.holdsText
@@ -48,10 +49,8 @@ interface SelectionCardProps {
 
 /** What can be done with the selected places: free ones are held; held ones are sold, changed or released. */
 export function SelectionCard({ house, selected, terms, hasRun, form, onDone }: SelectionCardProps) {
-  const {
-    event: { eventId, start },
-    holdRules: rules = usualHoldRules,
-  } = house
+  const { event, holdRules: rules = usualHoldRules } = house
+  const { eventId } = event
   const role = useUser()?.role
   const [part, setPart] = useState('')
   const places = selected.slice(0, typedCount(part) || selected.length)
@@ -72,7 +71,7 @@ export function SelectionCard({ house, selected, terms, hasRun, form, onDone }: 
       return { what: (like ? text.changed : text.held)(count), ...more }
     })
   const release = (isInRun: boolean) =>
-    unlessDoubtful((isInRun ? text.askReleaseInRun : text.askRelease)(count), () =>
+    unlessDoubtful(isInRun ? text.askReleaseInRun(count) : releaseQuestion(eventId, count), () =>
       run(async () => {
         await tries.send(terminal.blocks.unblock, step)
         const more =
@@ -141,7 +140,7 @@ export function SelectionCard({ house, selected, terms, hasRun, form, onDone }: 
             <HoldForm
               key={JSON.stringify(like)}
               ref={form}
-              {...{ rules, start, busy }}
+              {...{ rules, event, busy }}
               before={like}
               hasFocus={false}
               onHold={hold}

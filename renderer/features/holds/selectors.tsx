@@ -9,7 +9,7 @@ import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useChecked } from '../../ui/use-form'
 import { typedSeats } from '../selling/seat-map/seat-list'
-import { isFree, placeOfSeat, placesInWords, withPlaces } from './selection'
+import { isFree, placeOfSeat, placesInWords, whyAt, withPlaces } from './selection'
 
 const text = laterText.holdsText
 
@@ -48,21 +48,36 @@ export function Selectors(props: SelectorsProps) {
   )
 }
 
+/** The places that a selection takes of those that were typed, and a sentence about the others. */
+function sortedOut(house: PlannedHouse, typed: readonly AreaPlace[]) {
+  const others = typed.filter(place => !isFree(house, place))
+  const taken = others.filter(place => !whyAt(house, place))
+  const held = others.length < typed.length ? others.filter(place => whyAt(house, place)) : []
+  const said = [
+    taken.length > 0 && text.leftOut.taken(placesInWords(house, taken)),
+    held.length > 0 && text.leftOut.held(placesInWords(house, held)),
+  ]
+  return { places: withPlaces(house, [], typed), leftOut: said.filter(Boolean).join(' ') }
+}
+
 function TypedSeats({ house, selected, onSelect }: SelectorsProps) {
   const [typed, setTyped] = useState('')
-  const found = typedSeats(house.plan, typed)
-    .map(seats =>
-      withPlaces(
-        house,
-        [],
-        seats.map(index => placeOfSeat(house.plan, index)),
-      ),
-    )
-    .filter(places => places.length > 0)
+  const [last, setLast] = useState<{ places: readonly AreaPlace[]; leftOut: string }>()
+  const readings = typedSeats(house.plan, typed).map(seats =>
+    sortedOut(
+      house,
+      seats.map(index => placeOfSeat(house.plan, index)),
+    ),
+  )
+  const found = readings.filter(({ places }) => places.length > 0)
+  const warning = typed ? found[0]?.leftOut : last?.places === selected && last.leftOut
   const { problems, submit } = useChecked(
-    () => ({ ...(found.length === 0 && { seats: text.noSuchSeats }) }),
+    () => ({ ...(found.length === 0 && { seats: readings[0]?.leftOut || text.noSuchSeats }) }),
     button => {
-      onSelect(withPlaces(house, selected, found[Number(button)] ?? []))
+      const { places: more = [], leftOut = '' } = found[Number(button)] ?? {}
+      const places = withPlaces(house, selected, more)
+      onSelect(places)
+      setLast({ places, leftOut })
       setTyped('')
     },
   )
@@ -79,11 +94,16 @@ function TypedSeats({ house, selected, onSelect }: SelectorsProps) {
         error={problems.seats}
         onValue={setTyped}
       />
-      {found.map((places, n) => (
+      {found.map(({ places }, n) => (
         <Button key={JSON.stringify(places[0])} type="submit" value={n} keys={n === 0 ? 'Enter' : undefined}>
           {placesInWords(house, places)}
         </Button>
       ))}
+      {warning && (
+        <p role="status" className="w-full text-meta text-warn">
+          {warning}
+        </p>
+      )}
     </form>
   )
 }

@@ -27,6 +27,8 @@ const unanswered = new Map<string, string>()
 
 export async function handOut(row: PickUp): Promise<Said> {
   const { orderId, state } = row
+  if (state === 'delivered')
+    return { tone: 'warn', title: text.nothingLeft(nameOf(row)), more: text.wereIssued }
   const operationId = unanswered.get(orderId) ?? newId()
   unanswered.set(orderId, operationId)
   const { from } = await terminal.pickUps.handOut({ orderId, operationId })

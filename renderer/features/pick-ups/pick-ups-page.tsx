@@ -34,11 +34,15 @@ export function PickUpsPage({ event }: { event: EventSummary }) {
   )
 }
 
-/** Those who are still awaited come first. */
+const isPickUp = ({ state }: PickUp) => state !== 'delivered'
+
+/** Those who are still awaited come first. Only a search shows those who got their tickets in another way. */
 function rowsFor(all: readonly PickUp[], typed: string): PickUp[] {
   const fits = seeker(typed)
-  const rows = all.filter(
-    ({ name = '', number, phone }) => !typed.trim() || fits(searchText(name, { phone, handles: [number] })),
+  const rows = all.filter(row =>
+    typed.trim()
+      ? fits(searchText(row.name ?? '', { phone: row.phone, handles: [row.number] }))
+      : isPickUp(row),
   )
   return [...rows.filter(isAwaited), ...rows.filter(row => !isAwaited(row))]
 }
@@ -56,7 +60,8 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
   const chosen = rows.find(({ orderId }) => orderId === chosenId)
 
   function type(next: string) {
-    const [only, another] = next.trim() ? rowsFor(list.rows, next) : []
+    const found = next.trim() ? rowsFor(list.rows, next) : []
+    const [only, another] = found.some(isPickUp) ? found.filter(isPickUp) : found
     setTyped(next)
     setChosenId(another ? undefined : only?.orderId)
   }
@@ -107,7 +112,7 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
         {rows.length > 0 ? (
           <Rows id={listId} rows={rows} chosen={chosen} onChoose={row => setChosenId(row.orderId)} />
         ) : (
-          <p className="px-4 py-6 text-ink-soft">{list.rows.length > 0 ? text.noMatch : text.nobody}</p>
+          <p className="px-4 py-6 text-ink-soft">{typed.trim() ? text.noMatch : text.nobody}</p>
         )}
       </Card>
       <Doubt answers={{ yes: text.acts.release, no: text.keep }} />
@@ -161,9 +166,9 @@ function RowActs({
           </KeyedButton>
         </>
       )}
-      {row.state === 'collected' && (
+      {(row.state === 'collected' || row.state === 'delivered') && (
         <KeyedButton keys="Alt+Z" onPress={() => run(() => leave(row))}>
-          {text.acts.putBack}
+          {isPickUp(row) ? text.acts.putBack : text.acts.leave}
         </KeyedButton>
       )}
       <KeyedButton keys="Alt+O" onPress={() => navigate(orderPath(row.orderId))}>

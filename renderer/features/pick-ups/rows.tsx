@@ -57,7 +57,9 @@ export function Rows(props: {
             <span className="wrap-anywhere">
               <bdi className="text-label">{nameOf(row)}</bdi>{' '}
               <span className="block text-ink-soft text-meta">
-                {[row.phone, row.number].filter(Boolean).join(' · ')}
+                {[row.guestOf !== undefined && text.guestOf(row.guestOf), row.phone, row.number]
+                  .filter(Boolean)
+                  .join(' · ')}
               </span>
             </span>
             <Tickets row={row} />

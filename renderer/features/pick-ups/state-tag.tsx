@@ -15,7 +15,7 @@ const tones: Partial<Record<PickUp['state'], Tone>> = {
 
 /** A pick-up's state, and who last did something about it. */
 export function StateTag({ row, now }: { row: PickUp; now: number }) {
-  const { state, reservedUntil, called, collected } = row
+  const { state, reservedUntil, called, collected, answer, guestOf } = row
   const timeZone = useTimeZone()
   const when = (at: string) => dayAndTime(at, now, timeZone)
   const isLate = isOverdue(row, now)
@@ -24,8 +24,13 @@ export function StateTag({ row, now }: { row: PickUp; now: number }) {
       <Tag tone={isLate ? 'warn' : (tones[state] ?? 'neutral')}>
         {state === 'reserved' && reservedUntil
           ? (isLate ? text.ranOut : text.until)(when(reservedUntil))
-          : text.states[state]}
+          : state === 'unprinted' && guestOf !== undefined
+            ? text.notPrinted
+            : text.states[state]}
       </Tag>{' '}
+      {answer && (
+        <Tag tone={answer === 'coming' ? 'ok' : 'warn'}>{laterText.waitingText.standing[answer]}</Tag>
+      )}
       {row.came && <Tag tone="ok">{laterText.doorText.find.inside(row.came, row.places.length)}</Tag>}
       <span className="block text-ink-soft text-meta">
         {collected

@@ -24,7 +24,7 @@ export function PerformanceCard(props: {
   onChoose(): void
 }) {
   const { event, topics, hasKeys, onChoose } = props
-  const { eventId, name, start, location, status, sold, capacity, left } = event
+  const { eventId, name, start, location, status, sold, capacity, left, reserved = 0 } = event
   return (
     <div ref={hasKeys ? reveal : undefined} className="max-w-3xl scroll-m-1">
       <Card
@@ -36,7 +36,7 @@ export function PerformanceCard(props: {
         <Link href={counterPath(eventId)} className={rowLook}>
           <span className="col-start-2 text-label">{text.sold}</span>
           <EveningFigure value={sold} isDue={status === 'cancelled'}>
-            {status === 'cancelled' ? text.cancelled : text.ofCapacity(capacity, left)}
+            {status === 'cancelled' ? text.cancelled : text.ofCapacity(capacity, left, reserved)}
           </EveningFigure>
         </Link>
         {topics.map(({ path, name, Summary }, at) => (

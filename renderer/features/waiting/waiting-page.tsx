@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { EventSummary } from '#shared/events/contract'
-import type { WaitingList } from '#shared/waiting/contract'
+import type { WaitingList, WishRow } from '#shared/waiting/contract'
 import { followStates } from '../../stores/follow-states'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
@@ -30,12 +30,12 @@ export function WaitingPage({ event }: { event: EventSummary }) {
   return list ? <Shown event={event} list={list} /> : <KeysWait />
 }
 
-function Shown({ event: { eventId, currency }, list }: { event: EventSummary; list: WaitingList }) {
+function Shown({ event: { eventId, currency, left }, list }: { event: EventSummary; list: WaitingList }) {
   const { wishes, bypass, doorsAt } = list
   const timeZone = useTimeZone()
   const now = useNow(10_000)
   const areDoorsOpen = Date.parse(doorsAt) <= now
-  const [form, setForm] = useState<'wish' | 'bypass' | undefined>(askedForm('wish'))
+  const [form, setForm] = useState<'wish' | WishRow | 'bypass' | undefined>(askedForm('wish'))
   // The choice never follows the list: a new offer must not change whom the next key is about.
   const [username, choose] = useState(
     (wishes.find(({ standing }) => standing === 'to-call') ?? wishes.find(({ offer }) => offer))?.username,
@@ -56,16 +56,20 @@ function Shown({ event: { eventId, currency }, list }: { event: EventSummary; li
           <WishList list={list} now={now} chosen={chosen} hasKeys={!form} onChoose={choose} />
         </Card>
         <div className="flex items-center justify-between gap-3 text-ink-soft text-meta">
-          <p>{areDoorsOpen ? text.doorsOpen : text.doorsAhead(dayAndTime(doorsAt, now, timeZone))}</p>
+          <p>
+            {left > 0 && text.free(left)}{' '}
+            {areDoorsOpen ? text.doorsOpen : text.doorsAhead(dayAndTime(doorsAt, now, timeZone))}
+          </p>
           <OfferTime minutes={list.offerMinutes} />
         </div>
       </div>
       <div className="-m-1 grid grid-cols-1 content-start gap-2 overflow-y-auto p-1">
-        {form === 'wish' && (
+        {form && form !== 'bypass' && (
           <WishForm
             eventId={eventId}
             list={list}
             areDoorsOpen={areDoorsOpen}
+            before={form === 'wish' ? undefined : form}
             onEntered={choose}
             onLeave={leave}
           />
@@ -76,7 +80,15 @@ function Shown({ event: { eventId, currency }, list }: { event: EventSummary; li
             <KeyedButton kind="primary" keys="Alt+N" onPress={() => setForm('wish')}>
               {text.acts.add}
             </KeyedButton>
-            {chosen && <WishActs key={chosen.username} eventId={eventId} currency={currency} wish={chosen} />}
+            {chosen && (
+              <WishActs
+                key={chosen.username}
+                eventId={eventId}
+                currency={currency}
+                wish={chosen}
+                onAmend={() => setForm(chosen)}
+              />
+            )}
             {(chosen ?? bypass) && (
               <KeyedButton
                 keys="Alt+S"

@@ -21,7 +21,8 @@ const placesInWords = ({ places }: NonNullable<WishRow['offer']>) =>
     .join(' · ')
 
 /** Somebody on the list: what to tell them, and what can be done for them. */
-export function WishActs({ eventId, currency, wish }: { eventId: string; currency: string; wish: WishRow }) {
+export function WishActs(props: { eventId: string; currency: string; wish: WishRow; onAmend(): void }) {
+  const { eventId, currency, wish, onAmend } = props
   const { username, name, phone, email, standing, offer, orderId, isHere } = wish
   const { count, ticketType, hasWheelchair, maySitApart } = wish
   const { waiting } = terminal
@@ -63,6 +64,7 @@ export function WishActs({ eventId, currency, wish }: { eventId: string; currenc
               act('Alt+H', isHere ? text.acts.left : text.isHere, () =>
                 waiting.setHere({ ...step(), isHere: !isHere }),
               )}
+            {standing === 'waiting' && act('Alt+W', text.acts.amend, async () => onAmend())}
             {standing === 'lapsed' &&
               act('Alt+W', text.acts.again, () =>
                 waiting.enter({ ...step(), count, ticketType, hasWheelchair, maySitApart, phone, isHere }),

@@ -3,7 +3,7 @@ import { joined } from '#shared/base/folded'
 import { nationalNumber } from '#shared/base/national-number'
 import { emailAddress, phoneNumber } from '#shared/customers/contract'
 import type { BuyerName } from '#shared/orders/find-orders'
-import type { WaitingList } from '#shared/waiting/contract'
+import type { WaitingList, WishRow } from '#shared/waiting/contract'
 import { placesAtMost, wished } from '#shared/waiting/wish'
 import { useLikelyDoubles } from '../../stores/likely-doubles'
 import { createTryIds } from '../../stores/try-ids'
@@ -38,9 +38,22 @@ const blank = {
 }
 type Draft = typeof blank
 
+function draftOf(wish: WishRow): Draft {
+  const {
+    name,
+    phone = '',
+    email = '',
+    ticketType = '',
+    maySitApart = false,
+    hasWheelchair = false,
+    isHere,
+  } = wish
+  return { name, phone, email, count: String(wish.count), ticketType, maySitApart, hasWheelchair, isHere }
+}
+
 const filled = (typed: string) => typed.trim() || undefined
 
-function problemsOf(draft: Draft, { wishes }: WaitingList): Problems {
+function problemsOf(draft: Draft, wishes: readonly WishRow[]): Problems {
   const [phone, email] = [filled(draft.phone), filled(draft.email)]
   const whoIs = (one: { name: string; phone?: string | undefined }) =>
     joined(one.name + nationalNumber(one.phone ?? ''))
@@ -64,13 +77,15 @@ export function WishForm(props: {
   eventId: string
   list: WaitingList
   areDoorsOpen: boolean
+  /** The wish to change. */
+  before: WishRow | undefined
   onEntered(username: string): void
   onLeave(): void
 }) {
-  const { eventId, list, areDoorsOpen, onEntered, onLeave } = props
-  const [draft, setDraft] = useState({ ...blank, isHere: areDoorsOpen })
-  const set = (part: Partial<Draft>) => setDraft(before => ({ ...before, ...part }))
-  const [picked, pick] = useState<BuyerName>()
+  const { eventId, list, areDoorsOpen, before, onEntered, onLeave } = props
+  const [draft, setDraft] = useState(before ? draftOf(before) : { ...blank, isHere: areDoorsOpen })
+  const set = (part: Partial<Draft>) => setDraft(now => ({ ...now, ...part }))
+  const [picked, pick] = useState<BuyerName | undefined>(before)
   const known = picked?.name === draft.name.trim() ? picked : undefined
   const [ids] = useState(() => ({ customer: createTryIds(), wish: createTryIds() }))
   const { doubles, areAllShown } = useLikelyDoubles(draft)
@@ -88,15 +103,15 @@ export function WishForm(props: {
       phone: person.phone === customer.phone ? undefined : person.phone,
       count: typedCount(draft.count) ?? 0,
       ticketType: filled(draft.ticketType),
-      isHere: draft.isHere,
+      ...(!before && { isHere: draft.isHere }),
       ...(isSeated && { maySitApart: draft.maySitApart, hasWheelchair: draft.hasWheelchair }),
     }
-    await ids.wish.send(step => terminal.waiting.enter(step), wish)
+    await ids.wish.send(step => (before ? terminal.waiting.amend(step) : terminal.waiting.enter(step)), wish)
     onEntered(customer.username)
     onLeave()
   })
   const { problems, submit } = useChecked(
-    () => problemsOf(draft, list),
+    () => problemsOf(draft, before ? [] : list.wishes),
     () => run(),
   )
   const root = useOwnKeys<HTMLFormElement>({ Escape: onLeave, Enter: () => root.current?.requestSubmit() })
@@ -123,7 +138,7 @@ export function WishForm(props: {
     <CheckBox label={words[name]} checked={draft[name]} onChecked={value => set({ [name]: value })} />
   )
   return (
-    <Card title={words.acts.add}>
+    <Card title={before ? words.acts.amend : words.acts.add}>
       <form
         ref={root}
         onSubmit={submit}
@@ -131,10 +146,14 @@ export function WishForm(props: {
         noValidate
         className="grid grid-cols-1 gap-2 px-4 py-3"
       >
-        <TextField {...field('name')} maxLength={120} autoFocus />
+        <TextField {...field('name')} maxLength={120} autoFocus={!before} disabled={before !== undefined} />
         <div className="grid grid-cols-[minmax(0,1fr)_5rem] gap-2">
           <TextField {...field('phone')} type="tel" maxLength={40} />
-          <NumberField {...field('count')} />
+          <NumberField
+            {...field('count')}
+            autoFocus={before !== undefined}
+            onFocus={({ target }) => target.select()}
+          />
         </div>
         <div className="grid grid-cols-2 gap-2">
           <TextField {...field('email')} maxLength={254} disabled={known !== undefined} />
@@ -151,7 +170,7 @@ export function WishForm(props: {
         <div className="flex flex-wrap gap-x-4">
           {isSeated && box('maySitApart')}
           {isSeated && box('hasWheelchair')}
-          {box('isHere')}
+          {!before && box('isHere')}
         </div>
         {!known && <CustomerChoices title={text.known} customers={doubles} onChoose={choose} />}
         <FormFoot
@@ -159,7 +178,7 @@ export function WishForm(props: {
           onLeave={onLeave}
         >
           <Button type="submit" kind="primary" size="touch" keys="Enter" busy={busy}>
-            {text.save}
+            {before ? words.acts.amend : text.save}
           </Button>
         </FormFoot>
       </form>

@@ -11,6 +11,7 @@ const text = laterText.waitingText
 const tones: Record<Standing, Tone> = {
   waiting: 'neutral',
   'to-call': 'warn',
+  rung: 'accent',
   mailed: 'accent',
   coming: 'ok',
   'no-answer': 'warn',

@@ -8,7 +8,8 @@ export const tonightText: Catalogue['tonightText'] = {
   next: day => `Weiter zu ${day}`,
   postponedTo: start => `Verschoben auf ${start}`,
   sold: 'Verkauft',
-  ofCapacity: (capacity, left) => `von ${count(capacity)}, ${left > 0 ? count(left) : 'nichts'} frei`,
+  ofCapacity: (capacity, left, reserved) =>
+    `von ${count(capacity)}, ${left > 0 ? count(left) : 'nichts'} frei${reserved > 0 ? `, ${count(reserved)} reserviert` : ''}`,
   cancelled: 'Die Vorstellung ist abgesagt',
   back: 'Alle Vorstellungen dieses Tages',
   topics: 'Listen dieser Vorstellung',

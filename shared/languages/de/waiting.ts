@@ -11,6 +11,7 @@ export const waitingText: Catalogue['waitingText'] = {
   empty: 'Niemand wartet. Wird ein Platz frei, wird er für den Ersten reserviert, zu dessen Wunsch er passt.',
   doorsAhead: when => `Angebote enden spätestens zum Einlass, ${when}.`,
   doorsOpen: 'Der Einlass läuft: Angebote bekommt nur, wer im Foyer ist.',
+  free: n => `${seats(n)} frei.`,
   offerTime: 'Wie lange ein Angebot gilt',
   lastsMinutes: n => `Angebote gelten ${counted(n, 'Minute', 'Minuten')}`,
   lastsHours: n => `Angebote gelten ${counted(n, 'Stunde', 'Stunden')}`,
@@ -26,6 +27,7 @@ export const waitingText: Catalogue['waitingText'] = {
     waiting: 'Wartet',
     'to-call': 'Jetzt anrufen',
     mailed: 'E-Mail gesendet',
+    rung: 'Angerufen',
     coming: 'Kommt',
     'no-answer': 'Nicht erreicht',
     bought: 'Hat gekauft',
@@ -33,6 +35,7 @@ export const waitingText: Catalogue['waitingText'] = {
   },
   acts: {
     add: 'Jemanden eintragen',
+    amend: 'Ändern',
     open: 'Auftrag öffnen',
     left: 'Nicht mehr im Foyer',
     passOn: 'Dem Nächsten anbieten',

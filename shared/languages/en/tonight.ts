@@ -8,8 +8,8 @@ export const tonightText = {
   next: (day: string) => `Go to ${day}`,
   postponedTo: (start: string) => `Postponed to ${start}`,
   sold: 'Sold',
-  ofCapacity: (capacity: number, left: number) =>
-    `of ${count(capacity)}, ${left > 0 ? count(left) : 'none'} free`,
+  ofCapacity: (capacity: number, left: number, reserved: number) =>
+    `of ${count(capacity)}, ${left > 0 ? count(left) : 'none'} free${reserved > 0 ? `, ${count(reserved)} reserved` : ''}`,
   cancelled: 'The performance is cancelled',
   back: 'All performances of this day',
   topics: 'Lists of this performance',

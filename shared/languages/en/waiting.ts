@@ -12,6 +12,7 @@ export const waitingText = {
   empty: 'Nobody is waiting. A place that comes back is reserved for the first in line whose wish it fits.',
   doorsAhead: (when: string) => `Offers end by the doors, ${when}.`,
   doorsOpen: 'The doors are open: only people in the foyer get offers.',
+  free: (n: number) => `${places(n)} free.`,
   offerTime: 'How long an offer lasts',
   lastsMinutes: (n: number) => `Offers last ${counted(n, 'minute')}`,
   lastsHours: (n: number) => `Offers last ${counted(n, 'hour')}`,
@@ -27,6 +28,7 @@ export const waitingText = {
     waiting: 'Waiting',
     'to-call': 'Call now',
     mailed: 'E-mail sent',
+    rung: 'Rung',
     coming: 'Is coming',
     'no-answer': 'No answer',
     bought: 'Has bought',
@@ -34,6 +36,7 @@ export const waitingText = {
   },
   acts: {
     add: 'Add somebody',
+    amend: 'Change',
     open: 'Open the order',
     left: 'Has left the foyer',
     passOn: 'Offer to the next',

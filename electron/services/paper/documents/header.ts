@@ -9,7 +9,7 @@ import { wordingOf } from './wording'
 
 /** The slip on top of an envelope's tickets. Its code opens the order. It has no note: the guest takes it home. */
 export function headerPaper(order: Order, name: string | undefined, house: PaperHouse): GiftPaper {
-  const { header } = catalogues[house.language].pickUpsText
+  const { header, guestOf } = catalogues[house.language].pickUpsText
   const { named, shortDate, timeOfDay } = wordingOf(house)
   const lines = keptLines(order)
   const events = [...new Map(lines.map(line => [line.eventId, line])).values()].map(
@@ -25,7 +25,7 @@ export function headerPaper(order: Order, name: string | undefined, house: Paper
     house,
     title: header.title(lines.length),
     amount: name ? surnameFirst(name) : order.number,
-    note: events.join('; '),
+    note: [...(order.guestOf ? [guestOf(order.guestOf)] : []), ...events].join('; '),
     issued: header.noTicket,
     code: order.number,
     orderNumber: order.number,

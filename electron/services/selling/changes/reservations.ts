@@ -26,13 +26,18 @@ export function collectPlan(
     payments: readonly Tender[]
     goods?: readonly WantedPiece[] | undefined
     isTaken?: boolean
+    isForCollection?: boolean | undefined
   },
 ): PlanStep {
   const { connection, terminalId } = options
-  const { operationId, payments, goods, isTaken } = step
+  const { operationId, payments, goods, isTaken, isForCollection } = step
   return async (reserved, numbers) => {
     requireStatus(reserved, 'reserved')
-    const order = goods ? await withGoods(options, reserved, goods, operationId) : reserved
+    // An earlier try, whose card was declined, does not decide where the tickets go.
+    const { isForCollection: _, ...bought } = goods
+      ? await withGoods(options, reserved, goods, operationId)
+      : reserved
+    const order = { ...bought, ...(isForCollection && { isForCollection }) }
     requirePaid(payments, restMinor(order), order.currency)
     const money = { status: 'pending' as const, askedAt: terminalId, at: numbers.at }
     const asked = paymentsOf(payments, operationId, money)

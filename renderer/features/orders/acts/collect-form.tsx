@@ -9,9 +9,11 @@ import { recalled } from '../../../till/till-store'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button, IconButton } from '../../../ui/button'
+import { CheckBox } from '../../../ui/check-box'
+import { Kbd } from '../../../ui/kbd'
 import { Money } from '../../../ui/money'
 import { counterText, formatMoney, named } from '../../../ui/text'
-import { ordersText } from '../../../ui/text/later'
+import { laterText, ordersText } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { partsKept } from '../../selling/tender/tender-store'
 import type { ActFormProps } from './act-form-props'
@@ -22,6 +24,8 @@ import { TakeMoney } from './take-money'
 export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormProps) {
   const { number, currency, invoice } = order
   const [added, setAdded] = useAdded(order.orderId)
+  const [isForCollection, setForCollection] = useState(false)
+  usePageKeys({ 'Alt+Z': !invoice && (() => setForCollection(!isForCollection)) }, { keepsFocus: true })
   const totalMinor = restMinor(order) + goodsMinor(added)
   const tickets = keptLines(order).length
   const isSomeChosen = chosen.length > 0 && chosen.length < tickets
@@ -34,12 +38,34 @@ export function CollectForm({ view: { order }, chosen, busy, onLeave }: ActFormP
     <TakeMoney
       {...{ order, totalMinor, busy, onLeave }}
       act="collect"
-      title={invoice ? ordersText.payInvoice : ordersText.acts.collect}
+      title={
+        invoice
+          ? ordersText.payInvoice
+          : isForCollection
+            ? laterText.pickUpsText.acts.pay
+            : ordersText.acts.collect
+      }
       did={methods => ordersText.did.collect(number, methods)}
-      send={step => terminal.orders.collect({ ...step, ...(goods.length > 0 && { goods }) })}
+      send={step =>
+        terminal.orders.collect({
+          ...step,
+          ...(goods.length > 0 && { goods }),
+          ...(isForCollection && { isForCollection }),
+        })
+      }
     >
       {isSomeChosen && <Callout tone="warn" title={ordersText.change.paysAll(tickets)} />}
       {!invoice && <Articles currency={currency} added={added} onAdded={setAdded} />}
+      {!invoice && (
+        <div className="-my-2 flex items-center gap-2">
+          <CheckBox
+            label={laterText.pickUpsText.acts.leave}
+            checked={isForCollection}
+            onChecked={setForCollection}
+          />
+          <Kbd>Alt+Z</Kbd>
+        </div>
+      )}
       <Sum name={ordersText.openSum}>
         <Money minor={totalMinor} currency={currency} />
       </Sum>

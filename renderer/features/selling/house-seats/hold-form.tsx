@@ -1,11 +1,14 @@
 import { type Ref, useRef, useState } from 'react'
 import { instantAt, localAt } from '#shared/base/local-time'
+import type { Event } from '#shared/events/event'
 import { type HoldRules, ruledKinds, ruleOf } from '#shared/holds/rules'
+import { typedKind } from '#shared/holds/typed-kind'
 import type { BlockTerms, BlockWhy } from '#shared/selling/block'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { CheckBox } from '../../../ui/check-box'
 import { DateTimeField } from '../../../ui/date-time-field'
+import { dayAndTime } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { momentProblem } from '../../../ui/moment-problem'
 import { laterText } from '../../../ui/text/later'
@@ -18,8 +21,7 @@ const { form: text, kinds } = laterText.holdsText
 interface HoldFormProps {
   ref: Ref<HTMLFormElement>
   rules: HoldRules
-  /** Of the performance. */
-  start: string
+  event: Pick<Event, 'start' | 'end'>
   /** The terms of places that are held already. */
   before?: BlockWhy | undefined
   busy: boolean
@@ -28,7 +30,15 @@ interface HoldFormProps {
 }
 
 /** The terms of a hold. A kind's letter and Enter are enough; Shift+Enter holds the whole run. */
-export function HoldForm({ ref, rules, start, before, busy, hasFocus, onHold }: HoldFormProps) {
+export function HoldForm({
+  ref,
+  rules,
+  event: { start, end = start },
+  before,
+  busy,
+  hasFocus,
+  onHold,
+}: HoldFormProps) {
   const timeZone = useTimeZone()
   const [letter, setLetter] = useState((before && ruleOf(rules, before)?.letter) ?? '')
   const [holder, setHolder] = useState(before?.holder ?? '')
@@ -36,15 +46,20 @@ export function HoldForm({ ref, rules, start, before, busy, hasFocus, onHold }: 
   const [until, setUntil] = useState(before?.releaseAt ? localAt(Date.parse(before.releaseAt), timeZone) : '')
   const [stays, setStays] = useState(before?.stays ?? false)
   const inRun = useRef<HTMLButtonElement>(null)
-  const kind = ruledKinds.find(own => rules[own].letter === letter)
-  const wrongEnd = kind === 'group' && until === '' ? text.noDeadline : momentProblem(until, timeZone)
+  const kind = typedKind(letter, rules, kinds)
+  const at = instantAt(until, timeZone)
+  const lateAfter = (moment: string) =>
+    at !== undefined && at > Date.parse(moment)
+      ? text.afterStart(dayAndTime(start, Date.now(), timeZone))
+      : undefined
+  const wrongEnd =
+    kind === 'group' && until === '' ? text.noDeadline : (momentProblem(until, timeZone) ?? lateAfter(end))
   const { problems, submit } = useChecked(
     () => ({ ...(!kind && { letter: text.noLetter }), ...(wrongEnd && { until: wrongEnd }) }),
     button => {
-      const at = instantAt(until, timeZone)
-      const end = at !== undefined && { releaseAt: new Date(at).toISOString() }
+      const deadline = at !== undefined && { releaseAt: new Date(at).toISOString() }
       if (kind)
-        onHold({ kind, holder: holder.trim(), reason: reason.trim(), stays, ...end }, button === 'run')
+        onHold({ kind, holder: holder.trim(), reason: reason.trim(), stays, ...deadline }, button === 'run')
     },
   )
   return (
@@ -60,7 +75,7 @@ export function HoldForm({ ref, rules, start, before, busy, hasFocus, onHold }: 
       aria-label={text.title}
       className="grid grid-cols-1 gap-1.5"
     >
-      <div className="grid grid-cols-[2.5rem_minmax(0,1fr)] items-start gap-1.5">
+      <div className="grid grid-cols-[4rem_minmax(0,1fr)] items-start gap-1.5">
         <TextField
           name="letter"
           label={text.letter}
@@ -69,7 +84,8 @@ export function HoldForm({ ref, rules, start, before, busy, hasFocus, onHold }: 
           className="text-center"
           value={letter}
           error={problems.letter && ''}
-          onValue={typed => setLetter((typed.replace(letter, '') || typed).slice(-1).toUpperCase())}
+          onFocus={({ target }) => target.select()}
+          onValue={setLetter}
         />
         <div className="flex flex-wrap">
           {ruledKinds.map(own => (
@@ -108,7 +124,8 @@ export function HoldForm({ ref, rules, start, before, busy, hasFocus, onHold }: 
         timeZone={timeZone}
         near={localAt(Date.parse(start), timeZone)}
         hint={
-          kind && kind !== 'group' ? text.otherwise(endInWords(rules, { kind, reason, stays }, start)) : ''
+          lateAfter(start) ??
+          (kind && kind !== 'group' ? text.otherwise(endInWords(rules, { kind, reason, stays }, start)) : '')
         }
         value={until}
         error={problems.until}

@@ -21,7 +21,7 @@ const text = laterText.holdsText
 export function HouseTool() {
   useHelpTopic('counter/house-seats')
   const rules = useHouse(now => (now.status === 'shown' && now.house.holdRules) || usualHoldRules)
-  const start = useHouse(now => (now.status === 'shown' ? now.house.event.start : undefined))
+  const event = useHouse(now => (now.status === 'shown' ? now.house.event : undefined))
   const root = useOwnKeys<HTMLFormElement>({ Escape: closeTool, Enter: () => root.current?.requestSubmit() })
   const { state, busy, run } = useFormAction(async (terms: BlockTerms, isInRun: boolean) => {
     const lines = await basketActs.giveToHouse(ids => terminal.blocks.blockBasket({ ...ids, ...terms }))
@@ -44,7 +44,7 @@ export function HouseTool() {
           {basketText.cancel}
         </Button>
       </p>
-      {start && <HoldForm ref={root} rules={rules} start={start} busy={busy} hasFocus onHold={run} />}
+      {event && <HoldForm ref={root} rules={rules} event={event} busy={busy} hasFocus onHold={run} />}
       <FailureCallout state={state} />
     </div>
   )

@@ -27,6 +27,7 @@ import { typedTender } from '../tender/cash'
 import { BegunLine } from './begun-line'
 import { GroupWords } from './group-words'
 import { NoticeLine } from './notice-line'
+import { SoldOutHint } from './sold-out-hint'
 import { StaleLine } from './stale-line'
 
 /** What was typed and what Enter will do; a notice takes its place, so that nothing on the screen moves. */
@@ -156,7 +157,7 @@ function FirstStep({ house }: { house: HouseFacts }): ReactNode {
         <Button size="small" keys={keyOf('waiting')} onClick={openWaitingList}>
           {counterText.commands.waiting}
         </Button>
-        <span className="truncate">{counterText.soldOutHint}</span>
+        <SoldOutHint eventId={event.eventId} />
       </>
     )
   if (!chosen || !first) return null

@@ -184,6 +184,7 @@ export const counterText: Catalogue['counterText'] = {
     allTheSame: 'Die Preistasten verkaufen weiter.',
     next: (name, when) => (name ? `${name}, ${when}` : `Nächste: ${when}`),
   },
+  houseSeatsLeft: n => `Noch ${count(n)} ${isOne(n) ? 'Hausplatz' : 'Hausplätze'} zu verkaufen`,
   soldOutHint: 'Ausverkauft. Bieten Sie einen anderen Termin oder eine andere Veranstaltung an.',
   cardFirst: 'Schließen Sie zuerst rechts die Kartenzahlung ab.',
   retypes: 'ändert den Preis',

@@ -198,6 +198,7 @@ export const counterText = {
     allTheSame: 'The price keys still sell it.',
     next: (name: string | undefined, when: string) => (name ? `${name}, ${when}` : `Next: ${when}`),
   },
+  houseSeatsLeft: (n: number) => `${count(n)} house ${isOne(n) ? 'seat' : 'seats'} left to sell`,
   soldOutHint: 'Sold out. Offer another date or another event.',
   cardFirst: 'Finish the card payment first, on the right.',
   retypes: 'changes its price',

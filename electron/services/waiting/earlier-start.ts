@@ -1,0 +1,27 @@
+import type { Event } from '#shared/events/event'
+import { acceptedEndMs, doorsMs, foyerMinutes } from '#shared/waiting/times'
+import { wishesAt } from '../selling'
+import { houseNow, offerOf, type Parts } from './parts'
+
+/** Shortens the offers that were made for a later start, so that the foyer can still have their places. */
+export async function shortenOffers(parts: Parts, event: Event): Promise<void> {
+  const { replica, selling, terminalId } = parts
+  const startMs = Date.parse(event.start)
+  for (const wish of wishesAt(replica.state, event.eventId)) {
+    const order = await offerOf(parts, wish)
+    if (order?.status !== 'reserved' || order.invoice) continue
+    const { orderId, lines, reservedUntil = '' } = order
+    const wasLater = lines.every(
+      ({ eventId, eventStart }) => eventId === event.eventId && Date.parse(eventStart) > startMs,
+    )
+    const endMs = Math.max(
+      wish.call === 'coming' ? acceptedEndMs(event) : doorsMs(event),
+      houseNow(parts) + foyerMinutes * 60_000,
+    )
+    if (wasLater && Date.parse(reservedUntil) > endMs)
+      await selling.extendReservation(
+        { username: terminalId, name: terminalId, approvedBy: undefined },
+        { orderId, operationId: `${orderId}.earlier-${startMs}`, until: new Date(endMs).toISOString() },
+      )
+  }
+}

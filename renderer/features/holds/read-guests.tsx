@@ -1,0 +1,62 @@
+import { surnameFirst } from '#shared/customers/surname'
+import type { Guest } from '#shared/holds/contract'
+import { guestKey, type ReadLine } from '#shared/holds/guest-lines'
+import { Card } from '../../ui/card'
+import { Table } from '../../ui/table'
+import { laterText } from '../../ui/text/later'
+
+const text = laterText.guestListsText
+
+/** How each pasted line was read. Wrong lines come first, and a click on a line leads to it in the field. */
+export function ReadGuests(props: {
+  lines: readonly ReadLine[]
+  listed: ReadonlyMap<string, Guest>
+  onLine(line: number): void
+}) {
+  const { lines, listed, onLine } = props
+  function reading({ guest, problem }: ReadLine) {
+    if (problem) return <span className="text-danger">{text.wrong[problem]}</span>
+    if (!guest) return <span className="text-ink-soft">{text.skipped}</span>
+    const known = listed.get(guestKey(guest))
+    return (
+      <>
+        <bdi className="text-label">{surnameFirst(guest.name)}</bdi>
+        {known && <p className="text-meta text-warn">{text.listedWith(known.places.length)}</p>}
+      </>
+    )
+  }
+  return (
+    <Card title={text.preview} className="max-h-2/3 shrink-0 overflow-hidden">
+      <Table<ReadLine>
+        caption={text.preview}
+        rows={lines.toSorted((a, b) => Number(!a.problem) - Number(!b.problem))}
+        rowKey={({ line }) => String(line)}
+        columns={[
+          {
+            id: 'line',
+            title: text.line,
+            cell: ({ line, typed }) => (
+              <button
+                type="button"
+                tabIndex={-1}
+                onClick={() => onLine(line)}
+                className="flex min-h-6 items-center gap-2 text-left text-ink-soft text-meta hover:underline"
+              >
+                <span className="figures w-5 shrink-0 text-ink-faint">{line}</span>{' '}
+                <bdi className="wrap-anywhere">{typed}</bdi>
+              </button>
+            ),
+          },
+          { id: 'name', title: text.name, cell: reading },
+          { id: 'host', title: text.host, cell: ({ guest }) => guest?.host },
+          {
+            id: 'places',
+            title: text.places,
+            align: 'end',
+            cell: ({ guest }) => guest && !listed.has(guestKey(guest)) && guest.count,
+          },
+        ]}
+      />
+    </Card>
+  )
+}

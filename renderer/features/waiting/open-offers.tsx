@@ -1,0 +1,26 @@
+import { Link } from 'wouter'
+import { useStates } from '../../stores/use-states'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { tonightPath } from '../../ui/paths'
+import { laterText } from '../../ui/text/later'
+
+const text = laterText.waitingText
+const open = (eventId: string, signal: AbortSignal) => terminal.waiting.list({ eventId }, { signal })
+
+/** For a page that frees places: who on the waiting list has an offer, and whom to call. */
+export function OpenOffers({ eventId }: { eventId: string }) {
+  const offered = useStates(open, eventId).value?.wishes.filter(({ offer }) => offer) ?? []
+  if (offered.length === 0) return null
+  return (
+    <Callout tone="warn" title={`${text.title}: ${text.offered(offered.length)}`}>
+      <Link href={tonightPath(eventId, 'waiting')} className="grid max-h-28 overflow-y-auto hover:underline">
+        {offered.map(({ username, name, count, phone, standing }) => (
+          <span key={username}>
+            {[name, text.places(count), text.standing[standing], phone].filter(Boolean).join(' · ')}
+          </span>
+        ))}
+      </Link>
+    </Callout>
+  )
+}

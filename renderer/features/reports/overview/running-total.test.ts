@@ -44,3 +44,10 @@ it('adds up one day by the hour, past midnight and until now', () => {
 it('has no target where one month lacks it in this currency', () => {
   expect(runningTarget(targets, 'GBP', days)).toEqual({ byDay: [], missingOn: '2027-01-01' })
 })
+
+it('ends the line of a longer month on its total', () => {
+  const earlier = { days: { from: '2026-10-01', until: '2026-10-31' }, rows: [sold('2026-10-31', 7)] }
+  const days = { from: '2026-11-01', until: '2026-11-30' }
+  const { points } = runningTotal({ ...common, days, report: 'by-day', rows: [], earlier, target: [] })
+  expect(points.at(-1)?.before).toBe(7)
+})

@@ -2,7 +2,7 @@ import { reportsText } from '../../../ui/text/later'
 import type { Points } from '../charts/chart-data'
 import { pathOf } from '../pages'
 import { type Asked, addressOf } from '../rules/asked'
-import { type Days, eachDay, type HouseMoment, lengthOf, placeInDay, plusDays } from '../rules/days'
+import { type Days, eachDay, type HouseMoment, lengthOf, placeInDay } from '../rules/days'
 import { columnOf, type ReportRow } from '../rules/table'
 import { dayText, moneyText, type Telling, valueText, wholeMoneyText } from '../rules/value-text'
 
@@ -33,11 +33,11 @@ export function runningTotal(source: Source): Points {
   const points = (report === 'by-day' ? daySteps : hourSteps)(source).map(step => {
     const added = sold.get(step.key)
     sum += added ?? 0
-    if (step.keyBefore !== undefined) sumBefore += soldBefore.get(step.keyBefore) ?? 0
+    for (const key of step.keysBefore) sumBefore += soldBefore.get(key) ?? 0
     return {
       label: step.label,
       value: step.isToCome && added === undefined ? null : sum,
-      ...(step.keyBefore !== undefined && { before: sumBefore }),
+      ...(step.keysBefore.length > 0 && { before: sumBefore }),
       ...(step.target !== undefined && { target: step.target }),
       ...(added !== undefined && {
         note: reportsText.running.added(exact(added)),
@@ -51,31 +51,34 @@ export function runningTotal(source: Source): Points {
 }
 
 interface Step {
-  /** Its day or hour, and the one that it is compared with. */
+  /** Its day or hour, and those that it is compared with. */
   key: string | number
-  keyBefore: string | number | undefined
+  keysBefore: (string | number)[]
   label: string
   isToCome: boolean
   target: number | undefined
   narrowed: Asked
 }
 
-const daySteps = ({ days, earlier, target, now }: Source): Step[] =>
-  eachDay(days).map((day, n) => ({
+function daySteps({ days, earlier, target, now }: Source): Step[] {
+  const before = earlier ? eachDay(earlier.days) : []
+  return eachDay(days).map((day, n) => ({
     key: day,
-    keyBefore: earlier && n < lengthOf(earlier.days) ? plusDays(earlier.days.from, n) : undefined,
+    // The last day takes the rest of a longer month, so that both lines end on their totals.
+    keysBefore: before.slice(n, day === days.until ? undefined : n + 1),
     label: dayText(day),
     isToCome: day > now.day,
     target: target[n],
     narrowed: { period: { from: day, until: day } },
   }))
+}
 
 const hourSteps = ({ days, earlier, target, now, told }: Source): Step[] =>
   Array.from({ length: 24 }, (_, hour) => hour)
     .sort((one, other) => placeInDay(one, told) - placeInDay(other, told))
     .map((hour, place) => ({
       key: hour,
-      keyBefore: earlier && hour,
+      keysBefore: earlier ? [hour] : [],
       label: valueText(hour, 'hour', told),
       isToCome: days.until === now.day && place > placeInDay(now.hour, told),
       target: target[0],

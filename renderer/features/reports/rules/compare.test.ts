@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { changeOf, comparisonOf, soldByNow } from './compare'
+import { daysOf } from './days'
 
 const house = { businessDayStartsAt: '04:00' }
 
@@ -35,4 +36,13 @@ it('compares a time that is over as a whole, and everything with nothing', () =>
   })
   expect(comparisonOf('today', { from: now.day, until: now.day }, now)?.upTo).toEqual(now)
   expect(comparisonOf('everything', { from: '2000-01-01', until: now.day }, now)).toBeUndefined()
+})
+
+it.each([
+  ['last-month', '2026-12-30', '2026-10-01', '2026-10-31'],
+  [{ from: '2026-01-01', until: '2026-01-31' }, '2026-12-30', '2025-12-01', '2025-12-31'],
+  ['month', '2026-11-20', '2026-10-01', '2026-10-20'],
+  ['month', '2026-03-30', '2026-02-01', '2026-02-28'],
+] as const)('compares %j on %s with the month before', (period, day, from, until) => {
+  expect(comparisonOf(period, daysOf(period, day), { day, hour: 12 })?.days).toEqual({ from, until })
 })

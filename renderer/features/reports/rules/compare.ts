@@ -2,11 +2,14 @@ import type { ReportValue } from '#shared/reports/value'
 import {
   type Days,
   daysBefore,
+  daysOf,
   type HouseDays,
   type HouseMoment,
   lengthOf,
+  monthOf,
   type Period,
   placeInDay,
+  plusDays,
   weekdayOf,
 } from './days'
 
@@ -23,7 +26,17 @@ export function comparisonOf(period: Period, shown: Days, now: HouseMoment): Com
   if (period === 'year') return { days: daysBefore(shown, 52), upTo: undefined }
   // The hourly report cannot tell two Fridays apart, so a period longer than a week is compared as a whole.
   const isRunning = shown.until === now.day && lengthOf(shown) <= 7
-  return { days: daysBefore(shown), upTo: isRunning ? now : undefined }
+  if (isRunning) return { days: daysBefore(shown), upTo: now }
+  return { days: monthBefore(period, shown) ?? daysBefore(shown), upTo: undefined }
+}
+
+/** For a month, the one before it: all of it, or as many days as this month has had. */
+function monthBefore(period: Period, shown: Days): Days | undefined {
+  const month = monthOf(shown.from)
+  const before = daysOf('last-month', shown.from)
+  if (period !== '28-days' && shown.from === month.from && shown.until === month.until) return before
+  if (period !== 'month') return undefined
+  return { ...before, until: plusDays(before.from, Math.min(lengthOf(shown), lengthOf(before)) - 1) }
 }
 
 /** How much more or less `now` is than `before`, as a share of it; undefined where there was nothing before. */

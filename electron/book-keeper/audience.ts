@@ -47,6 +47,9 @@ export function audienceFigures(
     for (const production of new Set(seen)) addTo(figures, 'first-visits', production, { customers: 1 })
     if (seen[0]) addTo(figures, 'first-visits', seen[0], { first: 1, returned })
   }
+  for (const { username, consents } of users)
+    if (owners.get(username) === username && consents?.newsletter?.isGiven)
+      addTo(figures, 'audience', '', { saidYes: 1 })
   return figures
 }
 

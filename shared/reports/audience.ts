@@ -38,6 +38,8 @@ export const audienceReports = {
     once: { heading: 'cameOnce', kind: 'count' },
     returned: { heading: 'cameAgain', kind: 'count' },
     spent: { heading: 'spent', kind: 'money' },
+    /** To the filter's consent, or else to the newsletter. */
+    saidYes: { heading: 'saidYes', kind: 'count' },
   },
   'first-visits': {
     productionId: { heading: 'productionId', kind: 'text', isId: true },

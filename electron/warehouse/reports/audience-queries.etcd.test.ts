@@ -123,6 +123,12 @@ it.each<[Partial<ReportFilter>, string]>([
   expect(rows.map(({ name }) => name).join(' ')).toBe(names)
 })
 
+it('sums up the whole list, however few of it are read', async () => {
+  const sums = (filter: Partial<ReportFilter>) => house.read('audience', { ...always, ...filter })
+  expect(await sums({ mostCustomers: 1 })).toMatchObject([{ customers: 5, once: 3, returned: 1, saidYes: 1 }])
+  expect(await sums({ consent: 'post' })).toMatchObject([{ customers: 0, saidYes: 0 }])
+})
+
 it('counts first visits by production, although all have one name', async () => {
   expect(await house.read('first-visits', always)).toMatchObject([
     { productionId: 'tour', customers: 1, first: 0 },

@@ -1,5 +1,6 @@
-import type { CustomerFilter } from '#shared/reports/audience'
+import { audienceReports, type CustomerFilter } from '#shared/reports/audience'
 import type { ReportFilter } from '#shared/reports/contract'
+import type { ReportName } from '#shared/reports/reports'
 
 /**
  * `owners` numbers the living customer behind each record, however often it was merged. A visit is a performance that has
@@ -29,10 +30,11 @@ const visited = `
           NOT bool_and(has_begun) AS is_coming
         FROM booked JOIN nights USING (night) GROUP BY person)`
 
+const agreesTo = (purpose: string) => `list_contains(string_split(agrees_to, ' '), ${purpose})`
 const monthsAgo = (months: string) => `$now::TIMESTAMP::DATE - to_months(${months}::INTEGER)`
 
 const conditions: Record<keyof CustomerFilter, string> = {
-  consent: "list_contains(string_split(agrees_to, ' '), $consent)",
+  consent: agreesTo('$consent'),
   leastSpentMinor: 'spent >= $leastSpentMinor',
   leastVisits: 'visits >= $leastVisits',
   mostVisits: 'coalesce(visits, 0) <= $mostVisits',
@@ -59,17 +61,30 @@ function listed(filter: ReportFilter): string {
           FROM chosen WHERE customer IS NOT NULL GROUP BY customer
         ) JOIN owners USING (customer) GROUP BY person),
       listed AS (
-        SELECT username, name, first_visit, last_visit, coalesce(visits, 0) AS visits, coalesce(quantity, 0), coalesce(spent, 0) AS spent
+        SELECT username, name, first_visit, last_visit, coalesce(visits, 0) AS visits, coalesce(quantity, 0), coalesce(spent, 0) AS spent,
+          ${filter.consent ? 'true' : agreesTo("'newsletter'")} AS agrees
         FROM owners JOIN people ON username = customer LEFT JOIN bought USING (person) LEFT JOIN visited USING (person)
         WHERE ${['merged_into IS NULL', ...asked].join(' AND ')})`
 }
 
+/** Each row of `customers`, followed by the row of `audience`. A page that shows both runs this once. */
+const listedWithSums = (filter: ReportFilter) => `${listed(filter)}
+    SELECT * EXCLUDE (agrees), count(*) OVER (), count_if(visits = 1) OVER ()::INTEGER, count_if(visits > 1) OVER ()::INTEGER,
+      sum(spent) OVER ()::BIGINT, count_if(agrees) OVER ()::INTEGER
+    FROM listed ORDER BY spent DESC, name, username ${filter.mostCustomers ? 'LIMIT $mostCustomers' : ''}`
+
+const sumsAt = Object.keys(audienceReports.customers).length
+
+/** What each report takes of the rows of a query that it shares. */
+export const sharedRows: { [Name in ReportName]?: (rows: unknown[][]) => unknown[][] } = {
+  customers: rows => rows.map(row => row.slice(0, sumsAt)),
+  audience: ([first]) => [first?.slice(sumsAt) ?? Object.keys(audienceReports.audience).map(() => 0)],
+}
+
 /** The queries of the reports about who comes; see queries.ts. */
 export const audienceQueries = {
-  customers: (filter: ReportFilter) => `${listed(filter)}
-    FROM listed ORDER BY spent DESC, name, username ${filter.mostCustomers ? 'LIMIT $mostCustomers' : ''}`,
-  audience: (filter: ReportFilter) => `${listed(filter)}
-    SELECT count(*), count(*) FILTER (visits = 1), count(*) FILTER (visits > 1), coalesce(sum(spent), 0) FROM listed`,
+  customers: listedWithSums,
+  audience: listedWithSums,
   'first-visits': `${visited}
     SELECT production_id, name, day, came, newcomers, newcomers / came, returned
     FROM (

@@ -4,6 +4,7 @@ import type { ReportFilter, ReportPage, ReportQuestion } from '#shared/reports/c
 import { type ReportName, reports } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { Store } from '../store'
+import { sharedRows } from './audience-queries'
 import { chosen, queries } from './queries'
 
 /** The currency of the reports while a house has no sales. */
@@ -39,11 +40,13 @@ export function readReports(
         currencies.some(name => name !== currency),
       )
       const read: ReportPage['reports'] = []
+      const answers = new Map<string, unknown[][]>()
       for (const name of names) {
         const query = queries[name]
         const sql = `${beginning} ${typeof query === 'string' ? query : query(filter)}`
-        const rows = await rowsOf(reader, name, sql, parameters)
-        read.push({ name, rows })
+        const rows = answers.get(sql) ?? (await run(reader, sql, parameters))
+        answers.set(sql, rows)
+        read.push({ name, rows: rowsOf(name, rows) })
       }
       pages.push({ ...stamp, currency, currencies, reports: read })
     }
@@ -73,18 +76,18 @@ export async function readReport(
   return page?.reports[0]?.rows ?? []
 }
 
-async function rowsOf(
-  reader: DuckDBConnection,
-  name: ReportName,
-  sql: string,
-  parameters: Parameters,
-): Promise<ReportValue[][]> {
+async function run(reader: DuckDBConnection, sql: string, parameters: Parameters): Promise<unknown[][]> {
   const used = Object.entries(parameters).flatMap(([parameter, value]) =>
     new RegExp(`\\$${parameter}\\b`).test(sql) ? [[parameter, value ?? null] as const] : [],
   )
-  const answer = await reader.runAndReadAll(sql, Object.fromEntries(used))
+  return (await reader.runAndReadAll(sql, Object.fromEntries(used))).getRowsJS()
+}
+
+function rowsOf(name: ReportName, rows: unknown[][]): ReportValue[][] {
   const kinds = Object.values(reports[name]).map(({ kind }) => kind)
-  return answer.getRowsJS().map(row => row.map((value, at) => plain(value, kinds[at] ?? 'text')))
+  return (sharedRows[name]?.(rows) ?? rows).map(row =>
+    row.map((value, at) => plain(value, kinds[at] ?? 'text')),
+  )
 }
 
 function plain(value: unknown, kind: ReportColumnKind): ReportValue {

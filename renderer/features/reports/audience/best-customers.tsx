@@ -20,6 +20,7 @@ export function BestCustomers() {
       chartOf({ name: 'customers', plan, rows: rows.slice(0, bars), until: today, told, hrefOf: customerOf }),
     [rows, today, told],
   )
+  const notYet = sums.total - sums.once - sums.returned
   const figures =
     sums.total === 0
       ? []
@@ -41,6 +42,7 @@ export function BestCustomers() {
               </div>
             ))}
           </dl>
+          {notYet > 0 && <p className="mt-2 text-ink-soft text-meta">{text.noVisitYet(notYet)}</p>}
         </Card>
         <Card className="min-w-0 px-4 py-3 print:shadow-none">
           <h2 className="text-label">{text.headings.spent}</h2>

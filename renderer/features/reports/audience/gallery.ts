@@ -25,7 +25,7 @@ const answers: Recording['reports'] = [
       812_50 - n * 97_00,
     ]),
   },
-  { name: 'audience', rows: [[8, 1, 7, 3_784_00]] },
+  { name: 'audience', rows: [[8, 1, 7, 3_784_00, 8]] },
   {
     name: 'first-visits',
     rows: [

@@ -38,7 +38,8 @@ export function Mailing({ list, takeTyped }: MailingProps) {
     const words = count > 0 ? text.saved(count, listed.length) : text.nobody
     setOutcome({ filter: JSON.stringify(filter), words })
   })
-  const hint = lacksProduction ? text.chooseProduction : text.onlyYes(list.sums.total)
+  const counted = list.isOld ? '' : text.onlyYes(list.sums.saidYes, list.sums.total)
+  const hint = lacksProduction ? text.chooseProduction : counted
   return (
     <>
       <div className="flex shrink-0 items-center justify-between gap-3 print:hidden">

@@ -35,7 +35,8 @@ export function useList(usual: CustomerFilter, hasPeriod = true) {
     },
   ])
   const [answer] = reading.pages ?? []
-  const [total = 0, once = 0, returned = 0, spent = 0] = rowsOf(answer, 'audience')[0]?.map(Number) ?? []
+  const [total = 0, once = 0, returned = 0, spent = 0, saidYes = 0] =
+    rowsOf(answer, 'audience')[0]?.map(Number) ?? []
   return {
     ...reading,
     asked,
@@ -46,7 +47,7 @@ export function useList(usual: CustomerFilter, hasPeriod = true) {
     filter,
     answer,
     rows: rowsOf(answer, 'customers'),
-    sums: { total, once, returned, spent },
+    sums: { total, once, returned, spent, saidYes },
     told: useTelling(answer?.currency),
     onAsk: (next: Asked) => navigate(listAddress(path, next, given)),
     onWho: (next: CustomerFilter) => navigate(listAddress(path, asked, next)),

@@ -25,6 +25,7 @@ export const visitorsText: Catalogue['visitorsText'] = {
     spent: 'Ausgegeben',
     cameOnce: 'Kamen einmal',
     cameAgain: 'Kamen wieder',
+    saidYes: 'Eingewilligt',
     playedFrom: 'Gespielt ab',
     firstVisits: 'Erstbesuche',
     shareNew: 'Neu bei uns',
@@ -41,6 +42,7 @@ export const visitorsText: Catalogue['visitorsText'] = {
     about:
       'Kunden, deren letzter Besuch lange her ist und die kein Ticket für eine kommende Vorstellung haben.',
   },
+  noVisitYet: n => `${customers(n)} noch ohne Besuch`,
   averageSpend: 'Ausgegeben je Kunde',
   nobody: {
     title: 'Kein Kunde passt',
@@ -69,7 +71,8 @@ export const visitorsText: Catalogue['visitorsText'] = {
       presenters: 'Datei für den Veranstalter',
     },
     fileName: { newsletter: 'verteiler', post: 'briefe', telephone: 'anrufe', presenters: 'veranstalter' },
-    onlyYes: all => `${customers(all)}. In die Datei kommt nur, wer eingewilligt hat.`,
+    onlyYes: (yes, all) =>
+      `Eingewilligt: ${count(yes)} von ${count(all)} Kunden. In die Datei kommt, wer davon so erreichbar ist.`,
     saved: (saved, all) =>
       `Für die Datei: ${count(saved)} von ${count(all)} Kunden.${saved < all ? ' Die übrigen haben nicht eingewilligt oder sind so nicht erreichbar.' : ''}`,
     chooseProduction: 'Wählen Sie zuerst die Produktion des Veranstalters.',

@@ -26,6 +26,7 @@ export const visitorsText = {
     spent: 'Spend',
     cameOnce: 'Came once',
     cameAgain: 'Came again',
+    saidYes: 'Said yes',
     playedFrom: 'Played from',
     firstVisits: 'First visits',
     shareNew: 'New to us',
@@ -42,6 +43,7 @@ export const visitorsText = {
     question: 'Who has not come back?',
     about: 'Customers whose last visit is long ago, and who have no ticket for a coming performance.',
   },
+  noVisitYet: (n: number) => `${customers(n)} with no visit yet`,
   averageSpend: 'Average spend',
   nobody: { title: 'No customer fits', body: 'Only sales with a customer count. Try a wider filter.' },
   onlyBest: (shown: number, all: number) => `The ${count(shown)} of ${customers(all)} who spent most.`,
@@ -67,7 +69,8 @@ export const visitorsText = {
       presenters: 'File for the promoter',
     },
     fileName: { newsletter: 'newsletter', post: 'letters', telephone: 'calls', presenters: 'promoter' },
-    onlyYes: (all: number) => `${customers(all)}. The file takes only those who have said yes.`,
+    onlyYes: (yes: number, all: number) =>
+      `${count(yes)} of ${customers(all)} said yes. The file takes those of them who can be reached this way.`,
     saved: (saved: number, all: number) =>
       `The file takes ${count(saved)} of ${customers(all)}.${saved < all ? ' The others have not said yes, or cannot be reached this way.' : ''}`,
     chooseProduction: 'Choose the promoter’s production first.',

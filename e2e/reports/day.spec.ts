@@ -68,6 +68,9 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   await page.getByLabel('Name: Cash differences').fill('Over and short')
   await page.keyboard.press('Enter')
   await expect(page.getByText('4970 Over and short')).toBeVisible()
+  await expect(page.getByRole('table', { name: 'Totals by account' })).toContainText(
+    'Over and short€5.00–€5.00',
+  )
   await page.getByLabel('Layout of the file').selectOption('quickbooks')
   const forImport = await savedFile(page, () => page.keyboard.press('Alt+s'))
   expect(forImport.bytes.toString()).toContain(',Over and short,5.00,,Cash differences: Z 25,')
@@ -122,6 +125,8 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   await expect(toBookings).toHaveAttribute('href', ofDayBefore ?? '')
 
   await toBookings.click()
+  await page.getByRole('button', { name: /^Review \w+ \d{4}/ }).click()
+  for (const name of ['Promoter', 'Accountant']) await page.getByRole('link', { name, exact: true }).click()
   await page.getByRole('button', { name: /^Close \w+ \d{4}/ }).click()
   await page.keyboard.press('Alt+y')
   await expect(page.getByText('Closed up to and including')).toBeVisible({ timeout: 30_000 })

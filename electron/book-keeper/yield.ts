@@ -1,11 +1,8 @@
-import type { Order, TicketLine } from '#shared/orders/order'
+import type { Order } from '#shared/orders/order'
 import { type Dated, ticketEntries, wasPaid } from './entries'
 import { withoutGoods } from './goods'
 import { type Programme, placesOf } from './places'
 import { addTo, type Figures } from './reported'
-
-const isComp = (line: TicketLine) =>
-  line.priceMinor === 0 && Boolean(line.isComp || line.repriced || line.priceType === 'comp')
 
 /** What the reports of runs must show for all productions together, from these orders of one currency. */
 export function yieldFigures(
@@ -41,7 +38,7 @@ export function yieldFigures(
   for (const { line, tickets, kept, fee, day } of entries) {
     const date = dates.get(line.eventId)
     if (!date) continue
-    const amounts = { sold: tickets, comps: isComp(line) ? tickets : 0, sales: kept - fee }
+    const amounts = { sold: tickets, comps: line.priceMinor === 0 ? tickets : 0, sales: kept - fee }
     date.add(date.zoneOf(line), amounts)
     addTo(figures, 'run-prices', line.priceName, amounts)
     const production = date.event.productionId ?? line.eventId

@@ -178,6 +178,21 @@ export const markOfPaper = ({ number, supplement }: Pick<Draft, 'number' | 'supp
 export const hasNews = ({ supplement, lines, shareMinor, costsMinor }: Draft) =>
   lines.length > 0 || (supplement > 0 && (shareMinor !== 0 || costsMinor > 0))
 
+/**
+ * The numbers of the settlements whose sales have changed since their last paper.
+ * @param now every performance in the currency
+ */
+export function changedSettlements(closed: readonly Settlement[], now: readonly Line[], currency: string) {
+  const current = new Map(now.map(own => [own.eventId, own]))
+  const hasChanged = (first: Settlement) => {
+    const papers = closed.filter(({ number }) => number === first.number)
+    const lines = first.lines.flatMap(({ eventId }) => current.get(eventId) ?? [])
+    return changesSince(first, papers, lines).length > 0
+  }
+  const changed = closed.filter(own => own.currency === currency && own.supplement === 0 && hasChanged(own))
+  return new Set(changed.map(({ number }) => number))
+}
+
 function changesSince(first: Settlement, before: readonly Settlement[], now: readonly Line[]): Line[] {
   return first.lines.flatMap(original => {
     const isOfEvent = ({ eventId }: Line) => eventId === original.eventId

@@ -1,4 +1,4 @@
-import type { Account, ChartOfAccounts } from './accounts'
+import { type Account, accountNames, type ChartOfAccounts } from './accounts'
 import { type BookWords, lineTexts } from './bookings'
 import { exportedDay } from './report-sheet'
 import type { ReportValue } from './value'
@@ -46,4 +46,17 @@ export function journalOf(rows: readonly (readonly ReportValue[])[], keeping: Ke
     taxMinor: Number(tax),
     amountMinor: Number(amount),
   }))
+}
+
+/** The rows of the report `journal`, added up for each account that has any. */
+export function totalsByAccount(rows: readonly (readonly ReportValue[])[], keeping: Keeping) {
+  const totals = new Map<unknown, { amountMinor: number; taxMinor: number }>()
+  for (const [, account, , amount, , , tax] of rows) {
+    const { amountMinor = 0, taxMinor = 0 } = totals.get(account) ?? {}
+    totals.set(account, { amountMinor: amountMinor + Number(amount), taxMinor: taxMinor + Number(tax) })
+  }
+  return accountNames.flatMap(key => {
+    const total = totals.get(key)
+    return total ? [{ key, ...accountIn(key, keeping), ...total }] : []
+  })
 }

@@ -12,7 +12,8 @@ const potential = { heading: 'potential', kind: 'money', isSummed: true } as con
 
 const selling = {
   sold: { heading: 'sold', kind: 'count', isSummed: true },
-  comps: { heading: 'comps', kind: 'count', isSummed: true, isRare: true },
+  /** With the tickets whose price is nothing. */
+  comps: { heading: 'freeTickets', kind: 'count', isSummed: true, isRare: true },
   full: { heading: 'shareSold', kind: 'share' },
   average: { heading: 'averagePrice', kind: 'money' },
   sales: { heading: 'ticketSales', kind: 'money', isSummed: true },

@@ -21,7 +21,7 @@ import { cash } from '../../testing/terminal'
  */
 
 const productionId = 'hamlet'
-const prices = { adult: 20_00, child: 10_01, comp: 0 }
+const prices = { adult: 20_00, child: 10_01, carer: 0 }
 let house: ReportingHouse
 const read = (name: ReportName, filter?: Partial<ReportFilter>) =>
   house.read(name, { productionId, currency: 'EUR', ...filter })
@@ -80,7 +80,7 @@ beforeAll(async () => {
   }
   for (const eventId of ['wed', 'thu', 'sat', 'sun', 'revival']) await sell(eventId, 0, 'adult')
   await sell('fri', 0, 'child')
-  await sell('thu', 1, 'comp')
+  await sell('thu', 1, 'carer')
   const wanted = [{ pick: 'any' as const, eventId: 'fri', ticketType: 'early', priceType: 'adult', count: 2 }]
   await selling.sellAtOnce(seller, { orderId: newId(), wanted, expectedMinor: 8_00, payments: cash(8_00) })
   for (const [kind, slot] of [

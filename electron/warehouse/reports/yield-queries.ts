@@ -9,7 +9,8 @@ const run = `
     , run AS MATERIALIZED (FROM chosen_events WHERE currency = $currency),
       played AS (FROM run WHERE ${isPlayed}),
       moved AS NOT MATERIALIZED (
-        SELECT event_id, area_id, slot, day, price_name, quantity AS sold, quantity * is_comp::INTEGER AS comps,
+        SELECT event_id, area_id, slot, day, price_name, quantity AS sold,
+          quantity * (is_comp OR (face_minor = 0 AND paid_minor + due_minor = fee_minor))::INTEGER AS comps,
           paid_minor + due_minor - fee_minor AS sales
         FROM tickets SEMI JOIN run USING (event_id) WHERE currency = $currency),
       stretches AS (${stretchesOf('run')}),

@@ -15,6 +15,7 @@ import { RowsField } from './filter/rows-field'
 import { TicketField } from './filter/ticket-field'
 import { useChoices } from './filter/use-choices'
 import { GiftsNote } from './gifts-note'
+import { HouseSoldNote } from './house-sold-note'
 import { NothingToShow } from './nothing-to-show'
 import { type PlainReport, reportPages, usualPeriod } from './pages'
 import { ReportHead } from './report-head'
@@ -141,6 +142,7 @@ export function ReportPage({ view, opening }: { view: PlainReport; opening?: Per
             <ReportTable {...{ name, rows, told }} hrefOf={rowLink} />
           </Card>
         )}
+        {rows.length > 0 && <HouseSoldNote name={name} />}
         {view === 'by-goods' && answer && <GiftsNote days={filter} currency={answer.currency} />}
       </Answer>
     </div>

@@ -1,21 +1,25 @@
-import { useId } from 'react'
+import { useId, useState } from 'react'
 import { Link } from 'wouter'
 import { classes } from '../../ui/classes'
 import { reportsText } from '../../ui/text/later'
 import { pathOf } from './pages'
-import { addressOf } from './rules/asked'
+import { addressOf, carriedOn } from './rules/asked'
 import { useAsked } from './use-asked'
 import { type Topic, topics, type View } from './views'
 
-/** The filter carries over from one view to the next. What only one view heeds does not. */
-function useAddressOf() {
-  const [{ against: _against, rows: _rows, extra: _extra, ...asked }] = useAsked()
-  return ({ path, opensUnfiltered }: View) => addressOf(pathOf(path), opensUnfiltered ? {} : asked)
+type HrefOf = (view: View) => string
+
+/** The filter carries over from one view to the next, also past a view that opens without it. */
+export function useHrefOf(here: View | undefined): HrefOf {
+  const [asked] = useAsked()
+  const [before, setBefore] = useState(asked)
+  if (!here?.opensUnfiltered && addressOf('', before) !== addressOf('', asked)) setBefore(asked)
+  const carried = carriedOn(asked, before)
+  return ({ path, opensUnfiltered }) => addressOf(pathOf(path), opensUnfiltered ? {} : carried)
 }
 
 /** Lists the pages, each with the question that it answers. */
-export function ReportsNav({ here }: { here: Topic }) {
-  const hrefOf = useAddressOf()
+export function ReportsNav({ here, hrefOf }: { here: Topic; hrefOf: HrefOf }) {
   const id = useId()
   return (
     <nav
@@ -48,8 +52,7 @@ export function ReportsNav({ here }: { here: Topic }) {
 }
 
 /** The views of a page that has several. */
-export function ViewTabs({ topic, here }: { topic: Topic; here: View }) {
-  const hrefOf = useAddressOf()
+export function ViewTabs({ topic, here, hrefOf }: { topic: Topic; here: View; hrefOf: HrefOf }) {
   if (topic.views.length < 2) return null
   return (
     <nav

@@ -5,7 +5,7 @@ import { CopyState } from './copy-state'
 import { WithChoices } from './filter/use-choices'
 import { pathOf } from './pages'
 import { PlainView } from './plain-view'
-import { ReportsNav, ViewTabs } from './reports-nav'
+import { ReportsNav, useHrefOf, ViewTabs } from './reports-nav'
 import { topics } from './views'
 
 const places = topics.flatMap(topic => topic.views.map(view => ({ topic, view })))
@@ -16,13 +16,14 @@ export function ReportsScreen() {
   const [path] = useLocation()
   useEffect(followReportingCopy, [])
   const here = places.find(({ view }) => pathOf(view.path) === path)
+  const hrefOf = useHrefOf(here?.view)
   if (!here) return path.startsWith('/reports') && <Redirect to={pathOf('overview')} replace />
   const { topic, view } = here
   return (
     <div className="grid h-full grid-cols-[--spacing(54)_minmax(0,1fr)] narrow:grid-cols-[--spacing(36)_minmax(0,1fr)] print:block print:h-auto print:pr-px">
-      <ReportsNav here={topic} />
+      <ReportsNav here={topic} hrefOf={hrefOf} />
       <div className="flex min-h-0 flex-col print:block">
-        <ViewTabs topic={topic} here={view} />
+        <ViewTabs topic={topic} here={view} hrefOf={hrefOf} />
         <div className="min-h-0 flex-1">
           {copy.phase === 'live' ? (
             <WithChoices>

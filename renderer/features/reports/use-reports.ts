@@ -20,7 +20,8 @@ const read = async (questions: string) => ({
 /**
  * Reads reports at one revision, and reads them again after a sale while the page is visible.
  * @returns one page for each question. The previous pages stay until the new ones arrive, and `isOld` says that they
- * answer other questions. `isWaiting` says that the first answer to these questions is on its way.
+ * answer other questions, which `answered` has.
+ * `isWaiting` says that the first answer to these questions is on its way.
  */
 export function useReports(questions: readonly ReportQuestion[]) {
   const { state, answer, run } = useLatest(read)
@@ -30,7 +31,15 @@ export function useReports(questions: readonly ReportQuestion[]) {
   useReadingOnChange(answer?.pages[0]?.revision, state.status !== 'busy', again)
   const isAnswered = answer?.questions === text
   const isWaiting = !isAnswered && state.status !== 'failed'
-  return { pages: answer?.pages, state, again, isOld: answer !== undefined && !isAnswered, isWaiting }
+  const answered: readonly ReportQuestion[] = answer && !isAnswered ? JSON.parse(answer.questions) : questions
+  return {
+    pages: answer?.pages,
+    answered,
+    state,
+    again,
+    isOld: answer !== undefined && !isAnswered,
+    isWaiting,
+  }
 }
 
 function useReadingOnChange(shown: number | undefined, isFree: boolean, again: () => void) {

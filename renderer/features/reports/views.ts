@@ -2,7 +2,7 @@ import type { ComponentType } from 'react'
 import { reportsText, runsText, visitorsText } from '../../ui/text/later'
 import { BestCustomers } from './audience/best-customers'
 import { Lists, NotBack } from './audience/lists'
-import { BookingsView } from './books/bookings-view'
+import { BookingsPage } from './books/bookings-page'
 import { TaxPage } from './books/tax-page'
 import { DayPage } from './day/day-page'
 import { Overview } from './overview/overview'
@@ -77,7 +77,7 @@ const views: Record<keyof typeof reportsText.topics, readonly [View, ...View[]]>
   day: [{ path: 'day', name: names.day, Component: DayPage }, plain('corrections'), plain('due-back')],
 
   accountant: [
-    { path: 'bookings', name: names.bookings, words: 'Xero QuickBooks Journal', Component: BookingsView },
+    { path: 'bookings', name: names.bookings, words: 'Xero QuickBooks Journal', Component: BookingsPage },
     { path: 'tax', name: names.tax, words: 'VAT GST MwSt Umsatzsteuer', Component: TaxPage },
   ],
 

@@ -6,7 +6,6 @@ import type { Column } from '../../../ui/table'
 import { format } from '../../../ui/text'
 import { laterText, accountsText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
-import type { Period } from '../rules/days'
 import { dayText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { rowsOf } from '../use-reports'
@@ -15,13 +14,14 @@ import { BooksFrame, useBooks } from './books-frame'
 import { MonthsCard } from './months-card'
 import { OwedCard } from './owed-card'
 import { SaveBooks } from './save-books'
+import { TotalsCard } from './totals-card'
 
 /** The page lists this many lines; the file has all. */
 const mostShown = 150
 
-/** The booking lines of a day or a period, what was owed at its end, the closed months, and the house's accounts. */
-export function BookingsPage({ opening }: { opening: Period }) {
-  const books = useBooks(['journal', 'owed', 'closed-months'], opening)
+/** A period's totals and booking lines, what was owed at its end, the closed months, and the house's accounts. */
+export function BookingsPage() {
+  const books = useBooks(['journal', 'owed', 'closed-months'])
   const { answer: chart, ...reading } = useRead(() => terminal.reports.accounts({}))
   const rows = rowsOf(books.page, 'journal')
   return (
@@ -30,21 +30,24 @@ export function BookingsPage({ opening }: { opening: Period }) {
         <>
           <FailureCallout state={reading.state} />
           <div className="grid grid-cols-2 gap-3">
-            <OwedCard rows={rowsOf(books.page, 'owed')} day={books.filter.until} currency={currency} />
+            <OwedCard rows={rowsOf(books.page, 'owed')} day={books.shown.until} currency={currency} />
             <MonthsCard books={books} />
           </div>
           {chart && (
             <>
+              {rows.length > 0 && <TotalsCard {...{ rows, chart, currency }} />}
               <AccountsForm chart={chart} currency={currency} onSaved={() => void reading.run()} />
-              <TableCard
-                title={rows.length > mostShown ? text.firstLines(mostShown, rows.length) : text.lines}
-                columns={columnsIn(currency)}
-                rows={journalOf(rows.slice(0, mostShown), { chart, currency, books: laterText }).map(
-                  (line, n, all) => ({ ...line, n, isFirst: line.journal !== all[n - 1]?.journal }),
-                )}
-                rowKey={({ n }) => String(n)}
-                empty={text.none}
-              />
+              <div className="print:hidden">
+                <TableCard
+                  title={rows.length > mostShown ? text.firstLines(mostShown, rows.length) : text.lines}
+                  columns={columnsIn(currency)}
+                  rows={journalOf(rows.slice(0, mostShown), { chart, currency, books: laterText }).map(
+                    (line, n, all) => ({ ...line, n, isFirst: line.journal !== all[n - 1]?.journal }),
+                  )}
+                  rowKey={({ n }) => String(n)}
+                  empty={text.none}
+                />
+              </div>
             </>
           )}
         </>

@@ -6,6 +6,7 @@ import { booksText } from '../../../ui/text/later'
 import { Answer } from '../answer'
 import { CurrencyField } from '../filter/currency-field'
 import { PeriodField } from '../filter/filter-bar'
+import { PrintButton } from '../print-button'
 import { ReportHead } from '../report-head'
 import { daysOf, type Period } from '../rules/days'
 import { periodText } from '../rules/period-text'
@@ -15,14 +16,16 @@ import { useHouseMoment } from '../use-house'
 import { useReports } from '../use-reports'
 
 /** Reads reports of the books, which know no filter but days and currency. The first one names the page. */
-export function useBooks(names: [ReportName, ...ReportName[]], opening: Period) {
+export function useBooks(names: [ReportName, ...ReportName[]]) {
   const [asked, ask] = useAsked()
   const { day: today } = useHouseMoment()
-  const period = asked.period ?? opening
+  const period = asked.period ?? 'month'
   const filter = { ...daysOf(period, today), ...(asked.currency && { currency: asked.currency }) }
-  const { pages, ...reading } = useReports([{ names, filter }])
+  const { pages, answered, ...reading } = useReports([{ names, filter }])
   const onPeriod = (next: Period) => ask({ ...asked, period: next })
-  return { ...reading, name: names[0], page: pages?.[0], filter, period, today, onPeriod }
+  /** The days of the figures on the screen, which follow `filter` once they are read. */
+  const shown = answered[0]?.filter ?? filter
+  return { ...reading, shown, name: names[0], page: pages?.[0], filter, period, today, onPeriod }
 }
 export type Books = ReturnType<typeof useBooks>
 
@@ -34,6 +37,7 @@ export function BooksFrame(props: { books: Books; tools: ReactNode; children(pag
     <div className="grid h-full min-h-0 min-w-0 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4 print:block print:h-auto print:space-y-3 print:overflow-visible print:p-0">
       <ReportHead title={question} about={about} when={periodText(period, today)}>
         <Stamp page={page} isWaiting={isWaiting} onAgain={again} />
+        {page && !isOld && <PrintButton />}
       </ReportHead>
       <div className="flex flex-wrap items-center gap-2 print:hidden">
         <PeriodField {...{ period, today, onPeriod }} />

@@ -15,15 +15,19 @@ const text = accountsText.months
 const months = new Intl.DateTimeFormat(format.locale, { month: 'long', year: 'numeric', timeZone: 'UTC' })
 const nameOf = (day: string) => months.format(Date.parse(day))
 
-/** Says how far the books are closed. It offers the month in which the period ends, or else the last one that is over. */
-export function MonthsCard({ books: { page, filter, today, again, onPeriod } }: { books: Books }) {
+/**
+ * Says how far the books are closed. It offers the month in which the period ends, or else the last one that is over.
+ * A month is closed only while its own figures are on the screen.
+ */
+export function MonthsCard({ books: { page, shown, today, again, onPeriod } }: { books: Books }) {
   const [closedUntil = '', , by = ''] = rowsOf(page, 'closed-months')[0]?.map(String) ?? []
-  const until = monthOf(filter.until) < monthOf(today) ? lastDayOf(filter.until) : lastDayOf(today, -1)
+  const until = monthOf(shown.until) < monthOf(today) ? lastDayOf(shown.until) : lastDayOf(today, -1)
   const month = monthOf(until)
+  const from = `${month}-01`
+  const isShown = shown.from === from && shown.until === until
   const close = useAction(async () => {
     await terminal.reports.closeMonth({ month })
     again()
-    onPeriod({ from: `${month}-01`, until })
   })
   return (
     <Card title={text.title} className="print:hidden">
@@ -36,11 +40,13 @@ export function MonthsCard({ books: { page, filter, today, again, onPeriod } }: 
         <p className="text-ink-soft">{text.about}</p>
         {until > closedUntil && (
           <Button
-            icon={<Lock size={15} aria-hidden />}
+            icon={isShown && <Lock size={15} aria-hidden />}
             busy={close.busy}
-            onClick={() => unlessDoubtful(text.ask(nameOf(until)), close.run)}
+            onClick={() =>
+              isShown ? unlessDoubtful(text.ask(nameOf(until)), close.run) : onPeriod({ from, until })
+            }
           >
-            {text.close(nameOf(until))}
+            {(isShown ? text.close : text.review)(nameOf(until))}
           </Button>
         )}
         <Doubt answers={text.answers} />

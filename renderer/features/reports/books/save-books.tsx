@@ -21,39 +21,44 @@ const storageName = 'ticketcd.booksLayout'
 const options = layouts.map(value => ({ value, label: text.layouts[value] }))
 const lastLayout = () => layouts.find(name => name === localStorage.getItem(storageName)) ?? 'journal'
 
-/** Saves the period in the accountant's layout, which this till remembers. */
-export function SaveBooks({
-  books: { page, filter, isOld },
-  chart,
-}: {
+interface SaveProps {
   books: Books
   chart: ChartOfAccounts
-}) {
-  const language = useTerminal(({ welcome }) => languageFor('books', welcome?.languages))
+}
+
+/** Saves the period in the accountant's layout, which this till remembers. */
+export function SaveBooks(props: SaveProps) {
   const [layout, setLayout] = useState<Layout>(lastLayout)
+  const choose = (next: Layout) => {
+    localStorage.setItem(storageName, next)
+    setLayout(next)
+  }
+  return (
+    <>
+      <Select label={text.layout} labelShown={false} value={layout} options={options} onValue={choose} />
+      {/* Each file has its own button, so that one which is still being made does not hold up the next. */}
+      <SaveFile key={JSON.stringify([layout, props.books.filter])} layout={layout} {...props} />
+    </>
+  )
+}
+
+function SaveFile({ books: { page, filter, isOld }, chart, layout }: SaveProps & { layout: Layout }) {
+  const language = useTerminal(({ welcome }) => languageFor('books', welcome?.languages))
   const [fileCount, setFileCount] = useState(0)
-  const isOff = isOld || rowsOf(page, 'journal').length === 0
+  const isOff = page !== undefined && !isOld && rowsOf(page, 'journal').length === 0
   const save = useAction(async () => {
-    if (!page || isOff) return
-    const { currency } = page
-    const [read] = await terminal.reports.read([
-      { names: [reportOf(layout)], filter: { ...filter, currency } },
-    ])
-    const keeping = { chart, currency, books: await catalogueOf(language) }
-    const made = bookFiles(layout, rowsOf(read, reportOf(layout)), keeping)
+    const [read] = await terminal.reports.read([{ names: [reportOf(layout)], filter }])
+    const rows = rowsOf(read, reportOf(layout))
+    if (!read || rows.length === 0) return
+    const keeping = { chart, currency: read.currency, books: await catalogueOf(language) }
+    const made = bookFiles(layout, rows, keeping)
     setFileCount(made.files.length)
     const { content, name } = await asOneFile(made)
     saveFile(content, name)
   })
   usePageKeys({ 'Alt+S': () => void save.run() })
-  const choose = (next: Layout) => {
-    localStorage.setItem(storageName, next)
-    setLayout(next)
-    setFileCount(0)
-  }
   return (
     <>
-      <Select label={text.layout} labelShown={false} value={layout} options={options} onValue={choose} />
       <Button
         kind="primary"
         keys="Alt+S"

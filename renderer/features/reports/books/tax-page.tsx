@@ -16,7 +16,7 @@ import { BooksFrame, useBooks } from './books-frame'
 
 /** The tax of a period by rate. */
 export function TaxPage() {
-  const books = useBooks(['tax'], 'month')
+  const books = useBooks(['tax'])
   const language = useTerminal(({ welcome }) => languageFor('books', welcome?.languages))
   const { page, filter, isOld } = books
   const rows = rowsOf(page, 'tax')

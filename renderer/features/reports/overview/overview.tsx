@@ -5,6 +5,7 @@ import { Answer } from '../answer'
 import { ExportMenu } from '../export/export-menu'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
+import { HouseSoldNote } from '../house-sold-note'
 import { NothingToShow } from '../nothing-to-show'
 import { ReportHead } from '../report-head'
 import { chosenIn } from '../rules/choices'
@@ -74,6 +75,7 @@ export function Overview() {
               <ReportTable name={table.name} {...{ rows, told }} hrefOf={table.rowLink} />
             </Card>
           )}
+          {rows.length > 0 && <HouseSoldNote name={table.name} />}
           <OverviewCharts {...figures} asked={asked} />
         </Answer>
       )}

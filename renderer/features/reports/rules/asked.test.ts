@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type Asked, addressOf, filterOf, readAsked } from './asked'
+import { type Asked, addressOf, carriedOn, filterOf, readAsked } from './asked'
 
 const searchOf = (address: string) => address.split('?')[1] ?? ''
 
@@ -28,4 +28,10 @@ it('asks the terminal for the days that a period has today', () => {
     until: '2026-11-19',
     eventId: 'ferry',
   })
+})
+
+it('carries the month past a view that began without it', () => {
+  const before: Asked = { period: 'last-month', eventId: 'ferry' }
+  expect(carriedOn({}, { ...before, rows: 'dates' })).toEqual(before)
+  expect(carriedOn({ productionId: 'salt' }, before)).toEqual({ period: 'last-month', productionId: 'salt' })
 })

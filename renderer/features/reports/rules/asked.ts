@@ -55,3 +55,14 @@ export function filterOf(asked: Asked, otherwise: NamedPeriod, today: string): R
   const { period = otherwise, against: _against, rows: _rows, ...others } = asked
   return { ...daysOf(period, today), ...others }
 }
+
+/**
+ * The filter that the next view takes over. What only one view heeds stays behind.
+ * @param setAside the filter that this view began without; it returns, unless the view was given its own
+ */
+export function carriedOn(asked: Asked, setAside: Asked = {}): Asked {
+  const { period } = setAside
+  const whole = Object.keys(asked).length > 0 ? { ...(period && { period }), ...asked } : setAside
+  const { against: _against, rows: _rows, extra: _extra, ...carried } = whole
+  return carried
+}

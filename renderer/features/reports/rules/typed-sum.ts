@@ -1,5 +1,5 @@
 import { currencyDigits } from '#shared/base/currencies'
-import { currencySymbol, typedMinor } from '#shared/base/money'
+import { typedMinor } from '#shared/base/money'
 import { format } from '../../../ui/text'
 
 /**
@@ -7,8 +7,7 @@ import { format } from '../../../ui/text'
  * writes it. Fields for prices and cash do not, because there it may be 2.50 with a zero too many.
  */
 export function typedSum(typed: string, currency: string, decimalMark: string = format.decimalMark) {
-  const figure = typed.replace(currencySymbol(currency), ' ').trim()
-  const mark = /^[1-9]\d{0,2}([.,])\d{3}$/.exec(figure)?.[1]
+  const mark = /^[^\d.,]*[1-9]\d{0,2}([.,])\d{3}[^\d.,]*$/.exec(typed)?.[1]
   const isGrouped = mark !== undefined && mark !== decimalMark && currencyDigits(currency) < 3
-  return typedMinor(isGrouped ? figure.replace(mark, '') : figure, currency)
+  return typedMinor((isGrouped ? typed.replace(mark, '') : typed).trim(), currency)
 }

@@ -5,6 +5,7 @@ import { Card } from '../../../ui/card'
 import { dayAndYear } from '../../../ui/dates'
 import { statementText as text } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { PrintButton } from '../print-button'
 import { ReportHead } from '../report-head'
 import { moneyText } from '../rules/value-text'
 import { Signatures } from '../signatures'
@@ -17,11 +18,12 @@ const titleOf = ({ number, supplement }: Draft) =>
 
 interface ListProps {
   closed: readonly Settlement[]
+  changed: ReadonlySet<number>
   onOpen(settlement: Settlement): void
 }
 
 /** Everything that was closed, the highest number first. */
-export function ClosedList({ closed, onOpen }: ListProps) {
+export function ClosedList({ closed, changed, onOpen }: ListProps) {
   const { timeZone } = useTelling()
   if (closed.length === 0) return null
   return (
@@ -36,6 +38,9 @@ export function ClosedList({ closed, onOpen }: ListProps) {
             >
               <span className="shrink-0 text-accent">{titleOf(own)}</span>
               <span className="grow truncate text-ink-soft">{runOf(own.lines, timeZone)}</span>
+              {own.supplement === 0 && changed.has(own.number) && (
+                <span className="shrink-0 text-warn">{text.changed}</span>
+              )}
               <span className="shrink-0 text-ink-soft">{dayAndYear(own.at, timeZone)}</span>
               <span className="figures min-w-24 shrink-0 text-right">
                 {moneyText(own.dueMinor, own.currency)}
@@ -49,7 +54,8 @@ export function ClosedList({ closed, onOpen }: ListProps) {
 }
 
 /** A closed settlement or supplement as it is stored, ready to be printed and signed. */
-export function ClosedSheet({ of, closed, onBack }: { of: Settlement; closed: Closed; onBack(): void }) {
+export function ClosedSheet(props: { of: Settlement; closed: Closed; hasChanged: boolean; onBack(): void }) {
+  const { of, closed, hasChanged, onBack } = props
   const { timeZone } = useTelling()
   const { house, sales, letterhead = closed.letterhead } = of
   const by = useDrawers()?.people[of.by] ?? of.by
@@ -67,6 +73,7 @@ export function ClosedSheet({ of, closed, onBack }: { of: Settlement; closed: Cl
         </Button>
         <PrintButton />
       </ReportHead>
+      {hasChanged && <p className="text-warn print:hidden">{text.needsSupplement}</p>}
       <Sheet {...{ of, before, house, letterhead, sales }}>
         {of.movement !== undefined && <p className="text-ink-soft">{text.paidInCash(of.movement)}</p>}
         {of.paidBy === 'transfer' && of.dueMinor !== 0 && (
@@ -75,14 +82,5 @@ export function ClosedSheet({ of, closed, onBack }: { of: Settlement; closed: Cl
         <Signatures of={text.signatures} />
       </Sheet>
     </>
-  )
-}
-
-export function PrintButton() {
-  usePageKeys({ 'Alt+P': () => window.print() })
-  return (
-    <Button keys="Alt+P" className="print:hidden" onClick={() => window.print()}>
-      {text.print}
-    </Button>
   )
 }

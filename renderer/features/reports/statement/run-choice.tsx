@@ -18,6 +18,7 @@ const mostListed = 50
 
 interface Ticks {
   settled: Settled
+  changed: ReadonlySet<number>
   chosen: readonly string[]
   onChosen(eventIds: readonly string[]): void
 }
@@ -46,14 +47,15 @@ export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly Run[] }) 
 
 const reveal = (row: HTMLElement | null) => void row?.scrollIntoView({ block: 'nearest' })
 
-function RunRow({ run: { lines, due }, settled, chosen, onChosen }: Ticks & { run: Run }) {
+function RunRow({ run: { lines, due }, settled, changed, chosen, onChosen }: Ticks & { run: Run }) {
   const [isOpen, setOpen] = useState(false)
   const told = useTelling()
   const ticked = lines.filter(line => chosen.includes(line.eventId)).length
   const without = (gone: readonly Line[]) => chosen.filter(id => gone.every(line => line.eventId !== id))
   const mark = (eventId = '') => {
     const own = settled.get(eventId)
-    return own ? [statementText.settlement(own.number)] : []
+    if (!own) return []
+    return [statementText.settlement(own.number), ...(changed.has(own.number) ? [statementText.changed] : [])]
   }
   const Chevron = isOpen ? ChevronDown : ChevronRight
   return (

@@ -6,19 +6,22 @@ export type Settled = ReadonlyMap<string, Pick<Settlement, 'number'>>
 export interface Run {
   productionId: string
   lines: Line[]
-  /** What a tick on the production chooses: its unsettled dates, or else those of its latest settlement. */
+  /** What a tick on the production chooses: its unsettled dates, or else those of a changed settlement, or else of its latest. */
   due: string[]
 }
 
 /**
- * Groups performances by production. Those that wait for a settlement come first: the runs that are over, then the others.
+ * Groups performances by production. Those that wait for a settlement come first: those that need a supplement, the runs
+ * that are over, then the others.
  * @param lines the earliest first
+ * @param changed the numbers of the settlements that need a supplement
  */
 export function runsOf(
   lines: readonly Line[],
   events: readonly { eventId: string; productionId: string }[],
   settled: Settled,
   now: number,
+  changed: ReadonlySet<number>,
 ): Run[] {
   const productions = new Map(events.map(own => [own.eventId, own.productionId]))
   const grouped = new Map<string, Line[]>()
@@ -29,7 +32,9 @@ export function runsOf(
   const numberOf = ({ eventId }: Line) => settled.get(eventId)?.number ?? Number.POSITIVE_INFINITY
   return [...grouped]
     .map(([productionId, own]) => {
-      const latest = Math.max(...own.map(numberOf))
+      const numbers = own.map(numberOf)
+      const waiting = numbers.filter(number => changed.has(number) || !Number.isFinite(number))
+      const latest = Math.max(...(waiting.length > 0 ? waiting : numbers))
       const aheadMs = new Date(own.at(-1)?.starts ?? 0).getTime() - now
       const due = own.filter(line => numberOf(line) === latest).map(line => line.eventId)
       return {
@@ -37,8 +42,15 @@ export function runsOf(
         lines: own,
         due,
         aheadMs,
-        rank: Number.isFinite(latest) ? 2 : Number(aheadMs > 0),
+        rank: changed.has(latest) ? -1 : Number.isFinite(latest) ? 2 : Number(aheadMs > 0),
       }
     })
     .sort((one, other) => one.rank - other.rank || Math.abs(one.aheadMs) - Math.abs(other.aheadMs))
+}
+
+/** Names what typed terms belong to: the production, promoter and settlement of the date that was ticked first. */
+export function dealOf([first = '']: readonly string[], runs: readonly Run[], settled: Settled): string {
+  const isFirst = ({ eventId }: Line) => eventId === first
+  const run = runs.find(({ lines }) => lines.some(isFirst))
+  return JSON.stringify([run?.productionId, run?.lines.find(isFirst)?.presenter, settled.get(first)?.number])
 }

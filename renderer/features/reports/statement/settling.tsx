@@ -9,7 +9,7 @@ import { useChoices } from '../filter/use-choices'
 import { useAsked } from '../use-asked'
 import { type Closed, DraftSheet } from './draft-sheet'
 import { RunChoice } from './run-choice'
-import { runsOf } from './runs'
+import { dealOf, runsOf } from './runs'
 import { CostFields, TermsFields } from './terms-fields'
 import { blankTerms, type TypedTerms } from './typed-terms'
 
@@ -18,6 +18,8 @@ interface SettlingProps {
   /** Every performance in the currency. */
   lines: readonly Line[]
   currency: string
+  /** The numbers of the settlements that need a supplement. */
+  changed: ReadonlySet<number>
   /** Nothing is drawn, but what was ticked and typed stays. */
   isHidden: boolean
   onClosed(draft: Draft): void
@@ -25,44 +27,52 @@ interface SettlingProps {
   children: ReactNode
 }
 
-/** Terms that were typed wait with their dates while another page is open. */
-const useUnsaved = unsavedDrafts<{ typed: TypedTerms; chosen: readonly string[] }>(
-  ({ chosen }) => chosen.length > 0,
-)
+interface Unsaved {
+  /** By `dealOf`. */
+  terms: Record<string, TypedTerms | undefined>
+  /** The ticked dates, if terms were typed for them. */
+  chosen?: readonly string[] | undefined
+}
+
+/** Terms that were typed wait while another production is ticked, or another page is open. */
+const useUnsaved = unsavedDrafts<Unsaved>(({ chosen }) => chosen !== undefined)
 
 /** The choice of dates and the terms, beside the statement that they make. The address may name the first choice. */
-export function Settling({ closed, lines, currency, isHidden, onClosed, children }: SettlingProps) {
+export function Settling({ closed, lines, currency, changed, isHidden, onClosed, children }: SettlingProps) {
   const [{ productionId, eventId }] = useAsked()
   const { events } = useChoices()
   const settled = settlementsByEvent(closed.settlements, currency)
-  const runs = runsOf(lines, events, settled, useNow(60_000))
+  const runs = runsOf(lines, events, settled, useNow(60_000), changed)
   const [ticked, setTicked] = useState<readonly string[]>()
   const [unsaved, keep] = useUnsaved(currency)
-  const typed = unsaved?.typed ?? blankTerms
   const asked = eventId
     ? lines.flatMap(line => (line.eventId === eventId ? eventId : []))
     : runs.find(run => run.productionId === productionId)?.due
   const chosen = unsaved?.chosen ?? ticked ?? asked ?? []
   const isTooMany = chosen.length > mostSettled
   const scope = chosen.length > 0 && !isTooMany && scopeOf(closed.settlements, chosen, currency)
-  const fields = { typed, currency, onTyped: (next: TypedTerms) => keep(() => ({ typed: next, chosen })) }
+  const deal = dealOf(chosen, runs, settled)
+  const typed = unsaved?.terms[deal] ?? blankTerms
+  const onTyped = (next: TypedTerms) =>
+    keep(before => ({ terms: { ...before?.terms, [deal]: next }, chosen }))
+  const fields = { typed, currency, onTyped }
   /** A tick that cannot be settled together with the earlier ones replaces them. */
   function choose(wanted: readonly string[]) {
     const added = wanted.filter(id => !chosen.includes(id))
     const next = added.length === 0 || scopeOf(closed.settlements, wanted, currency) ? wanted : added
     setTicked(next)
-    keep(before => before && { ...before, chosen: next })
+    keep(before => before && { ...before, chosen: before.terms[dealOf(next, runs, settled)] && next })
   }
   function close(draft: Draft) {
     setTicked(chosen)
-    keep(() => undefined)
+    keep(before => ({ terms: { ...before?.terms, [deal]: undefined } }))
     onClosed(draft)
   }
   if (isHidden) return null
   return (
     <div className="grid items-start gap-3 xl:grid-cols-[22rem_1fr] print:block">
       <div className="grid auto-cols-fr items-start gap-3 max-xl:grid-flow-col xl:sticky xl:top-0 print:hidden">
-        <RunChoice {...{ runs, settled, chosen }} onChosen={choose} />
+        <RunChoice {...{ runs, settled, changed, chosen }} onChosen={choose} />
         {scope && (
           <Card className="gap-3 p-3">
             {scope.before.length === 0 && <TermsFields {...fields} />}
@@ -74,7 +84,7 @@ export function Settling({ closed, lines, currency, isHidden, onClosed, children
         )}
       </div>
       <div className="flex min-w-0 flex-col gap-3 print:block">
-        {scope && <DraftSheet {...scope} {...{ closed, currency, typed }} onClosed={close} />}
+        {scope && <DraftSheet key={deal} {...scope} {...{ closed, currency, typed }} onClosed={close} />}
         {chosen.length === 0 && <p className="py-12 text-center text-ink-soft">{text.choice.first}</p>}
         {chosen.length > 0 && !scope && (
           <Callout tone="warn" title={isTooMany ? text.choice.tooMany(mostSettled) : text.choice.mixed} />

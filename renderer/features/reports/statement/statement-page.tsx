@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type Draft, lineOf } from '#shared/drawers/settlement'
+import { changedSettlements, type Draft, lineOf } from '#shared/drawers/settlement'
 import { useDrawers } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
 import { terminal } from '../../../transport'
@@ -9,12 +9,13 @@ import { LockedCallout } from '../../../ui/locked-callout'
 import { statementText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { CurrencyField } from '../filter/currency-field'
+import { PrintButton } from '../print-button'
 import { ReportHead } from '../report-head'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
 import { useHouseMoment } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
-import { ClosedList, ClosedSheet, PrintButton } from './closed'
+import { ClosedList, ClosedSheet } from './closed'
 import { Settling } from './settling'
 
 /** What an organiser gets for a production or some of its dates, and the settlements that were closed. */
@@ -38,14 +39,22 @@ export function StatementPage() {
   const sheet = closed?.settlements.find(
     own => own.number === opened?.number && own.supplement === opened.supplement,
   )
+  const lines = rowsOf(page, 'statement-dates').map(lineOf)
+  const changed = changedSettlements(closed?.settlements ?? [], lines, page?.currency ?? '')
   const onClosed = (draft: Draft) => {
     setOpened(draft)
+    again()
     void stored.run()
   }
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
       {closed && sheet ? (
-        <ClosedSheet of={sheet} closed={closed} onBack={() => setOpened(undefined)} />
+        <ClosedSheet
+          of={sheet}
+          closed={closed}
+          hasChanged={changed.has(sheet.number)}
+          onBack={() => setOpened(undefined)}
+        />
       ) : (
         <>
           <ReportHead title={text.title} about={text.about} when={text.draft(dayAndYear(today, 'UTC'))}>
@@ -64,11 +73,10 @@ export function StatementPage() {
         <Settling
           key={page.currency}
           isHidden={isOld || sheet !== undefined}
-          lines={rowsOf(page, 'statement-dates').map(lineOf)}
           currency={page.currency}
-          {...{ closed, onClosed }}
+          {...{ closed, lines, changed, onClosed }}
         >
-          <ClosedList closed={closed.settlements} onOpen={setOpened} />
+          <ClosedList closed={closed.settlements} changed={changed} onOpen={setOpened} />
         </Settling>
       )}
     </div>

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
-import { draftOf, lineOf, type Settlement } from '#shared/drawers/settlement'
+import { changedSettlements, draftOf, lineOf, type Settlement } from '#shared/drawers/settlement'
 import type { Terms } from '#shared/drawers/terms'
 import { stepsToDue } from './calculation'
-import { runsOf } from './runs'
+import { placesIn } from './places'
+import { dealOf, runsOf } from './runs'
 import { blankTerms, readTerms, type TypedTerms } from './typed-terms'
 
 const read = (typed: Partial<TypedTerms>) => readTerms({ ...blankTerms, ...typed }, 'EUR')
@@ -69,6 +70,43 @@ it('ticks the unsettled ones of 400 dates, and keeps two productions of one name
   }))
   const settled = new Map(['e0', 'e1', 'e2'].map((eventId, n) => [eventId, { number: n + 1 }]))
   const lines = events.map(own => line(own.eventId))
-  const [open, done] = runsOf(lines, events, settled, 0)
+  const [open, done] = runsOf(lines, events, settled, 0, new Set())
   expect([open?.lines.length, open?.due.length, done?.due]).toEqual([400, 399, ['e1']])
+  expect(runsOf(lines, events, settled, 0, new Set([1]))[0]?.due).toEqual(['e0'])
+})
+
+it('shares typed terms only among the unsettled dates of one production and promoter', () => {
+  const lines = [
+    ...['a', 'b', 'settled', 'other'].map(id => line(id)),
+    { ...line('hired'), presenter: 'Guest' },
+  ]
+  const events = ['a', 'b', 'settled', 'hired'].map(eventId => ({ eventId, productionId: 'run' }))
+  const settled = new Map([['settled', { number: 1 }]])
+  const runs = runsOf(lines, events, settled, 0, new Set())
+  const deals = lines.map(({ eventId }) => dealOf([eventId], runs, settled))
+  expect(deals.map(deal => deal === deals[0])).toEqual([true, true, false, false, false])
+})
+
+it('marks a settlement from a refund until its supplement', () => {
+  const first = draft({ share: '50' }, 100_00)
+  const changed = (closed: Settlement[], net: number, currency = 'EUR') => [
+    ...changedSettlements(closed, [line('a', net)], currency),
+  ]
+  expect(changed([first], 100_00)).toEqual([])
+  expect(changed([first], 80_00)).toEqual([1])
+  expect(changed([first], 80_00, 'GBP')).toEqual([])
+  expect(changed([first, draft({ share: '50' }, 80_00, [first])], 80_00)).toEqual([])
+})
+
+it('counts a carer’s ticket as free', () => {
+  const prices = [
+    { ticket: 'Stalls', price: 'Adult', each: 10_00, sold: 5, comps: 1, takings: 50_00 },
+    { ticket: 'Stalls', price: 'Carer', each: 0, sold: 2, comps: 0, takings: 0 },
+  ]
+  expect(placesIn({ prices, holds: [], capacity: 10 })).toMatchObject({
+    paid: 5,
+    free: 3,
+    comps: 1,
+    unsold: 2,
+  })
 })

@@ -1,9 +1,10 @@
-import { type Line, type Sales, sumOf } from '#shared/drawers/settlement'
+import type { Line, Sales } from '#shared/drawers/settlement'
 import { sum } from '#shared/orders/worth'
 import { dayAndYear, timeOfDay } from '../../../ui/dates'
 import { count, named } from '../../../ui/text'
 import { booksText, statementText } from '../../../ui/text/later'
 import { moneyText, type Telling, valueText } from '../rules/value-text'
+import { freeIn, paidIn, placesIn } from './places'
 
 const text = statementText.sheet
 const { headings } = booksText
@@ -57,10 +58,9 @@ function Summed<Row>({ title, rows, nameOf, columns, told }: SummedProps<Row>) {
 }
 
 /** The sales by price, and what became of every place. */
-export function Prices({ sales: { prices, holds, capacity }, told }: { sales: Sales; told: Telling }) {
-  const [sold, comps, held] = [sumOf(prices, 'sold'), sumOf(prices, 'comps'), sumOf(holds, 'places')]
+export function Prices({ sales, told }: { sales: Sales; told: Telling }) {
+  const { prices, holds } = sales
   const kinds = holds.map(own => `${count(own.places)} ${booksText.blockedFor[own.heldFor] ?? own.heldFor}`)
-  const unsold = Math.max(0, capacity - sold - comps - held)
   return (
     <div className="space-y-1">
       <Summed
@@ -69,13 +69,13 @@ export function Prices({ sales: { prices, holds, capacity }, told }: { sales: Sa
         told={told}
         nameOf={own => `${named(own.ticket)} · ${named(own.price)} · ${moneyText(own.each, told.currency)}`}
         columns={[
-          [headings.comps, 'count', own => own.comps],
-          [text.paidFor, 'count', own => own.sold],
+          [headings.freeTickets, 'count', freeIn],
+          [text.paidFor, 'count', paidIn],
           [text.adjustments, 'money', own => own.takings - own.sold * own.each],
           [statementText.sums.takings, 'money', own => own.takings],
         ]}
       />
-      <p>{text.places({ capacity, sold, comps, held, unsold }, kinds.join(', '))}</p>
+      <p>{text.places(placesIn(sales), kinds.join(', '))}</p>
       {prices.some(own => own.takings !== own.sold * own.each) && (
         <p className="text-ink-faint text-meta">{text.adjustmentsAre}</p>
       )}

@@ -266,6 +266,7 @@ export const accountsText: Catalogue['accountsText'] = {
     about:
       'Schließen Sie einen Monat ab, bevor Sie ihn weitergeben. Seine Zeilen stehen dann fest; Korrekturen kommen in den offenen Monat.',
     closed: (month, by) => `Abgeschlossen bis einschließlich ${month}, von ${by}.`,
+    review: month => `${month} zum Abschluss prüfen`,
     close: month => `${month} abschließen`,
     ask: month =>
       `${month} und alle Monate davor in allen Währungen abschließen? Das lässt sich nicht zurücknehmen.`,
@@ -281,6 +282,7 @@ export const accountsText: Catalogue['accountsText'] = {
     usualFee: 'Vorverkaufsgebühr',
   },
   save: 'Als CSV speichern',
+  byAccount: 'Summen je Konto',
   lines: 'Buchungszeilen',
   firstLines: (shown, all) => `Die ersten ${count(shown)} von ${count(all)} Zeilen; die Datei hat alle`,
   none: 'An diesen Tagen wurde nichts gebucht.',

@@ -1,5 +1,5 @@
 const about = 'Die ganze Laufzeit bis jetzt. Beträge mit Steuer, ohne Gebühren, nach Erstattungen.'
-const aboutPrices = `${about} Durchschnitte ohne Freikarten.`
+const aboutPrices = `${about} Durchschnitte ohne Gratistickets.`
 
 export const runBooks = {
   reports: {
@@ -24,6 +24,7 @@ export const runBooks = {
     potential: 'Potenzial',
     shareSold: 'Auslastung',
     averagePrice: 'Ø-Preis',
+    freeTickets: 'Gratis',
     ticketSales: 'Ticketumsatz',
     pricedIn: 'Währung',
     firstNight: 'Premiere',
@@ -37,7 +38,8 @@ export const runBooks = {
     potential:
       'Das Potenzial ist der höchste mögliche Umsatz: jeder Platz zum heutigen Höchstpreis seiner Zone. Hausplätze zählen mit; technische Sperren, Entwürfe und abgesagte Termine nicht.',
     shareSold: 'Verkauft, als Anteil der angebotenen Plätze.',
-    averagePrice: 'Ticketumsatz, geteilt durch die verkauften Tickets ohne die Freikarten.',
+    averagePrice: 'Ticketumsatz, geteilt durch die bezahlten Tickets.',
+    freeTickets: 'Freikarten und Tickets zum Preis von null, etwa für Begleitpersonen.',
     ticketSales: 'Umsatz nach Erstattungen, ohne die Gebühren.',
     topPrice: 'Der höchste Preis für eine Person, den ein Termin für diese Zone nennt.',
   },

@@ -19,7 +19,8 @@ export const runsText: Catalogue['runsText'] = {
   ofPotential: share => `${share} des Potenzials`,
   onDates: dates => `${counted(dates, 'Termin', 'Termine')} zum Höchstpreis`,
   ofPlaces: (share, places) => `${share} von ${counted(places, 'Platz', 'Plätzen')}`,
-  withoutComps: comps => (comps > 0 ? `ohne ${counted(comps, 'Freikarte', 'Freikarten')}` : 'je Ticket'),
+  withoutComps: comps =>
+    comps > 0 ? `ohne ${counted(comps, 'Gratisticket', 'Gratistickets')}` : 'je Ticket',
   pace: {
     title: figure => `${figure}, laufende Summe`,
     day: days => (days === 0 ? 'Premiere' : `${daysText(days)} ${days > 0 ? 'davor' : 'danach'}`),

@@ -136,6 +136,7 @@ export const reportsText: Catalogue['reportsText'] = {
       clear: 'Wieder alle zeigen',
     },
   },
+  houseSoldNow: '„Auslastung“ ist der heutige Stand. Sie zählt auch Verkäufe vor und nach diesem Zeitraum.',
   onlyLatest: n =>
     `Nur die letzten ${count(n)} Aufträge stehen einzeln in Liste und Export. Wählen Sie für die übrigen weniger Tage.`,
 

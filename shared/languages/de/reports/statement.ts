@@ -47,7 +47,7 @@ export const statementText: Catalogue['statementText'] = {
     adjustmentsAre:
       'Abweichungen sind Rabatte, an der Kasse geänderte Preise und bei Rückgaben einbehaltenes Geld.',
     places: (of, kinds) =>
-      `${counted(of.capacity, 'Platz', 'Plätze')}: ${count(of.sold)} bezahlt, ${counted(of.comps, 'Freikarte', 'Freikarten')}, ${count(of.held)} gesperrt${kinds && ` (${kinds})`}, ${count(of.unsold)} unverkauft.`,
+      `${counted(of.capacity, 'Platz', 'Plätze')}: ${count(of.paid)} bezahlt, ${count(of.free)} gratis${of.comps ? ` (${counted(of.comps, 'Freikarte', 'Freikarten')})` : ''}, ${count(of.held)} gesperrt${kinds && ` (${kinds})`}, ${count(of.unsold)} unverkauft.`,
   },
   sums: {
     paid: 'Von Kunden bezahlt',
@@ -74,6 +74,9 @@ export const statementText: Catalogue['statementText'] = {
   changedSince: number =>
     `Abrechnung ${number} ist abgeschlossen. Dies ist ein Nachtrag zu denselben Bedingungen.`,
   unchangedSince: number => `Abrechnung ${number} ist abgeschlossen. Seither hat sich nichts geändert.`,
+  changed: 'Verkäufe geändert',
+  needsSupplement:
+    'Die Verkäufe haben sich seither geändert. Gehen Sie zurück, und kreuzen Sie die Termine für einen Nachtrag an.',
   notBegun: event => `${event} hat noch nicht begonnen.`,
   notBegunMore: 'Wenn Sie jetzt abrechnen, brauchen spätere Verkäufe und Erstattungen einen Nachtrag.',
   safeIsShort: 'Laut den Büchern liegt weniger im Tresor. Zahlen Sie wirklich bar und nicht per Überweisung?',

@@ -274,6 +274,7 @@ export const accountsText = {
     about:
       'Close a month before you send it. Its lines then stay as they are, and corrections go into the open month.',
     closed: (month: string, by: string) => `Closed up to and including ${month}, by ${by}.`,
+    review: (month: string) => `Review ${month} to close it`,
     close: (month: string) => `Close ${month}`,
     ask: (month: string) =>
       `Close ${month} and all months before it, in every currency? This cannot be undone.`,
@@ -289,6 +290,7 @@ export const accountsText = {
     usualFee: 'Booking fee',
   },
   save: 'Save as CSV',
+  byAccount: 'Totals by account',
   lines: 'Booking lines',
   firstLines: (shown: number, all: number) =>
     `The first ${count(shown)} of ${count(all)} lines; the file has all`,

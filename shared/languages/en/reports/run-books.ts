@@ -1,5 +1,5 @@
 const about = 'The whole run up to now. Amounts include tax, leave out fees, and are net of refunds.'
-const aboutPrices = `${about} Averages leave out comps.`
+const aboutPrices = `${about} Averages leave out free tickets.`
 
 /** The part of `booksText` for the reports of a run. */
 export const runBooks = {
@@ -21,6 +21,7 @@ export const runBooks = {
     potential: 'Potential',
     shareSold: 'Share sold',
     averagePrice: 'Average price',
+    freeTickets: 'Free tickets',
     ticketSales: 'Ticket sales',
     pricedIn: 'Currency',
     firstNight: 'First night',
@@ -34,7 +35,8 @@ export const runBooks = {
     potential:
       'Potential is the most that it could take: every place at today’s top price of its zone. House seats count; technical holds, drafts and cancelled dates do not.',
     shareSold: 'Sold, as a share of the places on offer.',
-    averagePrice: 'Ticket sales, divided by the tickets sold without the comps.',
+    averagePrice: 'Ticket sales, divided by the tickets that were paid for.',
+    freeTickets: 'Comps, and tickets whose price is nothing, such as a carer’s.',
     ticketSales: 'Net sales without the fees.',
     topPrice: 'The highest price for one person that any date lists for this zone.',
   },

@@ -11,7 +11,7 @@ export const runsText = {
   ofPotential: (share: string) => `${share} of the potential`,
   onDates: (dates: number) => `${counted(dates, 'date')} at top prices`,
   ofPlaces: (share: string, places: number) => `${share} of ${counted(places, 'place')}`,
-  withoutComps: (comps: number) => (comps > 0 ? `without ${counted(comps, 'comp')}` : 'per ticket'),
+  withoutComps: (comps: number) => (comps > 0 ? `without ${counted(comps, 'free ticket')}` : 'per ticket'),
   pace: {
     title: (figure: string) => `${figure}, running total`,
     day: (days: number) =>

@@ -140,6 +140,7 @@ export const reportsText = {
     },
   },
 
+  houseSoldNow: '“House sold” is as of now. It also counts tickets sold before and after this period.',
   onlyLatest: (n: number) =>
     `Only the latest ${count(n)} orders are listed and exported one by one. Choose fewer days to see the others.`,
 

@@ -46,8 +46,8 @@ export const statementText = {
     adjustments: 'Adjustments',
     adjustmentsAre:
       'Adjustments are discounts, prices changed at the counter, and money kept from returned tickets.',
-    places: (of: Record<'capacity' | 'sold' | 'comps' | 'held' | 'unsold', number>, kinds: string) =>
-      `${counted(of.capacity, 'place')}: ${count(of.sold)} paid for, ${counted(of.comps, 'comp')}, ${count(of.held)} held${kinds && ` (${kinds})`}, ${count(of.unsold)} unsold.`,
+    places: (of: Record<'capacity' | 'paid' | 'free' | 'comps' | 'held' | 'unsold', number>, kinds: string) =>
+      `${counted(of.capacity, 'place')}: ${count(of.paid)} paid for, ${count(of.free)} free${of.comps ? ` (${counted(of.comps, 'comp')})` : ''}, ${count(of.held)} held${kinds && ` (${kinds})`}, ${count(of.unsold)} unsold.`,
   },
   sums: {
     paid: 'Paid by customers',
@@ -74,6 +74,8 @@ export const statementText = {
   changedSince: (number: number) => `Settlement ${number} is closed. This is a supplement on the same terms.`,
   unchangedSince: (number: number) =>
     `Settlement ${number} is closed. Nothing has changed in its events since.`,
+  changed: 'Sales have changed',
+  needsSupplement: 'Its sales have changed since. Go back, and tick its dates to close a supplement.',
   notBegun: (event: string) => `${event} has not begun yet.`,
   notBegunMore: 'If you settle now, later sales and refunds need a supplement.',
   safeIsShort: 'By the books, the safe holds less than this. Do you really pay in cash, and not by transfer?',

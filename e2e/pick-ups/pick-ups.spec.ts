@@ -53,6 +53,18 @@ test('a telephone sale is handed out in six keys, a reservation takes one key a 
   await press('Alt+j')
   await expect(screen).toContainText('Hand over the envelope: Xanthe')
 
+  await page.goto(tonight.replace('#/tonight/', '#/counter/'))
+  await counter.openEvent('Night Freight')
+  const before = await lastSale.innerText()
+  await press('F1', 'Control+Enter', ...'Xiomara', 'Enter')
+  await expect(lastSale).not.toHaveText(before, { useInnerText: true })
+  await page.goto(`${tonight}/pick-ups`)
+  await rowOf('Xiomara').click()
+  await press('Enter', 'Alt+z')
+  await expect(page.getByLabel('Leave for collection')).toBeChecked()
+  await press('Enter')
+  await expect(screen).toContainText('Paid, not printed')
+
   await page.goto(`${tonight}/pack`)
   await expect(screen).toContainText('Save now')
   await press('Alt+s')

@@ -18,10 +18,12 @@ test('a cashier takes a wish, passes an unanswered offer on, and sells past the 
   await expect(page.getByRole('button', { name: 'Add to the waiting list' })).toBeVisible()
   await keyboard.press('Control+ArrowRight')
   await expect(page.getByLabel('Name', { exact: true })).toBeFocused()
-  for (const typed of ['Zoltan Quist', '020 919 0001', '1']) {
+  for (const typed of ['Zoltan Quist', '020 919 0001', '3']) {
     await keyboard.type(typed)
-    await keyboard.press(typed === '1' ? 'Enter' : 'Tab')
+    await keyboard.press(typed === '3' ? 'Enter' : 'Tab')
   }
+  await expect(row(/Zoltan Quist 3 places/)).toBeChecked()
+  for (const key of ['Alt+w', '1', 'Enter']) await keyboard.press(key)
   await expect(row(/^4 Zoltan Quist 1 place · 020 919 0001 Waiting/)).toBeChecked()
 
   // A single seat that comes back fits only the third in line, and Zoltan.

@@ -20,6 +20,12 @@ export const states: Record<string, State> = {
     shows: ({ holdsText }) => holdsText.form.until,
   },
   'guest-lists/full': { names, path: '/tonight/:seated/guests', shows: () => 'Lovelace, Ada' },
+  'guest-lists/pasted': {
+    names,
+    path: '/tonight/:seated/guests',
+    keys: ['Liam Foy +1 (RTE)', 'Ada Lovelace', 'Ben & Jo', 'Summe: 5'].flatMap(line => [...line, 'Enter']),
+    shows: ({ guestListsText }) => guestListsText.skipped,
+  },
   'guest-lists/failing': {
     names,
     path: '/tonight/:seated/guests',

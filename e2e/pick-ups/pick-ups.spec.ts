@@ -55,9 +55,8 @@ test('a telephone sale is handed out in six keys, a reservation takes one key a 
 
   await page.goto(tonight.replace('#/tonight/', '#/counter/'))
   await counter.openEvent('Night Freight')
-  const before = await lastSale.innerText()
   await press('F1', 'Control+Enter', ...'Xiomara', 'Enter')
-  await expect(lastSale).not.toHaveText(before, { useInnerText: true })
+  await expect(lastSale).toContainText('Reserved')
   await page.goto(`${tonight}/pick-ups`)
   await rowOf('Xiomara').click()
   await press('Enter', 'Alt+z')

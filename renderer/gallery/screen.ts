@@ -39,6 +39,13 @@ connectBy(async () => lineOf(answersIn(state)))
 /** Slower than a scanner, whose keys the page would take for a code. */
 const nextKey = () => new Promise(resolve => setTimeout(resolve, 80))
 
+async function paste(text: string | undefined) {
+  if (text === undefined) return
+  while (!document.querySelector('textarea')) await nextKey()
+  document.querySelector('textarea')?.focus()
+  document.execCommand('insertText', false, text)
+}
+
 async function press(keys: string[], code: string | undefined) {
   while ((keys.length > 0 || code) && !document.querySelector('main h1')) await nextKey()
   for (const chord of keys) {
@@ -71,4 +78,4 @@ async function openAudience(guest: Partial<Guest>) {
 }
 
 const opened = state.guest ? openAudience(state.guest(recording)) : import('../main')
-void opened.then(() => press(state.keys ?? [], state.scans))
+void opened.then(() => paste(state.pastes)).then(() => press(state.keys ?? [], state.scans))

@@ -24,6 +24,8 @@ export interface State {
   remembers?: Record<string, string>
   /** What the computer has in its local storage. */
   keeps?: Record<string, string>
+  /** Pasted into the screen's first text box. */
+  pastes?: string
   /** Pressed once the screen is there. */
   keys?: string[]
   /** A code that a scanner sends after those keys. */

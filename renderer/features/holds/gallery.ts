@@ -23,7 +23,7 @@ export const states: Record<string, State> = {
   'guest-lists/pasted': {
     names,
     path: '/tonight/:seated/guests',
-    keys: ['Liam Foy +1 (RTE)', 'Ada Lovelace', 'Ben & Jo', 'Summe: 5'].flatMap(line => [...line, 'Enter']),
+    pastes: 'Liam Foy +1 (RTE)\nAda Lovelace\nBen & Jo\nSumme: 5',
     shows: ({ guestListsText }) => guestListsText.skipped,
   },
   'guest-lists/failing': {

@@ -50,6 +50,8 @@ const listFigures = z.looseObject({
   eventId: z.string(),
   waiting: z.number(),
   places: z.number(),
+  /** From when only the people in the foyer get offers, and how many places they wait for. */
+  foyer: z.looseObject({ from: instant, places: z.number() }).optional(),
   offered: z.number(),
   toCall: z.number(),
   bypass: bypass.optional(),

@@ -34,7 +34,7 @@ export function offerEnd(
   return new Date(isHere ? Math.max(endMs, nowMs + foyerMinutes * minuteMs) : endMs).toISOString()
 }
 
-/** An accepted offer ends a quarter of an hour before the start, so that the foyer can still have its places. */
+/** An accepted offer is overdue a quarter of an hour before the start, so that the foyer can still have its places. */
 export const acceptedEndMs = ({ start }: Timed): number => Date.parse(start) - 15 * minuteMs
 
 export const bypassEnd = (nowMs: number): string => new Date(nowMs + bypassMinutes * minuteMs).toISOString()

@@ -106,7 +106,7 @@ async function offerNext(parts: Parts, eventId: string): Promise<boolean> {
   return revision !== undefined
 }
 
-/** An offer ends on time. Any other overdue reservation stays until a wish needs its places, as it does for a sale. */
+/** An offer ends on time unless it was accepted. Any other overdue reservation stays until a wish or a sale needs its places. */
 async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
   const { replica, selling, terminalId } = parts
   const overdue = (await selling.overdue.noShows()).filter(({ lines }) =>
@@ -115,7 +115,9 @@ async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
   if (overdue.length === 0) return
   const { state } = replica
   const nowMs = houseNow(parts)
-  const offers = new Set(wishesAt(state, eventId).map(({ orderId }) => orderId))
+  const offers = new Set(
+    wishesAt(state, eventId).flatMap(({ orderId, call }) => (call === 'coming' ? [] : orderId)),
+  )
   const lapsed = overdue.filter(({ orderId }) => offers.has(orderId))
   // A house seat would go back on hold.
   const places = overdue.flatMap(({ lines }) => lines).filter(line => !state.lent.has(claimKey(line)))

@@ -1,7 +1,9 @@
 import { Refusal } from '#shared/contract/refusals'
+import type { Order } from '#shared/orders/order'
 import { stateOf } from '#shared/orders/order-states'
 import type { WaitingReason } from '#shared/waiting/refusals'
 import { usualOfferMinutes } from '#shared/waiting/times'
+import { placesAtMost } from '#shared/waiting/wish'
 import { keyspace, type StoredWish } from '../../keyspace'
 import { keptOf, type ReplicaState, settingOf } from '../../replica'
 import { houseClockMs } from '../../terminal/house-clock'
@@ -30,6 +32,10 @@ export const listedEvents = (state: ReplicaState): string[] =>
 
 export const offerOf = async ({ connection }: Parts, wish: StoredWish | undefined) =>
   wish?.orderId ? (await readOrders(connection, [wish.orderId]))[0]?.order : undefined
+
+/** How many places a guest wants. A change to the offer's reservation goes before what was entered. */
+export const countOf = ({ eventId, count }: StoredWish, offer: Order | undefined): number =>
+  Math.min(offer?.lines.filter(line => line.eventId === eventId).length || count, placesAtMost)
 
 export async function hasOpenOffer(parts: Parts, wish: StoredWish): Promise<boolean> {
   const order = await offerOf(parts, wish)

@@ -9,7 +9,7 @@ import { editRecord, found } from '../../terminal/edit-record'
 import { reachable } from '../customers'
 import { type Approved, typesFor, wishesAt } from '../selling'
 import { editList, editWish, type WishStep } from './edit-list'
-import { hasOpenOffer, houseNow, offerOf, type Parts, refused } from './parts'
+import { countOf, hasOpenOffer, houseNow, offerOf, type Parts, refused } from './parts'
 
 type Staff = Pick<Approved, 'username' | 'name'>
 
@@ -52,8 +52,10 @@ export function createWaiting(parts: Parts): Waiting {
       }
     })
 
-  const againIfLapsed = async (wish: StoredWish) =>
-    (await offerOf(parts, wish))?.status === 'released' ? waitingAgain : {}
+  async function againIfLapsed(wish: StoredWish) {
+    const offer = await offerOf(parts, wish)
+    return offer?.status === 'released' ? { ...waitingAgain, count: countOf(wish, offer) } : {}
+  }
 
   /** A wish stays with its record when that is merged into another. */
   async function wishesOfDoubles({ username, eventId }: WishStep): Promise<StoredWish[]> {

@@ -11,7 +11,7 @@ import { statesOf } from '../../terminal/states'
 import { orderIn, orderKey } from '../orders'
 import { bypassAt, isHere, typesFor, wishesAt } from '../selling'
 import { offerMailId } from './letter'
-import { houseNow, listedEvents, offerMinutesOf, type Parts } from './parts'
+import { countOf, houseNow, listedEvents, offerMinutesOf, type Parts } from './parts'
 
 function standingOf({ orderId, call }: StoredWish, order: Order | undefined, unanswered: Standing): Standing {
   if (!orderId) return 'waiting'
@@ -36,7 +36,11 @@ async function standingsAt({ connection, replica }: Parts, eventId: string) {
     const isMailed = mail?.ok && mail.value.state === 'sent'
     const isRung = envelope?.ok && envelope.value.called
     const standing = standingOf(wish, order, isRung ? 'rung' : isMailed ? 'mailed' : 'to-call')
-    return { wish, standing, open: order && stateOf(order).owes ? order : undefined }
+    return {
+      wish: { ...wish, count: countOf(wish, order) },
+      standing,
+      open: order && stateOf(order).owes ? order : undefined,
+    }
   })
 }
 
@@ -67,15 +71,22 @@ export async function readList(parts: Parts, eventId: string): Promise<WaitingLi
   }
 }
 
+const placesOf = (some: { wish: StoredWish }[]) => some.reduce((sum, { wish }) => sum + wish.count, 0)
+
 export async function readFigures(parts: Parts): Promise<{ lists: ListFigures[] }> {
   const { state } = parts.replica
   const lists = listedEvents(state).map(async eventId => {
     const all = await standingsAt(parts, eventId)
+    const event = state.houses.get(eventId)?.event?.value
     const waiting = all.filter(({ standing }) => standing === 'waiting')
     return {
       eventId,
       waiting: waiting.length,
-      places: waiting.reduce((sum, { wish }) => sum + wish.count, 0),
+      places: placesOf(waiting),
+      foyer: event && {
+        from: new Date(doorsMs(event)).toISOString(),
+        places: placesOf(waiting.filter(({ wish }) => isHere(wish, event))),
+      },
       offered: all.filter(({ open }) => open).length,
       toCall: all.filter(({ standing }) => standing === 'to-call').length,
       bypass: bypassAt(state, eventId, houseNow(parts)),

@@ -214,6 +214,36 @@ it('keeps an accepted offer until shortly before the start, to be collected like
   expect(await served()).toEqual(['Ada bought'])
 })
 
+it('keeps the places of a late guest who is coming until the foyer needs them', async () => {
+  const ada = await enter('Ada')
+  const ben = await enter('Ben')
+  await enter('Cleo', { count: 4, isHere: true })
+  await refund('hall', [3])
+  await served()
+  await till.waiting.noteCall(till.seller, { ...stepOn(ada), outcome: 'coming' })
+  nowMs = startMs - 10 * minuteMs
+  expect(await served()).toEqual(['Ada coming', 'Ben waiting', 'Cleo waiting'])
+  expect((await readFigures(till)).lists).toMatchObject([
+    { places: 5, foyer: { from: inMinutes(-30, startMs), places: 4 } },
+  ])
+  await till.waiting.setHere(till.seller, { ...stepOn(ben), isHere: true })
+  expect(await served()).toEqual(['Ada lapsed', 'Ben to-call', 'Cleo waiting'])
+})
+
+it('shows and offers fewer places after the guest has given up a part of the offer', async () => {
+  const ada = await enter('Ada', { count: 2 })
+  await refund('hall', [3, 4])
+  await served()
+  const [{ orderId = '' } = {}] = await rows()
+  const without = [{ eventId, areaId: 'hall', slot: 4 }]
+  await till.selling.changeReservation(till.seller, { orderId, operationId: newId(), without })
+  expect(await rows()).toMatchObject([{ count: 1 }])
+  await till.waiting.passOn(till.seller, stepOn(ada))
+  await till.waiting.setHere(till.seller, { ...stepOn(ada), isHere: true })
+  await served()
+  expect((await rows())[0]?.offer?.places).toHaveLength(1)
+})
+
 it('ends offers by the doors, and then serves only the foyer', async () => {
   const ada = await enter('Ada')
   await enter('Ben')

@@ -5,6 +5,7 @@ const text = laterText.holdsText
 
 /** Asks before a release, and says who gets the places. */
 export function releaseQuestion(eventId: string, count: number): string {
-  const wanted = useFigures.getState().lists?.find(list => list.eventId === eventId)?.places
+  const { places, foyer } = useFigures.getState().lists?.find(list => list.eventId === eventId) ?? {}
+  const wanted = foyer && Date.parse(foyer.from) <= Date.now() ? foyer.places : places
   return wanted ? text.askReleaseToList(count, wanted) : text.askRelease(count)
 }

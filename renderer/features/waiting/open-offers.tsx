@@ -4,6 +4,7 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { tonightPath } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
+import { standingInWords } from './wish-list'
 
 const text = laterText.waitingText
 const open = (eventId: string, signal: AbortSignal) => terminal.waiting.list({ eventId }, { signal })
@@ -15,9 +16,11 @@ export function OpenOffers({ eventId }: { eventId: string }) {
   return (
     <Callout tone="warn" title={`${text.title}: ${text.offered(offered.length)}`}>
       <Link href={tonightPath(eventId, 'waiting')} className="grid max-h-28 overflow-y-auto hover:underline">
-        {offered.map(({ username, name, count, phone, standing }) => (
-          <span key={username}>
-            {[name, text.places(count), text.standing[standing], phone].filter(Boolean).join(' · ')}
+        {offered.map(wish => (
+          <span key={wish.username}>
+            {[wish.name, text.places(wish.count), standingInWords(wish), !wish.isHere && wish.phone]
+              .filter(Boolean)
+              .join(' · ')}
           </span>
         ))}
       </Link>

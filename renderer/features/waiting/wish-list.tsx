@@ -19,6 +19,9 @@ const tones: Record<Standing, Tone> = {
   lapsed: 'neutral',
 }
 
+export const standingInWords = ({ standing, isHere }: WishRow): string =>
+  standing === 'to-call' && isHere ? text.callOut : text.standing[standing]
+
 function wishInWords(wish: WishRow, { ticketTypes }: WaitingList): string {
   const type = ticketTypes.find(({ type }) => type === wish.ticketType)
   return [
@@ -75,9 +78,7 @@ export function WishList(props: {
           </span>
           {wish.isHere && <Tag tone="accent">{text.isHere}</Tag>}
           <span className="grid shrink-0 justify-items-end text-ink-soft text-meta">
-            <Tag tone={tones[wish.standing]}>
-              {wish.standing === 'to-call' && wish.isHere ? text.callOut : text.standing[wish.standing]}
-            </Tag>
+            <Tag tone={tones[wish.standing]}>{standingInWords(wish)}</Tag>
             {wish.offer?.until && text.until(dayAndTime(wish.offer.until, now, timeZone))}
           </span>
         </label>

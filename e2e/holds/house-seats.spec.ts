@@ -89,10 +89,13 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
   })
 
   await test.step('what the list leaves is released, and a hold goes from the list into the basket', async () => {
-    await press('Alt+PageUp')
+    await goTo(page, '/tonight/gala')
+    await expect(page.getByRole('heading', { level: 2, name: 'A Gala' })).toBeVisible()
+    await press('Alt+r')
     await page.getByLabel('Select seats').fill('3 1-8')
     await expect(page.getByText(/because sold.*because held/)).toBeVisible()
     await page.getByRole('button', { name: /The band.*4 places/ }).press('Enter')
+    await expect(page.getByLabel('How many of them')).toBeFocused()
     await press('Alt+r', 'Alt+y')
     await expect(page.getByText('4 places released.')).toBeVisible()
     await page.getByRole('button', { name: /House · no owner/ }).press('Enter')

@@ -111,6 +111,8 @@ export interface EveningTopic extends Placed {
   name(words: Words): string
   help: ManualPage
   needs: RequiredRole
+  /** The page's key for what the summary asks. On the overview it opens the page. */
+  keys?: `Alt+${string}`
   /** An `EveningFigure`. It stands inside a link. */
   Summary: ComponentType<{ event: EventSummary }>
   /** It stands in a column, below the performance's name and the names of the topics. */

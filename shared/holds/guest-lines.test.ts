@@ -34,6 +34,11 @@ it.each([
   ['Kate Daly, Irish Examiner', 'Kate Daly', 1, 'Irish Examiner'],
   ['2 x Lucy Ford', 'Lucy Ford', 2, 'Band'],
   ['Orla Kent + wife', 'Orla Kent', 2, 'Band'],
+  ['Updated list:\nAda', 'Ada', 1, 'Band'],
+  ['Guest list for tonight:\nAda', 'Ada', 1, 'Band'],
+  ['Best, George', 'Best, George', 1, 'Band'],
+  ['Dear, Ann', 'Dear, Ann', 1, 'Band'],
+  ['Ada, 2, Irish Wheelchair Association', 'Ada', 2, 'Irish Wheelchair Association'],
   ['Ada (4)', 'Ada', 4, 'Band'],
 ])('reads %j', (line, name, count, host) => {
   expect(readGuestLines(line, 'Band')).toMatchObject({ guests: [{ name, count, host }], wrong: [] })
@@ -62,6 +67,28 @@ it.each([
 ])('does not guess at %j', line => {
   expect(readGuestLines(line, '').wrong).toMatchObject([{ line: 1, problem: 'count' }])
 })
+
+it('puts a typed host before a heading, and a line’s own host before both', () => {
+  const { guests } = readGuestLines('Friday:\nAda\nBo, 2, Press', 'Band', 'Quartet')
+  expect(guests.map(({ host }) => host)).toEqual(['Quartet', 'Press'])
+})
+
+it.each([
+  ['Dr Eva Braunstein +1 (wheelchair)', 'wheelchair'],
+  ['Eva Braun; 2; Rollstuhlplatz', 'Rollstuhlplatz'],
+  ['Ned Kelly +1 TBC', 'TBC'],
+  ['Ned Kelly tbc', 'tbc'],
+  ['Al Day + 2 kids', 'kids'],
+])('names what it does not understand in %j', (line, unread) => {
+  expect(readGuestLines(line, '').wrong).toMatchObject([{ unread }])
+})
+
+it.each(['Hi Aoife,', 'Thanks,', 'Best,', 'Sent from my iPhone', 'Viele Grüße'])(
+  'gives %j no place',
+  line => {
+    expect(readGuestLines(line, '').wrong).toMatchObject([{ problem: 'greeting' }])
+  },
+)
 
 it('knows a name again under another host', () => {
   expect(readGuestLines('Ada Byrne;2;Board\nByrne, Ada;2;Press', '').wrong).toMatchObject([

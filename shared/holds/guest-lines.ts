@@ -18,7 +18,9 @@ export interface ReadLine {
   line: number
   typed: string
   guest?: ListedGuest
-  problem?: 'name' | 'count' | 'twice'
+  problem?: 'name' | 'count' | 'twice' | 'greeting' | 'remark'
+  /** The words that caused the problem, where they are known. */
+  unread?: string | undefined
 }
 
 /** A performance's lists have a name once, whoever invites. */
@@ -30,6 +32,15 @@ const heading = /^((full |guest )?names?|namen|guests?|guest ?list|gast|gäste(l
 /** Matches the folded line. */
 const total =
   /^(grand |sub ?)?(totals?|sum|summe|(ins)?gesamt)( (guests|tickets|seats|places|comps|gaste|karten|platze))?( \d|$)/
+/** A folded heading that is about the list, and names no host. */
+const aboutList = /\b((guest|gaste)?liste?|names|namen|updated?|tonight|today|heute)\b/
+/** The lines of an e-mail around its list. */
+const greeting =
+  /^((hi|hello|dear|hallo|lieber?)( [^\d,]+)?[,!]$|best,$|((many )?thanks|thank you|cheers|(\w+ )?regards|best wishes|sent from|danke|vielen dank|(\S+ ){0,2}grü(ß|ss)en?|von meinem)\b)/i
+const remarkWord = 'wheelchair|rollstuhl\\w*|step.free|aisle|tb[acd]|maybe|unconfirmed|vielleicht|evtl'
+/** A remark begins a cell or a bracket, or ends the line. It is neither a name nor a host. */
+const remark = new RegExp(`(?<=[(,;\\t] *)(${remarkWord})\\b|\\b(${remarkWord})(?=\\W*$)`, 'i')
+const afterCount = /(?<=\p{L}.*\d +)\p{L}[^\t,;]*/u
 const numerals = ['one|ein|eine|eins|einem', 'two|zwei', 'three|drei', 'four|vier', 'five|fünf', 'six|sechs']
 const numeral = `\\d+|${numerals.join('|')}`
 const companion = 'guest|friend|wife|husband|partner|partnerin|frau|mann|gast|begleitung'
@@ -100,23 +111,28 @@ function guestIn(written: string): ListedGuest {
 
 /**
  * Reads a pasted list. A line has a name, how many, and whose guests; `Ada +1` is two, and a name alone is one. A line
- * such as `Press:` names the host of those below it.
+ * such as `Press:` names the host of those below it, unless there is a `typedHost`.
  */
 export function readGuestLines(
   text: string,
   usualHost: string,
+  typedHost = '',
 ): { lines: ReadLine[]; guests: ListedGuest[]; wrong: ReadLine[] } {
   const guests = new Map<string, ListedGuest>()
   let hostAbove = usualHost
-  function read(typed: string): Pick<ReadLine, 'guest' | 'problem'> {
+  function read(typed: string): Pick<ReadLine, 'guest' | 'problem' | 'unread'> {
     if (total.test(folded(typed)) || heading.test(typed.split(/[\t,;]/)[0]?.trim() ?? '')) return {}
     if (/^[^:]{1,80}:\s*$/.test(typed)) {
-      hostAbove = typed.replace(':', '').trim()
+      hostAbove = aboutList.test(folded(typed)) ? usualHost : typed.replace(':', '').trim()
       return {}
     }
+    if (greeting.test(typed.trim())) return { problem: 'greeting' }
     const { name, count, host } = guestIn(typed.replace(/^ *([-•*]|\d+[.)])\s+/, ''))
-    const guest = { name, count, host: host || hostAbove }
+    const guest = { name, count, host: host || typedHost || hostAbove }
     if (folded(name) === '' || Math.max(name.length, host.length) > longestName) return { problem: 'name' }
+    const unread = remark.exec(typed)?.[0]
+    if (unread) return { problem: 'remark', unread }
+    if (count === 0) return { problem: 'count', unread: afterCount.exec(typed)?.[0].trim() }
     if (!Number.isInteger(count) || count < 1 || count > placesOfGuest) return { problem: 'count' }
     if (guests.has(guestKey(guest))) return { problem: 'twice' }
     guests.set(guestKey(guest), guest)

@@ -61,3 +61,7 @@ export function endOf(rules: HoldRules, why: BlockWhy, start: string): HoldEnd {
   const at = minutesBefore !== null && { atMs: Date.parse(start) - minutesBefore * 60_000 }
   return { whenSoldOut, goesByItself, ...at }
 }
+
+/** Whether a block's own time lies after the start, as it may once that is brought forward. */
+export const goesAfterStart = ({ releaseAt }: BlockWhy, start: string): boolean =>
+  releaseAt !== undefined && Date.parse(releaseAt) > Date.parse(start)

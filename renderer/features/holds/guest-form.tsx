@@ -39,7 +39,7 @@ export function GuestForm({ event: { eventId, blocked }, guestsSoFar, children, 
   const usual = holds.find(({ why }) => why.kind === 'artist') ?? holds[0]
   if (from === undefined && usual) setFrom(keyOf(usual))
   const hold = holds.find(own => keyOf(own) === from)
-  const read = (lines: string, host: string) => readGuestLines(lines, host.trim() || (hold?.why.holder ?? ''))
+  const read = (lines: string, host: string) => readGuestLines(lines, hold?.why.holder ?? '', host.trim())
   const { draft, field, problems, submit, action, made } = useForm({
     blank: () => ({ lines: '', host: '' }),
     keptAs: `guests ${eventId}`,

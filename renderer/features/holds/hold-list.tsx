@@ -1,5 +1,5 @@
 import type { HoldsOfEvent } from '#shared/holds/contract'
-import { ruleOf } from '#shared/holds/rules'
+import { goesAfterStart, ruleOf } from '#shared/holds/rules'
 import { slotCount, slotsOf } from '#shared/selling/block'
 import type { AreaPlace } from '../../seat-map/occupancy/looks'
 import type { PlannedHouse } from '../../stores/house'
@@ -42,6 +42,7 @@ export function HoldList(props: {
             <span className="grid shrink-0 justify-items-end gap-1 text-label">
               {text.places(slotCount(ranges))}
               {due.length > 0 && <Tag tone="warn">{text.due}</Tag>}
+              {goesAfterStart(why, house.event.start) && <Tag tone="warn">{text.late}</Tag>}
             </span>
           </button>
         </li>

@@ -37,7 +37,11 @@ import { Selectors } from './selectors'
 
 const text = laterText.holdsText
 const tries = createTryIds()
-const nothing: { places: readonly AreaPlace[]; terms: readonly BlockWhy[] } = { places: [], terms: [] }
+const nothing: { places: readonly AreaPlace[]; terms: readonly BlockWhy[]; isFromList: boolean } = {
+  places: [],
+  terms: [],
+  isFromList: false,
+}
 
 /** A performance's house seats: the map on the left, and the holds or the selection on the right. */
 export function HoldsPage({ event: { eventId } }: { event: EventSummary }) {
@@ -52,16 +56,17 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
   const isManager = mayCall('manager', useUser()?.role)
   const nowMs = useNow(10_000)
   const { answer: list, state } = useRead(() => terminal.holds.list({ eventId }), `${revision} ${nowMs}`)
-  const [{ places: selected, terms }, setSelection] = useState(nothing)
+  const [{ places: selected, terms, isFromList }, setSelection] = useState(nothing)
   const [outcome, setOutcome] = useState<Outcome>()
   const [showsRules, setShowsRules] = useState(false)
   const form = useRef<HTMLFormElement>(null)
   const root = useOwnKeys<HTMLDivElement>({ 'Ctrl+H': () => form.current?.querySelector('input')?.focus() })
 
-  function onSelect(places: readonly AreaPlace[]) {
+  function onSelect(places: readonly AreaPlace[], isFromList = false) {
     const whys = places.flatMap(place => whyAt(house, place) ?? [])
     setSelection({
       places,
+      isFromList,
       terms: whys.filter((why, n) => whys.findIndex(other => isSameWhy(other, why)) === n),
     })
     setOutcome(undefined)
@@ -90,7 +95,10 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
         )}
       </Card>
       {selected.length > 0 ? (
-        <SelectionCard {...{ house, selected, terms, form, onDone }} hasRun={(list?.otherDates ?? 0) > 0} />
+        <SelectionCard
+          {...{ house, selected, terms, isFromList, form, onDone }}
+          hasRun={(list?.otherDates ?? 0) > 0}
+        />
       ) : (
         <Card
           title={text.list}
@@ -125,7 +133,7 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
             )}
             <Doubt answers={text.answers} />
           </div>
-          {list && <HoldList {...{ house, list, onSelect }} />}
+          {list && <HoldList {...{ house, list }} onSelect={places => onSelect(places, true)} />}
         </Card>
       )}
     </div>

@@ -9,6 +9,7 @@ export const feature: Feature = {
       name: words => words.holdsText.title,
       help: 'counter/house-seats',
       needs: 'cashier',
+      keys: 'Alt+R',
       Summary: loadedLater('HoldsSummary', () => import('./summaries')),
       Component: loadedLater('HoldsPage', () => import('./holds-page')),
     },

@@ -14,8 +14,13 @@ export function ReadGuests(props: {
   onLine(line: number): void
 }) {
   const { lines, listed, onLine } = props
-  function reading({ guest, problem }: ReadLine) {
-    if (problem) return <span className="text-danger">{text.wrong[problem]}</span>
+  function reading({ guest, problem, unread }: ReadLine) {
+    if (problem)
+      return (
+        <span className="text-danger">
+          {unread && text.unread(unread)} {text.wrong[problem]}
+        </span>
+      )
     if (!guest) return <span className="text-ink-soft">{text.skipped}</span>
     const known = listed.get(guestKey(guest))
     return (

@@ -42,13 +42,23 @@ interface SelectionCardProps {
   selected: readonly AreaPlace[]
   /** The terms on which the places were held when they were selected; none for free places. */
   terms: readonly BlockWhy[]
+  /** This card replaces the list, so it takes the focus from there. */
+  isFromList: boolean
   hasRun: boolean
   form: Ref<HTMLFormElement>
   onDone(outcome?: Outcome): void
 }
 
 /** What can be done with the selected places: free ones are held; held ones are sold, changed or released. */
-export function SelectionCard({ house, selected, terms, hasRun, form, onDone }: SelectionCardProps) {
+export function SelectionCard({
+  house,
+  selected,
+  terms,
+  isFromList,
+  hasRun,
+  form,
+  onDone,
+}: SelectionCardProps) {
   const { event, holdRules: rules = usualHoldRules } = house
   const { eventId } = event
   const role = useUser()?.role
@@ -106,6 +116,7 @@ export function SelectionCard({ house, selected, terms, hasRun, form, onDone }: 
         {like && selected.length > 1 && (
           <NumberField
             label={text.howMany}
+            autoFocus={isFromList}
             placeholder={String(selected.length)}
             value={part}
             onValue={setPart}

@@ -1,6 +1,6 @@
 import type { EventSummary } from '#shared/events/contract'
 import type { Hold } from '#shared/holds/contract'
-import { endOf, ruledKindOf } from '#shared/holds/rules'
+import { endOf, goesAfterStart, ruledKindOf } from '#shared/holds/rules'
 import { slotCount } from '#shared/selling/block'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
@@ -23,9 +23,10 @@ export function HoldsSummary({ event: { eventId, start, status, blocked, left } 
   if (!answer || state.status === 'failed' || status === 'cancelled') return <EveningFigure />
   const { holds, rules } = answer
   const due = slotCount(holds.flatMap(hold => hold.due))
+  const late = placesIn(holds.filter(({ why }) => goesAfterStart(why, start)))
   const coming = holds
     .map(hold => ({ ...hold, atMs: 0, ...endOf(rules, hold.why, start) }))
-    .filter(({ atMs }) => atMs > nowMs)
+    .filter(({ atMs, why }) => atMs > nowMs && !goesAfterStart(why, start))
   const nextMs = Math.min(...coming.map(({ atMs }) => atMs))
   const next = coming.filter(({ atMs }) => atMs === nextMs)
   const when = () =>
@@ -38,10 +39,11 @@ export function HoldsSummary({ event: { eventId, start, status, blocked, left } 
     text.held,
     due > 0 && text.due(due),
     next.length > 0 && (next.every(hold => hold.goesByItself) ? text.go : text.dueAt)(placesIn(next), when()),
+    late > 0 && text.late(late),
     unowned > 0 && text.noOwner(unowned),
   ]
   return (
-    <EveningFigure value={placesIn(holds)} isDue={due > 0}>
+    <EveningFigure value={placesIn(holds)} isDue={due + late > 0}>
       {said.filter(Boolean).join(', ')}
     </EveningFigure>
   )

@@ -65,7 +65,9 @@ export function DayOverview({
     'Alt+PageDown': () => showDay(nextDay),
     ...(current &&
       Object.fromEntries(
-        topics.map(({ path }, at) => [at + 1, () => navigate(tonightPath(current.eventId, path))]),
+        topics.flatMap(({ path, keys = [] }, at) =>
+          [at + 1, keys].flat().map(key => [key, () => navigate(tonightPath(current.eventId, path))]),
+        ),
       )),
   })
 

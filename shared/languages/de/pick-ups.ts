@@ -46,6 +46,10 @@ export const pickUpsText: Catalogue['pickUpsText'] = {
     stop: n => `Druck anhalten (noch ${count(n)})`,
     document: 'Umschläge als PDF',
   },
+  cannotPrint: {
+    nothing: 'Es ist kein Umschlag mehr zu drucken.',
+    noPrinter: 'Diese Kasse hat keinen Drucker. Alt+V öffnet die Umschläge als PDF.',
+  },
   pdf: {
     ask: n => `Das PDF enthält ${counted(n, 'Umschlag', 'Umschläge')}. Haben Sie es gedruckt?`,
     yes: 'Gedruckt',

@@ -45,6 +45,10 @@ export const pickUpsText = {
     stop: (n: number) => `Stop printing (${count(n)} left)`,
     document: 'Envelopes as PDF',
   },
+  cannotPrint: {
+    nothing: 'No envelope is left to print.',
+    noPrinter: 'This till has no printer. Alt+V opens the envelopes as PDF.',
+  },
   pdf: {
     ask: (n: number) => `The PDF has ${counted(n, 'envelope')}. Have you printed it?`,
     yes: 'Printed',

@@ -7,7 +7,7 @@ const consent = { isGiven: true, at: '2026-05-04T10:11:12.000Z', source: 'letter
 const address = storedAddress({ address: '1 Quay', postalCode: 'SY8 1TP', city: 'Ludlow', country: '' })
 const consenting = [
   { username: 'sum', name: '=SUM(A1) "Q"', email: 'sum@example.org', phone: '030 55501', consent },
-  { username: 'ute', name: 'Müller, Ute', ...address, consent },
+  { username: 'ute', name: 'Müller, Ute (Chor)', ...address, consent },
   { username: 'unlisted', name: 'Ada', email: 'ada@example.org', ...address, consent },
 ]
 const fileFor = (purpose: Purpose) =>

@@ -2,7 +2,7 @@ import { csvFile, csvLines, csvText } from '../base/csv'
 import { addressFields } from './address'
 import type { Purpose } from './profile'
 import type { Recipient } from './records-contract'
-import { surnameFirst } from './surname'
+import { bareName, surnameFirst } from './surname'
 
 /** How a file reaches people. It has no other means, since they have agreed only to this one. */
 const reachedBy = { newsletter: 'email', presenters: 'email', post: 'address', telephone: 'phone' } as const
@@ -11,7 +11,7 @@ const reachedBy = { newsletter: 'email', presenters: 'email', post: 'address', t
 function cellsOf(person: Recipient, purpose: Purpose): Record<string, string> {
   const { name, email = '', phone = '', language = '', consent } = person
   const { address, postalCode, city, country } = addressFields(person)
-  const [last = '', ...first] = surnameFirst(name).split(/,\s*/)
+  const [last = '', ...first] = surnameFirst(bareName(name)).split(/,\s*/)
   const means = {
     email: { 'Email Address': email },
     phone: { 'Phone Number': phone },

@@ -4,12 +4,14 @@ import { folded } from '../base/folded'
 const betweenNames = /(?<!^Ó|\s(?:[ÓO]['’]?|N[íi]|U[íi]|Mac|Mc|Nic|Mhic))\s+/i
 /** What follows a name and is no surname: a remark, companions, or letters such as `Jr.` */
 const afterName =
-  /\s*[([].*|\s[-–/]\s.*|\s\+\s*\d.*|\s(?:[+&]|and|und) (?:[Ff]amil(?:y|ie)|[Gg]uests?|Begleitung)$|,?\s(?:[JjSs]n?r\.?|jun\.|sen\.|II|III|IV|[OMC]BE|TD|MP|PhD)(?:[\s,].*|$)/
+  /\s+[([].*|\s[-–/]\s.*|\s\+\s*\d.*|\s(?:[+&]|and|und) (?:[Ff]amil(?:y|ie)|[Gg]uests?|Begleitung)$|,?\s(?:[JjSs]n?r\.?|jun\.|sen\.|II|III|IV|[OMC]BE|TD|MP|PhD)(?:[\s,].*|$)/
+
+export const bareName = (name: string) => name.trim().replace(afterName, '').trimEnd()
 
 /** A name as a list from A to Z has it: `Ada Lovelace` is `Lovelace, Ada`. One with a comma, or like `Radio 1`, stays as it was typed. */
 export function surnameFirst(name: string): string {
   const whole = name.trim()
-  const bare = whole.replace(afterName, '').trimEnd()
+  const bare = bareName(whole)
   const words = bare.split(betweenNames)
   const filed =
     /,|\s\d+$/.test(bare) || words.length < 2

@@ -20,15 +20,22 @@ const sideGap = 5
 /**
  * Returns a function that draws typed lines into a plan. A typed area replaces the plan's area of the same name and
  * keeps its ids and its place; other typed areas go behind everything that is there, or to the side that they name.
+ * The areas whose folded names are in `spared` stay as they are.
  */
 export function hallTyper(
   vocabularies: readonly Vocabulary[],
   names: UsualNames & Record<'stage' | Obstacle, string>,
 ) {
   const readLine = lineReader(vocabularies)
-  return (text: string, before: HallPlan): { plan: HallPlan; problems: LineProblem[] } => {
+  return (
+    text: string,
+    before: HallPlan,
+    spared?: ReadonlySet<string>,
+  ): { plan: HallPlan; problems: LineProblem[] } => {
     const typed = readHall(text.split(/\r\n?|\n/).map(readLine), names)
-    const plan = withIdsOf(before, drawnInto(before, typed, names))
+    const isRedrawn = ({ name }: { name: string }) => !spared?.has(folded(name))
+    const areas = { sections: typed.sections.filter(isRedrawn), standing: typed.standing.filter(isRedrawn) }
+    const plan = withIdsOf(before, drawnInto(before, { ...typed, ...areas }, names))
     const used = new Set([...seatsIn(plan)].map(({ seat }) => seat.zone))
     const zones = [...before.zones, ...plan.zones.filter(({ zoneId }) => used.has(zoneId))]
     const needsStage =

@@ -60,6 +60,11 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
       (last !== undefined || all !== first || /^(\p{L})\1*$|\d|^[A-Z]{2}$/u.test(first))
     )
   }
+  /** `Row A:`, `A to C:` and `A: 10 seats` name rows, and no section. */
+  const rowsAndColon = new RegExp(
+    `^(?:(?:${any('rows')}\\s*${row}(?:${to}${row})?|${row}${to}${row})\\s*:|[a-z]\\s*:\\s*(?:${seats}|\\d+(?:${to}\\d+)?\\s*(?:,|$)))`,
+    'iu',
+  )
 
   function readStart(text: string, line: Line): string {
     const [area, name = '', before, behind] = standing.exec(text) ?? []
@@ -71,7 +76,8 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
       box.exec(text) ??
       /^([^,:]+):/.exec(text) ??
       (startsWithRows(text) || startsWithRule(text) ? null : heading.exec(text))
-    const isName = named !== null && !(startsWithRows(text) && /\d\s|-/.test(named[0]))
+    const isName =
+      named !== null && !rowsAndColon.test(text) && !(startsWithRows(text) && /\d\s|-/.test(named[0]))
     if (isName) line.heading = named[1]?.trim() ?? ''
     const rest = (isName ? text.slice(named[0].length) : text).trim()
     const [all, first = '', last = first] = (startsWithRows(rest) && rows.exec(rest)) || []

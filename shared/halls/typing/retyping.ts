@@ -1,10 +1,10 @@
 import { folded } from '../../base/folded'
-import { type HallPlan, seatsIn } from '../plan'
+import { type HallPlan, type PlanSeat, seatsIn } from '../plan'
 import { lineReader } from './lines'
 import { readHall, type UsualNames } from './reading'
 import type { Vocabulary } from './rules'
 
-/** Returns a function that completes typed lines with the `earlier` ones of the plan's other areas. */
+/** Compares typed lines with the `earlier` ones that a plan was drawn from. */
 export function lineKeeper(vocabularies: readonly Vocabulary[], names: UsualNames) {
   const readLine = lineReader(vocabularies)
 
@@ -21,20 +21,52 @@ export function lineKeeper(vocabularies: readonly Vocabulary[], names: UsualName
     return areas
   }
 
-  return (earlier: string, typed: string, { sections, standing }: HallPlan): string => {
+  function stillDrawn(earlier: string, { sections, standing }: HallPlan) {
     const drawn = new Set([...sections, ...standing].map(({ name }) => folded(name)))
-    const kept = [...byArea(earlier)].filter(([name]) => drawn.has(name))
-    const retyped = byArea(typed)
-    if (kept.every(([name]) => retyped.has(name))) return typed
-    return [...new Map([...kept, ...retyped]).values()].flat().join('\n')
+    return [...byArea(earlier)].filter(([name]) => drawn.has(name))
+  }
+
+  return {
+    /** The typed lines, and the earlier ones of the plan's other areas. */
+    completed(earlier: string, typed: string, plan: HallPlan): string {
+      const kept = stillDrawn(earlier, plan)
+      const retyped = byArea(typed)
+      if (kept.every(([name]) => retyped.has(name))) return typed
+      return [...new Map([...kept, ...retyped]).values()].flat().join('\n')
+    },
+    /** The folded names of the plan's areas whose lines are as they were. */
+    unchanged(earlier: string, typed: string, plan: HallPlan): Set<string> {
+      const retyped = byArea(typed)
+      const textOf = (lines: string[] = []) => lines.map(line => line.trim()).join('\n')
+      return new Set(
+        stillDrawn(earlier, plan).flatMap(([name, lines]) =>
+          textOf(lines) === textOf(retyped.get(name)) ? name : [],
+        ),
+      )
+    },
   }
 }
 
+const losses =
+  (loses: (seat: PlanSeat, next: PlanSeat | undefined) => boolean) =>
+  (before: HallPlan, after: HallPlan): { name: string; count: number }[] => {
+    const staying = new Map([...seatsIn(after)].map(({ seat }) => [seat.seatId, seat]))
+    return before.sections.flatMap(({ name, rows }) => {
+      const count = rows
+        .flatMap(row => row.seats)
+        .filter(seat => loses(seat, staying.get(seat.seatId))).length
+      return count > 0 ? { name, count } : []
+    })
+  }
+
 /** The sections that lose seats from one plan to the next, and how many. */
-export function seatsLost(before: HallPlan, after: HallPlan): { name: string; count: number }[] {
-  const staying = new Set([...seatsIn(after)].map(({ seat }) => seat.seatId))
-  return before.sections.flatMap(({ name, rows }) => {
-    const count = rows.flatMap(row => row.seats).filter(({ seatId }) => !staying.has(seatId)).length
-    return count > 0 ? { name, count } : []
-  })
-}
+export const seatsLost = losses((_, next) => !next)
+
+const marks = ['kind', 'zone', 'heldFor', 'viewNote', 'door', 'grade', 'isRemovable'] as const
+
+/** The sections whose remaining seats lose a mark or their price zone, and how many do. */
+export const marksLost = losses(
+  (seat, next) =>
+    next !== undefined &&
+    marks.some(mark => seat[mark] && seat[mark] !== 'seat' && seat[mark] !== next[mark]),
+)

@@ -6,7 +6,7 @@ import { noRow } from '../place-label'
 import { emptyPlan, type HallPlan, hallPlan, placesOf, seatsIn } from '../plan'
 import { problemsOf } from '../problems'
 import { hallTyper } from '.'
-import { lineKeeper, seatsLost } from './retyping'
+import { lineKeeper, marksLost, seatsLost } from './retyping'
 
 const typer = hallTyper([german.word, english.word], { ...english.usual, stage: 'Stage' })
 const type = (text: string, before = emptyPlan) => typer(text, before)
@@ -223,11 +223,33 @@ it('counts the seats that typing a section again removes', () => {
 })
 
 it('keeps the lines of the areas that are still drawn and not typed again', () => {
-  const keep = lineKeeper([english.word], english.usual)
+  const keep = lineKeeper([english.word], english.usual).completed
   const earlier = 'Circle:\nA 8\nGallery: 80 standing\nStalls: A-E 10'
   const { plan } = type(earlier)
   expect(keep(`${earlier}\nGone: A 2`, 'A-F 10', plan)).toBe(
     'Circle:\nA 8\nGallery: 80 standing\nStalls:\nA-F 10',
   )
   expect(keep(earlier, '', plan)).toBe(earlier)
+})
+
+it.each([
+  ['Row A: 10 seats', 'Stalls A'],
+  ['Circle:\nRow A: 10 seats\nB: 1-12\nC: 8 seats', 'Circle A,B,C'],
+  ['Reihe 1: 10 Plätze', 'Stalls 1'],
+  ['A to B: 4', 'Stalls A,B'],
+  ['A: 1-2 10 seats', 'A 1,2'],
+])('tells a row from a section before the colon of %j', (text, read) => {
+  const { plan, problems } = type(text)
+  const sections = plan.sections.map(({ name, rows }) => `${name} ${rows.map(row => row.label)}`)
+  expect([sections, problems]).toEqual([[read], []])
+})
+
+it('leaves a section alone while its lines are unchanged, and else counts the marks that go', () => {
+  const { unchanged } = lineKeeper([english.word], english.usual)
+  const marked = type('A 6\nA 1-4 restricted view\nCircle: A 8').plan
+  const retyped = (lines: string) => typer(lines, marked, unchanged('A 6\nCircle: A 8', lines, marked)).plan
+  const plan = retyped('A 6\nCircle: A 9')
+  expect([plan.sections[0], placesOf(plan), marksLost(marked, plan)]).toEqual([marked.sections[0], 15, []])
+  expect(marksLost(marked, retyped('A 7'))).toEqual([{ name: 'Stalls', count: 4 }])
+  expect(unchanged('A 6', 'A 6', emptyPlan).size).toBe(0)
 })

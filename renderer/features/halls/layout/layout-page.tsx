@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { isRefusal } from '#shared/contract/refusals'
 import type { HallPlan } from '#shared/halls/plan'
@@ -11,6 +11,7 @@ import { ImportView } from '../files/import-view'
 import { type LayoutId, layoutPath, newEventPath } from '../paths'
 import { FailureBanner, LeftOver, OtherEditor, Published } from './banners'
 import { isUnsaved, shownPlan } from './editing'
+import { keptLines } from './kept-lines'
 import { type LayoutActs, LayoutButtons } from './layout-buttons'
 import { type FoundLayout, PlanPage, titleOf, VersionState, WithLayout } from './plan-page'
 import { TypingView } from './typing-view'
@@ -39,6 +40,8 @@ function Layout(found: FoundLayout) {
   const [tried, setTried] = useState<HallPlan>()
   const [, navigate] = useLocation()
   const plan = shownPlan(state)
+  const [lines] = useState(() => keptLines(localStorage, layoutPath(id)))
+  useEffect(() => plan && lines.follow(plan), [lines, plan])
   const publishing = useAction(() => {
     setTried(shownPlan(editing.store.getState()))
     return editing.publish()
@@ -104,7 +107,7 @@ function Layout(found: FoundLayout) {
         <HallEditor {...{ plan, licensedCapacity }} onPlan={other ? undefined : editing.change} />
       )}
       {plan && view === 'typing' && (
-        <TypingView {...{ plan, licensedCapacity }} keptAs={layoutPath(id)} onDone={take} onCancel={back} />
+        <TypingView {...{ plan, licensedCapacity }} kept={lines} onDone={take} onCancel={back} />
       )}
       {plan && view === 'import' && (
         <ImportView {...{ plan, licensedCapacity }} onDone={take} onCancel={back} />

@@ -1,7 +1,7 @@
-import { useDeferredValue, useEffect, useId, useMemo, useRef, useState } from 'react'
+import { useDeferredValue, useId, useMemo, useRef, useState } from 'react'
 import type { HallPlan } from '#shared/halls/plan'
 import { hallTyper } from '#shared/halls/typing/index'
-import { lineKeeper, seatsLost } from '#shared/halls/typing/retyping'
+import { lineKeeper, marksLost, seatsLost } from '#shared/halls/typing/retyping'
 import { typingText as english } from '#shared/languages/en/halls/typing'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
@@ -10,50 +10,52 @@ import { planText } from '../../../ui/text'
 import { typingText as text } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { PlanPreview } from '../editor/plan-preview'
+import type { KeptLines } from './kept-lines'
 
 const typeHall = hallTyper([text.word, english.word], { ...text.usual, stage: planText.stage })
-const withEarlier = lineKeeper([text.word, english.word], text.usual)
+const { completed, unchanged } = lineKeeper([text.word, english.word], text.usual)
+const retyped = (used: string, lines: string, plan: HallPlan) =>
+  typeHall(lines, plan, unchanged(used, lines, plan))
 const problemsShown = 50
 
 interface TypingViewProps {
   /** The plan that the lines are drawn into. */
   plan: HallPlan
   licensedCapacity: number | undefined
-  /** The computer keeps the lines under this name, so that they outlast the window and can be corrected later. */
-  keptAs: string
+  kept: KeptLines
   onDone(plan: HallPlan): void
   onCancel(): void
 }
 
 /** Lines of text beside the plan that they draw. */
-export function TypingView({ plan, licensedCapacity, keptAs, onDone, onCancel }: TypingViewProps) {
-  const storageName = `ticketcd.lines.${keptAs}`
-  const usedName = `ticketcd.used-lines.${keptAs}`
-  const completed = (own: string) => withEarlier(localStorage.getItem(usedName) ?? '', own, plan)
-  const [lines, setLines] = useState(() => completed(localStorage.getItem(storageName) ?? ''))
-  useEffect(() => {
-    if (lines === '') localStorage.removeItem(storageName)
-    else localStorage.setItem(storageName, lines)
-  }, [storageName, lines])
+export function TypingView({ plan, licensedCapacity, kept, onDone, onCancel }: TypingViewProps) {
+  const [used] = useState(kept.used)
+  const [lines, showLines] = useState(() => completed(used, kept.draft(), plan))
+  function setLines(now: string) {
+    showLines(now)
+    kept.setDraft(now)
+  }
   const drawnLines = useDeferredValue(lines)
-  const typed = useMemo(() => typeHall(drawnLines, plan), [drawnLines, plan])
+  const typed = useMemo(() => retyped(used, drawnLines, plan), [used, drawnLines, plan])
   const fieldId = useId()
   const field = useRef<HTMLTextAreaElement>(null)
   const isEmpty = lines.trim() === ''
   const unread = typed.problems.length
   const losses = useMemo(() => seatsLost(plan, typed.plan), [plan, typed])
+  const unmarked = useMemo(() => marksLost(plan, typed.plan), [plan, typed])
   const warnings = [
     unread > 0 && text.unread(unread),
     ...losses.map(({ name, count }) => text.loses(name, count)),
     losses.length > 0 && text.typeAll,
+    ...unmarked.map(({ name, count }) => text.losesMarks(name, count)),
   ]
   // Reads the lines again, because the preview may lag behind them. A line with a problem is selected, not dropped.
   function take() {
-    const now = typeHall(lines, plan)
+    const now = retyped(used, lines, plan)
     if (now.problems[0]) selectLine(now.problems[0].line)
     else if (isEmpty) onCancel()
     else {
-      localStorage.setItem(usedName, completed(lines))
+      kept.take(completed(used, lines, plan), plan, now.plan)
       onDone(now.plan)
     }
   }

@@ -6,8 +6,10 @@ export const typingText: Catalogue['typingText'] = {
   lines: 'Der Saal, Zeile für Zeile',
   take: 'Plan übernehmen',
   cancel: 'Abbrechen',
-  keeps: 'Ein getippter Block ersetzt den Block gleichen Namens. Die anderen bleiben.',
+  keeps: 'Ein Block mit geänderten Zeilen wird neu gezeichnet. Die anderen bleiben.',
   loses: (section, n) => `${section} würde ${counted(n, 'Platz', 'Plätze')} verlieren.`,
+  losesMarks: (section, n) =>
+    `${section}: Bei ${counted(n, 'Platz', 'Plätzen')} würde ein Merkmal entfallen oder die Preiszone wechseln.`,
   typeAll: 'Ein Block behält nur die Plätze, die Sie tippen.',
   usual: { section: 'Parkett', standing: 'Stehplätze', pillar: 'Säule', desk: 'Tonpult' },
   help: 'Was Sie tippen können',

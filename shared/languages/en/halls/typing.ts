@@ -6,8 +6,10 @@ export const typingText = {
   lines: 'The hall, line by line',
   take: 'Use this plan',
   cancel: 'Cancel',
-  keeps: 'A typed section replaces the section of the same name. The others stay.',
+  keeps: 'A section whose lines you change is drawn anew. The others stay.',
   loses: (section: string, n: number) => `${section} would lose ${counted(n, 'seat')}.`,
+  losesMarks: (section: string, n: number) =>
+    `${section}: ${counted(n, 'seat')} would lose a mark or change price zone.`,
   typeAll: 'A section keeps only the seats that you type.',
   usual: { section: 'Stalls', standing: 'Standing', pillar: 'Pillar', desk: 'Sound desk' },
   help: 'What you can type',

@@ -139,11 +139,9 @@ function drawMarks(ctx: Context, scene: Scene, own: Look, colour: number, seats:
     const ofKind = (kind: number) => seats.filter(index => plan.kind[index] === kind)
     circle(ctx, scene, ofKind(wheelchair), 0.17, on)
     dot(ctx, scene, ofKind(companion), 0.1, on ?? palette.ink)
-    // Under a number, the slash is fainter.
-    const slashColour = pitchOf(scene) >= numbersFromPitch ? palette.zones[colour]?.line : on
-    slash(ctx, scene, ofKind(restrictedView), 0.3, slashColour ?? palette.ink)
+    slash(ctx, scene, ofKind(restrictedView), 0.3, on ?? palette.ink)
     if (pitchOf(scene) >= numbersFromPitch) {
-      const marked = [wheelchair, companion]
+      const marked = [wheelchair, companion, restrictedView]
       const others = seats.filter(index => !marked.includes(plan.kind[index] ?? -1))
       numbers(ctx, scene, others, on)
     }

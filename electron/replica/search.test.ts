@@ -117,3 +117,11 @@ it('finds an event without its accents, and by its day', () => {
     expect(find({ text }), text).toEqual(['e2'])
   expect(find({ text: 'ceili saturday' })).toEqual([])
 })
+
+it('lists the dates of a run in order, however they were edited', () => {
+  const date = (day: number) =>
+    event(`e${day}`, { name: 'Blithe Spirit', start: `2026-12-0${day}T19:00:00Z` })
+  const { find, put } = searching(...[3, 1, 2].map(date))
+  put(date(1))
+  expect(find({ text: 'blithe', limit: 2 })).toEqual(['e1', 'e2'])
+})

@@ -63,13 +63,21 @@ export function createEventSearch() {
         }),
       )
     },
-    /** Ids, best match first; without text, by start. `left` tells how many tickets of an event are left. */
+    /** Ids, best match first and namesakes by start; without text, by start. `left` tells how many tickets of an event are left. */
     find(state: ReplicaState, query: EventQuery, left: (eventId: string) => number, nowMs: number): string[] {
       const starts = (eventId: string) => state.houses.get(eventId)?.event?.value.start ?? ''
-      const byWords = (text: string) =>
-        text.trim()
-          ? search(text).map(hit => hit.id as string)
-          : [...state.houses.keys()].sort((a, b) => (starts(a) < starts(b) ? -1 : 1))
+      const byStart = (ids: string[]) => ids.sort((a, b) => (starts(a) < starts(b) ? -1 : 1))
+      const byWords = (text: string) => {
+        if (!text.trim()) return byStart([...state.houses.keys()])
+        // The index scores the dates of a run differently once some were edited.
+        const runs = new Map<string | undefined, string[]>()
+        for (const { id } of search(text)) {
+          const name = state.houses.get(id)?.event?.value.name
+          if (!runs.has(name)) runs.set(name, [])
+          runs.get(name)?.push(id)
+        }
+        return [...runs.values()].flatMap(byStart)
+      }
       const days = daysNamed(query.text, nowMs, venueOf(state)?.timeZone ?? 'UTC')
       const isOn = (eventId: string) => {
         const event = state.houses.get(eventId)?.event?.value

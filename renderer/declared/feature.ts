@@ -89,6 +89,10 @@ export interface Setting extends Placed, Findable {
   needs: RequiredRole
   /** The card's part of the catalogue. The palette finds the card by every label in it. */
   words(words: Words): { title: string }
+  /** Other words for single fields, by the key of their label. */
+  fieldWords?(words: Words): Record<string, string>
+  /** What this house calls the thing, such as its fee. */
+  ownName?(): string | undefined
   /** For a card that not every house sees: whether the palette offers it. */
   isOffered?(): boolean
   Component: ComponentType

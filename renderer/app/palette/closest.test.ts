@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { catalogues } from '#shared/languages/all'
-import { closest, labelsIn } from './closest'
+import { closest, labelAsked, namedCard } from './closest'
 
 it.each([
   ['en', 'vat', ['Tax', 'The house']],
@@ -12,22 +12,35 @@ it.each([
   ['en', 'time zone', ['The house']],
   ['en', 'receipt printer', ['This till’s printer']],
   ['en', 'leave', []],
+  ['en', 'logo', []],
   ['de', 'mehrwertst', ['Steuer']],
 ] as const)('finds a setting in %s by “%s”, the closest first', (language, typed, titles) => {
-  const { settingsText, otherWordsText } = catalogues[language]
+  const { settingsText, otherWordsText, houseFieldsText } = catalogues[language]
   const groups = (['house', 'tax', 'printer'] as const).map(name => ({
     heading: name,
-    entries: [
-      { title: settingsText[name].title, also: otherWordsText[name], labels: labelsIn(settingsText[name]) },
-    ],
+    entries: [namedCard(settingsText[name], otherWordsText[name], name === 'house' ? houseFieldsText : {})],
   }))
   expect(closest(typed, groups).map(({ entries }) => entries[0]?.title)).toEqual(titles)
 })
 
-it('takes a whole word before the beginning of another', () => {
-  const entries = (['signOut', 'house'] as const).map(title => ({
-    title,
-    also: catalogues.en.otherWordsText[title],
-  }))
-  expect(closest('logo', [{ heading: '', entries }])[0]?.entries[0]?.title).toBe('house')
+it.each([
+  ['en', 'VAT number', 'taxNumber'],
+  ['en', 'change the time zone', 'timeZone'],
+  ['en', 'bank account', 'bankAccount'],
+  ['en', 'company address', 'address'],
+  ['en', 'house', 'title'],
+  ['de', 'IBAN', 'bankAccount'],
+] as const)('knows in %s which field “%s” asks for', (language, typed, field) => {
+  const { settingsText, otherWordsText, houseFieldsText } = catalogues[language]
+  expect(labelAsked(typed, settingsText.house, otherWordsText.house, houseFieldsText)).toBe(
+    settingsText.house[field],
+  )
+})
+
+it('does not take “logo” for “log out”', () => {
+  const entries = [{ title: 'Sign out', also: catalogues.en.otherWordsText.signOut, needsWholeWord: true }]
+  const found = ['logo', 'logout', 'log off', 'sign'].map(
+    typed => closest(typed, [{ heading: '', entries }]).length,
+  )
+  expect(found).toEqual([0, 1, 1, 1])
 })

@@ -1,9 +1,11 @@
-import { answersTo, folded } from '#shared/base/folded'
+import { answersTo, joined } from '#shared/base/folded'
 
 export interface Named {
   title: string
   /** Other words for it. */
   also?: string | undefined
+  /** The beginning of another word does not find it: `logo` is not `log out`. */
+  needsWholeWord?: boolean
   /** The labels that stand on it. */
   labels?: readonly string[]
 }
@@ -11,12 +13,13 @@ export interface Named {
 const furthest = 3
 
 /** 0: its title matches, 1: the first other word for it, 2: any of those, 3: they and a label. Below zero: nothing does. */
-function distance(typed: string, { title, also = '', labels = [] }: Named): number {
+function distance(typed: string, { title, also = '', labels = [], needsWholeWord }: Named): number {
   const all = `${title} ${also}`
   const texts = [[title], also.split(',', 1), [all], labels.map(label => `${all} ${label}`)]
   const far = texts.findIndex(own => own.some(text => answersTo(typed, text)))
-  // A whole word goes before the beginning of another: `logo` is not `log out`.
-  const isWhole = also.split(',').some(word => folded(word) === folded(typed))
+  // A whole word goes before the beginning of another.
+  const isWhole = also.split(',').some(word => joined(word) === joined(typed))
+  if (needsWholeWord && !isWhole && far > 0) return -1
   return isWhole && far > 0 ? far / furthest : far
 }
 
@@ -46,5 +49,29 @@ export function closest<Entry extends Named>(
 }
 
 /** The labels in a card's part of the catalogue: its texts that are no sentences. */
-export const labelsIn = (words: object): string[] =>
-  Object.values(words).filter(text => typeof text === 'string' && !text.endsWith('.'))
+const labelsIn = (words: object): [key: string, label: string][] =>
+  Object.entries(words).filter(([, text]) => typeof text === 'string' && !text.endsWith('.'))
+
+/** What finds a card of the settings. `also` are other words for the card, and `ofFields` for its labels, by key. */
+export const namedCard = (
+  words: { title: string },
+  also: string,
+  ofFields: Record<string, string>,
+): Named => ({
+  title: words.title,
+  also: [...Object.values(ofFields), also].join(', '),
+  labels: labelsIn(words).map(([, label]) => label),
+})
+
+/** The label of that card which was asked for, or its title if the whole card was. */
+export function labelAsked(
+  typed: string,
+  words: { title: string },
+  also: string,
+  ofFields: Record<string, string>,
+): string | undefined {
+  const labels = [`${words.title} ${also}`]
+  const fields = labelsIn(words).map(([key, title]) => ({ title, also: ofFields[key], labels }))
+  return closest(typed, [{ heading: '', entries: [{ title: words.title, also }, ...fields] }])[0]?.entries[0]
+    ?.title
+}

@@ -60,7 +60,7 @@ export function useGroups(screens: readonly Screen[], text: string): { groups: G
         )
       : []
   const isWide = !onlyFinds && text.trim() !== ''
-  const declared = usePlaces(screens, path => open(path)())
+  const declared = usePlaces(screens, text, path => open(path)())
   const places = isWide ? declared : { actions: [], pages: [], settings: [] }
   const ownScreens = screens.map(
     ({ path, name, also }): Entry => ({

@@ -38,6 +38,12 @@ export function useMenuActions(): Entry[] {
       title: `${languagesText.own}: ${languageNames[id]}`,
       run: afterClosing(() => chooseLanguage(id)),
     })),
-    { id: 'sign-out', title: menu.signOut, also: also.signOut, run: afterClosing(leave) },
+    {
+      id: 'sign-out',
+      title: menu.signOut,
+      also: also.signOut,
+      needsWholeWord: true,
+      run: afterClosing(leave),
+    },
   ]
 }

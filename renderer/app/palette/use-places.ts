@@ -2,14 +2,15 @@ import { useRoute } from 'wouter'
 import { mayCall, type RequiredRole } from '#shared/users/roles'
 import { addressOf, inOrder, type Screen, settingsPath } from '../../declared/feature'
 import { useDeclared } from '../../declared/features'
+import { askForField } from '../../features/settings/parts/asked-field'
 import { useUser } from '../../stores/session'
 import { chosenTonight, decodedPart, tonightPath } from '../../ui/paths'
 import { paletteText } from '../../ui/text'
 import { laterText as words } from '../../ui/text/later'
-import { labelsIn } from './closest'
+import { labelAsked, namedCard } from './closest'
 import type { Entry } from './entry'
 
-interface Place extends Pick<Entry, 'title' | 'labels'> {
+interface Place extends Pick<Entry, 'title'> {
   path: string
   also?: keyof typeof words.otherWordsText
   needs?: RequiredRole
@@ -19,9 +20,9 @@ interface Place extends Pick<Entry, 'title' | 'labels'> {
 }
 
 /** Every action, page and setting that the capabilities declare, as far as this user may open it. */
-export function usePlaces(screens: readonly Screen[], open: (path: string) => void) {
+export function usePlaces(screens: readonly Screen[], typed: string, open: (path: string) => void) {
   const role = useUser()?.role
-  const entryOf = ({ title, labels = [], path, also, needs, on, prepare }: Place): Entry[] => {
+  const entryOf = ({ title, path, also, needs, on, prepare }: Place): Entry[] => {
     const screen = screens.find(own => `${path}/`.startsWith(`${own.path}/`))
     if (!screen || (needs && !mayCall(needs, role))) return []
     const run = () => {
@@ -34,7 +35,6 @@ export function usePlaces(screens: readonly Screen[], open: (path: string) => vo
         id: encodeURIComponent(path + title),
         title,
         detail,
-        labels,
         also: also && words.otherWordsText[also],
         run,
       },
@@ -56,14 +56,20 @@ export function usePlaces(screens: readonly Screen[], open: (path: string) => vo
     ),
     settings: inOrder(useDeclared('settings'))
       .filter(card => card.isOffered?.() ?? true)
-      .flatMap(card =>
-        entryOf({
-          ...card,
-          title: card.words(words).title,
-          labels: labelsIn(card.words(words)),
-          path: `${settingsPath(card.page)}?card=${card.also}`,
-          on: words.settingsText.pages[card.page].title,
-        }),
-      ),
+      .flatMap(card => {
+        const own = card.words(words)
+        const also = [words.otherWordsText[card.also], card.ownName?.()].filter(Boolean).join(', ')
+        const ofFields = card.fieldWords?.(words) ?? {}
+        const path = settingsPath(card.page)
+        const on = words.settingsText.pages[card.page].title
+        return entryOf({ ...card, title: own.title, path, on }).map(entry => ({
+          ...entry,
+          ...namedCard(own, also, ofFields),
+          run() {
+            askForField(card.also, labelAsked(typed, own, also, ofFields))
+            entry.run()
+          },
+        }))
+      }),
   }
 }

@@ -30,6 +30,7 @@ export const feature: Feature = {
       needs: 'manager',
       also: 'house',
       words: words => words.settingsText.house,
+      fieldWords: words => words.houseFieldsText,
       Component: loadedLater('House', cards),
     },
     {
@@ -46,6 +47,7 @@ export const feature: Feature = {
       needs: 'manager',
       also: 'tax',
       words: words => words.settingsText.tax,
+      ownName: () => useTerminal.getState().welcome?.charges?.tax?.name,
       Component: loadedLater('Tax', cards),
     },
     {
@@ -54,6 +56,7 @@ export const feature: Feature = {
       needs: 'manager',
       also: 'fee',
       words: words => words.settingsText.charges,
+      ownName: () => useTerminal.getState().welcome?.charges?.fee?.name,
       Component: loadedLater('Fee', cards),
     },
     {

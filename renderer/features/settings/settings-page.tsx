@@ -1,5 +1,5 @@
-import { Suspense, useEffect, useRef } from 'react'
-import { Redirect, useLocation, useRoute, useSearch } from 'wouter'
+import { Suspense } from 'react'
+import { Redirect, useLocation, useRoute } from 'wouter'
 import { mayCall } from '#shared/users/roles'
 import { inOrder, type Setting, type SettingsPageName, settingsPath } from '../../declared/feature'
 import { useDeclared } from '../../declared/features'
@@ -9,6 +9,7 @@ import { FailureCallout } from '../../ui/failure-callout'
 import { Page } from '../../ui/page'
 import { setupPath } from '../../ui/paths'
 import { setupText, settingsText as text } from '../../ui/text/later'
+import { useAskedField } from './parts/asked-field'
 import { SavedTogether } from './parts/saved-together'
 import { ReadSettings, useSettings } from './parts/use-settings'
 
@@ -54,17 +55,11 @@ function Cards({ page }: { page: SettingsPageName }) {
   )
 }
 
-/** A card comes into view, and takes the focus, when the address names it. */
+/** A card comes into view, and takes the focus, when the palette asks for it. */
 function Declared({ card: { also, Component } }: { card: Setting }) {
-  const isAsked = new URLSearchParams(useSearch()).get('card') === also
-  const box = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    if (!isAsked) return
-    box.current?.scrollIntoView({ block: 'nearest' })
-    box.current?.querySelector<HTMLElement>('input, select')?.focus()
-  }, [isAsked])
+  const box = useAskedField(also)
   return (
-    <div ref={box} className="empty:hidden">
+    <div ref={box} tabIndex={-1} className="outline-none empty:hidden">
       <Component />
     </div>
   )

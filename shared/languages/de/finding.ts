@@ -1,4 +1,5 @@
 import type { Catalogue } from '..'
+import { counted } from './format'
 
 export const actionsText: Catalogue['actionsText'] = {
   drawer: {
@@ -11,6 +12,7 @@ export const actionsText: Catalogue['actionsText'] = {
   },
   refund: 'Erstatten oder umtauschen: Auftrag suchen',
   newCustomer: 'Neuer Kunde',
+  moreDates: n => `und ${counted(n, 'weiterer Termin', 'weitere Termine')}`,
   menu: 'Ihr Menü',
   retention: 'Aufbewahrung von Kundendaten',
 }
@@ -36,7 +38,7 @@ export const otherWordsText: Catalogue['otherWordsText'] = {
   outbox: 'gesendete E-Mails, Nachrichten, unzustellbar',
   pin: 'Aufsicht, Freigabe',
   settings: 'Einstellungen, Optionen',
-  house: 'Adresse, Anschrift, Postleitzahl, IBAN, BIC, Währung, Briefkopf, Logo, USt-IdNr, Fußzeile, AGB',
+  house: 'Firma, Briefkopf',
   languages: 'Übersetzung, Deutsch, Englisch',
   tax: 'MwSt, USt, Mehrwertsteuer, Umsatzsteuer',
   fee: 'Gebühr, Vorverkaufsgebühr, Aufschlag',
@@ -65,4 +67,13 @@ export const otherWordsText: Catalogue['otherWordsText'] = {
   unreadable: 'beschädigt, defekt',
   theme: 'Modus, Farben, Design',
   signOut: 'ausloggen',
+}
+
+export const houseFieldsText: Catalogue['houseFieldsText'] = {
+  address: 'Adresse, Anschrift',
+  postalCode: 'Postleitzahl',
+  bankAccount: 'IBAN, BIC',
+  taxNumber: 'USt-IdNr',
+  paperNote: 'Fußzeile, AGB',
+  currency: 'Währung',
 }

@@ -1,3 +1,5 @@
+import { counted } from './format'
+
 /** The actions that only the palette names. */
 export const actionsText = {
   drawer: {
@@ -10,6 +12,7 @@ export const actionsText = {
   },
   refund: 'Refund or exchange: find the order',
   newCustomer: 'New customer',
+  moreDates: (n: number) => `and ${counted(n, 'more date')}`,
   menu: 'Your menu',
   retention: 'Retention of customers’ data',
 }
@@ -36,8 +39,7 @@ export const otherWordsText = {
   outbox: 'sent e-mails, messages, bounced',
   pin: 'supervisor, approval',
   settings: 'settings, preferences, options',
-  house:
-    'address, zip, IBAN, sort code, company, letterhead, logo, VAT number, ticket footer, receipt footer, timezone, terms and conditions, refund policy',
+  house: 'company, letterhead',
   languages: 'translation, German',
   tax: 'VAT rate, GST, sales tax',
   fee: 'service charge, surcharge, levy',
@@ -66,4 +68,14 @@ export const otherWordsText = {
   unreadable: 'damaged, corrupt',
   theme: 'theme, mode, colours',
   signOut: 'log out, log off',
+}
+
+/** Other words for single fields of the house's card. */
+export const houseFieldsText = {
+  address: 'address',
+  postalCode: 'zip',
+  bankAccount: 'IBAN, sort code',
+  taxNumber: 'VAT number',
+  paperNote: 'ticket footer, receipt footer, terms and conditions, refund policy',
+  currency: 'currency',
 }

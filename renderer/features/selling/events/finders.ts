@@ -5,10 +5,9 @@ import { dayAndTime } from '../../../ui/dates'
 import { askedOnce, type Finder, mostOfAKind } from '../../../ui/finder'
 import { counterPath } from '../../../ui/paths'
 import { commonText } from '../../../ui/text'
+import { laterText } from '../../../ui/text/later'
 
-const searchEvents = askedOnce((text, signal) =>
-  terminal.events.search({ text, limit: 3 * mostOfAKind }, { signal }),
-)
+const searchEvents = askedOnce((text, signal) => terminal.events.search({ text, limit: 500 }, { signal }))
 
 /** Finds events by name, or else by description, in which case it shows the matching words. */
 const events =
@@ -16,26 +15,19 @@ const events =
   async (text, signal) => {
     const { eventIds, why } = await searchEvents(text, signal)
     const { byId } = useEvents.getState()
-    return eventIds
+    const listed = eventIds
       .filter(eventId => (why[eventId] === undefined) === isNamed)
-      .slice(0, mostOfAKind)
-      .flatMap(eventId => {
-        const event = byId.get(eventId)
-        if (!event) return []
-        const detail = [
-          why[eventId],
-          dayAndTime(event.start, Date.now(), timeZoneNow()),
-          commonText.placesLeft(event.left),
-        ]
-        return [
-          {
-            id: eventId,
-            title: event.name,
-            detail: detail.filter(Boolean).join(' · '),
-            path: counterPath(eventId),
-          },
-        ]
-      })
+      .flatMap(eventId => byId.get(eventId) ?? [])
+    const more = listed.length - mostOfAKind
+    return listed.slice(0, mostOfAKind).map(({ eventId, name, start, left }, n) => ({
+      id: eventId,
+      title: name,
+      detail: [why[eventId], dayAndTime(start, Date.now(), timeZoneNow()), commonText.placesLeft(left)]
+        .filter(Boolean)
+        .join(' · '),
+      ...(more > 0 && n === mostOfAKind - 1 && { aside: laterText.actionsText.moreDates(more) }),
+      path: counterPath(eventId),
+    }))
   }
 
 export const eventsByName = events(true)

@@ -1,7 +1,7 @@
 import { placeCount, withdrawnOf } from '#shared/events/event'
+import { isSoldBy } from '#shared/events/sold-by'
 import type { Section } from '#shared/halls/venue'
 import { slotState } from '#shared/selling/occupancy'
-import { isSoldBy } from './places'
 import { shownState } from './shown-slots'
 import type { AreaState, HouseState } from './state'
 

@@ -1,4 +1,5 @@
 import type { Area, TicketType } from '#shared/events/event'
+import { isSoldBy } from '#shared/events/sold-by'
 import { seatLabel } from '#shared/halls/place-label'
 import type { Seat, Section } from '#shared/halls/venue'
 import type { Place } from '#shared/orders/order'
@@ -33,12 +34,6 @@ export function placeAt(
   const { label, zone, kind, door, viewNote } = found.seat
   return { area, slot, placeLabel: seatLabel(found.row, label), zone, kind, door, viewNote }
 }
-
-export const isSoldBy = (
-  { sells }: TicketType,
-  { area, zone }: { area: Area; zone?: string | undefined },
-): boolean =>
-  sells.by === 'area' ? sells.areaId === area.areaId : zone !== undefined && sells.zones.includes(zone)
 
 /** The ticket types that sell a place, by rank. */
 export function typesSelling(state: ReplicaState, place: Place): TicketType[] {

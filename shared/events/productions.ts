@@ -32,6 +32,8 @@ const productionDate = event
   .extend({
     capacity: z.number(),
     sold: z.number(),
+    /** The free places that no ticket sells. */
+    unpriced: z.number().optional(),
     /** It is neither over nor cancelled, so a change of the production reaches it. */
     isOpen: z.boolean(),
   })

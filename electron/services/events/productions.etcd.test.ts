@@ -43,6 +43,15 @@ const pricesOf = async (eventId: string) =>
   )
 
 describe('a production', () => {
+  it('counts the places of a date that have no price', async () => {
+    await using till = await house.start()
+    const plan = gridPlan({ rows: 1, seats: 5, change: ({ x }) => ({ zone: x > 3 ? 'b' : 'a' }) })
+    await addDates(till, await publishPlan(till.halls, plan), [1])
+    await expect
+      .poll(() => readProduction(till.replica.state, productionId, Date.now()).dates)
+      .toMatchObject([{ unpriced: 2 }])
+  })
+
   it('gets each date once, after a crash half way and from two tills at the same time', async () => {
     const crashing = await house.start()
     const plan = await inHall(crashing)

@@ -1,7 +1,7 @@
 import { isSameName } from '#shared/events/house-lists'
 import { productionOf } from '#shared/events/production-of'
 import type { PriceList, Production } from '#shared/events/productions'
-import { eventRow, type ReplicaState } from '../../replica'
+import { eventRow, notOffered, type ReplicaState } from '../../replica'
 import { found } from '../../terminal/edit-record'
 import { dateCounts } from './joining'
 import { isOpen, type KnownEvent, knownEvents } from './known-events'
@@ -20,9 +20,12 @@ export function readProduction(state: ReplicaState, productionId: string, nowMs:
     name,
     dates: own.map(({ event }) => {
       const { eventId, start, doors, salesFrom, salesUntil, location, status, currency } = event
-      const { capacity = 0, sold = 0 } = eventRow(state.houses.get(eventId)) ?? {}
+      const house = state.houses.get(eventId)
+      const unpriced =
+        house && [...house.areas.values()].reduce((sum, area) => sum + notOffered(house, area), 0)
+      const { capacity = 0, sold = 0 } = eventRow(house) ?? {}
       const times = { start, doors, salesFrom, salesUntil, isOpen: isOpen(event, nowMs) }
-      return { eventId, location, status, currency, capacity, sold, ...times }
+      return { eventId, location, status, currency, capacity, sold, unpriced, ...times }
     }),
     priceLists: priceListsOf(open.length > 0 ? open : own),
     namesakes: all

@@ -4,7 +4,7 @@ import type { House } from '#shared/events/contract'
 import type { EventChoices } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
 import { countSlots, slotState } from '#shared/selling/occupancy'
-import { showHouse, useHouse } from '../../stores/house'
+import { type PlannedHouse, showHouse, useHouse } from '../../stores/house'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -66,7 +66,15 @@ export function EventPage({ eventId }: { eventId: string }) {
   )
 }
 
-function LiveEvent({ house, choices, reload }: { house: House; choices: EventChoices; reload(): void }) {
+function LiveEvent({
+  house,
+  choices,
+  reload,
+}: {
+  house: PlannedHouse
+  choices: EventChoices
+  reload(): void
+}) {
   const timeZone = useTimeZone()
   const { event } = house
   const now = draftOf(house, timeZone)

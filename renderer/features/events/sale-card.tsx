@@ -1,6 +1,7 @@
 import { Ban, CalendarPlus, Copy, Lock, LockOpen, Trash2 } from 'lucide-react'
 import { useLocation } from 'wouter'
 import type { House } from '#shared/events/contract'
+import type { PlannedHouse } from '../../stores/house'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -12,7 +13,7 @@ import { cancellingPath } from '../../ui/paths'
 import { count } from '../../ui/text'
 import { eventsText, meaningOf, productionText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
-import { hasBuyers, totalsOf } from './totals'
+import { hasBuyers, totalsOf, unpricedIn } from './totals'
 
 const text = eventsText.sale
 export const statusTones: Record<House['event']['status'], Tone> = {
@@ -25,11 +26,12 @@ export const statusTones: Record<House['event']['status'], Tone> = {
 }
 
 /** An event's sales, live, and the actions on the whole event. */
-export function SaleCard({ house }: { house: House }) {
+export function SaleCard({ house }: { house: PlannedHouse }) {
   const { event } = house
   const { eventId, status } = event
   const [, navigate] = useLocation()
   const totals = totalsOf(house)
+  const unpriced = unpricedIn(house, house.ticketTypes)
   const setState = useAction(
     async (state: 'on-sale' | 'closed') => void (await terminal.events.setEventState({ eventId, state })),
   )
@@ -47,7 +49,8 @@ export function SaleCard({ house }: { house: House }) {
         <div className="grid gap-1.5">
           <Meter share={totals.capacity === 0 ? 0 : totals.sold / totals.capacity} />
           <dl className="grid grid-cols-[1fr_auto] gap-y-1 pt-1">
-            <Figure label={text.left} value={totals.left} strong />
+            <Figure label={text.left} value={totals.free - unpriced} strong />
+            {unpriced > 0 && <Figure label={text.unpriced} value={unpriced} />}
             <Figure label={text.soldCount} value={totals.sold} />
             <Figure label={text.reserved} value={totals.reserved} />
             <Figure label={text.held} value={totals.held} />

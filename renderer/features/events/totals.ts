@@ -1,11 +1,13 @@
 import type { House } from '#shared/events/contract'
-import { placeCount, withdrawnOf } from '#shared/events/event'
+import { placeCount, type TicketType, withdrawnOf } from '#shared/events/event'
+import { isSoldBy } from '#shared/events/sold-by'
 import { countSlots, type SlotState, slotState } from '#shared/selling/occupancy'
+import type { PlannedHouse } from '../../stores/house'
 
 /** An event's slot counts by state. */
 export interface Totals {
   capacity: number
-  left: number
+  free: number
   sold: number
   reserved: number
   held: number
@@ -20,10 +22,27 @@ export function totalsOf({ areas }: House): Totals {
   const of = (state: SlotState) => areas.reduce((sum, { states }) => sum + countSlots(states, state), 0)
   return {
     capacity: areas.reduce((sum, { area }) => sum + placeCount(area), 0),
-    left: of(slotState.free),
+    free: of(slotState.free),
     sold: of(slotState.sold),
     reserved: of(slotState.reserved),
     held: of(slotState.held),
     blocked: areas.reduce((sum, { area }) => sum - withdrawnOf(area), of(slotState.blocked)),
   }
+}
+
+/** How many free places none of `tickets` sells. They do not count as left. */
+export function unpricedIn(
+  { areas, plan }: Pick<PlannedHouse, 'areas' | 'plan'>,
+  tickets: readonly Pick<TicketType, 'sells'>[],
+): number {
+  let count = 0
+  for (const { area, states } of areas) {
+    const isSold = (zone?: string) => tickets.some(ticket => isSoldBy(ticket, { area, zone }))
+    if (isSold()) continue
+    const soldZones = plan.zones.map(isSold)
+    const seats = plan.areas.find(({ areaId }) => areaId === area.areaId)?.indexOfSlot
+    for (let slot = 0; slot < states.length; slot++)
+      if (states[slot] === slotState.free && !soldZones[plan.zone[seats?.[slot] ?? -1] ?? -1]) count++
+  }
+  return count
 }

@@ -117,6 +117,7 @@ export const productionText: Catalogue['productionText'] = {
     title: 'Preise',
     of: 'Die Termine haben verschiedene Preise. Gezeigt für',
     dates: (first, more) => (more > 0 ? `${first} und ${count(more)} weitere` : first),
+    unpriced: dates => `Einige Plätze haben keinen Preis und sind nicht verkäuflich: ${dates}.`,
     hint: 'Was verkauft oder reserviert ist, behält seinen Preis. Für neue Tickets oder Preisarten und zum Entfernen eines Preises öffnen Sie einen Termin.',
     over: 'Es kommt kein Termin mehr.',
   },

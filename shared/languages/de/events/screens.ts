@@ -184,6 +184,7 @@ export const eventsText: Catalogue['eventsText'] = {
   sale: {
     title: 'Verkauf',
     left: 'Frei',
+    unpriced: 'Ohne Preis',
     soldCount: 'Verkauft',
     reserved: 'Reserviert',
     held: 'In Warenkörben',

@@ -124,6 +124,7 @@ export const productionText = {
     title: 'Prices',
     of: 'The dates have different prices. Show those of',
     dates: (first: string, more: number) => (more > 0 ? `${first} and ${count(more)} more` : first),
+    unpriced: (dates: string) => `Some places have no price and cannot be sold: ${dates}.`,
     hint: 'What is sold or reserved keeps its price. To add a ticket or a price type, or to remove a price, open a date.',
     over: 'No date is to come.',
   },

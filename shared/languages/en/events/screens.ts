@@ -187,6 +187,7 @@ export const eventsText = {
   sale: {
     title: 'Sale',
     left: 'Left',
+    unpriced: 'Without a price',
     soldCount: 'Sold',
     reserved: 'Reserved',
     held: 'In baskets now',

@@ -66,6 +66,7 @@ export function PricesCard({
     forget()
   })
   const unread = changed.filter(({ minor }) => minor === undefined)
+  const [unpriced, ...alike] = dates.filter(date => date.isOpen && date.unpriced)
   const optionOf = ({ eventIds: own }: PriceList) => {
     const first = dates.find(date => date.eventId === own[0])
     return { value: own[0] ?? '', label: first ? text.dates(whenOf(first, timeZone), own.length - 1) : '' }
@@ -107,6 +108,9 @@ export function PricesCard({
               />
             </fieldset>
           ))}
+          {unpriced && (
+            <p className="text-warn">{text.unpriced(text.dates(whenOf(unpriced, timeZone), alike.length))}</p>
+          )}
           <p className="text-ink-faint text-meta">{text.hint}</p>
           {skipped > 0 && <Callout tone="warn" title={productionText.bar.skipped(skipped)} />}
         </div>

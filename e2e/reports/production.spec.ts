@@ -36,7 +36,7 @@ test('a production is compared with an earlier one, and its line, zones and seat
   await expect(page.getByText('there is nothing to compare')).toBeVisible()
   await choose('The Salt Road')
   await expect(page.getByRole('combobox', { name: 'Compared with', exact: true })).toHaveValue(/Weighmaster/)
-  await expect(page.getByText(/the first night: (ahead|behind), with €.*Share sold: [1-9]/)).toBeVisible()
+  await expect(page.getByText(/the first night: \D+[1-9][\d.]*% sold.*Ticket sales: €/)).toBeVisible()
   expect(await readFile(await reports.export('Table as CSV'), 'utf8')).toContain('Potential (EUR)')
   await page.getByRole('img', { name: /^Ticket sales/ }).click()
   await expect(page).toHaveURL(/orders\?.*until=.*productionId=salt-road/)

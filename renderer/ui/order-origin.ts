@@ -1,20 +1,25 @@
 import { useEffect } from 'react'
-import { useLocation } from 'wouter'
-import { decodedPart } from './paths'
+import { useHashLocation } from 'wouter/use-hash-location'
 
 let origin: { path: string; name: string } | undefined
 
-/** The list from which the open order was reached, unless that is the search for orders. */
+/** The list from which the open order or customer was reached, unless that is their own search. */
 export const orderOrigin = () => origin
 
-function forgetElsewhere() {
-  if (!location.hash.startsWith('#/orders/') && decodedPart(location.hash) !== `#${origin?.path}`)
+const isDetail = (address: string) => /^\/(orders|customers\/of)\//.test(address)
+
+/** The way back to `list` lasts among orders and customers, and from there to the list's screen in the top bar. */
+export const keepsOrigin = (list: string, from: string, to: string) =>
+  to === list || isDetail(to) || (isDetail(from) && list.startsWith(`${to}/`))
+
+function forgetElsewhere({ oldURL }: HashChangeEvent) {
+  if (origin && !keepsOrigin(origin.path, oldURL.split('#')[1] ?? '', location.hash.slice(1)))
     origin = undefined
 }
 
-/** Orders that are opened from this page, by a link or by a scan, lead back to it. */
+/** Orders and customers that are opened from this page, by a link or by a scan, lead back to it and its filter. */
 export function useAsOrderOrigin(name: string): void {
-  const [path] = useLocation()
+  const [path] = useHashLocation()
   useEffect(() => {
     origin = { path, name }
     // The listener outlives the page; the browser adds it only once.

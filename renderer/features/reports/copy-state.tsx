@@ -9,6 +9,8 @@ import { reportsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
 const text = reportsText.copy
+/** The total counts only orders, so the bar leaves room for the other records. */
+const ordersShare = 0.8
 
 /** Explains why no report can be read now: the reporting copy is being built, or has failed. */
 export function CopyState({ state }: { state: Exclude<WarehouseState, { phase: 'live' }> }) {
@@ -23,8 +25,12 @@ export function CopyState({ state }: { state: Exclude<WarehouseState, { phase: '
   const { done, total } = state
   return (
     <Said icon={<Database size={28} strokeWidth={1.5} aria-hidden />} title={text.making}>
-      <Meter share={total === 0 ? 0 : done / total} tone="accent" className="mx-auto my-3 w-64" />
-      <span className="figures block text-ink-soft">{text.progress(done, total)}</span>
+      <Meter
+        share={total === 0 ? 0 : (ordersShare * done) / total}
+        tone="accent"
+        className="mx-auto my-3 w-64"
+      />
+      <span className="figures block text-ink-soft">{text.progress(done)}</span>
       {text.sellingGoesOn}
     </Said>
   )

@@ -1,6 +1,8 @@
 import { useId, useState } from 'react'
 import { Link } from 'wouter'
 import { classes } from '../../ui/classes'
+import { useAsOrderOrigin } from '../../ui/order-origin'
+import { appText } from '../../ui/text'
 import { reportsText } from '../../ui/text/later'
 import { pathOf } from './pages'
 import { addressOf, carriedOn } from './rules/asked'
@@ -21,6 +23,7 @@ export function useHrefOf(here: View | undefined): HrefOf {
 /** Lists the pages, each with the question that it answers. */
 export function ReportsNav({ here, hrefOf }: { here: Topic; hrefOf: HrefOf }) {
   const id = useId()
+  useAsOrderOrigin(appText.screens.reports)
   return (
     <nav
       aria-label={reportsText.navigation}

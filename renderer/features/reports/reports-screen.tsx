@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { Redirect, useLocation } from 'wouter'
 import { followReportingCopy, useReportingCopy } from '../../stores/reporting-copy'
+import { orderOrigin } from '../../ui/order-origin'
 import { CopyState } from './copy-state'
 import { WithChoices } from './filter/use-choices'
 import { pathOf } from './pages'
@@ -10,6 +11,12 @@ import { topics } from './views'
 
 const places = topics.flatMap(topic => topic.views.map(view => ({ topic, view })))
 
+/** Whoever left a report for an order or a customer returns to it. */
+function opening() {
+  const left = orderOrigin()?.path
+  return left?.startsWith('/reports/') ? left : pathOf('overview')
+}
+
 /** The reports for managers: a page for each question, with its views as tabs. */
 export function ReportsScreen() {
   const copy = useReportingCopy()
@@ -17,7 +24,7 @@ export function ReportsScreen() {
   useEffect(followReportingCopy, [])
   const here = places.find(({ view }) => pathOf(view.path) === path)
   const hrefOf = useHrefOf(here?.view)
-  if (!here) return path.startsWith('/reports') && <Redirect to={pathOf('overview')} replace />
+  if (!here) return path.startsWith('/reports') && <Redirect to={opening()} replace />
   const { topic, view } = here
   return (
     <div className="grid h-full grid-cols-[--spacing(54)_minmax(0,1fr)] narrow:grid-cols-[--spacing(36)_minmax(0,1fr)] print:block print:h-auto print:pr-px">

@@ -11,6 +11,7 @@ import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { KeysWait } from '../../../ui/next-screen'
+import { orderOrigin } from '../../../ui/order-origin'
 import { personPath } from '../../../ui/paths'
 import { buyerText } from '../../../ui/text'
 import { customersText as text } from '../../../ui/text/later'
@@ -37,10 +38,11 @@ export function PersonPage({ username }: { username: string }) {
     state,
     reload,
   } = useAnswer(useCallback(() => terminal.customerRecords.read({ username }), [username]))
+  const backTo = orderOrigin()?.path ?? '/customers'
   if (!view || view.person.erasedAt) {
     const erasedAt = view?.person.erasedAt
     return (
-      <SubPage title={erasedAt ? text.erased : ''} backTo="/customers">
+      <SubPage title={erasedAt ? text.erased : ''} backTo={backTo}>
         {state.status === 'busy' && <KeysWait />}
         <FailureCallout state={state} />
         {erasedAt && (
@@ -86,7 +88,7 @@ export function PersonPage({ username }: { username: string }) {
     </>
   )
   return (
-    <SubPage title={person.name} backTo="/customers" isHeld={isEdited} actions={actions}>
+    <SubPage title={person.name} backTo={backTo} isHeld={isEdited} actions={actions}>
       <FailureCallout state={state} />
       <div className="grid grid-cols-2 gap-3">
         <div className={column}>

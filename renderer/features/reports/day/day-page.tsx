@@ -71,7 +71,7 @@ function ChosenDay({ opening }: { opening: Period }) {
         <IconButton label={text.earlier} onClick={earlier}>
           <ChevronLeft size={16} aria-hidden />
         </IconButton>
-        <DayField label={text.day} day={day} most={today} onDay={show} />
+        <DayField label={text.day} day={day} onDay={show} />
         <IconButton label={text.later} disabled={day >= today} onClick={later}>
           <ChevronRight size={16} aria-hidden />
         </IconButton>

@@ -4,31 +4,32 @@ import { dayAndYear } from '../../../ui/dates'
 import { floatingLook } from '../../../ui/floating-look'
 import { reportsText } from '../../../ui/text/later'
 import { TypedDay } from '../../../ui/typed-day'
-import { readPastDay } from '../rules/past-day'
+import { readLastDay, readPastDay } from '../rules/past-day'
 import { useHouseMoment } from '../use-house'
 
 export interface DayFieldProps {
   label: string
   /** `2026-11-20` */
   day: string
+  /** The first day of the period that this day ends. */
   least?: string
-  most?: string
   onDay(day: string): void
+  onFocus?(): void
 }
 
 const text = reportsText.filter.refused
 const written = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
 
 /** A day up to today. An entry that it cannot take leaves the page as it is; on Enter or on leaving, it says why. */
-export function DayField({ label, day, least = '', most, onDay }: DayFieldProps) {
+export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldProps) {
   const { day: today } = useHouseMoment()
   const [refused, setRefused] = useState<{ why: string; on: string; isSaid?: true }>()
-  if (refused && refused.on !== day) setRefused(undefined)
+  const on = `${least}/${day}`
+  if (refused && refused.on !== on) setRefused(undefined)
   const say = () => setRefused(refused && { ...refused, isSaid: true })
   function problemOf(next: string) {
     if (readPastDay(next, today) !== next) return text.noDay
     if (next > today) return text.toCome(written(next))
-    if (most && next > most) return text.afterLast(written(next))
     return next < least ? text.beforeFirst(written(next)) : undefined
   }
   return (
@@ -38,18 +39,21 @@ export function DayField({ label, day, least = '', most, onDay }: DayFieldProps)
         labelShown={false}
         value={day}
         written={written(day)}
-        read={typed => readPastDay(typed, today)}
+        read={typed => (least ? readLastDay(typed, today, least) : readPastDay(typed, today))}
         day={day}
         least={least}
-        most={most ?? today}
+        most={today}
         aria-invalid={refused?.isSaid}
         onValue={next => {
           const why = problemOf(next)
-          setRefused(why ? { why, on: day } : undefined)
+          setRefused(why ? { why, on } : undefined)
           if (!why) onDay(next)
         }}
         onKeyDown={({ key }) => key === 'Enter' && say()}
-        onFocus={() => setRefused(undefined)}
+        onFocus={() => {
+          setRefused(undefined)
+          onFocus?.()
+        }}
         onBlur={say}
         className="figures w-38"
       />

@@ -1,10 +1,10 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useRef } from 'react'
 import { Select } from '../../../ui/select'
 import { named } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
 import type { Asked } from '../rules/asked'
 import { chosenIn } from '../rules/choices'
-import { daysOf, type NamedPeriod, namedPeriods, type Period } from '../rules/days'
+import { type Days, daysOf, type NamedPeriod, namedPeriods, type Period } from '../rules/days'
 import { daysText } from '../rules/period-text'
 import { CurrencyField } from './currency-field'
 import { DayField } from './day-field'
@@ -94,6 +94,14 @@ const own = 'own'
 export function PeriodField(props: { period: Period; today: string; onPeriod(period: Period): void }) {
   const { period, today, onPeriod } = props
   const isOwn = typeof period === 'object'
+  // A later first day pushes the last day along. That returns if `1 Dec` was only the beginning of `1 Dec 2025`.
+  const pushed = useRef<{ chosen: string; until: string }>(undefined)
+  function beginOn(from: string, shown: Days) {
+    const chosen = pushed.current?.until === shown.until ? pushed.current.chosen : shown.until
+    const until = from > chosen ? from : chosen
+    pushed.current = { chosen, until }
+    onPeriod({ from, until })
+  }
   return (
     <>
       <div className="w-36">
@@ -119,9 +127,9 @@ export function PeriodField(props: { period: Period; today: string; onPeriod(per
         <>
           <DayField
             label={text.from}
+            onFocus={() => (pushed.current = undefined)}
             day={period.from}
-            most={period.until}
-            onDay={from => onPeriod({ ...period, from })}
+            onDay={from => beginOn(from, period)}
           />
           <span aria-hidden className="text-ink-faint">
             –
@@ -130,7 +138,6 @@ export function PeriodField(props: { period: Period; today: string; onPeriod(per
             label={text.until}
             day={period.until}
             least={period.from}
-            most={today}
             onDay={until => onPeriod({ ...period, until })}
           />
         </>

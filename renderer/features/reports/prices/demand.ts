@@ -27,7 +27,9 @@ export function demandIn(
   if (!best || !worst || best === worst) return opening
   const found = [
     best.share - overall >= leastGap && text.strong(best.label, shareText(best.share)),
-    overall - worst.share >= leastGap && text.weak(worst.label, shareText(worst.share)),
+    // Early in the sale, nothing can lag by the whole gap.
+    overall - worst.share >= Math.min(leastGap, overall / 2) &&
+      text.weak(worst.label, shareText(worst.share)),
   ]
   return `${opening} ${found.filter(Boolean).join(' ') || text.even}`
 }

@@ -22,6 +22,7 @@ const zone = (name: string, places: number, sold: number) => [
 it.each([
   [90, 10, /Front is well ahead at 90%.*Back lags at 10%/],
   [55, 45, /Nothing here is far/],
+  [24, 6, /sold. Back lags at 6%/],
   [9, 0, /too early/],
 ])('judges zones that sold %i and %i of 100, and passes over a box of two', (front, back, words) => {
   const rows = [zone('Box', 2, 2), zone('Front', 100, front), zone('Back', 100, back), zone('no-zone', 20, 0)]

@@ -2,6 +2,7 @@ import { runsText } from '../../../ui/text/later'
 import type { ChartPoint } from '../charts/points'
 import { firstDay, lengthOf, plusDays } from '../rules/days'
 import { columnOf, type ReportRow } from '../rules/table'
+import { shareText } from '../rules/value-text'
 import { ordersOf, type Run } from './runs'
 
 export const paceFigures = ['sales', 'sold', 'full'] as const
@@ -18,8 +19,16 @@ const daysToGo = ({ firstNight }: Run, day: string) => lengthOf({ from: day, unt
 const daysIn = (paced: Paced | undefined) => paced?.rows.map(row => Number(row[daysAt])) ?? []
 
 /** The share of a run that was sold so many days before its first night. */
-export const shareSoldBy = (rows: Paced['rows'], days: number): number =>
+const shareSoldBy = (rows: Paced['rows'], days: number): number =>
   Number(rows.findLast(row => Number(row[daysAt]) >= days)?.[columnOf('run-pace', 'full').at] ?? 0)
+
+/** Judges a run against another by the share sold, because a longer run is nearly always ahead in money and tickets. */
+export function standingOn(days: number, own: Paced['rows'], other: Paced['rows']): string {
+  const [now, then] = [shareSoldBy(own, days), shareSoldBy(other, days)]
+  const [nowText, thenText] = [shareText(now), shareText(then)]
+  const standing = nowText === thenText ? 'even' : now > then ? 'ahead' : 'behind'
+  return `${runsText.pace.point(days)}: ${runsText.pace.standing[standing](nowText, thenText)}.`
+}
 
 /** A day without a sale repeats the total. Days that are still to come have none. */
 function totalsOn(axis: readonly number[], paced: Paced, figure: PaceFigure, today: string) {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { pacePoints } from './pace'
+import { columnOf } from '../rules/table'
+import { pacePoints, standingOn } from './pace'
 import { mostAlike, type Run, runOf, runsBefore, usualRun } from './runs'
 
 const run = (productionId: string, firstNight: string, more?: Partial<Run>): Run => ({
@@ -64,4 +65,11 @@ it('lines two runs up at their first nights, over the turn of the year, and stop
 it('follows a single date until its last refund', () => {
   const points = pacePoints(paced(play, [0, 12], [-2, 10]), undefined, 'sold', today)
   expect(points.map(({ value }) => value)).toEqual([0, 12, 12, 10])
+})
+
+it('calls a larger run behind when it took more but is emptier', () => {
+  const rows = (sold: number, full: number) => [
+    Object.assign(['', '', 2, sold, sold, sold], { [columnOf('run-pace', 'full').at]: full }),
+  ]
+  expect(standingOn(2, rows(1_650, 0.55), rows(590, 0.59))).toContain('behind, with 55% sold against 59%')
 })

@@ -2,10 +2,10 @@ import { useMemo, useState } from 'react'
 import type { ReportPage } from '#shared/reports/contract'
 import { runsText } from '../../../ui/text/later'
 import { columnOf } from '../rules/table'
-import { shareText } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
 import { figureChart } from './figure-chart'
-import { type PaceFigure, paceFigures, pacePoints, shareSoldBy } from './pace'
+import { figureName } from './figure-field'
+import { type PaceFigure, paceFigures, pacePoints, standingOn } from './pace'
 import type { Run } from './runs'
 import type { ChosenRun } from './use-run'
 
@@ -35,13 +35,9 @@ export function usePace({ run, today, told }: ChosenRun, other: Run | undefined,
   }, [run, other, pages, figure, today, told])
   const sentences = isForeign ? [text.otherCurrency(other.currency)] : []
   if (latest && other) {
-    const [now, then] = [latest.value ?? 0, latest.before ?? 0]
-    const [nowText, thenText] = [chart.exact(now), chart.exact(then)]
-    const standing = nowText === thenText ? 'even' : now > then ? 'ahead' : 'behind'
-    // A longer run is nearly always ahead in money and tickets.
-    const shareIn = (n: number) => shareText(shareSoldBy(rowsOf(pages?.[n], 'run-pace'), latest.days))
-    if (figure !== 'full') sentences.unshift(text.shares(shareIn(0), shareIn(1)))
-    sentences.unshift(`${text.point(latest.days)}: ${text.standing[standing](nowText, thenText)}.`)
+    const [now, then] = [chart.exact(latest.value ?? 0), chart.exact(latest.before ?? 0)]
+    if (figure !== 'full') sentences.unshift(text.totals(figureName('run-pace', figure), now, then))
+    sentences.unshift(standingOn(latest.days, rowsOf(pages?.[0], 'run-pace'), rowsOf(pages?.[1], 'run-pace')))
   }
   return { chart, sentences, field: { figures, value: figure, onValue } }
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readPastDay } from './past-day'
+import { readLastDay, readPastDay } from './past-day'
 
 it.each([
   ['26 Dec', '2026-12-26'],
@@ -20,4 +20,17 @@ it.each([
   ['', undefined],
 ])('on Saturday, 2 January 2027, %j is %s', (typed, day) => {
   expect(readPastDay(typed, '2027-01-02')).toBe(day)
+})
+
+it.each([
+  ['2026-12-01', '31 Dec', '2026-12-30'],
+  ['2026-12-01', '15 Nov', '2026-11-15'],
+  ['2026-12-01', '26 Dec 2099', '2099-12-26'],
+  ['2025-11-01', '30.11.', '2025-11-30'],
+  ['2025-11-01', '30 Nov 2026', '2026-11-30'],
+  ['2025-11-01', '31 Jan', '2026-01-31'],
+  ['2025-11-01', 'today', '2026-12-30'],
+  ['2025-01-01', '29 Feb', '2024-02-29'],
+])('on 30 December 2026, a period from %s until %j ends on %s', (first, typed, day) => {
+  expect(readLastDay(typed, '2026-12-30', first)).toBe(day)
 })

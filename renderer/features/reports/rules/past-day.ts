@@ -1,6 +1,6 @@
 import { reportsText } from '../../../ui/text/later'
 import { readTyped } from '../../../ui/typed-moment'
-import { firstDay, plusDays } from './days'
+import { firstDay, monthOf, plusDays } from './days'
 
 /** How many days back a weekday, a day without its year, and the 29th of February can lie. */
 const reaches = [0, 6, 365, 1_460]
@@ -21,4 +21,17 @@ export function readPastDay(typed: string, today: string): string | undefined {
   const days = reaches.map(nextAfter)
   const meansTomorrow = days[0] === plusDays(today, 1) && days[1] === plusDays(today, -5)
   return (!meansTomorrow && days.find(day => day && day <= today)) || days[0]
+}
+
+/**
+ * Reads the last day of a period. A date without a year takes that of `first`, unless it would then lie before it.
+ * The rest of this month means today, so that the month's end can be typed before it has come.
+ */
+export function readLastDay(typed: string, today: string, first: string): string | undefined {
+  const latest = readPastDay(typed, today)
+  if (!latest) return undefined
+  const inYear = first.slice(0, 4) + latest.slice(4)
+  // Unlike `Sat` or `today`, a date still means the same day two weeks later.
+  const day = inYear >= first && readPastDay(typed, plusDays(inYear, 14)) === inYear ? inYear : latest
+  return day > today && day <= monthOf(today).until ? today : day
 }

@@ -2,10 +2,14 @@ import { longestCostName, mostCosts } from '#shared/drawers/terms'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
 import { statementText } from '../../../ui/text/later'
-import { typedSum } from '../rules/typed-sum'
 import { amountIn, isBlank, rateIn, type TypedCost, type TypedTerms } from './typed-terms'
 
 const text = statementText.terms
+
+function problemOf(amount: string, currency: string) {
+  if (amountIn(amount, currency) !== undefined) return undefined
+  return /^\D*[-−–]/.test(amount) ? text.negative : text.noAmount
+}
 
 interface FieldsProps {
   typed: TypedTerms
@@ -32,11 +36,7 @@ export function TermsFields({ typed, currency, onTyped }: FieldsProps) {
   return (
     <div className="grid grid-cols-2 items-start gap-2">
       {rate('share')}
-      <MoneyField
-        {...field('guarantee')}
-        currency={currency}
-        error={amountIn(typed.guarantee, currency) === undefined ? text.noAmount : undefined}
-      />
+      <MoneyField {...field('guarantee')} currency={currency} error={problemOf(typed.guarantee, currency)} />
       <p className="col-span-2 text-ink-faint text-meta">{text.greater}</p>
       {rate('commission')}
       {rate('royalties')}
@@ -69,9 +69,7 @@ export function CostFields({ typed, currency, onTyped, title }: FieldsProps & { 
             currency={currency}
             value={cost.amount}
             onValue={amount => set(n, { ...cost, amount })}
-            error={
-              cost.amount.trim() && typedSum(cost.amount, currency) === undefined ? text.noAmount : undefined
-            }
+            error={problemOf(cost.amount, currency)}
           />
         </div>
       ))}

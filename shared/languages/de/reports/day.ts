@@ -284,7 +284,8 @@ export const accountsText: Catalogue['accountsText'] = {
   save: 'Als CSV speichern',
   byAccount: 'Summen je Konto',
   lines: 'Buchungszeilen',
-  firstLines: (shown, all) => `Die ersten ${count(shown)} von ${count(all)} Zeilen; die Datei hat alle`,
+  firstLines: (shown, all) =>
+    `Die ersten ${count(shown)} von ${count(all)} Journalzeilen; jede Datei umfasst den ganzen Zeitraum`,
   none: 'An diesen Tagen wurde nichts gebucht.',
   owedAt: day => `Den Kunden geschuldet, Stand ${day}`,
   form: {

@@ -27,11 +27,11 @@ export const runsText: Catalogue['runsText'] = {
     point: days =>
       days === 0 ? 'Zur Premiere' : `${daysText(days)} ${days > 0 ? 'vor' : 'nach'} der Premiere`,
     standing: {
-      ahead: (now, then) => `vorn, mit ${now} gegenüber ${then}`,
-      behind: (now, then) => `zurück, mit ${now} gegenüber ${then}`,
-      even: now => `beide bei ${now}`,
+      ahead: (now, then) => `vorn, mit ${now} Auslastung gegenüber ${then}`,
+      behind: (now, then) => `zurück, mit ${now} Auslastung gegenüber ${then}`,
+      even: now => `beide bei ${now} Auslastung`,
     },
-    shares: (now, then) => `Auslastung: ${now} gegenüber ${then}.`,
+    totals: (figure, now, then) => `${figure}: ${now} gegenüber ${then}.`,
     against: 'gegen',
     noComparison: 'Kein Vergleich',
     isFirst: 'Keine frühere Produktion hat Tickets verkauft, daher gibt es keinen Vergleich.',

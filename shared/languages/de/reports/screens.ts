@@ -115,10 +115,9 @@ export const reportsText: Catalogue['reportsText'] = {
     currency: 'Währung',
     rows: { label: 'Zeilen', productions: 'Produktionen', dates: 'Termine' },
     refused: {
-      noDay: 'Geben Sie einen Tag wie 26.12. oder 26.12.2026 ein.',
+      noDay: 'Diesen Tag kennt der Kalender nicht. Geben Sie einen wie 26.12. oder 26.12.2026 ein.',
       toCome: day => `Der ${day} kommt erst noch.`,
       beforeFirst: day => `Der ${day} liegt vor dem ersten Tag.`,
-      afterLast: day => `Der ${day} liegt nach dem letzten Tag.`,
       stillShown: day => `Die Seite zeigt weiter den ${day}.`,
     },
     asItStands: 'Aktueller Stand',
@@ -193,7 +192,7 @@ export const reportsText: Catalogue['reportsText'] = {
   copy: {
     opening: 'Die Berichte werden geöffnet',
     making: 'Die Berichte werden vorbereitet',
-    progress: (done, total) => `${count(done)} von etwa ${count(total)} Einträgen`,
+    progress: done => `Bisher gelesene Einträge: ${count(done)}`,
     sellingGoesOn: 'Beim ersten Mal und nach einem Update dauert das länger. Sie können weiter verkaufen.',
     failed: 'Die Berichte sind ausgefallen',
     failedBody: 'Kein Verkauf ist betroffen. Diese Kasse kann alle Verkäufe neu zusammenzählen.',
@@ -229,7 +228,7 @@ export const reportsText: Catalogue['reportsText'] = {
     about: 'Erlös aus Tickets, nach dem Monat des Verkaufs. Ein leerer Monat hat kein Ziel.',
     earlier: 'Das Jahr davor',
     later: 'Das Jahr danach',
-    noAmount: 'Geben Sie einen Betrag wie 25000 ein.',
+    noAmount: 'Geben Sie einen Betrag ab null ein, etwa 25000.',
     save: 'Speichern',
   },
   received: {

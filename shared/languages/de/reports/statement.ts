@@ -32,6 +32,7 @@ export const statementText: Catalogue['statementText'] = {
     costHint: 'Wofür',
     noRate: 'Von 0 bis 100.',
     noAmount: 'Geben Sie einen Betrag wie 250 ein.',
+    negative: 'Darf nicht unter null liegen.',
     noName: 'Geben Sie an, wofür.',
     missing: 'Geben Sie den Veranstalteranteil ein, eine Garantie oder beides.',
     unreadable: 'Berichtigen Sie markierte Felder, und geben Sie jedem Posten Namen und Betrag.',

@@ -293,7 +293,7 @@ export const accountsText = {
   byAccount: 'Totals by account',
   lines: 'Booking lines',
   firstLines: (shown: number, all: number) =>
-    `The first ${count(shown)} of ${count(all)} lines; the file has all`,
+    `The first ${count(shown)} of ${count(all)} journal lines; each file covers the whole period`,
   none: 'Nothing was booked on these days.',
   owedAt: (day: string) => `Owed to customers after ${day}`,
   form: {

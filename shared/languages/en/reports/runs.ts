@@ -21,11 +21,11 @@ export const runsText = {
         ? 'On the first night'
         : `${counted(Math.abs(days), 'day')} ${days > 0 ? 'before' : 'after'} the first night`,
     standing: {
-      ahead: (now: string, then: string) => `ahead, with ${now} against ${then}`,
-      behind: (now: string, then: string) => `behind, with ${now} against ${then}`,
-      even: (now: string, _then: string) => `both at ${now}`,
+      ahead: (now: string, then: string) => `ahead, with ${now} sold against ${then}`,
+      behind: (now: string, then: string) => `behind, with ${now} sold against ${then}`,
+      even: (now: string, _then: string) => `both ${now} sold`,
     },
-    shares: (now: string, then: string) => `Share sold: ${now} against ${then}.`,
+    totals: (figure: string, now: string, then: string) => `${figure}: ${now} against ${then}.`,
     against: 'against',
     noComparison: 'No comparison',
     isFirst: 'No earlier production has sold tickets, so there is nothing to compare.',

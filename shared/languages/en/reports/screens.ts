@@ -118,10 +118,9 @@ export const reportsText = {
     currency: 'Currency',
     rows: { label: 'Rows', productions: 'Productions', dates: 'Dates' },
     refused: {
-      noDay: 'Type a day such as 26 Dec or 26 Dec 2026.',
+      noDay: 'The calendar has no such day. Type one such as 26 Dec or 26 Dec 2026.',
       toCome: (day: string) => `${day} is still to come.`,
       beforeFirst: (day: string) => `${day} is before the first day.`,
-      afterLast: (day: string) => `${day} is after the last day.`,
       stillShown: (day: string) => `The page still shows ${day}.`,
     },
     asItStands: 'As it stands now',
@@ -204,7 +203,7 @@ export const reportsText = {
   copy: {
     opening: 'Opening the reports',
     making: 'Preparing the reports',
-    progress: (done: number, total: number) => `${count(done)} of about ${count(total)} records`,
+    progress: (done: number) => `Records read so far: ${count(done)}`,
     sellingGoesOn: 'The first time, and after an update, this takes longer. You can keep selling.',
     failed: 'The reports have stopped',
     failedBody: 'No sale is affected. This till can add up all sales again.',
@@ -245,7 +244,7 @@ export const reportsText = {
     about: 'Net sales of tickets, by the month of the sale. An empty month has no target.',
     earlier: 'The year before',
     later: 'The year after',
-    noAmount: 'Type an amount such as 25000.',
+    noAmount: 'Type an amount of zero or more, such as 25000.',
     save: 'Save',
   },
   received: {

@@ -32,6 +32,7 @@ export const statementText = {
     costHint: 'What for',
     noRate: 'From 0 to 100.',
     noAmount: 'Type an amount such as 250.',
+    negative: 'It cannot be below zero.',
     noName: 'Say what it is for.',
     missing: 'Enter the promoter’s share, a guarantee, or both.',
     unreadable: 'Correct any marked field, and give each cost a name and an amount.',

@@ -375,6 +375,7 @@ it('uses no ticket up before a postponed performance’s new day, which begins a
   const sold = await sellSeats(till, 0, 1, 2)
   const door = await doorAt()
   for (const slot of [0, 1]) await door.scan(codeOf(sold, slot))
+  await door.scan(codeOf(sold, 0), { despite: 'already-in' })
   const [from, to] = [new Date().toISOString(), new Date(Date.now() + 3 * dayMs).toISOString()]
   await bringToTonight(house.keys, eventId, { start: to, postponement: { by: 'boss', from, to } })
   await refund(sold, 1)
@@ -384,7 +385,10 @@ it('uses no ticket up before a postponed performance’s new day, which begins a
     performance: { start: to },
   })
   expect(await resultOf(door, codeOf(sold, 1))).toBe('refunded')
-  expect(exceptions(door)()).toEqual([])
+  for await (const shown of await rules(door).of({ eventId }, undefined, expect.unreachable)) {
+    expect(shown.exceptions).toMatchObject([{ why: 'already-in', seat: { placeLabel: 'Row A, seat 1' } }])
+    break
+  }
 
   const then = await doorAt({}, { ...systemClock, now: () => Date.parse(to) })
   expect(await resultOf(then, codeOf(sold, 2))).toBe('admitted')
@@ -395,7 +399,10 @@ it('uses no ticket up before a postponed performance’s new day, which begins a
     { names: ['attendance', 'door-exceptions'], filter },
     till.log,
   )
-  expect(reports.map(({ rows }) => rows[0]?.slice(3, 5))).toEqual([[2, 1], undefined])
+  const [attendance, listed] = reports.map(({ rows }) => rows)
+  const [guests, came, , , ...counts] = attendance?.[0]?.slice(3) ?? []
+  expect([guests, came, ...counts]).toEqual([2, 1, 1, 1])
+  expect(listed?.map(row => row[4])).toEqual(['in-twice'])
 
   await bringToTonight(house.keys, eventId, { status: 'cancelled' })
   expect(await resultOf(await doorAt({ eventId: 'matinee' }), codeOf(sold, 0))).toBe('cancelled')

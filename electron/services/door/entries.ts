@@ -1,6 +1,6 @@
 import { isAction } from '#shared/contract/actions'
 import type { Service } from '#shared/contract/service'
-import type { Entries, Verdict } from '#shared/door/contract'
+import type { DoorException, Entries, Verdict } from '#shared/door/contract'
 import { listedOrder } from '#shared/door/listed-order'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { keyspace } from '../../keyspace'
@@ -10,6 +10,7 @@ import type { Uses } from '../../terminal/uses'
 import type { Orders } from '../orders'
 import type { DoneStep } from '../selling'
 import { byCode, byName } from './comers'
+import { readEarlierExceptions } from './earlier-nights'
 import type { Wish } from './judge'
 import { readNoShows } from './no-shows'
 import type { Door } from './outpost'
@@ -24,7 +25,7 @@ export function entriesRoutes(
   const { list, looks } = door
   const onWritten = (revision: number) => replica.reached(revision).then(looks.wake)
 
-  function entriesOf(eventId: string): Entries {
+  function entriesOf(eventId: string, earlier: readonly DoorException[]): Entries {
     const performance = list.performance(eventId)
     const types = [...(replica.state.houses.get(eventId)?.ticketTypes.values() ?? [])]
     const names = new Map(
@@ -33,7 +34,7 @@ export function entriesRoutes(
     return {
       tally: performance && list.whole?.eventIds.includes(eventId) ? tallyOf(door, [performance]) : undefined,
       heads: performance ? headsAt(door, [performance]) : 0,
-      exceptions: exceptionsAt(list, eventId).map(one => ({
+      exceptions: [...exceptionsAt(list, eventId), ...earlier].map(one => ({
         ...one,
         by: replica.state.staff.get(one.by ?? '')?.name ?? one.by,
       })),
@@ -47,7 +48,10 @@ export function entriesRoutes(
   }
 
   return {
-    of: ({ eventId }, signal) => looks.at(() => entriesOf(eventId), signal),
+    async *of({ eventId }, signal) {
+      const earlier = await readEarlierExceptions(terminal, list, eventId)
+      yield* looks.at(() => entriesOf(eventId, earlier), signal)
+    },
     noShows: async ({ eventId }) => ({ parties: await readNoShows(terminal, list, eventId) }),
     async setReentry(by, { eventId, isAllowed }) {
       const { name } = found(replica.state.houses.get(eventId)?.event, 'event', eventId).value

@@ -13,7 +13,7 @@ import type { ListedOrder, ListedTicket } from '#shared/door/listed-order'
 import { noRow, seatOf } from '#shared/halls/place-label'
 import { keyspace } from '../../keyspace'
 import type { Knowledge } from './judge'
-import type { DoorList } from './list'
+import type { DoorList, ListedEntry } from './list'
 import type { Performance } from './list/house'
 import { keyOf } from './own-scans'
 
@@ -128,17 +128,26 @@ export function findParties({ list, own }: Knowledge, performances: readonly Per
 export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
   const performance = list.performance(eventId)
   if (!performance) return []
-  const { isCancelled } = performance
+  const entries = [...list.entries].filter(([key]) => list.isEntryOf(key, performance))
+  return exceptionsAmong(list, entries, list.orders, { isCalledOff: performance.isCancelled })
+}
+
+/** The newest first. A refund for a night that was called off is no exception. */
+export function exceptionsAmong(
+  list: DoorList,
+  entries: Iterable<[string, ListedEntry]>,
+  orders: ReadonlyMap<string, ListedOrder>,
+  { isCalledOff }: { isCalledOff: boolean },
+): DoorException[] {
   const found: DoorException[] = []
-  for (const [key, stored] of list.entries) {
-    if (!list.isEntryOf(key, performance)) continue
-    const [, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
-    const { number, name, tickets } = list.orders.get(orderId) ?? {}
+  for (const [key, stored] of entries) {
+    const [eventId, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
+    const { number, name, tickets } = orders.get(orderId) ?? {}
     const seat = tickets?.find(one => one.eventId === eventId && one.ticketId === ticketId)
     const passages = passagesThatCount(stored.passages)
     const exceptions = exceptionsIn(passages)
     const first = arrivalIn(passages)
-    if (first && seat?.gone === 'refunded' && exceptions[0]?.passage !== first && !isCancelled)
+    if (first && seat?.gone === 'refunded' && exceptions[0]?.passage !== first && !isCalledOff)
       exceptions.push({ passage: first, why: 'refunded-since', before: undefined })
     for (const { passage, why, before } of exceptions) {
       const { scanId, by, despite } = passage

@@ -1,13 +1,17 @@
+const isCurrent = 'passages.day >= chosen_events.day'
+const arrives = `passages.is_arrival AND ${isCurrent}`
+
 /**
- * The passages, each with what Tonight lists it for. A cancellation refunds everybody, which is no exception. A
- * postponement leaves the old day's behind.
+ * The passages, each with what Tonight lists it for. A cancellation refunds everybody, which is no exception. Of
+ * the night that was postponed, only what the door objected to is left.
  */
 const judged = `judged AS (
         SELECT passages.* REPLACE (coalesce(objection,
-            CASE WHEN is_arrival AND is_refunded AND status <> 'cancelled' THEN 'refunded-since' END) AS objection),
+            CASE WHEN ${arrives} AND is_refunded AND status <> 'cancelled' THEN 'refunded-since' END) AS objection,
+            (${arrives}) AS is_arrival),
           is_refunded IS NOT NULL AS is_gone
         FROM passages JOIN chosen_events USING (event_id) LEFT JOIN gone_tickets USING (event_id, order_id, ticket)
-        WHERE passages.day >= chosen_events.day)`
+        WHERE ${isCurrent} OR passages.objection IS NOT NULL)`
 
 /** The queries of the reports about the door; see queries.ts. The door's own rules fill `is_arrival` and `gone_tickets`. */
 export const doorQueries = {

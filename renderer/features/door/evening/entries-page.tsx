@@ -7,6 +7,7 @@ import { followStates } from '../../../stores/follow-states'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
+import { shortDay } from '../../../ui/dates'
 import { EveningFigure } from '../../../ui/evening-figure'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { orderPath } from '../../../ui/paths'
@@ -19,14 +20,18 @@ import { RulesCard } from './rules-card'
 const words = text.evening
 const rowsShown = 300
 
-function useEntries(eventId: string): Entries | undefined {
+function useEntries({ eventId, start }: EventSummary): Entries | undefined {
   const [entries, setEntries] = useState<Entries>()
-  useEffect(() => followStates(signal => terminal.entries.of({ eventId }, { signal }), setEntries), [eventId])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: after a new start, the old night's exceptions must be read
+  useEffect(
+    () => followStates(signal => terminal.entries.of({ eventId }, { signal }), setEntries),
+    [eventId, start],
+  )
   return entries
 }
 
 export function EntriesSummary({ event }: { event: EventSummary }) {
-  const { tally, exceptions = [] } = useEntries(event.eventId) ?? {}
+  const { tally, exceptions = [] } = useEntries(event) ?? {}
   if (!tally) return <EveningFigure />
   const { sold, came, inside } = tally
   return (
@@ -47,8 +52,12 @@ const reasons: Partial<Record<string, string>> = {
   unreadable: words.unknown,
 }
 
-const columnsIn = (timeZone: string): Column<DoorException>[] => [
-  { id: 'when', title: words.when, cell: row => passedWords(row, timeZone) },
+const columnsIn = (timeZone: string, namesDay: boolean): Column<DoorException>[] => [
+  {
+    id: 'when',
+    title: words.when,
+    cell: row => dotted(namesDay && shortDay(row.at, timeZone), passedWords(row, timeZone)),
+  },
   {
     id: 'what',
     title: words.what,
@@ -80,10 +89,11 @@ const columnsIn = (timeZone: string): Column<DoorException>[] => [
 ]
 
 /** What all doors have done at a performance, and the way to this till's. */
-export function EntriesPage({ event: { eventId } }: { event: EventSummary }) {
+export function EntriesPage({ event }: { event: EventSummary }) {
+  const { eventId, postponedFrom } = event
   const [, navigate] = useLocation()
   const timeZone = useTimeZone()
-  const entries = useEntries(eventId)
+  const entries = useEntries(event)
   const { tally, heads = 0, exceptions = [] } = entries ?? {}
   const [showsNoShows, setShowsNoShows] = useState(false)
   const otherList = (
@@ -116,7 +126,7 @@ export function EntriesPage({ event: { eventId } }: { event: EventSummary }) {
               <>
                 <Table
                   caption={text.name}
-                  columns={columnsIn(timeZone)}
+                  columns={columnsIn(timeZone, postponedFrom !== undefined)}
                   rows={exceptions.slice(0, rowsShown)}
                   rowKey={({ scanId }) => scanId}
                   empty={words.none}

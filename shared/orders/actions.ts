@@ -13,6 +13,7 @@ const sale = onOrder.extend({
   tickets: number,
   invoice: text.optional(),
   isForCollection: z.boolean().optional(),
+  blank: number.optional(),
   lastWord: lastWord.optional(),
   insteadOf: paymentMethod.optional(),
 })

@@ -114,11 +114,11 @@ export async function* ordersMadeBefore(
 }
 
 const keeping: ReadonlySet<string> = new Set<ActionName>(['reservation', 'invoice-issued', 'note-set'])
-const mayKeep = new RegExp(`"action":"(${[...keeping].join('|')})"|"isForCollection"`)
+const mayKeep = new RegExp(`"action":"(${[...keeping].join('|')})"|"isForCollection"|"blank":`)
 /** How many records are read at once where most of them are passed over. */
 const lookedThroughAtOnce = 1_000
 
-/** The order keys of the reservations, invoices, sales for collection and notes in a terminal's records `from` to `last`. */
+/** The order keys of the reservations, invoices, sales for collection, blanks and notes in a terminal's records `from` to `last`. */
 export async function ordersKeptBetween(
   connection: Connection,
   terminalId: string,
@@ -135,8 +135,9 @@ export async function ordersKeptBetween(
       // Skip most records without parsing them.
       if (!mayKeep.test(kv.value)) continue
       const record = keyspace.audit.decode(kv.value)
-      if (record.ok && (keeping.has(record.value.action) || record.value.detail.isForCollection))
-        kept.push(record.value.subject)
+      if (!record.ok) continue
+      const { action, detail, subject } = record.value
+      if (keeping.has(action) || detail.isForCollection || detail.blank) kept.push(subject)
     }
   }
   return kept

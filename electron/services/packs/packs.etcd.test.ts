@@ -197,6 +197,8 @@ it('gives a blank its seat after sales have ended, and books only its money if t
     lines: [],
     payments: [{ method: 'card', status: 'captured', amountMinor: 40_00 }],
   })
+  const { rows } = await other.orders.find({ of: { by: 'text', text: 'Blank 102' } })
+  expect(rows).toMatchObject([{ orderId: clash.orderId }])
   const race = await Promise.all([enter(page, 105, 'B 5'), enter(other, 201, 'B 5')])
   expect(race.map(({ hasPlace }) => hasPlace).sort()).toEqual([false, true])
   expect((await told(page.paper.jobs({}))).value.jobs).toEqual([])

@@ -27,3 +27,10 @@ it('finds a section by any of its words, and does not guess between two', () => 
   )
   expect(found).toEqual(['Stalls right', 'Stalls left', undefined])
 })
+
+it('means no price while the text in the only section’s field names no section', () => {
+  const sums = ['child', '9', 'stalls'].map(
+    typedArea => narrowed(offersIn('Stalls'), 'EUR', { ...empty, typedArea }).meant?.totalMinor,
+  )
+  expect(sums).toEqual([undefined, undefined, 18_00])
+})

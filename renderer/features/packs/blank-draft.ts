@@ -25,7 +25,7 @@ export function narrowed(
 ) {
   const areas = new Map(offers.map(own => [own.choice.areaId, own.areaName]))
   const areaId = typedArea ? areaNamed(areas, typedArea) : area
-  const prices = offers.filter(own => areas.size === 1 || own.choice.areaId === areaId)
+  const prices = offers.filter(own => (areas.size === 1 && !typedArea) || own.choice.areaId === areaId)
   const isTyped = (own: BlankOffer) =>
     own.totalMinor === typedMinor(typedPrice, currency) ||
     (folded(typedPrice) !== '' && folded(named(own.priceName)).startsWith(folded(typedPrice)))

@@ -48,15 +48,16 @@ export function BlankForm({
     // Enter may come before the offers for the last letter.
     const now = (await ask()).offers
     const fitting = narrowed(now, currency, draft)
-    const choice = fitting.meant?.choice
-    if (!choice && fitting.prices.length > 0) return tell('warn', text.noPrice(draft.typedPrice), 'price')
-    if (!choice)
+    const offer = fitting.meant
+    if (!offer && fitting.prices.length > 0) return tell('warn', text.noPrice(draft.typedPrice), 'price')
+    if (!offer && fitting.areas.size === 1) return tell('warn', text.noArea(draft.typedArea), 'area')
+    if (!offer)
       return now.length > 0 ? tell('warn', text.whichArea, 'area') : tell('warn', text.noSeat, 'seat')
     const blank = Number(number)
     const orderId = unanswered.get(blank) ?? newId()
     unanswered.set(blank, orderId)
     const made = await terminal.packs
-      .enter({ eventId, orderId, blank, choice, method })
+      .enter({ eventId, orderId, blank, choice: offer.choice, method })
       .catch((failure: unknown) => {
         if (isRefusal(failure) && failure.code !== 'OUTCOME_UNKNOWN') unanswered.delete(blank)
         // What is typed next is another blank.
@@ -66,11 +67,9 @@ export function BlankForm({
       })
     unanswered.delete(blank)
     setDraft(empty)
-    tell(
-      made.hasPlace ? 'ok' : 'warn',
-      (made.isDueBack ? text.dueBack : made.hasPlace ? text.seated : text.clashed)(blank, made.number),
-      'number',
-    )
+    const outcome = made.isDueBack ? text.dueBack : made.hasPlace ? text.seated : text.clashed
+    const paid = `${named(offer.priceName)}, ${formatMoney(offer.totalMinor, currency)}.`
+    tell(made.hasPlace ? 'ok' : 'warn', `${outcome(blank, made.number)} ${paid}`, 'number')
   })
   const book = (method: 'cash' | 'card') => keysWaitFor(run(method))
   const root = useOwnKeys<HTMLDivElement>({
@@ -107,7 +106,7 @@ export function BlankForm({
           value={number}
           onValue={typed => {
             edit('number')(typed)
-            if (!meant) edit('typedPrice')('')
+            if (!meant) setDraft(before => ({ ...before, typedArea: '', typedPrice: '' }))
           }}
         />
         <TextField
@@ -125,7 +124,7 @@ export function BlankForm({
           options={
             prices.length > 0
               ? areaOptions
-              : [{ value: '', label: areas.size > 1 ? draft.typedArea || text.choose : '' }, ...areaOptions]
+              : [{ value: '', label: draft.typedArea || (areas.size > 1 ? text.choose : '') }, ...areaOptions]
           }
           onValue={area => setDraft(before => ({ ...before, area, typedArea: '' }))}
           onKeyDown={event => typeInto('typedArea', event)}

@@ -7,7 +7,7 @@ const text = laterText.packsText
 
 export function PackSummary({ event }: { event: EventSummary }) {
   const { pack, says, isMissing } = usePack(event)
-  const blanks = useBlanks(event.eventId).value?.blanks.filter(({ state }) => state !== 'back') ?? []
+  const blanks = useBlanks(event.eventId).value?.blanks ?? []
   const clashes = blanks.filter(({ state }) => state === 'clash').length
   if (blanks.length > 0)
     return (

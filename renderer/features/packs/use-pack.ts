@@ -19,9 +19,10 @@ export function usePack(event: EventSummary) {
   const now = useNow(30_000)
   const timeZone = useTimeZone()
   if (!pack) return {}
+  if (event.status === 'cancelled') return { pack, says: text.notNeeded }
   if (pack.saved) return { pack, says: text.savedAt(dayAndTime(pack.saved.at, now, timeZone)) }
   const dueMs = Date.parse(event.start) - pack.rules.minutesBefore * 60_000
-  const isNeeded = event.status !== 'cancelled' && now < salesEndMs(event)
+  const isNeeded = now < salesEndMs(event)
   if (isNeeded && now < dueMs) return { pack, says: text.savesAt(dayAndTime(dueMs, now, timeZone)) }
   return { pack, says: text.notSaved, isMissing: isNeeded }
 }

@@ -10,6 +10,7 @@ export const packsText: Catalogue['packsText'] = {
   savesAt: time => `Wird ${time} gespeichert`,
   savedAt: time => `Gespeichert ${time}`,
   notSaved: 'An dieser Kasse nicht gespeichert',
+  notNeeded: 'Nicht mehr nötig',
   notPrinted: 'Die Mappe wurde nicht gedruckt',
   notPrintedNext: 'Prüfen Sie den Belegdrucker, oder öffnen Sie die Mappe und drucken Sie das PDF.',
   edition: n => `Ausgabe ${n}`,
@@ -46,6 +47,8 @@ export const packsText: Catalogue['packsText'] = {
     noNumber: 'Geben Sie die Nummer ein, die auf dem Blankoticket steht.',
     noSeat: 'Diesen Platz gibt es nicht. Geben Sie ihn so ein: F 12.',
     noPrice: typed => `Für diesen Platz gibt es keinen Preis „${typed}“. Wählen Sie einen aus der Liste.`,
+    noArea: typed =>
+      `„${typed}“ ist nicht der Bereich dieses Platzes. Wählen Sie den Bereich, dann den Preis.`,
     whichArea: 'Diesen Platz gibt es in mehreren Bereichen. Wählen Sie den, der auf dem Ticket steht.',
     seated: (blank, order) => `Blankoticket ${blank} hat seinen Platz, als ${order}.`,
     clashed: (blank, order) =>

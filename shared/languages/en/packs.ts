@@ -9,6 +9,7 @@ export const packsText = {
   savesAt: (time: string) => `Saves itself ${time}`,
   savedAt: (time: string) => `Saved ${time}`,
   notSaved: 'Not saved at this till',
+  notNeeded: 'No longer needed',
   notPrinted: 'The pack was not printed',
   notPrintedNext: 'Check the receipt printer, or open the pack and print the PDF.',
   edition: (n: number) => `Edition ${n}`,
@@ -44,6 +45,7 @@ export const packsText = {
     noNumber: 'Type the number that is printed on the blank.',
     noSeat: 'There is no such place. Type a seat like F 12.',
     noPrice: (typed: string) => `This place has no price “${typed}”. Choose one from the list.`,
+    noArea: (typed: string) => `“${typed}” is not this place’s section. Choose the section, then the price.`,
     whichArea: 'Several sections have this place. Choose the one on the blank.',
     seated: (blank: number, order: string) => `Blank ${blank} has its place, as ${order}.`,
     clashed: (blank: number, order: string) =>

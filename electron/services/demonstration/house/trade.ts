@@ -5,7 +5,7 @@ import type { Order, TicketLine } from '#shared/orders/order'
 import { owedMinor, withLinesInstead } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
 import { keyspace } from '../../../keyspace'
-import { actionOf, type Making, numbered, placeOf, type Tender } from '../../selling'
+import { actionOf, type Making, numbered, placeOf, saleDetail, type Tender } from '../../selling'
 import { demoHouse, type Till } from './content'
 import { type Happening, type Occasion, type Office, occasionAt } from './office'
 import type { Random } from './random'
@@ -52,9 +52,8 @@ export function sale(visit: Visit): Happening {
         state,
       )
       Object.assign(state, ledger)
-      const detail = { number: order.number, totalMinor: order.totalMinor, currency, tickets: lines.length }
       const after = { ...order, ...(state.shift && { shift: state.shift }) }
-      office.book(occasion, { after }, { action: actionOf(making), detail })
+      office.book(occasion, { after }, { action: actionOf(making), detail: saleDetail(order) })
     },
   }
 }

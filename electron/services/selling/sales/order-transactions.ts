@@ -77,6 +77,25 @@ const actions = { sold: 'sale', paying: 'payment-begun', reserved: 'reservation'
 /** What the audit trail calls the making of an order. */
 export const actionOf = (making: Making) => ('invoice' in making ? 'invoice-issued' : actions[making.status])
 
+/** What the audit trail says of a new order. The search for names learns from it which sales have one. */
+export const saleDetail = ({
+  number,
+  totalMinor,
+  currency,
+  lines,
+  invoice,
+  isForCollection,
+  blank,
+}: Order) => ({
+  number,
+  totalMinor,
+  currency,
+  tickets: lines.length,
+  ...(invoice && { invoice: invoice.number }),
+  ...(isForCollection && { isForCollection }),
+  ...(blank && { blank }),
+})
+
 /** The order that `sale` becomes with the next numbers of the ledger, and the ledger after it. */
 export function numbered(sale: Sale, ledger: Ledger): { order: Order; ledger: Ledger } {
   const { orderId, terminalId, seller, sellerName, buyer, startedAt, at, currency, making } = sale
@@ -150,21 +169,12 @@ function saleOps(
   const hasReceipt = after.status === 'sold'
   const { order, ledger: moved, posting } = posted(options, made.ledger, { after, shift, hasReceipt })
   const key = keyspace.order.key(sale.orderId)
-  const { number, totalMinor, currency, lines, invoice } = order
   const { ops, ledger } = options.book.record(moved, {
     posting,
     actor: sale.seller,
     action: actionOf(sale.making),
     subject: key,
-    detail: {
-      number,
-      totalMinor,
-      currency,
-      tickets: lines.length,
-      ...(invoice && { invoice: invoice.number }),
-      ...(order.isForCollection && { isForCollection: true }),
-      ...(sale.approvedBy && { approvedBy: sale.approvedBy }),
-    },
+    detail: { ...saleDetail(order), ...(sale.approvedBy && { approvedBy: sale.approvedBy }) },
   })
   const texts = [...claimsOf(order), ...purchasesOf(order)].map(([place, text]) => put(place, text))
   const others = sale.others.flatMap(other => other.ops)

@@ -36,6 +36,7 @@ const party = z.looseObject({
     'no-place',
     'reserved',
     'paying',
+    'being-cancelled',
     'due',
     'paid-back',
     'gift-card',

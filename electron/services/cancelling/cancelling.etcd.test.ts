@@ -393,6 +393,7 @@ describe('a postponement', () => {
     await giveUp(early)
     expect(await rowOf(early)).toMatchObject({
       keptTickets: 1,
+      knowsDate: true,
       money: [{ state: 'taken' }, { state: 'due', method: 'card', amountMinor: 30_00 }],
     })
     await changeEvent(eventId, { doors: '2020-01-01T19:00:00.000Z' })

@@ -104,7 +104,7 @@ function rowOf(party: Party, event: Event): ConcernedParty {
     givenUpTickets: lost(losses.filter(loss => loss.refunds[0]?.postponedEventId)),
     state: isClash ? 'no-place' : stateOf(party, losses, money),
     knowsDate:
-      (keptTickets === 0 && hasChosen(losses.at(-1))) ||
+      (hasChosen(losses.at(-1)) && (keptTickets === 0 || isPostponedOnce(party, event))) ||
       (event.postponement !== undefined && !event.cancellation && forOldDate(order, event).length === 0),
     money,
   }
@@ -113,6 +113,10 @@ function rowOf(party: Party, event: Event): ConcernedParty {
 /** Whether the guest gave the tickets up, or asked for a gift card. One that had paid for them is credited unasked. */
 const hasChosen = (loss: Loss | undefined): boolean =>
   loss?.refunds.some(own => own.dueBy || own.postponedEventId) ?? false
+
+/** Whoever kept some tickets must be told again of a second postponement, or of a cancellation. */
+const isPostponedOnce = ({ lines }: Party, { cancellation, postponement }: Event): boolean =>
+  !cancellation && lines.every(line => line.eventStart === postponement?.from)
 
 /** What a cancellation would give back now. */
 function wouldGetMinor({ order, lines }: Party): number {

@@ -25,9 +25,18 @@ const isOn: Record<ListName, (party: ConcernedParty, sendsMail: boolean) => bool
   bank: party => dueByBank(party).length > 0,
 }
 
+/** Nobody keeps a ticket of a cancelled performance, even before the cancellation has reached their order. */
+const asCancelled = (party: ConcernedParty): ConcernedParty => ({
+  ...party,
+  keptTickets: 0,
+  state: party.keptTickets > 0 && party.state !== 'paying' ? 'being-cancelled' : party.state,
+})
+
 /** A list's rows. The telephone list ends with the waiting list, whose people get no e-mail and have no order's number. */
-export function rowsOn(list: ListName, { parties, waiting, sendsMail = false }: Concerned): Row[] {
-  const listed = parties.filter(party => isOn[list](party, sendsMail))
+export function rowsOn(list: ListName, { event, parties, waiting, sendsMail = false }: Concerned): Row[] {
+  const listed = (event.cancellation ? parties.map(asCancelled) : parties).filter(party =>
+    isOn[list](party, sendsMail),
+  )
   if (list !== 'phone') return listed
   const waiters = waiting.map(
     (own): ConcernedParty => ({

@@ -100,7 +100,7 @@ export function DayOverview({
         {all
           .filter(event => wasPostponedFrom(day, event, dayOf))
           .map(event => (
-            <PostponedCard key={event.eventId} event={event} />
+            <PostponedCard key={event.eventId} event={event} onChoose={() => choose(event)} />
           ))}
       </div>
       {events.length === 0 && (

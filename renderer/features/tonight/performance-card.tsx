@@ -54,11 +54,11 @@ export function PerformanceCard(props: {
 }
 
 /** A performance on the day that it was postponed from, when guests may still turn up for it. */
-export function PostponedCard({ event }: { event: EventSummary }) {
+export function PostponedCard({ event, onChoose }: { event: EventSummary; onChoose(): void }) {
   const { eventId, name, start, postponedFrom = start } = event
   const timeZone = useTimeZone()
   return (
-    <Card title={`${timeOfDay(postponedFrom, timeZone)} ${name}`} className="max-w-3xl">
+    <Card title={`${timeOfDay(postponedFrom, timeZone)} ${name}`} onTitle={onChoose} className="max-w-3xl">
       <Link
         href={tonightPath(eventId)}
         className="rounded-b-card px-4 py-3 text-accent text-label hover:bg-hover"

@@ -127,6 +127,7 @@ function recordLines({ openings, tills }: ShiftReport, writer: Writer): PaperLin
       ...fact(text.receipts, receipts && [...new Set(receipts)].join('–')),
       ...Object.entries(running).map(([own, minor]) => writerOf(writer, own).amount(text.running, minor)),
     ]),
+    ...(tills.length > 0 ? [{ label: text.runningMeans, look: 'text' as const }] : []),
   ]
 }
 

@@ -1,5 +1,5 @@
 import { taxIn } from '../../orders/order-rules'
-import { amountOf } from '../figures'
+import { amountOf, merged, tallied } from '../figures'
 import type { Closing, Section } from '../report'
 import type { PaperLine, PaperSection } from './model'
 import { section, type Writer } from './writer'
@@ -115,7 +115,9 @@ function performanceLines(rows: Ticket[], label: Closing['labels'][string] | und
   const { text, named, tally, time } = writer
   const name: PaperLine = { label: named(label?.name ?? rows[0]?.eventId ?? ''), look: 'head' }
   const start: PaperLine[] = label ? [{ label: time(label.start), look: 'text' }] : []
-  const lines = [...sold(rows), ...back(rows)].flatMap(row => {
+  // A postponed performance has rows for the day and rows in advance.
+  const prices = merged(rows, tallied, row => `${row.priceType} ${row.way} ${row.isFree}`)
+  const lines = [...sold(prices), ...back(prices)].flatMap(row => {
     const price = named(label?.prices[row.priceType] ?? row.priceType)
     const kind = row.isFree ? text.freeOf(price) : price
     return tally(row.way === 'back' ? text.backOf(kind) : kind, [row])

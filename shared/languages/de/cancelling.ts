@@ -81,6 +81,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
   },
   states: {
     'has-tickets': 'Hat Tickets',
+    'being-cancelled': 'Wird abgesagt',
     'no-place': 'Hat keinen Platz',
     reserved: 'Reserviert',
     paying: 'Kartenzahlung offen',

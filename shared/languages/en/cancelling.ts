@@ -81,6 +81,7 @@ export const cancellingText = {
   },
   states: {
     'has-tickets': 'Has tickets',
+    'being-cancelled': 'Being cancelled',
     'no-place': 'Has no place',
     reserved: 'Reserved',
     paying: 'Card payment open',

@@ -129,6 +129,17 @@ const sectionsOf = (subject: PaperSubject) =>
     ]),
   )
 
+it('gives a price one line, also if it was sold before and after a postponement', () => {
+  const tickets = [
+    ...euros.tickets,
+    { eventId: 'salt', priceType: 'adult', way: 'sold' as const, isAdvance: true, ...of(1, 30_00) },
+  ]
+  const report = { ...closing.report, sections: [{ ...euros, tickets }] }
+  expect(Object.values(sectionsOf({ is: 'z', closing: { ...closing, report } })).flat()).toContain(
+    '31 Adult €930.00',
+  )
+})
+
 it('shows refunds apart, gift cards as a debt, the day against advance sales, and every count', () => {
   expect(sectionsOf(z)).toMatchObject({
     'Payments taken': ['20 Card €1,200.00', '30 Cash €900.00', '1 Gift card €40.00', 'Total €2,140.00'],

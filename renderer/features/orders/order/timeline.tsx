@@ -58,7 +58,7 @@ export function Timeline({ view }: { view: OrderView }) {
 
 function titleOf({ id, what, refunds }: Happening, { rebooked }: OrderView['order']): string {
   if (rebooked?.some(own => own.operationId === id)) return ordersText.acts['other-date']
-  const isDue = what === 'refund' && refunds.some(({ status }) => status === 'due')
+  const isDue = what === 'refund' && refunds.some(({ status, dueSince }) => status === 'due' || dueSince)
   return isDue ? ordersText.returnedAndDue : (ordersText.what[what] ?? ordersText.otherStep)
 }
 
@@ -81,7 +81,7 @@ function detailsOf(
   when: (instant: string) => string,
 ): string[] {
   const { currency } = order
-  const { payments, refunds, tickets, said, what, approver, moved = [] } = happening
+  const { payments, refunds, tickets, said, what, approver, moved = [], paidBack = [] } = happening
   const record = { action: what, detail: said }
   const { from, to } = detailOf(record, 'payment-corrected') ?? {}
   const { fromMinor, toMinor } = detailOf(record, 'tendered-corrected') ?? {}
@@ -106,10 +106,13 @@ function detailsOf(
     ...payments
       .filter(isSomething)
       .map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
-    ...refunds.map(({ amountMinor, method, status }) =>
-      (status === 'due' ? ordersText.isDueBack : detail.money)(amountMinor, currency, method),
+    ...refunds.map(({ amountMinor, method, status, dueSince }) =>
+      dueSince
+        ? formatMoney(amountMinor, currency)
+        : (status === 'due' ? ordersText.isDueBack : detail.money)(amountMinor, currency, method),
     ),
-    paidBackMinor !== undefined && formatMoney(paidBackMinor, currency),
+    ...paidBack.map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
+    paidBack.length === 0 && paidBackMinor !== undefined && formatMoney(paidBackMinor, currency),
     from && to && detail.corrected(ordersText.methods[from], ordersText.methods[to]),
     fromMinor !== undefined && toMinor !== undefined && detail.tendered(fromMinor, toMinor, currency),
     until && detail.until(when(until)),

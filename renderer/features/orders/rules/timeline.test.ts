@@ -57,6 +57,15 @@ describe('what happened after', () => {
     ])
   })
 
+  it('has money that was due leave with the step that paid it', () => {
+    const [dueSince, at] = ['2026-11-21T20:00:00Z', '2026-11-21T20:02:00Z']
+    const steps = [step('step-1', 'refund', dueSince), step('step-2', 'paid-back', at)]
+    const [paid, returned] = timeline(
+      anOrder({ steps, refunds: [aRefund({ status: 'paid', dueSince, at })] }),
+    )
+    expect([paid?.paidBack, returned?.paidBack]).toMatchObject([[{ amountMinor: 40_00 }], []])
+  })
+
   it('names the supervisor whose yes it had', () => {
     const steps = [step('step-1', 'void', '2026-11-21T20:00:00Z')]
     expect(timeline(anOrder({ steps }), { 'step-1': { approvedBy: 'mira' } })).toMatchObject([

@@ -17,6 +17,8 @@ export interface Happening {
   terminalId: string | undefined
   payments: Payment[]
   refunds: Refund[]
+  /** Refunds of earlier steps whose money left with this one. */
+  paidBack?: Refund[]
   tickets: number | undefined
   /** For a move to another plan: each ticket's old and new seat. */
   moved?: MovedSeat[] | undefined
@@ -99,6 +101,7 @@ function happeningOf(
     who: name(by),
     terminalId,
     refunds,
+    paidBack: order.refunds.filter(refund => refund.dueSince && refund.at === at),
     said,
     ...(detail.approvedBy && { approver: name(detail.approvedBy) }),
     payments: order.payments.filter(isOf(operationId)).map(asFirstBooked),

@@ -135,6 +135,8 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   tillNamed: till => `Kasse ${till}`,
   receipts: 'Belege',
   running: 'Umsatzzähler',
+  runningMeans:
+    'Der Umsatzzähler enthält alle Buchungen der Kasse, auch außerhalb von Schichten, etwa eine Absage.',
   checkCode: 'Prüfcode',
   version: 'Programmversion',
 }

@@ -137,6 +137,8 @@ export const drawerPaperText = {
   tillNamed: (till: string) => `Till ${till}`,
   receipts: 'Receipts',
   running: 'Running total',
+  runningMeans:
+    'A running total has all that its till ever booked, also outside shifts, such as a cancelled performance.',
   checkCode: 'Check code',
   version: 'Version',
 }

@@ -1,6 +1,7 @@
 import type { Service } from '#shared/contract/service'
 import type { PlanVersion } from '#shared/halls/halls'
 import { placesOf } from '#shared/halls/plan'
+import { limits } from '../../cluster/connection/limits'
 import type { Connection, Op } from '../../cluster/model'
 import { put, remove, removePrefix } from '../../cluster/txn'
 import { keyspace, planKey, prefixEnd } from '../../keyspace'
@@ -30,7 +31,10 @@ export function createDrafts(
     async storePiece(_, input) {
       const success = [put(pieceKey(input, input.n), keyspace.planText.encode({ text: input.text }))]
       await asEditor(options, input, async ({ unchanged }) => {
-        const { succeeded } = await connection.txn({ compare: unchanged, success })
+        const { succeeded } = await connection.txn(
+          { compare: unchanged, success },
+          { deadlineMs: limits.deadlineMs.bulk },
+        )
         return succeeded || undefined
       })
     },
@@ -62,7 +66,10 @@ export function createDrafts(
           put(planKey(saved), keyspace.plan.encode(saved)),
           ...(await unused(connection, hallId, kept)),
         ]
-        const { succeeded } = await connection.txn({ compare: unchanged, success })
+        const { succeeded } = await connection.txn(
+          { compare: unchanged, success },
+          { deadlineMs: limits.deadlineMs.bulk },
+        )
         return succeeded ? { version } : undefined
       }),
 

@@ -6,6 +6,7 @@ import { type HallPlan, seatCountOf } from '#shared/halls/plan'
 import { problemsOf, stopsPublishing } from '#shared/halls/problems'
 import { sectionFrom, slotsAfter } from '#shared/halls/sections'
 import { areaIdOf, type Section } from '#shared/halls/venue'
+import { limits } from '../../cluster/connection/limits'
 import type { Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, planKey, prefixEnd } from '../../keyspace'
@@ -80,10 +81,13 @@ async function storeSections(
   const fresh = sections.filter(one => !state.sections.has(keyspace.section.key(one.venueId, one.sectionId)))
   const key = keyspace.section.prefix()
   for (const success of inBatches(fresh)) {
-    const { succeeded, revision } = await connection.txn({
-      compare: [{ key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision: seen + 1 }],
-      success,
-    })
+    const { succeeded, revision } = await connection.txn(
+      {
+        compare: [{ key, rangeEnd: prefixEnd(key), target: 'mod', is: '<', revision: seen + 1 }],
+        success,
+      },
+      { deadlineMs: limits.deadlineMs.bulk },
+    )
     seen = revision
     if (succeeded) continue
     await replica.reached(revision)

@@ -181,7 +181,7 @@ test(
     await expect(later.getByText('Your unsaved changes are back.')).toBeVisible()
     await expect(later.getByText('21 places. Nothing is wrong.')).toBeVisible()
     await later.keyboard.press('Alt+t')
-    await expect(later.locator('textarea')).toHaveValue('A-C 1-7')
+    await expect(later.locator('textarea')).toHaveValue('Stalls:\nA-C 1-7')
   },
 )
 

@@ -81,7 +81,7 @@ function postponedClash({ answers }: Recording) {
   const [blankTicket] = order.lines.splice(0)
   if (!blankTicket) return
   const { eventId, eventName: name, eventStart: start } = blankTicket
-  const goods = [{ kind: 'article', name: 'Blank ticket without a place', priceMinor: order.totalMinor }]
+  const goods = [{ kind: 'article', name: 'Blankoticket ohne Platz', priceMinor: order.totalMinor }]
   Object.assign(order, { blank: 104, blankOf: eventId, blankTicket, goods })
   view.postponed = [{ eventId, name, start, lines: [0] }]
 }

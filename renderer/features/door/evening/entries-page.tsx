@@ -96,17 +96,15 @@ export function EntriesPage({ event }: { event: EventSummary }) {
   const entries = useEntries(event)
   const { tally, heads = 0, exceptions = [] } = entries ?? {}
   const [showsNoShows, setShowsNoShows] = useState(false)
-  const otherList = (
-    <KeyedButton kind="quiet" keys="Alt+N" onPress={() => setShowsNoShows(!showsNoShows)}>
-      {showsNoShows ? words.toLookAt(exceptions.length) : text.noShows.title}
-    </KeyedButton>
-  )
   return (
     <>
       <div className="flex shrink-0 items-center justify-between gap-3">
-        <p className={tally ? 'figures text-figure' : 'text-ink-soft'}>
+        <p className={tally ? 'figures grow text-figure' : 'grow text-ink-soft'}>
           {tally ? tallyWords(tally, heads) : entries && words.notYet}
         </p>
+        <KeyedButton size="touch" keys="Alt+N" onPress={() => setShowsNoShows(!showsNoShows)}>
+          {showsNoShows ? words.toLookAt(exceptions.length) : text.noShows.title}
+        </KeyedButton>
         <KeyedButton
           keys="F8"
           kind="primary"
@@ -119,7 +117,7 @@ export function EntriesPage({ event }: { event: EventSummary }) {
       </div>
       {entries && (
         <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(76)] grid-rows-1 gap-3">
-          <Card title={showsNoShows ? text.noShows.title : words.exceptions} aside={otherList}>
+          <Card title={showsNoShows ? text.noShows.title : words.exceptions}>
             {showsNoShows ? (
               <NoShows eventId={eventId} />
             ) : (

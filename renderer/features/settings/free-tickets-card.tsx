@@ -19,7 +19,7 @@ export function FreeTicketsCard({ now, onSaved }: SellingCardProps) {
     forget()
   })
   const { answer: lists } = useRead(() => terminal.events.lists())
-  const offered = new Set([...(lists?.priceTypes.map(({ name }) => name) ?? []), ...seen.names])
+  const offered = lists?.priceTypes.map(({ name }) => name) ?? []
   const tick = (name: string, isFree: boolean) =>
     set({ names: isFree ? [...draft.names, name] : draft.names.filter(other => other !== name) })
   return (
@@ -34,7 +34,7 @@ export function FreeTicketsCard({ now, onSaved }: SellingCardProps) {
         <fieldset className="col-span-2">
           <legend className="font-[550]">{text.names}</legend>
           <div className="flex flex-wrap gap-x-5">
-            {[...offered].map(name => (
+            {offered.map(name => (
               <CheckBox
                 key={name}
                 label={named(name)}

@@ -44,7 +44,12 @@ test(
         await expect(search.getByRole('combobox')).toHaveValue(name)
         await expect(search).not.toContainText('Looking…')
         await press(page, 'Enter')
-        if (await search.isVisible()) await press(page, 'Escape')
+        // The search may close at any moment, and an Escape that misses it would empty the basket.
+        await search.getByRole('combobox').evaluateAll(([field]) => {
+          field?.dispatchEvent(
+            new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }),
+          )
+        })
         await expect(search).toBeHidden()
       }
     await go(atCounter)

@@ -2,6 +2,7 @@ import { mailCode, unconfirmed } from './accounts'
 import type { Aggregate, Problem } from './aggregate'
 import { apiCall, apiSession } from './api'
 import { pickup } from './audience'
+import { rung } from './cancelling'
 import { config } from './config'
 import { doorQuestion, entry, reentry } from './door'
 import { alone, cardDay, closing, drawer, movement, series, settlement } from './drawers'
@@ -42,6 +43,7 @@ export const keyspace = {
   keptInvoice,
   pickup,
   envelope,
+  rung,
   pack,
   blank,
   voucher,

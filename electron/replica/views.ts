@@ -2,6 +2,7 @@ import type { EventSummary, House, HouseChange } from '#shared/events/contract'
 import { type Event, isListed, placeCount, withdrawnOf } from '#shared/events/event'
 import { lowestFullMinor } from '#shared/events/outsider-prices'
 import type { Venue } from '#shared/halls/venue'
+import { isOnlyAccessLeft } from './access-left'
 import { settingOf } from './house-settings'
 import { notOffered } from './not-offered'
 import { holderOf } from './packed-claims'
@@ -47,6 +48,7 @@ export function eventRow(house: HouseState | undefined): EventSummary | undefine
     fromMinor,
     capacity,
     left,
+    isOnlyAccessLeft: isOnlyAccessLeft(house, left) || undefined,
     sold,
     reserved: reserved || undefined,
     held,

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { memo, type ReactNode } from 'react'
 import { classes } from './classes'
 
 export interface Column<Row> {
@@ -48,24 +48,33 @@ export function Table<Row>({ caption, columns, rows, rowKey, empty }: TableProps
         </thead>
         <tbody>
           {rows.map(row => (
-            <tr key={rowKey(row)} className="not-print:hover:bg-hover/60 print:break-inside-avoid">
-              {columns.map(column => (
-                <td
-                  key={column.id}
-                  className={classes(
-                    'h-8 border-line border-b px-4 py-1 print:px-2',
-                    column.align === 'end' && 'figures text-right',
-                    column.className,
-                  )}
-                >
-                  {column.cell(row)}
-                </td>
-              ))}
-            </tr>
+            <TableRow key={rowKey(row)} row={row} columns={columns} />
           ))}
         </tbody>
       </table>
       {rows.length === 0 && empty && <div className="px-4 py-6 text-ink-soft">{empty}</div>}
     </section>
+  )
+}
+
+/** A row is drawn again only when it or the columns are new. */
+const TableRow = memo(PlainRow) as typeof PlainRow
+
+function PlainRow<Row>({ row, columns }: { row: Row; columns: readonly Column<Row>[] }) {
+  return (
+    <tr className="not-print:hover:bg-hover/60 print:break-inside-avoid">
+      {columns.map(column => (
+        <td
+          key={column.id}
+          className={classes(
+            'h-8 border-line border-b px-4 py-1 print:px-2',
+            column.align === 'end' && 'figures text-right',
+            column.className,
+          )}
+        >
+          {column.cell(row)}
+        </td>
+      ))}
+    </tr>
   )
 }

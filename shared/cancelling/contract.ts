@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { id } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { event, instant } from '../events/event'
+import { event, instant, reasonForGuests } from '../events/event'
 import { order, paymentMethod } from '../orders/order'
 import { place } from '../selling/contract'
 
@@ -58,13 +58,15 @@ export type ConcernedParty = z.infer<typeof party>
 /** Somebody on the waiting list who has had no offer, and so has no order. */
 const waiting = party
   .pick({ name: true, phone: true, email: true, tickets: true })
-  .extend({ username: z.string() })
+  .extend({ partyId: z.string() })
 
 const concerned = z.looseObject({
   event,
   parties: z.array(party),
   waiting: z.array(waiting),
   sendsMail: z.boolean().optional(),
+  /** The ids of the orders and waiting parties that somebody has reached with the latest news. */
+  rung: z.array(z.string()).optional(),
 })
 export type Concerned = z.infer<typeof concerned>
 
@@ -91,9 +93,14 @@ export const cancellingContract = {
     .errors(refusing('NOT_FOUND')),
   /** Gives the performance a new start. Tickets and seats stay valid, and their owners may give them up. */
   postpone: writes('manager')
-    .input(ofEvent.extend({ seenStart: instant, start: instant }))
+    .input(ofEvent.extend({ seenStart: instant, start: instant, reason: reasonForGuests.optional() }))
     .output(event)
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE', 'IN_THE_PAST', 'NOT_ON_SALE', 'LIMIT_EXCEEDED')),
+  /** Ticks guests on the telephone list, or takes the tick away. */
+  markRung: writes('cashier')
+    .input(ofEvent.extend({ partyIds: z.array(id).min(1).max(100), isRung: z.boolean() }))
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
   /** Takes back tickets for a postponed performance's old date, and makes their money due. */
   giveUp: writes('cashier')
     .input(step.extend({ eventId: id, places: z.array(place).min(1).max(2_000) }))

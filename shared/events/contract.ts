@@ -8,7 +8,7 @@ import { fixture, stage, zone } from '../halls/venue'
 import { holdRules } from '../holds/rules-shape'
 import { blockWhy } from '../selling/block'
 import { slotState } from '../selling/occupancy'
-import { area, event, eventStatus, price, ticketType } from './event'
+import { area, event, eventStatus, price, reasonForGuests, ticketType } from './event'
 import { makeEventsContract } from './make-events'
 
 /**
@@ -34,6 +34,8 @@ export const eventSummary = z.looseObject({
   fromMinor: z.number().optional(),
   capacity: z.number(),
   left: z.number(),
+  /** Those are all wheelchair places and companions' seats, so that the house is sold out for most guests. */
+  isOnlyAccessLeft: z.boolean().optional(),
   sold: z.number(),
   /** Absent if none is. */
   reserved: z.number().optional(),
@@ -187,7 +189,7 @@ export const eventsContract = {
    * refunds at this terminal.
    */
   cancel: writes('manager')
-    .input(z.strictObject({ eventId: id }))
+    .input(z.strictObject({ eventId: id, reason: reasonForGuests.optional() }))
     .output(event)
     .errors(cannotEditAll),
 }

@@ -8,6 +8,9 @@ export const instant = z.iso.datetime()
 export const eventStatus = z.enum(['draft', 'on-sale', 'closed', 'cancelled', 'archived', 'other'])
 export type EventStatus = z.infer<typeof eventStatus>
 
+/** Why a performance is cancelled or postponed, in a manager's words for the guests' e-mail. */
+export const reasonForGuests = z.string().trim().min(1).max(300)
+
 /**
  * The progress of an event's cancellation. Until `done`, `terminalId` refunds its orders; if that terminal is gone, any
  * other does. Each of these refunds carries `operationId`.
@@ -18,6 +21,7 @@ const cancellation = z.looseObject({
   by: nameId,
   at: instant,
   done: z.boolean(),
+  reason: reasonForGuests.optional(),
 })
 
 /** Names one version of a hall's layout. */
@@ -65,7 +69,9 @@ export const event = z.looseObject({
   /** Its start before the last change, and how often the start has changed since the event was a draft. */
   rescheduled: z.looseObject({ from: instant, times: z.number().int().min(1) }).optional(),
   /** Its last postponement. `by` has approved refunds for all who had bought for an earlier date. */
-  postponement: z.looseObject({ by: nameId, from: instant, to: instant }).optional(),
+  postponement: z
+    .looseObject({ by: nameId, from: instant, to: instant, reason: reasonForGuests.optional() })
+    .optional(),
   /** The version of a hall's plan that the event is sold on. */
   plan: planVersionId.optional(),
   move: move.optional(),

@@ -22,6 +22,7 @@ import { settingOf } from '../../replica'
 import { shopToPay } from '../../terminal/shops'
 import { allOrders, asFirstPaid, blankOrderIds, orderIdsOf, type Party, readOrders } from '../orders'
 import { wishesAt } from '../selling'
+import { rungAt } from './calls'
 import { type Parts, readEvent } from './parts'
 
 /** A search is repeated after this time, because a recovery may have brought orders back. */
@@ -72,15 +73,23 @@ export function createConcerned(
       ({ order }) => keptLines(order).length === 0,
     )
     const endedIds = new Set(ended.map(({ order }) => order.orderId))
+    // A clash that has got a place in this performance stands on the list with that place.
+    const listedIds = new Set(parties.map(({ order }) => order.orderId))
+    const isSeatedHere = ({ order }: Party) =>
+      order.blankOf === eventId &&
+      order.lines.length === 0 &&
+      order.rebooked?.some(own => listedIds.has(own.orderId))
     const rows = await Promise.all(
-      parties.map(async party =>
-        rowOf(
-          { ...party, order: await asFirstPaid(connection, party.order) },
-          event,
-          shopToPay(replica.state, party.order),
-          endedIds,
+      parties
+        .filter(party => !isSeatedHere(party))
+        .map(async party =>
+          rowOf(
+            { ...party, order: await asFirstPaid(connection, party.order) },
+            event,
+            shopToPay(replica.state, party.order),
+            endedIds,
+          ),
         ),
-      ),
     )
     const present = await orderIdsPresent(parts, event)
     const sendsMail = Boolean(settingOf(replica.state, 'mail'))
@@ -95,6 +104,7 @@ export function createConcerned(
         })),
       waiting: await waitingAt(parts, eventId),
       sendsMail,
+      rung: await rungAt(parts, event),
     }
   }
 }
@@ -128,10 +138,10 @@ function withMail(
 async function waitingAt({ replica, customers }: Parts, eventId: string): Promise<Concerned['waiting']> {
   const wishes = wishesAt(replica.state, eventId).filter(wish => !wish.orderId)
   const people = await customers.named(wishes.map(wish => wish.username))
-  return wishes.map(({ username, count, phone }) => {
+  return wishes.map(({ username, count, phone, turn }) => {
     const person = people.get(username)
     return {
-      username,
+      partyId: `wish-${turn}`,
       name: person?.name,
       phone: phone ?? person?.phone,
       email: person?.email,

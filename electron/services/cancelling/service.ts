@@ -3,6 +3,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { ProcedureName, Service } from '#shared/contract/service'
 import { readOrders } from '../orders'
 import type { Approved } from '../selling'
+import { markRung } from './calls'
 import { createConcerned, type MailTimes } from './concerned'
 import { type Parts, readEvent } from './parts'
 import { checkDate, postpone } from './postponing'
@@ -28,6 +29,7 @@ export function createCancelling(parts: Parts): Cancelling {
     concerned: createConcerned(parts, (event, orders) => mailTimes(event, orders)),
     checkDate: asked => checkDate(parts, asked),
     postpone: (by, step) => postpone(parts, by, step),
+    markRung: (by, step) => markRung(parts, by, step),
     otherDates: asked => otherDates(parts, asked),
     onRebooked: listener => void afterRebooking.push(listener),
     async rebook(by, step) {

@@ -1,5 +1,6 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Selling } from '../selling'
+import type { Settings } from '../settings'
 import { eventRoutes } from './routes'
 import { createEvents } from './service'
 
@@ -14,7 +15,7 @@ export type { Events } from './service'
 
 export const eventsCapability = capability({
   alsoIn: ['training'],
-  start: (terminal: Terminal & { selling: Selling }) => ({
+  start: (terminal: Terminal & { selling: Selling; settings: Settings }) => ({
     events: createEvents({ ...terminal, refundEvent: terminal.selling.refundEvent }),
   }),
   duties: ({ events }) => [events.cancellations],

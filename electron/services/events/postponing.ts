@@ -1,3 +1,4 @@
+import type { Input } from '#shared/contract/service'
 import { type Event, isNeverSold } from '#shared/events/event'
 import { detailsOf, withDetails } from '#shared/events/event-details'
 import { put } from '../../cluster/txn'
@@ -18,7 +19,7 @@ import { detailsChange } from './words'
 export function postponeEvent(
   options: MakingOptions,
   by: Actor,
-  { eventId, seenStart, start }: { eventId: string; seenStart: string; start: string },
+  { eventId, seenStart, start, reason }: Input<'cancelling', 'postpone'>,
 ): Promise<Event> {
   const { connection, replica, clock } = options
   return editRecord(options, eventEdit(by, eventId), async stored => {
@@ -46,7 +47,7 @@ export function postponeEvent(
       ...edited,
       value: {
         ...withRescheduling(event, edited.value),
-        postponement: { by: by.username, from: event.start, to: start },
+        postponement: { by: by.username, from: event.start, to: start, reason },
       },
       compare: types.unchanged,
       also: types.kvs.map(kv => {

@@ -2,6 +2,7 @@ import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { Routes } from '../../terminal/routes'
 import type { Uses } from '../../terminal/uses'
+import { onceSwitchedOn, type Settings } from '../settings'
 import { eventChoices } from './choices'
 import { listEvents } from './listing'
 import { houseLists } from './lists/entries'
@@ -10,12 +11,15 @@ import type { Events } from './service'
 
 export const eventRoutes = ({
   events,
+  settings,
   connection,
   replica,
   clock,
-}: Uses<'connection' | 'replica' | 'clock'> & { events: Events }): Routes<'events'> => ({
+}: Uses<'connection' | 'replica' | 'clock'> & { events: Events; settings: Settings }): Routes<'events'> => ({
   events: {
     ...events,
+    // An older till would leave the reason out of the guests' e-mails.
+    cancel: (by, step) => (step.reason ? onceSwitchedOn(settings, events.cancel) : events.cancel)(by, step),
     feed: ({ resume }, signal) => replica.events.follow(resume, signal),
     programme: ({ resume }, signal) => replica.events.follow(resume, signal),
     house: ({ eventId, resume }, signal) =>

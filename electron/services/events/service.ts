@@ -76,13 +76,13 @@ export function createEvents(options: EventsOptions): Events {
      * freed next, so no basket with its tickets can be paid. This terminal or another then refunds the orders one by
      * one. A second call makes this terminal responsible for the refunds.
      */
-    async cancel(by, { eventId }) {
+    async cancel(by, { eventId, reason }) {
       const cancelled = await editEvent(options, by, eventId, value => {
         const before = value.cancellation
         if (before?.done || before?.terminalId === terminalId) return { value }
         const cancellation = before
           ? { ...before, terminalId }
-          : { operationId: newId(), terminalId, by: by.username, at: instantOf(clock), done: false }
+          : { operationId: newId(), terminalId, by: by.username, at: instantOf(clock), done: false, reason }
         return {
           value: { ...value, status: 'cancelled', cancellation },
           action: 'event-cancelled',

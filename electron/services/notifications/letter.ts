@@ -7,7 +7,7 @@ import { keptLines } from '#shared/orders/order-rules'
 import { allUnder } from '../../cluster/all-under'
 import { readKeys } from '../../cluster/read-keys'
 import { keyspace } from '../../keyspace'
-import { publicLink } from '../../replica'
+import { publicLink, type ReplicaState } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { type Letter, letterParts, type Reader } from '../mail'
 import { orderKey } from '../orders'
@@ -89,6 +89,14 @@ async function hasAskedFor({ connection }: Sources, { is, eventId }: News, usern
   )
 }
 
+/** What the manager said when she called the performance off. A start that was corrected afterwards has no reason. */
+function reasonFor({ houses }: ReplicaState, { is, eventId }: News): string[] {
+  const { cancellation, postponement, start } = houses.get(String(eventId))?.event?.value ?? {}
+  const isPostponed = is === 'rescheduled' && postponement?.to === start
+  const reason = is === 'cancelled' ? cancellation?.reason : isPostponed && postponement?.reason
+  return reason ? [reason] : []
+}
+
 /** The news, what follows for the reader, and the performance with their seats. */
 export async function blocksOf(
   sources: Sources,
@@ -101,6 +109,7 @@ export async function blocksOf(
   const parts = letterParts(sources, reader)
   const blocks: LetterBlock[] = [
     wordingIn(state, reader.language).sentence(told),
+    ...reasonFor(state, told),
     ...whatToDo(sources, told, orders, reader.language),
   ]
   if (told.is === 'refunded') {

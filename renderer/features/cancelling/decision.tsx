@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { flushSync } from 'react-dom'
 import { instantAt, localAt } from '#shared/base/local-time'
 import type { Concerned } from '#shared/cancelling/contract'
+import { reasonForGuests } from '#shared/events/event'
 import { sum } from '#shared/orders/worth'
 import { doorsMs } from '#shared/waiting/times'
 import { useTimeZone } from '../../stores/terminal'
@@ -10,6 +11,7 @@ import { Button } from '../../ui/button'
 import { DateTimeField } from '../../ui/date-time-field'
 import { fullMoment } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
+import { TextField } from '../../ui/field'
 import { KeyedButton } from '../../ui/keyed-button'
 import { momentProblem } from '../../ui/moment-problem'
 import { keysWaitFor } from '../../ui/next-screen'
@@ -49,9 +51,29 @@ export function Decision(props: DecisionProps) {
   )
 }
 
+/** The reason that the guests' e-mail gives. A house that sends none is not asked. */
+function useReason({ sendsMail }: Concerned) {
+  const [typed, setTyped] = useState('')
+  const field = sendsMail && (
+    <div className="mt-1.5 max-w-xl text-ink">
+      <TextField
+        autoFocus
+        label={laterText.cancellingText.reason}
+        maxLength={reasonForGuests.maxLength ?? undefined}
+        value={typed}
+        onValue={setTyped}
+      />
+    </div>
+  )
+  return { reason: typed.trim() || undefined, field }
+}
+
 function Cancel({ concerned, onDone, onLeave }: ActProps) {
   const { eventId, currency } = concerned.event
-  const { run, busy, state } = useAction(() => terminal.events.cancel({ eventId }).then(() => onDone()))
+  const { reason, field } = useReason(concerned)
+  const { run, busy, state } = useAction(() =>
+    terminal.events.cancel({ eventId, reason }).then(() => onDone()),
+  )
   const tickets = sum(concerned.parties.map(own => own.keptTickets))
   const hasBegun = doorsMs(concerned.event) <= Date.now()
   const ask = cancel.ask(tickets, formatMoney(sumsOf(concerned).openMinor, currency))
@@ -59,20 +81,22 @@ function Cancel({ concerned, onDone, onLeave }: ActProps) {
     <>
       <Question
         ask={ask}
-        warnings={[hasBegun && cancel.hasBegun, concerned.sendsMail && cancel.mails].flatMap(
-          own => own || [],
-        )}
+        warnings={hasBegun ? [cancel.hasBegun] : []}
         answers={cancel.answers}
         busy={busy}
         onYes={() => void run()}
         onNo={onLeave}
-      />
+      >
+        {field}
+      </Question>
       <FailureCallout state={state} />
     </>
   )
 }
 
-function Postpone({ concerned: { event }, onDone, onLeave }: ActProps) {
+function Postpone({ concerned, onDone, onLeave }: ActProps) {
+  const { event } = concerned
+  const { reason, field } = useReason(concerned)
   const { eventId } = event
   const timeZone = useTimeZone()
   const [seenStart] = useState(event.start)
@@ -108,7 +132,7 @@ function Postpone({ concerned: { event }, onDone, onLeave }: ActProps) {
     flushSync(() => setAsked({ start, warnings: warnings.filter(own => own !== undefined) }))
   })
   const postponing = useAction(async (start: string) => {
-    await terminal.cancelling.postpone({ eventId, seenStart, start })
+    await terminal.cancelling.postpone({ eventId, seenStart, start, reason })
     await onDone()
     onLeave()
   })
@@ -124,7 +148,9 @@ function Postpone({ concerned: { event }, onDone, onLeave }: ActProps) {
           busy={postponing.busy}
           onYes={() => void postponing.run(start)}
           onNo={() => setAsked(undefined)}
-        />
+        >
+          {field}
+        </Question>
         <FailureCallout state={postponing.state} />
       </>
     )

@@ -36,14 +36,16 @@ const guests =
     const event = { ...seated.value.event, ...(isCancelled && { status: 'cancelled', cancellation }) }
     const waiting = [
       {
-        username: 'nora',
+        partyId: 'wish-1',
         name: 'Nora Galvin',
         phone: '087 555 0199',
         email: 'nora.galvin@example.org',
         tickets: 2,
       },
     ]
-    Object.assign(answers, { 'cancelling.concerned': { event, parties, waiting, sendsMail: true } })
+    Object.assign(answers, {
+      'cancelling.concerned': { event, parties, waiting, sendsMail: true, rung: ['order-3'] },
+    })
   }
 
 function moneyDue({ answers }: Recording) {

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react'
+import { useMemo, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { localAt } from '#shared/base/local-time'
 import type { Concerned } from '#shared/cancelling/contract'
@@ -6,6 +6,7 @@ import { amountOf } from '#shared/drawers/figures'
 import { useTimeZone } from '../../stores/terminal'
 import { Card } from '../../ui/card'
 import { saveFile } from '../../ui/documents'
+import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { KeyedButton } from '../../ui/keyed-button'
 import { useAsOrderOrigin } from '../../ui/order-origin'
@@ -20,6 +21,7 @@ import { BankForm, tickColumn } from './bank-form'
 import { columnsOf } from './columns'
 import { dueByBank, fitting, type ListName, listAsCsv, mustBeTold, rowsOn } from './lists'
 import { partsOf } from './people'
+import { useCalls } from './use-calls'
 
 const text = laterText.cancellingText
 const shownAtMost = 200
@@ -45,7 +47,19 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
   const [list, setList] = useState<ListName>('all')
   const [typed, setTyped] = useState('')
   const [ticked, setTicked] = useState<readonly string[]>([])
-  const listed = rowsOn(list, concerned)
+  const isBooking = list === 'bank' && isManager
+  const isCalling = list === 'phone' && Boolean(event.cancellation || event.postponement)
+  const calls = useCalls(concerned, onChanged)
+  // Rows and columns keep their identity while somebody types, or the table would be too slow for a scanner.
+  const listed = useMemo(() => rowsOn(list, concerned), [list, concerned])
+  const columns = useMemo(
+    () => [
+      ...(isBooking ? [tickColumn(ticked, setTicked)] : []),
+      ...(isCalling ? [calls.column] : []),
+      ...columnsOf(list, event.currency, timeZone),
+    ],
+    [isBooking, isCalling, ticked, calls.column, list, event.currency, timeZone],
+  )
   const sought = typed.trim()
   const found = listed.filter(fitting(sought))
   const orders = sought
@@ -69,7 +83,6 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
   useAsOrderOrigin(text.topic)
   const unreachable = parties.filter(own => mustBeTold(own) && !own.phone && !own.email && !own.mail).length
   const mailed = parties.filter(own => mustBeTold(own) && own.mail === 'in-time').length
-  const isBooking = list === 'bank' && isManager
   const save = async () =>
     saveFile(
       listAsCsv(list, concerned, await booksWords(), timeZone),
@@ -130,10 +143,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
         <Card className="min-h-52 overflow-hidden print:block print:overflow-visible print:border-0 print:shadow-none print:*:overflow-visible print:[&_:is(td,th)]:px-1.5">
           <Table
             caption={text.lists[list]}
-            columns={[
-              ...(isBooking ? [tickColumn(ticked, setTicked)] : []),
-              ...columnsOf(list, event.currency, timeZone),
-            ]}
+            columns={columns}
             rows={isPrinting ? listed : found.slice(0, shownAtMost)}
             rowKey={own => own.orderId}
             empty={listed.length > 0 ? ordersText.nothing(sought) : text.empty[list]}
@@ -142,6 +152,12 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
       </div>
       {found.length > shownAtMost && (
         <p className="text-ink-soft text-meta print:hidden">{text.more(found.length - shownAtMost)}</p>
+      )}
+      {calls.failure !== undefined && <FailureCallout state={{ status: 'failed', failure: calls.failure }} />}
+      {isCalling && listed.length > 0 && (
+        <p role="status" className="text-label">
+          {text.calls.reached(listed.filter(calls.isRung).length, listed.length)}
+        </p>
       )}
       {list === 'phone' && !concerned.sendsMail && <p className="text-meta text-warn">{text.noMail}</p>}
       {list === 'phone' && mailed > 0 && <p className="text-ink-soft text-meta">{text.mailed(mailed)}</p>}

@@ -45,7 +45,7 @@ export function rowsOn(list: ListName, { event, parties, waiting, sendsMail = fa
   const waiters = waiting.map(
     (own): ConcernedParty => ({
       ...own,
-      orderId: own.username,
+      orderId: own.partyId,
       number: '',
       state: 'waiting',
       keptTickets: 0,

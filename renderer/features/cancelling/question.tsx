@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { Callout } from '../../ui/banner'
 import { KeyedButton } from '../../ui/keyed-button'
 
@@ -8,10 +9,11 @@ interface QuestionProps {
   busy: boolean
   onYes(): void
   onNo(): void
+  children?: ReactNode
 }
 
 /** The last question before an act that cannot be undone. Unlike a `Doubt`, it stays while the list is read, and its sum stays live. */
-export function Question({ ask, warnings = [], answers, busy, onYes, onNo }: QuestionProps) {
+export function Question({ ask, warnings = [], answers, busy, onYes, onNo, children }: QuestionProps) {
   return (
     <Callout tone="warn" title={ask}>
       {warnings.map(warning => (
@@ -19,6 +21,7 @@ export function Question({ ask, warnings = [], answers, busy, onYes, onNo }: Que
           {warning}
         </p>
       ))}
+      {children}
       <span className="mt-1.5 flex flex-wrap gap-1.5">
         <KeyedButton kind="danger" keys="Alt+Y" busy={busy} onPress={onYes}>
           {answers.yes}

@@ -17,8 +17,16 @@ async function find(typed: string) {
   return { typed, ...(await terminal.orders.find({ of: { by: 'text', text: typed.slice(0, 400) } })) }
 }
 
-/** For a guest who is not on the list: their orders that were released or given back, or are for another performance. */
-export function OtherOrders({ eventId, typed }: { eventId: string; typed: string }) {
+interface OtherOrdersProps {
+  eventId: string
+  typed: string
+  /** Names on the list that sound like the typed one. */
+  alike: readonly string[]
+  onName(name: string): void
+}
+
+/** For a guest who is not on the list: their orders that were released or given back, or are for another performance, and names that sound alike. */
+export function OtherOrders({ eventId, typed, alike, onName }: OtherOrdersProps) {
   const timeZone = useTimeZone()
   const { answer } = useRead(() => find(typed), typed)
   const ownOf = ({ events }: OrderRow) => events.find(event => event.eventId === eventId)
@@ -46,6 +54,19 @@ export function OtherOrders({ eventId, typed }: { eventId: string; typed: string
           </Link>
         )
       })}
+      {alike.length > 0 && <p className="mt-2 text-ink-soft">{text.soundAlike}</p>}
+      {alike.slice(0, mostShown).map(name => (
+        <button
+          key={name}
+          type="button"
+          data-found
+          onMouseDown={press => press.preventDefault()}
+          onClick={() => onName(name)}
+          className="-mx-2 min-h-9 rounded-control px-2 text-left text-accent text-label hover:bg-hover"
+        >
+          <bdi>{name}</bdi>
+        </button>
+      ))}
     </div>
   )
 }

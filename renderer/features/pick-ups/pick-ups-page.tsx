@@ -1,6 +1,7 @@
 import { useEffect, useId, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { folded, searchText, seeker } from '#shared/base/folded'
+import { soundsLike } from '#shared/base/sounds-like'
 import type { EventSummary } from '#shared/events/contract'
 import { seeksSeat } from '#shared/halls/typed-seat'
 import { isTypedNumber } from '#shared/orders/numbers'
@@ -69,6 +70,10 @@ function rowsFor(all: readonly PickUp[], typed: string): PickUp[] {
   const rows = named.length > 0 ? named : all.filter(row => fits(searchText(row.guestOf ?? '')))
   return [...rows.filter(isAwaited), ...rows.filter(row => !isAwaited(row))]
 }
+
+const namesLike = (all: readonly PickUp[], typed: string): string[] => [
+  ...new Set(all.flatMap(({ name }) => (name && soundsLike(typed, name) ? name : []))),
+]
 
 function List({ event, list }: { event: EventSummary; list: PickUpList }) {
   const [, navigate] = useLocation()
@@ -154,7 +159,12 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
         {rows.length > 0 ? (
           <Rows id={listId} rows={rows} chosen={chosen} onChoose={row => setChosenId(row.orderId)} />
         ) : typed.trim() ? (
-          <OtherOrders eventId={event.eventId} typed={typed.trim()} />
+          <OtherOrders
+            eventId={event.eventId}
+            typed={typed.trim()}
+            alike={namesLike(list.rows, typed)}
+            onName={type}
+          />
         ) : (
           <p className="px-4 py-6 text-ink-soft">{text.nobody}</p>
         )}

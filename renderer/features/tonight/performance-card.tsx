@@ -54,7 +54,8 @@ export function PerformanceCard(props: {
         <Link href={counterPath(eventId)} className={rowLook}>
           <span className="col-start-2 text-label">{text.sold}</span>
           <EveningFigure value={sold}>
-            {status !== 'cancelled' && text.ofCapacity(capacity, left, reserved)}
+            {status !== 'cancelled' &&
+              text.ofCapacity(capacity, left, reserved, event.isOnlyAccessLeft ?? false)}
           </EveningFigure>
         </Link>
         {topics.map((topic, at) => (

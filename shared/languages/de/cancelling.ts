@@ -35,11 +35,11 @@ export const cancellingText: Catalogue['cancellingText'] = {
     gift: 'Geschenkkarten',
     paid: 'Erledigt',
   },
+  reason: 'Der Grund, wie ihn die E-Mail an die Gäste nennen soll (freiwillig)',
   cancel: {
     open: 'Vorstellung absagen…',
     ask: (n, sum) =>
       `Endgültig absagen? ${tickets(n)} ${isOne(n) ? 'verfällt' : 'verfallen'}, und ${sum} gehen zurück: auf Geschenkkarten sofort, der Rest, wenn Sie ihn auszahlen.`,
-    mails: 'Kunden mit Adresse bekommen eine E-Mail. Einen Grund können Sie ihnen danach schreiben.',
     hasBegun: 'Der Einlass hat begonnen. Auch wer schon im Haus ist, bekommt sein Geld zurück.',
     answers: { yes: 'Vorstellung absagen', no: 'Behalten' },
   },
@@ -71,6 +71,11 @@ export const cancellingText: Catalogue['cancellingText'] = {
   find: 'Name, Platz, Nummer',
   several: n => `${orders(n)} passen. Wählen Sie mit ↑ und ↓, und drücken Sie Enter.`,
   more: n => `${count(n)} weitere. Suchen Sie danach; Ausdruck und Datei enthalten alle.`,
+  calls: {
+    title: 'Erreicht',
+    tick: name => `${name} weiß Bescheid`,
+    reached: (n, all) => `${count(n)} von ${count(all)} erreicht. Jede Kasse zeigt die Haken.`,
+  },
   mailLate: 'Wird vielleicht zu spät gelesen',
   mailed: n => `Nicht aufgeführt: ${orders(n)} mit E-Mail spätestens drei Stunden vor Beginn.`,
   noMail: 'Das Haus verschickt keine E-Mails. Schreiben Sie selbst an alle, die kein Telefon haben.',

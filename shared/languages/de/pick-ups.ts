@@ -5,6 +5,7 @@ export const pickUpsText: Catalogue['pickUpsText'] = {
   title: 'Abholung',
   search: 'Name, Telefon, Platz oder Auftragsnummer',
   nobody: 'An der Kasse wird niemand erwartet.',
+  soundAlike: 'Auf der Liste, mit ähnlich klingendem Namen:',
   noMatch: 'Niemand auf dieser Liste passt dazu. Strg+K durchsucht alle Aufträge.',
   otherOrders: 'Niemand auf dieser Liste passt dazu, aber diese Aufträge:',
   othersWait: name =>

@@ -9,8 +9,8 @@ export const tonightText: Catalogue['tonightText'] = {
   toGuests: 'Ihre Gäste und die Wartenden stehen unter Ausfall.',
   postponedTo: start => `Verschoben auf ${start}`,
   sold: 'Verkauft',
-  ofCapacity: (capacity, left, reserved) =>
-    `von ${count(capacity)}, ${left > 0 ? count(left) : 'nichts'} frei${reserved > 0 ? `, ${count(reserved)} reserviert` : ''}`,
+  ofCapacity: (capacity, left, reserved, isOnlyAccess) =>
+    `von ${count(capacity)}, ${left > 0 ? count(left) : 'nichts'} frei${isOnlyAccess ? ' für Rollstuhl und Begleitung' : ''}${reserved > 0 ? `, ${count(reserved)} reserviert` : ''}`,
   cancelled: 'Die Vorstellung ist abgesagt',
   back: 'Alle Vorstellungen dieses Tages',
   topics: 'Listen dieser Vorstellung',

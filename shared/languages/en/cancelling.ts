@@ -34,12 +34,11 @@ export const cancellingText = {
     gift: 'Gift cards',
     paid: 'Settled',
   },
+  reason: 'The reason, as the guests’ e-mail is to give it (optional)',
   cancel: {
     open: 'Cancel the performance…',
     ask: (n: number, sum: string) =>
       `Cancel it for good? ${tickets(n)} ${isOne(n) ? 'ends' : 'end'}, and ${sum} goes back: to gift cards at once, the rest when you pay it.`,
-    mails:
-      'Customers with an address get an e-mail. To give them a reason, choose Write to the guests afterwards.',
     hasBegun: 'Its doors have opened. Guests who are inside get their money back too.',
     answers: { yes: 'Cancel the performance', no: 'Keep it' },
   },
@@ -72,6 +71,11 @@ export const cancellingText = {
   find: 'Name, seat or number',
   several: (n: number) => `${orders(n)} match. Choose with ↑ and ↓, then press Enter.`,
   more: (n: number) => `${count(n)} more. Search for them; paper and file have all.`,
+  calls: {
+    title: 'Told',
+    tick: (name: string) => `${name} has been told`,
+    reached: (n: number, all: number) => `${count(n)} of ${count(all)} told. Every till shows the ticks.`,
+  },
   mailLate: 'May not be read in time',
   mailed: (n: number) =>
     `Not listed: ${orders(n)} whose e-mail goes out at least three hours before the start.`,

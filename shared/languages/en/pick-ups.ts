@@ -4,6 +4,7 @@ export const pickUpsText = {
   title: 'Pick-ups',
   search: 'Name, telephone, seat or order number',
   nobody: 'Nobody is expected at the window.',
+  soundAlike: 'On the list, with a name that sounds alike:',
   noMatch: 'Nobody on this list fits that. Ctrl+K searches all orders.',
   otherOrders: 'Nobody on this list fits that, but these orders do:',
   othersWait: (name: string) =>

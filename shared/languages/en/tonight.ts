@@ -9,8 +9,8 @@ export const tonightText = {
   toGuests: 'Its guests, and those who were waiting, are under Call off.',
   postponedTo: (start: string) => `Postponed to ${start}`,
   sold: 'Sold',
-  ofCapacity: (capacity: number, left: number, reserved: number) =>
-    `of ${count(capacity)}, ${left > 0 ? count(left) : 'none'} free${reserved > 0 ? `, ${count(reserved)} reserved` : ''}`,
+  ofCapacity: (capacity: number, left: number, reserved: number, isOnlyAccess: boolean) =>
+    `of ${count(capacity)}, ${left > 0 ? count(left) : 'none'} free${isOnlyAccess ? ' for wheelchairs and companions' : ''}${reserved > 0 ? `, ${count(reserved)} reserved` : ''}`,
   cancelled: 'The performance is cancelled',
   back: 'All performances of this day',
   topics: 'Lists of this performance',

@@ -8,6 +8,7 @@ export const counterText = {
   tickets,
   seats,
   left: commonText.placesLeft,
+  accessLeft: (left: number) => `Access only: ${left}`,
 
   // Events
   events: 'Events',

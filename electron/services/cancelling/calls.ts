@@ -1,0 +1,34 @@
+import type { Input } from '#shared/contract/service'
+import type { Event } from '#shared/events/event'
+import { allUnder } from '../../cluster/all-under'
+import { keyspace } from '../../keyspace'
+import type { Actor } from '../../terminal/book'
+import { instantOf } from '../../terminal/clock'
+import { editRecord } from '../../terminal/edit-record'
+import { type Parts, readEvent } from './parts'
+
+/* The ticks of the telephone list. A tick counts only for the news that the guest was told. */
+
+const newsOf = ({ cancellation, start }: Event) => (cancellation ? 'cancelled' : start)
+
+export async function markRung(
+  parts: Parts,
+  by: Actor,
+  { eventId, partyIds, isRung }: Input<'cancelling', 'markRung'>,
+): Promise<void> {
+  const event = await readEvent(parts, eventId)
+  const deed = { eventId, news: newsOf(event), at: instantOf(parts.clock), by: by.username }
+  const kind = keyspace.rung
+  for (const partyId of partyIds)
+    await editRecord(parts, { kind, key: kind.key(eventId, partyId), by, what: event.name }, () => ({
+      value: isRung ? { ...deed, partyId } : undefined,
+      unrecorded: true,
+    }))
+}
+
+export async function rungAt({ connection }: Parts, event: Event): Promise<string[]> {
+  return (await allUnder(connection, keyspace.rung.prefix(event.eventId))).flatMap(({ value }) => {
+    const call = keyspace.rung.decode(value)
+    return call.ok && call.value.news === newsOf(event) ? call.value.partyId : []
+  })
+}

@@ -1,0 +1,41 @@
+import { useMemo, useState } from 'react'
+import type { Concerned } from '#shared/cancelling/contract'
+import { terminal } from '../../transport'
+import type { Column } from '../../ui/table'
+import { laterText } from '../../ui/text/later'
+import { partsOf, type Row } from './people'
+
+const text = laterText.cancellingText.calls
+
+/** The telephone list's ticks, which all tills share. A tick shows at once, and goes again if it cannot be stored. */
+export function useCalls({ event: { eventId }, rung }: Concerned, onChanged: () => Promise<void>) {
+  const [pending, setPending] = useState<ReadonlyMap<string, boolean>>(new Map())
+  const [failure, setFailure] = useState<unknown>()
+  return useMemo(() => {
+    const stored = new Set(rung)
+    const isRung = (row: Row) =>
+      pending.get(row.orderId) ?? partsOf(row).every(({ orderId }) => stored.has(orderId))
+    async function mark(row: Row, is: boolean) {
+      setFailure(undefined)
+      setPending(now => new Map(now).set(row.orderId, is))
+      const partyIds = partsOf(row).map(({ orderId }) => orderId)
+      await terminal.cancelling.markRung({ eventId, partyIds, isRung: is }).then(onChanged, setFailure)
+      setPending(now => new Map([...now].filter(([id, was]) => id !== row.orderId || was !== is)))
+    }
+    const column: Column<Row> = {
+      id: 'rung',
+      title: text.title,
+      className: 'w-0',
+      cell: row => (
+        <input
+          type="checkbox"
+          aria-label={text.tick(row.name ?? row.number)}
+          checked={isRung(row)}
+          onChange={({ target }) => void mark(row, target.checked)}
+          className="block size-4 accent-accent-fill"
+        />
+      ),
+    }
+    return { column, isRung, failure }
+  }, [eventId, rung, pending, failure, onChanged])
+}

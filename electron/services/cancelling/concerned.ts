@@ -23,15 +23,11 @@ import { shopToPay } from '../../terminal/shops'
 import { allOrders, asFirstPaid, blankOrderIds, orderIdsOf, type Party, readOrders } from '../orders'
 import { wishesAt } from '../selling'
 import { rungAt } from './calls'
+import { isToldInTime, nightMs } from './notice'
 import { type Parts, readEvent } from './parts'
 
 /** A search is repeated after this time, because a recovery may have brought orders back. */
 const searchLastsMs = 10 * 60_000
-
-/** A guest who hears later than this before the start may be on the way already. */
-const noticeMs = 3 * 3_600_000
-
-const nightMs = 6 * 3_600_000
 
 /** By order, when the e-mail about an event's cancellation or new date goes out. `Infinity` where it may never. */
 export type MailTimes = (event: Event, orders: readonly Order[]) => Promise<Map<string, number>>
@@ -124,15 +120,9 @@ async function orderIdsPresent({ connection }: Parts, event: Event): Promise<Set
   return new Set(orderIds)
 }
 
-/** The guests of a postponed performance would come on its old date. */
-function withMail(
-  row: ConcernedParty,
-  atMs: number | undefined,
-  { start, cancellation, rescheduled }: Event,
-): ConcernedParty {
+function withMail(row: ConcernedParty, atMs: number | undefined, event: Event): ConcernedParty {
   if (atMs === undefined) return row
-  const starts = rescheduled && !cancellation ? [start, rescheduled.from] : [start]
-  return { ...row, mail: starts.every(at => atMs <= Date.parse(at) - noticeMs) ? 'in-time' : 'late' }
+  return { ...row, mail: isToldInTime(event, atMs) ? 'in-time' : 'late' }
 }
 
 async function waitingAt({ replica, customers }: Parts, eventId: string): Promise<Concerned['waiting']> {

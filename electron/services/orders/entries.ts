@@ -11,27 +11,44 @@ import type { Party } from './of-event'
 
 type Reading = Uses<'connection' | 'replica' | 'clock'>
 
+export type Entered = { eventId: string; ticketId: string; passages: Passage[] }
+
 const { entry } = keyspace
 
+const eventsOf = ({ replica: { state } }: Reading, { lines }: Order) =>
+  [...new Set(lines.map(({ eventId }) => eventId))].flatMap(
+    eventId => state.houses.get(eventId)?.event?.value ?? [],
+  )
+
 /** What the doors have recorded of an order's tickets that came, day by day. */
-export async function readEntries(
-  { connection, replica: { state }, clock }: Reading,
-  { orderId, lines }: Order,
-): Promise<{ eventId: string; ticketId: string; passages: Passage[] }[]> {
-  const dayOf = (at: number) => dayNumber(dayAt(state, at))
-  const prefixes = [...new Set(lines.map(({ eventId }) => eventId))]
-    .flatMap(eventId => state.houses.get(eventId)?.event?.value ?? [])
-    .flatMap(({ eventId, start, end = start }) => {
-      // A door can be opened for tomorrow's performance.
-      const [first, last] = [
-        dayOf(Date.parse(start)),
-        Math.min(dayOf(Date.parse(end)), dayOf(clock.now()) + 1),
-      ]
-      return Array.from({ length: last - first + 1 }, (_, n) =>
-        entry.prefix(eventId, dayText(first + n), orderId),
-      )
-    })
-    .slice(-maxOps)
+export function readEntries(reading: Reading, order: Order): Promise<Entered[]> {
+  const dayOf = (at: number) => dayNumber(dayAt(reading.replica.state, at))
+  const prefixes = eventsOf(reading, order).flatMap(({ eventId, start, end = start }) => {
+    // A door can be opened for tomorrow's performance.
+    const [first, last] = [
+      dayOf(Date.parse(start)),
+      Math.min(dayOf(Date.parse(end)), dayOf(reading.clock.now()) + 1),
+    ]
+    return Array.from({ length: last - first + 1 }, (_, n) =>
+      entry.prefix(eventId, dayText(first + n), order.orderId),
+    )
+  })
+  return entriesUnder(reading, prefixes.slice(-maxOps))
+}
+
+/** What they recorded on the nights that the order's performances were postponed from. */
+export function readEarlierEntries(reading: Reading, order: Order): Promise<Entered[]> {
+  const prefixes = eventsOf(reading, order).flatMap(({ eventId, postponement }) => {
+    if (!postponement) return []
+    const soldFor = order.lines.flatMap(line => (line.eventId === eventId && line.eventStart) || [])
+    return [postponement.from, ...soldFor].map(start =>
+      entry.prefix(eventId, dayAt(reading.replica.state, Date.parse(start)), order.orderId),
+    )
+  })
+  return entriesUnder(reading, [...new Set(prefixes)].slice(-maxOps))
+}
+
+async function entriesUnder({ connection }: Reading, prefixes: readonly string[]): Promise<Entered[]> {
   if (prefixes.length === 0) return []
   const { results } = await connection.txn({
     compare: [],

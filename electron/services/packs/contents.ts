@@ -20,18 +20,19 @@ const gap = '______'
 export async function readRecords(parts: Parts, eventId: string, division: Division) {
   const at = instantOf(parts.clock)
   const parties = await standingsOf(parts, await parts.orders.partiesAt(eventId))
-  const used = new Set((await readBlanks(parts, eventId)).map(({ blank }) => blank))
-  return { eventId, at, division, parties, used }
+  return { eventId, at, division, parties, entered: await readBlanks(parts, eventId) }
 }
 export type Records = Awaited<ReturnType<typeof readRecords>>
 
-function gathered(parts: Parts, { eventId, division, parties, used }: Records) {
+function gathered(parts: Parts, { eventId, division, parties, entered }: Records) {
+  const used = new Set(entered.map(({ blank }) => blank))
+  const clashes = entered.filter(({ state }) => state === 'clash')
   const { event, house } = performanceOf(parts, eventId)
   const issuer = paperHouse(parts.replica.state, event.venueId)
   const isWindow = division.windows.includes(parts.terminalId)
   const blanks = isWindow ? blanksOf(division, parts.terminalId).filter(blank => !used.has(blank)) : []
   const words = { ...wordingOf(issuer), text: catalogues[issuer.language].packsText.paper }
-  return { parts, division, parties, event, house, issuer, isWindow, blanks, words }
+  return { parts, division, parties, clashes, event, house, issuer, isWindow, blanks, words }
 }
 type Gathered = ReturnType<typeof gathered>
 
@@ -95,7 +96,7 @@ export function packOf(parts: Parts, records: Records): Bundle {
   }
 }
 
-function guests({ parties, issuer, words: { text, formatMoney } }: Gathered): PaperSection[] {
+function guests({ parties, clashes, issuer, words: { text, formatMoney } }: Gathered): PaperSection[] {
   const named = parties.filter(({ name, row }) => name || isToPay(row) || isToHandOut(row))
   const lines = named.flatMap(({ name, lines: own, order, row }): PaperLine[] => [
     {
@@ -120,7 +121,14 @@ function guests({ parties, issuer, words: { text, formatMoney } }: Gathered): Pa
     { label: text.nameless, value: String(ticketsOf(parties) - ticketsOf(named)) },
     { label: text.total, value: String(ticketsOf(parties)), look: 'sum' },
   ]
-  return [{ title: text.aToZ, lines: [...lines, ...sums] }]
+  const placeless = clashes.map(({ blank, number }) => ({
+    label: `[ ] ${text.blank(blank)} · ${number}`,
+    value: text.paid,
+  }))
+  return [
+    { title: text.aToZ, lines: [...lines, ...sums] },
+    ...(placeless.length > 0 ? [{ title: text.withoutPlace, lines: placeless }] : []),
+  ]
 }
 
 /** Neighbours of which `say` says the same. Seats of which it says nothing are left out. */

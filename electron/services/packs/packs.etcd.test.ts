@@ -192,6 +192,8 @@ it('gives a blank its seat after sales have ended, and books only its money if t
     { blank: 103, state: 'seated', totalMinor: 15_00 },
     { blank: 104, state: 'seated' },
   ])
+  await page.packs.save({ eventId })
+  expect((await packAt(till)).html).toMatch(/Guests without a place.*Blank 102/s)
   expect(await page.orders.get({ orderId: clash.orderId })).toMatchObject({
     customerName: 'Blank 102',
     note: expect.stringContaining('Row A, seat 1'),

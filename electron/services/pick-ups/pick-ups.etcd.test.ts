@@ -210,6 +210,12 @@ it('counts an envelope as collected at its first scan, but not while a part of t
     readings: [signer.sign({ ...young, ...place(1), issue: 1 })],
   })
   await told(Promise.resolve(live), ({ rows }) => rows[0]?.state === 'in')
+
+  // The guests keep their tickets for the new date.
+  const { start: seenStart } = (await till.page.cancelling.concerned({ eventId })).event
+  const start = new Date(Date.parse(seenStart) + 7 * 86_400_000).toISOString()
+  await till.page.cancelling.postpone({ eventId, seenStart, start })
+  await expect.poll(states).toEqual(['collected'])
 })
 
 it('sells no seat of an overdue reservation whose people were let in', async () => {

@@ -12,7 +12,7 @@ import { withEventsNow } from '../../replica'
 import type { Terminal } from '../../terminal/capability'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { wasHandedOut } from '../audience'
-import { cameOf, type Orders, type Party, readEntries } from '../orders'
+import { cameOf, type Entered, type Orders, type Party, readEarlierEntries, readEntries } from '../orders'
 import type { Paper } from '../paper'
 import { isHere, wishesAt } from '../selling'
 
@@ -61,7 +61,8 @@ export async function stateOf(
   if (envelope?.collected) return 'collected'
   if (!(await wasLeft(parts, order, envelope))) return 'delivered'
   if (await hasCome(parts, order)) return 'in'
-  if (wasReprinted(order, envelope?.leftAt)) return 'collected'
+  if (wasReprinted(order, envelope?.leftAt) || wasScanned(await readEarlierEntries(parts, order)))
+    return 'collected'
   if (!envelope?.printed) return 'unprinted'
   return envelope.printed === ticketsHash(parts, order) ? 'printed' : 'outdated'
 }
@@ -75,13 +76,13 @@ async function wasLeft(parts: Parts, order: Order, envelope: Envelope | undefine
   )
 }
 
+const wasScanned = (entries: readonly Entered[]): boolean =>
+  entries.some(({ passages }) => passages.some(({ how }) => how === 'scan' || how === 'program'))
+
 /** Whether an order's people need no tickets any more: a door has scanned one of them, or let all in by name. */
 async function hasCome(parts: Parts, order: Order): Promise<boolean> {
   const entries = await readEntries(parts, order)
-  const isScanned = entries.some(({ passages }) =>
-    passages.some(({ how }) => how === 'scan' || how === 'program'),
-  )
-  return isScanned || (entries.length > 0 && entries.length >= keptLines(order).length)
+  return wasScanned(entries) || (entries.length > 0 && entries.length >= keptLines(order).length)
 }
 
 /** A reprint of all tickets is for a guest at the window, except after a move, which reprints for everybody. */

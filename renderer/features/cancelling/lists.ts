@@ -8,7 +8,7 @@ import type { Catalogue } from '#shared/languages/index'
 import { isTypedNumber } from '#shared/orders/numbers'
 import { sum } from '#shared/orders/worth'
 import { inCash } from '../../stores/terminal'
-import { byPerson, partsOf, type Row } from './people'
+import { byPerson, hasTick, partsOf, type Row } from './people'
 
 export type ListName = 'all' | 'phone' | 'bank'
 
@@ -55,6 +55,12 @@ export function rowsOn(list: ListName, { event, parties, waiting, sendsMail = fa
   )
   const byPhone = listed.toSorted((one, other) => Number(!one.phone) - Number(!other.phone))
   return byPerson([...byPhone, ...waiters])
+}
+
+/** How many people on the telephone list have no tick. */
+export function stillToRing(concerned: Concerned): number {
+  const rung = new Set(concerned.rung)
+  return rowsOn('phone', concerned).filter(row => !hasTick(row, rung)).length
 }
 
 /** Whether a typed name, telephone, order number, seat or end of a card's number is a party's. */

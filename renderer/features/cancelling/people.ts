@@ -8,6 +8,9 @@ export type Row = ConcernedParty & { parts?: ConcernedParty[] }
 
 export const partsOf = (row: Row): ConcernedParty[] => row.parts ?? [row]
 
+export const hasTick = (row: Row, rung: ReadonlySet<string>): boolean =>
+  partsOf(row).every(({ orderId }) => rung.has(orderId))
+
 /** Guests of one hotel share a telephone, so the name counts too. */
 const personOf = ({ name = '', phone, email, orderId }: ConcernedParty) =>
   `${joined(name)} ${(phone && nationalNumber(phone)) || email || orderId}`

@@ -2,7 +2,8 @@ import type { EventSummary } from '#shared/events/contract'
 import { EveningFigure } from '../../ui/evening-figure'
 import { formatMoney } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
-import { owedOf } from './lists'
+import { useNow } from '../../ui/use-now'
+import { owedOf, stillToRing } from './lists'
 import { useConcerned } from './use-concerned'
 
 const text = laterText.cancellingText
@@ -17,15 +18,16 @@ export function CancellingSummary({ event }: { event: EventSummary }) {
   )
 }
 
-function StillDue({ event: { eventId, currency } }: { event: EventSummary }) {
+function StillDue({ event: { eventId, currency, start } }: { event: EventSummary }) {
   const { answer, state } = useConcerned(eventId, againMs)
+  const isAhead = useNow(againMs) < Date.parse(start)
   if (!answer || state.status === 'failed') return <EveningFigure />
   const { orders: owed, openMinor, cashMinor } = owedOf(answer)
+  const toRing = isAhead ? stillToRing(answer) : 0
+  const due = owed > 0 && text.summary.due(formatMoney(openMinor, currency), formatMoney(cashMinor, currency))
   return (
-    <EveningFigure value={owed} isDue={owed > 0}>
-      {owed > 0
-        ? text.summary.due(formatMoney(openMinor, currency), formatMoney(cashMinor, currency))
-        : text.summary.settled}
+    <EveningFigure value={toRing || owed} isDue={toRing + owed > 0}>
+      {toRing > 0 ? [text.summary.toRing, due].filter(Boolean).join('; ') : due || text.summary.settled}
     </EveningFigure>
   )
 }

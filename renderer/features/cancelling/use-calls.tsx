@@ -3,7 +3,7 @@ import type { Concerned } from '#shared/cancelling/contract'
 import { terminal } from '../../transport'
 import type { Column } from '../../ui/table'
 import { laterText } from '../../ui/text/later'
-import { partsOf, type Row } from './people'
+import { hasTick, partsOf, type Row } from './people'
 
 const text = laterText.cancellingText.calls
 
@@ -13,8 +13,7 @@ export function useCalls({ event: { eventId }, rung }: Concerned, onChanged: () 
   const [failure, setFailure] = useState<unknown>()
   return useMemo(() => {
     const stored = new Set(rung)
-    const isRung = (row: Row) =>
-      pending.get(row.orderId) ?? partsOf(row).every(({ orderId }) => stored.has(orderId))
+    const isRung = (row: Row) => pending.get(row.orderId) ?? hasTick(row, stored)
     async function mark(row: Row, is: boolean) {
       setFailure(undefined)
       setPending(now => new Map(now).set(row.orderId, is))

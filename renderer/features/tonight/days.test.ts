@@ -33,7 +33,7 @@ it('stays with the evening after midnight, unless the house was dark', () => {
   expect(days).toEqual([before, before, after])
 })
 
-it('keeps a postponed performance on its old day, unless it only begins later or is cancelled', () => {
+it('keeps a postponed performance on its old day, also once it is cancelled, unless it only begins later', () => {
   const kept = [next, late, { ...next, status: 'cancelled' as const }].map(one =>
     wasPostponedFrom(
       dayNumber('2026-11-20'),
@@ -41,7 +41,7 @@ it('keeps a postponed performance on its old day, unless it only begins later or
       ms => momentOf(ms).day,
     ),
   )
-  expect(kept).toEqual([true, false, false])
+  expect(kept).toEqual([true, false, true])
 })
 
 it('turns to the evening when the matinée has stopped selling', () => {

@@ -28,7 +28,7 @@ export function byDay<Row extends Timed>(
 export const todayOf = (events: readonly Timed[], businessDay: number, calendarDay: number, dayOf: DayOf) =>
   byDay(events, businessDay, dayOf).get(businessDay)?.length ? businessDay : calendarDay
 
-/** Whether the performance was to be on this day, and will be on another. */
+/** Whether the performance was to be on this day, and was moved to another. Its guests may come even if that one is cancelled. */
 export const wasPostponedFrom = (
   day: number,
   { postponedFrom, start, status }: Timed,
@@ -36,7 +36,6 @@ export const wasPostponedFrom = (
 ): boolean =>
   postponedFrom !== undefined &&
   status !== 'archived' &&
-  status !== 'cancelled' &&
   dayOf(Date.parse(postponedFrom)) === day &&
   dayOf(Date.parse(start)) !== day
 

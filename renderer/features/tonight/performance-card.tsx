@@ -42,7 +42,7 @@ export function PerformanceCard(props: {
             {text.cancelled}
           </p>
         )}
-        {onNewDay && (
+        {onNewDay && status !== 'cancelled' && (
           <button
             type="button"
             onClick={onNewDay}

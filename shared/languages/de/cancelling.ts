@@ -9,6 +9,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
   back: 'Zurück zur Veranstaltung',
   summary: {
     due: (sum, cash) => `zu erstatten: ${sum}, davon ${cash} bar`,
+    toRing: 'noch anzurufen',
     settled: 'Gäste und Geld: nichts zu erstatten',
   },
   standing: {

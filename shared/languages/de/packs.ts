@@ -98,6 +98,7 @@ export const packsText: Catalogue['packsText'] = {
     toCollect: 'bezahlt, hinterlegt',
     paid: 'bezahlt',
     nameless: 'Tickets ohne Namen',
+    withoutPlace: 'Gäste ohne Platz',
     total: 'Verkauft und reserviert',
     freeAt: till => `frei, bei ${till}`,
     held: 'vom Haus gesperrt',

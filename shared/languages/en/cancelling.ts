@@ -9,6 +9,7 @@ export const cancellingText = {
   back: 'Back to the event',
   summary: {
     due: (sum: string, cash: string) => `to pay back: ${sum}, of it ${cash} in cash`,
+    toRing: 'still to ring',
     settled: 'Guests and money: nothing is due back',
   },
   standing: {

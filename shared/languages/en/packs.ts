@@ -96,6 +96,7 @@ export const packsText = {
     toCollect: 'paid, to collect',
     paid: 'paid',
     nameless: 'Tickets without a name',
+    withoutPlace: 'Guests without a place',
     total: 'Sold and reserved',
     freeAt: (till: string) => `free, at ${till}`,
     held: 'held by the house',

@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { DoorParty } from '#shared/door/contract'
 import type { Way } from '#shared/door/entry'
+import { placesBySection } from '../../../till/rules/row-seats'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
@@ -36,10 +37,15 @@ const typingMs = 60
 const isWriting = ({ key, ctrlKey, metaKey }: KeyboardEvent) =>
   /^[\p{L}\d]$/u.test(key) && !ctrlKey && !metaKey
 
-const standingOf = ({ needsNoScan, tickets }: Pick<DoorParty, 'needsNoScan' | 'tickets'>) =>
-  needsNoScan
-    ? text.find.needsNoScan
-    : tickets.length > 0 && text.find.inside(tickets.filter(({ used }) => used).length, tickets.length)
+const seatsShown = 6
+
+/** Whoever was let in unpaid is in all the same. */
+function standingOf({ isPaid, needsNoScan, tickets }: DoorParty): string {
+  const inside = tickets.filter(({ used }) => used).length
+  const howMany = tickets.length > 0 && text.find.inside(inside, tickets.length)
+  if (!isPaid) return dotted(text.results.unpaid, inside > 0 && howMany)
+  return dotted(needsNoScan ? text.find.needsNoScan : howMany)
+}
 
 /** Finds people without a ticket in their hand. The field takes the focus at the first letter, and not before. */
 export function PartySearch({
@@ -126,8 +132,8 @@ export function PartySearch({
       />
       <FailureCallout state={state} />
       <ul className="grid min-h-0 gap-1 overflow-y-auto">
-        {parties.map(({ orderId, eventId, name, number, isPaid, needsNoScan, tickets }, n) => (
-          <li key={`${orderId} ${eventId}`} ref={n === at ? reveal : undefined}>
+        {parties.map((one, n) => (
+          <li key={`${one.orderId} ${one.eventId}`} ref={n === at ? reveal : undefined}>
             <button
               type="button"
               aria-current={n === at}
@@ -137,11 +143,11 @@ export function PartySearch({
                 setIsOpened(true)
               }}
             >
-              <span className="text-panel">{name ?? dotted(text.find.noName, number)}</span>
+              <span className="text-panel">{one.name ?? dotted(text.find.noName, one.number)}</span>
               <span className="text-ink-soft">
                 {dotted(
-                  isPaid ? standingOf({ needsNoScan, tickets }) : text.results.unpaid,
-                  tickets[0]?.placeLabel ? seatWords(tickets[0]) : text.find.noPlace,
+                  standingOf(one),
+                  one.tickets[0]?.placeLabel ? placesBySection(one.tickets, seatsShown) : text.find.noPlace,
                 )}
               </span>
             </button>

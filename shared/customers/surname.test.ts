@@ -37,6 +37,10 @@ it.each([
   ['The Walsh family', 'Walsh family, The'],
   ['Mary Byrne RTÉ', 'Byrne, Mary RTÉ'],
   ['Mary Ann LEE', 'LEE, Mary Ann'],
+  ["O'BRIEN Sean", "O'BRIEN, Sean"],
+  ['McCARTHY Mary Ann', 'McCARTHY, Mary Ann'],
+  ['JRR Tolkien', 'Tolkien, JRR'],
+  ['ANN LEE', 'LEE, ANN'],
   ['Rathmore School', 'Rathmore School'],
   ['Grundschule am Park', 'Grundschule am Park'],
 ])('files %j as %j', (name, filed) => {

@@ -15,15 +15,20 @@ export const isOrganisation = (name: string): boolean => organisation.test(folde
 
 const bareName = (name: string) => name.trim().replace(afterName, '').replace(initials, '').trimEnd()
 
+/** `O'BRIEN Sean`: capitals before an ordinary name are the surname, unless they are initials or a title. */
+const capitalsFirst =
+  /^(?!(?:MISS|PROF|REVD?|SIR|DAME|LORD|LADY|HERR|FRAU|VIP)\s)((?:Ma?c)?(?=\S*[AEIOUYÁÉÍÓÚÄÖÜ])[\p{Lu}'’-]{3,})\s+(?=\p{Lu}\p{Ll})/u
+
 /** A name as a list from A to Z has it: `Ada Lovelace` is `Lovelace, Ada`. One with a comma, or an organisation's, stays as it was typed. */
 export function surnameFirst(name: string): string {
   const whole = name.trim()
   const bare = bareName(whole)
   const words = bare.split(betweenNames)
-  const filed =
-    /,|\s\d+$/.test(bare) || isOrganisation(bare) || words.length < 2
-      ? words.join(' ')
-      : `${words.at(-1)}, ${words.slice(0, -1).join(' ')}`
+  const staysAsTyped = /,|\s\d+$/.test(bare) || isOrganisation(bare) || words.length < 2
+  const turned = capitalsFirst.test(bare)
+    ? bare.replace(capitalsFirst, '$1, ')
+    : `${words.at(-1)}, ${words.slice(0, -1).join(' ')}`
+  const filed = staysAsTyped ? words.join(' ') : turned
   return filed + whole.slice(bare.length)
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { ticketsMinor } from '../orders/order'
-import { partyOf, termsOf, unmetPrice, withPartyShares } from './price-terms'
+import { partyOf, termsOf, unmetPrice, withPartyShares, withSharesOf } from './price-terms'
 
 const tickets = (
   length: number,
@@ -58,4 +58,14 @@ it('lets an exchange reseat what is left of a party or a group, but not add to i
   expect(unmetPrice(tickets(8, group), tickets(8, group, 'balcony'))).toBeUndefined()
   expect(unmetPrice(tickets(5, family), tickets(4, family))).toMatchObject({ rule: 'party', has: 5 })
   expect(unmetPrice(tickets(9, group), tickets(8, group))).toMatchObject({ rule: 'from', has: 9 })
+})
+
+it('keeps a guest’s ticket free at another seat, but not a dearer one, a further one or another night’s', () => {
+  const repriced = { listedMinor: 15_00, reason: 'Guest list', approvedBy: 'aoife' }
+  const given = tickets(1, { priceMinor: 0 }).map(line => ({ ...line, repriced }))
+  const pricesFor = (...taken: Parameters<typeof tickets>) =>
+    withSharesOf(given, tickets(...taken)).map(({ priceMinor }) => priceMinor)
+  expect(pricesFor(2, { priceMinor: 12_00 }, 'gallery')).toEqual([0, 12_00])
+  expect(pricesFor(1, { priceMinor: 20_00 })).toEqual([20_00])
+  expect(pricesFor(1, { priceMinor: 15_00 }, 'stalls', 'june')).toEqual([15_00])
 })

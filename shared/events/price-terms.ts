@@ -63,15 +63,33 @@ export function withPartyShares<Line extends Ticket>(lines: readonly Line[]): Li
   })
 }
 
-/** In an exchange, a member of a party who only changes seats keeps their share of the sum. */
+/**
+ * In an exchange, a member of a party who only changes seats keeps their share of the sum. A ticket that was given
+ * away stays free in its performance, unless the new place is dearer.
+ */
 export function withSharesOf<Line extends Ticket>(given: readonly Ticket[], taken: readonly Line[]): Line[] {
-  const left = given.filter(line => line.party)
+  const left = [...given]
+  const replaced = (fits: (old: Ticket) => boolean) => {
+    const at = left.findIndex(fits)
+    return at < 0 ? undefined : left.splice(at, 1)[0]
+  }
   return taken.map(line => {
-    const at = line.repriced ? -1 : left.findIndex(old => partyName(old) === partyName(line))
-    const [old] = at < 0 ? [] : left.splice(at, 1)
-    return old ? { ...line, priceMinor: old.repriced?.listedMinor ?? old.priceMinor } : line
+    if (line.repriced) return line
+    const member = replaced(old => Boolean(old.party) && partyName(old) === partyName(line))
+    if (member) return { ...line, priceMinor: member.repriced?.listedMinor ?? member.priceMinor }
+    const { repriced } = (!line.party && replaced(old => isGiftFor(old, line))) || {}
+    return repriced
+      ? { ...line, priceMinor: 0, repriced: { ...repriced, listedMinor: line.priceMinor } }
+      : line
   })
 }
+
+const isGiftFor = ({ eventId, priceMinor, party, repriced }: Ticket, line: Ticket): boolean =>
+  eventId === line.eventId &&
+  priceMinor === 0 &&
+  !party &&
+  line.priceMinor > 0 &&
+  (repriced?.listedMinor ?? 0) >= line.priceMinor
 
 /** The tickets that share a party's sum with `line`, which is one of `lines`. Without a party, only `line`. */
 export function partyOf<Line extends Ticket>(lines: readonly Line[], line: Line): Line[] {

@@ -35,6 +35,10 @@ export function offerEnd(event: Timed, offer: { nowMs: number; minutes: number; 
 /** An accepted offer is overdue a quarter of an hour before the start, so that the foyer can still have its places. */
 export const acceptedEndMs = ({ start }: Timed): number => Date.parse(start) - 15 * minuteMs
 
+/** A guest who says late that she is coming still gets a few minutes. */
+export const comingEndMs = (event: Timed, nowMs: number): number =>
+  Math.max(acceptedEndMs(event), nowMs + foyerMinutes * minuteMs)
+
 /** A guest who has accepted and is in the foyer can queue until the start. */
 export const arrivedEndMs = ({ start }: Timed, nowMs: number): number =>
   Math.max(Date.parse(start), nowMs + foyerMinutes * minuteMs)

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { newId } from '#shared/base/ids'
 import { isListed } from '#shared/events/event'
-import { isSamePlace } from '#shared/orders/order-rules'
+import type { Order } from '#shared/orders/order'
 import { doorsMs, offerEnd } from '#shared/waiting/times'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { claimKey, keyspace, type StoredWish } from '../../keyspace'
@@ -115,17 +115,25 @@ async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
   )
   const lapsed = overdue.filter(({ orderId }) => offers.has(orderId))
   // A house seat would go back on hold.
-  const places = overdue.flatMap(({ lines }) => lines).filter(line => !state.lent.has(claimKey(line)))
+  const nextWith = (orders: readonly Order[]) =>
+    dueAt(
+      state,
+      eventId,
+      nowMs,
+      orders.flatMap(({ lines }) => lines).filter(line => !state.lent.has(claimKey(line))),
+    )[0]?.wish
   // Places that are free, or about to be, are dealt out first.
-  const [next] =
-    lapsed.length > 0 || dueAt(state, eventId, nowMs).length > 0 ? [] : dueAt(state, eventId, nowMs, places)
-  const needed = overdue.filter(({ lines }) =>
-    lines.some(line => next?.tickets.some(one => isSamePlace(one, line))),
-  )
+  const next = lapsed.length > 0 || nextWith([]) ? undefined : nextWith(overdue)
+  const candidates = next ? overdue : []
+  // Each reservation is spared if the wish fits without it, beginning with the one that ran out last.
+  const needed = candidates.reduceRight((kept, order) => {
+    const others = kept.filter(one => one !== order)
+    return nextWith(others) === next ? others : kept
+  }, candidates)
   if (next && needed.length > 0)
     await noteNeeded(
       parts,
-      next.wish,
+      next,
       needed.map(({ orderId }) => orderId),
     )
   for (const order of [...lapsed, ...needed])

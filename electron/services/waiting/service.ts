@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { Event } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
-import { acceptedEndMs, arrivedEndMs, bypassEnd, foyerMinutes, unansweredEndMs } from '#shared/waiting/times'
+import { arrivedEndMs, bypassEnd, comingEndMs, unansweredEndMs } from '#shared/waiting/times'
 import { put, remove, unchanged } from '../../cluster/txn'
 import { keyspace, type StoredWish } from '../../keyspace'
 import { instantOf } from '../../terminal/clock'
@@ -100,7 +100,7 @@ export function createWaiting(parts: Parts): Waiting {
     const keptMs = Date.parse(reservedUntil)
     const endMs =
       step.outcome === 'coming'
-        ? Math.max(keptMs, isInFoyer(wish, event) ? arrivedEndMs(event, nowMs) : acceptedEndMs(event))
+        ? Math.max(keptMs, isInFoyer(wish, event) ? arrivedEndMs(event, nowMs) : comingEndMs(event, nowMs))
         : Math.min(keptMs, unansweredEndMs(offeredUntil, nowMs))
     if (endMs !== keptMs)
       await selling.extendReservation(
@@ -117,7 +117,7 @@ export function createWaiting(parts: Parts): Waiting {
     offer: Order,
   ) {
     const event = replica.state.houses.get(eventId)?.event?.value
-    const endMs = event && Math.max(acceptedEndMs(event), houseNow(parts) + foyerMinutes * 60_000)
+    const endMs = event && comingEndMs(event, houseNow(parts))
     if (!endMs || endMs >= Date.parse(offer.reservedUntil ?? '')) return
     const step = {
       orderId: offer.orderId,

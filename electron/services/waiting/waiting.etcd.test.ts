@@ -236,6 +236,20 @@ it('keeps the places of a late guest who is coming until the foyer needs them', 
   expect((await readFigures(till)).lists).toMatchObject([{ toCall: 0, toCallOut: 1 }])
 })
 
+it('releases no more late guests than the foyer needs, and gives one who rings five more minutes', async () => {
+  const late = [await enter('Ada', { count: 2 }), await enter('Ben', { count: 4 }), await enter('Cy')]
+  await refund('floor', [0, 1, 2, 3, 4, 5, 6])
+  await served()
+  const ring = (username: string) =>
+    till.waiting.noteCall(till.seller, { ...stepOn(username), outcome: 'coming' })
+  for (const username of late) await ring(username)
+  nowMs = startMs - 14 * minuteMs
+  await ring(late[2] ?? '')
+  expect((await rows())[2]?.offer?.until).toBe(inMinutes(5))
+  await enter('Di', { count: 4, isHere: true })
+  expect(await served()).toEqual(['Ada coming', 'Ben lapsed', 'Cy coming', 'Di to-call'])
+})
+
 it('keeps the places of a guest who has come with an offer until the start', async () => {
   const ada = await enter('Ada')
   await enter('Ben', { isHere: true })

@@ -21,30 +21,47 @@ interface SelectorsProps {
 
 /** Selects without the map: seats by their names, and standing places by their number. */
 export function Selectors(props: SelectorsProps) {
-  const { house, selected, onSelect } = props
+  const { house } = props
   const hasSeats = house.plan.count > 0
   return (
     <div className="flex shrink-0 flex-wrap items-start gap-3 p-3">
       {hasSeats && <TypedSeats {...props} />}
       {house.areas
         .filter(({ area }) => area.kind !== 'seated')
-        .map(({ area: { areaId, name }, states }, n) => {
-          const free = [...states].flatMap((state, slot) =>
-            state === slotState.free ? { areaId, slot } : [],
-          )
-          const chosen = selected.filter(place => isFree(house, place))
-          const others = chosen.filter(place => place.areaId !== areaId)
-          return (
-            <NumberField
-              key={areaId}
-              label={text.standing(named(name), free.length)}
-              autoFocus={!hasSeats && n === 0}
-              value={String(chosen.length - others.length || '')}
-              onValue={typed => onSelect([...others, ...free.slice(0, typedCount(typed) ?? 0)])}
-            />
-          )
-        })}
+        .map((standing, n) => (
+          <StandingCount
+            key={standing.area.areaId}
+            {...props}
+            {...standing}
+            autoFocus={!hasSeats && n === 0}
+          />
+        ))}
     </div>
+  )
+}
+
+/** How many places of one standing area are selected. Anything but a number that fits selects none. */
+function StandingCount(props: SelectorsProps & PlannedHouse['areas'][number] & { autoFocus: boolean }) {
+  const { house, selected, onSelect, area, states, autoFocus } = props
+  const { areaId } = area
+  const [refused, setRefused] = useState('')
+  const free = [...states].flatMap((state, slot) => (state === slotState.free ? { areaId, slot } : []))
+  const chosen = selected.filter(place => isFree(house, place))
+  const others = chosen.filter(place => place.areaId !== areaId)
+  const own = chosen.length - others.length
+  return (
+    <NumberField
+      label={text.standing(named(area.name), free.length)}
+      autoFocus={autoFocus}
+      value={own > 0 ? String(own) : refused}
+      error={own === 0 && refused ? text.atMostFree(free.length) : undefined}
+      onValue={typed => {
+        const count = typedCount(typed.trim() || '0')
+        const fits = count !== undefined && count <= free.length
+        setRefused(fits ? '' : typed)
+        onSelect([...others, ...free.slice(0, fits ? count : 0)])
+      }}
+    />
   )
 }
 

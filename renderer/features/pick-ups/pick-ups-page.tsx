@@ -78,7 +78,7 @@ const namesLike = (all: readonly PickUp[], typed: string): string[] => [
 function List({ event, list }: { event: EventSummary; list: PickUpList }) {
   const [, navigate] = useLocation()
   const [typed, setTyped] = useState('')
-  // It is kept by id, so that no key meets another guest when the list changes under it.
+  // The id of an order, or the username of a wish that may get one. So no key meets another guest when the list changes.
   const [chosenId, setChosenId] = useState<string>()
   // One Enter too many must not say that somebody else has fetched the tickets.
   const [handedOut, setHandedOut] = useState<string>()
@@ -91,7 +91,7 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
   const chosen =
     chosenId === undefined && typed.trim() && !second
       ? first
-      : rows.find(({ orderId }) => orderId === chosenId)
+      : rows.find(({ orderId, wish }) => orderId === chosenId || (wish && wish.username === chosenId))
 
   function type(next: string) {
     const found = next.trim() ? rowsFor(list.rows, next) : []
@@ -154,7 +154,9 @@ function List({ event, list }: { event: EventSummary; list: PickUpList }) {
       </div>
       {pdf.question}
       <PaperLine sale={undefined} />
-      {typed.trim().length > 2 && <WithoutPlaces eventId={event.eventId} typed={typed} run={run} />}
+      {typed.trim().length > 2 && (
+        <WithoutPlaces eventId={event.eventId} typed={typed} run={run} onChoose={setChosenId} />
+      )}
       <Card className="min-h-0 grow overflow-hidden">
         {rows.length > 0 ? (
           <Rows id={listId} rows={rows} chosen={chosen} onChoose={row => setChosenId(row.orderId)} />

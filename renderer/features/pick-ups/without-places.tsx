@@ -18,10 +18,12 @@ export function WithoutPlaces({
   eventId,
   typed,
   run,
+  onChoose,
 }: {
   eventId: string
   typed: string
   run(act: Act): void
+  onChoose(username: string): void
 }) {
   const timeZone = useTimeZone()
   const found = wishesFor(useStates(open, eventId).value?.wishes ?? [], typed).filter(
@@ -56,7 +58,10 @@ export function WithoutPlaces({
           <KeyedButton
             size="small"
             keys="Alt+H"
-            onPress={() => run(() => markHere({ eventId, username: first.username }, first.name))}
+            onPress={() => {
+              onChoose(first.username)
+              run(() => markHere({ eventId, username: first.username }, first.name))
+            }}
           >
             {text.isHere}
           </KeyedButton>

@@ -14,7 +14,7 @@ import {
   useNotice,
   useTill,
 } from '../../till/page-till'
-import { isNumbered } from '../../till/rules/bill'
+import { choosableLines } from '../../till/rules/bill'
 import type { Elsewhere } from '../../till/rules/elsewhere'
 import { type Adding, noSuchPriceNotice, notHeld, noticeOf, type Remedy } from '../../till/rules/notices'
 import { type Offer, offerForZone, priceFor } from '../../till/rules/offers'
@@ -121,7 +121,7 @@ export function retypeLine(place: PlaceId, priceType: string): void {
 
 /** Chooses the seat `by` further down the basket for the next price key; past either end none is chosen. */
 export function moveLine(by: 1 | -1): void {
-  const seats = (currentBasket()?.lines ?? []).filter(isNumbered)
+  const seats = choosableLines(currentBasket()?.lines ?? [])
   const { line } = useDesk.getState()
   const at = line ? seats.findIndex(own => isSamePlace(own, line)) : by > 0 ? -1 : seats.length
   const next = seats[at + by]

@@ -15,9 +15,8 @@ export function LateGuests({ wishes, now }: { wishes: readonly WishRow[]; now: n
     if (lapse?.why === 'coming' && now - Date.parse(lapse.at) < nearMs)
       return text.hasLost(name, dayAndTime(lapse.at, now, timeZone))
     const until = standing === 'coming' && !isHere && offer?.until
-    return until && Date.parse(until) - now < nearMs
-      ? text.mayLose(name, dayAndTime(until, now, timeZone))
-      : []
+    if (!until || Date.parse(until) - now >= nearMs) return []
+    return (Date.parse(until) > now ? text.mayLose : text.isLate)(name, dayAndTime(until, now, timeZone))
   })
   return said.length > 0 && <Callout tone="warn" title={said.join(' ')} />
 }

@@ -55,6 +55,16 @@ export function isNumbered(line: TicketLine): boolean {
   return line.placeLabel !== line.areaName
 }
 
+/** What the cashier can choose in the basket: each seat, and one of the held standing places at each price. */
+export const choosableLines = (held: readonly TicketLine[]): TicketLine[] => [
+  ...new Map(
+    held.map(line => [
+      isNumbered(line) ? line : `${line.eventId} ${line.ticketType} ${line.priceType}`,
+      line,
+    ]),
+  ).values(),
+]
+
 /** `9` for `Row F, seat 9`. */
 export function seatNumber(line: TicketLine): string {
   return seatOf(line.placeLabel)?.seat ?? line.placeLabel

@@ -30,6 +30,16 @@ describe('noticeOf', () => {
     expect(offersFor(priceType)).toBeUndefined()
   })
 
+  it('offers a sold-out price first for a place whose price was not changed yet', () => {
+    const { eventId, ticketType } = heldSeat(10)
+    const { others } = noticeOf({
+      failure: new Refusal('SOLD_OUT', { areaName: 'Loft', left: 0 }),
+      lines: [heldSeat(9), { ...heldSeat(10), priceType: 'child' }],
+      asked: { eventId, ticketType, priceType: 'student' },
+    })
+    expect(others).toMatchObject([{ seat: { slot: 9 } }, { seat: { slot: 10 } }])
+  })
+
   it('offers nothing when the only seat asked for is taken', () => {
     const failure = new Refusal('SEAT_TAKEN', { taken: [taken] })
     expect(noticeOf({ failure, lines: [heldSeat(9)] }).remedy).toBeUndefined()

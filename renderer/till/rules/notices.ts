@@ -135,17 +135,21 @@ export function noticeOf({
   }
   if (isRefusal(failure, 'SOLD_OUT')) {
     const { eventId, ticketType, priceType } = asked ?? {}
-    const other = lines.findLast(
-      line => line.eventId === eventId && line.ticketType === ticketType && line.priceType !== priceType,
+    const otherPrices = new Map(
+      lines
+        .filter(
+          line => line.eventId === eventId && line.ticketType === ticketType && line.priceType !== priceType,
+        )
+        .map(line => [line.priceType, line]),
     )
     // Such as a house seat, which came into the basket at the first price.
-    if (other && priceType && elsewhere.length === 0) {
-      const seat = { ...placeOf(other), ticketType: other.ticketType, priceType }
-      return {
-        ...notice,
-        next: '',
-        others: [{ does: 'retype', seat, label: tillText.retype(named(other.priceName)) }],
-      }
+    if (otherPrices.size > 0 && priceType && elsewhere.length === 0) {
+      const others = [...otherPrices.values()].map(line => ({
+        does: 'retype' as const,
+        seat: { ...placeOf(line), ticketType: line.ticketType, priceType },
+        label: tillText.retype(named(line.priceName)),
+      }))
+      return { ...notice, next: '', others: others.slice(0, 3) }
     }
     const lacking = elsewhere.find(({ is }) => is === 'all')?.accessible ?? 0
     return {

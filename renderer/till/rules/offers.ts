@@ -2,6 +2,7 @@ import type { House } from '#shared/events/contract'
 import { type Price, placeCount, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { isForOne } from '#shared/events/price-terms'
 import { countSlots, slotState } from '#shared/selling/occupancy'
+import type { PlannedHouse } from '../../stores/house'
 
 /** A ticket type as the counter offers it now: `whyNot` says why it cannot be sold. */
 export interface Offer {
@@ -70,4 +71,20 @@ export function placesOf(
   const { sells } = type
   const found = sells.by === 'area' ? areas.find(({ area }) => area.areaId === sells.areaId) : undefined
   return found && { capacity: placeCount(found.area), left: countSlots(found.states, slotState.free) }
+}
+
+/** Whether any place that a ticket type sells is free. */
+export function hasFreePlace(
+  { areas, plan }: Pick<PlannedHouse, 'areas' | 'plan'>,
+  type: TicketType,
+): boolean {
+  const { sells } = type
+  if (sells.by === 'area') return placesOf(type, areas)?.left !== 0
+  const isSoldZone = plan.zones.map(zone => sells.zones.includes(zone))
+  return plan.areas.some(({ areaId, indexOfSlot }) => {
+    const states = areas.find(({ area }) => area.areaId === areaId)?.states ?? ''
+    return indexOfSlot.some(
+      (seat, slot) => states[slot] === slotState.free && isSoldZone[plan.zone[seat] ?? -1],
+    )
+  })
 }

@@ -31,6 +31,7 @@ export const holdsText: Catalogue['holdsText'] = {
     held: seats => `Ausgelassen, weil schon gesperrt: ${seats}.`,
   },
   standing: (area, free) => `${area} (${count(free)} frei)`,
+  atMostFree: free => `Geben Sie eine Zahl bis ${count(free)} ein.`,
   selectedSeat: 'Gewählt',
   selected: n => `${seats(n)} gewählt`,
   howMany: 'Wie viele davon',

@@ -12,6 +12,7 @@ export const waitingText: Catalogue['waitingText'] = {
   toPay: 'Zu zahlen',
   late: {
     mayLose: (name, when) => `${name} hat zugesagt, aber ab ${when} gehen die Plätze bei Bedarf an andere.`,
+    isLate: (name, when) => `${name} wurde bis ${when} erwartet. Die Plätze gehen bei Bedarf an andere.`,
     hasLost: (name, when) =>
       `${name} hatte zugesagt, kam aber nicht rechtzeitig. Die Plätze wurden ${when} freigegeben.`,
   },

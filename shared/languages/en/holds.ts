@@ -31,6 +31,7 @@ export const holdsText = {
     held: (seats: string) => `Left out, because held already: ${seats}.`,
   },
   standing: (area: string, free: number) => `${area} (${count(free)} free)`,
+  atMostFree: (free: number) => `Type a number up to ${count(free)}.`,
   selectedSeat: 'Selected',
   selected: (n: number) => `${places(n)} selected`,
   howMany: 'How many of them',

@@ -14,6 +14,8 @@ export const waitingText = {
   late: {
     mayLose: (name: string, when: string) =>
       `${name} is coming, but is expected by ${when}. After that, their places go to whoever needs them.`,
+    isLate: (name: string, when: string) =>
+      `${name} is late: they were expected by ${when}. Their places go to whoever needs them.`,
     hasLost: (name: string, when: string) =>
       `${name} was coming, but was late. Their places were released ${when}.`,
   },

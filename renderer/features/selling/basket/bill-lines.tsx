@@ -105,6 +105,7 @@ const SeatLine = memo(function SeatLine({ seat, currency }: { seat: TicketLine; 
 function PlacesLine({ line, currency }: { line: BillLine & { kind: 'places' }; currency: string }) {
   const { of, count, held } = line
   const nowMinor = useListedMinor(of)
+  const isChosen = useDesk(({ line: chosen }) => held.some(own => chosen && isSamePlace(own, chosen)))
   // Held tickets keep their price. Picked tickets keep the quoted price until the customer accepts a new one.
   const isOld = held.length === 0 && nowMinor !== undefined && nowMinor !== of.priceMinor
   const money = (minor: number) => formatMoney(minor, currency)
@@ -126,6 +127,7 @@ function PlacesLine({ line, currency }: { line: BillLine & { kind: 'places' }; c
       totalMinor={ticketsMinor(ticketsIn(line))}
       currency={currency}
       isGoing={false}
+      isChosen={isChosen}
       onRemove={() => void places.takeAway(of, count)}
     />
   )

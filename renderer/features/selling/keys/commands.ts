@@ -5,7 +5,7 @@ import { useSession } from '../../../stores/session'
 import { sellingNow } from '../../../stores/use-selling'
 import { currentBasket, notify, undoing, useNotice, useTill } from '../../../till/page-till'
 import { canBeUndone } from '../../../till/payment/sale'
-import { billOf, isNumbered } from '../../../till/rules/bill'
+import { billOf } from '../../../till/rules/bill'
 import { keysBeyond } from '../../../till/rules/offers'
 import { toggleOverlay } from '../../../ui/overlay'
 import { counterPath, orderPath } from '../../../ui/paths'
@@ -144,7 +144,7 @@ export function situationNow(): Situation {
     canSell: sellingNow().is === 'possible',
     sale: sale.step,
     ticketCount: billOf(basket, picks).ticketCount,
-    hasNumbered: basket?.lines.some(isNumbered) === true,
+    hasHeldPlaces: Boolean(basket?.lines.length),
     hasGoods: goods.length > 0,
     hasBasket: basket !== undefined,
     hasParts: useTender.getState().parts.length > 0,

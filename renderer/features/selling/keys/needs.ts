@@ -12,7 +12,7 @@ const needs = {
   offer: now => now.hasOffers,
   answer: now => !now.isCountAsked,
   tickets: now => now.ticketCount > 0,
-  numbered: now => now.hasNumbered,
+  numbered: now => now.hasHeldPlaces,
   goods: now => now.hasGoods,
   items: now => now.ticketCount > 0 || now.hasGoods,
   noItems: isEmpty,

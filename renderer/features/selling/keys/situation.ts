@@ -8,8 +8,8 @@ export interface Situation {
   sale: Sale['step']
   /** In the basket, held or only picked. */
   ticketCount: number
-  /** A numbered seat is in the basket. */
-  hasNumbered: boolean
+  /** A numbered seat, or a standing place that is held already, is in the basket. */
+  hasHeldPlaces: boolean
   /** Articles or gift cards are in the basket. */
   hasGoods: boolean
   /** Something is held, so there is a basket. */

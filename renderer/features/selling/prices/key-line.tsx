@@ -2,14 +2,14 @@ import type { ReactNode } from 'react'
 import type { UnmetPrice } from '#shared/events/price-terms'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { useEvent } from '../../../stores/events'
-import type { HouseFacts } from '../../../stores/house'
+import { type HouseFacts, useHouse } from '../../../stores/house'
 import { inCash } from '../../../stores/terminal'
 import { useStaleSince } from '../../../stores/use-selling'
 import { useBill, useCurrentBasket, useNotice, useTill } from '../../../till/page-till'
 import { eventStanding } from '../../../till/rules/availability'
 import type { Bill } from '../../../till/rules/bill'
 import { unmetNotice } from '../../../till/rules/notices'
-import { priceFor, priceKeyCount } from '../../../till/rules/offers'
+import { hasFreePlace, priceFor, priceKeyCount } from '../../../till/rules/offers'
 import type { PlaceId } from '../../../till/rules/places'
 import { Button } from '../../../ui/button'
 import { Kbd } from '../../../ui/kbd'
@@ -151,6 +151,9 @@ function FirstStep({ house }: { house: HouseFacts }): ReactNode {
   const first = keys[at]
   const keyName = at < priceKeyCount ? `F${at + 1}` : keyOf('morePrices')
   const event = useEvent(house.event.eventId)
+  const isGone = useHouse(
+    state => state.status === 'shown' && chosen && !hasFreePlace(state.house, chosen.type),
+  )
   if (event && eventStanding(event) === 'sold-out')
     return (
       <>
@@ -163,6 +166,7 @@ function FirstStep({ house }: { house: HouseFacts }): ReactNode {
       </>
     )
   if (!chosen || !first) return null
+  if (isGone) return <KeyDoes name="PageDown" what={counterText.otherThanGone(named(chosen.type.name))} />
   if (chosen.type.sells.by === 'area')
     return <KeyDoes name={keyName} what={counterText.addsOne(named(first.name), named(chosen.type.name))} />
   return (

@@ -186,6 +186,7 @@ export const counterText: Catalogue['counterText'] = {
     next: (name, when) => (name ? `${name}, ${when}` : `Nächste: ${when}`),
   },
   houseSeatsLeft: n => `Noch ${count(n)} ${isOne(n) ? 'Hausplatz' : 'Hausplätze'} zu verkaufen`,
+  otherThanGone: name => `wählt andere Tickets: in ${name} ist nichts mehr frei`,
   soldOutHint: 'Ausverkauft. Bieten Sie einen anderen Termin oder eine andere Veranstaltung an.',
   cardFirst: 'Schließen Sie zuerst rechts die Kartenzahlung ab.',
   retypes: 'ändert den Preis',

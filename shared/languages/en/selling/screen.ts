@@ -200,6 +200,7 @@ export const counterText = {
     next: (name: string | undefined, when: string) => (name ? `${name}, ${when}` : `Next: ${when}`),
   },
   houseSeatsLeft: (n: number) => `${count(n)} house ${isOne(n) ? 'seat' : 'seats'} left to sell`,
+  otherThanGone: (name: string) => `chooses other tickets: nothing is left in ${name}`,
   soldOutHint: 'Sold out. Offer another date or another event.',
   cardFirst: 'Finish the card payment first, on the right.',
   retypes: 'changes its price',

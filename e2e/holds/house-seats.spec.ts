@@ -66,6 +66,9 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
 
   await test.step('on Tonight, typed seats are held for an owner, and a list takes them', async () => {
     await goTo(page, '/tonight/gala/holds')
+    await page.getByLabel('Select seats').fill('3 1-99')
+    await press('Enter')
+    await expect(page.getByText(/That row has: .*1–40/)).toBeVisible()
     await page.getByLabel('Select seats').fill('3 1-6')
     await press('Enter', 'Control+h', ...'Artist', 'Tab')
     await page.keyboard.insertText('The band')

@@ -15,6 +15,9 @@ const useDoubt = create<{
 }>(() => ({}))
 const forget = () => useDoubt.setState({ doubt: undefined })
 
+/** The questions that have a place of their own on the page. No other place shows them. */
+const placed = new Set<string>()
+
 /** Whether a question is open, and has this key for its yes. */
 export const useIsAnswerKey = (key: string) => useDoubt(({ doubt }) => doubt !== undefined && key === yesKey)
 
@@ -39,7 +42,14 @@ export function Doubt({
   answers?: { yes: string; no: string }
   only?: string
 }) {
-  const doubt = useDoubt(({ doubt }) => (only === undefined || only === doubt?.question ? doubt : undefined))
+  const doubt = useDoubt(({ doubt }) =>
+    doubt && (only === undefined ? !placed.has(doubt.question) : only === doubt.question) ? doubt : undefined,
+  )
+  useLayoutEffect(() => {
+    if (only === undefined) return
+    placed.add(only)
+    return () => void placed.delete(only)
+  }, [only])
   const root = useRef<HTMLDivElement>(null)
   const yes = () => {
     forget()

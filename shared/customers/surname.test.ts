@@ -36,6 +36,8 @@ it.each([
   ['Ó Briain', 'Ó Briain'],
   ['The Walsh family', 'Walsh family, The'],
   ['Mary Byrne RTÉ', 'Byrne, Mary RTÉ'],
+  ['Al Moran SC', 'Moran, Al SC'],
+  ['Bo Nagle MEP', 'Nagle, Bo MEP'],
   ['Mary Ann LEE', 'LEE, Mary Ann'],
   ["O'BRIEN Sean", "O'BRIEN, Sean"],
   ['McCARTHY Mary Ann', 'McCARTHY, Mary Ann'],

@@ -6,8 +6,9 @@ const betweenNames =
 /** What follows a name and is no surname: a remark, companions, or letters such as `Jr.` */
 const afterName =
   /\s+[([].*|\s[-–/]\s.*|\s\+\s*\d.*|\s(?:[+&]|and|und) (?:[Ff]amil(?:y|ie)|[Gg]uests?|Begleitung)$|,?\s(?:[JjSs]n?r\.?|jun\.|sen\.|II|III|IV|[OMC]BE|TD|MP|PhD)(?:[\s,].*|$)/
-/** An employer's initials after a whole name. Other capitals may be the surname. */
-const initials = /(?<=\s\S*\p{Ll})\s(?:[B-DF-HJ-NP-TV-XZ]{3,4}|[A-Z]{2,3}\d|RT[ÉE]|ITV|ARD|ORF|FAZ)$/u
+/** Letters of a degree, an office or an employer after a whole name. Other capitals may be the surname. */
+const initials =
+  /(?<=\s\S*\p{Ll})\s(?:[B-DF-HJ-NP-TV-XZ]{2,4}|[A-Z]{2,3}\d|RT[ÉE]|ITV|ARD|ORF|FAZ|M[EL][PA]|M?[BM]A|OFM|OP|OSB|RH?A|[BM]Sc|Esq\.?)$/u
 const organisation =
   /\b(school|college|university|academy|society|association|club|choir|orchestra|quartet|theat(re|er)|company|council|group|hotel|ltd|limited|gmbh|e v|times|examiner|news|radio|fm|magazine|\w*(schule|gymnasium|verein|zeitung))\b/
 

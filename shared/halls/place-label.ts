@@ -12,3 +12,6 @@ export function seatOf(placeLabel: string): { row: string; seat: string } | unde
   const [, row, seat] = /^Row (.+), seat (.+)$/s.exec(placeLabel) ?? []
   return row !== undefined && seat !== undefined ? { row, seat } : undefined
 }
+
+/** Sorts places' labels, so that seat 9 comes before seat 10. */
+export const byLabel = new Intl.Collator('en', { numeric: true }).compare

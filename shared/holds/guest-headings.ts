@@ -11,13 +11,18 @@ const fullName = /^(\p{Lu}[\p{L}.'’-]* ){1,2}\p{Lu}[\p{L}'’-]+$/u
 const terms =
   /\b(pay\w*|cheap|price\w*|rate|half|discount\w*|concessions?|reserves?|waiting|standby|sick|ill|out|krank|night|eve|matinee|tomorrow|morgen|zahl\w*|ermassigt\w*|warteliste|mon|tues?|wed|thu(rs?)?|fri|sat|sun|(mon|tues|wednes|thurs|fri|satur|sun)days?|(mon|diens|donners|frei|sams|sonn)tag|mittwoch)\b/
 
+/** These say that somebody may not come. */
+const answers =
+  /\b(not?|unable|unavailable|cannot|can t|won t|apolog\w*|regrets?|sorry|away|absent|pending|awaiting|invited|unsure|possibl\w*|withdr\w*|nicht|keine?|absage|entschuldigt|verhindert|eingeladen|offen|unsicher)\b/
+const saysTerms = (words: string) => terms.test(words) || answers.test(words)
+
 /**
  * Whether what stands in a host's place may as well be a day, a price or a remark. The Sunday Times is a paper, and
  * whoever gives the guest's name a capital gives the host's one too.
  */
 export function mayBeTerms({ name, host }: { name: string; host: string }): boolean {
   const isSmall = /^(?!(the|die|der|das) )\p{Ll}\P{Lu}*$/u.test(host) && /\p{Lu}/u.test(name)
-  return (isSmall || terms.test(folded(host))) && !isPlainlyHost(host)
+  return (isSmall || saysTerms(folded(host))) && !isPlainlyHost(host)
 }
 
 /**
@@ -34,6 +39,6 @@ export function readHeading(heading: string, usualHost: string, title: string): 
   const isHost =
     before !== undefined ||
     isPlainlyHost(host) ||
-    (fullName.test(host) && !terms.test(words) && !/\b(list|guests|tickets)\b/.test(words))
-  return remarkIn(heading) ?? (isHost && fitsHost(host) ? { host } : { problem: 'section' })
+    (fullName.test(host) && !saysTerms(words) && !/\b(list|guests|tickets)\b/.test(words))
+  return isHost && fitsHost(host) && !remarkIn(heading) ? { host } : { problem: 'section' }
 }

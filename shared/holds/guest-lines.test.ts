@@ -193,3 +193,14 @@ it.each(['Total: 2', 'TOTAL\t40', 'Grand total = 12 tickets', 'Total guests: 3',
 it('takes a name that only begins like a total', () => {
   expect(readGuestLines('Total Theatre, 2', '').guests).toHaveLength(1)
 })
+
+it.each([
+  ['Ben Roe, 2, Unable to attend', 'terms'],
+  ['Lee Roe\t1\tCan’t come', 'terms'],
+  ['Lee Roe, 1, No reply', 'terms'],
+  ['Uwe Ott, 2, Verhindert', 'terms'],
+  ['Declined:\nDi Roe +1', 'section'],
+  ['Not Attending:\nDi Roe +1', 'section'],
+])('takes the answer in %j for no host', (text, problem) => {
+  expect(readGuestLines(text, 'Band').wrong).toMatchObject([{ line: 1, problem }])
+})

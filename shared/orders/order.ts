@@ -155,7 +155,7 @@ export const refund = z.looseObject({
   postponedEventId: id.optional(),
   /** The gift card was made for this money. The till prints it with this sum. */
   newGiftMinor: amountMinor.optional(),
-  /** The method by which the money was due before it went onto a new gift card. */
+  /** The method by which the money was due, if it then left in another way, such as onto a gift card. */
   dueBy: paymentMethod.optional(),
   /** Set when a due refund is paid: the time at which it became due. */
   dueSince: instant.optional(),

@@ -13,6 +13,9 @@ export function wayBack({ method, reference }: Payment | Refund): WayBack {
   return { method: method === 'card' || method === 'transfer' ? method : 'cash' }
 }
 
+/** The method whose payment a refund gives back, whichever way its money left in the end. */
+const owedBy = ({ dueBy, method }: Refund) => dueBy ?? method
+
 /** Splits `dueMinor` over the payments that are not yet refunded. A free ticket gives one part of zero. */
 export function waysBack(
   order: Pick<Order, 'payments' | 'refunds'>,
@@ -21,9 +24,9 @@ export function waysBack(
   const returned = new Map<string, number>()
   const wayOf = (method: string, reference: string | undefined) =>
     method === 'gift' ? `gift ${reference}` : method
-  for (const { method, amountMinor, reference } of order.refunds) {
-    const way = wayOf(method, reference)
-    returned.set(way, (returned.get(way) ?? 0) + amountMinor)
+  for (const refund of order.refunds) {
+    const way = wayOf(owedBy(refund), refund.reference)
+    returned.set(way, (returned.get(way) ?? 0) + refund.amountMinor)
   }
   let leftMinor = dueMinor
   const parts: { to: WayBack; amountMinor: number }[] = []
@@ -48,7 +51,7 @@ export function waysBack(
 /** The due refunds that give this payment back. As in `waysBack`, a method's refunds use up its payments in order. */
 export function dueFor(order: Pick<Order, 'payments' | 'refunds'>, payment: Payment): Refund[] {
   const payments = order.payments.filter(own => own.method === payment.method && own.status === 'captured')
-  const refunds = order.refunds.filter(own => own.method === payment.method)
+  const refunds = order.refunds.filter(own => owedBy(own) === payment.method)
   const beforeMinor = (all: readonly (Payment | Refund)[], one: Payment | Refund) =>
     all.slice(0, all.indexOf(one)).reduce((sum, own) => sum + own.amountMinor, 0)
   return refunds.filter(own => {

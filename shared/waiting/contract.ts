@@ -24,10 +24,13 @@ const wishRow = z.looseObject({
   orderId: z.string().optional(),
   /**
    * When that reservation was released, and how it stood then. `coming`: the guest had accepted, was late, and somebody
-   * needed the places. `declined`: it was ended before its time.
+   * needed the places. `declined`: it was ended before its time. `gave-back`: the guest had bought, and has no ticket now.
    */
   lapse: z
-    .looseObject({ at: instant, why: z.enum(['to-call', 'mailed', ...callOutcome.options, 'declined']) })
+    .looseObject({
+      at: instant,
+      why: z.enum(['to-call', 'mailed', ...callOutcome.options, 'declined', 'gave-back']),
+    })
     .optional(),
   /** While that reservation is open. */
   offer: z

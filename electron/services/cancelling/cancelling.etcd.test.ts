@@ -212,6 +212,41 @@ describe('another date', () => {
     expect(await checkFigures(house.keys, quietLog)).toMatchObject({ differences: [] })
   })
 
+  it.each(['another date', 'a gift card', 'a transfer'])(
+    'pays no card money as cash after the cash part of an order went into %s',
+    async way => {
+      await otherDate()
+      const payments = [...cash(30_00), { method: 'card' as const, amountMinor: 60_00 }]
+      const { order } = await till.selling.commit(till.seller, { ...(await held([0, 1, 2])), payments })
+      const { start: seenStart } = await readEvent(till, eventId)
+      const start = new Date(Date.parse(seenStart) + 86_400_000).toISOString()
+      await till.cancelling.postpone(till.seller, { eventId, seenStart, start })
+      const step = on(order)
+      await till.cancelling.giveUp(cashier, {
+        ...step,
+        eventId,
+        places: order.lines.slice(0, 1).map(placeOf),
+      })
+      if (way === 'a gift card') await till.cancelling.toGiftCard(cashier, { ...on(order), code: 'NEW' })
+      else if (way === 'a transfer')
+        await till.selling.paidBack(till.seller, {
+          ...on(order),
+          to: { method: 'transfer', reference: 'R1' },
+        })
+      else
+        await till.cancelling.rebook(cashier, {
+          orderId: order.orderId,
+          eventId,
+          toEventId,
+          code: 'NEW',
+          lostIn: step.operationId,
+        })
+      await cancelled()
+      const due = (await stored(order)).refunds.filter(({ status }) => status === 'due')
+      expect(due).toMatchObject([{ method: 'card', amountMinor: 60_00 }])
+    },
+  )
+
   it('on another plan has other seats, and leaves on a gift card what it costs less', async () => {
     await otherDate({ rows: 4, blocks: [3] }, 25_00)
     const order = await sold('card', [2, 3])

@@ -151,6 +151,8 @@ function rowOf(
   const losses = lossesAt(order, event)
   // A blank without a place counts as one ticket.
   const isClash = isClashAt(order, event.eventId)
+  // After a cancellation no blank gets its seat, though its guest had it.
+  const isTypedLate = event.cancellation !== undefined && order.startedAt >= event.cancellation.at
   const keptTickets = isClash ? 1 : lines.length
   const lost = (some: Loss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
@@ -181,7 +183,7 @@ function rowOf(
     tickets: keptTickets + lost(losses),
     keptTickets,
     seats: [...lines, ...losses.flatMap(loss => loss.lines)]
-      .filter(line => !unplaced(order).includes(line))
+      .filter(line => isTypedLate || !unplaced(order).includes(line))
       .map(({ areaName, placeLabel }) => ({
         areaName,
         placeLabel,
@@ -204,7 +206,9 @@ const wasPaidAtWindow = (refund: Refund): boolean =>
 
 /** Whether the guest gave the tickets up, asked for a gift card, or fetched the money. */
 const hasChosen = (loss: Loss | undefined): boolean =>
-  loss?.refunds.some(own => own.dueBy || own.postponedEventId || wasPaidAtWindow(own)) ?? false
+  loss?.refunds.some(
+    own => (own.dueBy && own.method === 'gift') || own.postponedEventId || wasPaidAtWindow(own),
+  ) ?? false
 
 /** Whoever kept some tickets must be told again of a second postponement, or of a cancellation. */
 const isPostponedOnce = ({ lines }: Party, { cancellation, postponement }: Event): boolean =>

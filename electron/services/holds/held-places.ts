@@ -45,11 +45,28 @@ export function dueAmong(
 /** Whether a sold place that came back at `atMs` would stay on hold. */
 export function wouldStayHeld(state: ReplicaState, place: Place, atMs: number): boolean {
   const why = state.lent.get(claimKey(place))?.value
-  const event = state.houses.get(place.eventId)?.event?.value
-  if (!why || !event) return false
-  if (why.releaseAt) return Date.parse(why.releaseAt) > atMs
-  const { goesByItself } = endOf(holdRulesOf(state), why, event.start)
-  return !goesByItself || dueAmong(state, event, [{ ...place, why }], atMs).length === 0
+  return why !== undefined && goingAmong(state, place.eventId, [{ ...place, why }], atMs).length === 0
+}
+
+/** Whether a till is about to put places of this performance on sale, because their hold is over. */
+export function isHoldGoing(state: ReplicaState, eventId: string, nowMs: number): boolean {
+  const returning = [...state.returning.values()].filter(place => place.eventId === eventId)
+  return (
+    returning.some(place => !wouldStayHeld(state, place, nowMs)) ||
+    goingAmong(state, eventId, heldPlaces(state, eventId), nowMs).length > 0
+  )
+}
+
+/** Those of `places` that go without a manager. */
+function goingAmong(state: ReplicaState, eventId: string, places: readonly HeldPlace[], atMs: number) {
+  const event = state.houses.get(eventId)?.event?.value
+  if (!event) return places
+  return [
+    ...places.filter(({ why }) => why.releaseAt && Date.parse(why.releaseAt) <= atMs),
+    ...dueAmong(state, event, places, atMs).filter(
+      ({ why }) => endOf(holdRulesOf(state), why, event.start).goesByItself,
+    ),
+  ]
 }
 
 /** Whether a sold place that came back at `atMs` would be held, and due for a manager to release. */

@@ -7,7 +7,7 @@ import { createGuestLists } from './guest-lists'
 import { createRules, releaseByRules } from './rules'
 import { createRuns } from './runs'
 
-export { heldPlaces } from './held-places'
+export { heldPlaces, isHoldGoing, wouldStayHeld } from './held-places'
 
 export const holdsCapability = capability({
   alsoIn: ['training'],

@@ -8,7 +8,8 @@ import { catalogues } from '#shared/languages/all'
 import type { LetterBlock } from '#shared/mail/mail'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
 import type { Order, TicketLine } from '#shared/orders/order'
-import { placeIn, publicLink, settingOf } from '../../replica'
+import { keyspace } from '../../keyspace'
+import { keptOf, placeIn, publicLink, settingOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
 import { collectCode, ensureCollectSecret } from '../orders'
@@ -74,9 +75,13 @@ export function letterParts(
     /** What is to pay for a reservation, and by when. One with a deposit does not run out. */
     terms(order: Order): LetterBlock[] {
       const { number, currency, reservedUntil } = order
+      const isUnanswered = [...keptOf(state, keyspace.wish).values()].some(
+        ({ orderId, call }) => orderId === order.orderId && call !== 'coming',
+      )
+      const runsOut = isUnanswered ? guestMailText.offerRunsOut : guestMailText.runsOut
       const sentences = [
         restMinor(order) > 0 && guestMailText.toPay(number, format.formatMoney(restMinor(order), currency)),
-        reservedUntil && depositedMinor(order) === 0 && guestMailText.runsOut(moment(reservedUntil)),
+        reservedUntil && depositedMinor(order) === 0 && runsOut(moment(reservedUntil)),
       ].filter(Boolean)
       return sentences.length > 0 ? [sentences.join(' ')] : []
     },

@@ -34,7 +34,8 @@ export function whatToDo(
         : []
       if (paysOtherDate(order, own)) return text.otherDate(money(order, [own]))
       // Of the refunds that share a new card, the first has its whole sum.
-      return own.dueBy ? newGift : text.ways[wayBack(own).method](money(order, [own]))
+      const isOnNewCard = paid.some(one => one.newGiftMinor && one.reference === own.reference)
+      return isOnNewCard ? newGift : text.ways[wayBack(own).method](money(order, [own]))
     })
   const choices = (event: Event) =>
     text.choices[otherDatesOf(sources, event).length > 0 ? 'withDate' : 'withoutDate']

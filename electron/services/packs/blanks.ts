@@ -21,18 +21,17 @@ import { type Parts, performanceOf, rulesOf, tillName } from './parts'
 type Typed = Input<'packs', 'enter'>
 
 /** Where a blank's guest is now. An exchange or another date has changed the place that was typed in. */
+const correctionMs = 3_600_000
+
 function standingOf(order: Order, eventId: string): Pick<EnteredBlank, 'state'> & Partial<EnteredBlank> {
   const [line] = keptLines(order)
   if (order.status === 'void') return { state: order.blank === undefined ? 'back' : 'void' }
   if (!line && keptGoods(order).length > 0) return { state: 'clash' }
-  if (!line) return { state: dueCalledOff(order).length > 0 ? 'due' : 'back' }
-  const { areaName, placeLabel } = line
-  return {
-    state: line.eventId === eventId ? 'seated' : 'other-date',
-    areaName,
-    placeLabel,
-    takenBy: undefined,
-  }
+  const { areaName, placeLabel } = line ?? order.lines.at(-1) ?? {}
+  // A clash that got another seat keeps it on the list, also after it has been given back.
+  const place = areaName && placeLabel && { areaName, placeLabel, takenBy: undefined }
+  if (!line) return { state: dueCalledOff(order).length > 0 ? 'due' : 'back', ...place }
+  return { state: line.eventId === eventId ? 'seated' : 'other-date', ...place }
 }
 
 /** The order that has taken over from one whose performance was called off, or else that one. */
@@ -88,6 +87,15 @@ export function createBlanks(parts: Parts) {
     const { start, postponement } = performanceOf(parts, eventId).event
     const packsDueMs = Date.parse(start) - rulesOf(parts).minutesBefore * 60_000
     return parts.clock.now() < packsDueMs ? postponement?.from : undefined
+  }
+
+  /** A blank that was voided in order to be corrected is still the same paper. */
+  async function correctedStartOf({ eventId, blank }: Typed): Promise<string | undefined> {
+    const kv = await connection.get(keyspace.blank.key(eventId, String(blank)))
+    const before = kv && (await readOrder(connection, keyspace.blank.edit(kv).orderId))
+    const voidedAt = before?.status === 'void' ? before.steps?.at(-1)?.at : undefined
+    const isJustVoided = voidedAt && parts.clock.now() - Date.parse(voidedAt) < correctionMs
+    return isJustVoided ? before?.blankTicket?.eventStart : undefined
   }
 
   /** Only a void frees a blank's number: a refunded blank was really sold. */
@@ -148,7 +156,7 @@ export function createBlanks(parts: Parts) {
             ? undefined
             : { minor: typed.paidMinor, reason: text.blanks.otherSum },
         name: text.paper.blank(blank),
-        soldFor: oldStartOf(eventId),
+        soldFor: (await correctedStartOf(typed)) ?? oldStartOf(eventId),
         clashName: text.clashArticle,
         clashNote: ({ eventName, eventStart: start, placeLabel }) =>
           `${named(eventName)}, ${shortDate(start)} ${timeOfDay(start)}: ${named(placeLabel)}`,

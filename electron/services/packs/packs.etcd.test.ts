@@ -310,7 +310,20 @@ it('lets a postponed night’s blanks choose, seated or not, typed in before or 
       (await concerned()).parties.flatMap(own => own.money).filter(own => own.state === 'due'),
     )
     .toMatchObject(Array(4).fill({ method: 'cash', amountMinor: 40_00 }))
+  const seats = (await told(page.packs.blanks({ eventId }))).blanks.map(own => own.placeLabel)
+  expect(new Set(seats).size).toBe(4)
   expect(await checkFigures(keys, quietLog)).toMatchObject({ differences: [] })
+})
+
+it('keeps a corrected blank on the night that it was sold for', async () => {
+  const { page } = till
+  await startIn(30)
+  const { orderId } = await enter(page, 101, 'A 1')
+  const soldFor = (await page.orders.get({ orderId })).blankTicket?.eventStart
+  await startIn(60)
+  await page.orders.void({ orderId, operationId: newId() })
+  const again = await page.orders.get({ orderId: (await enter(page, 101, 'A 2')).orderId })
+  expect(again.blankTicket?.eventStart).toBe(soldFor)
 })
 
 it('books the sum that was taken for a blank, with a manager’s name on that price', async () => {
@@ -365,6 +378,9 @@ it('owes the money of a cancelled night’s blanks, also of a clash and of one t
   await expect.poll(listed).toEqual(Array(2).fill([1, 'due', 40_00]))
   const late = await enter(page, 103, 'B 1')
   expect(late.isDueBack).toBe(true)
+  expect((await page.cancelling.concerned({ eventId })).parties.map(own => own.seats?.length)).toEqual([
+    1, 0, 1,
+  ])
   expect(await viewOf(late.orderId)).toMatchObject({ losses: [{ isCancelled: true }] })
   await page.orders.paidBack({ orderId, operationId: newId() })
   expect(await listed()).toEqual(['due', 'paid', 'due'].map(state => [1, state, 40_00]))

@@ -12,6 +12,7 @@ import { withEventsNow } from '../../replica'
 import type { Terminal } from '../../terminal/capability'
 import { isPaidUnattended } from '../../terminal/hosted'
 import { wasHandedOut } from '../audience'
+import { wouldStayHeld } from '../holds'
 import { cameOf, type Entered, type Orders, type Party, readEarlierEntries, readEntries } from '../orders'
 import type { Paper } from '../paper'
 import { isHere, wishesAt } from '../selling'
@@ -105,7 +106,7 @@ async function wasMailed({ connection }: Parts, { orderId, settledAt = '' }: Ord
 }
 
 function rowOf(
-  { replica }: Parts,
+  { replica, clock }: Parts,
   { order, lines, name, phone }: Party,
   envelope: Envelope | undefined,
   state: PickUp['state'],
@@ -130,7 +131,7 @@ function rowOf(
     otherTickets: keptLines(order).length - lines.length,
     dueMinor: restMinor(order),
     ...(state === 'reserved' &&
-      lines.some(line => replica.state.lent.has(claimKey(line))) && { isOfHold: true }),
+      lines.some(line => wouldStayHeld(replica.state, line, clock.now())) && { isOfHold: true }),
     called: told(envelope?.called),
     wish: wish && { eventId: wish.eventId, username: wish.username },
     answer: wish?.call,

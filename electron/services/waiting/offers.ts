@@ -4,11 +4,12 @@ import { isListed } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
 import { doorsMs, offerEnd } from '#shared/waiting/times'
 import { put, remove, unchanged } from '../../cluster/txn'
-import { claimKey, keyspace, type StoredWish } from '../../keyspace'
+import { keyspace, type StoredWish } from '../../keyspace'
 import { keptOf, settingOf, venueOf } from '../../replica'
 import { instantOf } from '../../terminal/clock'
 import { type Duty, duty } from '../../terminal/duty'
 import { slowestClockMs } from '../../terminal/house-clock'
+import { isHoldGoing, wouldStayHeld } from '../holds'
 import { bypassAt, choose, dueAt, wishesAt } from '../selling'
 import { dropSpareWishes } from './doubles'
 import { shortenOffers } from './earlier-start'
@@ -114,16 +115,16 @@ async function releaseOverdue(parts: Parts, eventId: string): Promise<void> {
     wishesAt(state, eventId).flatMap(({ orderId, call }) => (call === 'coming' ? [] : orderId)),
   )
   const lapsed = overdue.filter(({ orderId }) => offers.has(orderId))
-  // A house seat would go back on hold.
   const nextWith = (orders: readonly Order[]) =>
     dueAt(
       state,
       eventId,
       nowMs,
-      orders.flatMap(({ lines }) => lines).filter(line => !state.lent.has(claimKey(line))),
+      orders.flatMap(({ lines }) => lines).filter(line => !wouldStayHeld(state, line, nowMs)),
     )[0]?.wish
   // Places that are free, or about to be, are dealt out first.
-  const next = lapsed.length > 0 || nextWith([]) ? undefined : nextWith(overdue)
+  const next =
+    lapsed.length > 0 || isHoldGoing(state, eventId, nowMs) || nextWith([]) ? undefined : nextWith(overdue)
   const candidates = next ? overdue : []
   // Each reservation is spared if the wish fits without it, beginning with the one that ran out last.
   const needed = candidates.reduceRight((kept, order) => {

@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
 import type { WaitingReason } from '#shared/waiting/refusals'
 import { usualOfferMinutes } from '#shared/waiting/times'
@@ -37,9 +38,13 @@ export const offerOf = async ({ connection }: Parts, wish: StoredWish | undefine
 export const countOf = ({ eventId, count }: StoredWish, offer: Order | undefined): number =>
   Math.min(offer?.lines.filter(line => line.eventId === eventId).length || count, placesAtMost)
 
+/** Whether the order that met a wish leaves its guest without a place: it was released, or its tickets went back. */
+export const isLapsed = ({ eventId }: StoredWish, order: Order): boolean =>
+  order.status === 'released' || !keptLines(order).some(line => line.eventId === eventId)
+
 export async function hasOpenOffer(parts: Parts, wish: StoredWish): Promise<boolean> {
   const order = await offerOf(parts, wish)
-  return order !== undefined && stateOf(order).owes
+  return order !== undefined && stateOf(order).owes && !isLapsed(wish, order)
 }
 
 export const refused = (reason: WaitingReason) => new Refusal('WAITING_REFUSED', { reason })

@@ -10,7 +10,7 @@ import { editRecord, found } from '../../terminal/edit-record'
 import { reachable } from '../customers'
 import { type Approved, isHere as isInFoyer, typesFor, wishesAt } from '../selling'
 import { editList, editWish, type WishStep } from './edit-list'
-import { countOf, hasOpenOffer, houseNow, offerOf, type Parts, refused } from './parts'
+import { countOf, hasOpenOffer, houseNow, isLapsed, offerOf, type Parts, refused } from './parts'
 
 type Staff = Pick<Approved, 'username' | 'name'>
 
@@ -57,7 +57,7 @@ export function createWaiting(parts: Parts): Waiting {
 
   async function againIfLapsed(wish: StoredWish) {
     const offer = await offerOf(parts, wish)
-    return offer?.status === 'released' ? { ...waitingAgain, count: countOf(wish, offer) } : {}
+    return offer && isLapsed(wish, offer) ? { ...waitingAgain, count: countOf(wish, offer) } : {}
   }
 
   /** A wish stays with its record when that is merged into another. */

@@ -14,22 +14,22 @@ import { statesOf } from '../../terminal/states'
 import { orderIn, orderKey, readOrders } from '../orders'
 import { bypassAt, isHere, typesFor, wishesAt } from '../selling'
 import { offerMailId } from './letter'
-import { countOf, houseNow, listedEvents, offerMinutesOf, type Parts } from './parts'
+import { countOf, houseNow, isLapsed, listedEvents, offerMinutesOf, type Parts } from './parts'
 
 type Unanswered = 'mailed' | 'to-call'
 
-function standingOf(
-  { orderId, call }: StoredWish,
-  order: Order | undefined,
-  unanswered: Unanswered,
-): Standing {
+function standingOf(wish: StoredWish, order: Order | undefined, unanswered: Unanswered): Standing {
+  const { orderId, call } = wish
   if (!orderId) return 'waiting'
-  if (!order || order.status === 'released') return 'lapsed'
+  if (!order || isLapsed(wish, order)) return 'lapsed'
   if (!stateOf(order).owes) return 'bought'
   return order.payments.length > 0 ? 'coming' : (call ?? unanswered)
 }
 
-function lapseOf({ call }: StoredWish, order: Order | undefined, unanswered: Unanswered): WishRow['lapse'] {
+function lapseOf(wish: StoredWish, order: Order | undefined, unanswered: Unanswered): WishRow['lapse'] {
+  const { call } = wish
+  const lastAt = order?.steps?.at(-1)?.at
+  if (lastAt && order.status !== 'released' && isLapsed(wish, order)) return { at: lastAt, why: 'gave-back' }
   const step = order?.steps?.find(
     ({ action }) => isAction(action, 'reservation-expired') || isAction(action, 'reservation-let-go'),
   )
@@ -54,7 +54,7 @@ async function standingsAt({ connection, replica }: Parts, eventId: string) {
       wish: { ...wish, count: countOf(wish, order) },
       standing,
       lapse: lapseOf(wish, order, unanswered),
-      open: order && stateOf(order).owes ? order : undefined,
+      open: order && stateOf(order).owes && standing !== 'lapsed' ? order : undefined,
     }
   })
 }

@@ -11,6 +11,7 @@ import { changeTicketType, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { codeOf, refusedWith } from '../../testing/refused'
 import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
+import { letterParts } from '../mail/letter-parts'
 import { mailWrites } from '../mail/outbox'
 import { readOrder } from '../orders'
 import { calledOffIn } from '../orders/called-off'
@@ -216,6 +217,11 @@ it('keeps an accepted offer until shortly before the start, to be collected like
   await refusedWith('WAITING_REFUSED', till.waiting.remove(till.seller, stepOn(ada)))
   expect(await buyingAt(till).pay({ orderId })).toMatchObject({ status: 'sold', buyer: ada })
   expect(await served()).toEqual(['Ada bought'])
+  const places = [{ eventId, areaId: 'hall', slot: 3 }]
+  await till.selling.refund(till.seller, { orderId, operationId: newId(), places, amountMinor: 40_00 })
+  expect(await rows()).toMatchObject([{ standing: 'lapsed', lapse: { why: 'gave-back' } }])
+  await till.waiting.setHere(till.seller, { ...stepOn(ada), isHere: true })
+  expect(await served()).toEqual(['Ada to-call'])
 })
 
 it('keeps the places of a late guest who is coming until the foyer needs them', async () => {
@@ -390,6 +396,24 @@ it('leaves a house seat to the house, also when its reservation is overdue', asy
   expect(await served()).toEqual(['Ada waiting'])
 })
 
+it('takes an overdue reservation of house seats once their hold is over, and no second one', async () => {
+  const { selling, seller } = till
+  await refund('hall', [3, 5])
+  const ranges = [{ areaId: 'hall', first: 3, last: 3 }]
+  const hold = { eventId, ranges, kind: 'house', reason: '', releaseAt: inMinutes(2) } as const
+  await selling.blocks.block(seller, { ...hold, operationId: newId() })
+  const [sale, later] = [newSale(), await holdSeats(till, 5)]
+  const wanted = [{ eventId, areaId: 'hall', slot: 3, ticketType: 'hall', priceType: 'adult' }]
+  await selling.blocks.unblockIntoBasket(seller, { ...sale, operationId: newId(), wanted, role: 'manager' })
+  await selling.reserve(seller, { ...sale, until: inMinutes(1) })
+  await selling.reserve(seller, { ...later, until: inMinutes(2) })
+  await enter('Ada')
+  nowMs += 3 * minuteMs
+  await served()
+  await expect.poll(served, patient).toEqual(['Ada to-call'])
+  expect(await selling.overdue.list()).toMatchObject([{ orderId: later.orderId }])
+})
+
 it('queues one e-mail with the offer, and asks for a call until it has gone out', async () => {
   const { mail } = keyspace.config
   const server = mail.encode({ host: 'localhost', port: 25, encryption: 'none', sender: 'box@example.org' })
@@ -404,6 +428,10 @@ it('queues one e-mail with the offer, and asks for a call until it has gone out'
   const write = () => offerWriter(till).write(queued.data, { language: 'en', timeZone: 'UTC' })
   expect(JSON.stringify(await write())).toMatch(
     /A Recital.*T01-000003.*€40\.00.*seat 4.*I am coming.*T01-000003-\w{8}/i,
+  )
+  const offer = await readOrder(house.keys, (await rows())[0]?.orderId ?? '')
+  expect(letterParts(till, { language: 'en', timeZone: 'UTC' }).terms(offer).join()).toContain(
+    'that you are coming',
   )
   await house.keys.txn({ compare: [], success: mailWrites(queued, { ...queued, state: 'sent' }) })
   expect(await served()).toEqual(['Ada mailed'])

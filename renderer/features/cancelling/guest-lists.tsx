@@ -22,6 +22,7 @@ import { columnsOf } from './columns'
 import { dueByBank, fitting, type ListName, listAsCsv, mustBeTold, rowsOn } from './lists'
 import { partsOf } from './people'
 import { useCalls } from './use-calls'
+import { useIsFreshNews } from './use-concerned'
 
 const text = laterText.cancellingText
 const shownAtMost = 200
@@ -49,6 +50,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
   const [ticked, setTicked] = useState<readonly string[]>([])
   const isBooking = list === 'bank' && isManager
   const isCalling = list === 'phone' && Boolean(event.cancellation || event.postponement)
+  const isFresh = useIsFreshNews(event)
   const calls = useCalls(concerned, onChanged)
   // Rows and columns keep their identity while somebody types, or the table would be too slow for a scanner.
   const listed = useMemo(() => rowsOn(list, concerned), [list, concerned])
@@ -158,6 +160,9 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
         <p role="status" className="text-label">
           {text.calls.reached(listed.filter(calls.isRung).length, listed.length)}
         </p>
+      )}
+      {list === 'phone' && concerned.sendsMail && isFresh && (
+        <p className="text-meta text-warn">{text.mailsComing}</p>
       )}
       {list === 'phone' && !concerned.sendsMail && <p className="text-meta text-warn">{text.noMail}</p>}
       {list === 'phone' && mailed > 0 && <p className="text-ink-soft text-meta">{text.mailed(mailed)}</p>}

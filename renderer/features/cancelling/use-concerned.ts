@@ -1,4 +1,5 @@
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
+import type { Event } from '#shared/events/event'
 import { terminal } from '../../transport'
 import { useRead } from '../../ui/use-latest'
 
@@ -14,4 +15,18 @@ export function useConcerned(eventId: string, everyMs: number) {
     return () => clearTimeout(timer)
   }, [state, run, waitMs])
   return read
+}
+
+/** The e-mails about a cancellation or a new date are queued within this time. */
+const queuedWithinMs = 15_000
+
+/** Whether the performance was called off a moment ago, while this page was open. */
+export function useIsFreshNews({ start, cancellation }: Event): boolean {
+  const news = cancellation ? 'cancelled' : start
+  const [settled, setSettled] = useState(news)
+  useEffect(() => {
+    const timer = setTimeout(setSettled, queuedWithinMs, news)
+    return () => clearTimeout(timer)
+  }, [news])
+  return news !== settled
 }

@@ -10,6 +10,7 @@ import { rangesOf } from '#shared/selling/block'
 import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../stores/session'
 import { createTryIds } from '../../stores/try-ids'
+import { placesBySection } from '../../till/rules/row-seats'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { IconButton } from '../../ui/button'
@@ -19,7 +20,6 @@ import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { orderPath } from '../../ui/paths'
 import { Table } from '../../ui/table'
-import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useRead } from '../../ui/use-latest'
@@ -31,11 +31,6 @@ import { GuestForm } from './guest-form'
 
 const text = laterText.guestListsText
 const tries = createTryIds()
-
-const seatsOf = ({ places }: Guest) =>
-  [...new Set(places.flatMap(({ areaName, placeLabel }) => [areaName, placeLabel]))]
-    .map(words => named(words))
-    .join(' · ')
 
 /** A performance's guests from A to Z. A manager adds and strikes names. */
 export function GuestsPage({ event }: { event: EventSummary }) {
@@ -148,7 +143,7 @@ export function GuestsPage({ event }: { event: EventSummary }) {
                 {guest.came
                   ? laterText.doorText.find.inside(guest.came, guest.places.length)
                   : laterText.holdsText.places(guest.places.length)}
-                <p className="text-ink-faint text-meta">{seatsOf(guest)}</p>
+                <p className="text-ink-faint text-meta">{placesBySection(guest.places)}</p>
               </>
             ),
           },

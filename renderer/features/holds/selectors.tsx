@@ -8,7 +8,7 @@ import { NumberField, typedCount } from '../../ui/number-field'
 import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useChecked } from '../../ui/use-form'
-import { typedRows, typedSeats } from '../selling/seat-map/seat-list'
+import { rowOfTyped, typedRows, typedSeats } from '../selling/seat-map/seat-list'
 import { isFree, placeOfSeat, placesInWords, whyAt, withPlaces } from './selection'
 
 const text = laterText.holdsText
@@ -81,6 +81,13 @@ function sortedOut(house: PlannedHouse, typed: readonly AreaPlace[]) {
   }
 }
 
+function whyNoSeats(house: PlannedHouse, typed: string): string {
+  const row = rowOfTyped(house.plan, typed)
+    .flat()
+    .map(index => placeOfSeat(house.plan, index))
+  return row.length > 0 ? text.rowHasOnly(placesInWords(house, row)) : text.noSuchSeats
+}
+
 function TypedSeats({ house, selected, onSelect }: SelectorsProps) {
   const [typed, setTyped] = useState('')
   const [last, setLast] = useState<{ places: readonly AreaPlace[]; leftOut: string }>()
@@ -96,7 +103,7 @@ function TypedSeats({ house, selected, onSelect }: SelectorsProps) {
     .sort((one, other) => one.lost.length - other.lost.length)
   const warning = typed ? found[0]?.leftOut : last?.places === selected && last.leftOut
   const { problems, submit } = useChecked(
-    () => ({ ...(found.length === 0 && { seats: readings[0]?.leftOut || text.noSuchSeats }) }),
+    () => ({ ...(found.length === 0 && { seats: readings[0]?.leftOut || whyNoSeats(house, typed) }) }),
     button => {
       const { places: more = [], lost = [], leftOut = '' } = found[Number(button)] ?? {}
       const places = withPlaces(house, selected, more)

@@ -88,7 +88,7 @@ function SavedCard({
             </KeyedButton>
           )}
         </div>
-        <Doubt answers={{ yes: text.divide, no: text.keep }} />
+        <Doubt answers={{ yes: text.divide, no: text.keep }} only={text.divideDoubt} />
         <FailureCallout state={state} />
         {leftOut.length > 0 && (
           <Callout tone="warn" title={text.leftOut(leftOut)}>

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { EventSummary } from '#shared/events/contract'
+import { salesEndMs } from '#shared/events/event'
 import type { WaitingList, WishRow } from '#shared/waiting/contract'
 import { followStates } from '../../stores/follow-states'
 import { useTimeZone } from '../../stores/terminal'
@@ -33,11 +34,14 @@ export function WaitingPage({ event }: { event: EventSummary }) {
   return list ? <Shown event={event} list={list} /> : <KeysWait />
 }
 
-function Shown({ event: { eventId, currency, left }, list }: { event: EventSummary; list: WaitingList }) {
+function Shown({ event, list }: { event: EventSummary; list: WaitingList }) {
+  const { eventId, currency, left } = event
   const { wishes, bypass, doorsAt } = list
   const timeZone = useTimeZone()
   const now = useNow(10_000)
   const areDoorsOpen = Date.parse(doorsAt) <= now
+  const isOver = event.status === 'cancelled' || salesEndMs(event) <= now
+  const served = areDoorsOpen ? text.doorsOpen : text.doorsAhead(dayAndTime(doorsAt, now, timeZone))
   const [form, setForm] = useState<'wish' | WishRow | 'bypass' | undefined>(askedForm('wish'))
   // The choice never follows the list: a new offer must not change whom the next key is about.
   const [username, choose] = useState(
@@ -84,7 +88,7 @@ function Shown({ event: { eventId, currency, left }, list }: { event: EventSumma
             title={text.bypass.running(bypass.terminalId, timeOfDay(bypass.until, timeZone))}
           />
         )}
-        <LateGuests wishes={wishes} now={now} />
+        {!isOver && <LateGuests wishes={wishes} now={now} />}
         <Card className="min-h-0 grow overflow-hidden">
           <WishList {...{ list, rows, now, chosen }} onChoose={choose} />
         </Card>
@@ -94,7 +98,7 @@ function Shown({ event: { eventId, currency, left }, list }: { event: EventSumma
             {left > 0 && list.accessibleLeft
               ? text.ofThemAccessible(Math.min(left, list.accessibleLeft))
               : ''}{' '}
-            {areDoorsOpen ? text.doorsOpen : text.doorsAhead(dayAndTime(doorsAt, now, timeZone))}
+            {isOver ? text.isOver : served}
           </p>
           {!areDoorsOpen && <OfferTime minutes={list.offerMinutes} />}
         </div>

@@ -2,6 +2,7 @@ import { useLocation } from 'wouter'
 import { newId } from '#shared/base/ids'
 import { readableAddress } from '#shared/base/readable-address'
 import type { WishRow } from '#shared/waiting/contract'
+import { placesBySection } from '../../till/rules/row-seats'
 import { terminal } from '../../transport'
 import { Card } from '../../ui/card'
 import type { Chord } from '../../ui/chord'
@@ -11,16 +12,11 @@ import { KeyedButton } from '../../ui/keyed-button'
 import { keysWaitFor } from '../../ui/next-screen'
 import { keepChoice } from '../../ui/order-origin'
 import { orderPath, withForm } from '../../ui/paths'
-import { formatMoney, named } from '../../ui/text'
+import { formatMoney } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
 const text = laterText.waitingText
-
-const placesInWords = ({ places }: NonNullable<WishRow['offer']>) =>
-  [...new Set(places.flatMap(({ areaName, placeLabel }) => [areaName, placeLabel]))]
-    .map(name => named(name))
-    .join(' · ')
 
 /** Somebody on the list: what to tell them, and what can be done for them. */
 export function WishActs(props: {
@@ -59,7 +55,7 @@ export function WishActs(props: {
         <p className="break-words">{[phone, readableAddress(email)].filter(Boolean).join(' · ')}</p>
         {offer && (
           <p className="text-ink-soft">
-            {placesInWords(offer)} · {formatMoney(offer.totalMinor, currency)}
+            {placesBySection(offer.places)} · {formatMoney(offer.totalMinor, currency)}
           </p>
         )}
         {offer?.takenFrom && <p className="text-meta text-warn">{text.takenFrom(offer.takenFrom)}</p>}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { inRuns, rowsOf } from './row-seats'
+import { inRuns, placesBySection, rowsOf } from './row-seats'
 
 it('names a row once with its seats', () => {
   expect(rowsOf(['Row M, seat 3', 'Row M, seat 4', 'Row A, seat 12'])).toEqual([
@@ -16,4 +16,12 @@ it('names three seats or more side by side by the first and the last of them', (
   expect(inRuns(['11', '12', '13', '16'])).toBe('11–13, 16')
   expect(inRuns(['3', '4'])).toBe('3, 4')
   expect(inRuns(['5', '3', 'A', 'B'])).toBe('5, 3, A, B')
+})
+
+it('names a party’s seats in their order, and a long run whole', () => {
+  const places = [13, 14, 12, 9, 10, 11, 15].map(n => ({
+    areaName: 'Stalls',
+    placeLabel: `Row M, seat ${n}`,
+  }))
+  expect(placesBySection(places, 6)).toBe('Stalls, Row M, seats 9–15')
 })

@@ -1,4 +1,4 @@
-import { seatOf } from '#shared/halls/place-label'
+import { byLabel, seatOf } from '#shared/halls/place-label'
 import { named, placeText } from '../../ui/text'
 
 /** The places of one row. A place that is not a numbered seat becomes a row without seats. */
@@ -45,6 +45,13 @@ export function placesBySection(
   places: readonly { areaName: string; placeLabel: string }[],
   most = places.length,
 ): string {
+  const sorted = places.toSorted((one, other) => byLabel(one.placeLabel, other.placeLabel))
+  // A long run is said in no more words than its beginning.
+  const [all, some] = [sectionsInWords(sorted, sorted.length), sectionsInWords(sorted, most)]
+  return all.length <= some.length ? all : some
+}
+
+function sectionsInWords(places: readonly { areaName: string; placeLabel: string }[], most: number): string {
   const shown = places.slice(0, most)
   const inArea = (area: string) => {
     const labels = shown

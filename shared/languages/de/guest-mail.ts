@@ -22,6 +22,8 @@ export const guestMailText: Catalogue['guestMailText'] = {
   reservationMoved: number => `Die Reservierung ${number} lautet jetzt auf den neuen Termin.`,
   toPay: (number, amount) => `Für die Reservierung ${number} sind noch ${amount} zu zahlen.`,
   runsOut: when => `Die Reservierung verfällt am ${when}, wenn Sie die Tickets bis dahin nicht abholen.`,
+  offerRunsOut: when =>
+    `Die Reservierung verfällt am ${when}, wenn Sie bis dahin weder bezahlen noch zusagen.`,
   otherDate: amount => `${amount} wurden für Ihren anderen Termin gutgeschrieben.`,
   returned: kept =>
     `Die erstatteten Tickets gelten nicht mehr.${kept > 0 ? ` In diesem Auftrag haben Sie noch ${tickets(kept)}.` : ''}`,

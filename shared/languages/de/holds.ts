@@ -26,6 +26,7 @@ export const holdsText: Catalogue['holdsText'] = {
   typeSeats: 'Plätze wählen',
   typeSeatsHint: 'F 9-12, oder im Plan klicken',
   noSuchSeats: 'Keine Plätze gefunden. Schreiben Sie F 7-14, links F 7 oder Reihe F.',
+  rowHasOnly: seats => `Kein Bereich hat alle diese Plätze. Die Reihe hat: ${seats}.`,
   leftOut: {
     taken: seats => `Ausgelassen, weil verkauft, reserviert oder im Warenkorb: ${seats}.`,
     held: seats => `Ausgelassen, weil schon gesperrt: ${seats}.`,
@@ -133,7 +134,7 @@ export const guestListsText: Catalogue['guestListsText'] = {
   askStrike: name =>
     `${name} von der Liste streichen? Die Tickets werden ungültig, die Plätze wieder gesperrt.`,
   askStrikeForSale: name =>
-    `${name} von der Liste streichen? Die Tickets werden ungültig, und die Plätze gehen in den Verkauf, weil ihre Sperre abgelaufen ist.`,
+    `${name} von der Liste streichen? Die Tickets werden ungültig, und die Plätze gehen in den Verkauf, weil die Zeit ihrer Sperre um ist.`,
   add: 'Gäste eintragen',
   lines: 'Namen, einer pro Zeile',
   linesHint: 'Name, Anzahl, wessen Gäste. Aus einer Tabelle einfügen, oder Ada Lovelace +1 tippen.',

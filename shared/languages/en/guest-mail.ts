@@ -20,6 +20,8 @@ export const guestMailText = {
   reservationMoved: (number: string) => `Reservation ${number} is now for the new start.`,
   toPay: (number: string, amount: string) => `${amount} is still to pay for reservation ${number}.`,
   runsOut: (when: string) => `The reservation runs out on ${when}, unless you collect the tickets by then.`,
+  offerRunsOut: (when: string) =>
+    `The reservation runs out on ${when}, unless you pay by then, or tell us that you are coming.`,
   otherDate: (amount: string) => `${amount} was credited for your other date.`,
   returned: (kept: number) =>
     `The refunded tickets are no longer valid.${kept > 0 ? ` You still have ${tickets(kept)} in this order.` : ''}`,

@@ -26,6 +26,7 @@ export const holdsText = {
   typeSeats: 'Select seats',
   typeSeatsHint: 'F 9-12, or click the map',
   noSuchSeats: 'No seats were found. Type them like F 7-14, left F 7 or row F.',
+  rowHasOnly: (seats: string) => `No section has all of these seats. That row has: ${seats}.`,
   leftOut: {
     taken: (seats: string) => `Left out, because sold, reserved or in a basket: ${seats}.`,
     held: (seats: string) => `Left out, because held already: ${seats}.`,
@@ -131,7 +132,7 @@ export const guestListsText = {
   askStrike: (name: string) =>
     `Take ${name} off the list? The tickets become invalid, and the places are held again.`,
   askStrikeForSale: (name: string) =>
-    `Take ${name} off the list? The tickets become invalid, and the places go on sale, because their hold is over.`,
+    `Take ${name} off the list? The tickets become invalid, and the places go on sale, because their hold’s time is up.`,
   add: 'Add guests',
   lines: 'Names, one a line',
   linesHint: 'Name, how many, whose guests. Paste from a spreadsheet, or type Ada Lovelace +1.',

@@ -1,4 +1,4 @@
-import { seatOf } from '#shared/halls/place-label'
+import { byLabel, seatOf } from '#shared/halls/place-label'
 import type { TicketLine } from '#shared/orders/order'
 import type { PaperHouse } from './house'
 import { wordingOf } from './wording'
@@ -18,7 +18,7 @@ export function whereabouts(
   }
   return [...areas]
     .map(([areaName, rows]) => {
-      const told = [...rows].map(([row, seats]) => text.rowSeats(row, seats.join(', ')))
+      const told = [...rows].map(([row, seats]) => text.rowSeats(row, seats.toSorted(byLabel).join(', ')))
       return told.length > 0 ? `${named(areaName)}, ${told.join(' · ')}` : named(areaName)
     })
     .join(' · ')

@@ -123,7 +123,6 @@ function ontoNewCard(
   }
   const paid = paying(order, due, own => ({
     ...asPaid(own, by, numbers, { method: 'gift', code }),
-    dueBy: own.method,
     ...(own === due[0] && newGiftMinor > 0 && { newGiftMinor }),
   }))
   return { ...paid, others: due.length > 0 ? [card] : [] }

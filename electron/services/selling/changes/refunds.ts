@@ -109,7 +109,7 @@ export function voidPlan(
       amountMinor: payment.amountMinor,
     }))
     const refunds = isDueBack
-      ? order.refunds.map(due => asPaid(due, by, numbers))
+      ? order.refunds.map(due => ({ ...asPaid(due, by, numbers), reason }))
       : refundsOf(back, order.lines, { by, reason, numbers })
     return {
       order: { ...withReturned(order, keptGoods(order), operationId), status: 'void', refunds },
@@ -178,4 +178,5 @@ export const asPaid = (refund: Refund, by: Seller, numbers: StepNumbers, to?: Re
   at: numbers.at,
   by: by.username,
   ...(to && moneyBack(to, numbers)),
+  ...(to && to.method !== refund.method && { dueBy: refund.method }),
 })

@@ -16,6 +16,8 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
   const timeZone = useTimeZone()
   const when = (start: string) => `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`
   const isClash = unplaced(order).length > 0
+  const wasGivenUp = (lostIn: string) =>
+    order.refunds.some(own => own.operationId === lostIn && own.postponedEventId)
   // A cancellation goes order by order, and may not have reached this one.
   const ahead = useEvents(({ byId }) =>
     keptLines(order).find(line => byId.get(line.eventId)?.status === 'cancelled'),
@@ -31,7 +33,10 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
         <Callout
           key={lostIn}
           tone="warn"
-          title={text[isCancelled ? 'cancelled' : isClash ? 'clash' : 'gaveUp'](name, when(start))}
+          title={text[isCancelled && !wasGivenUp(lostIn) ? 'cancelled' : isClash ? 'clash' : 'gaveUp'](
+            name,
+            when(start),
+          )}
         >
           {rebookedIn ? (
             <Link href={orderPath(rebookedIn.orderId)} className="text-accent underline">

@@ -68,7 +68,7 @@ export function MoneyCard({ order }: { order: Order }) {
         {refunds
           .filter(own => own.amountMinor > 0)
           .map(refund => (
-            <RefundRow key={refund.refundId} refund={refund} currency={currency} />
+            <RefundRow key={refund.refundId} refund={refund} order={order} />
           ))}
         {roundingMinor !== 0 && <Row name={ordersText.rounding} minor={roundingMinor} currency={currency} />}
         {isOpen && (
@@ -120,12 +120,20 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
   )
 }
 
-function RefundRow({ refund, currency }: { refund: Refund; currency: string }) {
+function RefundRow({
+  refund,
+  order: { currency, blank, status: orderStatus },
+}: {
+  refund: Refund
+  order: Order
+}) {
+  // The void of a blank only corrects its typing.
+  const done = blank !== undefined && orderStatus === 'void' ? ordersText.unbooked : ordersText.givenBack
   const { method, status, amountMinor, reference, receipt, reason } = refund
   const parts = [reference, receipt, status === 'due' && ordersText.refundDue, reason]
   return (
     <Row
-      name={`${status === 'due' ? ordersText.dueBackSum : ordersText.givenBack}, ${commonText.inSentence(ordersText.methods[method])}`}
+      name={`${status === 'due' ? ordersText.dueBackSum : done}, ${commonText.inSentence(ordersText.methods[method])}`}
       detail={<Details at={refund.at} parts={parts} />}
       minor={-amountMinor}
       currency={currency}

@@ -64,6 +64,10 @@ export const typedSeats = (plan: Plan, text: string): number[][] =>
 /** The seats of the whole rows that a text such as `row J`, `right J` or `rows Q-R` names, for each section that has them. */
 export const typedRows = (plan: Plan, text: string): number[][] => inSections(plan, text, wholeRows)
 
+/** The whole row of a text such as `R 1-99`, for each section that has one, whichever of its seats the text names. */
+export const rowOfTyped = (plan: Plan, text: string): number[][] =>
+  typedRows(plan, rangesOf(text)[0]?.row ?? '')
+
 function wholeRows(plan: Plan, text: string, rows = plan.rows): number[][] {
   const bare = text.replace(fillers, ' ').trim().toUpperCase()
   const [, from, to = from] = /^(\w{1,3}?)(?:\s*(?:[-–]| TO | BIS )\s*(\w{1,3}))?$/.exec(bare) ?? []

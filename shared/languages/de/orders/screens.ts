@@ -128,6 +128,7 @@ export const ordersText: Catalogue['ordersText'] = {
   kept: 'Erlös',
   included: name => `inkl. ${name}`,
   givenBack: 'Erstattet',
+  unbooked: 'Buchung zurückgenommen',
   dueBackSum: 'Zu erstatten',
   tendered: (minor, changeMinor, currency) =>
     `${formatMoney(minor, currency)} gegeben, ${formatMoney(changeMinor, currency)} Rückgeld`,

@@ -139,6 +139,7 @@ export const ordersText = {
   kept: 'Kept',
   included: (name: string) => `${name} included`,
   givenBack: 'Given back',
+  unbooked: 'Booking undone',
   dueBackSum: 'Due back',
   tendered: (minor: number, changeMinor: number, currency: string) =>
     `${formatMoney(minor, currency)} given, ${formatMoney(changeMinor, currency)} change`,

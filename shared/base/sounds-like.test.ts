@@ -9,6 +9,10 @@ it.each([
   ['Riley', 'Pat O’Reilly'],
   ['Katherine', 'Catherine Walsh'],
   ['Stevens', 'Al Stephens'],
+  ['Macarthy', 'Sara McCarthy'],
+  ['Mcarthy', 'Sara McCarthy'],
+  ['Okonko', 'Grace Okonkwo'],
+  ['Kovalchik', 'Malachy Kowalczyk'],
 ])('hears %s in %s', (typed, name) => expect(soundsLike(typed, name)).toBe(true))
 
 it.each([

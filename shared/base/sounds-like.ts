@@ -4,6 +4,7 @@ import { folded } from './folded'
 const alike: readonly (readonly [RegExp, string])[] = [
   [/^(?:ma?c|o )\s*/, ''],
   [/^kn/, 'n'],
+  [/cz/g, 'ch'],
   [/sch|sh/g, 's'],
   [/ph|v|w(?=[aeiouy])/g, 'f'],
   [/c(?=[eiy])|t?z/g, 's'],
@@ -19,9 +20,20 @@ const alike: readonly (readonly [RegExp, string])[] = [
 const soundOf = (word: string) => alike.reduce((sound, [from, to]) => sound.replace(from, to), word)
 const wordsOf = (text: string) => folded(text).split(/(?<!\b(?:o|ma?c)) /)
 
+/** Whether one letter is missing, too many or another. Too many short words differ so little. */
+function isOneLetterOff(one: string, other: string): boolean {
+  const at = [...one].findIndex((letter, n) => letter !== other[n])
+  const after = (word: string, skipped: number) => word.slice((at < 0 ? one.length : at) + skipped)
+  const rests = [after(other, 1), after(other, 0)]
+  return one.length > 4 && (rests.includes(after(one, 1)) || after(one, 0) === after(other, 1))
+}
+
 /** Whether each typed word sounds like a word of the name: `Smyth` like Smith, `Meier` like Mayer. It is only good for a suggestion. */
 export function soundsLike(typed: string, name: string): boolean {
-  const sounds = new Set(wordsOf(name).map(soundOf))
-  const sought = wordsOf(typed)
-  return sought.every(word => /^\p{L}[\p{L} ]{2,}$/u.test(word) && sounds.has(soundOf(word)))
+  const words = wordsOf(name)
+  return wordsOf(typed).every(
+    word =>
+      /^\p{L}[\p{L} ]{2,}$/u.test(word) &&
+      words.some(own => soundOf(own) === soundOf(word) || isOneLetterOff(word, own)),
+  )
 }

@@ -25,6 +25,9 @@ const total =
 const nobody = /^(spares?|reserved?|extras?|unallocated|rest|free|frei|n n)$/
 /** A folded heading that is about the list, and names no host. */
 const aboutList = /\b((guest|gaste)?liste?|names|namen|updated?|tonight|today|heute)\b/
+/** A folded text with such a word names a group or an occasion more often than a person. */
+const ofMany =
+  /\b(of|members|staff|team|crew|cast|company|board|guests|friends|patrons|volunteers|sponsors|donors|critics|reviewers|artists|vips|opening|premiere|night|mitglieder|mitarbeiter|vorstand|ehrengaste|freikarten)\b/
 /** The lines of an e-mail around its list. */
 const greeting =
   /^((hi|hello|dear|hallo|lieber?)( [^\d,]+)?[,!]$|best,$|((many )?thanks|thank you|cheers|(\w+ )?regards|best wishes|sent from|danke|vielen dank|(\S+ ){0,2}grü(ß|ss)en?|von meinem)\b)/i
@@ -35,7 +38,13 @@ function mayBeHeading(typed: string, title: string): boolean {
   if (/^(guest ?list|gasteliste)\b/.test(words) || words === folded(title)) return true
   if (/[\d+,(]/.test(typed)) return false
   const hasTitle = title.includes(' ') && words.includes(folded(title))
-  return hasTitle || aboutList.test(words) || group.test(words) || /^[a-z]+$/.test(words)
+  return (
+    hasTitle ||
+    aboutList.test(words) ||
+    (ofMany.test(words) && !/ (and|plus|with|und|mit) /.test(words)) ||
+    group.test(words) ||
+    /^[a-z]+$/.test(words)
+  )
 }
 
 /**

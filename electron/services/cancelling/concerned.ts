@@ -95,7 +95,7 @@ export function createConcerned(
       parties: rows
         .filter(row => row.tickets > 0)
         .map(row => ({
-          ...withMail(row, times.get(row.orderId), event),
+          ...withMail(row, times.get(row.orderId), event, clock.now()),
           knowsDate: row.knowsDate || present.has(row.orderId),
         })),
       waiting: await waitingAt(parts, eventId),
@@ -120,9 +120,14 @@ async function orderIdsPresent({ connection }: Parts, event: Event): Promise<Set
   return new Set(orderIds)
 }
 
-function withMail(row: ConcernedParty, atMs: number | undefined, event: Event): ConcernedParty {
+function withMail(
+  row: ConcernedParty,
+  atMs: number | undefined,
+  event: Event,
+  nowMs: number,
+): ConcernedParty {
   if (atMs === undefined) return row
-  return { ...row, mail: isToldInTime(event, atMs) ? 'in-time' : 'late' }
+  return { ...row, mail: isToldInTime(event, atMs, nowMs) ? 'in-time' : 'late' }
 }
 
 async function waitingAt({ replica, customers }: Parts, eventId: string): Promise<Concerned['waiting']> {

@@ -7,14 +7,15 @@ const noticeMs = 3 * 3_600_000
 export const nightMs = 6 * 3_600_000
 
 /**
- * Whether news that goes out at this time reaches a guest before any start that she may believe in. After a
- * postponement that is the old one too, unless its night was over when the performance was cancelled.
+ * Whether news that goes out at `atMs` reaches a guest before any start that she may believe in. After a postponement
+ * that is the old one too, until its night is over.
  */
 export function isToldInTime(
-  { start, cancellation, rescheduled }: Pick<Event, 'start' | 'cancellation' | 'rescheduled'>,
+  { start, rescheduled }: Pick<Event, 'start' | 'rescheduled'>,
   atMs: number,
+  nowMs: number,
 ): boolean {
   const oldMs = Date.parse(rescheduled?.from ?? start)
-  const isOldOver = cancellation !== undefined && Date.parse(cancellation.at) > oldMs + nightMs
-  return atMs <= Math.min(Date.parse(start), isOldOver ? Number.POSITIVE_INFINITY : oldMs) - noticeMs
+  const starts = nowMs > oldMs + nightMs ? [Date.parse(start)] : [Date.parse(start), oldMs]
+  return atMs <= Math.min(...starts) - noticeMs
 }

@@ -1,6 +1,6 @@
-import { hash } from 'node:crypto'
 import type { DoorChoice, Verdict } from '#shared/door/contract'
 import { type DoorResult, insideSince, isInsideOn, noOrder, type Passage, type Way } from '#shared/door/entry'
+import { strayTicketId } from '../orders'
 import type { Comer } from './comers'
 import type { DoorList } from './list'
 import type { Performance } from './list/house'
@@ -48,7 +48,9 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
   const passages = own.passagesOf(key)
   const isForGood = !performance || comer.flaw !== undefined || list.isOff(entered)
   const through: Verdict =
-    way === 'in' ? { ...about, result: 'admitted' } : { ...about, result: 'out', isForGood }
+    way === 'in'
+      ? { ...about, result: 'admitted', isUnlisted: performance && isUnlisted }
+      : { ...about, result: 'out', isForGood }
   if (passages.some(one => one.scanId === scanId)) return { verdict: through, key }
 
   const objectionTo = way === 'in' ? objectionToEntering : objectionToLeaving
@@ -73,12 +75,16 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
     despite: objection?.result,
     ...(!performance && number && { number }),
   }
-  return { verdict: through, key, scan: { ...entry, passage } }
+  return {
+    verdict: through,
+    key,
+    scan: { ...entry, passage, ...(!performance && { strayOf: comer.orderId }) },
+  }
 }
 
 /** Another performance's ticket has the same entry at each scan, so that whoever got in with it can go out. */
-export const strayId = ({ orderId, holds }: Comer): string | undefined =>
-  holds && hash('sha1', `${orderId} ${holds.eventId} ${holds.ticketId}`)
+export const strayId = ({ orderId = noOrder, holds }: Comer): string | undefined =>
+  holds && strayTicketId(orderId, holds)
 
 /** Why somebody has no ticket for this door. Nobody is sent on to a performance that would turn them away. */
 function notForHere(list: DoorList, { holds, flaw }: Comer): Verdict {

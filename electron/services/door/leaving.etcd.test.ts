@@ -10,6 +10,8 @@ import { houseForEachTest } from '../../testing/house-for-each-test'
 import { quietLog } from '../../testing/log'
 import { cash, newSale } from '../../testing/terminal'
 import { readNow } from '../../warehouse/read-now'
+import { readOrder } from '../orders'
+import { usedTickets } from '../orders/entries'
 import { byName } from './comers'
 import { exceptionsAt, headsAt } from './views'
 
@@ -70,39 +72,46 @@ it.each<[string, Partial<Event>]>([
   await bringToTonight(house.keys, eventId, { status: 'on-sale' })
 })
 
-it('names whoever got in on another performance’s ticket, and lets them out by name', async () => {
-  await bringToTonight(house.keys, eventId, { start: from })
-  await openHall(house.keys, { eventId: 'later', rows: 1, blocks: [2] })
-  const signer = await enrolSigner(house.keys, 'T09')
-  const till = await house.start()
-  const { areaId, ticketType, priceMinor } = hallTicket
-  const [sale, place] = [newSale(), { eventId: 'later', areaId, slot: 0 }]
-  await till.selling.hold(till.seller, {
-    ...sale,
-    wanted: [{ pick: 'slot', ...place, ticketType, priceType: 'adult' }],
-  })
-  const collector = { customerName: 'Una Stray' }
-  const { order } = await till.selling.commit(till.seller, { ...sale, collector, payments: cash(priceMinor) })
-  const { orderId, number } = order
-  await till.caughtUp()
-  const door = await startDoor(
-    { ...till, clock: { ...systemClock, now: () => noonMs }, waitMs: 60_000 },
-    { eventId },
-  )
-  onTestFinished(door.close)
-  door.connect({ ...door.link, isLive: () => true })
+it.each([true, false])(
+  'names whoever got in on another performance’s ticket, and lets them out by name (network: %s)',
+  async isLive => {
+    await bringToTonight(house.keys, eventId, { start: from })
+    await openHall(house.keys, { eventId: 'later', rows: 1, blocks: [2] })
+    const signer = await enrolSigner(house.keys, 'T09')
+    const till = await house.start()
+    const { areaId, ticketType, priceMinor } = hallTicket
+    const [sale, place] = [newSale(), { eventId: 'later', areaId, slot: 0 }]
+    await till.selling.hold(till.seller, {
+      ...sale,
+      wanted: [{ pick: 'slot', ...place, ticketType, priceType: 'adult' }],
+    })
+    const collector = { customerName: 'Una Stray' }
+    const { order } = await till.selling.commit(till.seller, {
+      ...sale,
+      collector,
+      payments: cash(priceMinor),
+    })
+    const { orderId, number } = order
+    await till.caughtUp()
+    const atNoon = { ...till, clock: { ...systemClock, now: () => noonMs } }
+    const door = await startDoor({ ...atNoon, waitMs: 60_000 }, { eventId })
+    onTestFinished(door.close)
+    door.connect({ ...door.link, isLive: () => isLive })
 
-  await door.scan(signer.sign({ ...place, orderId, issue: 1 }), { despite: 'other-performance' })
-  await expect.poll(() => exceptionsAt(door.list, eventId)).toMatchObject([{ orderId, name: 'Una Stray' }])
-  const filter = { from: '2000-01-01', until: '2100-01-01' }
-  const { reports } = await readNow(house.keys, { names: ['door-exceptions'], filter }, quietLog)
-  expect(reports[0]?.rows).toEqual([expect.arrayContaining([orderId, number, 'another-performance'])])
-  const { parties } = await door.routes.find({ text: 'stray' })
-  expect(parties).toMatchObject([{ eventId: 'later', tickets: [{ used: {} }] }])
-  const who = { orderId, eventId: 'later', ticketIds: parties[0]?.tickets.map(own => own.ticketId) ?? [] }
-  await door.decide(
-    { scanId: newId(), way: 'out', how: 'name', by: undefined, eventId },
-    byName(door.list, who),
-  )
-  expect(headsAt(door, door.list.hosting(eventId))).toBe(0)
-})
+    await door.scan(signer.sign({ ...place, orderId, issue: 1 }), { despite: 'other-performance' })
+    await door.link.handingIn.look()
+    await expect.poll(() => exceptionsAt(door.list, eventId)).toMatchObject([{ orderId, name: 'Una Stray' }])
+    const filter = { from: '2000-01-01', until: '2100-01-01' }
+    const { reports } = await readNow(house.keys, { names: ['door-exceptions'], filter }, quietLog)
+    expect(reports[0]?.rows).toEqual([expect.arrayContaining([orderId, number, 'another-performance'])])
+    expect(await usedTickets(atNoon, await readOrder(house.keys, orderId))).toHaveLength(1)
+    const { parties } = await door.routes.find({ text: 'stray' })
+    expect(parties).toMatchObject([{ eventId: 'later', tickets: [{ used: {} }] }])
+    const who = { orderId, eventId: 'later', ticketIds: parties[0]?.tickets.map(own => own.ticketId) ?? [] }
+    await door.decide(
+      { scanId: newId(), way: 'out', how: 'name', by: undefined, eventId },
+      byName(door.list, who),
+    )
+    expect(headsAt(door, door.list.hosting(eventId))).toBe(0)
+  },
+)

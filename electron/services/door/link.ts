@@ -53,7 +53,11 @@ export function createLink(
   /** The scan with what its order says by now. A ticket that was newer than the list gets its true id. */
   function inHindsight(scan: Scan): Scan {
     const { eventId, orderId, ticketId, paper, passage } = scan
-    if (orderId === noOrder) return scan
+    if (orderId === noOrder)
+      return {
+        ...scan,
+        passage: { ...passage, number: passage.number ?? list.orders.get(scan.strayOf ?? '')?.number },
+      }
     const order = list.orders.get(orderId)
     const named = order?.tickets.find(one => one.eventId === eventId && one.ticketId === ticketId)
     const { ticket, flaw } = paper ? ticketOn(order, paper) : { ticket: named, flaw: named?.gone }
@@ -70,7 +74,7 @@ export function createLink(
 
   async function handIn(waiting: readonly Scan[], signal: AbortSignal): Promise<void> {
     await refresh(
-      waiting.map(({ orderId }) => orderId),
+      waiting.map(({ orderId, strayOf }) => strayOf ?? orderId),
       [],
     )
     const scans = waiting.map(inHindsight)

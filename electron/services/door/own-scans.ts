@@ -14,6 +14,8 @@ export interface Scan {
   ticketId: string
   /** Absent for somebody who was found by name. */
   paper?: Paper | undefined
+  /** The order of a ticket for another performance, which the list may not have. */
+  strayOf?: string | undefined
   passage: Passage
 }
 

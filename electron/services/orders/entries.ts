@@ -1,5 +1,6 @@
+import { hash } from 'node:crypto'
 import { dayNumber, dayText } from '#shared/base/business-day'
-import { arrivalIn, type Passage, passagesThatCount } from '#shared/door/entry'
+import { arrivalIn, noOrder, type Passage, passagesThatCount } from '#shared/door/entry'
 import { listedOrder } from '#shared/door/listed-order'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
@@ -14,6 +15,8 @@ type Reading = Uses<'connection' | 'replica' | 'clock'>
 export type Entered = { eventId: string; ticketId: string; passages: Passage[] }
 
 const { entry } = keyspace
+const dayMs = 86_400_000
+const performancesSearched = 30
 
 const eventsOf = ({ replica: { state } }: Reading, { lines }: Order) =>
   [...new Set(lines.map(({ eventId }) => eventId))].flatMap(
@@ -48,6 +51,22 @@ export function readEarlierEntries(reading: Reading, order: Order): Promise<Ente
   return entriesUnder(reading, [...new Set(prefixes)].slice(-maxOps))
 }
 
+/** What a door records a ticket as when it lets it into another performance. It is the same at each scan. */
+export const strayTicketId = (orderId: string, ticket: { eventId: string; ticketId: string }): string =>
+  hash('sha1', `${orderId} ${ticket.eventId} ${ticket.ticketId}`)
+
+/** Those who were let into the latest performances without a ticket for them. */
+function readStrayEntries(reading: Reading): Promise<Entered[]> {
+  const { state } = reading.replica
+  const latestMs = reading.clock.now() + dayMs
+  const prefixes = [...state.houses.values()]
+    .flatMap(({ event }) => (event && Date.parse(event.value.start) < latestMs ? event.value : []))
+    .sort((one, other) => Date.parse(other.start) - Date.parse(one.start))
+    .slice(0, performancesSearched)
+    .map(({ eventId, start }) => entry.prefix(eventId, dayAt(state, Date.parse(start)), noOrder))
+  return entriesUnder(reading, prefixes)
+}
+
 async function entriesUnder({ connection }: Reading, prefixes: readonly string[]): Promise<Entered[]> {
   if (prefixes.length === 0) return []
   const { results } = await connection.txn({
@@ -70,12 +89,14 @@ export async function cameOf(reading: Reading, { order, lines }: Party): Promise
   return Math.min(lines.length, new Set(entries.map(own => `${own.eventId} ${own.ticketId}`)).size)
 }
 
-/** The tickets that somebody has come in with, also those that were refunded afterwards. */
+/** The tickets that somebody has come in with, also to another performance, and those that were refunded afterwards. */
 export async function usedTickets(reading: Reading, order: Order): Promise<NonNullable<OrderView['used']>> {
-  const entries = await readEntries(reading, order)
-  if (entries.length === 0) return []
+  const [entries, strays] = await Promise.all([readEntries(reading, order), readStrayEntries(reading)])
+  if (entries.length + strays.length === 0) return []
   return listedOrder(order, undefined).tickets.flatMap(({ eventId, ticketId, placeLabel, gone }) => {
-    const first = entries.find(own => own.eventId === eventId && own.ticketId === ticketId)
+    const first =
+      entries.find(own => own.eventId === eventId && own.ticketId === ticketId) ??
+      strays.find(own => own.ticketId === strayTicketId(order.orderId, { eventId, ticketId }))
     const at = arrivalIn(first?.passages ?? [])?.at
     return at && gone !== 'replaced' ? { placeLabel, at } : []
   })

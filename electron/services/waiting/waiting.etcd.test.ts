@@ -298,6 +298,16 @@ it('lets somebody wait no longer who has bought enough places in another way', a
   await expect.poll(async () => (await rows())[0]).toMatchObject({ name: 'Ada', standing: 'waiting' })
 })
 
+it('knows a telephone sale’s guest by name and number together', async () => {
+  await refund('floor', [0])
+  for (const name of ['Ada Penn', 'Ben Penn']) await enter(name, { ticketType: smallHouse.hall.ticketType })
+  const sale = newSale()
+  await till.selling.hold(till.seller, { ...sale, wanted: standing(1) })
+  const collector = { customerName: 'Penn, Ben', customerPhone: '+353 20 9120000' }
+  await till.selling.commit(till.seller, { ...sale, collector, payments: cash(smallHouse.floor.adultMinor) })
+  await expect.poll(async () => (await rows()).map(({ standing }) => standing)).toEqual(['waiting', 'bought'])
+})
+
 it('shows and offers fewer places after the guest has given up a part of the offer', async () => {
   const ada = await enter('Ada', { count: 2 })
   await refund('hall', [3, 4])

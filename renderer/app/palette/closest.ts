@@ -20,6 +20,8 @@ function distance(typed: string, { title, also = '', labels = [], needsWholeWord
   // A whole word goes before the beginning of another.
   const isWhole = also.split(',').some(word => joined(word) === joined(typed))
   if (needsWholeWord && !isWhole && far > 0) return -1
+  // A title that was typed whole goes before one that only has its words.
+  if (far === 0) return joined(title) === joined(typed) ? 0 : 0.1
   return isWhole && far > 0 ? far / furthest : far
 }
 

@@ -8,10 +8,10 @@ import { orderPath } from '../../ui/paths'
 import type { Column } from '../../ui/table'
 import { count, formatMoney } from '../../ui/text'
 import { laterText, ordersText } from '../../ui/text/later'
-import { dueByBank, type ListName } from './lists'
+import { dueByBank, type ListName, moneyShown } from './lists'
 import { partsOf, type Row } from './people'
 
-const { columns: titles, states } = laterText.cancellingText
+const { columns: titles, states, figures } = laterText.cancellingText
 
 const seatsShown = 6
 
@@ -93,14 +93,12 @@ export function columnsOf(list: ListName, currency: string, timeZone: string): C
       align: 'end',
       className: 'whitespace-pre',
       cell: own =>
-        (list === 'bank'
-          ? dueByBank(own)
-          : own.money.filter(({ state }) => own.keptTickets === 0 || state !== 'paid')
-        )
-          .map(
-            ({ amountMinor, method, shop }) =>
-              `${own.state.startsWith('other-date') ? '' : (shop ?? ordersText.methods[method])}  ${formatMoney(amountMinor, currency)}`,
-          )
+        (list === 'bank' ? dueByBank(own) : moneyShown(own))
+          .map(({ amountMinor, method, shop, state }) => {
+            const way = own.state.startsWith('other-date') ? '' : (shop ?? ordersText.methods[method])
+            // The telephone list has no column for the state.
+            return `${list === 'phone' && state === 'paid' ? figures.paid : way}  ${formatMoney(amountMinor, currency)}`
+          })
           .join('\n'),
     },
     state: {

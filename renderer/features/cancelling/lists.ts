@@ -17,6 +17,12 @@ const goesByBank = ({ method }: MoneyPart) => method === 'card' || method === 't
 export const dueByBank = ({ money }: ConcernedParty): MoneyPart[] =>
   money.filter(own => own.state === 'due' && goesByBank(own) && !own.shop)
 
+/** The money that a row shows: what has not gone back yet, or what has if that is all. */
+export function moneyShown({ money, keptTickets }: ConcernedParty): MoneyPart[] {
+  const open = money.filter(({ state }) => state !== 'paid')
+  return open.length > 0 || keptTickets > 0 ? open : money
+}
+
 /** Whoever has been at the window since, or booked for the new date, knows already. */
 export const mustBeTold = ({ state, knowsDate }: ConcernedParty): boolean =>
   !knowsDate && !state.startsWith('other-date')
@@ -131,7 +137,7 @@ export function listAsCsv(list: ListName, concerned: Concerned, words: Catalogue
           [...head, columns.tickets, columns.state],
           ...listed.map(party => [
             ...who(party),
-            ...money(amountOf(party.money)),
+            ...money(amountOf(moneyShown(party))),
             String(party.tickets),
             [...new Set(partsOf(party).map(own => states[own.state]))].join(' / '),
           ]),

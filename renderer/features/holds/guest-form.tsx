@@ -18,6 +18,7 @@ import { TextArea } from '../../ui/text-area'
 import { useForm } from '../../ui/use-form'
 import { useRead } from '../../ui/use-latest'
 import { usePageKeys } from '../../ui/use-page-keys'
+import { useWishes } from '../waiting/use-wishes'
 import { holdName } from './hold-name'
 import { ReadGuests } from './read-guests'
 
@@ -81,6 +82,10 @@ export function GuestForm({
   usePageKeys({ 'Ctrl+Enter': () => form.current?.requestSubmit() }, { keepsFocus: true })
   const { lines, guests, wrong } = read(draft.lines, draft.host)
   const listed = listedByName(guestsSoFar)
+  const waiting = new Set(
+    useWishes(eventId).flatMap(wish => (wish.standing === 'waiting' || wish.offer ? guestKey(wish) : [])),
+  )
+  const stillWaiting = guestsSoFar.filter(guest => waiting.has(guestKey(guest))).map(({ name }) => name)
   const lacking = (guest: ListedGuest) => guest.count - (listed.get(guestKey(guest))?.places.length ?? 0)
   const coming = guests.filter(guest => lacking(guest) > 0)
   const needed = sum(coming.map(lacking))
@@ -97,7 +102,7 @@ export function GuestForm({
   return (
     <>
       <div className="flex min-w-0 grow flex-col gap-3">
-        {lines.length > 0 && <ReadGuests lines={lines} listed={listed} onLine={goToLine} />}
+        {lines.length > 0 && <ReadGuests lines={lines} listed={listed} waiting={waiting} onLine={goToLine} />}
         {children(/^\S+$/.test(draft.lines) ? draft.lines : '')}
       </div>
       <Card title={text.add} className="w-80 shrink-0">
@@ -119,6 +124,9 @@ export function GuestForm({
               {made.differing.length > 0 && text.differing(made.differing.join('; '))}{' '}
               {made.apart.length > 0 && text.apart(made.apart)}
             </Callout>
+          )}
+          {stillWaiting.length > 0 && (
+            <Callout tone="warn" title={text.alsoWaiting([...new Set(stillWaiting)])} />
           )}
           {hasFailed && <FailureCallout state={action.state} />}
           {hasFailed && <p className="text-ink-soft text-meta">{text.again}</p>}

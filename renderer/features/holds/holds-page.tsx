@@ -21,6 +21,7 @@ import { Doubt, unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeyedButton } from '../../ui/keyed-button'
 import { KeysWait } from '../../ui/next-screen'
+import { typedCount } from '../../ui/number-field'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useRead } from '../../ui/use-latest'
@@ -31,7 +32,7 @@ import { HoldList } from './hold-list'
 import { HoldMap } from './hold-map'
 import { releaseQuestion } from './release-question'
 import { RulesCard } from './rules-card'
-import { whyAt } from './selection'
+import { partOf, whyAt } from './selection'
 import { type Outcome, SelectionCard } from './selection-card'
 import { Selectors } from './selectors'
 
@@ -42,8 +43,10 @@ interface Selection {
   leftOut: readonly AreaPlace[]
   terms: readonly BlockWhy[]
   isFromList: boolean
+  /** What was typed under *How many of them*. */
+  part: string
 }
-const nothing: Selection = { places: [], leftOut: [], terms: [], isFromList: false }
+const nothing: Selection = { places: [], leftOut: [], terms: [], isFromList: false, part: '' }
 
 /** A performance's house seats: the map on the left, and the holds or the selection on the right. */
 export function HoldsPage({ event: { eventId } }: { event: EventSummary }) {
@@ -58,21 +61,24 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
   const isManager = mayCall('manager', useUser()?.role)
   const nowMs = useNow(10_000)
   const { answer: list, state } = useRead(() => terminal.holds.list({ eventId }), `${revision} ${nowMs}`)
-  const [{ places: selected, leftOut, terms, isFromList }, setSelection] = useState(nothing)
+  const [{ places: selected, leftOut, terms, isFromList, part }, setSelection] = useState(nothing)
+  const some = typedCount(part)
+  const places = some && some < selected.length ? partOf(house.plan, selected, some) : selected
   const [outcome, setOutcome] = useState<Outcome>()
   const [showsRules, setShowsRules] = useState(false)
   const form = useRef<HTMLFormElement>(null)
   const root = useOwnKeys<HTMLDivElement>({ 'Ctrl+H': () => form.current?.querySelector('input')?.focus() })
 
   function onSelect(
-    places: readonly AreaPlace[],
+    wanted: readonly AreaPlace[],
     how: Partial<Pick<Selection, 'leftOut' | 'isFromList'>> = {},
   ) {
-    const whys = places.flatMap(place => whyAt(house, place) ?? [])
+    const whys = wanted.flatMap(place => whyAt(house, place) ?? [])
     setSelection({
-      places,
-      leftOut: places.length > 0 ? slotsOf(rangesOf([...leftOut, ...(how.leftOut ?? [])])) : [],
+      places: wanted,
+      leftOut: wanted.length > 0 ? slotsOf(rangesOf([...leftOut, ...(how.leftOut ?? [])])) : [],
       isFromList: how.isFromList ?? false,
+      part: '',
       terms: whys.filter((why, n) => whys.findIndex(other => isSameWhy(other, why)) === n),
     })
     setOutcome(undefined)
@@ -98,13 +104,14 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
         <Selectors {...{ house, selected, onSelect }} />
         {house.plan.count > 0 && (
           <div className="flex min-h-0 grow select-none flex-col bg-ground">
-            <HoldMap {...{ house, selected, onSelect }} />
+            <HoldMap {...{ house, onSelect }} selected={places} />
           </div>
         )}
       </Card>
       {selected.length > 0 ? (
         <SelectionCard
-          {...{ house, selected, leftOut, terms, isFromList, form, onDone }}
+          {...{ house, selected, places, part, leftOut, terms, isFromList, form, onDone }}
+          onPart={typed => setSelection(now => ({ ...now, part: typed }))}
           hasRun={(list?.otherDates ?? 0) > 0}
         />
       ) : (
@@ -141,9 +148,7 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
             )}
             <Doubt answers={text.answers} />
           </div>
-          {list && (
-            <HoldList {...{ house, list }} onSelect={places => onSelect(places, { isFromList: true })} />
-          )}
+          {list && <HoldList {...{ house, list }} onSelect={hold => onSelect(hold, { isFromList: true })} />}
         </Card>
       )}
     </div>

@@ -11,9 +11,11 @@ const text = laterText.guestListsText
 export function ReadGuests(props: {
   lines: readonly ReadLine[]
   listed: ReadonlyMap<string, Pick<Guest, 'name' | 'host' | 'places'>>
+  /** The `guestKey` of everybody on the waiting list. */
+  waiting: ReadonlySet<string>
   onLine(line: number): void
 }) {
-  const { lines, listed, onLine } = props
+  const { lines, listed, waiting, onLine } = props
   function reading({ guest, problem, unread }: ReadLine) {
     if (problem)
       return (
@@ -26,6 +28,7 @@ export function ReadGuests(props: {
     return (
       <>
         <bdi className="text-label">{surnameFirst(guest.name)}</bdi>
+        {waiting.has(guestKey(guest)) && <p className="text-meta text-warn">{text.waits}</p>}
         {known && (
           <p className="text-meta text-warn">
             {text.listedWith(known.places.length, known.host, known.name)}

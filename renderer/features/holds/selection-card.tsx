@@ -1,4 +1,4 @@
-import { type Ref, useState } from 'react'
+import type { Ref } from 'react'
 import { navigate } from 'wouter/use-hash-location'
 import { maySell, ruledKindOf, ruleOf, usualHoldRules } from '#shared/holds/rules'
 import { type BlockTerms, type BlockWhy, blockedAtOnce, rangesOf, whyOf } from '#shared/selling/block'
@@ -28,7 +28,7 @@ import { sellBlocked } from '../selling/seat-map/blocked-seats'
 import { enterEvent } from '../selling/seating/seat-keys'
 import { holdName } from './hold-name'
 import { releaseQuestion } from './release-question'
-import { partOf, placesInWords, ticketsFor } from './selection'
+import { placesInWords, ticketsFor } from './selection'
 
 const text = laterText.holdsText
 const tries = createTryIds()
@@ -42,6 +42,10 @@ export interface Outcome {
 interface SelectionCardProps {
   house: PlannedHouse
   selected: readonly AreaPlace[]
+  /** Those of them that the keys act on: as many as `part` says, or else all. */
+  places: readonly AreaPlace[]
+  part: string
+  onPart(typed: string): void
   /** Seats that were typed too, but are not to be had in this performance. */
   leftOut: readonly AreaPlace[]
   /** The terms on which the places were held when they were selected; none for free places. */
@@ -57,6 +61,9 @@ interface SelectionCardProps {
 export function SelectionCard({
   house,
   selected,
+  places,
+  part,
+  onPart,
   leftOut,
   terms,
   isFromList,
@@ -67,9 +74,6 @@ export function SelectionCard({
   const { event, holdRules: rules = usualHoldRules } = house
   const { eventId } = event
   const role = useUser()?.role
-  const [part, setPart] = useState('')
-  const some = typedCount(part)
-  const places = some && some < selected.length ? partOf(house.plan, selected, some) : selected
   const count = places.length
   const isManager = mayCall('manager', role) && count <= blockedAtOnce
   const [like] = terms
@@ -154,7 +158,8 @@ export function SelectionCard({
             autoFocus={isFromList}
             placeholder={String(selected.length)}
             value={part}
-            onValue={setPart}
+            error={part.trim() && typedCount(part) !== count ? text.numberUpTo(selected.length) : undefined}
+            onValue={onPart}
           />
         )}
         {like && (

@@ -54,7 +54,7 @@ function StandingCount(props: SelectorsProps & PlannedHouse['areas'][number] & {
       label={text.standing(named(area.name), free.length)}
       autoFocus={autoFocus}
       value={own > 0 ? String(own) : refused}
-      error={own === 0 && refused ? text.atMostFree(free.length) : undefined}
+      error={own === 0 && refused ? text.numberUpTo(free.length) : undefined}
       onValue={typed => {
         const count = typedCount(typed.trim() || '0')
         const fits = count !== undefined && count <= free.length

@@ -33,7 +33,7 @@ export function HoldsSummary({ event: { eventId, start, status, blocked, left } 
   const nextMs = Math.min(...coming.map(({ atMs }) => atMs))
   const next = coming.filter(({ atMs }) => atMs === nextMs)
   const when = () =>
-    `${timeOfDay(nextMs, timeZone)}${daysBetween(start, nextMs, timeZone) === 0 ? '' : ` (${shortDay(nextMs, timeZone)})`}`
+    `${timeOfDay(nextMs, timeZone)}${daysBetween(nowMs, nextMs, timeZone) === 0 ? '' : ` (${shortDay(nextMs, timeZone)})`}`
   // Nobody has to ask for a camera's seat, or for a wheelchair place.
   const unowned = placesIn(
     holds.filter(({ why }) => !why.holder && !['technical', 'access'].includes(ruledKindOf(why) ?? '')),

@@ -2,6 +2,7 @@ import { useEffect, useId, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { folded, searchText, seeker } from '#shared/base/folded'
 import { soundsLike } from '#shared/base/sounds-like'
+import { firstAndLast } from '#shared/customers/surname'
 import type { EventSummary } from '#shared/events/contract'
 import { seeksSeat } from '#shared/halls/typed-seat'
 import { isTypedNumber } from '#shared/orders/numbers'
@@ -71,9 +72,12 @@ function rowsFor(all: readonly PickUp[], typed: string): PickUp[] {
   return [...rows.filter(isAwaited), ...rows.filter(row => !isAwaited(row))]
 }
 
-const namesLike = (all: readonly PickUp[], typed: string): string[] => [
-  ...new Set(all.flatMap(({ name }) => (name && soundsLike(typed, name) ? name : []))),
-]
+/** Guests give their surnames, so those that fit come first. */
+function namesLike(all: readonly PickUp[], typed: string): string[] {
+  const names = new Set(all.flatMap(({ name }) => (name && soundsLike(typed, name) ? name : [])))
+  const bySurname = (name: string) => Number(soundsLike(typed, firstAndLast(name).last))
+  return [...names].sort((one, other) => bySurname(other) - bySurname(one))
+}
 
 function List({ event, list }: { event: EventSummary; list: PickUpList }) {
   const [, navigate] = useLocation()

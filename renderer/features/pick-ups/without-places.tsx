@@ -1,17 +1,15 @@
 import { Link } from 'wouter'
 import { useTimeZone } from '../../stores/terminal'
-import { useStates } from '../../stores/use-states'
-import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { dayAndTime } from '../../ui/dates'
 import { KeyedButton } from '../../ui/keyed-button'
 import { tonightPath, withWishOf } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
+import { useWishes } from '../waiting/use-wishes'
 import { standingInWords, wishesFor } from '../waiting/wish-list'
 import { type Act, markHere } from './acts'
 
 const text = laterText.waitingText
-const open = (eventId: string, signal: AbortSignal) => terminal.waiting.list({ eventId }, { signal })
 
 /** Those of the waiting list whom a search finds, and who have nothing to pick up: they still wait, or their offer is over. */
 export function WithoutPlaces({
@@ -26,7 +24,7 @@ export function WithoutPlaces({
   onChoose(username: string): void
 }) {
   const timeZone = useTimeZone()
-  const found = wishesFor(useStates(open, eventId).value?.wishes ?? [], typed).filter(
+  const found = wishesFor(useWishes(eventId), typed).filter(
     ({ standing }) => standing === 'waiting' || standing === 'lapsed',
   )
   const [first, second] = found

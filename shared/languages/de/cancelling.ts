@@ -20,7 +20,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     next: 'Scannen Sie ein Ticket, oder suchen Sie unten den Namen.',
     postponed: (from, to) => `Verschoben von ${from} auf ${to}.`,
     stayValid:
-      'Tickets und Plätze bleiben gültig. Wer für eine andere Zeit gekauft hat und nicht kann, bekommt sein Geld zurück.',
+      'Tickets und Plätze bleiben gültig. Wer für eine andere Zeit gekauft hat und nicht kann, bekommt bis zum Einlass sein Geld zurück.',
     clashes: n =>
       `${counted(n, 'Blankoticket hat', 'Blankotickets haben')} keinen Platz: Bieten Sie einen an, oder das Geld.`,
     otherPlan: 'Auf einen anderen Plan umziehen',
@@ -49,7 +49,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     start: 'Neuer Beginn',
     same: 'Geben Sie einen neuen Termin ein.',
     ask: when =>
-      `Auf ${when} verschieben? Die Tickets bleiben gültig. Wer für eine andere Zeit gekauft hat, kann sein Geld zurückbekommen.`,
+      `Auf ${when} verschieben? Die Tickets bleiben gültig. Wer für eine andere Zeit gekauft hat, kann bis zum Einlass sein Geld zurückbekommen.`,
     past: 'Diese Zeit ist vorbei.',
     far: months => `Das ist ${count(months)} Monate später. Prüfen Sie das Jahr.`,
     overlaps: (name, when) => `${name} braucht den Saal am ${when}.`,
@@ -58,7 +58,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
     answers: { yes: 'Verschieben', no: 'Termin ändern' },
     earlier: {
       ask: when =>
-        `Auf ${when} vorverlegen? Die Tickets bleiben gültig. Wer für eine andere Zeit gekauft hat, kann sein Geld zurückbekommen.`,
+        `Auf ${when} vorverlegen? Die Tickets bleiben gültig. Wer für eine andere Zeit gekauft hat, kann bis zum Einlass sein Geld zurückbekommen.`,
       warning: old => `Das ist früher als ${old}. Wer nichts davon erfährt, kommt zu spät.`,
       answers: { yes: 'Vorverlegen', no: 'Termin ändern' },
     },

@@ -32,7 +32,7 @@ export const holdsText: Catalogue['holdsText'] = {
     held: seats => `Ausgelassen, weil schon gesperrt: ${seats}.`,
   },
   standing: (area, free) => `${area} (${count(free)} frei)`,
-  atMostFree: free => `Geben Sie eine Zahl bis ${count(free)} ein.`,
+  numberUpTo: most => `Geben Sie eine Zahl bis ${count(most)} ein.`,
   selectedSeat: 'Gewählt',
   selected: n => `${seats(n)} gewählt`,
   howMany: 'Wie viele davon',
@@ -153,6 +153,9 @@ export const guestListsText: Catalogue['guestListsText'] = {
   listedWith: (n, host, name) =>
     `Schon auf der Liste als ${name}${host && `, Gast von ${host}`}: ${seats(n)}`,
   grown: names => `Weitere Plätze, in einem eigenen Umschlag: ${listOf([...names])}.`,
+  waits: 'Dieser Name steht auch auf der Warteliste.',
+  alsoWaiting: names =>
+    `Auch auf der Warteliste: ${listOf(names)}. Ist es dieselbe Person, streichen Sie sie dort.`,
   othersWait: 'Die Warteliste bekommt sie zuerst.',
   toCorrect: n => `Korrigieren Sie ${counted(n, 'Zeile', 'Zeilen')}, siehe oben in der Tabelle.`,
   unread: words => `„${words}“ wurde nicht verstanden.`,

@@ -20,7 +20,7 @@ export const cancellingText = {
     next: 'Scan a guest’s ticket, or find the name below.',
     postponed: (from: string, to: string) => `Moved from ${from} to ${to}.`,
     stayValid:
-      'Tickets and seats stay valid. Whoever bought for another time, and cannot come, gets the money back.',
+      'Tickets and seats stay valid. Whoever bought for another time, and cannot come, gets the money back until the doors open.',
     clashes: (n: number) => `${counted(n, 'blank has', 'blanks have')} no place: offer one, or the money.`,
     otherPlan: 'Move to another plan',
   },
@@ -48,7 +48,7 @@ export const cancellingText = {
     start: 'New start',
     same: 'Type a new date or time.',
     ask: (when: string) =>
-      `Postpone to ${when}? Tickets stay valid. Whoever bought for another time may have their money back.`,
+      `Postpone to ${when}? Tickets stay valid. Whoever bought for another time may have their money back until the doors open.`,
     past: 'This time has passed.',
     far: (months: number) => `That is ${count(months)} months later. Check the year.`,
     overlaps: (name: string, when: string) => `${name} needs the hall on ${when}.`,
@@ -57,7 +57,7 @@ export const cancellingText = {
     answers: { yes: 'Postpone', no: 'Change the date' },
     earlier: {
       ask: (when: string) =>
-        `Bring forward to ${when}? Tickets stay valid. Whoever bought for another time may have their money back.`,
+        `Bring forward to ${when}? Tickets stay valid. Whoever bought for another time may have their money back until the doors open.`,
       warning: (old: string) =>
         `That is earlier than ${old}. Guests who do not hear of it will come too late.`,
       answers: { yes: 'Bring forward', no: 'Change the date' },

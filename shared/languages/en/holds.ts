@@ -32,7 +32,7 @@ export const holdsText = {
     held: (seats: string) => `Left out, because held already: ${seats}.`,
   },
   standing: (area: string, free: number) => `${area} (${count(free)} free)`,
-  atMostFree: (free: number) => `Type a number up to ${count(free)}.`,
+  numberUpTo: (most: number) => `Type a number up to ${count(most)}.`,
   selectedSeat: 'Selected',
   selected: (n: number) => `${places(n)} selected`,
   howMany: 'How many of them',
@@ -151,6 +151,9 @@ export const guestListsText = {
   listedWith: (n: number, host: string, name: string) =>
     `On the list already as ${name}${host && `, guest of ${host}`}, with ${places(n)}`,
   grown: (names: readonly string[]) => `More places, in a further envelope: ${listOf([...names])}.`,
+  waits: 'This name is on the waiting list too.',
+  alsoWaiting: (names: string[]) =>
+    `Also on the waiting list: ${listOf(names)}. If that is the same person, take them off there.`,
   othersWait: 'The waiting list gets them first.',
   toCorrect: (n: number) => `Correct ${counted(n, 'line')}, shown first in the table.`,
   unread: (words: string) => `“${words}” was not understood.`,

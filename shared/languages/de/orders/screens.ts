@@ -89,7 +89,7 @@ export const ordersText: Catalogue['ordersText'] = {
       `${formatMoney(minor, currency)} angezahlt (${methods.map(method => methodWords[method]).join(', ')}), noch ${formatMoney(restMinor, currency)} offen`,
     dueBack: (minor, currency) => `Die Anzahlung von ${formatMoney(minor, currency)} ist dann zu erstatten.`,
   },
-  scanned: 'Gescannt',
+  scanned: 'Liegt vor',
   goOn: 'Weiter',
   returnedAndDue: 'Zurückgenommen: zu erstatten',
   isDueBack: (minor, currency, method) => `${formatMoney(minor, currency)} ${inMethod[method]} zu erstatten`,

@@ -98,7 +98,7 @@ export const ordersText = {
     dueBack: (minor: number, currency: string) =>
       `The deposit of ${formatMoney(minor, currency)} is then due back.`,
   },
-  scanned: 'Scanned',
+  scanned: 'In your hand',
   goOn: 'Next',
   returnedAndDue: 'Returned: money due back',
   isDueBack: (minor: number, currency: string, method: PaymentMethod) =>

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest'
+import type { ConcernedParty, MoneyPart } from '#shared/cancelling/contract'
+import { moneyShown } from './lists'
+
+const settled: MoneyPart = { method: 'gift', amountMinor: 38_00, state: 'paid' }
+const due: MoneyPart = { method: 'cash', amountMinor: 76_00, state: 'due' }
+const party = (...money: MoneyPart[]): ConcernedParty => ({
+  orderId: 'order',
+  number: 'T01-000004',
+  tickets: 3,
+  keptTickets: 0,
+  state: 'due',
+  knowsDate: false,
+  money,
+})
+
+it('shows no settled money beside money that is due', () => {
+  expect(moneyShown(party(settled, due))).toEqual([due])
+  expect(moneyShown(party(settled))).toEqual([settled])
+})

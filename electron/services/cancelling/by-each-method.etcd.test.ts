@@ -53,7 +53,10 @@ it('gives each guest back what she paid by each method, however often her dates 
     const choice = below(4)
     if (!lostIn || !isDue || choice === 0) return
     if (choice === 1 || !toEventId) await selling.paidBack(cashier, { orderId, operationId: newId() })
-    else orderIds.push((await cancelling.rebook(cashier, { orderId, eventId, toEventId, lostIn, code: newId() })).orderId)
+    else
+      orderIds.push(
+        (await cancelling.rebook(cashier, { orderId, eventId, toEventId, lostIn, code: newId() })).orderId,
+      )
   }
 
   const all = []
@@ -64,7 +67,9 @@ it('gives each guest back what she paid by each method, however often her dates 
     await cancelling.postpone(seller, { eventId, seenStart, start })
     for (const { orderIds } of all)
       for (const orderId of [...orderIds, ...orderIds]) {
-        const places = keptLines(await stored(orderId)).filter(line => line.eventId === eventId && below(3) === 0)
+        const places = keptLines(await stored(orderId)).filter(
+          line => line.eventId === eventId && below(3) === 0,
+        )
         if (places.length === 0) continue
         const step = { orderId, operationId: newId(), places: places.map(placeOf) }
         if (below(3) === 0) await selling.refund(seller, { ...step, amountMinor: places.length * priceMinor })

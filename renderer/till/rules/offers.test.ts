@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Event, TicketType } from '#shared/events/event'
-import { chosenOffer, offerForZone, offersOf, placesOf, priceFor, priceKeys } from './offers'
+import { planOfHouse } from '../../seat-plan/plan'
+import { hallArea, hallSection } from '../../testing/hall'
+import { chosenOffer, hasFreePlace, offerForZone, offersOf, placesOf, priceFor, priceKeys } from './offers'
 
 const event: Event = {
   eventId: 'suites',
@@ -133,4 +135,12 @@ describe('the house’s list of price types', () => {
 it('gives a clicked seat the first price that one person alone can have', () => {
   const family = { priceType: 'family', name: 'Family', priceMinor: 100, party: 4 }
   expect(priceFor(ticket('a', 1, { prices: [family, ...ticket('a', 1).prices] })).priceType).toBe('adult')
+})
+
+it('knows a zone that is sold out beside one that is not', () => {
+  const areas = Object.entries({ a: 'sss', b: 's.s' }).map(([zone, states], n) =>
+    hallArea(hallSection({ sectionId: zone, rows: [3], at: [0, n * 100], zone }), states),
+  )
+  const house = { areas, plan: planOfHouse({ areas, stages: [] }) }
+  expect(['a', 'b'].map(zone => hasFreePlace(house, ticket(zone, 1)))).toEqual([false, true])
 })

@@ -52,3 +52,9 @@ it.each([
   const finds = (typed: string, phone: string) => seeker(typed)(searchText('Ute', { phone }))
   expect([finds(abroad, home), finds(home, abroad), finds(abroad, '040 55501')]).toEqual([true, true, false])
 })
+
+it('keeps the zero of a telephone number’s last digits', () => {
+  const found = (typed: string) =>
+    ['087 555 0128', '020 912 8707', '+353 21 4321'].filter(phone => seeker(typed)(searchText('', { phone })))
+  expect([found('0128'), found('0214')]).toEqual([['087 555 0128'], ['+353 21 4321']])
+})

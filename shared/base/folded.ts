@@ -81,8 +81,10 @@ const phoneEndDigits = 8
 
 /** Finds typed digits in the telephone number of a `searchText`. Undefined if something else was typed. */
 function phonePattern(typed: string): RegExp | undefined {
-  const digits = /^0*([1-9]\d{2,})$/.exec(joined(typed))?.[1]
+  const [, zeros, digits] = /^(0*)([1-9]\d{2,})$/.exec(joined(typed)) ?? []
   if (digits === undefined) return undefined
+  // The zero before a few digits is one of them, unless a country's code has taken its place.
+  if (zeros && digits.length < 5) return new RegExp(`#(?:\\d*${zeros}|(?:00)?[1-9]\\d{0,2})${digits}`)
   const national = nationalNumber(typed)
   const atHome = national.length >= 4 ? `|#0*${national}` : ''
   return new RegExp(`#\\d*${digits.slice(-phoneEndDigits)}${atHome}`)

@@ -53,5 +53,6 @@ it('knows a person with and without titles, and keeps namesakes apart', () => {
   const keys = (...names: string[]) => new Set(names.map(personKey)).size
   expect(keys('Liam Foley', 'Dr. Liam Foley', 'Foley, Mr Liam', 'Liam Foley OBE')).toBe(1)
   expect(keys('Jürgen O’Müller', 'Juergen OMueller', 'Jurgen O Muller')).toBe(1)
+  expect(keys('De Búrca, Pádraig', 'Pádraig De Búrca', 'Búrca, Pádraig de')).toBe(1)
   expect(keys('Mr Foley', 'Mrs Foley', 'Liam Foley', 'Liam Foley, Jr.')).toBe(4)
 })

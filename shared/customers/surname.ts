@@ -59,9 +59,9 @@ export function firstAndLast(name: string): { first: string; last: string } {
 
 /** The same for each way to write one person's name. Without a first name, only the title tells people apart. */
 export function personKey(name: string): string {
-  const [surname, ...given] = surnameFirst(name.replace(/,? (?:[OMC]BE|TD|MP|PhD)\b/g, '')).split(/,\s*/)
+  const [surname = '', ...given] = surnameFirst(name.replace(/,? (?:[OMC]BE|TD|MP|PhD)\b/g, '')).split(/,\s*/)
   const first = given.join(' ')
-  return joined(`${surname} ${first.replace(titles, '') || first}`)
-    .replace(/^mac/, 'mc')
-    .replace(/([aou])e/g, '$1')
+  // In the order of speech, so that it does not matter to which part a `de` or `van` was counted.
+  const spoken = joined(first.replace(titles, '') || first) + joined(surname).replace(/^mac/, 'mc')
+  return spoken.replace(/([aou])e/g, '$1')
 }

@@ -78,7 +78,7 @@ export const namesake = /(?: *\((?:senior|junior|[js]n?r|jun|sen)\.?\)|, *(?:[js
 
 /** Such a name may stand for several people, so it needs the number of all their places. */
 export const isSeveral = (name: string): boolean =>
-  /[&\d]|\b(two|three|four|five|six|zwei|drei|vier|fünf|sechs|famil(y|ie)|party)\b|\s(plus|and|with|und|mit)\s/i.test(
+  /[&\d]|\b(two|three|four|five|six|zwei|drei|vier|fünf|sechs|famil(y|ie)|party)\b|^the \S+s$|\s(plus|and|with|und|mit)\s/i.test(
     name,
   )
 

@@ -151,6 +151,7 @@ it.each(['Hi Aoife,', 'Thanks,', 'Best,', 'Sent from my iPhone', 'Viele Grüße'
 it.each([
   ['Guest list for tonight', 'heading'],
   ['Guest list Dec 12', 'heading'],
+  ['The Hartnetts', 'count'],
   ['PRESS', 'heading'],
   ['Front of House', 'heading'],
   ['Board Members', 'heading'],

@@ -244,6 +244,7 @@ describe('another date', () => {
       await cancelled()
       const due = (await stored(order)).refunds.filter(({ status }) => status === 'due')
       expect(due).toMatchObject([{ method: 'card', amountMinor: 60_00 }])
+      expect(await rowOf(order)).toMatchObject({ tickets: 2, givenUpTickets: 0, seats: { length: 2 } })
     },
   )
 

@@ -159,6 +159,9 @@ function rowOf(
   // After a cancellation no blank gets its seat, though its guest had it.
   const isTypedLate = event.cancellation !== undefined && order.startedAt >= event.cancellation.at
   const keptTickets = isClash ? 1 : lines.length
+  // Beside money that is due, a row does not count the tickets that were settled before.
+  const open = losses.filter(loss => loss.refunds.some(own => own.status === 'due'))
+  const counted = keptTickets === 0 && open.length > 0 ? open : losses
   const lost = (some: Loss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
     ...waysBack(order, isClash ? order.totalMinor : wouldGetMinor(party)).map(
@@ -185,15 +188,15 @@ function rowOf(
     name,
     phone,
     email,
-    tickets: keptTickets + lost(losses),
+    tickets: keptTickets + lost(counted),
     keptTickets,
-    seats: [...lines, ...losses.flatMap(loss => loss.lines)]
+    seats: [...lines, ...counted.flatMap(loss => loss.lines)]
       .filter(line => isTypedLate || !unplaced(order).includes(line))
       .map(({ areaName, placeLabel }) => ({
         areaName,
         placeLabel,
       })),
-    givenUpTickets: lost(losses.filter(loss => loss.refunds[0]?.postponedEventId)),
+    givenUpTickets: lost(counted.filter(loss => loss.refunds[0]?.postponedEventId)),
     state: isClash ? 'no-place' : stateOf(party, losses, money, endedIds),
     knowsDate:
       (hasChosen(losses.at(-1)) && (keptTickets === 0 || isPostponedOnce(party, event))) ||

@@ -148,8 +148,10 @@ export function findParties({ list, own }: Knowledge, performances: readonly Per
     // A cancellation has taken the tickets back.
     const isFor = (ticket: ListedTicket) =>
       ticket.eventId === eventId && (isCancelled ? ticket.gone !== 'replaced' : !ticket.gone)
+    const isClash = ({ blank, tickets }: ListedOrder) =>
+      blank?.eventId === eventId && blank.isInUse && !blank.goesOnIn && tickets.length === 0
     return [...list.orders.values()]
-      .filter(order => order.tickets.some(isFor) && isNamed(order))
+      .filter(order => (order.tickets.some(isFor) || isClash(order)) && isNamed(order))
       .map(
         ({ name, number }): Verdict => ({
           result: isCancelled ? 'cancelled' : 'postponed',

@@ -280,6 +280,10 @@ it('lets a postponed night’s blanks choose, seated or not, typed in before or 
   await keys.txn({ compare: [], success: [put(keyspace.event.key('sooner'), keyspace.event.encode(sooner))] })
   await page.cancelling.postpone({ eventId, seenStart: (await concerned()).event.start, start })
   blanks.push(await enter(page, 103, 'A 2'), await enter(page, 104, 'A 2'))
+  await page.door.open({ admitsSales: false })
+  await expect
+    .poll(async () => (await page.door.find({ text: 'blank 102' })).calledOff, { timeout: 20_000 })
+    .toMatchObject([{ result: 'postponed' }])
   expect((await concerned()).parties).toMatchObject(
     ['has-tickets', 'no-place', 'has-tickets', 'no-place'].map(state => ({ state, knowsDate: false })),
   )

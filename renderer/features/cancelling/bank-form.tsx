@@ -10,6 +10,7 @@ import { CheckBox } from '../../ui/check-box'
 import { Doubt, unlessDoubtful } from '../../ui/doubt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
+import { reveal } from '../../ui/reveal'
 import type { Column } from '../../ui/table'
 import { formatMoney } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
@@ -65,6 +66,11 @@ export function BankForm({
   const isTicked = new Set(ticked)
   const chosen = listed.filter(own => isTicked.has(own.orderId))
   const isMissing = ticked.length === 0 || reference.trim() === ''
+  /** The ticks of orders that the search hides stay. */
+  function tickFound(is: boolean) {
+    const shown = found.map(own => own.orderId)
+    onTicked([...ticked.filter(id => !shown.includes(id)), ...(is ? shown : [])])
+  }
   const booking = useAction(async () => {
     const step = { eventId, reference, operationId: tries.idFor([ticked, reference]) }
     const paidBefore: string[] = []
@@ -75,6 +81,7 @@ export function BankForm({
     tries.done()
     setDone({ paid: ticked.length - paidBefore.length, paidBefore })
     onTicked([])
+    setReference('')
     await onChanged()
   })
   return (
@@ -100,7 +107,7 @@ export function BankForm({
           <CheckBox
             label={text.all}
             checked={found.length > 0 && found.every(own => isTicked.has(own.orderId))}
-            onChecked={is => onTicked(is ? found.map(own => own.orderId) : [])}
+            onChecked={tickFound}
           />
           <TextField
             name="reference"
@@ -120,9 +127,11 @@ export function BankForm({
       <Doubt answers={text.answers} />
       <FailureCallout state={booking.state} />
       {done && (
-        <Callout tone={done.paidBefore.length > 0 ? 'warn' : 'ok'} title={text.did(done.paid)}>
-          {done.paidBefore.length > 0 && text.paidBefore(done.paidBefore.join(', '))}
-        </Callout>
+        <div key={JSON.stringify(done)} ref={reveal}>
+          <Callout tone={done.paidBefore.length > 0 ? 'warn' : 'ok'} title={text.did(done.paid)}>
+            {done.paidBefore.length > 0 && text.paidBefore(done.paidBefore.join(', '))}
+          </Callout>
+        </div>
       )}
     </form>
   )

@@ -47,14 +47,15 @@ export function GuestsPage({ event }: { event: EventSummary }) {
   const pickUps = new Map(usePickUps(eventId).value?.rows.map(row => [row.orderId, row]))
   /** What to do about a guest's printed tickets when they become invalid. */
   function aboutPaper({ orderId, name }: Guest) {
-    const state = pickUps.get(orderId)?.state
+    const { state, number = '' } = pickUps.get(orderId) ?? {}
     if (state === 'collected') return text.hasTickets(name)
-    return state === 'printed' || state === 'outdated' ? text.hasEnvelope(name) : undefined
+    return state === 'printed' || state === 'outdated' ? text.hasEnvelope(name, number) : undefined
   }
   const [reminder, setReminder] = useState<string>()
   /** A guest who got more places later has several orders. */
   const ordersOf = (guest: Guest) =>
     answer?.guests.filter(own => own.isFree && guestKey(own) === guestKey(guest)) ?? []
+  const placesOf = (guest: Guest) => ordersOf(guest).flatMap(({ places }) => places)
   const papersOf = (guest: Guest) =>
     [...new Set(ordersOf(guest).flatMap(own => aboutPaper(own) ?? []))].join(' ')
   const striking = useAction(async (guest: Guest) => {
@@ -71,6 +72,7 @@ export function GuestsPage({ event }: { event: EventSummary }) {
     unlessDoubtful(
       [
         (guest.isHoldOver || guest.isHoldDue ? text.askStrikeForSale : text.askStrike)(guest.name),
+        text.struck(placesOf(guest).length, placesBySection(placesOf(guest))),
         (guest.isHoldOver || guest.isHoldDue) && isWanted && text.othersWait,
         ordersOf(guest).some(({ came }) => came) ? laterText.pickUpsText.areIn : papersOf(guest),
       ]

@@ -110,7 +110,7 @@ function HoldsOfHouse({ house, revision }: { house: PlannedHouse; revision: numb
       </Card>
       {selected.length > 0 ? (
         <SelectionCard
-          {...{ house, selected, places, part, leftOut, terms, isFromList, form, onDone }}
+          {...{ house, selected, places, part, leftOut, terms, isFromList, form, onSelect, onDone }}
           onPart={typed => setSelection(now => ({ ...now, part: typed }))}
           hasRun={(list?.otherDates ?? 0) > 0}
         />

@@ -26,6 +26,7 @@ import { HoldForm } from '../selling/house-seats/hold-form'
 import { toldOfRun } from '../selling/house-seats/in-run'
 import { sellBlocked } from '../selling/seat-map/blocked-seats'
 import { enterEvent } from '../selling/seating/seat-keys'
+import { AreaChoice } from './area-choice'
 import { holdName } from './hold-name'
 import { releaseQuestion } from './release-question'
 import { placesInWords, ticketsFor } from './selection'
@@ -46,6 +47,7 @@ interface SelectionCardProps {
   places: readonly AreaPlace[]
   part: string
   onPart(typed: string): void
+  onSelect(places: readonly AreaPlace[]): void
   /** Seats that were typed too, but are not to be had in this performance. */
   leftOut: readonly AreaPlace[]
   /** The terms on which the places were held when they were selected; none for free places. */
@@ -64,6 +66,7 @@ export function SelectionCard({
   places,
   part,
   onPart,
+  onSelect,
   leftOut,
   terms,
   isFromList,
@@ -152,6 +155,7 @@ export function SelectionCard({
           </p>
         )}
         {count > blockedAtOnce && <Callout tone="warn" title={text.tooMany(blockedAtOnce)} />}
+        {like && <AreaChoice {...{ house, selected, onSelect }} />}
         {like && selected.length > 1 && (
           <NumberField
             label={text.howMany}

@@ -44,13 +44,15 @@ export function partOf(plan: Plan, places: readonly AreaPlace[], count: number):
     : Array.from({ length: count }, (_, n) => placeOfSeat(plan, first + n))
 }
 
-/** `Stalls: row F, 9–12 · Floor` */
+/** `Stalls: row F, 9–12 · 4 × Floor`. Standing places are counted where there are other places too. */
 export function placesInWords({ areas, plan }: PlannedHouse, places: readonly AreaPlace[]): string {
   return areas
     .flatMap(({ area }) => {
       const own = places.filter(({ areaId }) => areaId === area.areaId)
       const seats = own.flatMap(place => seatAt(plan, place) ?? [])
-      return own.length === 0 ? [] : [named(area.name), seatsInWords(plan, seats)].filter(Boolean).join(': ')
+      if (own.length === 0) return []
+      if (seats.length > 0) return `${named(area.name)}: ${seatsInWords(plan, seats)}`
+      return own.length < places.length ? `${own.length} × ${named(area.name)}` : named(area.name)
     })
     .join(' · ')
 }

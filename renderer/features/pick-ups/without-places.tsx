@@ -61,7 +61,7 @@ export function WithoutPlaces({
               run(() => markHere({ eventId, username: first.username }, first.name))
             }}
           >
-            {text.isHere}
+            {first.isHere ? text.acts.again : text.isHere}
           </KeyedButton>
         )}
       </div>

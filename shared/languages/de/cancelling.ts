@@ -145,6 +145,8 @@ export const cancellingText: Catalogue['cancellingText'] = {
     thenChoose: 'Die Plätze gehen in den Verkauf. Der Gast wählt dann, was mit dem Geld geschieht.',
     gaveGift: (minor, currency) => `${formatMoney(minor, currency)} sind auf einer neuen Geschenkkarte`,
     date: 'Termin',
+    dayOfMonth: 'Oder den Tag des Monats eingeben',
+    notThatDay: 'An diesem Tag gibt es keinen Termin mit Plätzen.',
     places: { same: 'Dieselben Plätze', other: 'Andere Plätze' },
     wheelchair: place => `${place} ist ein Rollstuhlplatz`,
     book: when => `${when} buchen`,

@@ -35,6 +35,7 @@ export const holdsText: Catalogue['holdsText'] = {
   numberUpTo: most => `Geben Sie eine Zahl bis ${count(most)} ein.`,
   selectedSeat: 'Gewählt',
   selected: n => `${seats(n)} gewählt`,
+  onlyArea: area => `Nur ${area}`,
   howMany: 'Wie viele davon',
   tooMany: n => `Wählen Sie höchstens ${seats(n)} auf einmal.`,
   forManagers: 'Nur die Leitung sperrt Plätze oder gibt sie frei.',
@@ -185,7 +186,8 @@ export const guestListsText: Catalogue['guestListsText'] = {
     pair: 'Mehrere Gäste? Geben Sie jedem eine Zeile. Ein Name mit Komma steht in Anführungszeichen, der Gastgeber hinter der Zahl: Ada Lovelace, 1, Echo',
     twice: 'Eine frühere Zeile hat diesen Namen.',
   },
-  hasEnvelope: name => `Werfen Sie den Umschlag weg, der für ${name} gedruckt wurde.`,
+  struck: (n, where) => `Dieser Name hat insgesamt ${seats(n)}: ${where}.`,
+  hasEnvelope: (name, number) => `Werfen Sie den Umschlag ${number} weg, der für ${name} gedruckt wurde.`,
   hasTickets: name =>
     `${name} hat die Tickets schon abgeholt. Sagen Sie Bescheid, dass der Einlass sie abweist.`,
   reason: 'Gästeliste',

@@ -148,6 +148,8 @@ export const cancellingText = {
     thenChoose: 'The places go on sale. The guest then chooses what becomes of the money.',
     gaveGift: (minor: number, currency: string) => `${formatMoney(minor, currency)} is on a new gift card`,
     date: 'Date',
+    dayOfMonth: 'Or type the day of the month',
+    notThatDay: 'No date with places is on that day.',
     places: { same: 'The same places', other: 'Other seats' },
     wheelchair: (place: string) => `${place} is a wheelchair place`,
     book: (when: string) => `Book ${when}`,

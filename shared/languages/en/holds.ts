@@ -35,6 +35,7 @@ export const holdsText = {
   numberUpTo: (most: number) => `Type a number up to ${count(most)}.`,
   selectedSeat: 'Selected',
   selected: (n: number) => `${places(n)} selected`,
+  onlyArea: (area: string) => `Only ${area}`,
   howMany: 'How many of them',
   tooMany: (n: number) => `Select at most ${places(n)} at a time.`,
   forManagers: 'Only a manager holds or releases places.',
@@ -182,7 +183,9 @@ export const guestListsText = {
     pair: 'Several guests? Give each a line. One name with a comma goes in quotation marks. A host goes after the number: Ada Lovelace, 1, Echo',
     twice: 'An earlier line has this name.',
   },
-  hasEnvelope: (name: string) => `Throw away the envelope that was printed for ${name}.`,
+  struck: (n: number, seats: string) => `This name has ${places(n)} in all: ${seats}.`,
+  hasEnvelope: (name: string, number: string) =>
+    `Throw away envelope ${number}, which was printed for ${name}.`,
   hasTickets: (name: string) =>
     `${name} has collected the tickets. Tell them that the door will refuse these.`,
   reason: 'Guest list',

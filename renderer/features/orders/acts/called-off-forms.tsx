@@ -5,9 +5,10 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import { useTimeZone } from '../../../stores/terminal'
 import { placesBySection } from '../../../till/rules/row-seats'
 import { terminal } from '../../../transport'
-import { shortDay, timeOfDay } from '../../../ui/dates'
+import { dayKey, shortDay, timeOfDay } from '../../../ui/dates'
 import { drawGiftCode } from '../../../ui/draw-code'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { NumberField } from '../../../ui/number-field'
 import { orderPath } from '../../../ui/paths'
 import { formatMoney } from '../../../ui/text'
 import { laterText, ordersText } from '../../../ui/text/later'
@@ -58,11 +59,13 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
   const loss = { orderId: order.orderId, eventId, lostIn }
   const { answer, state } = useRead(() => terminal.cancelling.otherDates(loss), lostIn)
   const [chosenId, setChosenId] = useState<string>()
-  const options = (answer?.dates ?? []).flatMap(({ eventId: value, start, places, seats }) =>
+  const [day, setDay] = useState('')
+  const dates = (answer?.dates ?? []).flatMap(({ eventId: value, start, places, seats }) =>
     places === 'none'
       ? []
       : {
           value,
+          day: Number(dayKey(start, timeZone).slice(-2)),
           label: `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`,
           hint: [
             ordersText.tickets(seats.length),
@@ -71,6 +74,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
           ].join(' · '),
         },
   )
+  const options = dates.filter(own => day.trim() === '' || own.day === Number(day))
   const chosen = options.find(own => own.value === chosenId) ?? options[0]
   const spendsGift = order.refunds.some(own => own.operationId === lostIn && own.method === 'gift')
   // The card of a booking that broke off was never handed over.
@@ -87,7 +91,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
   return (
     <Form
       // The first date gets the focus when the dates arrive.
-      key={options.length}
+      key={dates.length}
       title={unplaced(order).length > 0 ? ordersText.giveAPlace : ordersText.acts['other-date']}
       confirm={chosen ? text.book(chosen.label) : ordersText.goOn}
       disabled={!chosen}
@@ -107,7 +111,16 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
           />
         </div>
       )}
-      {answer && (
+      {dates.length > 0 && (
+        <NumberField
+          data-takes-digits
+          label={text.dayOfMonth}
+          value={day}
+          error={chosen ? undefined : text.notThatDay}
+          onValue={setDay}
+        />
+      )}
+      {answer && (chosen || dates.length === 0) && (
         <p className="text-ink-soft">
           {chosen ? text.samePrice : answer.dates.length > 0 ? text.noPlaces : text.noDate}
         </p>

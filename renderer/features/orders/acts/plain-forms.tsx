@@ -23,6 +23,8 @@ export function VoidForm(props: ActFormProps) {
   const { view, busy, onLeave } = props
   const { order, limits, firstPayments = order.payments } = view
   const isPickUp = beganUnpaid(order)
+  // An order for another date was a reservation only for an instant, to get its guest's name.
+  const isForOtherDate = firstPayments[0]?.method !== order.payments[0]?.method
   const depositMinor = depositedMinor(order)
   const { orderId, number, currency } = order
   // This computer's clock may be wrong, so the terminal has the final say on lateness.
@@ -59,7 +61,7 @@ export function VoidForm(props: ActFormProps) {
           {whole.refund}
         </Callout>
       )}
-      {isPickUp && (
+      {isPickUp && !isForOtherDate && (
         <Callout tone="warn" title={whole.notReservedAgain}>
           {depositMinor > 0 && whole.withDeposit(depositMinor, currency)}
         </Callout>

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { noRow } from '#shared/halls/place-label'
 import { planOf } from '../../../seat-plan/plan'
 import { hallSection } from '../../../testing/hall'
-import { typedRows, typedSeats } from './seat-list'
+import { rowOfTyped, typedRows, typedSeats } from './seat-list'
 
 const section = { ...hallSection({ sectionId: 'stalls', rows: [6, 6], at: [0, 0] }), name: 'Stalls left' }
 const plan = planOf([{ areaId: 'stalls', section }], [])
@@ -69,3 +69,9 @@ it.each([
   ['right A', 0],
   ['row Z', 0],
 ])('reads %s as whole rows', (text, count) => expect(typedRows(plan, text).flat()).toHaveLength(count))
+
+it('finds the row of a range that is too long, also after a section’s name', () => {
+  expect(['B 3-14', 'left B 3-14', 'Z 3-14'].map(text => rowOfTyped(plan, text).flat().length)).toEqual([
+    6, 6, 0,
+  ])
+})

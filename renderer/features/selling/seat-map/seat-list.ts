@@ -66,12 +66,12 @@ export const typedRows = (plan: Plan, text: string): number[][] => inSections(pl
 
 /** The whole row of a text such as `R 1-99`, for each section that has one, whichever of its seats the text names. */
 export const rowOfTyped = (plan: Plan, text: string): number[][] =>
-  typedRows(plan, rangesOf(text)[0]?.row ?? '')
+  inSections(plan, text, (_, rest, rows) => wholeRows(plan, rangesOf(rest)[0]?.row ?? '', rows))
 
 function wholeRows(plan: Plan, text: string, rows = plan.rows): number[][] {
   const bare = text.replace(fillers, ' ').trim().toUpperCase()
   const [, from, to = from] = /^(\w{1,3}?)(?:\s*(?:[-–]| TO | BIS )\s*(\w{1,3}))?$/.exec(bare) ?? []
-  const labels = [...new Set(rows.map(({ label }) => label.toUpperCase()))].sort(
+  const labels = [...new Set(plan.rows.map(({ label }) => label.toUpperCase()))].sort(
     (one, other) => one.length - other.length || one.localeCompare(other),
   )
   const ends = [from, to].map(end => labels.indexOf(end ?? ''))

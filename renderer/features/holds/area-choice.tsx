@@ -1,0 +1,27 @@
+import type { AreaPlace } from '../../seat-map/occupancy/looks'
+import type { PlannedHouse } from '../../stores/house'
+import { Button } from '../../ui/button'
+import { named } from '../../ui/text'
+import { laterText } from '../../ui/text/later'
+
+/** Narrows a selection to one of its standing areas, whose places no map shows. */
+export function AreaChoice(props: {
+  house: PlannedHouse
+  selected: readonly AreaPlace[]
+  onSelect(places: readonly AreaPlace[]): void
+}) {
+  const { house, selected, onSelect } = props
+  const parts = house.areas
+    .filter(({ area }) => area.kind !== 'seated')
+    .map(({ area }) => ({ area, own: selected.filter(({ areaId }) => areaId === area.areaId) }))
+    .filter(({ own }) => own.length > 0 && own.length < selected.length)
+  return (
+    <div className="flex flex-wrap gap-1.5 empty:hidden">
+      {parts.map(({ area, own }) => (
+        <Button key={area.areaId} size="small" onClick={() => onSelect(own)}>
+          {laterText.holdsText.onlyArea(named(area.name))}
+        </Button>
+      ))}
+    </div>
+  )
+}

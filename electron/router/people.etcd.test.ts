@@ -268,6 +268,9 @@ describe('a PIN', () => {
 
     await change(admin, username, manager, { state: 'disabled' })
     expect(await refusal(give('123456'))).toBe('FORBIDDEN')
-    expect((await admin.approvals.approvers()).map(one => one.username)).not.toContain(username)
+    // The list comes from the replica, which hears of the change a moment later.
+    await expect
+      .poll(async () => (await admin.approvals.approvers()).map(one => one.username))
+      .not.toContain(username)
   })
 })

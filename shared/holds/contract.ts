@@ -50,6 +50,8 @@ const guest = z.looseObject({
   isFree: z.boolean(),
   /** Places that come back would go on sale: their hold is over, or ends within a minute. */
   isHoldOver: z.boolean().optional(),
+  /** How many of its places would be held again. After an exchange, that may be only some. */
+  heldAgain: z.number().optional(),
   /** Places that come back would be held again, although their hold is due for release. */
   isHoldDue: z.boolean().optional(),
   /** How many of them a door has let in. */

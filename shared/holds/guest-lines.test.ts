@@ -152,6 +152,7 @@ it.each([
   ['Guest list for tonight', 'heading'],
   ['Guest list Dec 12', 'heading'],
   ['The Hartnetts', 'count'],
+  ['Kim Daly Ann Daly', 'pair'],
   ['PRESS', 'heading'],
   ['Front of House', 'heading'],
   ['Board Members', 'heading'],

@@ -127,6 +127,8 @@ function inWords(line: string): Reading {
   if ('problem' in reading) return reading
   const [unread] = noSurname.exec(name) ?? []
   if (unread) return { problem: 'host', unread }
+  // `Kim Daly Ann Daly`
+  if (/^\S+ (\S+) \S+ \1$/.test(name)) return { problem: 'pair' }
   if (isSeveral(name) && !isTotal) return { problem: 'count' }
   return isSentence(name) ? { problem: 'unclear' } : reading
 }

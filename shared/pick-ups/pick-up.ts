@@ -17,6 +17,8 @@ export const pickUp = z.looseObject({
   places: z.array(z.looseObject({ areaName: z.string(), placeLabel: z.string() })),
   /** How many more tickets the order has. */
   otherTickets: z.number(),
+  /** What else the guest has bought. A gift card has no name. */
+  goods: z.array(z.looseObject({ name: z.string().optional(), count: z.number() })).optional(),
   currency: z.string(),
   dueMinor: z.number(),
   /**

@@ -30,6 +30,7 @@ export function createGuestLists(options: Options): Service<'holds', 'guests' | 
 
   async function guestOf(party: Party): Promise<Guest> {
     const { order, name = '', lines } = party
+    const heldAgain = lines.filter(line => wouldStayHeld(replica.state, line, clock.now() + 60_000)).length
     return {
       orderId: order.orderId,
       name,
@@ -37,7 +38,8 @@ export function createGuestLists(options: Options): Service<'holds', 'guests' | 
       byName: order.sellerName,
       places: lines.map(({ areaId, slot, areaName, placeLabel }) => ({ areaId, slot, areaName, placeLabel })),
       isFree: lines.every(line => line.priceMinor === 0),
-      isHoldOver: lines.some(line => !wouldStayHeld(replica.state, line, clock.now() + 60_000)),
+      isHoldOver: heldAgain < lines.length,
+      heldAgain,
       isHoldDue: lines.every(line => wouldBeDue(replica.state, line, clock.now())),
       came: await cameOf(options, party),
     }

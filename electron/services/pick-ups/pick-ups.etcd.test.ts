@@ -93,6 +93,16 @@ it('lists reservations and uncollected orders by surname, live, and prints no ti
   expect(await states()).toEqual(['printed', 'unprinted'])
 })
 
+it('names a gift card that was bought with the tickets', async () => {
+  await till.page.selling.commit({
+    ...(await basket([0])),
+    goods: [{ kind: 'gift', code: 'GIFT-25', priceMinor: 25_00 }],
+    payments: cash(seatMinor + 25_00),
+    collector: { customerName: 'Ada Young' },
+  })
+  expect((await told(list())).rows).toMatchObject([{ goods: [{ count: 1 }] }])
+})
+
 it('keeps the tickets of a reservation that is paid by telephone', async () => {
   const { page, printer } = till
   const sale = await basket([0])

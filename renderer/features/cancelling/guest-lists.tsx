@@ -4,6 +4,7 @@ import { localAt } from '#shared/base/local-time'
 import type { Concerned } from '#shared/cancelling/contract'
 import { amountOf } from '#shared/drawers/figures'
 import { useTimeZone } from '../../stores/terminal'
+import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
 import { saveFile } from '../../ui/documents'
 import { FailureCallout } from '../../ui/failure-callout'
@@ -113,6 +114,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
             submit.preventDefault()
             if (orders.length > 1) step(1)
             else if (orders[0]) navigate(orderPath(orders[0].orderId))
+            else if (sought && found.length === 0) setList('all')
           }}
         >
           <TextField
@@ -148,6 +150,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
           {text.save}
         </KeyedButton>
       </div>
+      {list === 'phone' && concerned.sendsMail && isFresh && <Callout tone="warn" title={text.mailsComing} />}
       {orders.length > 1 && (
         <p role="status" className="text-ink-soft text-meta print:hidden">
           {text.several(orders.length)}
@@ -161,7 +164,13 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
             columns={columns}
             rows={isPrinting ? listed : found.slice(0, shownAtMost)}
             rowKey={own => own.orderId}
-            empty={listed.length > 0 ? ordersText.nothing(sought) : text.empty[list]}
+            empty={
+              sought && list !== 'all'
+                ? text.notOnThisList
+                : listed.length > 0
+                  ? ordersText.nothing(sought)
+                  : text.empty[list]
+            }
           />
         </Card>
       </div>
@@ -173,9 +182,6 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
         <p role="status" className="text-label">
           {text.calls.reached(listed.filter(calls.isRung).length, listed.length)}
         </p>
-      )}
-      {list === 'phone' && concerned.sendsMail && isFresh && (
-        <p className="text-meta text-warn">{text.mailsComing}</p>
       )}
       {list === 'phone' && !concerned.sendsMail && <p className="text-meta text-warn">{text.noMail}</p>}
       {list === 'phone' && mailed > 0 && <p className="text-ink-soft text-meta">{text.mailed(mailed)}</p>}

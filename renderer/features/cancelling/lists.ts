@@ -63,10 +63,10 @@ export function rowsOn(list: ListName, { event, parties, waiting, sendsMail = fa
   return byPerson([...byPhone, ...waiters])
 }
 
-/** How many people on the telephone list have no tick. */
+/** How many people on the telephone list have a number, and no tick. */
 export function stillToRing(concerned: Concerned): number {
   const rung = new Set(concerned.rung)
-  return rowsOn('phone', concerned).filter(row => !hasTick(row, rung)).length
+  return rowsOn('phone', concerned).filter(row => row.phone && !hasTick(row, rung)).length
 }
 
 /** Whether a typed name, telephone, order number, seat or end of a card's number is a party's. */

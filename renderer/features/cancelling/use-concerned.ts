@@ -18,7 +18,7 @@ export function useConcerned(eventId: string, everyMs: number) {
 }
 
 /** The e-mails about a cancellation or a new date are queued within this time. */
-const queuedWithinMs = 15_000
+const queuedWithinMs = 30_000
 
 /** Whether the performance was called off a moment ago, while this page was open. */
 export function useIsFreshNews({ start, cancellation }: Event): boolean {

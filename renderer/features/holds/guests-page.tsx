@@ -6,6 +6,7 @@ import { surnameFirst } from '#shared/customers/surname'
 import type { EventSummary } from '#shared/events/contract'
 import type { Guest } from '#shared/holds/contract'
 import { guestKey } from '#shared/holds/guest-lines'
+import { sum } from '#shared/orders/worth'
 import { rangesOf } from '#shared/selling/block'
 import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../stores/session'
@@ -68,10 +69,15 @@ export function GuestsPage({ event }: { event: EventSummary }) {
       if (isHoldDue) await tries.send(terminal.blocks.unblock, { eventId, ranges: rangesOf(places) })
     }
   })
+  function questionOf(guest: Guest) {
+    const held = sum(ordersOf(guest).map(own => (own.isHoldDue ? 0 : (own.heldAgain ?? own.places.length))))
+    if (held === placesOf(guest).length) return text.askStrike(guest.name)
+    return held > 0 ? text.askStrikeInPart(guest.name, held) : text.askStrikeForSale(guest.name)
+  }
   const strike = (guest: Guest) =>
     unlessDoubtful(
       [
-        (guest.isHoldOver || guest.isHoldDue ? text.askStrikeForSale : text.askStrike)(guest.name),
+        questionOf(guest),
         text.struck(placesOf(guest).length, placesBySection(placesOf(guest))),
         (guest.isHoldOver || guest.isHoldDue) && isWanted && text.othersWait,
         ordersOf(guest).some(({ came }) => came) ? laterText.pickUpsText.areIn : papersOf(guest),

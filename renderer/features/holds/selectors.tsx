@@ -122,7 +122,7 @@ function TypedSeats({ house, selected, onSelect }: SelectorsProps) {
         autoComplete="off"
         className="min-w-52"
         value={typed}
-        error={problems.seats}
+        error={typed ? problems.seats : undefined}
         onValue={setTyped}
       />
       {found.map(({ places }, n) => (

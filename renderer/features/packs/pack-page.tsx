@@ -74,8 +74,8 @@ function SavedCard({
               {text.open}
             </KeyedButton>
           )}
-          {saved && hasPrinter && (
-            <KeyedButton keys="Alt+P" onPress={() => run('print')}>
+          {saved && (
+            <KeyedButton keys="Alt+P" onPress={() => run(hasPrinter ? 'print' : 'open')}>
               {text.print}
             </KeyedButton>
           )}

@@ -3,6 +3,7 @@ import { newId } from '#shared/base/ids'
 import { surnameFirst } from '#shared/customers/surname'
 import { extendedMs, type PickUp } from '#shared/pick-ups/pick-up'
 import { timeZoneNow } from '../../stores/terminal'
+import { goodsName } from '../../till/rules/goods'
 import { placesInWords } from '../../till/rules/row-seats'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
@@ -24,6 +25,10 @@ interface Said {
 
 export const nameOf = ({ name, number }: PickUp): string => (name ? surnameFirst(name) : number)
 
+/** `2 × Programme, 1 × Gift card` */
+export const goodsOf = ({ goods = [] }: PickUp): string =>
+  goods.map(own => `${own.count} × ${goodsName(own)}`).join(', ')
+
 /** Hand-outs without an answer, by order. Another try must not be told that the tickets are gone. */
 const unanswered = new Map<string, string>()
 
@@ -37,10 +42,17 @@ export async function handOut(row: PickUp, others = 0): Promise<Said> {
   const { from } = await terminal.pickUps.handOut({ orderId, operationId })
   if (from === 'document') showDocument(await terminal.paper.pdf({ orderId, what: 'tickets' }))
   unanswered.delete(orderId)
+  const goods = from !== 'gone' && goodsOf(row)
+  const mayLackGift = goods && from !== 'document' && row.goods?.some(({ name }) => name === undefined)
   return {
-    tone: from === 'gone' ? 'warn' : 'ok',
+    tone: from === 'gone' || goods ? 'warn' : 'ok',
     title: text.from[from](nameOf(row)),
-    more: [state === 'outdated' && text.throwAway, others > 0 && text.sameName(others)]
+    more: [
+      goods && text.alsoGoods(goods),
+      mayLackGift && text.giftOnOrder,
+      state === 'outdated' && text.throwAway,
+      others > 0 && text.sameName(others),
+    ]
       .filter(Boolean)
       .join(' '),
   }

@@ -3,7 +3,7 @@ import type { PickUp } from '#shared/pick-ups/pick-up'
 const deed = { at: '2026-03-12T08:40:00.000Z', byName: 'Ines Calder' }
 const people: (Pick<PickUp, 'name' | 'state'> & Partial<PickUp>)[] = [
   { name: 'Maeve Ahern', state: 'reserved', dueMinor: 76_00, reservedUntil: deed.at, called: deed },
-  { name: 'Tom Brandt', state: 'printed', note: '18:45, Taxi' },
+  { name: 'Tom Brandt', state: 'printed', note: '18:45, Taxi', goods: [{ count: 1 }] },
   { name: 'Elif Çelik', state: 'unprinted', otherTickets: 2 },
   { name: 'Ruth Dunne', state: 'collected', collected: deed },
   { name: 'Nora Keane', state: 'outdated' },

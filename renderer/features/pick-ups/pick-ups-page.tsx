@@ -68,7 +68,8 @@ function rowsFor(all: readonly PickUp[], typed: string): PickUp[] {
   )
   const isSpelledSo = ({ name = '' }: PickUp) => ` ${folded(name)}`.includes(` ${folded(typed)}`)
   named.sort((one, other) => Number(isSpelledSo(other)) - Number(isSpelledSo(one)))
-  const rows = named.length > 0 ? named : all.filter(row => fits(searchText(row.guestOf ?? '')))
+  const rows =
+    named.length > 0 ? named : all.filter(row => fits(searchText(`${row.guestOf ?? ''} ${row.note ?? ''}`)))
   return [...rows.filter(isAwaited), ...rows.filter(row => !isAwaited(row))]
 }
 

@@ -6,7 +6,7 @@ import { reveal } from '../../ui/reveal'
 import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useNow } from '../../ui/use-now'
-import { nameOf } from './acts'
+import { goodsOf, nameOf } from './acts'
 import { StateTag } from './state-tag'
 
 const text = laterText.pickUpsText
@@ -77,7 +77,8 @@ export function Rows(props: {
   )
 }
 
-function Tickets({ row: { places, otherTickets } }: { row: PickUp }) {
+function Tickets({ row }: { row: PickUp }) {
+  const { places, otherTickets } = row
   const areas = new Set(places.map(({ areaName }) => named(areaName)))
   const seats = places.flatMap(({ areaName, placeLabel }) => (placeLabel === areaName ? [] : placeLabel))
   return (
@@ -89,6 +90,7 @@ function Tickets({ row: { places, otherTickets } }: { row: PickUp }) {
           : placesInWords(seats.slice(0, placesShown), seats.length)}{' '}
         {otherTickets > 0 && text.others(otherTickets)}
       </span>
+      <span className="block text-meta empty:hidden">{goodsOf(row)}</span>
     </span>
   )
 }

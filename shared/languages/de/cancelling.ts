@@ -79,6 +79,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
   },
   mailLate: 'Wird vielleicht zu spät gelesen',
   mailed: n => `Nicht aufgeführt: ${orders(n)} mit E-Mail spätestens drei Stunden vor Beginn.`,
+  notOnThisList: 'Nicht auf dieser Liste. Enter sucht unter allen.',
   mailsComing:
     'Die E-Mails entstehen gerade, die Liste kann sich noch ändern. Drucken Sie, wenn diese Zeile verschwunden ist.',
   noMail: 'Das Haus verschickt keine E-Mails. Schreiben Sie selbst an alle, die kein Telefon haben.',

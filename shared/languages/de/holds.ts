@@ -135,7 +135,9 @@ export const guestListsText: Catalogue['guestListsText'] = {
   askStrike: name =>
     `${name} von der Liste streichen? Die Tickets werden ungültig, die Plätze wieder gesperrt.`,
   askStrikeForSale: name =>
-    `${name} von der Liste streichen? Die Tickets werden ungültig, und die Plätze gehen in den Verkauf, weil die Zeit ihrer Sperre um ist.`,
+    `${name} von der Liste streichen? Die Tickets werden ungültig, und die Plätze gehen in den Verkauf, weil keine Sperre sie mehr hält.`,
+  askStrikeInPart: (name, held) =>
+    `${name} von der Liste streichen? Die Tickets werden ungültig. Wieder gesperrt: ${seats(held)}. Der Rest geht in den Verkauf.`,
   add: 'Gäste eintragen',
   lines: 'Namen, einer pro Zeile',
   linesHint: 'Name, Anzahl, wessen Gäste. Aus einer Tabelle einfügen, oder Ada Lovelace +1 tippen.',

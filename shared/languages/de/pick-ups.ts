@@ -66,6 +66,8 @@ export const pickUpsText: Catalogue['pickUpsText'] = {
     document: name => `PDF drucken und aushändigen: ${name}`,
     gone: name => `Schon abgeholt: ${name}`,
   },
+  alsoGoods: goods => `Außerdem mitgeben: ${goods}.`,
+  giftOnOrder: 'Eine noch nicht gedruckte Geschenkkarte finden Sie bei den Dokumenten des Auftrags (Alt+O).',
   sameName: n => `Weitere Aufträge unter diesem Namen: ${count(n)}.`,
   heldAgain: 'Es sind Hausplätze; sie sind wieder gesperrt.',
   needless: 'Für diesen Auftrag wurde ein Umschlag gedruckt. Werfen Sie ihn weg.',

@@ -80,6 +80,7 @@ export const cancellingText = {
   mailLate: 'May not be read in time',
   mailed: (n: number) =>
     `Not listed: ${orders(n)} whose e-mail goes out at least three hours before the start.`,
+  notOnThisList: 'Not on this list. Enter searches everybody.',
   mailsComing:
     'The e-mails are being written, so this list may still change. Print it when this line has gone.',
   noMail: 'The house has not set up e-mail, so nobody gets one. Write to those who have no telephone.',

@@ -133,7 +133,9 @@ export const guestListsText = {
   askStrike: (name: string) =>
     `Take ${name} off the list? The tickets become invalid, and the places are held again.`,
   askStrikeForSale: (name: string) =>
-    `Take ${name} off the list? The tickets become invalid, and the places go on sale, because their hold’s time is up.`,
+    `Take ${name} off the list? The tickets become invalid, and the places go on sale, because no hold keeps them any longer.`,
+  askStrikeInPart: (name: string, held: number) =>
+    `Take ${name} off the list? The tickets become invalid. Held again: ${places(held)}. The rest goes on sale.`,
   add: 'Add guests',
   lines: 'Names, one a line',
   linesHint: 'Name, how many, whose guests. Paste from a spreadsheet, or type Ada Lovelace +1.',

@@ -66,6 +66,8 @@ export const pickUpsText = {
     document: (name: string) => `Print the PDF, and hand it over: ${name}`,
     gone: (name: string) => `Already collected: ${name}`,
   },
+  alsoGoods: (goods: string) => `Also hand over: ${goods}.`,
+  giftOnOrder: 'A gift card that is not printed yet is among the order’s documents (Alt+O).',
   sameName: (n: number) => `This name has ${counted(n, 'more order')} on the list.`,
   heldAgain: 'They are house seats, and are held again.',
   needless: 'An envelope was printed for this order. Throw it away.',

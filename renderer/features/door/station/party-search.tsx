@@ -180,7 +180,8 @@ interface PartyProps extends Props {
 
 function Party({ party, way, timeZone, onChosen, onBack, onOther }: PartyProps) {
   const { orderId, eventId, name, number, isPaid, tickets } = party
-  const awaited = tickets.filter(({ used }) => (way === 'in' ? !used : used || party.needsNoScan))
+  // A blank is in already. An admission would stay behind as a second head if its order is corrected.
+  const awaited = tickets.filter(({ used }) => Boolean(used || party.needsNoScan) === (way === 'out'))
   const choose = (some: typeof tickets) =>
     onChosen({ orderId, eventId, ticketIds: some.map(({ ticketId }) => ticketId) })
   const [digits, setDigits] = useState('')
@@ -238,7 +239,12 @@ function Party({ party, way, timeZone, onChosen, onBack, onOther }: PartyProps) 
           .filter(({ placeLabel }) => placeLabel)
           .map(ticket => (
             <li key={ticket.ticketId}>
-              <button type="button" className={classes(rowLook, plainRow)} onClick={() => choose([ticket])}>
+              <button
+                type="button"
+                disabled={party.needsNoScan && way === 'in'}
+                className={classes(rowLook, plainRow)}
+                onClick={() => choose([ticket])}
+              >
                 <span className="text-label">{seatWords(ticket)}</span>
                 <span className="text-ink-soft">
                   {dotted(

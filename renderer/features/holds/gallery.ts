@@ -1,9 +1,11 @@
 import { Refusal } from '#shared/contract/refusals'
 import { usualHoldRules } from '#shared/holds/rules'
 import type { State } from '../../gallery/state'
+import { exampleList } from '../waiting/example-lists'
 
 const names = { 'Reviewers, press night': 'Premiere' }
 const path = '/tonight/:seated/holds'
+const answers = { 'waiting.list': exampleList }
 
 export const states: Record<string, State> = {
   'house-seats/full': { path, names, shows: ({ holdsText }) => holdsText.list },
@@ -19,17 +21,18 @@ export const states: Record<string, State> = {
     keys: ['Ctrl+h'],
     shows: ({ holdsText }) => holdsText.form.until,
   },
-  'guest-lists/full': { names, path: '/tonight/:seated/guests', shows: () => 'Lovelace, Ada' },
+  'guest-lists/full': { names, answers, path: '/tonight/:seated/guests', shows: () => 'Lovelace, Ada' },
   'guest-lists/pasted': {
     names,
     path: '/tonight/:seated/guests',
-    pastes: 'Liam Foy +1 (RTE)\nAda Lovelace\nBen & Jo\nSumme: 5',
+    answers,
+    pastes: 'Liam Foy +1 (RTE)\nAda Lovelace\nPiotr Nowak\nBen & Jo\nSumme: 5',
     shows: ({ guestListsText }) => guestListsText.skipped,
   },
   'guest-lists/failing': {
     names,
     path: '/tonight/:seated/guests',
-    answers: { 'holds.guests': new Refusal('UNREADABLE', { key: 'order:1' }) },
+    answers: { ...answers, 'holds.guests': new Refusal('UNREADABLE', { key: 'order:1' }) },
     shows: ({ refusalText }) => refusalText.UNREADABLE({ key: 'order:1' }).what,
   },
 }

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useMemo, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { localAt } from '#shared/base/local-time'
 import type { Concerned } from '#shared/cancelling/contract'
@@ -9,13 +9,13 @@ import { Card } from '../../ui/card'
 import { saveFile } from '../../ui/documents'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
-import { focusPlace } from '../../ui/focus-place'
 import { KeyedButton } from '../../ui/keyed-button'
 import { useAsOrderOrigin } from '../../ui/order-origin'
 import { orderPath } from '../../ui/paths'
 import { Table } from '../../ui/table'
 import { formatMoney } from '../../ui/text'
 import { laterText, ordersText } from '../../ui/text/later'
+import { useFieldTakesTyping } from '../../ui/use-field-takes-typing'
 import { usePageKeys } from '../../ui/use-page-keys'
 import { useIsPrinting } from '../../ui/use-printing'
 import { useBooksWords } from '../halls/files/save'
@@ -73,10 +73,10 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
         .filter(own => own.state !== 'waiting')
     : []
   const table = useRef<HTMLDivElement>(null)
-  const search = useRef<HTMLFormElement>(null)
+  const search = useRef<HTMLInputElement>(null)
   /** Moves the focus between the search field and the links of the orders. */
   function step(by: 1 | -1) {
-    const stops = [search.current?.querySelector('input'), ...(table.current?.querySelectorAll('a') ?? [])]
+    const stops = [search.current, ...(table.current?.querySelectorAll('a') ?? [])]
     const at = stops.findIndex(own => own?.matches(':focus'))
     stops[at + by]?.focus()
   }
@@ -84,17 +84,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
     { ArrowDown: orders.length > 0 && (() => step(1)), ArrowUp: orders.length > 0 && (() => step(-1)) },
     { keepsFocus: true },
   )
-  // A name is for this list, also after a tick or an answer has taken the focus.
-  useEffect(() => {
-    function onKey(key: KeyboardEvent) {
-      const isWriting = /^[\p{L}\d]$/u.test(key.key) && key.ctrlKey === key.altKey && !key.metaKey
-      const focused = document.activeElement
-      const isTaken = ['text', 'apart'].includes(focusPlace(focused)) && !focused?.matches('[type=checkbox]')
-      if (isWriting && !isTaken) search.current?.querySelector('input')?.focus()
-    }
-    window.addEventListener('keydown', onKey, { capture: true })
-    return () => window.removeEventListener('keydown', onKey, { capture: true })
-  }, [])
+  useFieldTakesTyping(search)
   useAsOrderOrigin(text.topic)
   const unreachable = parties.filter(own => mustBeTold(own) && !own.phone && !own.email && !own.mail).length
   const mailed = parties.filter(own => mustBeTold(own) && own.mail === 'in-time').length
@@ -107,7 +97,6 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
     <>
       <div className="flex flex-wrap items-center gap-1.5 print:hidden">
         <form
-          ref={search}
           data-takes-letters
           className="min-w-28 grow basis-0"
           onSubmit={submit => {
@@ -118,6 +107,7 @@ export function GuestLists({ concerned, isManager, onChanged }: GuestListsProps)
           }}
         >
           <TextField
+            ref={search}
             label={text.find}
             labelShown={false}
             placeholder={text.find}

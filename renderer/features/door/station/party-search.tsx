@@ -11,6 +11,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { reveal } from '../../../ui/reveal'
 import { named } from '../../../ui/text'
+import { isWriting, useFieldTakesTyping } from '../../../ui/use-field-takes-typing'
 import { useRead } from '../../../ui/use-latest'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { dotted, passedWords, performanceWords, seatWords, text } from '../words'
@@ -33,9 +34,6 @@ const rowLook =
 const plainRow = 'border-line bg-surface'
 /** A scanner's keys come faster, and so ask nothing. */
 const typingMs = 60
-
-const isWriting = ({ key, ctrlKey, metaKey }: KeyboardEvent) =>
-  /^[\p{L}\d]$/u.test(key) && !ctrlKey && !metaKey
 
 const seatsShown = 6
 
@@ -75,12 +73,7 @@ export function PartySearch({
     const timer = setTimeout(setSought, typingMs, typed)
     return () => clearTimeout(timer)
   }, [typed])
-  useEffect(() => {
-    if (party) return
-    const onKey = (event: KeyboardEvent) => isWriting(event) && field.current?.focus()
-    window.addEventListener('keydown', onKey)
-    return () => window.removeEventListener('keydown', onKey)
-  }, [party])
+  useFieldTakesTyping(field)
   // Typing replaces a scanned number.
   useEffect(() => void (begunWith && field.current?.select()), [begunWith])
   const isListed = !party && typed !== ''
@@ -180,7 +173,7 @@ interface PartyProps extends Props {
 
 function Party({ party, way, timeZone, onChosen, onBack, onOther }: PartyProps) {
   const { orderId, eventId, name, number, isPaid, tickets } = party
-  // A blank is in already. An admission would stay behind as a second head if its order is corrected.
+  // A blank is in already.
   const awaited = tickets.filter(({ used }) => Boolean(used || party.needsNoScan) === (way === 'out'))
   const choose = (some: typeof tickets) =>
     onChosen({ orderId, eventId, ticketIds: some.map(({ ticketId }) => ticketId) })

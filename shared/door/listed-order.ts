@@ -30,6 +30,7 @@ export interface ListedOrder {
     soldFor: string | undefined
     isWithoutPlace: boolean
     isInUse: boolean
+    isVoid?: boolean
     goesOnIn?: string | undefined
   }
   /** Tells the later of two readings. */
@@ -68,6 +69,7 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
         soldFor: order.blankTicket?.eventStart,
         isWithoutPlace: goods.some(one => !one.returnedIn),
         isInUse: isBlankInUse(order),
+        isVoid: order.status === 'void',
         goesOnIn: order.rebooked?.at(-1)?.orderId,
       },
     }),

@@ -54,6 +54,9 @@ export function tallyOf({ list, own }: Knowledge, performances: readonly Perform
   return tally
 }
 
+/** A blank is voided in order to be typed again, and its guest then counts with the new order. */
+const isVoidedBlank = (order: ListedOrder | undefined): boolean => order?.blank?.isVoid === true
+
 /** The people in the house: all who were let in today, whatever their tickets were, and have not gone out. */
 export function headsAt({ list, own }: Knowledge, performances: readonly Performance[]): number {
   let heads = 0
@@ -61,7 +64,12 @@ export function headsAt({ list, own }: Knowledge, performances: readonly Perform
     const { eventId } = performance
     const day = list.nightOf(performance)
     const prefix = keyspace.entry.prefix(eventId, day)
-    for (const key of own.entryKeys()) if (key.startsWith(prefix)) heads += headsIn(own.passagesOf(key))
+    for (const key of own.entryKeys())
+      if (
+        key.startsWith(prefix) &&
+        !isVoidedBlank(list.orders.get(keyspace.entry.parts(key)?.[2] ?? noOrder))
+      )
+        heads += headsIn(own.passagesOf(key))
     for (const order of list.orders.values()) {
       const isUnscanned = ({ ticketId }: ListedTicket) =>
         own.passagesOf(keyOf({ eventId, day, orderId: order.orderId, ticketId })).length === 0
@@ -114,7 +122,7 @@ export function findParties({ list, own }: Knowledge, performances: readonly Per
     )
   const found = performances.flatMap(performance =>
     [...list.orders.values()].flatMap(order => {
-      if (!isNamed(order) && !order.tickets.some(isSeat)) return []
+      if (isVoidedBlank(order) || (!isNamed(order) && !order.tickets.some(isSeat))) return []
       const all = ticketsOf(order, performance)
       const tickets = isNamed(order) ? all : all.filter(isSeat)
       const isClash =

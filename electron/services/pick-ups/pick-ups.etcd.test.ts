@@ -93,7 +93,7 @@ it('lists reservations and uncollected orders by surname, live, and prints no ti
   expect(await states()).toEqual(['printed', 'unprinted'])
 })
 
-it('names a gift card that was bought with the tickets', async () => {
+it('names a gift card that was bought with the tickets, on the list and on the header slip', async () => {
   await till.page.selling.commit({
     ...(await basket([0])),
     goods: [{ kind: 'gift', code: 'GIFT-25', priceMinor: 25_00 }],
@@ -101,6 +101,10 @@ it('names a gift card that was bought with the tickets', async () => {
     collector: { customerName: 'Ada Young' },
   })
   expect((await told(list())).rows).toMatchObject([{ goods: [{ count: 1 }] }])
+  await till.page.pickUps.print({ eventId })
+  await batchEnded()
+  const slip = till.printer.sheets.map(({ lines }) => lines.join(' ')).find(all => all.includes('Young, Ada'))
+  expect(slip).toMatch(/Also hand\s+over:\s+1\s+.\s+Gift\s+card/)
 })
 
 it('keeps the tickets of a reservation that is paid by telephone', async () => {

@@ -1,3 +1,4 @@
+import { goodsRows, keptGoods } from '#shared/codes/goods'
 import { surnameFirst } from '#shared/customers/surname'
 import { catalogues } from '#shared/languages/all'
 import type { Order } from '#shared/orders/order'
@@ -9,8 +10,8 @@ import { wordingOf } from './wording'
 
 /** The slip on top of an envelope's tickets. Its code opens the order. It has no note: the guest takes it home. */
 export function headerPaper(order: Order, name: string | undefined, house: PaperHouse): GiftPaper {
-  const { header, guestOf } = catalogues[house.language].pickUpsText
-  const { named, shortDate, timeOfDay } = wordingOf(house)
+  const { header, guestOf, alsoGoods } = catalogues[house.language].pickUpsText
+  const { named, methodWords, shortDate, timeOfDay } = wordingOf(house)
   const lines = keptLines(order)
   const events = [...new Map(lines.map(line => [line.eventId, line])).values()].map(
     ({ eventId, eventName, eventStart }) => {
@@ -21,11 +22,18 @@ export function headerPaper(order: Order, name: string | undefined, house: Paper
       return `${named(eventName)}, ${shortDate(eventStart)} ${timeOfDay(eventStart)}: ${places}`
     },
   )
+  const goods = goodsRows(keptGoods(order))
+    .map(({ line, count }) => `${count} × ${line.name === undefined ? methodWords.gift : named(line.name)}`)
+    .join(', ')
   return {
     house,
     title: header.title(lines.length),
     amount: name ? surnameFirst(name) : order.number,
-    note: [...(order.guestOf ? [guestOf(order.guestOf)] : []), ...events].join('; '),
+    note: [
+      ...(order.guestOf ? [guestOf(order.guestOf)] : []),
+      ...events,
+      ...(goods ? [alsoGoods(goods)] : []),
+    ].join('; '),
     issued: header.noTicket,
     code: order.number,
     orderNumber: order.number,

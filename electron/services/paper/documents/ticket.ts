@@ -78,7 +78,7 @@ export function locatedAt(
 
 /** The ticket of one line of an order. `signer` belongs to the printing terminal. */
 export function ticketPaper(
-  order: Pick<Order, 'orderId' | 'number' | 'currency' | 'moves'>,
+  order: Pick<Order, 'orderId' | 'number' | 'currency' | 'moves' | 'guestOf'>,
   line: TicketLine,
   {
     house,
@@ -124,7 +124,7 @@ export function ticketPaper(
         ? text.restrictedView(line.viewNote && named(line.viewNote))
         : undefined,
     ticketName: named(line.ticketName),
-    priceName: named(line.priceName),
+    priceName: order.guestOf !== undefined && paidMinor === 0 ? text.complimentary : named(line.priceName),
     price: formatMoney(paidMinor, order.currency),
     orderNumber: order.number,
     issue,

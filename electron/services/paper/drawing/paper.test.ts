@@ -107,6 +107,12 @@ it('says section, row, seat and door, and why the view is restricted', async () 
   expect(written.join('|')).toContain('Restricted view: pillar|ENTRY|Stalls|ROW|F|SEAT|9|DOOR|2')
 })
 
+it('calls a guest list’s ticket complimentary, unless the guest has paid for it', () => {
+  const priceOn = (priceMinor: number) =>
+    ticketPaper({ ...order(), guestOf: '' }, line({ priceMinor }), { house, event: {}, signer }).priceName
+  expect([priceOn(0), priceOn(5_00)]).toEqual(['Complimentary', line().priceName])
+})
+
 it('names a place without an address on the page and on stock, and not the house’s street', async () => {
   const { createCanvas } = await loadCanvas()
   const place = { name: 'The Park', addressLine: '', line: 'The Park' }

@@ -6,6 +6,7 @@ export const paperText: Catalogue['paperText'] = {
   row: 'Reihe',
   seat: 'Platz',
   door: 'Tür',
+  complimentary: 'Freikarte',
   restrictedView: why => (why ? `Sichteinschränkung: ${why}` : 'Sichteinschränkung'),
   entry: 'Bereich',
   starts: 'Beginn',

@@ -5,6 +5,8 @@ export const paperText = {
   row: 'Row',
   seat: 'Seat',
   door: 'Door',
+  /** Stands for the price's name on a free ticket of a guest list. */
+  complimentary: 'Complimentary',
   restrictedView: (why?: string) => (why ? `Restricted view: ${why}` : 'Restricted view'),
   entry: 'Entry',
   starts: 'Starts',

@@ -93,7 +93,9 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
   })
 
   await test.step('what the list leaves is released, and a hold goes from the list into the basket', async () => {
-    await goTo(page, '/tonight/gala')
+    // Tonight goes back to the performance that was open before the reload.
+    await goTo(page, '/tonight')
+    await page.reload()
     await expect(page.getByRole('heading', { level: 2, name: 'A Gala' })).toBeVisible()
     await press('Alt+r')
     await page.getByLabel('Select seats').fill('3 1-8')

@@ -39,6 +39,8 @@ test('a cashier takes a wish, passes an unanswered offer on, and sells past the 
   await page.getByRole('link', { name: 'Counter' }).click()
   await page.getByRole('link', { name: 'Waiting list: 1 to call' }).click()
   await expect(row(/Call now/)).toBeChecked()
+  await keyboard.press('Alt+w')
+  await expect(page.getByText('This guest has an offer.')).toBeVisible()
   for (const key of ['Alt+u', 'Alt+o']) await keyboard.press(key)
   await expect(page.getByRole('main')).toContainText('Waiting list at T01')
   await page.goBack()

@@ -6,32 +6,44 @@ import { hasValidTickets } from '#shared/orders/order-states'
 import type { StoredWish } from '../../keyspace'
 import { type DoneStep, wishesAt } from '../selling'
 import { editWish } from './edit-list'
-import { type Parts, refused } from './parts'
+import { countOf, endOffer, isLapsed, offerOf, type Parts, refused, waitingAgain } from './parts'
 
-/** Somebody who buys the places that they wait for in another way, such as house seats, waits no longer, unless that sale is voided. */
+/**
+ * Somebody who buys the places that they wait for in another way, such as house seats, waits no longer, unless that sale is voided.
+ * An offer that they have not accepted goes to the next in line.
+ */
 export async function noteBought(parts: Parts, { order }: DoneStep): Promise<void> {
-  const { orderId } = order
-  const isUndone = order.status === 'void' && !isCollected(order)
-  if (!(order.buyer || order.customerPhone) || !(isUndone || hasValidTickets(order))) return
-  const isMet = ({ orderId, at, eventId, count }: StoredWish) =>
-    !orderId &&
-    at <= madeAt(order) &&
-    keptLines(order).filter(line => line.eventId === eventId).length >= count
-  const changes = (wish: StoredWish | undefined): wish is StoredWish =>
-    wish !== undefined && (isUndone ? wish.orderId === orderId : isMet(wish))
-  const wishes = [...new Set(order.lines.map(line => line.eventId))]
-    .flatMap(eventId => wishesAt(parts.replica.state, eventId))
-    .filter(changes)
-  for (const { eventId, username } of isUndone ? wishes : await ofItsGuest(parts, order, wishes))
-    await editWish(parts, { username: order.seller }, { eventId, username }, async wish => {
-      if (!changes(wish)) throw refused('changed')
-      return {
-        wish: { ...wish, orderId: isUndone ? undefined : orderId },
-        action: 'wish-changed',
-        detail: { turn: wish.turn },
-      }
-    })
+  if (!order.buyer && !order.customerPhone) return
+  const wishes = [...new Set(order.lines.map(line => line.eventId))].flatMap(eventId =>
+    wishesAt(parts.replica.state, eventId),
+  )
+  if (order.status === 'void' && !isCollected(order))
+    for (const wish of wishes) if (wish.orderId === order.orderId) await moveOn(parts, order, wish, undefined)
+  if (!hasValidTickets(order)) return
+  const earlier = wishes.filter(({ at, orderId }) => at <= madeAt(order) && orderId !== order.orderId)
+  for (const wish of await ofItsGuest(parts, order, earlier)) {
+    const offer = await offerOf(parts, wish)
+    const isEnough =
+      keptLines(order).filter(line => line.eventId === wish.eventId).length >= countOf(wish, offer)
+    const isUnanswered = offer?.status === 'reserved' && wish.call !== 'coming' && offer.payments.length === 0
+    if (!isEnough || (offer && !isUnanswered && !isLapsed(wish, offer))) continue
+    // If the till stops between these steps, the offer runs out like any reservation.
+    await moveOn(parts, order, wish, order.orderId)
+    if (offer && isUnanswered)
+      await endOffer(parts, { username: order.seller, name: order.sellerName }, offer)
+  }
 }
+
+/** Gives a wish another order, or none, unless it has got one meanwhile. */
+const moveOn = (parts: Parts, { seller }: Order, seen: StoredWish, orderId: string | undefined) =>
+  editWish(parts, { username: seller }, { eventId: seen.eventId, username: seen.username }, async wish => {
+    if (!wish || wish.orderId !== seen.orderId) throw refused('changed')
+    return {
+      wish: { ...wish, ...waitingAgain, orderId },
+      action: 'wish-changed',
+      detail: { turn: wish.turn },
+    }
+  })
 
 /** An order without a customer's record is that of whoever has its name and its telephone number. */
 async function ofItsGuest({ customers }: Parts, order: Order, wishes: readonly StoredWish[]) {

@@ -11,7 +11,7 @@ import { houseClockMs } from '../../terminal/house-clock'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Customers } from '../customers'
 import { readOrders } from '../orders'
-import type { Selling } from '../selling'
+import type { Approved, Selling } from '../selling'
 import type { Settings } from '../settings'
 
 export interface Parts extends TerminalParts {
@@ -45,6 +45,20 @@ export const isLapsed = ({ eventId }: StoredWish, order: Order): boolean =>
 export async function hasOpenOffer(parts: Parts, wish: StoredWish): Promise<boolean> {
   const order = await offerOf(parts, wish)
   return order !== undefined && stateOf(order).owes && !isLapsed(wish, order)
+}
+
+export const endOffer = ({ selling }: Parts, by: Pick<Approved, 'username' | 'name'>, { orderId }: Order) =>
+  selling.releaseReservation(
+    { ...by, approvedBy: undefined },
+    { orderId, operationId: `offer-ended.${orderId}`, why: 'let-go' },
+  )
+
+/** Takes from a wish all that its last offer has left. */
+export const waitingAgain = {
+  orderId: undefined,
+  needed: undefined,
+  call: undefined,
+  offeredUntil: undefined,
 }
 
 export const refused = (reason: WaitingReason) => new Refusal('WAITING_REFUSED', { reason })

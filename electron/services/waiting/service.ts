@@ -10,7 +10,17 @@ import { editRecord, found } from '../../terminal/edit-record'
 import { reachable } from '../customers'
 import { type Approved, isHere as isInFoyer, typesFor, wishesAt } from '../selling'
 import { editList, editWish, type WishStep } from './edit-list'
-import { countOf, hasOpenOffer, houseNow, isLapsed, offerOf, type Parts, refused } from './parts'
+import {
+  countOf,
+  endOffer,
+  hasOpenOffer,
+  houseNow,
+  isLapsed,
+  offerOf,
+  type Parts,
+  refused,
+  waitingAgain,
+} from './parts'
 
 type Staff = Pick<Approved, 'username' | 'name'>
 
@@ -19,8 +29,6 @@ export interface Waiting
   extends Service<'waiting', 'enter' | 'amend' | 'remove' | 'endBypass' | 'setOfferTime'>,
     Service<'waiting', 'setHere' | 'noteCall' | 'passOn', Staff>,
     Service<'waiting', 'bypass', Approved> {}
-
-const waitingAgain = { orderId: undefined, needed: undefined, call: undefined, offeredUntil: undefined }
 
 export function createWaiting(parts: Parts): Waiting {
   const { connection, replica, selling, terminalId, clock } = parts
@@ -36,9 +44,7 @@ export function createWaiting(parts: Parts): Waiting {
     const order = await offerTo(step)
     if (!order || order.status === 'released') return
     if (order.status !== 'reserved') throw refused('changed')
-    const { orderId } = order
-    const letGo = { orderId, operationId: `offer-ended.${orderId}`, why: 'let-go' } as const
-    await selling.releaseReservation({ ...by, approvedBy: undefined }, letGo)
+    await endOffer(parts, by, order)
   }
 
   const change = (

@@ -10,14 +10,20 @@ import { needsNotice, useFigures } from './figures'
 
 const text = laterText.waitingText
 
+const doorsMs = ({ foyer }: ListFigures) => Date.parse(foyer?.from ?? '')
+const bySoonestDoors = (one: ListFigures, other: ListFigures) => doorsMs(one) - doorsMs(other) || 0
+
 /** A place may come back for any day, so every counter says whom to call. */
 export function CounterLines() {
   const { lists = [] } = useFigures()
   return (
     <ul aria-label={text.title} aria-live="polite" className="max-h-28 shrink-0 overflow-y-auto">
-      {lists.filter(needsNotice).map(list => (
-        <Line key={list.eventId} list={list} />
-      ))}
+      {lists
+        .filter(needsNotice)
+        .sort(bySoonestDoors)
+        .map(list => (
+          <Line key={list.eventId} list={list} />
+        ))}
     </ul>
   )
 }

@@ -1,9 +1,11 @@
+import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { newId } from '#shared/base/ids'
 import { readableAddress } from '#shared/base/readable-address'
 import type { WishRow } from '#shared/waiting/contract'
 import { placesBySection } from '../../till/rules/row-seats'
 import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
 import { Card } from '../../ui/card'
 import type { Chord } from '../../ui/chord'
 import { Doubt, unlessDoubtful } from '../../ui/doubt'
@@ -15,6 +17,7 @@ import { orderPath, withForm } from '../../ui/paths'
 import { formatMoney } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
+import { usePageKeys } from '../../ui/use-page-keys'
 
 const text = laterText.waitingText
 
@@ -35,6 +38,8 @@ export function WishActs(props: {
     onAct()
     await call()
   })
+  const [isAmendRefused, setAmendRefused] = useState(false)
+  usePageKeys({ 'Alt+W': offer && (() => setAmendRefused(true)) }, { keepsFocus: true })
   const step = () => ({ eventId, username, operationId: newId() })
   async function openOrder(id: string, options?: ReturnType<typeof withForm>) {
     keepChoice(username)
@@ -59,6 +64,7 @@ export function WishActs(props: {
           </p>
         )}
         {offer?.takenFrom && <p className="text-meta text-warn">{text.takenFrom(offer.takenFrom)}</p>}
+        {offer && isAmendRefused && <Callout tone="warn" title={text.hasOffer} />}
         <Doubt answers={text.answers} />
         <FailureCallout state={state} />
         {orderId &&

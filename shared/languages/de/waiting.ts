@@ -25,6 +25,7 @@ export const waitingText: Catalogue['waitingText'] = {
     'gave-back': 'Tickets zurückgegeben',
   },
   askLeft: name => `${name} ist als anwesend markiert. Ist der Gast gegangen?`,
+  hasOffer: 'Dieser Gast hat ein Angebot. Für weniger Plätze öffnen Sie den Auftrag (Alt+O).',
   askNotComing: name => `${name} hat zugesagt. Die Zusage zurücknehmen, sodass das Angebot früher endet?`,
   takenFrom: names =>
     `Für dieses Angebot freigegeben, weil abgelaufen: die Reservierung von ${listOf(names)}.`,

@@ -28,6 +28,7 @@ export const waitingText = {
     'gave-back': 'Gave the tickets back',
   },
   askLeft: (name: string) => `${name} is marked as in the foyer. Have they left?`,
+  hasOffer: 'This guest has an offer. For fewer places, open the order (Alt+O).',
   askNotComing: (name: string) => `${name} has said yes. Take that back, so that the offer runs out sooner?`,
   takenFrom: (names: string[]) =>
     `Released for this offer, because it had run out: the reservation of ${listOf(names)}.`,

@@ -90,9 +90,9 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         {!isLocked && <MayLackSteps order={order} />}
         <UsedCallout used={view.used} />
         <MailCallout mail={mail} />
-        {!isLocked && order.status === 'sold' && (view.buyer || nameOn(order) || order.isForCollection) && (
-          <Slot name="order" />
-        )}
+        {!isLocked &&
+          ['sold', 'void'].includes(order.status) &&
+          (view.buyer || nameOn(order) || order.isForCollection) && <Slot name="order" />}
         {order.note && (
           <p
             dir="auto"

@@ -93,6 +93,8 @@ test('a manager holds seats and lists guests, and a cashier sells a held seat', 
   })
 
   await test.step('what the list leaves is released, and a hold goes from the list into the basket', async () => {
+    await goTo(page, '/tonight/gala')
+    await expect(page.getByRole('heading', { level: 2, name: 'A Gala' })).toBeVisible()
     // Tonight goes back to the performance that was open before the reload.
     await goTo(page, '/tonight')
     await page.reload()

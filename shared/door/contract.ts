@@ -28,6 +28,8 @@ export const verdict = z.object({
   isUnlisted: z.boolean().optional(),
   /** The seat that the guest has now, whatever the paper shows. */
   seat: seat.optional(),
+  /** The ticket was given back, and another guest has its seat now. */
+  isSeatSoldAgain: z.boolean().optional(),
   number: z.string().optional(),
   name: z.string().optional(),
   used: passed.optional(),
@@ -69,7 +71,12 @@ export type DoorChoice = z.infer<typeof doorChoice>
 const doorState = z.object({
   /** Absent while the door is closed. */
   choice: doorChoice.optional(),
-  performances: z.array(performance.extend({ doors: z.array(z.string()) })),
+  performances: z.array(
+    performance.extend({
+      doors: z.array(z.string()),
+      calledOff: doorResult.extract(['cancelled', 'postponed']).optional(),
+    }),
+  ),
   /** The chosen performance, if it has been postponed to a later day. */
   postponed: performance.optional(),
   /** The chosen performance does not take place. */

@@ -12,6 +12,7 @@ import { bringToTonight, enrolSigner, startDoor, type TestDoor } from '../../tes
 import { changeTicketType, smallHouse } from '../../testing/house'
 import { houseForEachTest } from '../../testing/house-for-each-test'
 import { cash, type TestTerminal } from '../../testing/terminal'
+import { told } from '../../testing/told'
 import { readNow } from '../../warehouse/read-now'
 import { createSigner, newPrivateKey, type Signer } from '../codes'
 import { readEntries, readOrder } from '../orders'
@@ -101,6 +102,11 @@ it.each(['with', 'without'])(
       [good.toLowerCase(), 'already-in'],
     ] as const)
       expect(await resultOf(door, code)).toBe(result)
+    const isSoldAgain = async (code: string) => (await door.scan(code))?.isSeatSoldAgain
+    expect([await isSoldAgain(codeOf(returned, 0)), await isSoldAgain(codeOf(lost, 1))]).toEqual([
+      true,
+      undefined,
+    ])
   },
 )
 
@@ -412,5 +418,9 @@ it('uses no ticket up before a postponed performance’s new day, which begins a
   await bringToTonight(house.keys, eventId, { status: 'cancelled' })
   expect(await resultOf(await doorAt({ eventId: 'matinee' }), codeOf(sold, 0))).toBe('cancelled')
   expect(await byName()).toMatchObject([{ result: 'cancelled', name: 'Denis Allen' }])
+  const { performances } = await told(
+    Promise.resolve((await doorAt()).routes.state(undefined, undefined, undefined)),
+  )
+  expect(performances).toMatchObject([{ calledOff: 'cancelled' }])
   await bringToTonight(house.keys, eventId, { status: 'on-sale' })
 })

@@ -1,5 +1,7 @@
 import type { DoorChoice, Verdict } from '#shared/door/contract'
 import { type DoorResult, insideSince, isInsideOn, noOrder, type Passage, type Way } from '#shared/door/entry'
+import type { ListedTicket } from '#shared/door/listed-order'
+import { seatOf } from '#shared/halls/place-label'
 import { strayTicketId } from '../orders'
 import type { Comer } from './comers'
 import type { DoorList } from './list'
@@ -33,7 +35,13 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
   const { scanId, way, how, by, door } = wish
   const { orderId = noOrder, holds, ticket, isUnlisted } = comer
   const { number, name } = list.orders.get(orderId) ?? {}
-  const about = { number, name, seat: ticket, isUnlisted }
+  const about = {
+    number,
+    name,
+    seat: ticket,
+    isUnlisted,
+    ...(way === 'in' && isSoldAgain(list, comer) && { isSeatSoldAgain: true }),
+  }
   const served = way === 'in' ? list.admitting(wish.eventId) : list.hosting(wish.eventId)
   const performance = served.find(({ eventId }) => eventId === holds?.eventId)
   const entered = performance ?? served[0]
@@ -80,6 +88,14 @@ export function judge({ list, own }: Knowledge, wish: Wish, comer: Comer, isFres
     key,
     scan: { ...entry, passage, ...(!performance && { strayOf: comer.orderId }) },
   }
+}
+
+/** Any standing place is as good as another, so only a seat counts. */
+function isSoldAgain(list: DoorList, { ticket: given, orderId }: Comer): boolean {
+  if (!given?.gone || !seatOf(given.placeLabel)) return false
+  const isSame = ({ gone, eventId, papers }: ListedTicket) =>
+    !gone && eventId === given.eventId && papers[0] === given.papers[0]
+  return [...list.orders.values()].some(order => order.orderId !== orderId && order.tickets.some(isSame))
 }
 
 /** Another performance's ticket has the same entry at each scan, so that whoever got in with it can go out. */

@@ -52,7 +52,11 @@ export function doorRoutes(parts: DoorParts): OutpostRoutes<'door'> {
     const awayMs = ({ start }: Performance) => Math.abs(Date.parse(start) - list.now())
     return {
       choice,
-      performances: near.map(one => ({ ...one, doors: doorsOf(list, one) })),
+      performances: near.map(one => ({
+        ...one,
+        doors: doorsOf(list, one),
+        calledOff: one.isCancelled ? 'cancelled' : list.awaitsNewDate(one) ? 'postponed' : undefined,
+      })),
       postponed: chosen && list.awaitsNewDate(chosen) ? chosen : undefined,
       isCancelled: chosen?.isCancelled,
       nextId: near

@@ -95,7 +95,8 @@ function Standing({
       tone="ok"
       title={standing.postponed(whenOf({ start: postponement.from }, timeZone), whenOf(event, timeZone))}
     >
-      {standing.stayValid} {clashes > 0 && <strong>{standing.clashes(clashes)}</strong>}{' '}
+      {Date.now() < Date.parse(event.doors ?? event.start) ? standing.stayValid : standing.tooLate}{' '}
+      {clashes > 0 && <strong>{standing.clashes(clashes)}</strong>}{' '}
       {isManager && event.plan && (
         <Link href={performancePath(event.eventId)} className="text-accent underline">
           {standing.otherPlan}

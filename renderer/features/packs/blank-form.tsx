@@ -3,6 +3,7 @@ import { newId } from '#shared/base/ids'
 import { typedMinor } from '#shared/base/money'
 import { isRefusal } from '#shared/contract/refusals'
 import type { EventSummary } from '#shared/events/contract'
+import type { EnteredBlank } from '#shared/packs/contract'
 import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
@@ -25,8 +26,10 @@ const text = laterText.packsText.blanks
 
 export function BlankForm({
   event: { eventId, currency },
+  entered,
 }: {
   event: Pick<EventSummary, 'eventId' | 'currency'>
+  entered: readonly EnteredBlank[]
 }) {
   const [draft, setDraft] = useState(empty)
   const { number, seat } = draft
@@ -64,49 +67,61 @@ export function BlankForm({
     goTo(next)
   }
 
-  const { state, run } = useAction(async (method: 'cash' | 'card', paidMinor?: number): Promise<void> => {
-    setSaid(undefined)
-    if (!/^[1-9]\d{0,4}$/.test(number.trim())) return tell('warn', text.noNumber, 'number')
-    // Enter may come before the offers for the last letter.
-    const now = (await ask()).offers
-    const fitting = narrowed(now, currency, draft)
-    const [usual] = fitting.prices
-    const offer = paidMinor === undefined ? fitting.meant : usual
-    const sumMinor = typedMinor(draft.typedPrice, currency)
-    if (!offer && usual && sumMinor && isManager) {
-      const listed = `${named(usual.priceName)}, ${formatMoney(usual.totalMinor, currency)}`
-      return unlessDoubtful(text.askSum(formatMoney(sumMinor, currency), listed), () => run(method, sumMinor))
-    }
-    if (!offer && fitting.prices.length > 0) return tell('warn', text.noPrice(draft.typedPrice), 'price')
-    if (!offer && now.length > 0 && fitting.isAreaUnknown)
-      return tell('warn', text.noArea(draft.typedArea), 'area')
-    if (!offer && now.length > 0)
-      return tell('warn', seat.trim() ? text.whichArea : text.whichStanding, 'area')
-    if (!offer) return tell('warn', /\p{L}.*\d ?[-–,+&] ?\d/u.test(seat) ? text.oneSeat : text.noSeat, 'seat')
-    const blank = Number(number)
-    const other = otherWindowOf(blank)
-    if (other && !trusted.has(other))
-      return unlessDoubtful(
-        text.askOtherWindow(blank, other),
-        () => trusted.add(other) && run(method, paidMinor),
-      )
-    const orderId = unanswered.get(blank) ?? newId()
-    unanswered.set(blank, orderId)
-    const made = await terminal.packs
-      .enter({ eventId, orderId, blank, choice: offer.choice, method, paidMinor })
-      .catch((failure: unknown) => {
-        if (isRefusal(failure) && failure.code !== 'OUTCOME_UNKNOWN') unanswered.delete(blank)
-        // What is typed next is another blank.
-        if (isRefusal(failure, 'BLANK_ENTERED')) setDraft({ ...empty, number })
-        root.current?.querySelector('input')?.select()
-        throw failure
-      })
-    unanswered.delete(blank)
-    setDraft(empty)
-    const outcome = made.isDueBack ? text.dueBack : made.hasPlace ? text.seated : text.clashed
-    const paid = `${named(offer.priceName)}, ${formatMoney(paidMinor ?? offer.totalMinor, currency)}.`
-    tell(made.hasPlace ? 'ok' : 'warn', `${outcome(blank, made.number)} ${paid}`, 'number')
-  })
+  const { state, run } = useAction(
+    async (method: 'cash' | 'card', paidMinor?: number, isSumMeant?: boolean): Promise<void> => {
+      setSaid(undefined)
+      if (!/^[1-9]\d{0,4}$/.test(number.trim())) return tell('warn', text.noNumber, 'number')
+      // Enter may come before the offers for the last letter.
+      const now = (await ask()).offers
+      const fitting = narrowed(now, currency, draft)
+      const [usual] = fitting.prices
+      const offer = paidMinor === undefined ? fitting.meant : usual
+      const sumMinor = typedMinor(draft.typedPrice, currency)
+      if (!offer && usual && sumMinor && isManager) {
+        const listed = `${named(usual.priceName)}, ${formatMoney(usual.totalMinor, currency)}`
+        return unlessDoubtful(text.askSum(formatMoney(sumMinor, currency), listed), () =>
+          run(method, sumMinor),
+        )
+      }
+      if (!offer && fitting.prices.length > 0) return tell('warn', text.noPrice(draft.typedPrice), 'price')
+      if (!offer && now.length > 0 && fitting.isAreaUnknown)
+        return tell('warn', text.noArea(draft.typedArea), 'area')
+      if (!offer && now.length > 0)
+        return tell('warn', seat.trim() ? text.whichArea : text.whichStanding, 'area')
+      if (!offer)
+        return tell('warn', /\p{L}.*\d ?[-–,+&] ?\d/u.test(seat) ? text.oneSeat : text.noSeat, 'seat')
+      const blank = Number(number)
+      const other = otherWindowOf(blank)
+      if (other && !trusted.has(other))
+        return unlessDoubtful(
+          text.askOtherWindow(blank, other),
+          () => trusted.add(other) && run(method, paidMinor),
+        )
+      // A void has handed no money back, so the drawer still has the first sum.
+      const voided = entered.find(own => own.blank === blank && own.state === 'void')
+      const sum = formatMoney(offer.totalMinor, currency)
+      if (voided && paidMinor === undefined && voided.totalMinor !== offer.totalMinor && !isSumMeant)
+        return unlessDoubtful(text.askOtherSum(blank, formatMoney(voided.totalMinor, currency), sum), () =>
+          run(method, undefined, true),
+        )
+      const orderId = unanswered.get(blank) ?? newId()
+      unanswered.set(blank, orderId)
+      const made = await terminal.packs
+        .enter({ eventId, orderId, blank, choice: offer.choice, method, paidMinor })
+        .catch((failure: unknown) => {
+          if (isRefusal(failure) && failure.code !== 'OUTCOME_UNKNOWN') unanswered.delete(blank)
+          // What is typed next is another blank.
+          if (isRefusal(failure, 'BLANK_ENTERED')) setDraft({ ...empty, number })
+          root.current?.querySelector('input')?.select()
+          throw failure
+        })
+      unanswered.delete(blank)
+      setDraft(empty)
+      const outcome = made.isDueBack ? text.dueBack : made.hasPlace ? text.seated : text.clashed
+      const paid = `${named(offer.priceName)}, ${formatMoney(paidMinor ?? offer.totalMinor, currency)}.`
+      tell(made.hasPlace ? 'ok' : 'warn', `${outcome(blank, made.number)} ${paid}`, 'number')
+    },
+  )
   const book = (method: 'cash' | 'card') => keysWaitFor(run(method))
   const root = useOwnKeys<HTMLDivElement>({
     Enter: (): void => (document.activeElement === fieldOf('number') ? goTo('seat') : book('cash')),

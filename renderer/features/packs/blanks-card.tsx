@@ -58,7 +58,7 @@ export function BlanksCard({ event }: { event: Pick<EventSummary, 'eventId' | 'c
       className="min-h-0 overflow-hidden"
       aside={paid.length > 0 && text.sum(paid.length, formatMoney(sum(paid), event.currency))}
     >
-      <BlankForm event={event} />
+      <BlankForm event={event} entered={rows} />
       {failure !== undefined && <FailureCallout state={{ status: 'failed', failure }} />}
       <Table
         caption={laterText.packsText.windows.blanks}

@@ -36,6 +36,11 @@ export const states: Record<string, State> = {
     answers: { 'packs.state': { ...usual, windows, saved, leftOut: ['T04'] }, 'packs.blanks': { blanks } },
     shows: ({ packsText }) => packsText.blanks.states.clash,
   },
+  'pack/on-tonight': {
+    path: '/tonight/:seated',
+    answers: { 'packs.state': { ...usual, windows, saved, leftOut: ['T04'] }, 'packs.blanks': { blanks } },
+    shows: ({ packsText }) => packsText.leftOut(['T04']),
+  },
   'pack/empty': { path: '/manage/blanks/:seated', shows: ({ packsText }) => packsText.blanks.none },
   'pack/cancelled': {
     path,

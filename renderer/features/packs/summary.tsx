@@ -10,17 +10,17 @@ export function PackSummary({ event }: { event: EventSummary }) {
   const { pack, says, isMissing } = usePack(event)
   const blanks = useBlanks(event.eventId).value?.blanks.filter(({ state }) => state !== 'void') ?? []
   const clashes = blanks.filter(({ state }) => state === 'clash').length
-  if (blanks.length > 0 && !isMissing)
-    return (
-      <EveningFigure
-        value={blanks.length}
-        isDue={clashes > 0}
-      >{`${text.blanks.typed}, ${text.blanks.clashes(clashes)}`}</EveningFigure>
-    )
-  if (pack?.saved?.paper === 'failed') return <EveningFigure isDue>{text.notPrinted}</EveningFigure>
-  if (pack?.leftOut?.length && event.status !== 'cancelled' && Date.now() < salesEndMs(event))
-    return <EveningFigure isDue>{text.leftOut(pack.leftOut)}</EveningFigure>
-  return <EveningFigure isDue={isMissing}>{says}</EveningFigure>
+  const typed = blanks.length > 0 && `${text.blanks.typed}, ${text.blanks.clashes(clashes)}`
+  const isSelling = event.status !== 'cancelled' && Date.now() < salesEndMs(event)
+  const warning =
+    (pack?.saved?.paper === 'failed' && text.notPrinted) ||
+    (isSelling && pack?.leftOut?.length && text.leftOut(pack.leftOut)) ||
+    (isMissing && says)
+  return (
+    <EveningFigure value={blanks.length || undefined} isDue={Boolean(warning) || clashes > 0}>
+      {[typed, warning].filter(Boolean).join('; ') || says}
+    </EveningFigure>
+  )
 }
 
 export const NoPack = () => <EveningFigure>{text.notInTraining}</EveningFigure>

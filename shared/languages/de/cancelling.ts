@@ -19,6 +19,8 @@ export const cancellingText: Catalogue['cancellingText'] = {
     done: 'Abgesagt. Alle Tickets sind zurückgenommen.',
     next: 'Scannen Sie ein Ticket, oder suchen Sie unten den Namen.',
     postponed: (from, to) => `Verschoben von ${from} auf ${to}.`,
+    tooLate:
+      'Tickets und Plätze bleiben gültig. Der Einlass hat begonnen; Geld gibt es nur noch als gewöhnliche Erstattung zurück.',
     stayValid:
       'Tickets und Plätze bleiben gültig. Wer für eine andere Zeit gekauft hat und nicht kann, bekommt bis zum Einlass sein Geld zurück.',
     clashes: n =>

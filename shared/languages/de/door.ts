@@ -45,6 +45,7 @@ export const doorText: Catalogue['doorText'] = {
     gone: 'Es ist älter als die Liste und steht nicht darauf. Wurde es erstattet oder umgetauscht?',
   },
   several: (word, n) => `${word}: ${count(n)}`,
+  soldAgain: 'Diesen Platz hat jetzt ein anderer Gast.',
   unlisted: 'Echt, aber nicht auf der Liste dieser Tür. Der Platz steht auf dem Ticket.',
   door: door => `Tür ${door}`,
   goTo: door => `Bitte zu Tür ${door}`,

@@ -52,6 +52,8 @@ export const packsText: Catalogue['packsText'] = {
     noPrice: typed =>
       `Für diesen Platz gibt es keinen Preis „${typed}“. Wählen Sie einen aus der Liste. Einen anderen Betrag bucht nur die Leitung.`,
     askSum: (sum, usual) => `Kein Preis dieses Platzes ist ${sum}. ${sum} statt ${usual} buchen?`,
+    askOtherSum: (blank, before, now) =>
+      `Blankoticket ${blank} war zuvor mit ${before} gebucht. Hat der Gast ${now} bezahlt?`,
     askOtherWindow: (blank, till) =>
       `Blankoticket ${blank} gehört zu ${till}. Liegt das Geld in Ihrer Kassenlade?`,
     answers: { yes: 'Buchen', no: 'Korrigieren' },

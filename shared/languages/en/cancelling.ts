@@ -19,6 +19,8 @@ export const cancellingText = {
     done: 'Cancelled. All tickets are taken back.',
     next: 'Scan a guest’s ticket, or find the name below.',
     postponed: (from: string, to: string) => `Moved from ${from} to ${to}.`,
+    tooLate:
+      'Tickets and seats stay valid. The doors are open, so money goes back only by an ordinary refund.',
     stayValid:
       'Tickets and seats stay valid. Whoever bought for another time, and cannot come, gets the money back until the doors open.',
     clashes: (n: number) => `${counted(n, 'blank has', 'blanks have')} no place: offer one, or the money.`,

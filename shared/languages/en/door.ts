@@ -44,6 +44,7 @@ export const doorText = {
     gone: 'It is older than the list, and not on it. Was it refunded or exchanged?',
   },
   several: (word: string, n: number) => `${word}: ${count(n)}`,
+  soldAgain: 'Another guest has this seat now.',
   unlisted: 'Genuine, but not on this door’s list. The seat is on the ticket.',
   door: (door: string) => `Door ${door}`,
   goTo: (door: string) => `Go to door ${door}`,

@@ -51,6 +51,8 @@ export const packsText = {
       `This place has no price “${typed}”. Choose one from the list. Only a manager books another sum.`,
     askSum: (sum: string, usual: string) =>
       `No price of this place is ${sum}. Book ${sum} instead of ${usual}?`,
+    askOtherSum: (blank: number, before: string, now: string) =>
+      `Blank ${blank} was booked at ${before} before. Did its guest pay ${now}?`,
     askOtherWindow: (blank: number, till: string) =>
       `Blank ${blank} belongs to ${till}. Is its money in your drawer?`,
     answers: { yes: 'Book it', no: 'Correct it' },

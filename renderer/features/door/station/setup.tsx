@@ -12,7 +12,7 @@ import { useScans } from '../../../ui/scanner/use-scans'
 import { Select } from '../../../ui/select'
 import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
-import { performanceWords, text } from '../words'
+import { dotted, performanceWords, text } from '../words'
 import { isLongerThanName } from './scanning'
 import { sound } from './signal'
 
@@ -85,7 +85,10 @@ function ChoiceForm({ state, eventId: wanted, onDone }: SetupProps) {
         value={eventId}
         onValue={setEventId}
         options={[
-          ...performances.map(one => ({ value: one.eventId, label: performanceWords(one, timeZone) })),
+          ...performances.map(one => ({
+            value: one.eventId,
+            label: dotted(one.calledOff && text.results[one.calledOff], performanceWords(one, timeZone)),
+          })),
           { value: '', label: text.setup.allOfToday },
         ]}
       />

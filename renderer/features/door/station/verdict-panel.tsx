@@ -48,7 +48,7 @@ export function Light({
 }
 
 function wordOf({ result, question, seat }: Verdict, people: number): string {
-  if (result === 'ask' && question) return named(question)
+  if (result === 'ask' && question) return people > 1 ? `${people} × ${named(question)}` : named(question)
   if (result === 'other-door' && seat?.door) return text.goTo(seat.door)
   return people > 1 ? text.several(text.results[result], people) : text.results[result]
 }
@@ -78,6 +78,7 @@ export function VerdictPanel(props: { answer: Answer; timeZone: string; onOverru
       {performance && <p className="text-figure">{performanceWords(performance, timeZone)}</p>}
       {note && !verdict.isForGood && <p className="max-w-[44ch] text-title">{note}</p>}
       {isUnlisted && result === 'admitted' && <p className="text-title">{text.unlisted}</p>}
+      {verdict.isSeatSoldAgain && <p className="text-title">{text.soldAgain}</p>}
       <ul className="text-figure">
         {seats.slice(0, seatsShown).map(words => (
           <li key={words} className="text-balance">

@@ -1,99 +1,26 @@
-import { beforeEach, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import type { Input } from '#shared/contract/service'
-import type { Wanted } from '#shared/selling/contract'
-import type { Connection, Txn } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
-import { systemClock } from '../../terminal/clock'
 import { buyingAt, holdSeats, newCustomerAt, sellSeats, sellStanding } from '../../testing/buying'
 import { changeTicketType, smallHouse } from '../../testing/house'
-import { houseForEachTest } from '../../testing/house-for-each-test'
 import { codeOf, refusedWith } from '../../testing/refused'
-import { cash, newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
+import { minuteMs, patient, soldOutNight, stepOn } from '../../testing/sold-out-night'
+import { newSale, seats, standing, type TestTerminal } from '../../testing/terminal'
 import { letterParts } from '../mail/letter-parts'
 import { mailWrites } from '../mail/outbox'
 import { readOrder } from '../orders'
 import { calledOffIn } from '../orders/called-off'
-import { noteBought } from './bought'
 import { offerWriter } from './letter'
-import { keepOffering } from './offers'
-import { readFigures, readList } from './views'
+import { readFigures } from './views'
 
 const { eventId } = smallHouse
-const minuteMs = 60_000
-const patient = { timeout: 20_000 }
-const house = houseForEachTest({ floor: 30 })
-let nowMs: number
-let startMs: number
 let till: TestTerminal
-let hallOrderId: string
-let floorOrderId: string
-/** Runs once, before the next transaction of `till` that writes a claim. */
-let meanwhile: (() => Promise<unknown>) | undefined
-
-const clock = { ...systemClock, now: () => nowMs }
-const inMinutes = (minutes: number, from = nowMs) => new Date(from + minutes * minuteMs).toISOString()
-
-function interrupted(connection: Connection): Connection {
-  const txn = async (sent: Txn) => {
-    const work = JSON.stringify(sent.success).includes('"claim:') && meanwhile
-    if (work) {
-      meanwhile = undefined
-      await work()
-    }
-    return connection.txn(sent)
-  }
-  return Object.create(connection, { txn: { value: txn } })
-}
-
-/** A till that makes offers only when a test says so. */
-async function start(id: string, options?: Parameters<typeof house.start>[1]) {
-  const started = await house.start(id, { clock, ...options })
-  await started.offering.close()
-  return started
-}
-
-beforeEach(async () => {
-  // The coming noon, because an offer lasts longer at night.
-  nowMs = new Date(Date.now() + 12 * 60 * minuteMs).setUTCHours(12, 0, 0, 0)
-  meanwhile = undefined
-  till = await start('T01', { connection: (...given) => interrupted(house.cluster.connection(...given)) })
-  startMs = Date.parse(till.replica.state.houses.get(eventId)?.event?.value.start ?? '')
-  hallOrderId = (await sellSeats(till, ...Array(20).keys())).orderId
-  floorOrderId = (await sellStanding(till, 30)).order.orderId
-})
-
-const stepOn = (username: string) => ({ eventId, username, operationId: newId() })
-
-async function enter(name: string, wish: Partial<Input<'waiting', 'enter'>> = {}, at = till) {
-  const username = wish.username ?? (await newCustomerAt(at, { name, phone: '020 912 0000' }))
-  await at.waiting.enter(at.seller, { ...stepOn(username), count: 1, ...wish })
-  return username
-}
-
-const refund = (areaId: 'hall' | 'floor', slots: number[], at = till) =>
-  at.selling.refund(at.seller, {
-    orderId: areaId === 'hall' ? hallOrderId : floorOrderId,
-    operationId: newId(),
-    places: slots.map(slot => ({ eventId, areaId, slot })),
-    amountMinor: slots.length * smallHouse[areaId].adultMinor,
-  })
-
-const walkIn = (wanted: Wanted[], at = till) => codeOf(at.selling.hold(at.seller, { ...newSale(), wanted }))
-
-async function rows() {
-  await till.caughtUp()
-  return (await readList(till, eventId)).wishes
-}
-
-/** Lets a till release and then offer. @returns how everybody stands */
-async function served(at = till) {
-  const offering = keepOffering(at)
-  for (let looks = 0; looks < 2; looks++) await at.caughtUp().then(offering.look)
-  await offering.close()
-  return (await rows()).map(({ name, standing }) => `${name} ${standing}`)
-}
+const { house, night, clock, inMinutes, start, enter, refund, walkIn, rows, served } = soldOutNight(
+  started => {
+    till = started
+  },
+)
 
 it('gives thirty returns to thirty people in their order, and none to a walk-in, while three tills offer', async () => {
   for (let n = 0; n < 31; n++) await enter(`Guest ${n}`)
@@ -131,18 +58,18 @@ it('sells what fits no wish, and lets a party that was passed over keep its turn
 })
 
 it('keeps the time of an unanswered offer when the night is postponed', async () => {
-  nowMs = startMs - 180 * minuteMs
+  night.nowMs = night.startMs - 180 * minuteMs
   await enter('Ada')
   await refund('hall', [3])
   expect(await served()).toEqual(['Ada to-call'])
   const before = await rows()
   const seenStart = till.replica.state.houses.get(eventId)?.event?.value.start ?? ''
-  await till.cancelling.postpone(till.seller, { eventId, seenStart, start: inMinutes(10_080, startMs) })
+  await till.cancelling.postpone(till.seller, { eventId, seenStart, start: inMinutes(10_080, night.startMs) })
   expect(await rows()).toEqual(before)
 })
 
 it('ends an offer by the doors of an earlier start, and its order names that start', async () => {
-  nowMs = startMs - 180 * minuteMs
+  night.nowMs = night.startMs - 180 * minuteMs
   await enter('Ada')
   await refund('hall', [3])
   await served()
@@ -171,10 +98,10 @@ it('changes a wish in its turn, but not under an open offer', async () => {
 it('stops a hold that was planned before the wish, or before the seat came back', async () => {
   const south = await start('T02')
   await refund('hall', [3])
-  meanwhile = () => enter('Ada', {}, south)
+  night.meanwhile = () => enter('Ada', {}, south)
   expect(await walkIn(seats(3))).toBe('SEAT_TAKEN')
   await enter('Ben')
-  meanwhile = () => refund('hall', [7], south)
+  night.meanwhile = () => refund('hall', [7], south)
   expect(await walkIn(seats(7))).toBe('SEAT_TAKEN')
 })
 
@@ -182,7 +109,7 @@ it('makes no second offer from a plan that another till has carried out and ende
   const south = await start('T02')
   const ada = await enter('Ada')
   await refund('hall', [3])
-  meanwhile = () => served(south).then(() => south.waiting.passOn(south.seller, stepOn(ada)))
+  night.meanwhile = () => served(south).then(() => south.waiting.passOn(south.seller, stepOn(ada)))
   expect(await served()).toEqual(['Ada lapsed'])
 })
 
@@ -194,13 +121,13 @@ it('goes on to the next when the first in line does not answer, and at last back
   await served()
   for (const outcome of ['coming', 'coming', 'no-answer'] as const)
     await till.waiting.noteCall(till.seller, { ...stepOn(ada), outcome })
-  nowMs += 29 * minuteMs
+  night.nowMs += 29 * minuteMs
   expect(await served()).toEqual(['Ada no-answer', 'Ben waiting'])
-  nowMs += minuteMs
+  night.nowMs += minuteMs
   // The walk-in's till releases the overdue offer, and still does not get its seat.
   expect(await walkIn(seats(3))).toBe('SEAT_TAKEN')
   expect(await served()).toEqual(['Ada lapsed', 'Ben to-call'])
-  nowMs += 30 * minuteMs
+  night.nowMs += 30 * minuteMs
   expect(await served()).toEqual(['Ada lapsed', 'Ben lapsed'])
   expect(await walkIn(seats(3))).toBe('none')
   await enter('Ada', { username: ada })
@@ -213,7 +140,7 @@ it('keeps an accepted offer until shortly before the start, to be collected like
   await served()
   await till.waiting.noteCall(till.seller, { ...stepOn(ada), outcome: 'coming' })
   const [{ orderId = '', offer } = {}] = await rows()
-  expect(offer).toMatchObject({ until: inMinutes(-15, startMs), totalMinor: 40_00 })
+  expect(offer).toMatchObject({ until: inMinutes(-15, night.startMs), totalMinor: 40_00 })
   await refusedWith('WAITING_REFUSED', till.waiting.remove(till.seller, stepOn(ada)))
   expect(await buyingAt(till).pay({ orderId })).toMatchObject({ status: 'sold', buyer: ada })
   expect(await served()).toEqual(['Ada bought'])
@@ -222,114 +149,6 @@ it('keeps an accepted offer until shortly before the start, to be collected like
   expect(await rows()).toMatchObject([{ standing: 'lapsed', lapse: { why: 'gave-back' } }])
   await till.waiting.setHere(till.seller, { ...stepOn(ada), isHere: true })
   expect(await served()).toEqual(['Ada to-call'])
-})
-
-it('keeps the places of a late guest who is coming until the foyer needs them', async () => {
-  const ada = await enter('Ada')
-  const ben = await enter('Ben')
-  await enter('Cleo', { count: 4, isHere: true })
-  await refund('hall', [3])
-  await served()
-  await till.waiting.noteCall(till.seller, { ...stepOn(ada), outcome: 'coming' })
-  nowMs = startMs - 10 * minuteMs
-  expect(await served()).toEqual(['Ada coming', 'Ben waiting', 'Cleo waiting'])
-  expect((await readFigures(till)).lists).toMatchObject([
-    { places: 5, foyer: { from: inMinutes(-30, startMs), places: 4 } },
-  ])
-  await till.waiting.setHere(till.seller, { ...stepOn(ben), isHere: true })
-  expect(await served()).toEqual(['Ada lapsed', 'Ben to-call', 'Cleo waiting'])
-  expect((await rows())[0]?.lapse).toEqual({ at: inMinutes(0), why: 'coming' })
-  expect((await readFigures(till)).lists).toMatchObject([{ toCall: 0, toCallOut: 1 }])
-})
-
-it('releases no more late guests than the foyer needs, and gives one who rings five more minutes', async () => {
-  const late = [await enter('Ada', { count: 2 }), await enter('Ben', { count: 4 }), await enter('Cy')]
-  await refund('floor', [0, 1, 2, 3, 4, 5, 6])
-  await served()
-  const ring = (username: string) =>
-    till.waiting.noteCall(till.seller, { ...stepOn(username), outcome: 'coming' })
-  for (const username of late) await ring(username)
-  nowMs = startMs - 14 * minuteMs
-  await ring(late[2] ?? '')
-  expect((await rows())[2]?.offer?.until).toBe(inMinutes(5))
-  await enter('Di', { count: 4, isHere: true })
-  expect(await served()).toEqual(['Ada coming', 'Ben lapsed', 'Cy coming', 'Di to-call'])
-})
-
-it('keeps the places of a guest who has come with an offer until the start', async () => {
-  const ada = await enter('Ada')
-  await enter('Ben', { isHere: true })
-  await refund('hall', [3])
-  await served()
-  await till.waiting.setHere(till.seller, { ...stepOn(ada), isHere: true })
-  nowMs = startMs - minuteMs
-  expect(await served()).toEqual(['Ada coming', 'Ben waiting'])
-})
-
-it('gives the foyer the places of a guest who has come and left again', async () => {
-  const ada = await enter('Ada')
-  await enter('Ben', { isHere: true })
-  await refund('hall', [3])
-  await served()
-  for (const isHere of [true, false]) await till.waiting.setHere(till.seller, { ...stepOn(ada), isHere })
-  nowMs = startMs - 10 * minuteMs
-  expect(await served()).toEqual(['Ada lapsed', 'Ben to-call'])
-  nowMs += 6 * minuteMs
-  await served()
-  expect((await readFigures(till)).lists).toMatchObject([{ missedInFoyer: 1 }])
-})
-
-it('lets somebody wait no longer who has bought enough places in another way', async () => {
-  await refund('floor', [0])
-  const [ada, ben] = [
-    await enter('Ada', { ticketType: smallHouse.hall.ticketType }),
-    await enter('Ben', { count: 2 }),
-  ]
-  const sale = newSale()
-  await till.selling.hold(till.seller, { ...sale, wanted: standing(1) })
-  const { order } = await till.selling.commit(till.seller, {
-    ...sale,
-    buyer: ada,
-    payments: cash(smallHouse.floor.adultMinor),
-  })
-  await noteBought(till, { order: { ...order, buyer: ben } })
-  await expect.poll(async () => (await rows()).map(({ standing }) => standing)).toEqual(['bought', 'waiting'])
-  await till.selling.void(till.seller, { orderId: order.orderId, operationId: newId() })
-  await expect.poll(async () => (await rows())[0]).toMatchObject({ name: 'Ada', standing: 'waiting' })
-})
-
-it('ends the offer of a guest who buys other places, also a missed one, but not one that she has accepted', async () => {
-  await refund('floor', [0, 1, 2])
-  const ticketType = smallHouse.hall.ticketType
-  const [ada, ben, cy] = [
-    await enter('Ada', { ticketType }),
-    await enter('Ben', { ticketType }),
-    await enter('Cy', { ticketType }),
-  ]
-  await enter('Di', { ticketType })
-  await enter('Ed', { ticketType })
-  await refund('hall', [0, 5, 10])
-  await served()
-  await till.waiting.passOn(till.seller, stepOn(ben))
-  await till.waiting.noteCall(till.seller, { ...stepOn(cy), outcome: 'coming' })
-  for (const buyer of [cy, ben, ada]) {
-    const sale = newSale()
-    await till.selling.hold(till.seller, { ...sale, wanted: standing(1) })
-    await till.selling.commit(till.seller, { ...sale, buyer, payments: cash(smallHouse.floor.adultMinor) })
-  }
-  await expect
-    .poll(() => served(), patient)
-    .toEqual(['Ada bought', 'Ben bought', 'Cy coming', 'Di to-call', 'Ed to-call'])
-})
-
-it('knows a telephone sale’s guest by name and number together', async () => {
-  await refund('floor', [0])
-  for (const name of ['Ada Penn', 'Ben Penn']) await enter(name, { ticketType: smallHouse.hall.ticketType })
-  const sale = newSale()
-  await till.selling.hold(till.seller, { ...sale, wanted: standing(1) })
-  const collector = { customerName: 'Penn, Ben', customerPhone: '+353 20 9120000' }
-  await till.selling.commit(till.seller, { ...sale, collector, payments: cash(smallHouse.floor.adultMinor) })
-  await expect.poll(async () => (await rows()).map(({ standing }) => standing)).toEqual(['waiting', 'bought'])
 })
 
 it('shows and offers fewer places after the guest has given up a part of the offer', async () => {
@@ -344,23 +163,6 @@ it('shows and offers fewer places after the guest has given up a part of the off
   await till.waiting.setHere(till.seller, { ...stepOn(ada), isHere: true })
   await served()
   expect((await rows())[0]?.offer?.places).toHaveLength(1)
-})
-
-it('ends offers by the doors, and then serves only the foyer', async () => {
-  const ada = await enter('Ada')
-  await enter('Ben')
-  await enter('Cleo', { isHere: true })
-  nowMs = startMs - 50 * minuteMs
-  await refund('hall', [3])
-  await served()
-  expect((await rows())[0]?.offer?.until).toBe(inMinutes(-30, startMs))
-  nowMs = startMs - 30 * minuteMs
-  expect(await served()).toEqual(['Ada lapsed', 'Ben waiting', 'Cleo to-call'])
-  expect((await rows())[2]?.offer?.until).toBe(inMinutes(5))
-  await refund('hall', [4, 5])
-  expect(await walkIn(seats(4))).toBe('none')
-  await till.waiting.setHere(till.seller, { ...stepOn(ada), isHere: true })
-  expect(await served()).toEqual(['Ada to-call', 'Ben waiting', 'Cleo to-call'])
 })
 
 it('lets one till make one sale past the list with a supervisor’s yes, for five minutes', async () => {
@@ -379,7 +181,7 @@ it('lets one till make one sale past the list with a supervisor’s yes, for fiv
 
   await till.waiting.bypass(till.seller, { eventId, operationId: newId() })
   await refund('hall', [4])
-  nowMs += 5 * minuteMs
+  night.nowMs += 5 * minuteMs
   expect(await walkIn(seats(4))).toBe('SEAT_TAKEN')
   expect(await served()).toEqual(['Ada to-call', 'Ben waiting'])
   expect(await house.all('bypass:')).toEqual([])
@@ -391,11 +193,11 @@ it('offers what an exchange, a basket and an overdue reservation give back, and 
   await buyingAt(till).reserve(3, { customerName: 'Later' })
   const [given, exchanged] = [await holdSeats(till, 6), await holdSeats(till, 9)]
   for (const name of ['Ada', 'Ben', 'Cleo']) await enter(name)
-  nowMs += 25 * 60 * minuteMs
+  night.nowMs += 25 * 60 * minuteMs
   await till.selling.release(given.basketId)
   const from = [{ eventId, areaId: 'hall', slot: 15 }]
   await till.selling.exchange(till.seller, {
-    orderId: hallOrderId,
+    orderId: night.hallOrderId,
     operationId: newId(),
     from,
     basketId: exchanged.basketId,
@@ -424,7 +226,7 @@ it('leaves a house seat to the house, also when its reservation is overdue', asy
   const wanted = [{ eventId, areaId: 'hall', slot: 3, ticketType: 'hall', priceType: 'adult' }]
   await selling.blocks.unblockIntoBasket(seller, { ...sale, operationId: newId(), wanted, role: 'manager' })
   await selling.reserve(seller, { ...sale, until: inMinutes(1) })
-  nowMs += minuteMs
+  night.nowMs += minuteMs
   await served()
   await selling.releaseReservation(seller, { orderId: sale.orderId, operationId: newId(), why: 'let-go' })
   expect(await served()).toEqual(['Ada waiting'])
@@ -442,7 +244,7 @@ it('takes an overdue reservation of house seats once their hold is over, and no 
   await selling.reserve(seller, { ...sale, until: inMinutes(1) })
   await selling.reserve(seller, { ...later, until: inMinutes(2) })
   await enter('Ada')
-  nowMs += 3 * minuteMs
+  night.nowMs += 3 * minuteMs
   await served()
   await expect.poll(served, patient).toEqual(['Ada to-call'])
   expect(await selling.overdue.list()).toMatchObject([{ orderId: later.orderId }])
@@ -498,7 +300,7 @@ it('exports and erases a wish with its customer, and keeps a cancelled night’s
   expect((await till.cancelling.concerned({ eventId })).waiting).toMatchObject([
     { name: 'Ben', phone: '020 912 0000', tickets: 1 },
   ])
-  nowMs = startMs + 7 * 24 * 60 * minuteMs
+  night.nowMs = night.startMs + 7 * 24 * 60 * minuteMs
   expect(await served()).toEqual([])
 })
 

@@ -1,0 +1,219 @@
+import { describe, expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import type { Seat } from '#shared/halls/venue'
+import { checkFigures } from '../../book-keeper'
+import { hallTicket, openHall } from '../../testing/hall'
+import { quietLog } from '../../testing/log'
+import { cashier, eventId, nightToCallOff, on, toEventId } from '../../testing/night-to-call-off'
+import { refusedWith } from '../../testing/refused'
+import { storedIn } from '../../testing/stored-in'
+import { cash, type TestTerminal } from '../../testing/terminal'
+import { newsLetter } from '../notifications/letter'
+import { calledOffIn } from '../orders/called-off'
+import { placeOf } from '../selling'
+import { readEvent } from './parts'
+
+const { priceMinor } = hallTicket
+let till: TestTerminal
+const { house, stored, rowOf, held, sold, reserved, otherDate, cancelled } = nightToCallOff(started => {
+  till = started
+})
+const { openGift, giftBalance } = storedIn(house)
+
+describe('another date', () => {
+  it('has the same seats, name and price, even if it is dearer, and the books agree', async () => {
+    await otherDate({}, 45_00)
+    const order = await till.selling.collect(till.seller, {
+      ...on(await reserved([0, 1])),
+      payments: cash(60_00),
+    })
+    const wish = await cancelled()
+    const made = await till.cancelling.rebook(cashier, wish(order, 'NEW'))
+    expect(made).toMatchObject({
+      status: 'sold',
+      customerName: 'Ruth Tansey',
+      totalMinor: 60_00,
+      lines: [{ eventId: toEventId, slot: 0 }, { slot: 1 }],
+    })
+    expect(await giftBalance('NEW')).toBe(0)
+    expect((await till.cancelling.rebook(cashier, wish(order))).orderId).toBe(made.orderId)
+    await refusedWith('ORDER_IS', till.selling.paidBack(cashier, on(order)))
+    expect(await rowOf(order)).toMatchObject({ state: 'other-date' })
+    await till.selling.void(till.seller, on(made))
+    expect(await rowOf(order)).toMatchObject({ state: 'other-date-ended' })
+    expect(await checkFigures(house.keys, quietLog)).toMatchObject({ differences: [] })
+  })
+
+  it.each(['another date', 'a gift card', 'a transfer'])(
+    'pays no card money as cash after the cash part of an order went into %s',
+    async way => {
+      await otherDate()
+      const payments = [...cash(30_00), { method: 'card' as const, amountMinor: 60_00 }]
+      const { order } = await till.selling.commit(till.seller, { ...(await held([0, 1, 2])), payments })
+      const { start: seenStart } = await readEvent(till, eventId)
+      const start = new Date(Date.parse(seenStart) + 86_400_000).toISOString()
+      await till.cancelling.postpone(till.seller, { eventId, seenStart, start })
+      const step = on(order)
+      await till.cancelling.giveUp(cashier, {
+        ...step,
+        eventId,
+        places: order.lines.slice(0, 1).map(placeOf),
+      })
+      if (way === 'a gift card') await till.cancelling.toGiftCard(cashier, { ...on(order), code: 'NEW' })
+      else if (way === 'a transfer')
+        await till.selling.paidBack(till.seller, {
+          ...on(order),
+          to: { method: 'transfer', reference: 'R1' },
+        })
+      else
+        await till.cancelling.rebook(cashier, {
+          orderId: order.orderId,
+          eventId,
+          toEventId,
+          code: 'NEW',
+          lostIn: step.operationId,
+        })
+      await cancelled()
+      const due = (await stored(order)).refunds.filter(({ status }) => status === 'due')
+      expect(due).toMatchObject([{ method: 'card', amountMinor: 60_00 }])
+      expect(await rowOf(order)).toMatchObject({ tickets: 2, givenUpTickets: 0, seats: { length: 2 } })
+    },
+  )
+
+  it('on another plan has other seats, and leaves on a gift card what it costs less', async () => {
+    await otherDate({ rows: 4, blocks: [3] }, 25_00)
+    const order = await sold('card', [2, 3])
+    const wish = await cancelled()
+    const { dates } = await till.cancelling.otherDates(wish(order))
+    const { lines } = await till.cancelling.rebook(cashier, wish(order, 'NEW'))
+    const seats = lines.map(({ placeLabel }) => ({ placeLabel }))
+    expect(dates).toMatchObject([{ eventId: toEventId, places: 'other', seats }])
+    expect(new Set(lines.map(line => Math.floor(line.slot / 3))).size).toBe(1)
+    expect(await giftBalance('NEW')).toBe(10_00)
+    expect((await stored(order)).refunds).toMatchObject([{ newGiftMinor: 10_00 }])
+  })
+
+  it('keeps a wheelchair place, also for a ticket that does not name its seat’s kind', async () => {
+    const order = await sold('cash', [0])
+    const wheelchairAt = (at: number) => (seat: Seat) =>
+      seat.slot === at ? { kind: 'wheelchair' as const } : {}
+    await openHall(house.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(0) })
+    await otherDate({ change: wheelchairAt(11) })
+    const wish = (await cancelled())(order)
+    expect((await till.cancelling.otherDates(wish)).dates).toMatchObject([
+      { seats: [{ isWheelchair: true }] },
+    ])
+    const { lines } = await till.cancelling.rebook(cashier, wish)
+    expect(lines).toMatchObject([{ slot: 11, seatKind: 'wheelchair' }])
+  })
+
+  it.each([0, 1])('gives the wheelchair place at seat %i to the guest who had one', async own => {
+    const wheelchairAt = (at: number, beside: number) => (seat: Seat) =>
+      seat.slot === at
+        ? { kind: 'wheelchair' as const }
+        : seat.slot === beside
+          ? { kind: 'companion' as const, companionOf: at }
+          : {}
+    await openHall(house.keys, { eventId, rows: 2, blocks: [6], change: wheelchairAt(own, 1 - own) })
+    await till.caughtUp()
+    const order = await sold('cash', [0, 1])
+    await otherDate({ change: wheelchairAt(11, 10) })
+    const { lines } = await till.cancelling.rebook(cashier, (await cancelled())(order))
+    expect(lines.map(line => line.seatKind)).toEqual(order.lines.map(line => line.seatKind))
+  })
+
+  it('is offered, on the order and in the e-mail, only if the production has one', async () => {
+    const order = await sold('cash', [0])
+    await cancelled()
+    const { name, start } = await readEvent(till, eventId)
+    const offered = async () => {
+      const letter = await newsLetter(
+        till,
+        [{ is: 'cancelled', eventId, name, start, orderIds: [order.orderId] }],
+        {
+          language: 'en',
+          timeZone: 'UTC',
+        },
+      )
+      return [(await calledOffIn(till, await stored(order))).losses?.[0]?.mayRebook, letter?.body.join()]
+    }
+    expect(await offered()).toEqual([false, expect.stringContaining('or a gift card')])
+    await otherDate()
+    expect(await offered()).toEqual([true, expect.stringContaining('another date')])
+  })
+
+  it('that is called off too, and the next one as well, owes the money the way it first came', async () => {
+    await otherDate()
+    await openHall(house.keys, { eventId: 'sunday', rows: 2, blocks: [6] })
+    const payments = [{ method: 'card' as const, amountMinor: 40_00, cardLastFour: '4242' }, ...cash(20_00)]
+    const { order } = await till.selling.commit(till.seller, { ...(await held([0, 1])), payments })
+    const second = await till.cancelling.rebook(cashier, (await cancelled())(order, 'FIRST'))
+    const wish = (await cancelled(toEventId))(second, 'SECOND')
+    const third = await till.cancelling.rebook(cashier, { ...wish, toEventId: 'sunday' })
+    await cancelled('sunday')
+    expect((await till.cancelling.concerned({ eventId: 'sunday' })).parties[0]?.money).toMatchObject([
+      { state: 'due', method: 'card', amountMinor: 40_00, cardLastFour: '4242' },
+      { state: 'due', method: 'cash', amountMinor: 20_00 },
+    ])
+    await till.selling.paidBack(cashier, on(third))
+    expect(await Promise.all(['FIRST', 'SECOND'].map(giftBalance))).toEqual([0, 0])
+    expect(await checkFigures(house.keys, quietLog)).toMatchObject({ differences: [] })
+  })
+
+  it('is refunded to the card that paid for the first date', async () => {
+    await otherDate()
+    const order = await sold('card', [0])
+    const made = await till.cancelling.rebook(cashier, (await cancelled())(order, 'NEW'))
+    await till.selling.refund(till.seller, {
+      ...on(made),
+      places: made.lines.map(placeOf),
+      amountMinor: priceMinor,
+    })
+    expect((await stored(made)).refunds).toMatchObject([{ method: 'card', amountMinor: priceMinor }])
+    expect(await giftBalance('NEW')).toBe(0)
+  })
+
+  it('takes no place and moves no money if it is too full, or the money is gone', async () => {
+    await otherDate({ rows: 1, blocks: [2] })
+    await openGift('OWN', 30_00)
+    const [large, paid, spent] = [
+      await sold('cash', [0, 1]),
+      await sold('cash', [2]),
+      await sold('gift', [3]),
+    ]
+    const wish = await cancelled()
+    await till.selling.paidBack(cashier, on(paid))
+    await sold('gift', [0], toEventId)
+    for (const [code, order] of [
+      ['NO_LIKE_PLACES', large],
+      ['EDITED_MEANWHILE', paid],
+      ['GIFT_TOO_LOW', spent],
+    ] as const) {
+      await till.caughtUp()
+      await refusedWith(code, till.cancelling.rebook(cashier, wish(order)))
+      expect((await stored(order)).rebooked).toBeUndefined()
+    }
+    expect(await house.all(`claim:${toEventId}`)).toHaveLength(1)
+  })
+
+  it('is given once when a till stops halfway, and another goes on', async () => {
+    await otherDate()
+    const order = await sold('cash', [0])
+    const wish = (await cancelled())(order, 'FIRST')
+    const sale = await held([5], toEventId)
+    const begun = { ...wish, newOrderId: sale.orderId, insteadOf: undefined, costsMinor: priceMinor }
+    await till.selling.beginRebooking(cashier, { ...begun, ...on(order) })
+    const other = await house.start('T02')
+    await refusedWith(
+      'EDITED_MEANWHILE',
+      other.selling.beginRebooking(cashier, { ...begun, ...on(order), newOrderId: newId() }),
+    )
+    expect(await other.cancelling.rebook(cashier, { ...wish, code: 'SECOND' })).toMatchObject({
+      payments: [{ reference: 'FIRST' }],
+    })
+    await refusedWith(
+      'ORDER_ABANDONED',
+      till.selling.commit(till.seller, { ...sale, payments: cash(priceMinor) }),
+    )
+  })
+})

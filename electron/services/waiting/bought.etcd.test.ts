@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { smallHouse } from '../../testing/house'
+import { patient, soldOutNight, stepOn } from '../../testing/sold-out-night'
+import { cash, newSale, standing, type TestTerminal } from '../../testing/terminal'
+import { noteBought } from './bought'
+
+let till: TestTerminal
+const { enter, refund, rows, served } = soldOutNight(started => {
+  till = started
+})
+
+it('lets somebody wait no longer who has bought enough places in another way', async () => {
+  await refund('floor', [0])
+  const [ada, ben] = [
+    await enter('Ada', { ticketType: smallHouse.hall.ticketType }),
+    await enter('Ben', { count: 2 }),
+  ]
+  const sale = newSale()
+  await till.selling.hold(till.seller, { ...sale, wanted: standing(1) })
+  const { order } = await till.selling.commit(till.seller, {
+    ...sale,
+    buyer: ada,
+    payments: cash(smallHouse.floor.adultMinor),
+  })
+  await noteBought(till, { order: { ...order, buyer: ben } })
+  await expect.poll(async () => (await rows()).map(({ standing }) => standing)).toEqual(['bought', 'waiting'])
+  await till.selling.void(till.seller, { orderId: order.orderId, operationId: newId() })
+  await expect.poll(async () => (await rows())[0]).toMatchObject({ name: 'Ada', standing: 'waiting' })
+})
+
+it('ends the offer of a guest who buys other places, also a missed one, but not one that she has accepted', async () => {
+  await refund('floor', [0, 1, 2])
+  const ticketType = smallHouse.hall.ticketType
+  const [ada, ben, cy] = [
+    await enter('Ada', { ticketType }),
+    await enter('Ben', { ticketType }),
+    await enter('Cy', { ticketType }),
+  ]
+  await enter('Di', { ticketType })
+  await enter('Ed', { ticketType })
+  await refund('hall', [0, 5, 10])
+  await served()
+  await till.waiting.passOn(till.seller, stepOn(ben))
+  await till.waiting.noteCall(till.seller, { ...stepOn(cy), outcome: 'coming' })
+  for (const buyer of [cy, ben, ada]) {
+    const sale = newSale()
+    await till.selling.hold(till.seller, { ...sale, wanted: standing(1) })
+    await till.selling.commit(till.seller, { ...sale, buyer, payments: cash(smallHouse.floor.adultMinor) })
+  }
+  await expect
+    .poll(() => served(), patient)
+    .toEqual(['Ada bought', 'Ben bought', 'Cy coming', 'Di to-call', 'Ed to-call'])
+})
+
+it('knows a telephone sale’s guest by name and number together', async () => {
+  await refund('floor', [0])
+  for (const name of ['Ada Penn', 'Ben Penn']) await enter(name, { ticketType: smallHouse.hall.ticketType })
+  const sale = newSale()
+  await till.selling.hold(till.seller, { ...sale, wanted: standing(1) })
+  const collector = { customerName: 'Penn, Ben', customerPhone: '+353 20 9120000' }
+  await till.selling.commit(till.seller, { ...sale, collector, payments: cash(smallHouse.floor.adultMinor) })
+  await expect.poll(async () => (await rows()).map(({ standing }) => standing)).toEqual(['waiting', 'bought'])
+})

@@ -40,6 +40,12 @@ test('a settlement assumes no terms, asks before it pays more cash than the safe
   await page.getByLabel('These figures are right').check()
   await expect(page.getByRole('button', { name: 'Close the settlement' })).toBeDisabled()
   await page.getByLabel('In cash at the safe').check()
+  // A cost that is half typed takes the form away for a moment.
+  await page.getByLabel('Cost 3: what for').fill('Flowers')
+  await expect(page.getByLabel('In cash at the safe')).toBeHidden()
+  await page.getByLabel('Cost 3: what for').clear()
+  await expect(page.getByLabel('In cash at the safe')).toBeChecked()
+  await page.getByLabel('These figures are right').check()
   for (const _press of ['first', 'again']) {
     await page.keyboard.press('Control+Enter')
     await expect(page.getByText('the safe holds less')).toBeVisible()

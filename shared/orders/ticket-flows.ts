@@ -12,6 +12,8 @@ export interface TicketFlow {
   line: TicketLine
   quantity: 1 | -1 | 0
   worth: Worth
+  /** For a ticket that comes back: the discount that it was sold with. `worth` has only the money that goes back. */
+  hadDiscountMinor?: number
   /** Negative: the part of the worth that is owed and not yet paid back. Positive: the payment of that debt. */
   dueMinor?: number
   at: string
@@ -134,7 +136,7 @@ function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): Ticke
     const amounts = giveBack(amountMinor)
     const quantity = lines.length > 0 ? -1 : 0
     return back
-      .flatMap(({ line }, n): TicketFlow[] => {
+      .flatMap(({ line, worth: { discountMinor } }, n): TicketFlow[] => {
         const worth = amounts[n] ?? nothing
         const returned: TicketFlow = {
           kind: 'refund',
@@ -144,8 +146,9 @@ function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): Ticke
           worth,
           quantity,
         }
-        const owed = { ...returned, dueMinor: worth.paidMinor }
-        if (dueSince === undefined) return [status === 'due' ? owed : returned]
+        const gone = { ...returned, ...(quantity && discountMinor && { hadDiscountMinor: discountMinor }) }
+        const owed = { ...gone, dueMinor: worth.paidMinor }
+        if (dueSince === undefined) return [status === 'due' ? owed : gone]
         const paying = payingStep(steps, at) ?? operationId
         return [
           owed,

@@ -97,7 +97,7 @@ export type QueryAnswer = z.infer<typeof queryAnswer>
 export const reportsContract = {
   /** Everything a page shows, read at one revision: an answer for each question. Opens the copy at the first call. */
   read: reads('manager')
-    .input(z.array(reportQuestion).min(1).max(4))
+    .input(z.array(reportQuestion).min(1).max(5))
     .output(z.array(reportPage))
     .errors(refusing('REPORTS_NOT_READY')),
   /** The copy's state, now and at each change. */

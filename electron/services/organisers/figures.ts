@@ -35,7 +35,8 @@ export async function withSales(
     byCurrency.set(currency, (await warehouse.read(questions)).map(salesByEvent))
   }
   return events.map(({ eventId, name, start, status, currency }) => {
-    const { capacity = 0, left = 0 } = eventRow(replica.state.houses.get(eventId)) ?? {}
+    const { capacity = 0, left = 0 } =
+      (status !== 'cancelled' && eventRow(replica.state.houses.get(eventId))) || {}
     const [total = none, onDay = none, dayBefore = none] =
       byCurrency.get(currency)?.map(sales => sales.get(eventId)) ?? []
     return { eventId, name, start, status, currency, capacity, left, total, onDay, dayBefore }

@@ -235,6 +235,14 @@ it('queues the morning’s page once, whichever tills look, and writes it with t
   }
 })
 
+it('shows no places as left on a cancelled date', async () => {
+  await putOnSale('off', 'Northlight')
+  await admin.events.cancel({ eventId: 'off' })
+  await expect
+    .poll(async () => (await organiser.ownEvents.list()).find(({ eventId }) => eventId === 'off'))
+    .toMatchObject({ status: 'cancelled', left: 0 })
+})
+
 it('ends an organiser’s session and rights when a manager takes them away', async () => {
   await admin.organisers.dismiss({ username: olga.username })
   expect(await codeOf(organiser.ownEvents.list())).toMatch(/FORBIDDEN|NOT_SIGNED_IN/)

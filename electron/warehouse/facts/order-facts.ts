@@ -121,7 +121,17 @@ function ticketRows(order: Order, momentOf: MomentOf): TicketRow[] {
 }
 
 function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, momentOf: MomentOf): TicketRow {
-  const { kind, line, quantity, worth, dueMinor = 0, at, operationId, owedIn = operationId } = movement
+  const {
+    kind,
+    line,
+    quantity,
+    worth,
+    hadDiscountMinor = 0,
+    dueMinor = 0,
+    at,
+    operationId,
+    owedIn = operationId,
+  } = movement
   // A debt ends under the seller and the till that it began under, whoever pays it.
   const step = countedStepOf(order, owedIn)
   const when = momentIn(shiftOf(order, stepOf(order, operationId)), at, momentOf)
@@ -151,8 +161,9 @@ function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, moment
       (line.repriced !== undefined || line.isComp === true || line.priceType === 'comp'),
     listed_minor: quantity === 0 ? 0 : quantity * listedMinor,
     face_minor: listedMinor,
-    price_minor: worth.priceMinor,
-    discount_minor: worth.discountMinor,
+    // A discount leaves with its ticket.
+    price_minor: worth.priceMinor - hadDiscountMinor,
+    discount_minor: worth.discountMinor - hadDiscountMinor,
     fee_minor: worth.feeMinor,
     tax_minor: worth.taxMinor,
     tax_rate: rateOn(line, order),

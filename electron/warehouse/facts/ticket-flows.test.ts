@@ -272,6 +272,7 @@ describe('the movements of an order', () => {
           expect(paidMinor(order)).toBe(capturedMinor(order) - sum(order.refunds.map(own => own.amountMinor)))
           expect(sum(facts.payments.map(row => row.amount_minor))).toBe(expected)
           expect(sum(facts.tickets.map(row => row.quantity))).toBe(keptLines(order).length)
+          if (keptLines(order).length === 0) expect(sum(facts.tickets.map(row => row.discount_minor))).toBe(0)
           for (const row of facts.tickets)
             expect(row.paid_minor + row.due_minor).toBe(row.price_minor - row.discount_minor + row.fee_minor)
         },

@@ -7,7 +7,7 @@ import { AreaFields } from './area-fields'
 import { DetailsFields, type SeveralDates } from './details-fields'
 import type { EventDraft } from './draft'
 import { HallField } from './hall-field'
-import { planIn } from './on-plan'
+import { licenceFor, planIn } from './on-plan'
 import { PassDays } from './pass-days'
 import { draftProblems, type Problems, type Standing } from './problems'
 import { TicketFields } from './ticket-fields'
@@ -41,7 +41,8 @@ export function EventForm(props: EventFormProps) {
   const timeZone = useTimeZone()
   const isNew = standing.start === undefined
   const findProblems = (): Problems => {
-    const { licence, isPublished } = planIn(choices, draft.plan) ?? {}
+    const { isPublished } = planIn(choices, draft.plan) ?? {}
+    const licence = licenceFor(choices, draft)
     const { start, ...others } = draftProblems(draft, { nowMs: Date.now(), timeZone, standing, licence })
     const isRetired = isNew && draft.plan && !isPublished
     return {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { EventChoices, PlanChoice } from '#shared/events/make-events'
-import { firstDraft, fittingItsPlan, onPlan, onPublished } from './on-plan'
+import { firstDraft, fittingItsPlan, licenceFor, onPlan, onPublished } from './on-plan'
 import { draftProblems } from './problems'
 import { gapFillers, sharedChanges } from './production/reach'
 
@@ -54,6 +54,16 @@ describe('the form of an event in a hall', () => {
     expect([problem(110), problem(109), problem(109, draft.areas)]).toEqual([
       undefined,
       '110 places in all, but the hall is licensed for 109.',
+      undefined,
+    ])
+  })
+
+  it('holds an event without a plan to the licence of the hall that it names', () => {
+    const choices = choicesWith({ ...first, licence: { capacity: 320, seats: 300 } })
+    const { details, ...draft } = onPlan(firstDraft(choices), undefined, choices)
+    const at = (location: string) => licenceFor(choices, { ...draft, details: { ...details, location } })
+    expect([at(first.hallName.toUpperCase()), at('The Park')]).toEqual([
+      { capacity: 320, seats: 0 },
       undefined,
     ])
   })

@@ -1,5 +1,6 @@
 import type { PlanVersionId } from '#shared/events/event'
 import { freeId } from '#shared/events/event-details'
+import { isSameName } from '#shared/events/house-lists'
 import type { EventChoices, PlanChoice } from '#shared/events/make-events'
 import { eventsText } from '../../ui/text/later'
 import {
@@ -18,6 +19,13 @@ export const isSameLayout = (a: LayoutId, b: LayoutId): boolean =>
 
 export const planIn = ({ plans }: EventChoices, id: PlanVersionId | undefined): PlanChoice | undefined =>
   id && plans.find(plan => isSameLayout(plan, id) && plan.version === id.version)
+
+/** The licence of the event's hall. An event without a plan is in the hall whose name it has as its place, and uses none of its seats. */
+export function licenceFor(choices: EventChoices, { plan, details }: EventDraft): PlanChoice['licence'] {
+  if (plan) return planIn(choices, plan)?.licence
+  const { licence } = choices.plans.find(({ hallName }) => isSameName(hallName, details.location)) ?? {}
+  return licence && { ...licence, seats: 0 }
+}
 
 export const publishedIn = ({ plans }: EventChoices, id: LayoutId | undefined): PlanChoice | undefined =>
   id && plans.find(plan => isSameLayout(plan, id) && plan.isPublished)

@@ -10,6 +10,8 @@ export interface Line extends Said {
   standing?: number
   /** It says how many seats, as `4 chairs` does, and not which. */
   isCount?: boolean
+  /** Words whose number may be a count, or a part of a name or seat: `2 wheelchairs`, `Level 1 200 standing`. */
+  mayBeCount?: string
   /** It speaks of several things, as `Boxes 1-2:` and `each` do. */
   isSeveral?: boolean
   /** The words that were typed for each topic. */
@@ -42,8 +44,9 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
   const to = `(?:\\s*[-–—]\\s*|\\s+${any('to')}\\s+)`
   const row = '(\\p{L}{0,3}\\d{1,4}|[a-z]{1,3})(?![\\p{L}\\d])'
   const rows = new RegExp(`^(?:${any('rows')}\\s*)?${row}(?:${to}${row})?`, 'iu')
+  const places = `(\\d{1,3}(?:[,.'’\\s]\\d{3})+(?!\\d)|\\d+)`
   const standing = new RegExp(
-    `^(.*?)[\\s:,]*(?:${any('standing')}(?:[\\s:,(]|${any('filler')}|${any('seats')})*(\\d+)|(\\d+)\\s*${any('standing')})`,
+    `^(.*?)[\\s:,]*(?:${any('standing')}(?:[\\s:,(]|${any('filler')}|${any('seats')})*${places}|(?<!\\d)${places}\\s*${any('standing')})`,
     'iu',
   )
   const heading = new RegExp(`^([^,]+?)(?:\\s*,|\\s+(?=${any('rows')}|${row}${to}|[a-z]\\s+\\d)|$)`, 'iu')
@@ -52,6 +55,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
   const onlySeats = new RegExp(`^(?:${seats})`, 'iu')
   const box = new RegExp(`^(${any('box')}\\s*\\S+?)[\\s:,]+(?=${seats})`, 'iu')
   const hasSoMany = new RegExp(`^\\s*${any('has')}\\s*\\d+(?!\\d|${to})`, 'iu')
+  const soManyMarks = new RegExp(`^\\s+(?!1\\s)\\d+\\s+${any('severalMarks')}`, 'iu')
   const several = new RegExp(
     `\\b${any('each')}|\\s(?:\\d+|[a-z])(?:${to}|\\s*[&+]\\s*|\\s+${any('and')}\\s+)(?:\\d+|[a-z])\\s*:`,
     'iu',
@@ -76,8 +80,12 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
   function readStart(text: string, line: Line): string {
     const [area, name = '', before, behind] = standing.exec(text) ?? []
     if (area !== undefined) {
-      Object.assign(line, { heading: name, standing: Number(before ?? behind) })
-      return text.slice(area.length)
+      const [heading = '', ...between] = name.split(':')
+      const digits = before ?? behind ?? ''
+      Object.assign(line, { heading: heading.trim(), standing: Number(digits.replace(/\D/g, '')) })
+      // `Level 1 200 standing`
+      if (behind && name && /^\d+\s/.test(digits) && !area.includes(':')) line.mayBeCount = digits
+      return `${between.join(':')}, ${text.slice(area.length)}`
     }
     const named =
       box.exec(text) ??
@@ -91,6 +99,8 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
     line.isCount = all === undefined ? /^\d/.test(rest) : hasSoMany.test(rest.slice(all.length))
     line.isSeveral = several.test(text)
     if (all === undefined) return rest
+    const [howMany] = soManyMarks.exec(rest.slice(all.length)) ?? []
+    if (howMany) line.mayBeCount = howMany.trim()
     line.rows = [first.toUpperCase(), last.toUpperCase()]
     return rest.slice(all.length)
   }

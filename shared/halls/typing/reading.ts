@@ -26,6 +26,8 @@ export interface LineProblem {
     | 'row-or-seat'
     | 'empty-section'
     | 'several-boxes'
+    | 'name-or-count'
+    | 'seat-or-count'
   what: string
 }
 
@@ -76,6 +78,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     if (line.isStageless) hall.hasStage = false
     if (heading && heading.length > 80) return { kind: 'unknown', what: heading }
     if (standing !== undefined) {
+      if (line.mayBeCount) return { kind: 'name-or-count', what: line.mayBeCount }
       if (standing < 1 || standing > 1_000_000) return { kind: 'too-many', what: '' }
       hall.standing.push({ name: heading || usual.standing, capacity: standing, door, level })
       return noEffect(idleIn(line, 'standing'))
@@ -106,6 +109,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     const [known] = rowsNow()
     if (known && (!changesSeats(line) || aisles || line.isCurved || line.isCount))
       return { kind: 'row-twice', what: known.label }
+    if (known && line.mayBeCount) return { kind: 'seat-or-count', what: line.mayBeCount }
     const undrawn = known ? undefined : draw(into, labels, line)
     if (undrawn) return undrawn
 

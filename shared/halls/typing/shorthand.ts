@@ -7,7 +7,7 @@ export function shorthandOf(any: (name: keyof Vocabulary) => string) {
   const row = `(?:${any('rows')}\\s*)?[a-z]{1,2}(?:-[a-z]{1,2})?\\s+\\d+(?:-\\d+)?(?:\\s*${any('seats')})?`
   // In `A 1-20, no 13`, `no` is not a row.
   const rowList = new RegExp(
-    `^([^,:]+:\\s*)?(${row}(?:${and}(?!${any('without')}|${any('filler')}|${any('to')})${row})+)$`,
+    `^([^,:]+:\\s*)?(${row}(?:${and}(?!${any('without')}|${any('filler')}|${any('to')})${row})+)([\\s,;]+\\p{L}.*)?$`,
     'iu',
   )
   const block = new RegExp(
@@ -21,12 +21,12 @@ export function shorthandOf(any: (name: keyof Vocabulary) => string) {
     'iu',
   )
   return {
-    /** `A 10, B 12` and `10 rows of 14` */
+    /** `A 10, B 12 curved` and `10 rows of 14` */
     rows(text: string): string[] | undefined {
       const [, name = '', count, seats] = block.exec(text) ?? []
       if (count) return [`${name}A-${String.fromCharCode(64 + Number(count))} ${seats}`]
-      const [, heading = '', list] = rowList.exec(text) ?? []
-      return list ? itemsOf(list).map(item => heading + item) : undefined
+      const [, heading = '', list, ofAll = ''] = rowList.exec(text) ?? []
+      return list ? itemsOf(list).map(item => heading + item + ofAll) : undefined
     },
     /** `A1 and A14 wheelchair`, `C3-C6 press` and `no C5`: a line for each row. */
     seats(text: string): string[] | undefined {
@@ -39,7 +39,7 @@ export function shorthandOf(any: (name: keyof Vocabulary) => string) {
         byRow.set(label, [...(byRow.get(label) ?? []), item.replaceAll(label, '')])
       }
       return [...byRow].map(
-        ([label, numbers]) => `${label} ${absent ? 'no seats ' : ''}${numbers.join(', ')} ${marks}`,
+        ([label, numbers]) => `${label} ${absent ? 'no seats' : 'seats'} ${numbers.join(', ')} ${marks}`,
       )
     },
   }

@@ -143,6 +143,11 @@ it.each([
   ['A 1-4\nA 9 press', 'no-such-seat', 4],
   ['A 1-4\nzone Front', 'no-rows', 4],
   ['1-500 1-999', 'too-many', 0],
+  ['Level 1 200 standing', 'name-or-count', 0],
+  ['Yard: 1.5k standing', 'unknown', 5],
+  ['Yard: 80-100 standing', 'unknown', 100],
+  ['C 1-4\nC 2 wheelchairs', 'seat-or-count', 4],
+  ['B 1-8\nB 6 house seats', 'seat-or-count', 8],
   ['Floor: 0 standing', 'too-many', 0],
 ])('says what is wrong with “%s”, and draws the rest', (text, kind, places) => {
   const { plan, problems } = type(text)
@@ -150,6 +155,20 @@ it.each([
     [[text.split('\n').length, kind]],
     places,
   ])
+})
+
+it.each([
+  ['Yard: 1,200 standing', 'Yard', 1_200],
+  ['Yard: 1 200 standing', 'Yard', 1_200],
+  ['Yard 2,050 standing', 'Yard', 2_050],
+  ['Hof: 1.000 Stehplätze', 'Hof', 1_000],
+  ['Yard standing for 12,000', 'Yard', 12_000],
+  ['Level 1: 200 standing', 'Level 1', 200],
+  ['Level 1, 200 standing', 'Level 1', 200],
+  ['Gate 2 80 standing', 'Gate 2', 80],
+  ['Yard: door 2, 300 standing', 'Yard', 300],
+])('reads %j as %s with %i places', (text, name, capacity) => {
+  expect(type(text)).toMatchObject({ problems: [], plan: { standing: [{ name, capacity }] } })
 })
 
 it('sets boxes beside the stalls, one behind the other', () => {
@@ -214,6 +233,12 @@ it('makes a plan that can be stored from whatever is typed', () => {
 
 it.each([
   ['Pit: A 10, B 12 and C-D 1-14', 'Pit: A 10\nB 12\nC-D 14'],
+  ['A 10, B 12 curved', 'A 10 curved\nB 12 curved'],
+  [
+    'A 10, B 12, aisle in the middle, odd left',
+    'A 10 aisle in the middle, odd left\nB 12 aisle in the middle, odd left',
+  ],
+  ['B 8\nB6 house seats', 'B 8\nB seat 6 house seats'],
   ['A 1-20, no 13', 'A 1-12, 14-20'],
   ['10 rows of 14, curved', 'A-J 14 curved'],
   ['3 Reihen mit je 8 Plätzen', 'A-C 8'],

@@ -75,6 +75,9 @@ function ChosenDay({ opening }: { opening: Period }) {
         <IconButton label={text.later} disabled={day >= today} onClick={later}>
           <ChevronRight size={16} aria-hidden />
         </IconButton>
+        {!asked.period && typeof opening === 'object' && day === opening.until && (
+          <p className="text-meta text-warn">{text.lastWithSales}</p>
+        )}
         <Link
           href={addressOf(pathOf('bookings'), { period: { from: day, until: day }, currency })}
           className="ml-auto text-accent text-label hover:underline"

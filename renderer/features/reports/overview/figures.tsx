@@ -6,7 +6,7 @@ import { classes } from '../../../ui/classes'
 import { count, decimal } from '../../../ui/text'
 import { meaningOf, reportsText } from '../../../ui/text/later'
 import { pathOf } from '../pages'
-import { changeOf, type Sold, soldByNow } from '../rules/compare'
+import { changeOf, type Sold, soldFrom } from '../rules/compare'
 import type { HouseMoment } from '../rules/days'
 import { columnOf, sumOf } from '../rules/table'
 import { moneyText, shareText, type Telling } from '../rules/value-text'
@@ -18,6 +18,8 @@ export interface FiguresProps {
   earlier: ReportPage | undefined
   /** The moment up to which both periods are compared, if the shown period is not over. */
   upTo: HouseMoment | undefined
+  /** With `upTo`: the hours of each period's last day. */
+  lastDays: Record<'now' | 'earlier', ReportPage | undefined>
   told: Telling
 }
 
@@ -26,13 +28,15 @@ const text = reportsText.figures
 const mostLetters = 10
 
 /** The main figures of money in and out, each with its context. */
-export function Figures({ now, earlier, upTo, told }: FiguresProps) {
+export function Figures({ now, earlier, upTo, lastDays, told }: FiguresProps) {
   const { gross, refunds, due, net, tickets, orders, reserved } = figuresOf(now)
   const money = (minor: number) => moneyText(minor, told.currency)
-  const allSold = soldOf(now, undefined, told).tickets
+  const allSold = soldOf(now).tickets
   const returned = allSold - tickets
-  const sold = soldOf(now, upTo, told)
-  const before = earlier && soldOf(earlier, upTo, told)
+  const later = (lastDay: ReportPage | undefined) =>
+    upTo && soldFrom(rowsOf(lastDay, 'by-hour'), upTo.hour, told)
+  const sold = soldOf(now, later(lastDays.now))
+  const before = earlier && soldOf(earlier, later(lastDays.earlier))
   return (
     <dl
       aria-label={text.label}
@@ -74,11 +78,10 @@ export function figuresOf(page: ReportPage): Record<(typeof keys)[number], numbe
   return Object.fromEntries(keys.map(key => [key, figure(key)])) as ReturnType<typeof figuresOf>
 }
 
-function soldOf(page: ReportPage, upTo: HouseMoment | undefined, told: Telling): Sold {
-  if (upTo) return soldByNow(rowsOf(page, 'by-hour'), upTo, told)
+function soldOf(page: ReportPage, without: Sold = { tickets: 0, grossMinor: 0 }): Sold {
   return {
-    grossMinor: figuresOf(page).gross,
-    tickets: sumOf(rowsOf(page, 'by-hour'), columnOf('by-hour', 'tickets')),
+    grossMinor: figuresOf(page).gross - without.grossMinor,
+    tickets: sumOf(rowsOf(page, 'by-hour'), columnOf('by-hour', 'tickets')) - without.tickets,
   }
 }
 

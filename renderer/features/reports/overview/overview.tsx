@@ -63,7 +63,7 @@ export function Overview() {
       <FailureCallout state={reading.state} />
       {now && (
         <Answer isOld={reading.isOld}>
-          <Figures {...{ now, earlier, told }} upTo={before?.upTo} />
+          <Figures {...{ now, earlier, told }} upTo={before?.upTo} lastDays={figures.lastDays} />
           <div className="flex shrink-0 narrow:flex-col gap-2.5">
             <SalesCard {...figures} />
             {figures.isWholeHouse && <ReceivedCard now={now} asked={asked} />}

@@ -32,12 +32,17 @@ export function useOverview(asked: Asked) {
   const table = shownIn('by-event', asked)
   const report = stepsReportOf(axisOf(period, moment.day, filter.from))
   const compared: ReportName[] = ['overview', 'by-event-type', report, 'by-hour']
+  const lastDayOf = ({ until }: Days) => ({
+    names: ['by-hour' as const],
+    filter: { ...filter, from: until, until },
+  })
   const reading = useReports([
     { names: [...compared, table.name, 'received'], filter },
     { names: ['by-hour'], filter: { ...filter, ...daysOf('28-days', moment.day) } },
     ...(before ? [{ names: compared, filter: { ...filter, ...before.days } }] : []),
+    ...(before?.upTo ? [lastDayOf(filter), lastDayOf(before.days)] : []),
   ])
-  const [now, lately, earlier] = reading.pages ?? []
+  const [now, lately, earlier, lastDay, earlierLastDay] = reading.pages ?? []
   const told = useTelling(now?.currency)
   const { answer: targets, run: readTargets } = useRead(
     async () => (await terminal.reports.targets({})).months,
@@ -64,6 +69,7 @@ export function useOverview(asked: Asked) {
     now,
     lately,
     earlier,
+    lastDays: { now: lastDay, earlier: earlierLastDay },
     before,
     filter,
     table,

@@ -63,7 +63,13 @@ export function ProductionPage() {
       >
         <div className="px-4 py-2.5">
           <div className="flex flex-wrap items-center justify-between gap-x-4">
-            <p>{earlier.length > 0 ? sentences.join(' ') : text.isFirst}</p>
+            <p>
+              {earlier.length === 0
+                ? text.isFirst
+                : other || asked.against === ''
+                  ? sentences.join(' ')
+                  : text.noneAlike}
+            </p>
             {legend && <Legend {...legend} />}
           </div>
           <Chart data={chart} height={170} />

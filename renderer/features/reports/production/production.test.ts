@@ -41,6 +41,7 @@ it('shows a production in its own currency, whichever the last page had', () => 
 it('compares with its namesake, or else the last finished one of its type; the first with nothing', () => {
   const found = [panto, spring, lastPanto].map(own => mostAlike(runsBefore(runs, own), own, today))
   expect(found).toEqual([lastPanto, play, undefined])
+  expect(mostAlike(runs, run('jazz', today, { type: 'Jazz' }), today)).toBeUndefined()
 })
 
 const paced = (of: Run, ...totals: [days: number, sold: number][]) => ({

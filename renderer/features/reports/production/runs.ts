@@ -43,7 +43,7 @@ export function usualRun(runs: readonly Run[], today: string): Run | undefined {
 export const runsBefore = (runs: readonly Run[], { productionId, firstNight }: Run): Run[] =>
   runs.filter(run => run.sold > 0 && run.firstNight <= firstNight && run.productionId !== productionId)
 
-/** The latest of those most like it. Each likeness narrows the choice, unless it would leave nothing. */
+/** The latest of those most like it, which must have its name or its type. Each likeness narrows the choice, unless it would leave nothing. */
 export function mostAlike(earlier: readonly Run[], run: Run, today: string): Run | undefined {
   const likenesses: ((other: Run) => boolean)[] = [
     other => other.currency === run.currency,
@@ -51,7 +51,8 @@ export function mostAlike(earlier: readonly Run[], run: Run, today: string): Run
     other => other.type === run.type,
     other => other.lastNight < today,
   ]
-  return likenesses.reduce((left, is) => (left.some(is) ? left.filter(is) : left), earlier)[0]
+  const akin = earlier.filter(({ name, type }) => name === run.name || type === run.type)
+  return likenesses.reduce((left, is) => (left.some(is) ? left.filter(is) : left), akin)[0]
 }
 
 /** The address of the orders behind a figure of a run. */

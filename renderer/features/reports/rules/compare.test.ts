@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { changeOf, comparisonOf, soldByNow } from './compare'
+import { changeOf, comparisonOf, soldFrom } from './compare'
 import { daysOf } from './days'
 
 const house = { businessDayStartsAt: '04:00' }
@@ -12,15 +12,13 @@ it('compares only the hours that are over of a day that is not', () => {
     // After midnight it is still Friday's business day, and later than 18:00.
     [friday, 1, 3, 3_000],
   ]
-  expect(soldByNow(rows, { day: '2026-11-20', hour: 18 }, house)).toEqual({ tickets: 10, grossMinor: 10_000 })
-  expect(soldByNow(rows, { day: '2026-11-20', hour: 2 }, house)).toEqual({ tickets: 17, grossMinor: 17_000 })
+  expect(soldFrom(rows, 18, house)).toEqual({ tickets: 7, grossMinor: 7_000 })
+  expect(soldFrom(rows, 2, house)).toEqual({ tickets: 0, grossMinor: 0 })
 })
 
-it('counts the whole of every other day of the week', () => {
-  expect(soldByNow([[4, 23, 2, 500]], { day: '2026-11-20', hour: 10 }, house)).toEqual({
-    tickets: 2,
-    grossMinor: 500,
-  })
+it('compares a month that goes on up to the same hour, unless the month before had no such day', () => {
+  const upTo = (day: string) => comparisonOf('month', daysOf('month', day), { day, hour: 10 })?.upTo?.hour
+  expect([upTo('2027-01-08'), upTo('2027-03-30')]).toEqual([10, undefined])
 })
 
 it('tells no change from nothing', () => {

@@ -1,3 +1,4 @@
+import { sum } from '#shared/orders/worth'
 import type { ReportValue } from '#shared/reports/value'
 import {
   type Days,
@@ -10,7 +11,6 @@ import {
   type Period,
   placeInDay,
   plusDays,
-  weekdayOf,
 } from './days'
 
 /** The period that another is compared with. */
@@ -23,11 +23,12 @@ export interface Comparison {
 /** @returns undefined for the period `everything`, which has nothing before it */
 export function comparisonOf(period: Period, shown: Days, now: HouseMoment): Comparison | undefined {
   if (period === 'everything') return undefined
-  if (period === 'year') return { days: daysBefore(shown, 52), upTo: undefined }
-  // The hourly report cannot tell two Fridays apart, so a period longer than a week is compared as a whole.
-  const isRunning = shown.until === now.day && lengthOf(shown) <= 7
-  if (isRunning) return { days: daysBefore(shown), upTo: now }
-  return { days: monthBefore(period, shown) ?? daysBefore(shown), upTo: undefined }
+  const isShort = shown.until === now.day && lengthOf(shown) <= 7
+  const days =
+    period === 'year' ? daysBefore(shown, 52) : (!isShort && monthBefore(period, shown)) || daysBefore(shown)
+  // A shorter month has no day to set against today.
+  const isRunning = shown.until === now.day && lengthOf(days) === lengthOf(shown)
+  return { days, upTo: isRunning ? now : undefined }
 }
 
 /** For a month, the one before it: all of it, or as many days as this month has had. */
@@ -50,22 +51,14 @@ export interface Sold {
 }
 
 /**
- * The sales of the completed hours, from rows of the report `by-hour`. An unfinished day is compared with the same
- * hours of an earlier day: against the whole day, every morning would look like a disaster.
+ * What a period's last day sold from this hour on, from its rows of the report `by-hour`. An unfinished day is compared
+ * with the same hours of an earlier day: against the whole day, every morning would look like a disaster.
  */
-export function soldByNow(
+export function soldFrom(
   rows: readonly ReportValue[][],
-  { day, hour }: HouseMoment,
+  hour: number,
   house: Pick<HouseDays, 'businessDayStartsAt'>,
 ): Sold {
-  const today = weekdayOf(day)
-  const isOver = (row: readonly ReportValue[]) =>
-    row[0] !== today || placeInDay(Number(row[1]), house) < placeInDay(hour, house)
-  return rows.filter(isOver).reduce<Sold>(
-    (sum, [, , tickets, gross]) => ({
-      tickets: sum.tickets + Number(tickets),
-      grossMinor: sum.grossMinor + Number(gross),
-    }),
-    { tickets: 0, grossMinor: 0 },
-  )
+  const later = rows.filter(row => placeInDay(Number(row[1]), house) >= placeInDay(hour, house))
+  return { tickets: sum(later.map(row => Number(row[2]))), grossMinor: sum(later.map(row => Number(row[3]))) }
 }

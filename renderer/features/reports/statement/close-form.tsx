@@ -18,11 +18,11 @@ import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
 import { useNow } from '../../../ui/use-now'
 import { usePageKeys } from '../../../ui/use-page-keys'
-import { useTelling } from '../use-house'
 import { isGuaranteePaid } from './calculation'
 import { PaymentField } from './payment-field'
-import { promotersOf, runOf } from './sheet'
+import { promotersOf } from './sheet'
 import { useCancelled } from './use-cancelled'
+import { useRunWords } from './use-run-words'
 
 interface CloseProps {
   draft: Draft
@@ -30,13 +30,14 @@ interface CloseProps {
   /** All dates as they are now. A supplement's own lines are only those that have changed. */
   dates: readonly Line[]
   eventIds: readonly string[]
+  way: Settlement['paidBy'] | undefined
+  onWay(way: Settlement['paidBy']): void
   onClosed(draft: Draft): void
 }
 
 /** Closes a draft, once the manager has chosen how it is paid, and ticked that its figures are right. */
-export function CloseForm({ draft, before, dates, eventIds, onClosed }: CloseProps) {
+export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed }: CloseProps) {
   const [ids] = useState(createTryIds)
-  const [way, setWay] = useState<Settlement['paidBy']>()
   const paidBy = draft.dueMinor === 0 ? 'transfer' : way
   const [checked, setChecked] = useState('')
   const [typed, setTyped] = useState({ username: '', pin: '' })
@@ -69,7 +70,7 @@ export function CloseForm({ draft, before, dates, eventIds, onClosed }: ClosePro
   const { isCancelled } = useCancelled()
   const coming = dates.find(line => !isCancelled(line) && Date.parse(line.starts ?? '') > now)
   const isLocked = useIsLocked('settlement')
-  const { timeZone } = useTelling()
+  const runWords = useRunWords()
   const promoters = promotersOf(draft.lines)
   // A change of the figures takes the tick away.
   const isChecked = checked === figures && !isLocked
@@ -78,7 +79,7 @@ export function CloseForm({ draft, before, dates, eventIds, onClosed }: ClosePro
   return (
     <div className="grid gap-2 border-line border-t pt-3 print:hidden">
       {coming && (
-        <Callout tone="warn" title={text.notBegun(runOf([coming], timeZone))}>
+        <Callout tone="warn" title={text.notBegun(runWords([coming]))}>
           {text.notBegunMore}
         </Callout>
       )}
@@ -86,7 +87,7 @@ export function CloseForm({ draft, before, dates, eventIds, onClosed }: ClosePro
         <Callout tone="warn" title={text.guaranteeOfCancelled} />
       )}
       {promoters.length > 1 && <Callout tone="warn" title={text.severalPromoters(promoters.join(', '))} />}
-      {draft.dueMinor !== 0 && <PaymentField {...{ draft, paidBy }} onPaidBy={setWay} />}
+      {draft.dueMinor !== 0 && <PaymentField {...{ draft, paidBy }} onPaidBy={onWay} />}
       {draft.dueMinor < 0 && paidBy === 'transfer' && <Callout tone="warn" title={text.bookedAtOnce} />}
       {isChecked && !paidBy && (
         <p role="status" className="text-warn">

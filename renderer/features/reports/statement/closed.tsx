@@ -11,7 +11,8 @@ import { moneyText } from '../rules/value-text'
 import { Signatures } from '../signatures'
 import { useTelling } from '../use-house'
 import type { Closed } from './draft-sheet'
-import { runOf, Sheet } from './sheet'
+import { Sheet } from './sheet'
+import { useRunWords } from './use-run-words'
 
 const titleOf = ({ number, supplement }: Draft) =>
   supplement > 0 ? text.supplement(number, supplement) : text.settlement(number)
@@ -24,6 +25,7 @@ interface ListProps {
 
 /** Everything that was closed, the highest number first. */
 export function ClosedList({ closed, changed, onOpen }: ListProps) {
+  const runWords = useRunWords()
   const { timeZone } = useTelling()
   if (closed.length === 0) return null
   return (
@@ -37,7 +39,7 @@ export function ClosedList({ closed, changed, onOpen }: ListProps) {
               className="flex min-h-8 w-full items-center gap-4 px-4 text-left hover:bg-hover/60 focus-visible:-outline-offset-2"
             >
               <span className="shrink-0 text-accent">{titleOf(own)}</span>
-              <span className="grow truncate text-ink-soft">{runOf(own.lines, timeZone)}</span>
+              <span className="grow truncate text-ink-soft">{runWords(own.lines)}</span>
               {own.supplement === 0 && changed.has(own.number) && (
                 <span className="shrink-0 text-warn">{text.changed}</span>
               )}

@@ -1,3 +1,4 @@
+import { useState } from 'react'
 import type { LastNumbers } from '#shared/drawers/last-numbers'
 import { type Draft, draftOf, hasNews, type Settlement } from '#shared/drawers/settlement'
 import { statementIn, statementQuestion } from '#shared/drawers/statement'
@@ -31,6 +32,8 @@ interface DraftProps {
 export function DraftSheet({ closed, eventIds, before, currency, typed, onClosed }: DraftProps) {
   const { pages: [page] = [], state, isOld } = useReports([statementQuestion(eventIds, currency)])
   const house = useTerminal(({ welcome }) => welcome?.venueName) ?? ''
+  // The form goes while a term is half typed.
+  const [way, onWay] = useState<Settlement['paidBy']>()
   if (!page) return <FailureCallout state={state} />
   const { settlements, last, letterhead } = closed
   const { sales, ...figures } = statementIn(page)
@@ -54,7 +57,7 @@ export function DraftSheet({ closed, eventIds, before, currency, typed, onClosed
           {lacksTerms && <p className="text-warn print:hidden">{text.terms[terms]}</p>}
           {!lacksTerms && !isOld && hasNews(draft) && (
             <PaperNumbersFirst>
-              <CloseForm {...{ draft, before, eventIds, onClosed }} dates={figures.now} />
+              <CloseForm {...{ draft, before, eventIds, way, onWay, onClosed }} dates={figures.now} />
             </PaperNumbersFirst>
           )}
         </Sheet>

@@ -11,9 +11,10 @@ import { statementText } from '../../../ui/text/later'
 import { marked } from '../rules/choices'
 import { useTelling } from '../use-house'
 import type { Run, Settled } from './runs'
-import { promotersOf, runOf } from './sheet'
+import { promotersOf } from './sheet'
 import { startOf } from './tables'
 import { useCancelled } from './use-cancelled'
+import { useRunWords } from './use-run-words'
 
 const text = statementText.choice
 /** How many productions are listed; typing finds the others. */
@@ -28,6 +29,7 @@ interface Ticks {
 
 /** The productions, to be ticked. Each opens into its dates. A ticked one stays listed, whatever is typed. */
 export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly Run[] }) {
+  const runWords = useRunWords()
   const [typed, setTyped] = useState('')
   const found = runs.filter(({ lines }) =>
     answersTo(typed, [lines[0]?.event, ...promotersOf(lines)].join(' ')),
@@ -39,7 +41,7 @@ export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly Run[] }) 
       <TextField label={text.label} placeholder={text.hint} value={typed} onValue={setTyped} />
       <div className={chosen.size > 0 ? 'max-h-44 overflow-y-auto' : 'max-h-[55vh] overflow-y-auto'}>
         {[...new Set([...found.slice(0, mostListed), ...ticked])].map(run => (
-          <RunRow key={run.productionId} run={run} {...ticks} />
+          <RunRow key={run.productionId} run={run} words={runWords(run.lines)} {...ticks} />
         ))}
         {found.length === 0 && <p className="text-ink-faint">{text.none}</p>}
         {found.length > mostListed && <p className="text-ink-faint">{text.more}</p>}
@@ -48,7 +50,14 @@ export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly Run[] }) 
   )
 }
 
-function RunRow({ run: { lines, due }, settled, changed, chosen, onChosen }: Ticks & { run: Run }) {
+function RunRow({
+  run: { lines, due },
+  words,
+  settled,
+  changed,
+  chosen,
+  onChosen,
+}: Ticks & { run: Run; words: string }) {
   const [isOpen, setOpen] = useState(false)
   const told = useTelling()
   const { markOf } = useCancelled()
@@ -64,7 +73,7 @@ function RunRow({ run: { lines, due }, settled, changed, chosen, onChosen }: Tic
     <div className="wrap-anywhere border-line border-t py-1">
       <div ref={ticked > 0 && !isOpen ? reveal : undefined}>
         <CheckBox
-          label={marked(runOf(lines, told.timeZone), lines.every(markOf) ? lines.map(markOf)[0] : undefined)}
+          label={marked(words, lines.every(markOf) ? lines.map(markOf)[0] : undefined)}
           checked={ticked > 0}
           onChecked={is => onChosen(is ? [...chosen, ...due] : without(lines))}
         />

@@ -54,3 +54,14 @@ export function dealOf([first = '']: readonly string[], runs: readonly Run[], se
   const run = runs.find(({ lines }) => lines.some(isFirst))
   return JSON.stringify([run?.productionId, run?.lines.find(isFirst)?.presenter, settled.get(first)?.number])
 }
+
+/** A settlement with a guarantee that has other dates of the chosen productions. A run's guarantee must not be paid twice. */
+export const guaranteedBeside = <Own extends Pick<Settlement, 'guaranteeMinor'>>(
+  chosen: readonly string[],
+  runs: readonly Run[],
+  settled: ReadonlyMap<string, Own>,
+): Own | undefined =>
+  runs
+    .filter(({ lines }) => lines.some(({ eventId }) => chosen.includes(eventId)))
+    .flatMap(({ lines }) => lines.map(({ eventId }) => settled.get(eventId)))
+    .find(own => own?.guaranteeMinor)

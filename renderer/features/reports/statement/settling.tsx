@@ -9,7 +9,7 @@ import { useChoices } from '../filter/use-choices'
 import { useAsked } from '../use-asked'
 import { type Closed, DraftSheet } from './draft-sheet'
 import { RunChoice } from './run-choice'
-import { dealOf, runsOf } from './runs'
+import { dealOf, guaranteedBeside, runsOf } from './runs'
 import { CostFields, TermsFields } from './terms-fields'
 import { blankTerms, type TypedTerms } from './typed-terms'
 
@@ -52,6 +52,7 @@ export function Settling({ closed, lines, currency, changed, isHidden, onClosed,
   const isTooMany = chosen.length > mostSettled
   const scope = chosen.length > 0 && !isTooMany && scopeOf(closed.settlements, chosen, currency)
   const deal = dealOf(chosen, runs, settled)
+  const guaranteed = scope && scope.before.length === 0 && guaranteedBeside(chosen, runs, settled)
   const typed = unsaved?.terms[deal] ?? blankTerms
   const onTyped = (next: TypedTerms) =>
     keep(before => ({ terms: { ...before?.terms, [deal]: next }, chosen }))
@@ -75,6 +76,7 @@ export function Settling({ closed, lines, currency, changed, isHidden, onClosed,
         <RunChoice {...{ runs, settled, changed, chosen }} onChosen={choose} />
         {scope && (
           <Card className="gap-3 p-3">
+            {guaranteed && <Callout tone="warn" title={text.guaranteedBefore(guaranteed.number)} />}
             {scope.before.length === 0 && <TermsFields {...fields} />}
             <CostFields
               {...fields}

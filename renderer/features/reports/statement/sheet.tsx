@@ -2,27 +2,17 @@ import type { ReactNode } from 'react'
 import type { Line, Sales } from '#shared/drawers/settlement'
 import { sum } from '#shared/orders/worth'
 import { Card } from '../../../ui/card'
-import { dayAndYear } from '../../../ui/dates'
-import { named } from '../../../ui/text'
 import { statementText } from '../../../ui/text/later'
 import { useTelling } from '../use-house'
 import { Sums, type SumsProps } from './sums'
 import { Dates, Prices } from './tables'
 import { useCancelled } from './use-cancelled'
+import { useRunWords } from './use-run-words'
 
 const text = statementText.sheet
 const distinct = (names: readonly string[]) => [...new Set(names)]
 
 export const promotersOf = (lines: readonly Line[]) => distinct(lines.flatMap(own => own.presenter || []))
-
-/** The names of the productions, with the first and the last day. */
-export function runOf(lines: readonly Line[], timeZone: string): string {
-  const starts = lines.flatMap(own => own.starts ?? []).sort()
-  const days = [...starts.slice(0, 1), ...starts.slice(-1)].map(start => dayAndYear(start, timeZone))
-  return [...distinct(lines.map(own => named(own.event))), distinct(days).join(' – ')]
-    .filter(Boolean)
-    .join(', ')
-}
 
 interface SheetProps extends SumsProps {
   house: string
@@ -38,6 +28,7 @@ export function Sheet({ house, letterhead, sales, children, ...sums }: SheetProp
   const { of, before } = sums
   const told = useTelling(of.currency)
   const { lines } = before[0] ?? of
+  const runWords = useRunWords()
   const { markOf, takenBackOf } = useCancelled()
   const cancelled = of.lines.filter(markOf)
   const promoters = promotersOf(lines).join(', ')
@@ -46,7 +37,7 @@ export function Sheet({ house, letterhead, sales, children, ...sums }: SheetProp
       <div className="wrap-anywhere grid grid-cols-2 gap-6">
         <div>
           {promoters && <p className="text-panel">{text.to(promoters)}</p>}
-          <p>{runOf(lines, told.timeZone)}</p>
+          <p>{runWords(lines)}</p>
           <p className="text-ink-soft">{statementText.dates(lines.length)}</p>
         </div>
         <div className="text-right">
@@ -57,7 +48,7 @@ export function Sheet({ house, letterhead, sales, children, ...sums }: SheetProp
       {cancelled.length > 0 && (
         <p className="font-semibold text-warn">
           {statementText.cancelled(
-            cancelled.length > 1 ? statementText.dates(cancelled.length) : runOf(cancelled, told.timeZone),
+            cancelled.length > 1 ? statementText.dates(cancelled.length) : runWords(cancelled),
             sum(cancelled.map(takenBackOf)),
           )}
         </p>

@@ -3,7 +3,8 @@ import { changedSettlements, draftOf, lineOf, type Settlement } from '#shared/dr
 import type { Terms } from '#shared/drawers/terms'
 import { isGuaranteePaid, stepsToDue } from './calculation'
 import { placesIn } from './places'
-import { dealOf, runsOf } from './runs'
+import { runInWords } from './run-words'
+import { dealOf, guaranteedBeside, runsOf } from './runs'
 import { blankTerms, readTerms, type TypedTerms } from './typed-terms'
 
 const read = (typed: Partial<TypedTerms>) => readTerms({ ...blankTerms, ...typed }, 'EUR')
@@ -115,4 +116,28 @@ it('counts a carer’s ticket as free', () => {
     comps: 1,
     unsold: 2,
   })
+})
+
+it('names a production once, also if a cancelled date has kept an old name', () => {
+  const [tale, gala] = [{ name: 'A Tale' }, { name: 'Gala' }]
+  const productionOf = new Map(Object.entries({ a: tale, b: tale, c: gala }))
+  const words = (...names: string[]) =>
+    runInWords(
+      names.map((event, n) => ({ eventId: 'abc'.charAt(n), event, starts: null })),
+      productionOf,
+      'UTC',
+    )
+  expect([words('A Tale', 'The Tale', 'Gala'), words('Tale', 'The Tale')]).toEqual([
+    'A Tale, Gala',
+    'The Tale',
+  ])
+})
+
+it('finds a guarantee that was settled for other dates of the chosen production', () => {
+  const settled = new Map([['a', { number: 3, guaranteeMinor: 500_00 }]])
+  const runs = [
+    { productionId: 'run', lines: [line('a'), line('b')], due: ['b'] },
+    { productionId: 'other', lines: [line('c')], due: ['c'] },
+  ]
+  expect(['b', 'c'].map(id => guaranteedBeside([id], runs, settled)?.number)).toEqual([3, undefined])
 })

@@ -112,6 +112,7 @@ export const productionText: Catalogue['productionText'] = {
   times: {
     title: 'Verkaufszeiten',
     differs: 'Je nach Termin verschieden. Eine Eingabe gilt für alle.',
+    noneTook: 'Nichts wurde geändert: Jeder Verkauf würde vor seinem Beginn enden. Prüfen Sie Tag und Jahr.',
     noMinutes: 'Minuten, etwa 60, oder -15 für nach dem Beginn.',
     skipped: n =>
       `${counted(n, 'Vorstellung behält', 'Vorstellungen behalten')} die alten Zeiten, weil der Verkauf sonst vor seinem Beginn endet.`,

@@ -35,6 +35,10 @@ export const typingText: Catalogue['typingText'] = {
     'no-effect': words => `„${words}“ bewirkt hier nichts.`,
     'no-such-row': row => `Reihe ${row} ist noch nicht gezeichnet.`,
     'row-or-seat': n => `Schreiben Sie „ohne Reihe ${n}“ oder „ohne Platz ${n}“.`,
+    'name-or-count': digits =>
+      `„${digits}“ kann eine Zahl sein oder zwei. Setzen Sie einen Doppelpunkt hinter den Namen.`,
+    'seat-or-count': words =>
+      `„${words}“ kann ein Platz sein oder so viele. Nennen Sie die Plätze, etwa 1-2 oder Platz 2.`,
     'several-boxes': _ => 'Geben Sie jeder Loge eine eigene Zeile, etwa Loge 1: 4 Plätze.',
     'empty-section': name => `„${name}“ beginnt einen Block, aber es folgen keine Plätze.`,
     unknown: words => `„${words}“ ist unbekannt.`,
@@ -79,6 +83,7 @@ export const typingText: Catalogue['typingText'] = {
     level: 'ebene|etage',
     door: 'tür|eingang',
     grade: 'güte',
+    severalMarks: 'rollstühle|rollstuhlplätze|hausplätze|dienstplätze',
     wheelchair: 'rollstuhl|rollstühle|rollstuhlplatz|rollstuhlplätze',
     companions: 'begleitung|begleitplatz|begleitplätzen|begleitperson',
     restrictedView: 'eingeschränkte sicht|sicht eingeschränkt|sichtbehindert|sichteinschränkung',

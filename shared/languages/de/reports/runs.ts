@@ -34,6 +34,7 @@ export const runsText: Catalogue['runsText'] = {
     totals: (figure, now, then) => `${figure}: ${now} gegenüber ${then}.`,
     against: 'gegen',
     noComparison: 'Kein Vergleich',
+    noneAlike: 'Keine frühere Produktion hat diesen Namen oder diese Art. Wählen Sie eine zum Vergleich.',
     isFirst: 'Keine frühere Produktion hat Tickets verkauft, daher gibt es keinen Vergleich.',
     otherCurrency: currency => `Die andere wurde in ${currency} verkauft, daher wird kein Geld verglichen.`,
   },

@@ -81,6 +81,8 @@ export const statementText: Catalogue['statementText'] = {
     'Die Verkäufe haben sich seither geändert. Gehen Sie zurück, und kreuzen Sie die Termine für einen Nachtrag an.',
   cancelled: (event, tickets) =>
     `${event}: abgesagt, ${counted(tickets, 'Ticket', 'Tickets')} zurückgenommen.`,
+  guaranteedBefore: n =>
+    `Abrechnung ${n} über andere Termine dieser Produktion enthielt schon eine Garantie.`,
   guaranteeOfCancelled: 'Die Garantie zählt trotz der Absage voll. Prüfen Sie, ob sie geschuldet ist.',
   notBegun: event => `${event} hat noch nicht begonnen.`,
   notBegunMore: 'Wenn Sie jetzt abrechnen, brauchen spätere Verkäufe und Erstattungen einen Nachtrag.',

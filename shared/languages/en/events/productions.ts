@@ -119,6 +119,7 @@ export const productionText = {
   times: {
     title: 'Sale times',
     differs: 'Differs by date. Type here to set it for all.',
+    noneTook: 'Nothing was changed: every sale would close before it opens. Check the day and its year.',
     noMinutes: 'Minutes, such as 60, or -15 for after the start.',
     skipped: (n: number) =>
       `${performances(n)} kept the old times, since the sale would close before it opens.`,

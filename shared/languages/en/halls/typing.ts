@@ -37,6 +37,9 @@ export const typingText = {
     'no-such-row': (row: string) => `row ${row} is not drawn yet.`,
     'row-or-seat': (n: string) => `say “without row ${n}” or “without seat ${n}”.`,
     'several-boxes': (_: string) => 'give each box a line of its own, such as Box 1: 4 seats.',
+    'name-or-count': (digits: string) => `“${digits}” may be one number or two. Type a colon after the name.`,
+    'seat-or-count': (words: string) =>
+      `“${words}” may be one seat, or so many. Name the seats, such as 1-2, or seat 2.`,
     'empty-section': (name: string) => `“${name}” begins a section, but no seats follow.`,
     unknown: (words: string) => `“${words}” is not understood.`,
     'row-order': (rows: string) => `the rows ${rows} do not follow each other.`,
@@ -84,6 +87,7 @@ export const typingText = {
     door: 'door|entrance',
     grade: 'grade',
     wheelchair: 'wheelchair|wheelchairs|wheelchair space|wheelchair spaces',
+    severalMarks: 'wheelchairs|wheelchair spaces|house seats',
     companions: 'companion|companions|a companion',
     restrictedView: 'restricted view|restricted|obstructed view',
     removable: 'removable',

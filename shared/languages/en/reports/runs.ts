@@ -28,6 +28,7 @@ export const runsText = {
     totals: (figure: string, now: string, then: string) => `${figure}: ${now} against ${then}.`,
     against: 'against',
     noComparison: 'No comparison',
+    noneAlike: 'No earlier production has this name or type. Choose one to compare it with.',
     isFirst: 'No earlier production has sold tickets, so there is nothing to compare.',
     otherCurrency: (currency: string) => `The other one was sold in ${currency}, so money is not compared.`,
   },

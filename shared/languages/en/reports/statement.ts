@@ -79,6 +79,8 @@ export const statementText = {
   needsSupplement: 'Its sales have changed since. Go back, and tick its dates to close a supplement.',
   cancelled: (event: string, tickets: number) =>
     `${event}: cancelled, ${counted(tickets, 'ticket')} taken back.`,
+  guaranteedBefore: (n: number) =>
+    `Settlement ${n}, for other dates of this production, had a guarantee already.`,
   guaranteeOfCancelled: 'The guarantee counts in full, in spite of the cancellation. Check that it is owed.',
   notBegun: (event: string) => `${event} has not begun yet.`,
   notBegunMore: 'If you settle now, later sales and refunds need a supplement.',

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import type { Production } from '#shared/events/productions'
 import { useTimeZone } from '../../../../stores/terminal'
 import { terminal } from '../../../../transport'
@@ -27,11 +27,15 @@ export function TimesCard({ production, onChanged }: { production: Production; o
     typedTimesOf(dates, timeZone),
   )
   const [skipped, setSkipped] = useState<string[]>([])
+  /** No date took the times. They then stay in the fields, which show how they were read. */
+  const isRefused = useRef(false)
   const { state, run } = useAction(async () => {
     const times = changedTimes(seen, draft, timeZone)
-    setSkipped((await terminal.events.timeProduction({ productionId, times })).skipped)
+    const { skipped } = await terminal.events.timeProduction({ productionId, times })
+    setSkipped(skipped)
+    isRefused.current = skipped.length >= dates.length
     await onChanged()
-    forget()
+    if (!isRefused.current) forget()
   })
   const field = (name: keyof TypedTimes, ifEmpty: string) => ({
     name,
@@ -45,7 +49,7 @@ export function TimesCard({ production, onChanged }: { production: Production; o
       title={text.title}
       aside={<p className="text-ink-soft">{productionText.performances(dates.length)}</p>}
       findProblems={() => timesProblems(draft, timeZone)}
-      onSave={run}
+      onSave={async () => (await run()) && !isRefused.current}
     >
       {problems => (
         <>
@@ -71,7 +75,10 @@ export function TimesCard({ production, onChanged }: { production: Production; o
           />
           {skipped.length > 0 && (
             <div className="col-span-2">
-              <Callout tone="warn" title={text.skipped(skipped.length)}>
+              <Callout
+                tone="warn"
+                title={skipped.length < dates.length ? text.skipped(skipped.length) : text.noneTook}
+              >
                 {skipped
                   .slice(0, namedAtMost)
                   .map(start => whenOf({ start }, timeZone))

@@ -1,0 +1,15 @@
+import { useMemo } from 'react'
+import type { Line } from '#shared/drawers/settlement'
+import { useTimeZone } from '../../../stores/terminal'
+import { useChoices } from '../filter/use-choices'
+import { runInWords } from './run-words'
+
+/** `runInWords` with the house's productions. */
+export function useRunWords(): (lines: readonly Line[]) => string {
+  const { productions } = useChoices()
+  const timeZone = useTimeZone()
+  return useMemo(() => {
+    const productionOf = new Map(productions.flatMap(own => own.dates.map(({ eventId }) => [eventId, own])))
+    return lines => runInWords(lines, productionOf, timeZone)
+  }, [productions, timeZone])
+}

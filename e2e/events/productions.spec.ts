@@ -95,6 +95,7 @@ test(
       ).toBeVisible()
       await search.fill('hamlet ii')
       await page.getByRole('option', { name: 'All dates, prices and sales' }).click()
+      await expect(page.getByText('Adding up…')).toBeHidden()
       await field('Sale opens').fill('26 Dec 2099 10:00')
       await page.keyboard.press('Enter')
       await expect(page.getByText(/^Nothing was changed/)).toBeVisible()

@@ -11,6 +11,9 @@ const dayParts: readonly [string, number, number][] = [
 /** The source of a regular expression for any of those words. */
 export const dayPart = `(?:in the )?(?:${dayParts.map(([words]) => words).join('|')})`
 
+/** The source of a regular expression for twelve o'clock in words. */
+export const noon = '(?:12(?:[:.]00)?\\s*(?:uhr\\s*)?)?(?<!\\p{L})(?:noon|midday|mittags)'
+
 /** Hardly anything begins before this hour, so `7.30` more likely means the evening. */
 const firstUsualHour = 9
 

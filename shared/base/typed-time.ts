@@ -1,4 +1,4 @@
-import { type ClockTime, clockTime, dayPart, isDoubtful } from './clock-time'
+import { type ClockTime, clockTime, dayPart, isDoubtful, noon } from './clock-time'
 
 /* Reads dates and times as people type them. Input and output, such as `2026-12-26T19:00`, are in the venue's time. */
 
@@ -48,6 +48,7 @@ export function readMoment(typed: string, now: string, before = ''): Reading | u
     .trim()
     .toLowerCase()
     .replace(/\s+/g, ' ')
+    .replace(new RegExp(`${noon}$`, 'u'), '12:00')
     .replace(/(?<![\d.])(\d\d?)\.(\d\d ?[ap]\.?m)/, '$1:$2')
   const [today, old] = [dayOf(now), dayOf(before)]
   if (!today || text === '') return undefined

@@ -1,4 +1,4 @@
-import { type ClockTime, clockTime, dayPart } from '../base/clock-time'
+import { type ClockTime, clockTime, dayPart, noon } from '../base/clock-time'
 import type { CalendarDay, Turn } from './date-pattern'
 
 /* Splits a typed pattern of dates into its words. It reads English and German, whatever the screen's language is. */
@@ -64,6 +64,7 @@ const meanings: [string, (((parts: Parts) => Meaning) | Lead)?][] = [
     `(?<which>${nth}(?:\\s*(?:and|und|[&+,])\\s*${nth})*)\\s*(?<name>${weekday})(?<month>\\s+${ofMonth})?`,
     asTurns,
   ],
+  [whole(noon), () => ({ is: 'time', time: '12:00' })],
   [`(?<part>${dayPart})\\s+(?:at |um )?${clock}(?:${half})?(?![\\d:])`, asTime],
   // In `matinees Thu and Sat 2.30pm`, the time says it all.
   [`${whole(dayPart)}(?=\\s+${weekday}\\D*\\d[\\d.:]*\\s*pm)`],

@@ -113,5 +113,6 @@ export const salesReports = {
     tax: sum('taxInTickets', 'money'),
     net: sum('net', 'money'),
     adjustments: { ...sum('adjustments', 'money'), isRare: true, follows: 'discounts' },
+    priceKey: id('priceId'),
   },
 } as const

@@ -13,11 +13,16 @@ interface Run {
 }
 
 const runs = {
-  'by-production': { of: 'by-event', others: { sold: 'any_value(share_sold)' }, order: 'sum(own.net) DESC' },
+  'by-production': {
+    of: 'by-event',
+    others: { sold: 'any_value(share_sold)', dates: 'any_value(whole_run)' },
+    order: 'sum(own.net) DESC',
+  },
   'tickets-by-production': {
     of: 'by-ticket-type',
     others: {
       priceKey: 'substr(own.priceKey, length(own.eventId) + 1)',
+      dates: 'any_value(whole_run)',
       ticket: 'min(own.ticket)',
       price: 'min(own.price)',
     },
@@ -47,7 +52,7 @@ const naming = {
 }
 
 const productions = `
-  SELECT production_id, arg_min(name, starts_at) AS title,
+  SELECT production_id, arg_min(name, starts_at) AS title, count(*) FILTER (status <> 'draft' OR sold.sold > 0) AS whole_run,
     sum(sold.sold) / nullif(sum(capacity) FILTER (status NOT IN ('cancelled', 'draft') OR sold.sold > 0), 0) AS share_sold
   FROM chosen_events LEFT JOIN house USING (event_id) LEFT JOIN sold USING (event_id) GROUP BY production_id`
 

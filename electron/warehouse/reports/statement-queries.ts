@@ -22,7 +22,8 @@ const takings = 'paid_minor + due_minor - fee_minor'
 export const statementQueries = {
   settlement: `${settled}
     SELECT coalesce(any_value(name), split_part(price_key, ':', 2)), any_value(price), sum(tickets), sum(listed), sum(comps),
-      sum(discounts), sum(fees), sum(gross), sum(tax), sum(gross - fees - tax), sum(gross - fees - listed - discounts)
+      sum(discounts), sum(fees), sum(gross), sum(tax), sum(gross - fees - tax), sum(gross - fees - listed - discounts),
+      price_key
     FROM settled LEFT JOIN ticket_types ON type_key = settled.event_id || ':' || split_part(price_key, ':', 2)
     WHERE settled.event_id = $eventId GROUP BY price_key ORDER BY 1, 4 DESC, 2`,
   statement: `${settled}

@@ -136,6 +136,24 @@ it('counts the running totals by days before the first night', async () => {
   expect(last).toMatchObject({ days, sold: 6, full: 6 / 49, sales: 56_01 })
 })
 
+it('counts the tickets of a cancelled date as no share of the places, also before they went back', async () => {
+  const { connection } = house.till
+  const { key = '', value = '{}' } = (await connection.get(keyspace.event.key('sat'))) ?? {}
+  const store = (text: string) =>
+    connection.txn({ compare: [], success: [put(key, text)] }).then(house.caughtUp)
+  await store(JSON.stringify({ ...JSON.parse(value), status: 'cancelled' }))
+  const last = (await read('run-pace')).at(-1)
+  await store(value)
+  expect(last).toMatchObject({ sold: 6, full: 5 / 35 })
+})
+
+it('opens the orders behind each price of a date’s takings', async () => {
+  const rows = await read('settlement', { eventId: 'fri' })
+  expect(rows).toHaveLength(2)
+  for (const { priceKey, tickets } of rows)
+    expect(await read('by-order', { priceKey: String(priceKey) })).toMatchObject([{ tickets }])
+})
+
 it('adds up zones and weekdays across different plans, with a standing area as one zone', async () => {
   expect(await read('run-zones')).toMatchObject([
     { zone: 'Front', capacity: 15, sold: 4, full: 4 / 15, average: 16_67, potential: 300_00 },

@@ -47,9 +47,12 @@ export const yieldQueries = {
     FROM ${eachDate} LEFT JOIN (SELECT event_id, count(*) AS reserved FROM reservations GROUP BY ALL) USING (event_id)
     GROUP BY event_id, starts_at, status ORDER BY starts_at, event_id`,
   'run-pace': `${run}
-    SELECT production_id, day, first_night - day, sum(sold) OVER so_far, sum(sold) OVER so_far / nullif(places, 0),
+    SELECT production_id, day, first_night - day, sum(sold) OVER so_far, sum(of_played) OVER so_far / nullif(places, 0),
       sum(sales) OVER so_far
-    FROM (SELECT production_id, moved.day, ${sums} FROM moved JOIN run USING (event_id) GROUP BY ALL)
+    FROM (
+        -- A cancelled date has no places, so its tickets are no share of them.
+        SELECT production_id, moved.day, ${sums}, sum(if(${isPlayed}, sold, 0)) AS of_played
+        FROM moved JOIN run USING (event_id) GROUP BY ALL)
       JOIN (
         SELECT production_id, ${night('min')} AS first_night, sum(capacity) FILTER (${isPlayed}) AS places
         FROM run LEFT JOIN house USING (event_id) GROUP BY production_id) USING (production_id)

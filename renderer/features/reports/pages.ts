@@ -141,6 +141,7 @@ export const reportPages = planned({
     period: 'none',
     needsEvent: true,
     chart: { as: 'bars', by: ['ticket', 'price'], value: 'gross' },
+    leadsTo: { report: 'orders', by: { priceKey: 'priceKey' } },
   },
   'due-back': {
     shows: 'due-by-date',

@@ -33,7 +33,8 @@ export function useReports(questions: readonly ReportQuestion[]) {
   const isWaiting = !isAnswered && state.status !== 'failed'
   const answered: readonly ReportQuestion[] = answer && !isAnswered ? JSON.parse(answer.questions) : questions
   return {
-    pages: answer?.pages,
+    // Under a failure, the answers to other questions would pass for these.
+    pages: isAnswered || isWaiting ? answer?.pages : undefined,
     answered,
     state,
     again,

@@ -93,6 +93,8 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
       (startsWithRows(text) || startsWithRule(text) ? null : heading.exec(text))
     const isName =
       named !== null && !rowsAndColon.test(text) && !(startsWithRows(text) && /\d\s|-/.test(named[0]))
+    const [, bare, aside = ''] = (isName && /^(.+?)\s*\((.+)\)\s*$/.exec(named[1] ?? '')) || []
+    if (bare && startsWithRule(aside)) return `${readStart(text.replace(`(${aside})`, ''), line)}, ${aside}`
     if (isName) line.heading = named[1]?.trim() ?? ''
     const rest = (isName ? text.slice(named[0].length) : text).trim()
     const [all, first = '', last = first] = (startsWithRows(rest) && rows.exec(rest)) || []

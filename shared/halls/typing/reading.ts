@@ -28,6 +28,8 @@ export interface LineProblem {
     | 'several-boxes'
     | 'name-or-count'
     | 'seat-or-count'
+    | 'one-door'
+    | 'rows-in-box'
   what: string
 }
 
@@ -77,6 +79,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     const { heading, standing, level, door, side } = line
     if (line.isStageless) hall.hasStage = false
     if (heading && heading.length > 80) return { kind: 'unknown', what: heading }
+    if (line.hasSeveralDoors) return { kind: 'one-door', what: line.phrases.get('hasSeveralDoors') ?? '' }
     if (standing !== undefined) {
       if (line.mayBeCount) return { kind: 'name-or-count', what: line.mayBeCount }
       if (standing < 1 || standing > 1_000_000) return { kind: 'too-many', what: '' }
@@ -93,6 +96,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     if (!rows && (line.seats || (!heading && changesSeats(line)))) return { kind: 'no-rows', what: '' }
     if (!rows && !heading) return noEffect(idleIn(line, 'alone'))
     section ??= sectionNamed(hall, usual.section, number)
+    if (line.rows && hasRow(section, noRow)) return { kind: 'rows-in-box', what: section.name }
     Object.assign(section, level && { level }, side && { side })
     if (rows) return readRows(section, rows, hasRow(section, rows[0]) ? withObstacleForSeats(line) : line)
     Object.assign(section, door && { door }, line.zoneName && { zoneName: line.zoneName })

@@ -36,6 +36,7 @@ export interface Said extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFo
   zoneName?: string
   special?: Pick<PlanSeat, 'kind' | 'viewNote'>
   hasCompanions?: true
+  hasSeveralDoors?: true
 }
 export type Topic = keyof Said
 
@@ -75,6 +76,11 @@ export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'openin
       [any('without') + list(span), text => ({ without: spansOf(text) })],
       [any('zone') + untilComma(60), zoneName => ({ zoneName })],
       [any('level') + untilComma(40), level => ({ level })],
+      // `door 2, 4 seats` has one door.
+      [
+        `${any('door')}[\\s:]*[\\p{L}\\d]+(?:(?:\\s*[&+]\\s*|\\s+${any('and')}\\s+)(?:\\d+|${letter})|\\s*,\\s*\\d+$)`,
+        () => ({ hasSeveralDoors: true }),
+      ],
       [`${any('door')}[\\s:]*([^\\s,;\\u{10000}-\\u{10ffff}]{1,20})`, door => ({ door })],
       [`${any('grade')}\\s*([1-5])(?!\\d)`, grade => ({ grade: Number(grade) })],
       says('wheelchair', { special: { kind: 'wheelchair' } }),
@@ -91,7 +97,7 @@ export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'openin
       [`(${any('upstairs')})`, floor => ({ level: floor.replace(/^./, first => first.toUpperCase()) })],
       [`(${span})\\s*${any('missing')}(?=\\s*(?:$|[,;(]))`, text => ({ withoutSeats: [spanOf(text)] })],
       [`(${span})`, text => ({ seats: [spanOf(text)] })],
-      [`${any('filler')}|${any('has')}|${any('seats')}|${any('and')}`, () => ({})],
+      [`${any('filler')}|${any('has')}|${any('seats')}|${any('and')}|[&+]`, () => ({})],
       says('left', { side: 'left' }),
       says('right', { side: 'right' }),
     ],

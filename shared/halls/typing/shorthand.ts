@@ -14,6 +14,11 @@ export function shorthandOf(any: (name: keyof Vocabulary) => string) {
     `^([^,:]+:\\s*)?([1-9]|1\\d|2[0-6])\\s+${any('rows')}\\s+${any('of')}\\s*(\\d.*)$`,
     'iu',
   )
+  const label = '(?:[a-z]|aa|bb|cc|dd)(?:-[a-z]{1,2})?'
+  const someRows = new RegExp(
+    `^(?:${any('rows')}\\s*)?(${label}(?:${and}${label})+)\\s+([\\p{L}\\d].*)$`,
+    'iu',
+  )
   const seat = '[a-z]{1,2}\\d+(?:-[a-z]{0,2}\\d+)?'
   const seatList = new RegExp(`^(${seat}(?:${and}${seat})*)\\s+(\\p{L}.*)$`, 'iu')
   const leftOut = new RegExp(
@@ -21,10 +26,12 @@ export function shorthandOf(any: (name: keyof Vocabulary) => string) {
     'iu',
   )
   return {
-    /** `A 10, B 12 curved` and `10 rows of 14` */
+    /** `A 10, B 12 curved`, `A and C zone Front` and `10 rows of 14` */
     rows(text: string): string[] | undefined {
       const [, name = '', count, seats] = block.exec(text) ?? []
       if (count) return [`${name}A-${String.fromCharCode(64 + Number(count))} ${seats}`]
+      const [, labels, rest] = someRows.exec(text) ?? []
+      if (labels) return itemsOf(labels).map(item => `${item} ${rest}`)
       const [, heading = '', list, ofAll = ''] = rowList.exec(text) ?? []
       return list ? itemsOf(list).map(item => heading + item + ofAll) : undefined
     },

@@ -148,6 +148,10 @@ it.each([
   ['Yard: 80-100 standing', 'unknown', 100],
   ['C 1-4\nC 2 wheelchairs', 'seat-or-count', 4],
   ['B 1-8\nB 6 house seats', 'seat-or-count', 8],
+  ['A 4\nCircle: door 1 and 2', 'one-door', 4],
+  ['A 4\nCircle: door 1, 2', 'one-door', 4],
+  ['A 1-10 door 1 & 12', 'one-door', 0],
+  ['Stalls: 40 seats\nA-D 1-10', 'rows-in-box', 40],
   ['Floor: 0 standing', 'too-many', 0],
 ])('says what is wrong with “%s”, and draws the rest', (text, kind, places) => {
   const { plan, problems } = type(text)
@@ -169,6 +173,13 @@ it.each([
   ['Yard: door 2, 300 standing', 'Yard', 300],
 ])('reads %j as %s with %i places', (text, name, capacity) => {
   expect(type(text)).toMatchObject({ problems: [], plan: { standing: [{ name, capacity }] } })
+})
+
+it('takes a door from the brackets after a section’s name, and leaves other brackets in it', () => {
+  expect(type('Circle (door 3):\nA 4\nSlips (north): A 2')).toMatchObject({
+    problems: [],
+    plan: { sections: [{ name: 'Circle', door: '3' }, { name: 'Slips (north)' }] },
+  })
 })
 
 it('sets boxes beside the stalls, one behind the other', () => {
@@ -239,6 +250,9 @@ it.each([
     'A 10 aisle in the middle, odd left\nB 12 aisle in the middle, odd left',
   ],
   ['B 8\nB6 house seats', 'B 8\nB seat 6 house seats'],
+  ['A-C 4\nA and C press', 'A-C 4\nA press\nC press'],
+  ['rows A, B-C 1-4', 'A-C 4'],
+  ['A 8\nA 5 & 6 press', 'A 8\nA 5-6 press'],
   ['A 1-20, no 13', 'A 1-12, 14-20'],
   ['10 rows of 14, curved', 'A-J 14 curved'],
   ['3 Reihen mit je 8 Plätzen', 'A-C 8'],

@@ -12,7 +12,7 @@ import { TypedDay } from '../../../ui/typed-day'
 import { readTyped } from '../../../ui/typed-moment'
 import type { Problems } from '../problems'
 import { DateGrid, type GridDate, withKeys } from './date-grid'
-import { isDay, questionOf, type Series } from './series'
+import { isDay, type Series } from './series'
 import { WeekPicker } from './week-picker'
 import { writePattern } from './write-pattern'
 
@@ -28,11 +28,13 @@ interface DatesCardProps {
   earlier: number | undefined
   /** The form says when the sale opens. */
   hasOpening: boolean
+  doubt: string | undefined
   onSeries(series: Series): void
 }
 
 /** The pattern of a production's dates, typed or clicked, and the dates that it makes. */
-export function DatesCard({ series, dates, problems, today, earlier, hasOpening, onSeries }: DatesCardProps) {
+export function DatesCard(props: DatesCardProps) {
+  const { series, dates, problems, doubt, today, earlier, hasOpening, onSeries } = props
   const pattern = readPattern(series.pattern)
   const isRead = !('problem' in pattern)
   const set = (part: Partial<Series>) => onSeries({ ...series, ...part })
@@ -73,7 +75,7 @@ export function DatesCard({ series, dates, problems, today, earlier, hasOpening,
           value={series.pattern}
           onValue={typed => set({ pattern: typed })}
           error={problems.pattern}
-          hint={isRead ? text.example : <span className="text-warn">{questionOf(pattern)}</span>}
+          hint={doubt ? <span className="text-warn">{doubt}</span> : text.example}
           maxLength={1_000}
           spellCheck={false}
           autoFocus

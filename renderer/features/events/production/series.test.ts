@@ -141,3 +141,13 @@ describe('a new date', () => {
     })
   })
 })
+
+it('points out an exception that lies outside the run', () => {
+  const idle = (not: string) => of({ pattern: `daily 19:30, not ${not}`, until: '2026-12-26' }).idleException
+  expect(['16 Mar', '24 to 26 Dec', '5 to 9 Dec', 'on the 30th'].map(idle)).toEqual([
+    '2027-03-16',
+    undefined,
+    undefined,
+    undefined,
+  ])
+})

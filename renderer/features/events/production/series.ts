@@ -84,12 +84,21 @@ function timeNotPlayed({ week, also, not }: DatePattern, dates: readonly string[
   })[0]
 }
 
+/** The first day of an exception that names days of which none is in the run. That is often a slip. */
+function exceptionOutside({ not }: DatePattern, beginning: string, end: string): string | undefined {
+  return not.flatMap(dated => {
+    if (!('from' in dated) || !dated.from.month || covers(dated, beginning, beginning)) return []
+    const day = dayNamed(dated.from, beginning)
+    return day < beginning || day > end ? day : []
+  })[0]
+}
+
 /** The dates of a series on the venue's clock, the dropped ones included, or why it has none. Past times are left out. */
 export function datesIn(
   series: Series,
   nowMs: number,
   timeZone: string,
-): { dates: string[]; problems: Problems } {
+): { dates: string[]; problems: Problems; idleException?: string | undefined } {
   const { first } = series
   const pattern = readPattern(series.pattern)
   const last = 'problem' in pattern || !isDay(first) ? '' : lastNamed(pattern, first)
@@ -124,7 +133,9 @@ export function datesIn(
   const isLeftOut = pattern.also.some(
     dated => !dates.some(date => covers(dated, date.slice(0, 10), beginning)),
   )
-  return isLeftOut ? { dates: [], problems: { pattern: text.dateOutside } } : { dates, problems: {} }
+  if (isLeftOut) return { dates: [], problems: { pattern: text.dateOutside } }
+  const end = isDay(until) ? until : pattern.until ? dayNamed(pattern.until, beginning) : (dates.at(-1) ?? '')
+  return { dates, problems: {}, idleException: exceptionOutside(pattern, beginning, end) }
 }
 
 /**

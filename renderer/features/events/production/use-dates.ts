@@ -4,6 +4,7 @@ import { isSameName } from '#shared/events/house-lists'
 import type { Scheduled } from '#shared/events/make-events'
 import { overlapsOf } from '#shared/events/schedule'
 import { useTimeZone } from '../../../stores/terminal'
+import { longDay } from '../../../ui/dates'
 import { productionText } from '../../../ui/text/later'
 import type { EventDraft } from '../draft'
 import type { Problems } from '../problems'
@@ -56,6 +57,10 @@ export function useDates({ typed, series, schedule, original, hasSent }: DatesOp
     drafts: wanted.map(date => date.draft),
     dates,
     problems,
+    /** What to say of the pattern while it is typed. */
+    doubt: made?.idleException
+      ? text.dates.idleException(longDay(made.idleException, 'UTC'))
+      : series?.pattern.trim() && made?.problems.pattern,
     isProduction,
     earlier: namesake.productionId === undefined ? undefined : namesake.performances.length,
     hasOpening: typed.details.salesFrom !== '',

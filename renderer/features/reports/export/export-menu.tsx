@@ -107,9 +107,8 @@ export function ExportMenu(props: ExportMenuProps) {
       booksText.reports[pageName].question,
       [data.figure, house, when, cutOf(data), booksText.stamp(dayAndYear(at, told.timeZone))]
         .filter(Boolean)
-        .join(' · ') +
-        (legend ? `\n—— ${legend.now}     - - - ${legend.before}` : '') +
-        (legend?.target ? `     · · · ${legend.target}` : ''),
+        .join(' · '),
+      legend,
     )
   const { ticketcd: desktop } = window
   const keepPage = async ({ pageAsPdf }: DesktopBridge) => {

@@ -1,6 +1,7 @@
 import type { ChartData } from '../charts/chart-data'
 import { init } from '../charts/echarts'
-import { readLook } from '../charts/look'
+import type { LegendProps } from '../charts/legend'
+import { type Look, readLook } from '../charts/look'
 import { optionOf } from '../charts/options'
 
 /** In pixels; drawn at double resolution, for slides and paper. */
@@ -9,7 +10,12 @@ const headHeight = 72
 const margin = 24
 
 /** A chart as a picture that can be understood without the page it comes from. */
-export function pictureOf(data: ChartData, title: string, subtitle: string): Promise<Blob> {
+export function pictureOf(
+  data: ChartData,
+  title: string,
+  subtitle: string,
+  legend?: LegendProps,
+): Promise<Blob> {
   const look = readLook()
   const canvas = document.createElement('canvas')
   const chart = init(canvas, undefined, { ...size, renderer: 'canvas', devicePixelRatio: 2 })
@@ -36,6 +42,7 @@ export function pictureOf(data: ChartData, title: string, subtitle: string): Pro
     },
   })
   chart.getZr().flush()
+  if (legend) drawLegend(canvas, legend, look)
   return new Promise((resolve, reject) => {
     canvas.toBlob(blob => {
       chart.dispose()
@@ -43,4 +50,28 @@ export function pictureOf(data: ChartData, title: string, subtitle: string): Pro
       else reject(new Error('The browser made no picture of the chart'))
     }, 'image/png')
   })
+}
+
+/** A line under the subtitle, with a square of each series' colour. */
+function drawLegend(canvas: HTMLCanvasElement, legend: LegendProps, look: Look): void {
+  const pen = canvas.getContext('2d')
+  if (!pen) return
+  const scale = canvas.width / size.width
+  pen.setTransform(scale, 0, 0, scale, margin * scale, (margin + headHeight - 16) * scale)
+  pen.font = `12px ${look.font}`
+  pen.textAlign = 'left'
+  pen.textBaseline = 'middle'
+  const series = [
+    [legend.now, look.accent],
+    [legend.before, look.before],
+    [legend.target, look.target],
+  ] as const
+  for (const [name, colour] of series) {
+    if (!name) continue
+    pen.fillStyle = colour
+    pen.fillRect(0, -5, 10, 10)
+    pen.fillStyle = look.inkFaint
+    pen.fillText(name, 16, 0)
+    pen.translate(pen.measureText(name).width + 32, 0)
+  }
 }

@@ -18,10 +18,11 @@ export function shownIn(view: PlainReport, { rows: wanted, ...asked }: Asked) {
   const by = summed
     ? { productionId: 'productionId', ...('priceKey' in reports[name] && { priceKey: 'priceKey' }) }
     : ofDate
+  const ofOrders: Asked = period === 'none' ? { ...asked, period: 'everything' } : asked
+  const isToOrders = leadsTo && 'report' in leadsTo && leadsTo.report === 'orders'
   const rowLink = summed
     ? leadOf(name, { leadsTo: { report: view, by } }, { ...asked, rows: 'dates' })
-    : leadOf(name, reportPages[view], asked)
-  const ofOrders: Asked = period === 'none' ? { ...asked, period: 'everything' } : asked
+    : leadOf(name, reportPages[view], isToOrders ? ofOrders : asked)
   return {
     name,
     rows,

@@ -79,7 +79,7 @@ export function ClosedSheet(props: { of: Settlement; closed: Closed; hasChanged:
       <Sheet {...{ of, before, house, letterhead, sales }}>
         {of.movement !== undefined && <p className="text-ink-soft">{text.paidInCash(of.movement)}</p>}
         {of.paidBy === 'transfer' && of.dueMinor !== 0 && (
-          <p className="text-ink-soft">{text.paidByTransfer}</p>
+          <p className="text-ink-soft">{of.dueMinor > 0 ? text.paidByTransfer : text.receivedByTransfer}</p>
         )}
         <Signatures of={text.signatures} />
       </Sheet>

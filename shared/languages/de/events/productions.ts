@@ -24,6 +24,7 @@ export const productionText: Catalogue['productionText'] = {
     time: 'Uhrzeit',
     noTime: 'Geben Sie eine Uhrzeit ein, etwa 19:30.',
     grid: 'Die Termine',
+    idleException: day => `${day} liegt nicht in der Laufzeit; diese Ausnahme ändert nichts.`,
     gridHint: 'Klicken Sie auf einen Termin, um ihn auszulassen, oder nutzen Sie Pfeiltasten und Leertaste.',
     exists: 'Die Produktion hat diesen Termin schon.',
     overlaps: name => `Überschneidet sich mit ${name}`,

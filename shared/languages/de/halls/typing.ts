@@ -39,6 +39,10 @@ export const typingText: Catalogue['typingText'] = {
       `„${digits}“ kann eine Zahl sein oder zwei. Setzen Sie einen Doppelpunkt hinter den Namen.`,
     'seat-or-count': words =>
       `„${words}“ kann ein Platz sein oder so viele. Nennen Sie die Plätze, etwa 1-2 oder Platz 2.`,
+    'one-door': words =>
+      `Ein Ticket nennt eine Tür, nicht „${words}“. Geben Sie den Reihen oder Plätzen ihre: A-F Tür 1.`,
+    'rows-in-box': name =>
+      `„${name}“ hat schon Plätze ohne Reihe. Löschen Sie diese Platzzahl, oder beginnen Sie einen neuen Bereich.`,
     'several-boxes': _ => 'Geben Sie jeder Loge eine eigene Zeile, etwa Loge 1: 4 Plätze.',
     'empty-section': name => `„${name}“ beginnt einen Block, aber es folgen keine Plätze.`,
     unknown: words => `„${words}“ ist unbekannt.`,

@@ -97,6 +97,7 @@ export const statementText: Catalogue['statementText'] = {
   supplement: (number, supplement) => `Abrechnung ${number}, Nachtrag ${supplement}`,
   closedBy: (name, day) => `Abgeschlossen von ${name} am ${day}`,
   paidInCash: movement => `Bar am Tresor bezahlt, Geldbewegung ${movement}.`,
+  receivedByTransfer: 'Als per Überweisung erhalten gebucht.',
   paidByTransfer: 'Wird per Überweisung bezahlt.',
   back: 'Zurück',
   signatures: ['Für das Haus: Datum, Unterschrift', 'Für den Veranstalter: Datum, Unterschrift'],

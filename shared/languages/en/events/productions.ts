@@ -28,6 +28,7 @@ export const productionText = {
     time: 'Time',
     noTime: 'Type one time, such as 19:30.',
     grid: 'The dates',
+    idleException: (day: string) => `${day} is not in the run, so that exception changes nothing.`,
     gridHint: 'Click a date to leave it out, or choose it with the arrow keys and Space.',
     exists: 'The production has this date already.',
     overlaps: (name: string) => `Overlaps with ${name}`,

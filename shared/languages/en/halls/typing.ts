@@ -40,6 +40,10 @@ export const typingText = {
     'name-or-count': (digits: string) => `“${digits}” may be one number or two. Type a colon after the name.`,
     'seat-or-count': (words: string) =>
       `“${words}” may be one seat, or so many. Name the seats, such as 1-2, or seat 2.`,
+    'one-door': (words: string) =>
+      `a ticket names one door, not “${words}”. Give the rows or seats theirs: A-F door 1.`,
+    'rows-in-box': (name: string) =>
+      `“${name}” has seats without a row already. Delete that number of seats, or begin a new section.`,
     'empty-section': (name: string) => `“${name}” begins a section, but no seats follow.`,
     unknown: (words: string) => `“${words}” is not understood.`,
     'row-order': (rows: string) => `the rows ${rows} do not follow each other.`,

@@ -95,6 +95,7 @@ export const statementText = {
   supplement: (number: number, supplement: number) => `Settlement ${number}, supplement ${supplement}`,
   closedBy: (name: string, day: string) => `Closed by ${name} on ${day}`,
   paidInCash: (movement: number) => `Paid in cash at the safe, movement ${movement}.`,
+  receivedByTransfer: 'Booked as received by transfer.',
   paidByTransfer: 'To be paid by transfer.',
   back: 'Back',
   signatures: ['For the house: date, signature', 'For the promoter: date, signature'],

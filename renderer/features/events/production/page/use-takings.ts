@@ -1,4 +1,6 @@
+import { useEffect, useMemo } from 'react'
 import type { Production } from '#shared/events/productions'
+import { followReportingCopy, useReportingCopy } from '../../../../stores/reporting-copy'
 import { terminal } from '../../../../transport'
 import { useRead } from '../../../../ui/use-latest'
 
@@ -7,6 +9,10 @@ export type Takings = ReadonlyMap<unknown, number> | undefined
 
 export function useTakings(production: Production): Takings {
   const { productionId, dates } = production
+  // The first request opens the reporting copy, which answers only once it is made.
+  useEffect(followReportingCopy, [])
+  const isLive = useReportingCopy(({ phase }) => phase === 'live')
+  const version = useMemo(() => [production, isLive], [production, isLive])
   return useRead(async () => {
     const takings = new Map<unknown, number>()
     for (const currency of new Set(dates.map(date => date.currency))) {
@@ -16,5 +22,5 @@ export function useTakings(production: Production): Takings {
         takings.set(eventId, Number(net))
     }
     return takings
-  }, production).answer
+  }, version).answer
 }

@@ -56,6 +56,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
   const box = new RegExp(`^(${any('box')}\\s*\\S+?)[\\s:,]+(?=${seats})`, 'iu')
   const hasSoMany = new RegExp(`^\\s*${any('has')}\\s*\\d+(?!\\d|${to})`, 'iu')
   const soManyMarks = new RegExp(`^\\s+(?!1\\s)\\d+\\s+${any('severalMarks')}`, 'iu')
+  const total = new RegExp(`^${any('total')}`, 'iu')
   const several = new RegExp(
     `\\b${any('each')}|\\s(?:\\d+|[a-z])(?:${to}|\\s*[&+]\\s*|\\s+${any('and')}\\s+)(?:\\d+|[a-z])\\s*:`,
     'iu',
@@ -95,6 +96,10 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
       named !== null && !rowsAndColon.test(text) && !(startsWithRows(text) && /\d\s|-/.test(named[0]))
     const [, bare, aside = ''] = (isName && /^(.+?)\s*\((.+)\)\s*$/.exec(named[1] ?? '')) || []
     if (bare && startsWithRule(aside)) return `${readStart(text.replace(`(${aside})`, ''), line)}, ${aside}`
+    if (isName && total.test(named[1] ?? '')) {
+      line.unknown.push(text)
+      return ''
+    }
     if (isName) line.heading = named[1]?.trim() ?? ''
     const rest = (isName ? text.slice(named[0].length) : text).trim()
     const [all, first = '', last = first] = (startsWithRows(rest) && rows.exec(rest)) || []
@@ -124,7 +129,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
 
   const shorthand = shorthandOf(any)
   return typed => {
-    const text = typed.trim()
+    const text = shorthand.markLast(typed.trim())
     const short = text.length > lineLength ? '' : text
     const usual = (shorthand.rows(short) ?? [text]).map(read)
     const drawsRows = usual.every(({ seats, unknown }) => seats && unknown.length === 0)

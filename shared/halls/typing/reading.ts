@@ -29,6 +29,8 @@ export interface LineProblem {
     | 'name-or-count'
     | 'seat-or-count'
     | 'one-door'
+    | 'which-seats'
+    | 'area-twice'
     | 'rows-in-box'
   what: string
 }
@@ -83,7 +85,10 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     if (standing !== undefined) {
       if (line.mayBeCount) return { kind: 'name-or-count', what: line.mayBeCount }
       if (standing < 1 || standing > 1_000_000) return { kind: 'too-many', what: '' }
-      hall.standing.push({ name: heading || usual.standing, capacity: standing, door, level })
+      const name = heading || usual.standing
+      if (hall.standing.some(area => folded(area.name) === folded(name)))
+        return { kind: 'area-twice', what: name }
+      hall.standing.push({ name, capacity: standing, door, level })
       return noEffect(idleIn(line, 'standing'))
     }
     if (heading) section = sectionNamed(hall, heading, number)
@@ -114,6 +119,9 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     if (known && (!changesSeats(line) || aisles || line.isCurved || line.isCount))
       return { kind: 'row-twice', what: known.label }
     if (known && line.mayBeCount) return { kind: 'seat-or-count', what: line.mayBeCount }
+    // `A 1-10, 11-12 wheelchair`
+    if (!known && seats.length > 1 && (line.special || line.heldFor))
+      return { kind: 'which-seats', what: ends[0] }
     const undrawn = known ? undefined : draw(into, labels, line)
     if (undrawn) return undrawn
 

@@ -31,6 +31,8 @@ export function labelsFrom([first, last]: [string, string], without: string[]): 
  */
 export function wholeOf(spans: readonly Span[]): Span | undefined {
   if (spans.length < 2) return spans[0]
+  // `10, 12` is more likely two counts than two seats.
+  if (spans.length === 2 && spans.every(({ last }) => last === undefined)) return undefined
   const ends = spans.flatMap(({ first, last }) => (last === undefined ? first : [first, last]))
   const [first = 0, last = 0] = [ends[0], ends.at(-1)]
   const isOneWay = ends.slice(1).every((end, n) => (end - (ends[n] ?? 0)) * (last - first) > 0)

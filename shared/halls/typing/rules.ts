@@ -54,7 +54,13 @@ export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'openin
   const span = `\\d{1,6}(?:(?:\\s*[-–—]\\s*|\\s+${any('to')}\\s+)\\d{1,6})?(?!\\d)`
   const spansOf = (text: string) => itemsOf(text).map(spanOf)
   const letter = '\\p{L}(?![\\p{L}\\d])'
-  const untilComma = (most: number) => `[\\s:]*([^,;\\s][^,;\\u{10000}-\\u{10ffff}]{0,${most - 2}})`
+  // In `zone Front curved`, the name ends before the next phrase.
+  const nextPhrase = (['curved', 'aisleInMiddle', 'aislesAfter', 'oddLeft', 'oddRight', 'fromRight'] as const)
+    .map(any)
+    .concat(`${any('door')}\\s*\\d`)
+    .join('|')
+  const untilComma = (most: number) =>
+    `[\\s:]*([^,;\\s](?:(?!\\s(?:${nextPhrase}))[^,;\\u{10000}-\\u{10ffff}]){0,${most - 2}})`
   const says = (name: keyof Vocabulary, said: Said): Rule => [any(name), () => said]
   return {
     opening: [

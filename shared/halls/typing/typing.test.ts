@@ -152,6 +152,11 @@ it.each([
   ['A 4\nCircle: door 1, 2', 'one-door', 4],
   ['A 1-10 door 1 & 12', 'one-door', 0],
   ['Stalls: 40 seats\nA-D 1-10', 'rows-in-box', 40],
+  ['A-D 1-10\nTotal: 40 seats', 'unknown', 40],
+  ['A-D 10, 12', 'no-seats', 0],
+  ['A 10 + 2 wheelchairs', 'which-seats', 0],
+  ['A 1-10, 11-12 wheelchair', 'which-seats', 0],
+  ['Pit: 20 standing\nPit: 30 standing', 'area-twice', 20],
   ['Floor: 0 standing', 'too-many', 0],
 ])('says what is wrong with “%s”, and draws the rest', (text, kind, places) => {
   const { plan, problems } = type(text)
@@ -253,6 +258,8 @@ it.each([
   ['A-C 4\nA and C press', 'A-C 4\nA press\nC press'],
   ['rows A, B-C 1-4', 'A-C 4'],
   ['A 8\nA 5 & 6 press', 'A 8\nA 5-6 press'],
+  ['A-B 4\nHouse seats: B 1-2\nWheelchair: A1, A4', 'A-B 4\nB 1-2 house seats\nA 1, 4 wheelchair'],
+  ['A 1-10 zone Front curved', 'A 1-10 zone Front, curved'],
   ['A 1-20, no 13', 'A 1-12, 14-20'],
   ['10 rows of 14, curved', 'A-J 14 curved'],
   ['3 Reihen mit je 8 Plätzen', 'A-C 8'],

@@ -43,6 +43,8 @@ export const typingText: Catalogue['typingText'] = {
       `Ein Ticket nennt eine Tür, nicht „${words}“. Geben Sie den Reihen oder Plätzen ihre: A-F Tür 1.`,
     'rows-in-box': name =>
       `„${name}“ hat schon Plätze ohne Reihe. Löschen Sie diese Platzzahl, oder beginnen Sie einen neuen Bereich.`,
+    'which-seats': _ => 'Zeichnen Sie erst die Plätze, und markieren Sie sie in einer weiteren Zeile.',
+    'area-twice': name => `„${name}“ hat schon Stehplätze. Geben Sie diesem Bereich einen anderen Namen.`,
     'several-boxes': _ => 'Geben Sie jeder Loge eine eigene Zeile, etwa Loge 1: 4 Plätze.',
     'empty-section': name => `„${name}“ beginnt einen Block, aber es folgen keine Plätze.`,
     unknown: words => `„${words}“ ist unbekannt.`,
@@ -61,6 +63,7 @@ export const typingText: Catalogue['typingText'] = {
     and: 'und',
     seats: 'plätze|plätzen|platz|sitze|sitzen|sitz|stühle|stühlen|stuhl',
     box: 'loge',
+    total: 'gesamt|insgesamt|summe|kapazität',
     each: 'je',
     left: 'links',
     right: 'rechts',

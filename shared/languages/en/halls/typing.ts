@@ -44,6 +44,8 @@ export const typingText = {
       `a ticket names one door, not “${words}”. Give the rows or seats theirs: A-F door 1.`,
     'rows-in-box': (name: string) =>
       `“${name}” has seats without a row already. Delete that number of seats, or begin a new section.`,
+    'which-seats': (row: string) => `draw ${rowOrBox(row)} first, and mark its seats in another line.`,
+    'area-twice': (name: string) => `“${name}” has its standing places already. Give this area another name.`,
     'empty-section': (name: string) => `“${name}” begins a section, but no seats follow.`,
     unknown: (words: string) => `“${words}” is not understood.`,
     'row-order': (rows: string) => `the rows ${rows} do not follow each other.`,
@@ -62,6 +64,7 @@ export const typingText = {
     and: 'and',
     seats: 'seats|seat|places|place|chairs|chair',
     box: 'box',
+    total: 'total|in all|sum|capacity',
     each: 'each',
     left: 'left|on the left|house left',
     right: 'right|on the right|house right',

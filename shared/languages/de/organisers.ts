@@ -44,7 +44,10 @@ export const organiserText: Catalogue['organiserText'] = {
   yesterday: 'Gestern',
   nothingSold: 'Noch ist nichts verkauft.',
   left: (left, capacity) => `${count(left)} von ${counted(capacity, 'Platz', 'Plätzen')} frei`,
-  settled: (mark, day) => `Abrechnung ${mark} vom ${day}, für alle ihre Veranstaltungen`,
+  settled: (mark, day) =>
+    `Abrechnung ${mark} für alle ihre Veranstaltungen, abgeschlossen und als bezahlt gebucht am ${day}`,
+  changedSince:
+    'Die Verkäufe dieses Termins haben sich seither geändert. Das Haus rechnet den Unterschied in einem Nachtrag ab.',
   quota: {
     title: 'Kontingent',
     left: places => counted(places, 'Platz', 'Plätze'),

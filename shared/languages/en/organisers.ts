@@ -45,7 +45,9 @@ export const organiserText = {
   yesterday: 'Yesterday',
   nothingSold: 'Nothing is sold yet.',
   left: (left: number, capacity: number) => `${count(left)} of ${counted(capacity, 'place')} left`,
-  settled: (mark: string, day: string) => `Settlement ${mark} of ${day}, for all its events`,
+  settled: (mark: string, day: string) =>
+    `Settlement ${mark} for all its events, closed and booked as paid on ${day}`,
+  changedSince: 'This date’s sales have changed since. The house settles the difference in a supplement.',
   quota: {
     title: 'Quota',
     left: (places: number) => counted(places, 'place'),

@@ -1,4 +1,4 @@
-import { markOfPaper } from '#shared/drawers/settlement'
+import { markOfPaper, sumOf } from '#shared/drawers/settlement'
 import { orderStates } from '#shared/orders/order-states'
 import type { EventInDetail, QuotaOrder } from '#shared/organisers/contract'
 import { useTimeZone } from '../../../stores/terminal'
@@ -15,7 +15,7 @@ const { headings, reports } = booksText
 type Row = EventInDetail['prices'][number]
 
 /** What an event has earned at each price, and what the house has settled. */
-export function StatementCard({ event: { currency }, prices, settlements }: EventInDetail) {
+export function StatementCard({ event: { eventId, currency }, prices, settlements }: EventInDetail) {
   const timeZone = useTimeZone()
   const money = (minor: number) => formatMoney(minor, currency)
   const amount = (id: string, title: string): Column<Row> => ({
@@ -25,6 +25,7 @@ export function StatementCard({ event: { currency }, prices, settlements }: Even
     cell: row => <Money minor={Number(row[id])} currency={currency} />,
   })
   const netMinor = prices.reduce((sum, { net }) => sum + Number(net), 0)
+  const settled = settlements.flatMap(({ lines }) => lines.filter(line => line.eventId === eventId))
   return (
     <Card title={text.statement} aside={`${headings.net} ${money(netMinor)}`} className="overflow-hidden">
       <Table<Row>
@@ -53,6 +54,9 @@ export function StatementCard({ event: { currency }, prices, settlements }: Even
             <Sums of={closed} before={settlements.slice(0, n)} />
           </div>
         ))}
+        {settled.length > 0 && sumOf(settled, 'net') !== netMinor && (
+          <p className="pt-2 text-warn">{text.changedSince}</p>
+        )}
       </div>
     </Card>
   )

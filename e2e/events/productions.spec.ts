@@ -116,6 +116,35 @@ test(
       await expect(prices.getByLabel(', Child')).toHaveValue('12.00')
     })
 
+    await test.step('a price that waits stays with its dates when their group parts', async () => {
+      const prices = page.getByRole('region', { name: 'Prices' })
+      await prices.getByLabel(', Adult').fill('36')
+      await page.getByRole('table').getByRole('link').first().click()
+      await manage.price('Child').fill('9')
+      await manage.save()
+      await expect(manage.changes.getByText('Saved.')).toBeVisible()
+      await page.getByText('All dates, prices and sales').click()
+      await expect(prices.getByLabel(', Child').and(page.locator('[value="9.00"]'))).toBeVisible()
+      await button('Save').click()
+      await expect(page.getByText('Prices saved for 2 performances.')).toBeVisible()
+    })
+
+    await test.step('a copy keeps the opening of the sale, and the distance of its close', async () => {
+      await page.getByRole('textbox', { name: /^Sale closes/ }).fill('10')
+      await page.keyboard.press('Enter')
+      await expect(page.getByText('Saved. Every till has it.')).toBeVisible()
+      const address = page.url()
+      await page.getByRole('table').getByRole('link').first().click()
+      await button('Copy').click()
+      await expect(field('Starts')).toBeEmpty()
+      await field('Starts').fill('20 Jan 2099 18:00')
+      await page.getByText(/^Promoter, description/).click()
+      await expect(field('Sale opens')).toHaveValue(/26 Dec 2098, 10:00/)
+      await expect(field('Sale closes')).toHaveValue(/20 Jan 2099, 17:50/)
+      await button('Discard').click()
+      await page.goto(address)
+    })
+
     await test.step('a second production has the same name, and takes in a single event', async () => {
       await button('Add dates').click()
       await field('Days and times').fill('Sat 2.30 and 7.30pm')
@@ -138,6 +167,15 @@ test(
       await button('Take out 1 date').click()
       await expect(page.getByRole('table').getByRole('link')).toHaveCount(2)
       await expect(page.locator('[aria-current=page]', { hasText: 'Events' })).toBeVisible()
+    })
+
+    await test.step('another time zone says what it does to the starts', async () => {
+      await manage.open('House')
+      const zone = page.getByLabel('Time zone')
+      const before = await zone.inputValue()
+      await zone.fill('Asia/Kathmandu')
+      await expect(page.getByText(/^This changes the time of 7 performances: 19:30 becomes/)).toBeVisible()
+      await zone.fill(before)
     })
 
     await manage.open('Prices')

@@ -76,6 +76,11 @@ it('adds up a price over the run, and finds its orders on every date', async () 
   expect(await read('orders', { ...filter, priceKey: ':seat:child' })).toEqual([])
 })
 
+it('names a production’s first date and all its dates, whichever of them sold in the period', async () => {
+  const [row] = await read('tickets-by-production', { productionId: 'long', from: '2099-06-01' })
+  expect(row?.slice(0, 4)).toEqual(named('long', 400))
+})
+
 it('shows a production in its own currency', async () => {
   expect(await read('by-production', { productionId: 'tour' })).toEqual([
     [...named('tour', 2), 2, 20, 0, 0, 20, 0.25],

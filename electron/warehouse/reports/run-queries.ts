@@ -47,12 +47,13 @@ export type RunName = keyof typeof runs
 const naming = {
   productionId: 'coalesce(production_id, own.eventId)',
   production: "coalesce(any_value(title), min(own.eventId), 'no-performance')",
-  first: 'min(events.day)',
+  first: 'coalesce(any_value(first_day), min(events.day))',
   dates: 'nullif(count(DISTINCT own.eventId), 0)',
 }
 
 const productions = `
-  SELECT production_id, arg_min(name, starts_at) AS title, count(*) FILTER (status <> 'draft' OR sold.sold > 0) AS whole_run,
+  SELECT production_id, arg_min(name, starts_at) AS title, min(day) AS first_day,
+    count(*) FILTER (status <> 'draft' OR sold.sold > 0) AS whole_run,
     sum(sold.sold) / nullif(sum(capacity) FILTER (status NOT IN ('cancelled', 'draft') OR sold.sold > 0), 0) AS share_sold
   FROM chosen_events LEFT JOIN house USING (event_id) LEFT JOIN sold USING (event_id) GROUP BY production_id`
 

@@ -103,7 +103,7 @@ export function draftOf({ event, areas, ticketTypes }: House, timeZone: string):
   }
 }
 
-/** A copy of the draft for another event, without its dates. Its price types get the names that they have today. */
+/** A copy of the draft for another event, without its start. Its price types get the names that they have today. */
 export function copyOf(draft: EventDraft, { priceTypes }: EventChoices): EventDraft {
   const nameOf = ({ priceType, name }: PriceKind) =>
     priceTypes.find(one => one.priceType === priceType)?.name ?? name
@@ -111,7 +111,7 @@ export function copyOf(draft: EventDraft, { priceTypes }: EventChoices): EventDr
     ...draft,
     columns: draft.columns.map(column => ({ ...column, name: nameOf(column) })),
     tickets: draft.tickets.map(ticket => ({ ...ticket, validOn: undefined })),
-    details: { ...draft.details, start: '', end: '', salesFrom: '', salesUntil: '' },
+    details: { ...draft.details, start: '' },
   }
 }
 

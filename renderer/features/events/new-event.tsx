@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { localAt } from '#shared/base/local-time'
 import type { House } from '#shared/events/contract'
 import { daysAfter } from '#shared/events/date-pattern'
 import type { EventChoices } from '#shared/events/make-events'
@@ -20,6 +21,7 @@ import { isDay, type Series, withFirstDay } from './production/series'
 import { useCreation, type Wish } from './production/use-creation'
 import { useDates } from './production/use-dates'
 import { totalsOf } from './totals'
+import { isTime, withTimesMoved } from './use-postponing'
 
 const text = eventsText
 const nothingStands = { claimed: new Map<string, number>() }
@@ -28,6 +30,8 @@ const nothingMade = new Set<string>()
 /** What was typed into the form. */
 interface Typed {
   edited: EventDraft
+  /** The start that its other times belong to, while its own is empty or half typed. */
+  lastStart: string
   pattern: Series
   isSeveral: boolean
   keepsBlocks: boolean
@@ -55,12 +59,13 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
   const run = begins ? { begins, dayAfter: daysAfter(later.at(-1) ?? begins, 1) } : undefined
   const [blank] = useState<Typed>({
     edited: first,
+    lastStart: original ? localAt(Date.parse(original.event.start), timeZone) : '',
     pattern: { pattern: '', first: today, run, until: '', dropped: [] },
     isSeveral: isSeries,
     keepsBlocks: true,
   })
   const [unsaved, setUnsaved] = useUnsaved(origin)
-  const { edited, pattern, isSeveral, keepsBlocks } = unsaved ?? blank
+  const { edited, lastStart, pattern, isSeveral, keepsBlocks } = unsaved ?? blank
   const firstPlan = blank.edited.plan
   const forget = () => setUnsaved(() => undefined)
   const { question, dismiss, done, hasSent, ...creation } = useCreation(forget)
@@ -69,7 +74,8 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
     setUnsaved((before = blank) => ({ ...before, ...changed }))
   }
   const series = isSeveral ? withFirstDay(pattern) : undefined
-  const typed = onPublished(edited, choices)
+  const start = isSeveral && !isTime(edited.details.start) ? lastStart : edited.details.start
+  const typed = onPublished({ ...edited, details: { ...edited.details, start } }, choices)
   const { schedule } = choices
   const { drafts, isProduction, ...dates } = useDates({
     typed,
@@ -97,7 +103,10 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
       {...{ draft, choices }}
       standing={nothingStands}
       made={nothingMade}
-      onDraft={next => change({ edited: next })}
+      onDraft={next => {
+        const from = isTime(draft.details.start) ? draft.details.start : lastStart
+        change({ edited: withTimesMoved(next, from), lastStart: from })
+      }}
       onSend={how => {
         const status = how === 'draft' ? 'draft' : 'on-sale'
         void send({

@@ -3,10 +3,13 @@ import { usualDayStart } from '#shared/base/business-day'
 import { currencyOfTimeZone, typedTimeZone } from '#shared/base/countries'
 import { type HouseSettings, houseSettings } from '#shared/settings/contract'
 import { mayCall } from '#shared/users/roles'
+import { inOrder, useEvents } from '../../stores/events'
 import { useUser } from '../../stores/session'
 import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
 import { CurrencySelect } from '../../ui/currency-select'
+import { timeOfDay } from '../../ui/dates'
 import { TextField } from '../../ui/field'
 import { Select } from '../../ui/select'
 import { SuggestField } from '../../ui/suggest-field'
@@ -110,6 +113,7 @@ export function HouseCard({
               set({ currency })
             }}
           />
+          {zone && zone !== seen.timeZone && <ShiftedTimes from={seen.timeZone} to={zone} />}
           <TextField
             {...field('accent', problems)}
             hint={text.accentHint}
@@ -126,6 +130,23 @@ export function HouseCard({
         </>
       )}
     </SettingsCard>
+  )
+}
+
+/** A start is an instant, so another time zone gives it another time of day. */
+function ShiftedTimes({ from, to }: Record<'from' | 'to', string>) {
+  const shifted = inOrder(useEvents()).filter(({ start }) => timeOfDay(start, from) !== timeOfDay(start, to))
+  const [first] = shifted
+  if (!first) return null
+  return (
+    <div className="col-span-2">
+      <Callout
+        tone="warn"
+        title={text.shifted(shifted.length, timeOfDay(first.start, from), timeOfDay(first.start, to))}
+      >
+        {text.shiftedMore}
+      </Callout>
+    </div>
   )
 }
 

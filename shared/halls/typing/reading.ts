@@ -29,6 +29,7 @@ export interface LineProblem {
     | 'name-or-count'
     | 'seat-or-count'
     | 'one-door'
+    | 'mark-in-name'
     | 'which-seats'
     | 'area-twice'
     | 'rows-in-box'
@@ -82,6 +83,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     if (line.isStageless) hall.hasStage = false
     if (heading && heading.length > 80) return { kind: 'unknown', what: heading }
     if (line.hasSeveralDoors) return { kind: 'one-door', what: line.phrases.get('hasSeveralDoors') ?? '' }
+    if (line.markInName) return { kind: 'mark-in-name', what: line.markInName }
     if (standing !== undefined) {
       if (line.mayBeCount) return { kind: 'name-or-count', what: line.mayBeCount }
       if (standing < 1 || standing > 1_000_000) return { kind: 'too-many', what: '' }

@@ -37,6 +37,8 @@ export interface Said extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFo
   special?: Pick<PlanSeat, 'kind' | 'viewNote'>
   hasCompanions?: true
   hasSeveralDoors?: true
+  /** The end of a zone's or a tier's name, if it has a meaning of its own. */
+  markInName?: string
 }
 export type Topic = keyof Said
 
@@ -61,6 +63,16 @@ export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'openin
     .join('|')
   const untilComma = (most: number) =>
     `[\\s:]*([^,;\\s](?:(?!\\s(?:${nextPhrase}))[^,;\\u{10000}-\\u{10ffff}]){0,${most - 2}})`
+  const marks = (
+    ['wheelchair', 'restrictedView', 'removable', 'without', 'odd', 'even', ...holdKinds] as const
+  ).map(any)
+  const markInName = new RegExp(`\\s(?:${marks.join('|')}).*`, 'iu')
+  /** `zone Cheap restricted view` may be a name, or a name and a mark. Quotation marks make it a name. */
+  function nameFor(topic: 'zoneName' | 'level', typed: string): Said {
+    const [, quoted] = /^["“„](.+)["”“]$/.exec(typed) ?? []
+    const [mark] = (!quoted && markInName.exec(typed)) || []
+    return mark ? { markInName: mark.trim() } : { [topic]: quoted ?? typed }
+  }
   const says = (name: keyof Vocabulary, said: Said): Rule => [any(name), () => said]
   return {
     opening: [
@@ -80,8 +92,8 @@ export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'openin
       [`${any('without')}\\s*${any('rows')}${list('\\d+')}`, text => ({ withoutRows: itemsOf(text) })],
       [`${any('without')}(?:\\s*${any('rows')})?${list(letter)}`, text => ({ withoutRows: itemsOf(text) })],
       [any('without') + list(span), text => ({ without: spansOf(text) })],
-      [any('zone') + untilComma(60), zoneName => ({ zoneName })],
-      [any('level') + untilComma(40), level => ({ level })],
+      [any('zone') + untilComma(60), typed => nameFor('zoneName', typed)],
+      [any('level') + untilComma(40), typed => nameFor('level', typed)],
       // `door 2, 4 seats` has one door.
       [
         `${any('door')}[\\s:]*[\\p{L}\\d]+(?:(?:\\s*[&+]\\s*|\\s+${any('and')}\\s+)(?:\\d+|${letter})|\\s*,\\s*\\d+$)`,

@@ -157,6 +157,9 @@ it.each([
   ['A 10 + 2 wheelchairs', 'which-seats', 0],
   ['A 1-10, 11-12 wheelchair', 'which-seats', 0],
   ['Pit: 20 standing\nPit: 30 standing', 'area-twice', 20],
+  ['A 4\nA zone Premium house seats', 'mark-in-name', 4],
+  ['A 4\nA zone Top except A1', 'mark-in-name', 4],
+  ['F 1-10 zone Rear without 5', 'mark-in-name', 0],
   ['Floor: 0 standing', 'too-many', 0],
 ])('says what is wrong with “%s”, and draws the rest', (text, kind, places) => {
   const { plan, problems } = type(text)
@@ -185,6 +188,14 @@ it('takes a door from the brackets after a section’s name, and leaves other br
     problems: [],
     plan: { sections: [{ name: 'Circle', door: '3' }, { name: 'Slips (north)' }] },
   })
+})
+
+it('takes a zone’s name in quotation marks as it is', () => {
+  const { plan, problems } = type('A 2 zone "Circle restricted view"\nB 2 zone Restricted view')
+  expect([problems, plan.zones.map(({ name }) => name)]).toEqual([
+    [],
+    ['Circle restricted view', 'Restricted view'],
+  ])
 })
 
 it('sets boxes beside the stalls, one behind the other', () => {

@@ -45,6 +45,8 @@ export const typingText: Catalogue['typingText'] = {
       `„${name}“ hat schon Plätze ohne Reihe. Löschen Sie diese Platzzahl, oder beginnen Sie einen neuen Bereich.`,
     'which-seats': _ => 'Zeichnen Sie erst die Plätze, und markieren Sie sie in einer weiteren Zeile.',
     'area-twice': name => `„${name}“ hat schon Stehplätze. Geben Sie diesem Bereich einen anderen Namen.`,
+    'mark-in-name': words =>
+      `Setzen Sie ein Komma vor „${words}“, oder den ganzen Namen in Anführungszeichen.`,
     'several-boxes': _ => 'Geben Sie jeder Loge eine eigene Zeile, etwa Loge 1: 4 Plätze.',
     'empty-section': name => `„${name}“ beginnt einen Block, aber es folgen keine Plätze.`,
     unknown: words => `„${words}“ ist unbekannt.`,

@@ -46,6 +46,7 @@ export const typingText = {
       `“${name}” has seats without a row already. Delete that number of seats, or begin a new section.`,
     'which-seats': (row: string) => `draw ${rowOrBox(row)} first, and mark its seats in another line.`,
     'area-twice': (name: string) => `“${name}” has its standing places already. Give this area another name.`,
+    'mark-in-name': (words: string) => `put a comma before “${words}”, or the whole name in quotation marks.`,
     'empty-section': (name: string) => `“${name}” begins a section, but no seats follow.`,
     unknown: (words: string) => `“${words}” is not understood.`,
     'row-order': (rows: string) => `the rows ${rows} do not follow each other.`,

@@ -6,7 +6,7 @@ import { ruleOf } from '../../price-kinds'
 import type { Problems } from '../../problems'
 
 /** The name of a price's field. */
-export const cellOf = ({ eventIds }: PriceList, type: string, { priceType }: PriceKind) =>
+export const cellOf = ({ eventIds }: Pick<PriceList, 'eventIds'>, type: string, { priceType }: PriceKind) =>
   `${eventIds[0]}:${type}:${priceType}`
 
 interface PriceTableProps {

@@ -43,11 +43,23 @@ export function PricesCard({
       }),
     ),
   )
-  const saved = Object.fromEntries(cells.map(({ name, amount }) => [name, amount]))
-  const { draft, seen, isDirty, set, forget } = useDraft(`prices ${productionId}`, saved)
+  // Only what was typed waits, and for each date: the groups may part before it is saved.
+  const { draft, set, forget } = useDraft<Partial<Record<string, string>>>(`prices ${productionId}`, {})
+  const typed = Object.fromEntries(cells.map(({ name, amount }) => [name, draft[name] ?? amount]))
+  const retype = (name: string, value: string) =>
+    cells
+      .filter(cell => cell.name === name)
+      .flatMap(({ list, type, price, amount }) =>
+        list.eventIds.map(eventId => [
+          cellOf({ eventIds: [eventId] }, type, price),
+          value === amount ? undefined : value,
+        ]),
+      )
+  const setTyped = (part: [name: string, value: string][]) =>
+    set(Object.fromEntries(part.flatMap(([name, value]) => retype(name, value))))
   const changed = cells
-    .filter(({ name }) => draft[name] !== seen[name])
-    .map(cell => ({ ...cell, minor: typedPrice(draft[cell.name]?.trim() ?? '', cell.list.currency) }))
+    .filter(({ name, amount }) => typed[name] !== amount)
+    .map(cell => ({ ...cell, minor: typedPrice(typed[cell.name]?.trim() ?? '', cell.list.currency) }))
   const edited = new Set(changed.map(({ list }) => list))
   // What is not saved yet stays in sight.
   const shown = priceLists.filter(list => list === current || edited.has(list))
@@ -71,12 +83,12 @@ export function PricesCard({
   const spared = changed.flatMap(({ name, list, type, price, minor }) =>
     priceLists
       .filter(other => minor !== undefined && other.currency === list.currency)
-      .map(other => ({ list: other, name: cellOf(other, type, price), typed: draft[name] ?? '', minor }))
+      .map(other => ({ list: other, name: cellOf(other, type, price), value: typed[name] ?? '', minor }))
       .filter(
         ({ name, minor }) =>
-          name in saved &&
-          draft[name] === seen[name] &&
-          typedPrice(draft[name] ?? '', list.currency) !== minor,
+          name in typed &&
+          draft[name] === undefined &&
+          typedPrice(typed[name] ?? '', list.currency) !== minor,
       ),
   )
   const datesIn = (some: readonly { list: PriceList }[]) =>
@@ -88,7 +100,8 @@ export function PricesCard({
   }
   return (
     <SettingsCard
-      {...{ isDirty, state }}
+      isDirty={changed.length > 0}
+      state={state}
       title={text.title}
       aside={
         <p className="text-ink-soft">{`${currency} · ${productionText.performances(eventIds.length)}`}</p>
@@ -98,7 +111,7 @@ export function PricesCard({
         Object.fromEntries(
           unread.map(({ name, list }) => [
             name,
-            draft[name]?.trim() ? eventsText.problems.amount(list.currency) : text.emptied,
+            typed[name]?.trim() ? eventsText.problems.amount(list.currency) : text.emptied,
           ]),
         )
       }
@@ -121,10 +134,10 @@ export function PricesCard({
               <PriceTable
                 {...{ list, problems }}
                 kinds={kindsOf(list.tickets, listed)}
-                typed={{ ...saved, ...draft }}
+                typed={typed}
                 onTyped={part => {
                   choose(optionOf(list).value)
-                  set(part)
+                  setTyped(Object.entries(part))
                 }}
               />
             </fieldset>
@@ -132,10 +145,7 @@ export function PricesCard({
           {spared.length > 0 && (
             <div className="flex flex-wrap items-center justify-between gap-2">
               <p className="text-warn">{text.spared(datesIn(spared))}</p>
-              <Button
-                size="small"
-                onClick={() => set(Object.fromEntries(spared.map(({ name, typed }) => [name, typed])))}
-              >
+              <Button size="small" onClick={() => setTyped(spared.map(({ name, value }) => [name, value]))}>
                 {text.toAll}
               </Button>
             </div>

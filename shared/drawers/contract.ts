@@ -231,6 +231,8 @@ export const drawersContract = {
         movedAtRevision: z.number().optional(),
         cardDays: z.array(cardDay).optional(),
         alone: z.array(doneAlone).optional(),
+        /** By id. */
+        tillNames: z.record(z.string(), z.string()).optional(),
       }),
     ),
 

@@ -113,6 +113,9 @@ export function createClosings(options: DrawerOptions): Closings {
       const safeCounts = await safeCountsOf(options, { from, until }, closed)
       return {
         closings: closed,
+        tillNames: Object.fromEntries(
+          [...options.replica.state.terminals].map(([id, { name }]) => [id, name || id]),
+        ),
         ...(safeCounts.length > 0 && { safeCounts }),
         movements: movements.map(movement.read),
         movedAtRevision: movements.reduce((last, kv) => Math.max(last, kv.modRevision), 0),

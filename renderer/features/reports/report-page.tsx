@@ -82,7 +82,11 @@ export function ReportPage({ view, opening }: { view: PlainReport; opening?: Per
     other && { now: `${event.name}, ${event.when}`, before: `${other.name}, ${other.when}` }
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
-      <ReportHead title={question} about={about} when={subject}>
+      <ReportHead
+        title={question}
+        about={name === 'orders' && asked.method ? reportsText.ofMethod : about}
+        when={subject}
+      >
         <Stamp page={answer} isWaiting={isWaiting} onAgain={again} />
         {answer && !isOld && rows.length > 0 && (
           <ExportMenu

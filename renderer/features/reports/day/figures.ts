@@ -16,6 +16,8 @@ export interface Day {
   /** Of the trays' shifts that began on this day, and of the safe if it was counted on it. */
   closings: readonly Closing[]
   /** The ends of day of the card terminals that the tills drive. */
+  /** By id. */
+  tillNames?: Record<string, string> | undefined
   cardDays?: readonly CardDay[] | undefined
   /** Each card payment and refund in `taken`, with its time. */
   cardPayments?: readonly { terminalId: string; at: string; amountMinor: number }[]
@@ -83,8 +85,17 @@ export interface Cards {
 export const machineDifferenceOf = ({ amountMinor, machineMinor, laterMinor = 0 }: Cards) =>
   machineMinor === undefined ? undefined : machineMinor - (amountMinor - laterMinor)
 
-export function cardsByTill({ taken, closings, cardDays = [], cardPayments = [], currency }: Day): Cards[] {
+export function cardsByTill({
+  taken,
+  closings,
+  cardDays = [],
+  cardPayments = [],
+  tillNames,
+  currency,
+}: Day): Cards[] {
   const tills = new Map<string, Cards>()
+  const cardsAt = (terminalId: string): Cards =>
+    tills.get(terminalId) ?? { terminalId, till: tillNames?.[terminalId] ?? terminalId, amountMinor: 0 }
   for (const { terminalId, till } of taken.filter(({ method }) => method === 'card')) {
     const own = taken.filter(row => row.method === 'card' && row.terminalId === terminalId)
     tills.set(terminalId, { terminalId, till, amountMinor: amountOf(own) })
@@ -96,7 +107,7 @@ export function cardsByTill({ taken, closings, cardDays = [], cardPayments = [],
     for (const { terminalId, amountMinor } of cardMachines) {
       const elsewhereMinor = cardsElsewhere?.[terminalId]?.amountMinor
       const machineMinor = amountMinor - (elsewhereMinor ?? 0)
-      const known = tills.get(terminalId) ?? { terminalId, till: terminalId, amountMinor: 0 }
+      const known = cardsAt(terminalId)
       const later = cardPayments.filter(
         own => own.terminalId === terminalId && Date.parse(own.at) > Date.parse(at),
       )
@@ -105,7 +116,7 @@ export function cardsByTill({ taken, closings, cardDays = [], cardPayments = [],
       tills.set(terminalId, { ...known, machineMinor, laterMinor, elsewhereMinor })
     }
   for (const { terminalId, totalMinor } of cardDays) {
-    const known = tills.get(terminalId) ?? { terminalId, till: terminalId, amountMinor: 0 }
+    const known = cardsAt(terminalId)
     if (totalMinor !== undefined)
       tills.set(terminalId, { ...known, machineMinor: (known.machineMinor ?? 0) + totalMinor, laterMinor: 0 })
   }

@@ -50,6 +50,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       day,
       currency,
       closings,
+      tillNames: closed.answer.tillNames,
       cardDays: closed.answer.cardDays?.filter(own => own.day === day && own.currency === currency),
       cardPayments: rowsOf(page, 'card-payments').map(([terminalId, at, amountMinor]) => ({
         terminalId: String(terminalId),

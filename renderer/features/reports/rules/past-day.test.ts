@@ -40,3 +40,8 @@ it.each([
 ])('on 30 December 2026, a period from %s until %j ends on %s', (first, typed, day) => {
   expect(readLastDay(typed, '2026-12-30', first)).toBe(day)
 })
+
+it('ends a period that began last year today, if its last day is later this month', () => {
+  const ends = ['31 Jan', '15 Jan', '5 Jan'].map(typed => readLastDay(typed, '2027-01-08', '2026-12-01'))
+  expect(ends).toEqual(['2027-01-08', '2027-01-08', '2027-01-05'])
+})

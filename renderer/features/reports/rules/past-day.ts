@@ -36,17 +36,17 @@ export function readPastDay(typed: string, today: string): string | undefined {
 }
 
 /**
- * Reads the last day of a period. A date without a year takes that of `first`, unless it would then lie before it.
+ * Reads the last day of a period. A date without a year takes that of `first`, or the next if it would then lie before it.
  * The rest of this month means today, so that the month's end can be typed before it has come.
  */
 export function readLastDay(typed: string, today: string, first: string): string | undefined {
   const latest = readPastDay(typed, today)
   if (!latest) return undefined
-  const inYear = first.slice(0, 4) + latest.slice(4)
   const endOf = (day: string) => (firstOfMonth(typed) ? monthOf(day).until : day)
   // Unlike `Sat` or `today`, a date still means the same day two weeks later.
-  const day = endOf(
-    endOf(inYear) >= first && readPastDay(typed, plusDays(inYear, 14)) === inYear ? inYear : latest,
-  )
+  const fitting = [0, 1]
+    .map(later => Number(first.slice(0, 4)) + later + latest.slice(4))
+    .find(inYear => endOf(inYear) >= first && readPastDay(typed, plusDays(inYear, 14)) === inYear)
+  const day = endOf(fitting && fitting.slice(0, 4) <= today.slice(0, 4) ? fitting : latest)
   return day > today && day <= monthOf(today).until ? today : day
 }

@@ -68,7 +68,7 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
   })
   const now = useNow(60_000)
   const { isCancelled } = useCancelled()
-  const coming = dates.find(line => !isCancelled(line) && Date.parse(line.starts ?? '') > now)
+  const coming = dates.filter(line => !isCancelled(line) && Date.parse(line.starts ?? '') > now)
   const isLocked = useIsLocked('settlement')
   const runWords = useRunWords()
   const promoters = promotersOf(draft.lines)
@@ -78,8 +78,8 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
   if (isLocked) return <LockedCallout kind="settlement" />
   return (
     <div className="grid gap-2 border-line border-t pt-3 print:hidden">
-      {coming && (
-        <Callout tone="warn" title={text.notBegun(runWords([coming]))}>
+      {coming.length > 0 && (
+        <Callout tone="warn" title={text.notBegun(runWords(coming), coming.length)}>
           {text.notBegunMore}
         </Callout>
       )}

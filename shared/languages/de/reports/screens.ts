@@ -7,6 +7,8 @@ const hourText = (weekday: number, hour: number) =>
   `${booksText.weekdays[weekday - 1]} ${hour}–${(hour + 1) % 24}`
 
 export const reportsText: Catalogue['reportsText'] = {
+  ofMethod:
+    'Die Beträge sind das Geld, das mit dieser Zahlart kam und ging. Die letzte Spalte ist hier dieser Saldo: Was noch zurückzuzahlen ist, geht nicht ab.',
   navigation: 'Berichte',
   overview: 'Überblick',
   views: 'Ansichten',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../..'
-import { count, counted } from '../format'
+import { count, counted, isOne } from '../format'
 
 export const statementText: Catalogue['statementText'] = {
   title: 'Veranstalterabrechnung',
@@ -44,9 +44,8 @@ export const statementText: Catalogue['statementText'] = {
     changes: 'Änderungen seit der letzten Abrechnung',
     tax: 'Steuer',
     paidFor: 'Bezahlt',
-    adjustments: 'Abweichungen',
-    adjustmentsAre:
-      'Abweichungen sind Rabatte, an der Kasse geänderte Preise und bei Rückgaben einbehaltenes Geld.',
+    adjustments: 'Rabatte, Änderungen',
+    adjustmentsAre: 'Änderungen sind an der Kasse geänderte Preise und bei Rückgaben einbehaltenes Geld.',
     places: (of, kinds) =>
       `${counted(of.capacity, 'Platz', 'Plätze')}: ${count(of.paid)} bezahlt, ${count(of.free)} gratis${of.comps ? ` (${counted(of.comps, 'Freikarte', 'Freikarten')})` : ''}, ${count(of.held)} gesperrt${kinds && ` (${kinds})`}, ${count(of.unsold)} unverkauft.`,
   },
@@ -84,7 +83,10 @@ export const statementText: Catalogue['statementText'] = {
   guaranteedBefore: n =>
     `Abrechnung ${n} über andere Termine dieser Produktion enthielt schon eine Garantie.`,
   guaranteeOfCancelled: 'Die Garantie zählt trotz der Absage voll. Prüfen Sie, ob sie geschuldet ist.',
-  notBegun: event => `${event} hat noch nicht begonnen.`,
+  notBegun: (run, n) =>
+    isOne(n)
+      ? `${run} hat noch nicht begonnen.`
+      : `${counted(n, 'Termin', 'Termine')} haben noch nicht begonnen: ${run}.`,
   notBegunMore: 'Wenn Sie jetzt abrechnen, brauchen spätere Verkäufe und Erstattungen einen Nachtrag.',
   bookedAtOnce:
     'Der Abschluss bucht das Geld als eingegangen. Senden Sie den Entwurf, und schließen Sie nach dem Eingang ab.',

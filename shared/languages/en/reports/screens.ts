@@ -8,6 +8,8 @@ const hourText = (weekday: number, hour: number) =>
 
 /** The reports' strings, apart from those in shared/reports/reports.ts. */
 export const reportsText = {
+  ofMethod:
+    'The amounts are the money that came and went by this method. Here, Net sales is that balance: it takes off nothing that is still due back.',
   navigation: 'Reports',
   overview: 'Overview',
   views: 'Views',

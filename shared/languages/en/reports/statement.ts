@@ -1,4 +1,4 @@
-import { count, counted } from '../format'
+import { count, counted, isOne } from '../format'
 
 /** The promoter's statement, on the screen and on paper. */
 export const statementText = {
@@ -44,9 +44,8 @@ export const statementText = {
     changes: 'Changes since the last statement',
     tax: 'Tax',
     paidFor: 'Paid for',
-    adjustments: 'Adjustments',
-    adjustmentsAre:
-      'Adjustments are discounts, prices changed at the counter, and money kept from returned tickets.',
+    adjustments: 'Discounts and changes',
+    adjustmentsAre: 'Changes are prices changed at the counter, and money kept from returned tickets.',
     places: (of: Record<'capacity' | 'paid' | 'free' | 'comps' | 'held' | 'unsold', number>, kinds: string) =>
       `${counted(of.capacity, 'place')}: ${count(of.paid)} paid for, ${count(of.free)} free${of.comps ? ` (${counted(of.comps, 'comp')})` : ''}, ${count(of.held)} held${kinds && ` (${kinds})`}, ${count(of.unsold)} unsold.`,
   },
@@ -82,7 +81,8 @@ export const statementText = {
   guaranteedBefore: (n: number) =>
     `Settlement ${n}, for other dates of this production, had a guarantee already.`,
   guaranteeOfCancelled: 'The guarantee counts in full, in spite of the cancellation. Check that it is owed.',
-  notBegun: (event: string) => `${event} has not begun yet.`,
+  notBegun: (run: string, n: number) =>
+    isOne(n) ? `${run} has not begun yet.` : `${counted(n, 'date')} have not begun yet: ${run}.`,
   notBegunMore: 'If you settle now, later sales and refunds need a supplement.',
   bookedAtOnce:
     'Closing books this money as received. Send the draft, and close when the transfer has arrived.',

@@ -17,6 +17,8 @@ interface DateTimeFieldProps extends TextFieldProps {
   keepsNearTime?: boolean
   /** A time that is typed alone is on the evening of `near`, whatever the field had. */
   keepsNearDay?: boolean
+  /** Decides anew about a time that was typed without a day. */
+  placeTime?: ((read: string, typed: string) => string) | undefined
   /** A day that is typed without a time counts to its end. */
   isEnd?: boolean
   /** The start of a performance: it needs a time, and an early one is pointed out. */
@@ -32,6 +34,7 @@ export function DateTimeField({
   near = '',
   keepsNearTime = false,
   keepsNearDay = false,
+  placeTime,
   isEnd = false,
   isStart = false,
   ...field
@@ -49,7 +52,8 @@ export function DateTimeField({
     <TypedDay
       {...field}
       placeholder={commonText.dayAndTime}
-      written={instant === undefined ? value : fullMoment(instant, timeZone)}
+      // As it was typed, also if the clocks skip that time.
+      written={instant === undefined ? value : fullMoment(`${value}Z`, 'UTC')}
       read={(typed, before) => {
         if (before === '' || instantAt(before, timeZone) !== undefined) lastRead.current = before
         if (!isStart && commonText.nowWords.includes(typed.trim().toLowerCase())) return now()
@@ -59,6 +63,7 @@ export function DateTimeField({
         // A day from the calendar stands in the field too, until its time is added.
         if (questionAbout(text, now(), isStart && known === '')) return text
         const read = readTyped(text, now(), known || (isEnd ? `${now().slice(0, 10)}T23:59` : ''))
+        if (read && placeTime && isTimeAlone(typed)) return placeTime(read, typed)
         if (read && keepsNearDay && isTimeAlone(typed)) return onEveningOf(near, read)
         return read && keepsNearTime && questionAbout(text, now(), true) ? onNightOfDay(read) : read
       }}

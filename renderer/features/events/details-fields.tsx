@@ -13,6 +13,8 @@ import { TextField } from '../../ui/field'
 import { SuggestField } from '../../ui/suggest-field'
 import { eventsText, productionText } from '../../ui/text/later'
 import { TextArea } from '../../ui/text-area'
+import { useOpensAt } from '../../ui/use-opens-at'
+import { besideStart } from './beside-start'
 import type { EventDraft } from './draft'
 import { closesHint, doorsProblem, typedMinutes } from './field-kinds'
 import type { Problems } from './problems'
@@ -61,10 +63,13 @@ export function DetailsFields(props: DetailsFieldsProps) {
     startMs === undefined || doorsMinutes === undefined
       ? text.doorsHint
       : text.doorsAt(timeOfDay(startMs - doorsMinutes * 60_000, timeZone))
-  const time = (name: keyof Details, hint: string) => (
+  const time = (name: 'salesFrom' | 'salesUntil' | 'end', hint: string) => (
     <DateTimeField
       {...field(name)}
-      {...{ timeZone, near }}
+      timeZone={timeZone}
+      // The opening of a sale has nothing to do with the start's day or time.
+      {...(name !== 'salesFrom' &&
+        near && { near, placeTime: (read, typed) => besideStart(name, near, read, typed) })}
       hint={details[name] === '' ? hint : name === 'salesFrom' ? undefined : ofFirst}
     />
   )
@@ -117,6 +122,7 @@ export function DetailsFields(props: DetailsFieldsProps) {
     ),
   }
   const hidden = (Object.keys(controls) as EventField[]).filter(name => !inSight.includes(name))
+  const more = useOpensAt(hidden.some(name => problems[name] !== undefined))
   const control = (name: EventField) => <Fragment key={name}>{controls[name]}</Fragment>
   return (
     <Card
@@ -128,11 +134,7 @@ export function DetailsFields(props: DetailsFieldsProps) {
       }
     >
       <div className="grid grid-cols-[3fr_4fr_3fr] narrow:grid-cols-2 gap-3 p-4">{inSight.map(control)}</div>
-      <details
-        className="group border-line border-t"
-        // The section opens if one of its fields has a problem.
-        open={hidden.some(name => problems[name] !== undefined) || undefined}
-      >
+      <details ref={more} className="group border-line border-t">
         <summary className="flex h-10 list-none items-center gap-1.5 px-4 text-ink-soft hover:text-ink">
           <ChevronRight size={14} aria-hidden className="transition-transform group-open:rotate-90" />
           {text.more}

@@ -144,6 +144,12 @@ describe('the form of an event', () => {
     expect(Object.keys(problemsOf(edited(change)))).toEqual([field])
   })
 
+  it('refuses a new event whose sale closes days after it, and lets a saved one keep that', () => {
+    const late = edited(draft => Object.assign(draft.details, { salesUntil: '2026-08-20T10:00' }))
+    const asNew = draftProblems(late, { nowMs, timeZone, standing: { claimed: new Map() } })
+    expect([Object.keys(asNew), problemsOf(late)]).toEqual([['salesUntil'], {}])
+  })
+
   it('keeps the start of an event that has begun', () => {
     const late = Date.parse('2026-07-04T12:00:00Z')
     expect(draftProblems(seen, { nowMs: late, timeZone, standing })).toEqual({})

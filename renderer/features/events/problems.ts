@@ -24,6 +24,7 @@ export interface Standing {
 }
 
 const text = eventsText.problems
+const dayMs = 86_400_000
 const { shape: area } = newStandingArea
 const { shape: type } = newTicketType
 
@@ -55,6 +56,9 @@ export function draftProblems(
   const last = at(details.end) ?? start
   if (until === undefined && from !== undefined && last !== undefined && last < from)
     say('salesFrom', text.window)
+  // An event that exists may keep a late close that another program gave it.
+  if (standing.start === undefined && until !== undefined && last !== undefined && until > last + dayMs)
+    say('salesUntil', text.closesLate)
 
   const inAll = (licence?.seats ?? 0) + standingPlaces(areas)
   const isOverLicence =

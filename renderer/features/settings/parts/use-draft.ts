@@ -13,16 +13,19 @@ const useUnsaved = unsavedDrafts(isChanged)
  */
 export function useDraft<T>(card: string, now: T) {
   const [kept, change] = useUnsaved(card)
-  const edited = kept as Edited<T> | undefined
+  // A change that was taken back holds nothing fast.
+  const pending = (own: Edited<unknown> | undefined) =>
+    own && isChanged(own) ? (own as Edited<T>) : undefined
+  const edited = pending(kept)
   return {
     draft: edited?.wanted ?? now,
     /** As it was when the typing began. */
     seen: edited?.seen ?? now,
-    isDirty: edited !== undefined && isChanged(edited),
+    isDirty: edited !== undefined,
     set: (part: Partial<T>) =>
       change(before => ({
-        seen: before?.seen ?? now,
-        wanted: { ...((before?.wanted ?? now) as T), ...part },
+        seen: pending(before)?.seen ?? now,
+        wanted: { ...(pending(before)?.wanted ?? now), ...part },
       })),
     forget: () => change(() => undefined),
   }

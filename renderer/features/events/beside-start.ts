@@ -1,0 +1,18 @@
+const hourMs = 3_600_000
+const onClock = (local: string) => Date.parse(`${local}Z`)
+
+/**
+ * Gives a time that was typed without a day its place beside a start: an end is the first such time after the start, and
+ * the close of a sale the nearest one. `10.30` may be morning or evening.
+ * @param read the time as it was read, on the day that its field had. It stays there if that is another day of a festival.
+ */
+export function besideStart(field: 'end' | 'salesUntil', start: string, read: string, typed: string): string {
+  const startMs = onClock(start)
+  if (read.slice(0, 10) !== start.slice(0, 10)) return read
+  const halves = /^(9|1[01])([:.]\d\d)?$/.test(typed.trim()) ? [0, 12] : [0]
+  const [best = onClock(read)] = [0, 24]
+    .flatMap(day => halves.map(half => onClock(read) + (day + half) * hourMs))
+    .filter(ms => (field === 'end' ? ms > startMs : ms < startMs + 6 * hourMs))
+    .sort((one, other) => Math.abs(one - startMs) - Math.abs(other - startMs))
+  return new Date(best).toISOString().slice(0, 16)
+}

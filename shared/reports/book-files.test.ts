@@ -59,3 +59,9 @@ it('keeps each file within the program’s limit and balanced, even where one da
   expect(sumOf(files.flat().filter(line => line.includes(',2300,')))).toBe(0)
   expect(filesOf('quickbooks', rows).map(lines => lines.length)).toEqual([300, 706])
 })
+
+it('names the files after their period, also if its first and last days have no lines', () => {
+  const period = { from: '2027-01-01', until: '2027-01-31' }
+  const { stem } = bookFiles('xero', [], { chart, currency: 'EUR', books: catalogues.en }, period)
+  expect(stem).toBe('bookings_2027-01-01_2027-01-31_EUR_xero')
+})

@@ -74,9 +74,14 @@ const writers: Record<Layout, Writer> = {
   ),
 }
 
-/** The accountant's files: one, unless the layout limits its lines. `stem` begins each name. */
-export function bookFiles(layout: Layout, rows: Rows, keeping: Keeping<Catalogue>) {
-  const days = new Set([rows[0]?.[0], rows.at(-1)?.[0]])
+/** The accountant's files: one, unless the layout limits its lines. `stem` begins each name, and has the `period`, or else the days with lines. */
+export function bookFiles(
+  layout: Layout,
+  rows: Rows,
+  keeping: Keeping<Catalogue>,
+  period?: Record<'from' | 'until', string>,
+) {
+  const days = new Set(period ? [period.from, period.until] : [rows[0]?.[0], rows.at(-1)?.[0]])
   const words = [
     keeping.books.accountsText.fileName,
     ...days,

@@ -12,6 +12,8 @@ export interface ChartPlan {
   value: string
   /** The column with the total that the value is a part of. Bars are drawn over that total, the longest first. */
   of?: string
+  /** The longest bar comes first, whatever the order of the table. */
+  isRanked?: true
 }
 
 /** What a report's page adds to its definition in shared/reports/reports.ts. */
@@ -140,7 +142,7 @@ export const reportPages = planned({
   settlement: {
     period: 'none',
     needsEvent: true,
-    chart: { as: 'bars', by: ['ticket', 'price'], value: 'gross' },
+    chart: { as: 'bars', by: ['ticket', 'price'], value: 'gross', isRanked: true },
     leadsTo: { report: 'orders', by: { priceKey: 'priceKey' } },
   },
   'due-back': {

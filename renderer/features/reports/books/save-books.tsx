@@ -14,6 +14,7 @@ import { catalogueOf } from '../../../ui/text/language'
 import { accountsText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { firstDay } from '../rules/days'
 import { rowsOf } from '../use-reports'
 import { useUnsavedAccounts } from './accounts-form'
 import type { Books } from './books-frame'
@@ -53,7 +54,7 @@ function SaveFile({ books: { page, filter, isOld }, chart, layout }: SaveProps &
     const rows = rowsOf(read, reportOf(layout))
     if (!read || rows.length === 0) return
     const keeping = { chart, currency: read.currency, books: await catalogueOf(language) }
-    const made = bookFiles(layout, rows, keeping)
+    const made = bookFiles(layout, rows, keeping, filter.from === firstDay ? undefined : filter)
     setFileCount(made.files.length)
     const { content, name } = await asOneFile(made)
     saveFile(content, name)

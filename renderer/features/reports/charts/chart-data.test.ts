@@ -88,3 +88,8 @@ describe('what is left to sell', () => {
     })
   })
 })
+
+it('draws the prices of a date that took most, whatever the order of its table', () => {
+  const rows = Array.from({ length: 12 }, (_, n) => [`Zone ${n}`, 'Adult', 1, 0, 0, 0, 0, n, 0, 0, 0, ''])
+  expect(drawn('settlement', rows)).toMatchObject({ points: { 0: { value: 11 }, 9: { value: 2 } } })
+})

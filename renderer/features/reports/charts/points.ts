@@ -34,7 +34,7 @@ export function pointsOf(source: ChartSource, value: TableColumn): ChartPoint[] 
   const labelOf = labelsOf(name, by, rows, told)
   const earlier = before && new Map(before.map(row => [labelOf(row), Number(row[value.at])]))
   const whole = plan.of === undefined ? undefined : columnOf(name, plan.of)
-  const shown = whole ? sortRows(rows, value, 'descending') : inUsualOrder(name, rows, told)
+  const shown = whole || plan.isRanked ? sortRows(rows, value, 'descending') : inUsualOrder(name, rows, told)
   return shown.map(row => {
     const label = labelOf(row)
     return {

@@ -18,6 +18,8 @@ it.each([
   ['november 2025', '2025-11-01'],
   ['Nov 26', '2026-11-26'],
   ['31 Nov', undefined],
+  ['11/30/2026', undefined],
+  ['30/11/2026', '2026-11-30'],
   ['19', undefined],
   ['26 Dec 20', undefined],
   ['', undefined],

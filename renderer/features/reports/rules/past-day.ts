@@ -20,6 +20,8 @@ function firstOfMonth(typed: string): string | undefined {
 export function readPastDay(typed: string, today: string): string | undefined {
   if (typed.trim().toLowerCase() === reportsText.filter.periods.yesterday.toLowerCase())
     return plusDays(today, -1)
+  // Whoever types `11/30` means November by `11/1` in the other field, and must hear that the day comes first.
+  if (Number(/^\d\d?[/.-](\d\d?)(?!\d)/.exec(typed.trim())?.[1]) > 12) return undefined
   const nextAfter = (daysAgo: number) => {
     // A time alone lands on the day that is given last, which is too early to count.
     const [day, time] =

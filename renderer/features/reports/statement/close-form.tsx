@@ -74,7 +74,8 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
   const promoters = promotersOf(draft.lines)
   // A change of the figures takes the tick away.
   const isChecked = checked === figures && !isLocked
-  usePageKeys({ 'Ctrl+Enter': isChecked && !busy && (() => run(true)) })
+  const close = () => unlessDoubtful(promoters.length > 1 && text.askAsOne(promoters.length), () => run(true))
+  usePageKeys({ 'Ctrl+Enter': isChecked && !busy && close })
   if (isLocked) return <LockedCallout kind="settlement" />
   return (
     <div className="grid gap-2 border-line border-t pt-3 print:hidden">
@@ -100,13 +101,7 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
       <div className="flex items-end justify-between gap-4">
         <CheckBox label={text.isRight} checked={isChecked} onChecked={is => setChecked(is ? figures : '')} />
 
-        <Button
-          kind="primary"
-          keys="Ctrl+Enter"
-          disabled={!isChecked || !paidBy}
-          busy={busy}
-          onClick={() => void run(true)}
-        >
+        <Button kind="primary" keys="Ctrl+Enter" disabled={!isChecked || !paidBy} busy={busy} onClick={close}>
           {draft.supplement > 0 ? text.closeSupplement : text.close}
         </Button>
       </div>

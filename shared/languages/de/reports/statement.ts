@@ -70,6 +70,7 @@ export const statementText: Catalogue['statementText'] = {
   ways: { transfer: 'Per Überweisung', cash: 'Bar am Tresor' },
   safeHolds: sum => `Im Tresor liegen ${sum}.`,
   noWay: 'Wählen Sie Überweisung oder bar.',
+  askAsOne: n => `Mit ${n} Veranstaltern gemeinsam abrechnen? Das lässt sich nicht zurücknehmen.`,
   severalPromoters: names => `Diese Termine haben verschiedene Veranstalter: ${names}.`,
   changedSince: number =>
     `Abrechnung ${number} ist abgeschlossen. Dies ist ein Nachtrag zu denselben Bedingungen.`,

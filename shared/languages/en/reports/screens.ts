@@ -120,7 +120,7 @@ export const reportsText = {
     currency: 'Currency',
     rows: { label: 'Rows', productions: 'Productions', dates: 'Dates' },
     refused: {
-      noDay: 'The calendar has no such day. Type one such as 26 Dec or 26 Dec 2026.',
+      noDay: 'The calendar has no such day. Type the day before the month, as in 26 Dec or 26 Dec 2026.',
       toCome: (day: string) => `${day} is still to come.`,
       beforeFirst: (day: string) => `${day} is before the first day.`,
       stillShown: (day: string) => `The page still shows ${day}.`,

@@ -70,6 +70,7 @@ export const statementText = {
   ways: { transfer: 'By transfer', cash: 'In cash at the safe' },
   safeHolds: (sum: string) => `The safe holds ${sum}.`,
   noWay: 'Choose transfer or cash.',
+  askAsOne: (n: number) => `Settle with ${counted(n, 'promoter')} as one? That cannot be undone.`,
   severalPromoters: (names: string) => `These dates have different promoters: ${names}.`,
   changedSince: (number: number) => `Settlement ${number} is closed. This is a supplement on the same terms.`,
   unchangedSince: (number: number, supplement: number) =>

@@ -185,7 +185,9 @@ test(
       const zone = page.getByLabel('Time zone')
       const before = await zone.inputValue()
       await zone.fill('Asia/Kathmandu')
-      await expect(page.getByText(/^This changes the time of 7 performances: 19:30 becomes/)).toBeVisible()
+      await expect(
+        page.getByText(/^This changes the times of your performances: 19:30 becomes/),
+      ).toBeVisible()
       await zone.fill(before)
     })
 

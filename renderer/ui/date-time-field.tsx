@@ -18,7 +18,7 @@ interface DateTimeFieldProps extends TextFieldProps {
   /** A time that is typed alone is on the evening of `near`, whatever the field had. */
   keepsNearDay?: boolean
   /** Decides anew about a time that was typed without a day. */
-  placeTime?: ((read: string, typed: string) => string) | undefined
+  placeTime?: ((read: string, typed: string, before: string) => string) | undefined
   /** A day that is typed without a time counts to its end. */
   isEnd?: boolean
   /** The start of a performance: it needs a time, and an early one is pointed out. */
@@ -63,7 +63,7 @@ export function DateTimeField({
         // A day from the calendar stands in the field too, until its time is added.
         if (questionAbout(text, now(), isStart && known === '')) return text
         const read = readTyped(text, now(), known || (isEnd ? `${now().slice(0, 10)}T23:59` : ''))
-        if (read && placeTime && isTimeAlone(typed)) return placeTime(read, typed)
+        if (read && placeTime && isTimeAlone(typed)) return placeTime(read, typed, last)
         if (read && keepsNearDay && isTimeAlone(typed)) return onEveningOf(near, read)
         return read && keepsNearTime && questionAbout(text, now(), true) ? onNightOfDay(read) : read
       }}

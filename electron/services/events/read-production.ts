@@ -1,5 +1,5 @@
 import { isSameName } from '#shared/events/house-lists'
-import { productionOf } from '#shared/events/production-of'
+import { productionOf, usualName } from '#shared/events/production-of'
 import type { PriceList, Production } from '#shared/events/productions'
 import { eventRow, notOffered, type ReplicaState } from '../../replica'
 import { found } from '../../terminal/edit-record'
@@ -11,8 +11,8 @@ export function readProduction(state: ReplicaState, productionId: string, nowMs:
   const all = knownEvents(state).sort((a, b) => Date.parse(a.event.start) - Date.parse(b.event.start))
   const own = all.filter(({ event }) => productionOf(event) === productionId)
   const open = own.filter(({ event }) => isOpen(event, nowMs))
-  const next = open.find(({ event }) => Date.parse(event.start) > nowMs) ?? own.at(-1)
-  const { name } = found(next, 'event', productionId).event
+  found(own[0], 'event', productionId)
+  const name = usualName((open.length > 0 ? open : own).map(({ event }) => event))
   const counts = dateCounts(state)
   const isOtherSingle = (id: string) => id !== productionId && counts.get(id) === 1
   return {

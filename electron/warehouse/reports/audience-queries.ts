@@ -1,6 +1,7 @@
 import { audienceReports, type CustomerFilter } from '#shared/reports/audience'
 import type { ReportFilter } from '#shared/reports/contract'
 import type { ReportName } from '#shared/reports/reports'
+import { usualName } from './run-places'
 
 /**
  * `owners` numbers the living customer behind each record, however often it was merged. A visit is a performance that has
@@ -15,7 +16,7 @@ const visited = `
         -- Without the grouping, the planner expects millions of rows, and joins them the slow way round.
         SELECT username AS customer, min(person) AS person FROM people JOIN linked ON customer = username GROUP BY username),
       nights AS MATERIALIZED (
-        SELECT event_id, production_id, name, day, starts_at <= $now::TIMESTAMP AS has_begun,
+        SELECT event_id, production_id, day, starts_at <= $now::TIMESTAMP AS has_begun,
           row_number() OVER (ORDER BY starts_at, event_id)::INTEGER AS night
         FROM events WHERE status <> 'cancelled'),
       booked AS MATERIALIZED (
@@ -86,11 +87,13 @@ export const audienceQueries = {
   customers: listedWithSums,
   audience: listedWithSums,
   'first-visits': `${visited}
-    SELECT production_id, name, day, came, newcomers, newcomers / came, returned
+    SELECT production_id, title, day, came, newcomers, newcomers / came, returned
     FROM (
       SELECT min(night) AS night, count(DISTINCT person) AS came, count_if(night = first_night) AS newcomers,
         count_if(night = first_night AND visits > 1) AS returned
       FROM booked JOIN (FROM nights SEMI JOIN chosen_events USING (event_id)) USING (night) JOIN visited USING (person)
       WHERE has_begun GROUP BY production_id
-    ) JOIN nights USING (night) ORDER BY night DESC`,
+    ) JOIN nights USING (night)
+      JOIN (SELECT production_id, ${usualName} AS title FROM events GROUP BY production_id) USING (production_id)
+    ORDER BY night DESC`,
 }

@@ -51,3 +51,6 @@ export const runConditions = {
     SELECT event_id FROM (${plansOf(ofProduction)})
     QUALIFY bool_or(event_id = split_part($seat, ':', 1)) OVER (PARTITION BY plan))`,
 }
+
+/** The SQL of `usualName`, over a production's dates. */
+export const usualName = 'mode(name ORDER BY starts_at DESC)'

@@ -43,9 +43,15 @@ beforeAll(async () => {
     ...run('once', 1, { due_minor: -3 }),
     ...run('tour', 2, { currency: 'JPY', status: 'closed' }),
   ]
+  // The first night and the last have a name of their own.
+  const dates = rows.map(row => (/^long-(0|399)$/.test(row.event_id) ? { ...row, name: 'Gala' } : row))
   await store.clear()
   await store.write(
-    [events, areas, orders, tickets, ticketTypes, offers].map(table => ({ table, gone: [], rows })),
+    [events, areas, orders, tickets, ticketTypes, offers].map(table => ({
+      table,
+      gone: [],
+      rows: table === events ? dates : rows,
+    })),
   )
 })
 afterAll(() => store.close())

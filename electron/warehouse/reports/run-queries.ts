@@ -1,5 +1,6 @@
 import type { ReportFilter } from '#shared/reports/contract'
 import { columnsOf, type ReportName } from '#shared/reports/reports'
+import { usualName } from './run-places'
 
 export type Query = string | ((filter: ReportFilter) => string)
 
@@ -52,7 +53,7 @@ const naming = {
 }
 
 const productions = `
-  SELECT production_id, arg_min(name, starts_at) AS title, min(day) AS first_day,
+  SELECT production_id, ${usualName} AS title, min(day) AS first_day,
     count(*) FILTER (status <> 'draft' OR sold.sold > 0) AS whole_run,
     sum(sold.sold) / nullif(sum(capacity) FILTER (status NOT IN ('cancelled', 'draft') OR sold.sold > 0), 0) AS share_sold
   FROM chosen_events LEFT JOIN house USING (event_id) LEFT JOIN sold USING (event_id) GROUP BY production_id`

@@ -1,5 +1,5 @@
 import { noZone } from '#shared/reports/run-reports'
-import { dateStatus, inStretch, isPlayed, plansOf, stretchesOf, unpricedOf } from './run-places'
+import { dateStatus, inStretch, isPlayed, plansOf, stretchesOf, unpricedOf, usualName } from './run-places'
 
 /**
  * `run`: the chosen dates. `moved`: their tickets, with the money that stayed, less the fees. `on_offer`: the places of
@@ -39,7 +39,7 @@ const night = (end: 'min' | 'max') => `coalesce(${end}(day) FILTER (${isPlayed})
 /** The queries of shared/reports/run-reports.ts; see queries.ts. */
 export const yieldQueries = {
   runs: `
-    SELECT production_id, min_by(name, starts_at), min_by(type, starts_at), currency, ${night('min')}, ${night('max')}, ${total('sold')}
+    SELECT production_id, ${usualName}, min_by(type, starts_at), currency, ${night('min')}, ${night('max')}, ${total('sold')}
     FROM chosen_events LEFT JOIN sold USING (event_id) GROUP BY production_id, currency ORDER BY 5 DESC, 1, 4`,
   'run-dates': `${run}
     SELECT event_id, starts_at, ${dateStatus}, ${total('capacity')},

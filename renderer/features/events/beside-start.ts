@@ -1,5 +1,12 @@
 const hourMs = 3_600_000
 const onClock = (local: string) => Date.parse(`${local}Z`)
+const isUnmarked = (typed: string) => /^(9|1[012])([:.]\d\d)?$/.test(typed.trim())
+
+/** `9.45` over an evening's start stays in the evening. */
+export const overStart = (read: string, typed: string, before: string): string =>
+  isUnmarked(typed) && before.slice(11) >= '17:00' && read.slice(11) < '12:00'
+    ? new Date(onClock(read) + 12 * hourMs).toISOString().slice(0, 16)
+    : read
 
 /**
  * Gives a time that was typed without a day its place beside a start: an end is the first such time after the start, and
@@ -9,7 +16,7 @@ const onClock = (local: string) => Date.parse(`${local}Z`)
 export function besideStart(field: 'end' | 'salesUntil', start: string, read: string, typed: string): string {
   const startMs = onClock(start)
   if (read.slice(0, 10) !== start.slice(0, 10)) return read
-  const halves = /^(9|1[01])([:.]\d\d)?$/.test(typed.trim()) ? [0, 12] : [0]
+  const halves = isUnmarked(typed) ? [0, 12] : [0]
   const [best = onClock(read)] = [0, 24]
     .flatMap(day => halves.map(half => onClock(read) + (day + half) * hourMs))
     .filter(ms => (field === 'end' ? ms > startMs : ms < startMs + 6 * hourMs))

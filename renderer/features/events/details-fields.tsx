@@ -14,7 +14,7 @@ import { SuggestField } from '../../ui/suggest-field'
 import { eventsText, productionText } from '../../ui/text/later'
 import { TextArea } from '../../ui/text-area'
 import { useOpensAt } from '../../ui/use-opens-at'
-import { besideStart } from './beside-start'
+import { besideStart, overStart } from './beside-start'
 import type { EventDraft } from './draft'
 import { closesHint, doorsProblem, typedMinutes } from './field-kinds'
 import type { Problems } from './problems'
@@ -95,6 +95,7 @@ export function DetailsFields(props: DetailsFieldsProps) {
       <DateTimeField
         {...field('start')}
         isStart
+        placeTime={overStart}
         timeZone={timeZone}
         {...(dates?.isSeveral && { disabled: true, hint: productionText.firstStart })}
       />

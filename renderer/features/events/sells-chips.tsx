@@ -20,7 +20,7 @@ export interface SellsChipsProps {
 export function SellsChips({ label, sells, draft, choices, disabled, problem, onSells }: SellsChipsProps) {
   const zones = new Map(zonesOf(draft, choices).map(({ zoneId, name }) => [zoneId, name]))
   for (const zone of sells?.by === 'zones' ? sells.zones : [])
-    zones.set(zone, zones.get(zone) ?? text.zone(zone))
+    zones.set(zone, zones.get(zone) ?? (draft.plan ? text.zoneGone : text.zone(zone)))
   const toggleZone = (zone: string) => {
     const before = sells?.by === 'zones' ? sells.zones : []
     const after = before.includes(zone) ? before.filter(one => one !== zone) : [...before, zone]

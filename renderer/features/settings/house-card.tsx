@@ -135,15 +135,11 @@ export function HouseCard({
 
 /** A start is an instant, so another time zone gives it another time of day. */
 function ShiftedTimes({ from, to }: Record<'from' | 'to', string>) {
-  const shifted = inOrder(useEvents()).filter(({ start }) => timeOfDay(start, from) !== timeOfDay(start, to))
-  const [first] = shifted
+  const first = inOrder(useEvents()).find(({ start }) => timeOfDay(start, from) !== timeOfDay(start, to))
   if (!first) return null
   return (
     <div className="col-span-2">
-      <Callout
-        tone="warn"
-        title={text.shifted(shifted.length, timeOfDay(first.start, from), timeOfDay(first.start, to))}
-      >
+      <Callout tone="warn" title={text.shifted(timeOfDay(first.start, from), timeOfDay(first.start, to))}>
         {text.shiftedMore}
       </Callout>
     </div>

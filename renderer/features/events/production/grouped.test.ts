@@ -14,4 +14,11 @@ it('leaves a cancelled date out of its production’s places', () => {
   }
   const dates = (['cancelled', 'closed'] as const).map(status => ({ ...date, eventId: status, status }))
   expect(grouped(dates, [])).toMatchObject([{ capacity: 200, sold: 5 }])
+  const named = ['Preview', 'Run', 'Run', 'Gala'].map(name => ({
+    ...date,
+    name,
+    eventId: name,
+    status: 'closed' as const,
+  }))
+  expect(grouped(named, []), 'and has the name of most dates').toMatchObject([{ name: 'Run' }])
 })

@@ -1,5 +1,5 @@
 import type { ManagedEvent } from '#shared/events/make-events'
-import { productionOf } from '#shared/events/production-of'
+import { productionOf, usualName } from '#shared/events/production-of'
 
 /** A row of the events list: an event, a production with the sums of its `performances`, or one of those. */
 export type EventRow = ManagedEvent & {
@@ -18,6 +18,7 @@ export function grouped(events: readonly ManagedEvent[], open: readonly string[]
     return [
       {
         ...next,
+        name: usualName(performances),
         sold: sum('sold'),
         capacity: sum('capacity'),
         production: { productionId, performances, isOpen },

@@ -1,3 +1,4 @@
+import { usualName } from '#shared/events/production-of'
 import { columnsOf, type ReportName } from '#shared/reports/reports'
 import { dayAndYear } from '../../../ui/dates'
 import { booksText } from '../../../ui/text/later'
@@ -70,11 +71,11 @@ export function programmeOf(rows: readonly ReportRow[], told: Telling): Programm
   }))
   const runs = new Map<string, [EventChoice, ...EventChoice[]]>()
   for (const event of events) runs.set(event.productionId, [event, ...(runs.get(event.productionId) ?? [])])
-  const names = [...runs.values()].map(([first]) => first.name)
+  const names = [...runs.values()].map(usualName)
   const dayOf = ({ starts }: EventChoice) => dayAndYear(starts, told.timeZone)
   const productions = [...runs].map(([productionId, dates]) => {
     const [first, ...later] = dates
-    const { name } = first
+    const name = usualName(dates)
     const last = later.at(-1)
     const when = last
       ? marked([...new Set([first, last].map(dayOf))].join(' – '), markOfAll(dates))

@@ -14,9 +14,11 @@ export interface Block {
   first: number
   last: number
   quantity?: number | undefined
+  /** The line names `last` before `first`. */
+  isFalling?: boolean
 }
 
-type Seats = Pick<Block, 'labels' | 'first' | 'last' | 'quantity'>
+type Seats = Pick<Block, 'labels' | 'first' | 'last' | 'quantity' | 'isFalling'>
 type Fault = { reason: RejectionReason; value: string }
 
 const range = /^(\w+) ?(?:[-–—]|\.{2,}|to|bis) ?(\w+)$/i
@@ -95,7 +97,12 @@ function seatsOf({ seat, first = seat, last, quantity }: Entry): Seats | Fault {
   const count = counted === undefined ? undefined : Number(counted)
   const start = Number(from ?? 1)
   const end = to === undefined ? start + (count ?? 1) - 1 : Number(to)
-  const seats = { first: Math.min(start, end), last: Math.max(start, end), quantity: count }
+  const seats = {
+    first: Math.min(start, end),
+    last: Math.max(start, end),
+    quantity: count,
+    isFalling: start > end,
+  }
   const fits = count === undefined || (count > 0 && (count === spanOf(seats) || isEveryOther(seats)))
   return fits ? seats : { reason: 'quantity', value: `${start}–${end}: ${count}` }
 }
@@ -124,10 +131,8 @@ export function withLabels(blocks: readonly Block[], reading: Reading): (Block &
     const length = block.labels?.length ?? Math.ceil(spanOf(block) / step)
     total += length
     checkSeatCount(total)
-    return {
-      ...block,
-      labels: block.labels ?? Array.from({ length }, (_, n) => String(block.first + n * step)),
-    }
+    const rising = block.labels ?? Array.from({ length }, (_, n) => String(block.first + n * step))
+    return { ...block, labels: block.isFalling ? rising.toReversed() : rising }
   })
 }
 

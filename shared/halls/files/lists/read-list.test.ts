@@ -201,3 +201,9 @@ describe('a list with a line for each row or block', () => {
     expect(left?.x).toBeLessThan(right?.x ?? -Infinity)
   })
 })
+
+it('proposes numbers from the right where every row counts down', () => {
+  const trial = tried(list('Row,First seat,Last seat', 'A,4,1', 'B,2,1'))
+  expect(rowsIn(trial)).toEqual(['Hall A: 4 3 2 1', 'Hall B: 2 1'])
+  expect(askedIn(trial)).toContain('numbering=from-right×2')
+})

@@ -17,7 +17,13 @@ export function drawRows(seats: readonly DraftSeat[], reading: Reading): DraftSe
   const listed = rowsOf(seats)
   const names = listed.flatMap(row => (row.length > 1 ? reading.rowName(row[0]) : []))
   const areSidesApart = listed.filter(hasSidesApart).length > listed.length / 2
-  const numbering = reading.ask('numbering', names, areSidesApart ? 'odd-left' : 'from-left')
+  const fall =
+    names.length > 0 && listed.every(row => pairsOf(row).every(([a, b]) => numberOf(a) > numberOf(b)))
+  const numbering = reading.ask(
+    'numbering',
+    names,
+    areSidesApart ? 'odd-left' : fall ? 'from-right' : 'from-left',
+  )
   const sections = orderRows(seats, reading).map(rows => rows.map(row => runsOf(row, numbering)))
   const gapped = sections
     .flat()

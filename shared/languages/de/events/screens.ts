@@ -128,6 +128,7 @@ export const eventsText: Catalogue['eventsText'] = {
     nth: n => `Ticket ${n}`,
     sellsNth: n => `Wofür Ticket ${n} gilt`,
     unnamed: 'Bereich ohne Namen',
+    zoneGone: 'Eine Zone, die der Plan nicht mehr hat',
     zone: zone => `Zone ${zone}`,
     add: 'Ticket hinzufügen',
     remove: name => `${name || 'Dieses Ticket'} entfernen`,

@@ -6,7 +6,11 @@ export const runBooks = {
     runs: { sheet: 'Laufzeiten', question: 'Wann läuft welche Produktion?', about: 'Die späteste zuerst.' },
     'run-dates': { sheet: 'Termine', question: 'Wie verkauft sich diese Produktion?', about },
     'run-pace': { sheet: 'Laufende Summen', question: 'Wie viel war bis zu jedem Tag verkauft?', about },
-    'run-zones': { sheet: 'Preiszonen', question: 'Welcher Preis sollte sich ändern?', about: aboutPrices },
+    'run-zones': {
+      sheet: 'Preiszonen',
+      question: 'Welcher Preis sollte sich ändern?',
+      about: `${aboutPrices} Ein Platz zählt in seiner heutigen Zone.`,
+    },
     'run-prices': { sheet: 'Preisarten', question: 'Welche Preisarten verkaufen sich?', about: aboutPrices },
     'run-weekdays': {
       sheet: 'Wochentage',

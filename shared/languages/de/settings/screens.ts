@@ -1,5 +1,5 @@
 import type { Catalogue } from '../..'
-import { counted, formatMoney } from '../format'
+import { formatMoney } from '../format'
 
 export const settingsText: Catalogue['settingsText'] = {
   pages: {
@@ -30,8 +30,7 @@ export const settingsText: Catalogue['settingsText'] = {
     accentHint: 'Zum Beispiel #1f4fd6',
     currency: 'Standardwährung',
     timeZone: 'Zeitzone',
-    shifted: (n, old, now) =>
-      `Das ändert die Uhrzeit von ${counted(n, 'Vorstellung', 'Vorstellungen')}: Aus ${old} wird ${now}.`,
+    shifted: (old, now) => `Das ändert die Uhrzeiten Ihrer Vorstellungen: Aus ${old} wird ${now}.`,
     shiftedMore:
       'Gedruckte Tickets behalten die alte Uhrzeit, und kein Gast erfährt davon. Stimmen die alten Zeiten, korrigieren Sie danach jeden Beginn.',
     businessDayStartsAt: 'Der Geschäftstag endet um',

@@ -128,6 +128,7 @@ export const eventsText = {
     nth: (n: number) => `Ticket ${n}`,
     sellsNth: (n: number) => `What ticket ${n} sells`,
     unnamed: 'Unnamed area',
+    zoneGone: 'A zone that the plan no longer has',
     zone: (zone: string) => `Zone ${zone}`,
     add: 'Add a ticket',
     remove: (name: string) => `Remove ${name || 'this ticket'}`,

@@ -11,7 +11,11 @@ export const runBooks = {
       question: 'How much had this production sold by each day?',
       about,
     },
-    'run-zones': { sheet: 'Zones', question: 'Which price should change?', about: aboutPrices },
+    'run-zones': {
+      sheet: 'Zones',
+      question: 'Which price should change?',
+      about: `${aboutPrices} A seat counts in the zone that it has today.`,
+    },
     'run-prices': { sheet: 'Price types', question: 'Which price types sell?', about: aboutPrices },
     'run-weekdays': { sheet: 'Weekdays', question: 'Which weekdays fill the house?', about: aboutPrices },
     'run-seats': { sheet: 'Seats of the run', question: 'Which seats sell?', about: aboutPrices },

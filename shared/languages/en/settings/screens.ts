@@ -1,5 +1,5 @@
 import type { SummaryProblem } from '../../../reports/summaries-contract'
-import { counted, formatMoney } from '../format'
+import { formatMoney } from '../format'
 
 /** What the pages of the settings and of one's own PIN say. */
 export const settingsText = {
@@ -32,8 +32,8 @@ export const settingsText = {
     accentHint: 'For example #1f4fd6',
     currency: 'Currency of new events',
     timeZone: 'Time zone',
-    shifted: (n: number, old: string, now: string) =>
-      `This changes the time of ${counted(n, 'performance')}: ${old} becomes ${now}.`,
+    shifted: (old: string, now: string) =>
+      `This changes the times of your performances: ${old} becomes ${now}.`,
     shiftedMore:
       'Printed tickets keep the old time, and no guest is told. If the old times are right, correct each start afterwards.',
     businessDayStartsAt: 'The business day ends at',

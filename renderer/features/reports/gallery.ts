@@ -158,6 +158,10 @@ export const states: Record<string, State> = {
     shows: ({ statementText }) => statementText.terms.missing,
   },
   'reports/empty': { path: '/reports/due-back', shows: ({ reportsText }) => reportsText.none.dueBack.title },
+  'reports/empty-choice': {
+    path: '/reports/due-back?eventType=Talk',
+    shows: ({ reportsText }) => reportsText.empty.wholeHouse,
+  },
   'reports/failing': {
     path: '/reports/overview',
     answers: { 'reports.state': { phase: 'failed', problem: 'ENOSPC' } },

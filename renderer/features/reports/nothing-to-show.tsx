@@ -18,11 +18,19 @@ export function NothingToShow(props: {
   const { asked, period, isOfNow, none = isOfNow ? text.nothingNow : text } = props
   const [path, navigate] = useLocation()
   const wider = isOfNow ? undefined : widerThan(period)
+  const { productionId, eventId, eventType, ...whole } = asked
+  // "Nobody is owed money" must not pass for the whole house.
+  const isNarrowed = Boolean(productionId || eventId || eventType)
   return (
     <div role="status" className="grid grow place-content-center justify-items-center gap-1 text-center">
       <CalendarSearch size={28} strokeWidth={1.5} aria-hidden className="mb-1 text-ink-off" />
-      <p className="text-label">{none.title}</p>
+      <p className="text-label">{isNarrowed ? text.inChoice(none.title) : none.title}</p>
       <p className="text-ink-faint text-meta">{none.body}</p>
+      {isNarrowed && (
+        <Button className="mt-2" onClick={() => navigate(addressOf(path, whole))}>
+          {text.wholeHouse}
+        </Button>
+      )}
       {wider && (
         <Button className="mt-2" onClick={() => navigate(addressOf(path, { ...asked, period: wider }))}>
           {text.wider(reportsText.filter.periods[wider])}

@@ -30,7 +30,12 @@ export function Sheet({ house, letterhead, sales, children, ...sums }: SheetProp
   const { lines } = before[0] ?? of
   const runWords = useRunWords()
   const { markOf, takenBackOf } = useCancelled()
-  const cancelled = of.lines.filter(markOf)
+  // A supplement has only the dates that changed, and counts the places of all.
+  const cancelled = [
+    ...new Map(
+      [...before, of].flatMap(own => own.lines.filter(markOf)).map(line => [line.eventId, line]),
+    ).values(),
+  ]
   const promoters = promotersOf(lines).join(', ')
   return (
     <Card className="min-w-0 max-w-3xl shrink-0 space-y-4 p-5 print:block print:max-w-none print:border-0 print:p-0 print:shadow-none">

@@ -175,6 +175,8 @@ export const reportsText: Catalogue['reportsText'] = {
   empty: {
     title: 'In diesem Zeitraum wurde nichts verkauft',
     body: 'Wählen Sie einen anderen Zeitraum, oder fassen Sie den Filter weiter.',
+    inChoice: nothing => `${nothing} (in Ihrer Auswahl)`,
+    wholeHouse: 'Alle Produktionen zeigen',
     wider: period => `${period} zeigen`,
     nothingNow: {
       title: 'Noch gibt es nichts zu zeigen',

@@ -184,6 +184,8 @@ export const reportsText = {
   empty: {
     title: 'Nothing was sold in this period',
     body: 'Try another period, or a wider filter.',
+    inChoice: (nothing: string) => `${nothing}, in what you have chosen`,
+    wholeHouse: 'Show all productions',
     wider: (period: string) => `Show ${period.toLowerCase()}`,
     nothingNow: { title: 'There is nothing to show yet', body: 'A sale appears here within a second.' },
     chooseProduction: 'Which production?',

@@ -1,13 +1,19 @@
 import { type ReactNode, useRef } from 'react'
-import { lastDayOf } from '#shared/reports/months'
 import { Select } from '../../../ui/select'
 import { named } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
 import type { Asked } from '../rules/asked'
 import { chosenIn } from '../rules/choices'
-import { type Days, daysOf, monthOf, type NamedPeriod, namedPeriods, type Period } from '../rules/days'
+import {
+  type Days,
+  daysOf,
+  type NamedPeriod,
+  namedPeriods,
+  type Period,
+  pastMonthsAndQuarters,
+} from '../rules/days'
 import { daysText } from '../rules/period-text'
-import { monthText } from '../rules/value-text'
+import { monthsText } from '../rules/value-text'
 import { CurrencyField } from './currency-field'
 import { DayField } from './day-field'
 import { EventField } from './event-field'
@@ -91,17 +97,17 @@ export function FilterBar({ asked, onAsk, usual, today, currency, choices, child
 }
 
 const own = 'own'
+const keyOf = ({ from, until }: Days) => `${from}/${until}`
 
-/** A named period, one of the last twelve months, or two days. */
+/** A named period, a month or a quarter that is over, or two days. */
 export function PeriodField(props: { period: Period; today: string; onPeriod(period: Period): void }) {
   const { period, today, onPeriod } = props
   const isOwn = typeof period === 'object'
-  const months = Array.from({ length: 12 }, (_, n) => monthOf(lastDayOf(today, -1 - n)))
-  const month = months.find(({ from, until }) => isOwn && from === period.from && until === period.until)
+  const listed = new Map(pastMonthsAndQuarters(today).map(days => [keyOf(days), days]))
   function periodOf(value: string): Period {
     // Custom dates start as the days shown, or as today if the period was "everything".
     if (value === own) return daysOf(period === 'everything' ? 'today' : period, today)
-    return namedPeriods.find(name => name === value) ?? monthOf(value)
+    return namedPeriods.find(name => name === value) ?? listed.get(value) ?? period
   }
   // A later first day pushes the last day along. That returns if `1 Dec` was only the beginning of `1 Dec 2025`.
   const pushed = useRef<{ chosen: string; until: string }>(undefined)
@@ -117,10 +123,10 @@ export function PeriodField(props: { period: Period; today: string; onPeriod(per
         <Select<string>
           label={text.period}
           labelShown={false}
-          value={isOwn ? (month?.from ?? own) : period}
+          value={!isOwn ? period : listed.has(keyOf(period)) ? keyOf(period) : own}
           options={[
             ...namedPeriods.map(name => ({ value: name, label: text.periods[name] })),
-            ...months.map(({ from }) => ({ value: from, label: monthText(from) })),
+            ...[...listed].map(([value, days]) => ({ value, label: monthsText(days) })),
             { value: own, label: text.ownDays },
           ]}
           onValue={value => onPeriod(periodOf(value))}

@@ -33,8 +33,7 @@ export function Figures({ now, earlier, upTo, lastDays, told }: FiguresProps) {
   const money = (minor: number) => moneyText(minor, told.currency)
   const allSold = soldOf(now).tickets
   const returned = allSold - tickets
-  const later = (lastDay: ReportPage | undefined) =>
-    upTo && soldFrom(rowsOf(lastDay, 'by-hour'), upTo.hour, told)
+  const later = (lastDay: ReportPage | undefined) => upTo && soldFrom(lastDay?.reports ?? [], upTo.hour, told)
   const sold = soldOf(now, later(lastDays.now))
   const before = earlier && soldOf(earlier, later(lastDays.earlier))
   return (
@@ -42,8 +41,12 @@ export function Figures({ now, earlier, upTo, lastDays, told }: FiguresProps) {
       aria-label={text.label}
       className="group grid shrink-0 grid-cols-[repeat(3,1.25fr)_repeat(3,1fr)] narrow:grid-cols-3 overflow-hidden rounded-card border border-line bg-surface shadow-raised print:mb-4 print:shadow-none"
     >
-      <Figure name={text.net} value={money(net)}>
-        {net > 0 && tickets > Math.max(0, returned) && text.perTicket(money(Math.round(net / tickets)))}
+      <Figure
+        name={text.net}
+        value={money(net)}
+        note={net > 0 && tickets > Math.max(0, returned) && text.perTicket(money(Math.round(net / tickets)))}
+      >
+        <Change now={sold.netMinor} before={before?.netMinor} text={money} upTo={upTo} />
       </Figure>
       <Figure name={text.gross} value={money(gross)}>
         <Change now={sold.grossMinor} before={before?.grossMinor} text={money} upTo={upTo} />
@@ -78,9 +81,10 @@ export function figuresOf(page: ReportPage): Record<(typeof keys)[number], numbe
   return Object.fromEntries(keys.map(key => [key, figure(key)])) as ReturnType<typeof figuresOf>
 }
 
-function soldOf(page: ReportPage, without: Sold = { tickets: 0, grossMinor: 0 }): Sold {
+function soldOf(page: ReportPage, without: Sold = { tickets: 0, grossMinor: 0, netMinor: 0 }): Sold {
   return {
     grossMinor: figuresOf(page).gross - without.grossMinor,
+    netMinor: figuresOf(page).net - without.netMinor,
     tickets: sumOf(rowsOf(page, 'by-hour'), columnOf('by-hour', 'tickets')) - without.tickets,
   }
 }
@@ -105,7 +109,7 @@ function Figure({ name, value, note, children }: FigureProps) {
       >
         {value}
       </dd>
-      <dd className="h-4 truncate text-ink-faint text-meta">{children}</dd>
+      <dd className={classes('truncate text-ink-faint text-meta', !note && 'h-4')}>{children}</dd>
       {note && <dd className="truncate text-ink-soft text-meta">{note}</dd>}
     </div>
   )

@@ -4,7 +4,7 @@ import { terminal } from '../../../transport'
 import { reportsText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { type Asked, filterOf } from '../rules/asked'
-import { comparisonOf } from '../rules/compare'
+import { comparisonOf, hourlyReports } from '../rules/compare'
 import { type Days, daysOf, lengthOf, monthOf, type Period } from '../rules/days'
 import { narrowedTo } from '../rules/narrowed'
 import { nameOfComparison, nameOfPeriod } from '../rules/period-text'
@@ -33,7 +33,7 @@ export function useOverview(asked: Asked) {
   const report = stepsReportOf(axisOf(period, moment.day, filter.from))
   const compared: ReportName[] = ['overview', 'by-event-type', report, 'by-hour']
   const lastDayOf = ({ until }: Days) => ({
-    names: ['by-hour' as const],
+    names: [...hourlyReports],
     filter: { ...filter, from: until, until },
   })
   const reading = useReports([

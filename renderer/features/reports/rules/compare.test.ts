@@ -12,8 +12,19 @@ it('compares only the hours that are over of a day that is not', () => {
     // After midnight it is still Friday's business day, and later than 18:00.
     [friday, 1, 3, 3_000],
   ]
-  expect(soldFrom(rows, 18, house)).toEqual({ tickets: 7, grossMinor: 7_000 })
-  expect(soldFrom(rows, 2, house)).toEqual({ tickets: 0, grossMinor: 0 })
+  // A refund of 25.00 at 19:00.
+  const byTime = [
+    [17, 10, 10_000, 0, 0, 10_000],
+    [18, 4, 4_000, 0, 0, 4_000],
+    [19, -2, 0, -2_500, 0, -2_500],
+    [1, 3, 3_000, 0, 0, 3_000],
+  ]
+  const reports = [
+    { name: 'by-hour' as const, rows },
+    { name: 'by-time' as const, rows: byTime },
+  ]
+  expect(soldFrom(reports, 18, house)).toEqual({ tickets: 7, grossMinor: 7_000, netMinor: 4_500 })
+  expect(soldFrom(reports, 2, house)).toEqual({ tickets: 0, grossMinor: 0, netMinor: 0 })
 })
 
 it('compares a month that goes on up to the same hour, unless the month before had no such day', () => {
@@ -41,6 +52,8 @@ it.each([
   [{ from: '2026-01-01', until: '2026-01-31' }, '2026-12-30', '2025-12-01', '2025-12-31'],
   ['month', '2026-11-20', '2026-10-01', '2026-10-20'],
   ['month', '2026-03-30', '2026-02-01', '2026-02-28'],
-] as const)('compares %j on %s with the month before', (period, day, from, until) => {
+  [{ from: '2026-01-01', until: '2026-03-31' }, '2026-12-30', '2025-10-01', '2025-12-31'],
+  ['last-year', '2026-12-30', '2024-01-01', '2024-12-31'],
+] as const)('compares %j on %s with the months before', (period, day, from, until) => {
   expect(comparisonOf(period, daysOf(period, day), { day, hour: 12 })?.days).toEqual({ from, until })
 })

@@ -1,5 +1,4 @@
-import { sum } from '#shared/orders/worth'
-import type { ReportValue } from '#shared/reports/value'
+import type { ReportPage } from '#shared/reports/contract'
 import {
   type Days,
   daysBefore,
@@ -7,11 +6,13 @@ import {
   type HouseDays,
   type HouseMoment,
   lengthOf,
-  monthOf,
+  monthsUntil,
   type Period,
   placeInDay,
   plusDays,
+  wholeMonthsIn,
 } from './days'
+import { columnOf, sumOf } from './table'
 
 /** The period that another is compared with. */
 export interface Comparison {
@@ -25,17 +26,17 @@ export function comparisonOf(period: Period, shown: Days, now: HouseMoment): Com
   if (period === 'everything') return undefined
   const isShort = shown.until === now.day && lengthOf(shown) <= 7
   const days =
-    period === 'year' ? daysBefore(shown, 52) : (!isShort && monthBefore(period, shown)) || daysBefore(shown)
+    period === 'year' ? daysBefore(shown, 52) : (!isShort && monthsBefore(period, shown)) || daysBefore(shown)
   // A shorter month has no day to set against today.
   const isRunning = shown.until === now.day && lengthOf(days) === lengthOf(shown)
   return { days, upTo: isRunning ? now : undefined }
 }
 
-/** For a month, the one before it: all of it, or as many days as this month has had. */
-function monthBefore(period: Period, shown: Days): Days | undefined {
-  const month = monthOf(shown.from)
+/** For whole months, as many before them. For this month, as many days of the last one as it has had. */
+function monthsBefore(period: Period, shown: Days): Days | undefined {
+  const months = period !== '28-days' && wholeMonthsIn(shown)
+  if (months) return monthsUntil(shown.from, months, 1)
   const before = daysOf('last-month', shown.from)
-  if (period !== '28-days' && shown.from === month.from && shown.until === month.until) return before
   if (period !== 'month') return undefined
   return { ...before, until: plusDays(before.from, Math.min(lengthOf(shown), lengthOf(before)) - 1) }
 }
@@ -48,17 +49,30 @@ export function changeOf(now: number, before: number): number | undefined {
 export interface Sold {
   tickets: number
   grossMinor: number
+  netMinor: number
 }
 
+/** The reports from which `soldFrom` reads. */
+export const hourlyReports = ['by-hour', 'by-time'] as const
+
 /**
- * What a period's last day sold from this hour on, from its rows of the report `by-hour`. An unfinished day is compared
- * with the same hours of an earlier day: against the whole day, every morning would look like a disaster.
+ * What a period's last day sold from this hour on. An unfinished day is compared with the same hours of an earlier day:
+ * against the whole day, every morning would look like a disaster.
  */
 export function soldFrom(
-  rows: readonly ReportValue[][],
+  reports: ReportPage['reports'],
   hour: number,
   house: Pick<HouseDays, 'businessDayStartsAt'>,
 ): Sold {
-  const later = rows.filter(row => placeInDay(Number(row[1]), house) >= placeInDay(hour, house))
-  return { tickets: sum(later.map(row => Number(row[2]))), grossMinor: sum(later.map(row => Number(row[3]))) }
+  function later(name: (typeof hourlyReports)[number], key: string) {
+    const { at } = columnOf(name, 'hour')
+    const rows = reports.find(own => own.name === name)?.rows ?? []
+    const since = rows.filter(row => placeInDay(Number(row[at]), house) >= placeInDay(hour, house))
+    return sumOf(since, columnOf(name, key))
+  }
+  return {
+    tickets: later('by-hour', 'tickets'),
+    grossMinor: later('by-hour', 'gross'),
+    netMinor: later('by-time', 'net'),
+  }
 }

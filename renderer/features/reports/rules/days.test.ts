@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { daysBefore, daysOf, houseMoment } from './days'
+import { daysBefore, daysOf, houseMoment, pastMonthsAndQuarters } from './days'
 
 // Friday, the 20th of November.
 const today = '2026-11-20'
@@ -13,6 +13,7 @@ describe('a period', () => {
     ['month', '2026-11-01', today],
     ['last-month', '2026-10-01', '2026-10-31'],
     ['year', '2026-01-01', today],
+    ['last-year', '2025-01-01', '2025-12-31'],
   ] as const)('%s goes from %s until %s', (period, from, until) => {
     expect(daysOf(period, today)).toEqual({ from, until })
   })
@@ -20,6 +21,13 @@ describe('a period', () => {
   it('is of own dates what they are', () => {
     const own = { from: '2026-02-01', until: '2026-02-28' }
     expect(daysOf(own, today)).toBe(own)
+  })
+
+  it.each([
+    ['2026-12-31', '2026-07-01', '2026-09-30'],
+    ['2027-01-01', '2026-10-01', '2026-12-31'],
+  ])('offers on %s the quarter from %s until %s as the latest', (day, from, until) => {
+    expect(pastMonthsAndQuarters(day)[12]).toEqual({ from, until })
   })
 
   it('begins a week on Monday, on a Sunday too', () => {

@@ -1,4 +1,5 @@
 import { businessDays } from '#shared/base/business-day'
+import { lastDayOf } from '#shared/reports/months'
 
 /** An inclusive range of business days, each as `2026-11-20`. */
 export interface Days {
@@ -15,6 +16,7 @@ export const namedPeriods = [
   'month',
   'last-month',
   'year',
+  'last-year',
   'everything',
 ] as const
 export type NamedPeriod = (typeof namedPeriods)[number]
@@ -69,6 +71,7 @@ export const weekdayOf = (day: string) => new Date(day).getUTCDay() || 7
 export function daysOf(period: Period, today: string): Days {
   if (typeof period === 'object') return period
   if (period === 'last-month') return daysOf('month', plusDays(daysOf('month', today).from, -1))
+  if (period === 'last-year') return daysOf('year', plusDays(daysOf('year', today).from, -1))
   const from = {
     today,
     yesterday: plusDays(today, -1),
@@ -91,5 +94,27 @@ export function daysBefore({ from, until }: Days, weeks = Math.ceil(lengthOf({ f
 export const eachDay = (days: Days) =>
   Array.from({ length: lengthOf(days) }, (_, n) => plusDays(days.from, n))
 
+/** So many whole months. The last one is that of `day`, or lies so many months `earlier`. */
+export const monthsUntil = (day: string, months: number, earlier = 0): Days => ({
+  from: plusDays(lastDayOf(day, -earlier - months), 1),
+  until: lastDayOf(day, -earlier),
+})
+
 /** The whole month in which a day lies. */
-export const monthOf = (day: string): Days => daysOf('last-month', plusDays(daysOf('month', day).from, 31))
+export const monthOf = (day: string): Days => monthsUntil(day, 1)
+
+/** How many months these days are; undefined unless they begin and end with a month. */
+export function wholeMonthsIn({ from, until }: Days): number | undefined {
+  const numberOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7))
+  const isWhole = from === monthOf(from).from && until === monthOf(until).until
+  return isWhole ? numberOf(until) - numberOf(from) + 1 : undefined
+}
+
+/** The last twelve months that are over, and then the last four quarters. */
+export function pastMonthsAndQuarters(today: string): Days[] {
+  const intoQuarter = (Number(today.slice(5, 7)) - 1) % 3
+  return [
+    ...Array.from({ length: 12 }, (_, n) => monthsUntil(today, 1, n + 1)),
+    ...Array.from({ length: 4 }, (_, n) => monthsUntil(today, 3, intoQuarter + 1 + 3 * n)),
+  ]
+}

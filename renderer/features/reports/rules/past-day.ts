@@ -13,13 +13,16 @@ function firstOfMonth(typed: string): string | undefined {
   return isMonth ? `1 ${typed.trim()}` : undefined
 }
 
+const yearIn = (typed: string) => /^\s*(20\d\d)\s*$/.exec(typed)?.[1]
+
 /**
- * Reads a day in a field that looks back: `26 Dec` and `Sat` are the latest such day, and a month is its first.
+ * Reads a day in a field that looks back: `26 Dec` and `Sat` are the latest such day, and a month or a year is its first.
  * @returns a day after `today` only if the text can mean no other; undefined if it is no day
  */
 export function readPastDay(typed: string, today: string): string | undefined {
   if (typed.trim().toLowerCase() === reportsText.filter.periods.yesterday.toLowerCase())
     return plusDays(today, -1)
+  if (yearIn(typed)) return `${yearIn(typed)}-01-01`
   // Whoever types `11/30` means November by `11/1` in the other field, and must hear that the day comes first.
   if (Number(/^\d\d?[/.-](\d\d?)(?!\d)/.exec(typed.trim())?.[1]) > 12) return undefined
   const nextAfter = (daysAgo: number) => {
@@ -42,6 +45,7 @@ export function readPastDay(typed: string, today: string): string | undefined {
  * The rest of this month means today, so that the month's end can be typed before it has come.
  */
 export function readLastDay(typed: string, today: string, first: string): string | undefined {
+  if (yearIn(typed)) return today.startsWith(typed.trim()) ? today : `${yearIn(typed)}-12-31`
   const latest = readPastDay(typed, today)
   if (!latest) return undefined
   const endOf = (day: string) => (firstOfMonth(typed) ? monthOf(day).until : day)

@@ -1,14 +1,13 @@
 import { dayAndYear } from '../../../ui/dates'
 import { reportsText } from '../../../ui/text/later'
 import type { Comparison } from './compare'
-import { type Days, daysOf, lengthOf, monthOf, type Period } from './days'
-import { dayText, monthText } from './value-text'
+import { type Days, daysOf, lengthOf, type Period, wholeMonthsIn } from './days'
+import { dayText, monthsText } from './value-text'
 
 /** `Today`, `October 2026`, `Custom dates` */
 export function nameOfPeriod(period: Period): string {
   if (typeof period !== 'object') return reportsText.filter.periods[period]
-  const { from, until } = monthOf(period.from)
-  return from === period.from && until === period.until ? monthText(from) : reportsText.filter.ownDays
+  return wholeMonthsIn(period) ? monthsText(period) : reportsText.filter.ownDays
 }
 
 const dateOf = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')

@@ -5,7 +5,7 @@ import type { ReportValue } from '#shared/reports/value'
 import { shortDay, timeOfDay } from '../../../ui/dates'
 import { count, format, formatMoney, named } from '../../../ui/text'
 import { booksText } from '../../../ui/text/later'
-import type { HouseDays } from './days'
+import type { Days, HouseDays } from './days'
 
 /** The currency and time settings for formatting a page's values. */
 export interface Telling extends HouseDays {
@@ -70,6 +70,18 @@ const months = new Intl.DateTimeFormat(format.locale, { month: 'long', year: 'nu
 
 /** The month of a day: `November 2026`. */
 export const monthText = (day: string) => months.format(Date.parse(day))
+
+const shortMonths = new Intl.DateTimeFormat(format.locale, {
+  month: 'short',
+  year: 'numeric',
+  timeZone: 'UTC',
+})
+
+/** Whole months: `November 2026`, `Jan – Mar 2026`. */
+export const monthsText = ({ from, until }: Days) =>
+  from.slice(0, 7) === until.slice(0, 7)
+    ? monthText(from)
+    : shortMonths.formatRange(Date.parse(from), Date.parse(until))
 
 /** A minus as wide as a figure, so that columns stay in line. */
 const withMinus = (text: string) => text.replace('-', '−')

@@ -96,6 +96,7 @@ export const reportsText: Catalogue['reportsText'] = {
       month: 'Dieser Monat',
       'last-month': 'Letzter Monat',
       year: 'Dieses Jahr',
+      'last-year': 'Letztes Jahr',
       everything: 'Alles',
     },
     ownDays: 'Eigene Tage',

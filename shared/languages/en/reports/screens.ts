@@ -99,6 +99,7 @@ export const reportsText = {
       month: 'This month',
       'last-month': 'Last month',
       year: 'This year',
+      'last-year': 'Last year',
       everything: 'Everything',
     },
     ownDays: 'Custom dates',

@@ -23,6 +23,30 @@ describe('a list', () => {
     expect([answered.seats, zonesIn(answered)[3], openQuestionsOf(answered)]).toEqual([5, 'Sofa', []])
   })
 
+  it('reads columns that say yes or no, and names what else they hold', () => {
+    const trial = tried(
+      [
+        'Row;Seat;Band;Wheelchair;Companion;Restricted view;House seat;Notes',
+        'A;1;B;Y;N;;;',
+        'A;2;B;no;x;;;',
+        'A;3;A;;;TRUE;;pillar',
+        'A;4;A;;;rail;yes;',
+        'B;1-2;A;1;;;;',
+      ].join('\n'),
+    )
+    expect(kindsIn(trial)).toEqual(['wheelchair', 'companion', 'restricted-view', 'seat', 'seat', 'seat'])
+    const [, , behindPillar, held] = trial.plan.sections[0]?.rows[0]?.seats ?? []
+    expect([behindPillar?.viewNote, held?.heldFor, zonesIn(trial)]).toEqual([
+      'pillar',
+      'house',
+      [...'BBAAAA'],
+    ])
+    expect([examplesIn(trial, 'unread-text'), examplesIn(trial, 'unread-columns')]).toEqual([
+      ['rail', '1'],
+      undefined,
+    ])
+  })
+
   it('makes one zone of a price in any spelling, but not of two currencies', () => {
     const file = column('Price', '£25.00', '£25', '25', '25.00', '12,5', '12.50 GBP')
     expect(new Set(zonesIn(tried(file)))).toEqual(new Set(['£25.00', '12,5']))

@@ -3,7 +3,7 @@ import type { Topic } from './rules'
 
 const ofSection: Topic[] = ['isStageless', 'level', 'side', 'door', 'zoneName']
 const marks: Topic[] = ['door', 'zoneName', 'grade', 'heldFor', 'isRemovable', 'special']
-const changes: Topic[] = [...marks, 'without', 'withoutSeats']
+const changes: Topic[] = [...marks, 'without', 'withoutSeats', 'withoutNamed']
 const ofSeats: Topic[] = [
   ...ofSection,
   ...changes,

@@ -111,7 +111,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
   }
 
   function readRows(into: TypedSection, ends: [string, string], line: Line): Problem | undefined {
-    const { seats = [], without = [], withoutRows = [], withoutSeats = [], aisles } = line
+    const { seats = [], without = [], withoutRows = [], withoutSeats = [], withoutNamed = [], aisles } = line
     const [all, kept] = [labelsFrom(ends, []), labelsFrom(ends, withoutRows)]
     if (!all || !kept) return { kind: 'row-order', what: ends.join('–') }
     const meansRows = all.length > 1 && all.some(label => isAmong(without, label))
@@ -130,17 +130,21 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     const rows = rowsNow()
     const absent = meansRows ? withoutSeats : [...withoutSeats, ...without]
     const marksSome = known && marksSeats(line)
-    const isLeftOut = ({ label }: PlanSeat) =>
-      isAmong(absent, label) || (!known && seats.length > 1 && !isAmong(seats, label))
+    const absentFrom = ({ label }: TypedRow) => [
+      ...absent,
+      ...withoutNamed.filter(({ row }) => row === label),
+    ]
+    const isLeftOut = (row: TypedRow, { label }: PlanSeat) =>
+      isAmong(absentFrom(row), label) || (!known && seats.length > 1 && !isAmong(seats, label))
     // "F press, except 5" spares a seat; "F without 5" takes it out.
-    const missing = marksSome ? [] : rows.flatMap(row => row.seats.filter(isLeftOut))
+    const missing = marksSome ? [] : rows.flatMap(row => row.seats.filter(seat => isLeftOut(row, seat)))
     for (const { seatId } of missing) into.missing.set(seatId, line.obstacle)
     const zoneName = line.zoneName ?? (known ? undefined : (into.zoneName ?? into.name))
     const zone = zoneName && zoneNamed(hall, zoneName)
     let marked = 0
     for (const row of rows) {
       const there = row.seats.filter(({ seatId }) => !into.missing.has(seatId))
-      const named = known ? there.filter(seat => isNamed(line, seat) && !isLeftOut(seat)) : there
+      const named = known ? there.filter(seat => isNamed(line, seat) && !isLeftOut(row, seat)) : there
       mark(there, named, line, zone)
       marked += named.length
     }
@@ -149,6 +153,14 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     if (lacking) return { kind: 'no-such-row', what: lacking }
     if (meansRows && without.some(span => haveSeats(rows, span)))
       return { kind: 'row-or-seat', what: String(without[0]?.first) }
+    const stray = withoutNamed.find(
+      span =>
+        !haveSeats(
+          rows.filter(({ label }) => label === span.row),
+          span,
+        ),
+    )
+    if (stray) return { kind: 'no-effect', what: stray.row + stray.first }
     if (marked === 0 || ![...absent, ...(known ? seats : [])].every(span => haveSeats(rows, span)))
       return { kind: 'no-such-seat', what: ends[0] }
     return noEffect(

@@ -19,6 +19,8 @@ export interface Said extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFo
   seats?: Span[]
   withoutSeats?: Span[]
   withoutRows?: string[]
+  /** Seats to leave out that name their row, as `A1` does. */
+  withoutNamed?: (Span & { row: string })[]
   /** Numbers to leave out, which may be rows or seats. */
   without?: Span[]
   /** What stands where seats are missing. */
@@ -89,6 +91,10 @@ export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'openin
       says('noStage', { isStageless: true }),
       says('companions', { hasCompanions: true }),
       [`${any('without')}\\s*${any('seats')}${list(span)}`, text => ({ withoutSeats: spansOf(text) })],
+      [
+        `${any('without')}(?:\\s*${any('seats')})?${list(`[a-z]{1,2}${span}`)}(?![-–]|\\p{L})`,
+        text => ({ withoutNamed: itemsOf(text).map(namedSpanOf) }),
+      ],
       [`${any('without')}\\s*${any('rows')}${list('\\d+')}`, text => ({ withoutRows: itemsOf(text) })],
       [`${any('without')}(?:\\s*${any('rows')})?${list(letter)}`, text => ({ withoutRows: itemsOf(text) })],
       [any('without') + list(span), text => ({ without: spansOf(text) })],
@@ -126,6 +132,8 @@ function spanOf(text: string): Span {
   const [first = 0, last] = text.split(/\D+/).map(Number)
   return last === undefined ? { first } : { first, last }
 }
+
+const namedSpanOf = (text: string) => ({ row: text.replace(/\d.*/, ''), ...spanOf(text.replace(/^\D+/, '')) })
 
 /** Whether a row's or a seat's label is one of these numbers. */
 export const isAmong = (spans: readonly Span[], label: string): boolean =>

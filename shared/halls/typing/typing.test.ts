@@ -183,6 +183,19 @@ it.each([
   expect(type(text)).toMatchObject({ problems: [], plan: { standing: [{ name, capacity }] } })
 })
 
+it('spares or leaves out seats that name their row', () => {
+  const zoned = type('A-C 1-3\nA-C zone Front, except A1 and C2-3')
+  const front = zoned.plan.zones.find(({ name }) => name === 'Front')?.zoneId
+  const spared = [...seatsIn(zoned.plan)].filter(({ seat }) => seat.zone !== front)
+  expect([zoned.problems, spared.map(({ row, seat }) => row.label + seat.label)]).toEqual([
+    [],
+    ['A1', 'C2', 'C3'],
+  ])
+  const { plan, problems } = type('A-B 1-4 without seat B2')
+  expect([problems, drawn(plan), drawn(plan, 1)]).toEqual([[], '1 2 3 4', '1 | 3 4'])
+  expect(type('A-B 1-4 without D2').problems).toEqual([{ line: 1, kind: 'no-effect', what: 'D2' }])
+})
+
 it('takes a door from the brackets after a section’s name, and leaves other brackets in it', () => {
   expect(type('Circle (door 3):\nA 4\nSlips (north): A 2')).toMatchObject({
     problems: [],

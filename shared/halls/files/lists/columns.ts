@@ -17,7 +17,7 @@ const headings = {
   seat: `seat seatnumber seatno seatnr seatnum seatlabel seatname seatnumbers platz platznummer platznr sitz sitzplatz
     sitznummer sitznr sitzplatznummer platznummern number nummer no nr`,
   zone: `pricezone preiszone pricecategory preiskategorie category kategorie seatcategory pricelevel priceband pricecode
-    preisgruppe preisstufe preisklasse platzgruppe platzkategorie kat pk zone`,
+    preisgruppe preisstufe preisklasse platzgruppe platzkategorie kat pk band zone`,
   section: `section sectionname block sector sektor area bereich abschnitt saalbereich sec zone tribune stand rang level
     tier ebene`,
   level: 'level floor tier ebene etage stockwerk rang',
@@ -25,6 +25,11 @@ const headings = {
   x: 'x posx xpos positionx xposition',
   y: 'y posy ypos positiony yposition',
   kind: 'kind seatkind seattype platzart platztyp type art typ',
+  isWheelchair:
+    'wheelchair wheelchairs wheelchairspace wheelchairspaces wheelchairplace wheelchairseat rollstuhl rollstuhlplatz',
+  isCompanion: 'companion companionseat carer carerseat begleitplatz begleitung',
+  isRestricted: 'restrictedview restricted obstructedview sichtbehindert sichtbehinderung sichteingeschrankt',
+  isHouse: 'houseseat houseseats household hausplatz dienstplatz',
   companionOf: 'companionof begleitungvon begleitplatzzu',
   door: 'door entrance gate tur tuer eingang einlass',
   hold: 'hold heldfor sperre gesperrt gesperrtfur',

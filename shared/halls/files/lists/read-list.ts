@@ -6,7 +6,7 @@ import { settleKinds } from '../steps/kinds'
 import { isBoxName, numberIn } from '../words'
 import { blocksOf, withBoxes, withLabels } from './blocks'
 import { type Entry, entriesOf } from './entries'
-import { marksOf } from './marks'
+import { marksOf, unusedAnswersIn } from './marks'
 import { partSharedNames } from './shared-names'
 import { settleOddLabels, settleSpellings } from './values'
 
@@ -74,7 +74,7 @@ function unusedIn(entry: Entry, isPlaced: boolean): string[] {
         !kind && !zone && companionOf,
         ...(isPlaced ? [] : [x, y]),
       ]
-  return cells.flatMap(cell => cell || [])
+  return [...cells.flatMap(cell => cell || []), ...unusedAnswersIn(entry)]
 }
 
 function positionOf(entry: Entry) {

@@ -1,18 +1,41 @@
-import { dayNumber, dayText } from './business-day'
+import { laterOnClock, onClock } from './local-time'
 
 /* The small hours belong to the evening before. Times are local, such as `2026-12-26T19:00`. */
 
 const isSmallHour = (local: string) => local.slice(11) < '05:00'
-const later = (local: string, days: number) => dayText(dayNumber(local.slice(0, 10)) + days) + local.slice(10)
+const hourMs = 3_600_000
+const later = (local: string, days: number) => laterOnClock(local, days * 24 * hourMs)
+const isEvening = (local: string) => local.slice(11) >= '17:00'
+/** `10.30` may be morning or evening. */
+const isUnmarked = (typed: string) => /^(9|1[012])([:.]\d\d)?$/.test(typed.trim())
 
 export const isTimeAlone = (typed: string): boolean =>
   /^\s*([01]?\d|2[0-3])([:.h]?[0-5]\d)?\s*([ap]m|h|uhr)?\s*$/i.test(typed)
 
 /** A time that was typed alone, and read on the day of `near`, in the same night as `near`. */
 export function onEveningOf(near: string, read: string): string {
-  if (near.slice(11) >= '17:00') return later(read, Number(isSmallHour(read)))
+  if (isEvening(near)) return later(read, Number(isSmallHour(read)))
   return isSmallHour(near) && read.slice(11) >= '12:00' ? later(read, -1) : read
 }
 
 /** A day that was typed alone for a show after midnight means that day's night. */
 export const onNightOfDay = (read: string): string => later(read, Number(isSmallHour(read)))
+
+/** `9.45` over an evening's start stays in the evening. */
+export const overStart = (read: string, typed: string, before: string): string =>
+  isUnmarked(typed) && isEvening(before) && read.slice(11) < '12:00' ? laterOnClock(read, 12 * hourMs) : read
+
+/**
+ * Gives a time that was typed without a day its place beside a start: an end is the first such time after the start, and
+ * the close of a sale the nearest one.
+ * @param read the time as it was read, on the day that its field had. It stays there if that is another day of a festival.
+ */
+export function besideStart(field: 'end' | 'salesUntil', start: string, read: string, typed: string): string {
+  if (read.slice(0, 10) !== start.slice(0, 10)) return read
+  const hoursAfter = (local: string) => (onClock(local) - onClock(start)) / hourMs
+  const [best = read] = (isUnmarked(typed) ? [0, 12, 24, 36] : [0, 24])
+    .map(hours => laterOnClock(read, hours * hourMs))
+    .filter(local => (field === 'end' ? hoursAfter(local) > 0 : hoursAfter(local) < 6))
+    .sort((one, other) => Math.abs(hoursAfter(one)) - Math.abs(hoursAfter(other)))
+  return best
+}

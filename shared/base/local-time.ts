@@ -15,10 +15,19 @@ export function instantAt(local: string, timeZone: string): number | undefined {
   return [before, after].find(instant => localAt(instant, timeZone) === local) ?? before
 }
 
+/** A local time as milliseconds on a clock that never changes; NaN for any other text. */
+export const onClock = (local: string): number =>
+  /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(local) ? Date.parse(`${local}Z`) : Number.NaN
+
+/** A local time so much later on that clock. A text that is no such time stays as it is. */
+export function laterOnClock(local: string, ms: number): string {
+  const at = onClock(local) + ms
+  return Number.isNaN(at) ? local : new Date(at).toISOString().slice(0, 16)
+}
+
 /** When clocks in `timeZone` show the time of `start` on the next day. */
 export function dayLater(start: number, timeZone: string): number {
-  const next = new Date(Date.parse(`${localAt(start, timeZone)}Z`) + dayMs).toISOString().slice(0, 16)
-  return instantAt(next, timeZone) ?? start + dayMs
+  return instantAt(laterOnClock(localAt(start, timeZone), dayMs), timeZone) ?? start + dayMs
 }
 
 /** Whether clocks in `timeZone` skip `local` when they go forward. */

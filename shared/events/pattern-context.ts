@@ -118,7 +118,9 @@ function questionAt(word: Word, n: number, words: readonly Word[]): PatternProbl
   if (word.is === 'time' && word.orLater) {
     const { time, orLater } = word
     const followsPm = before?.is === 'time' && /p\.?m/i.test(before.text)
-    if (followsPm || isDoubtful(word)) return { problem: 'half', text, time, orLater }
+    // A late show at `9.30` is as likely as one for schools.
+    if (followsPm || isDoubtful(word) || time.startsWith('09'))
+      return { problem: 'half', text, time, orLater }
   }
   // `every 2nd Friday` may be fortnightly.
   if (

@@ -77,6 +77,7 @@ describe('a typed pattern of dates', () => {
     ['Tuesday to Fryday 19:30', 'unknown: Fryday'],
     ['Sat 19:30 matinee', 'unknown: 19:30 matinee'],
     ['Tue-Sat 7.30', 'half: 7.30'],
+    ['Fri 9.30', 'half: 9.30'],
     ['Sa 8 Uhr', 'half: 8 Uhr'],
     ['Sat 7pm and 9.30', 'half: 9.30'],
     ['Sat 2.30, Sun 7.30pm', 'half: 2.30'],

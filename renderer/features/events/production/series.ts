@@ -1,4 +1,4 @@
-import { isSkipped, localAt } from '#shared/base/local-time'
+import { isSkipped, laterOnClock, localAt, onClock } from '#shared/base/local-time'
 import {
   beginningOf,
   covers,
@@ -145,15 +145,8 @@ export function datesIn(
 export function startingAt(draft: EventDraft, start: string, isRolling = false): EventDraft {
   const { details } = draft
   const laterMs = onClock(start) - onClock(details.start)
-  const moved = (local: string) => {
-    const at = onClock(local) + laterMs
-    return Number.isNaN(at) ? local : new Date(at).toISOString().slice(0, 16)
-  }
+  const moved = (local: string) => laterOnClock(local, laterMs)
   const [end, salesUntil] = [moved(details.end), moved(details.salesUntil)]
   const salesFrom = isRolling ? moved(details.salesFrom) : details.salesFrom
   return { ...draft, details: { ...details, start, end, salesFrom, salesUntil } }
 }
-
-/** A local time as milliseconds on a clock that never changes; NaN for any other text. */
-const onClock = (local: string) =>
-  /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(local) ? Date.parse(`${local}Z`) : Number.NaN

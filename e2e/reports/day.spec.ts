@@ -74,7 +74,18 @@ test('a manager finds a difference, approves it, makes the bank bag, and saves t
   await page.getByLabel('Layout of the file').selectOption('quickbooks')
   const forImport = await savedFile(page, () => page.keyboard.press('Alt+s'))
   expect(forImport.bytes.toString()).toContain(',Over and short,5.00,,Cash differences: Z 25,')
+  await expect(page.getByRole('status').getByText('These days are not all closed')).toBeVisible()
   await page.getByLabel('Layout of the file').selectOption('simple')
+  // Neither the key nor the button saves other days than those that were just typed.
+  const save = page.getByRole('button', { name: /^Save as CSV/ })
+  const presses = { '31 Nov': () => page.keyboard.press('Alt+s'), '31 Sep': () => save.click() }
+  for (const [typed, press] of Object.entries(presses)) {
+    await page.getByLabel('Last day').fill(typed)
+    await press()
+    await expect(page.getByRole('alert').getByText('The calendar has no such day')).toBeVisible()
+    await expect(save).not.toHaveAttribute('aria-busy', 'true')
+    await expect(page.getByRole('status').getByText('These days are not all closed')).toBeHidden()
+  }
   const { bytes } = await savedFile(page, () => page.keyboard.press('Alt+s'))
   const lines = bytes.toString().trim().split('\r\n').slice(1)
   expect(lines).toContain(`${shift.day},4970,,5.00,Cash differences: Z 25`)

@@ -6,9 +6,12 @@ import { terminal } from '../../../transport'
 import { saveFile } from '../../../ui/documents'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { KeyedButton } from '../../../ui/keyed-button'
+import { namePartOf } from '../../../ui/name-part'
 import { format } from '../../../ui/text'
 import { customersText, visitorsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
+import { useChoices } from '../filter/use-choices'
+import { chosenIn } from '../rules/choices'
 import { rowsOf } from '../use-reports'
 import type { List } from './use-list'
 
@@ -23,6 +26,7 @@ interface MailingProps {
 /** Saves those of a list who have said yes: to the list's consent, or else to the newsletter. */
 export function Mailing({ list, takeTyped }: MailingProps) {
   const { consent: purpose = 'newsletter', productionId, eventId } = list.filter
+  const { production } = chosenIn(useChoices(), list.asked)
   // A promoter gets only the customers of his own production.
   const lacksProduction = purpose === 'presenters' && !productionId && !eventId
   const [outcome, setOutcome] = useState<{ filter: string; words: string }>()
@@ -34,7 +38,8 @@ export function Mailing({ list, takeTyped }: MailingProps) {
     const listed = rowsOf(page, 'customers').map(([username]) => String(username))
     const { recipients } = await terminal.customerRecords.consenting({ purpose })
     const { csv, count } = mailingFile({ listed, consenting: recipients, purpose }, format)
-    if (count > 0) saveFile(csv, `${text.fileName[purpose]}-${list.today}.csv`)
+    const name = [text.fileName[purpose], ...namePartOf(production?.name), list.today].join('-')
+    if (count > 0) saveFile(csv, `${name}.csv`)
     const words = count > 0 ? text.saved(count, listed.length) : text.nobody
     setOutcome({ filter: JSON.stringify(filter), words })
   })

@@ -10,7 +10,7 @@ import { CloseMonth } from './close-month'
 
 const text = accountsText.months
 
-function closingIn(page: Books['page']) {
+export function closingIn(page: Books['page']) {
   const [closedUntil = '', , by = ''] = rowsOf(page, 'closed-months')[0]?.map(String) ?? []
   return { closedUntil, by }
 }

@@ -18,6 +18,7 @@ import { firstDay } from '../rules/days'
 import { rowsOf } from '../use-reports'
 import { useUnsavedAccounts } from './accounts-form'
 import type { Books } from './books-frame'
+import { closingIn } from './months-card'
 import { asOneFile } from './one-file'
 
 const storageName = 'ticketcd.booksLayout'
@@ -82,6 +83,11 @@ function SaveFile({ books: { page, filter, isOld }, chart, layout }: SaveProps &
       <div ref={notes} className="w-full empty:hidden">
         <Doubt answers={text.form.fileAnswers} only={text.form.notInFile} />
         {fileCount > 1 && <p role="status">{text.severalFiles(fileCount)}</p>}
+        {fileCount > 0 && filter.until > closingIn(page).closedUntil && (
+          <p role="status" className="text-warn">
+            {text.months.notClosed}
+          </p>
+        )}
         <FailureCallout state={save.state} />
       </div>
     </>

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { classes } from '../../../ui/classes'
 import { dayAndYear } from '../../../ui/dates'
 import { floatingLook } from '../../../ui/floating-look'
@@ -6,6 +6,7 @@ import { reportsText } from '../../../ui/text/later'
 import { TypedDay } from '../../../ui/typed-day'
 import { readLastDay, readPastDay } from '../rules/past-day'
 import { useHouseMoment } from '../use-house'
+import { useStopOnce } from './use-stop-once'
 
 export interface DayFieldProps {
   label: string
@@ -20,20 +21,22 @@ export interface DayFieldProps {
 const text = reportsText.filter.refused
 const written = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
 
-/** A day up to today. An entry that it cannot take leaves the page as it is; on Enter or on leaving, it says why. */
+/** A day up to today. An entry that it cannot take leaves the page as it is; on Enter, on leaving or at the next action, it says why. */
 export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldProps) {
   const { day: today } = useHouseMoment()
   const [refused, setRefused] = useState<{ why: string; on: string; isSaid?: true }>()
   const on = `${least}/${day}`
   if (refused && refused.on !== on) setRefused(undefined)
   const say = () => setRefused(refused && { ...refused, isSaid: true })
+  const field = useRef<HTMLDivElement>(null)
+  useStopOnce(field, refused && !refused.isSaid ? say : undefined)
   function problemOf(next: string) {
     if (readPastDay(next, today) !== next) return text.noDay
     if (next > today) return text.toCome(written(next))
     return next < least ? text.beforeFirst(written(next)) : undefined
   }
   return (
-    <div className="relative">
+    <div ref={field} className="relative">
       <TypedDay
         label={label}
         labelShown={false}

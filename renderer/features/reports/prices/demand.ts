@@ -8,6 +8,8 @@ const leastGap = 0.15
 const leastTickets = 20
 /** Below this share sold, a few parties decide which row leads. */
 const leastShare = 0.1
+/** From this share sold on, the whole run may bear higher prices. */
+const fullShare = 0.9
 const text = runsText.demand
 
 /** Says which zone or weekday sells far better than the whole run, and which far worse. */
@@ -15,11 +17,15 @@ export function demandIn(
   name: 'run-zones' | 'run-weekdays',
   rows: readonly ReportRow[],
   labelOf: (row: ReportRow) => string,
+  isOver = false,
 ): string {
   const sum = (key: string, of: readonly ReportRow[]) => sumOf(of, columnOf(name, key))
   const shareOf = (...of: readonly ReportRow[]) => sum('sold', of) / (sum('capacity', of) || 1)
   const overall = shareOf(...rows)
-  const opening = text.overall(shareText(overall))
+  const isFull = overall >= fullShare && sum('sold', rows) >= leastTickets
+  const opening = [(isOver ? text.over : text.overall)(shareText(overall)), isFull && text.full]
+    .filter(Boolean)
+    .join(' ')
   if (sum('sold', rows) < leastTickets || overall < leastShare) return `${opening} ${text.early}`
   const ranked = rows
     .filter(row => row[0] !== noZone && sum('capacity', [row]) >= leastTickets)
@@ -35,5 +41,5 @@ export function demandIn(
     overall - worst.share >= Math.min(leastGap, overall / 2) &&
       text.weak(levelWith(worst), shareText(worst.share)),
   ]
-  return `${opening} ${found.filter(Boolean).join(' ') || text.even}`
+  return [opening, found.filter(Boolean).join(' ') || (!isFull && text.even)].filter(Boolean).join(' ')
 }

@@ -8,6 +8,7 @@ import { ordersOf } from '../production/runs'
 import { useRun } from '../production/use-run'
 import { columnOf, type ReportRow } from '../rules/table'
 import { valueText } from '../rules/value-text'
+import { useHouseMoment } from '../use-house'
 import { rowsOf, useReports } from '../use-reports'
 import { demandIn } from './demand'
 
@@ -25,6 +26,7 @@ const barHeight = 32
 function PricesPage({ name, by }: { name: keyof typeof runsText.by; by: 'zone' | 'priceName' | 'playsOn' }) {
   const chosen = useRun()
   const { run, told, about } = chosen
+  const { day: today } = useHouseMoment()
   const read = useReports(about(run, name))
   const rows = rowsOf(read.pages?.[0], name)
   const { at, kind } = columnOf(name, by)
@@ -46,7 +48,9 @@ function PricesPage({ name, by }: { name: keyof typeof runsText.by; by: 'zone' |
   return (
     <RunFrame {...{ name, chosen, read, hrefOf }} chart={charts[0]?.data}>
       {name !== 'run-prices' && (
-        <p className="shrink-0 rounded-card bg-accent-soft px-4 py-2.5">{demandIn(name, rows, labelOf)}</p>
+        <p className="shrink-0 rounded-card bg-accent-soft px-4 py-2.5">
+          {demandIn(name, rows, labelOf, run && run.lastNight < today)}
+        </p>
       )}
       <div className="grid shrink-0 grid-cols-2 gap-2.5">
         {charts.map(({ title, data }) => (

@@ -22,6 +22,7 @@ const zone = (name: string, places: number, sold: number) => [
 it.each([
   [90, 10, /Front is well ahead at 90%.*Back lags at 10%/],
   [55, 45, /Nothing here is far/],
+  [100, 100, /91% sold. With so few places left, all its prices may bear a rise.$/],
   [24, 6, /sold. Back lags at 6%/],
   [9, 0, /Too little/],
   [19, 0, /Too little/],
@@ -33,6 +34,13 @@ it.each([
 it('names all zones of a tie', () => {
   const rows = [zone('Front', 100, 60), zone('Side', 100, 0), zone('Back', 100, 0)]
   expect(demandIn('run-zones', rows, ([name]) => String(name))).toContain('Side and Back lag at 0%')
+})
+
+it('advises for the next time when a run is over', () => {
+  const rows = [zone('Front', 100, 60), zone('Back', 100, 0)]
+  expect(demandIn('run-zones', rows, ([name]) => String(name), true)).toMatch(
+    /^The run is over, and was 30% sold. For next/,
+  )
 })
 
 it('shades each seat by the dates of its own plan on which it was on offer', () => {

@@ -45,6 +45,8 @@ export const runsText: Catalogue['runsText'] = {
   },
   demand: {
     overall: share => `Die Produktion ist zu ${share} verkauft.`,
+    over: share => `Die Produktion ist vorbei und war zu ${share} verkauft. Für das nächste Mal:`,
+    full: 'Bei so wenigen freien Plätzen sind vielleicht überall höhere Preise möglich.',
     strong: (names, share) =>
       `${listOf(names)} ${names.length > 1 ? 'liegen' : 'liegt'} mit ${share} weit vorn; vielleicht ist ein höherer Preis möglich.`,
     weak: (names, share) =>

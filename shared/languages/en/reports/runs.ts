@@ -39,6 +39,8 @@ export const runsText = {
   },
   demand: {
     overall: (share: string) => `The run is ${share} sold.`,
+    over: (share: string) => `The run is over, and was ${share} sold. For next time:`,
+    full: 'With so few places left, all its prices may bear a rise.',
     strong: (names: string[], share: string) =>
       `${listOf(names)} ${names.length > 1 ? 'are' : 'is'} well ahead at ${share}, and may bear a higher price.`,
     weak: (names: string[], share: string) =>

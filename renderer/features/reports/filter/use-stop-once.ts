@@ -1,0 +1,29 @@
+import { useLayoutEffect } from 'react'
+
+/**
+ * While `onStopped` is given, the next key with Alt or click on a button outside `field` does nothing but call it. So
+ * nobody saves, prints or approves days that differ from those that they have just typed.
+ */
+export function useStopOnce(field: { current: Element | null }, onStopped: (() => void) | undefined): void {
+  useLayoutEffect(() => {
+    if (!onStopped) return
+    function stop(event: Event) {
+      event.preventDefault()
+      event.stopPropagation()
+      onStopped?.()
+    }
+    const onKey = (event: KeyboardEvent) =>
+      event.altKey && !event.ctrlKey && event.key !== 'Alt' && stop(event)
+    function onPress({ target }: PointerEvent) {
+      if (!(target instanceof Element) || !target.closest('button') || field.current?.contains(target)) return
+      // The field loses the focus before the click comes, so this listener outlives the effect.
+      window.addEventListener('click', stop, { capture: true, once: true })
+    }
+    window.addEventListener('keydown', onKey, true)
+    window.addEventListener('pointerdown', onPress, true)
+    return () => {
+      window.removeEventListener('keydown', onKey, true)
+      window.removeEventListener('pointerdown', onPress, true)
+    }
+  }, [field, onStopped])
+}

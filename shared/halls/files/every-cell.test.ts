@@ -23,6 +23,14 @@ describe('a list', () => {
     expect([answered.seats, zonesIn(answered)[3], openQuestionsOf(answered)]).toEqual([5, 'Sofa', []])
   })
 
+  it('asks about notes that hint at a kind, and reads seats that are joined by &', () => {
+    const file = column('Notes', 'Wheelchair space', 'Companion', 'Restricted view - rig', 'squeaks')
+    const trial = tried(`${file}\nB;1-2 & 4;`)
+    expect(kindsIn(trial).slice(0, 4)).toEqual(['wheelchair', 'companion', 'restricted-view', 'seat'])
+    expect(trial.questions.flatMap(({ about }) => about ?? [])).toHaveLength(3)
+    expect([examplesIn(trial, 'unread-text'), trial.seats]).toEqual([['squeaks'], 7])
+  })
+
   it('reads columns that say yes or no, and names what else they hold', () => {
     const trial = tried(
       [

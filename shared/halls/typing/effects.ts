@@ -2,17 +2,9 @@ import type { Line } from './lines'
 import type { Topic } from './rules'
 
 const ofSection: Topic[] = ['isStageless', 'level', 'side', 'door', 'zoneName']
-const marks: Topic[] = ['door', 'zoneName', 'grade', 'heldFor', 'isRemovable', 'special']
+const marks: Topic[] = ['door', 'zoneName', 'grade', 'heldFor', 'isRemovable', 'special', 'hasCompanions']
 const changes: Topic[] = [...marks, 'without', 'withoutSeats', 'withoutNamed']
-const ofSeats: Topic[] = [
-  ...ofSection,
-  ...changes,
-  'seats',
-  'withoutRows',
-  'obstacle',
-  'hasCompanions',
-  'scheme',
-]
+const ofSeats: Topic[] = [...ofSection, ...changes, 'seats', 'withoutRows', 'obstacle', 'scheme']
 
 /** The topics that each kind of line uses. A phrase about any other topic is reported. */
 const used = {
@@ -39,7 +31,7 @@ export function idleIn(
   const topics: Topic[] = used[kind]
   const isIdle: typeof missed = {
     ...missed,
-    hasCompanions: special?.kind !== 'wheelchair',
+    hasCompanions: special ? special.kind !== 'wheelchair' : kind !== 'marking',
     isFromRight: scheme === 'odd-left' || scheme === 'odd-right',
     isGap: line.aisles !== undefined,
     scheme: kind === 'marking' && scheme !== 'odd' && scheme !== 'even',

@@ -2,25 +2,37 @@ import { rounded } from '../coordinate'
 import type { PlanSeat } from '../plan'
 import type { Said } from './rules'
 
-/** A wheelchair place gets the nearer neighbour as its companion, and of two equally near ones a seat that is named. */
+/** Marks the named seats of a row. */
 export function mark(
   row: readonly PlanSeat[],
   named: readonly PlanSeat[],
   said: Said,
   zone: string | undefined,
 ): void {
-  const { door, grade, heldFor, isRemovable, special } = said
+  const { door, grade, heldFor, isRemovable, special, hasCompanions } = said
   const marks = Object.entries({ zone, door, grade, heldFor, isRemovable }).filter(([, value]) => value)
   for (const seat of named) {
     Object.assign(seat, Object.fromEntries(marks))
-    if (!special || seat.kind === 'companion') continue
+    if (seat.kind === 'companion') continue
     Object.assign(seat, special)
-    if (special.kind !== 'wheelchair' || !said.hasCompanions) continue
-    const at = row.indexOf(seat)
-    const cost = (other: PlanSeat) => rounded(Math.abs(other.x - seat.x)) - Number(named.includes(other)) / 10
-    const [companion] = [row[at + 1], row[at - 1]]
-      .filter((other): other is PlanSeat => other?.kind === 'seat')
-      .sort((a, b) => cost(a) - cost(b))
-    if (companion) Object.assign(companion, { kind: 'companion', companionOf: seat.seatId })
+    if (hasCompanions && (!special || special.kind === 'wheelchair')) pair(seat, row, named)
   }
+}
+
+/** Whether a seat is a companion's, or a wheelchair place that has one. */
+export const isPaired = (seat: PlanSeat, row: readonly PlanSeat[]): boolean =>
+  seat.kind === 'companion' || row.some(({ companionOf }) => companionOf === seat.seatId)
+
+/** Pairs a wheelchair place with a seat beside it, or a seat with such a place: the nearer, and else one that is named. */
+function pair(seat: PlanSeat, row: readonly PlanSeat[], named: readonly PlanSeat[]): void {
+  if (seat.kind === 'restricted-view' || isPaired(seat, row)) return
+  const at = row.indexOf(seat)
+  const wanted = seat.kind === 'wheelchair' ? 'seat' : 'wheelchair'
+  const cost = (other: PlanSeat) => rounded(Math.abs(other.x - seat.x)) - Number(named.includes(other)) / 10
+  const [other] = [row[at + 1], row[at - 1]]
+    .filter((one): one is PlanSeat => one?.kind === wanted && !isPaired(one, row))
+    .sort((a, b) => cost(a) - cost(b))
+  if (!other) return
+  const [place, companion] = wanted === 'seat' ? [seat, other] : [other, seat]
+  Object.assign(companion, { kind: 'companion', companionOf: place.seatId })
 }

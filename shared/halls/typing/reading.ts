@@ -6,7 +6,7 @@ import { type PlanSeat, type PlanSection, seatsAtMost, zonesAtMost } from '../pl
 import type { Zone } from '../venue'
 import { changesSeats, idleIn, marksSeats } from './effects'
 import type { Line, Readings } from './lines'
-import { mark } from './marking'
+import { isPaired, mark } from './marking'
 import { labelsFrom, seatsFrom, type TypedRow, wholeOf } from './rows'
 import { isAmong, type Said, type Span } from './rules'
 
@@ -29,6 +29,7 @@ export interface LineProblem {
     | 'name-or-count'
     | 'seat-or-count'
     | 'one-door'
+    | 'lone-companion'
     | 'mark-in-name'
     | 'which-seats'
     | 'area-twice'
@@ -142,17 +143,22 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     const zoneName = line.zoneName ?? (known ? undefined : (into.zoneName ?? into.name))
     const zone = zoneName && zoneNamed(hall, zoneName)
     let marked = 0
+    let lone: string | undefined
     for (const row of rows) {
       const there = row.seats.filter(({ seatId }) => !into.missing.has(seatId))
       const named = known ? there.filter(seat => isNamed(line, seat) && !isLeftOut(row, seat)) : there
       mark(there, named, line, zone)
       marked += named.length
+      const unpaired =
+        known && line.hasCompanions && !line.special && named.find(seat => !isPaired(seat, there))
+      if (unpaired) lone ??= `${row.label} ${unpaired.label}`
     }
 
     const lacking = ends.find(end => labels.includes(end) && !rows.some(({ label }) => label === end))
     if (lacking) return { kind: 'no-such-row', what: lacking }
     if (meansRows && without.some(span => haveSeats(rows, span)))
       return { kind: 'row-or-seat', what: String(without[0]?.first) }
+    if (lone) return { kind: 'lone-companion', what: lone }
     const stray = withoutNamed.find(
       span =>
         !haveSeats(

@@ -131,6 +131,7 @@ it.each([
   ['A-B 1-4 without I', 'no-effect', 8],
   ['A 1-4 aisle after 9', 'no-effect', 4],
   ['A 1-4 with companions', 'no-effect', 4],
+  ['A 1-4\nA1 wheelchair\nA3 companion', 'lone-companion', 4],
   ['A 1-4 press, artists', 'no-effect', 4],
   ['A 1-4 (pillar)', 'no-effect', 4],
   ['A 1-4\ncurved', 'no-effect', 4],
@@ -182,6 +183,18 @@ it.each([
 ])('reads %j as %s with %i places', (text, name, capacity) => {
   expect(type(text)).toMatchObject({ problems: [], plan: { standing: [{ name, capacity }] } })
 })
+
+it.each(['A2 and A5 companion', 'A1, A6 with a companion'])(
+  'pairs the places of an earlier line by “%s”',
+  line => {
+    const { plan, problems } = type(`A 1-6\nA1 and A6 wheelchair\n${line}`)
+    const seats = seatsOf(plan)
+    const pairs = seats.flatMap(({ label, companionOf }) =>
+      companionOf ? label + seats.find(({ seatId }) => seatId === companionOf)?.label : [],
+    )
+    expect([problems, problemsOf(plan), pairs]).toEqual([[], [], ['21', '56']])
+  },
+)
 
 it('spares or leaves out seats that name their row', () => {
   const zoned = type('A-C 1-3\nA-C zone Front, except A1 and C2-3')

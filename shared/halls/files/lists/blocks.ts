@@ -26,7 +26,7 @@ const range = /^(\w+) ?(?:[-–—]|\.{2,}|to|bis) ?(\w+)$/i
 const date = /^\d{1,4}[-./]\d\d?[-./]\d{2,4}|^\d\d?[-. ]+\p{L}{3}\b|^\p{L}{3}[-. ]+\d\d$/u
 const isWhole = (text: string) => /^\d{1,6}$/.test(text)
 /** `1-4, 6-12`. `1,200` and `12,5` are one number. */
-const isList = (text: string) => /^\d.*[,;] ?\d/.test(text) && !/^\d+,\d+$/.test(text)
+const isList = (text: string) => /^\d.*[,;&] ?\d/.test(text) && !/^\d+,\d+$/.test(text)
 /** `A12` names its row too. */
 const rowAndSeat = /^([a-z]{1,2})[ -]?(\d+)$/i
 
@@ -86,7 +86,7 @@ function seatsOf({ seat, first = seat, last, quantity }: Entry): Seats | Fault {
   if (listed && !last && (!to || !isWhole(from ?? '')) && (counted ?? '1') === '1')
     return {
       labels: listed
-        .split(/ ?[,;] ?/)
+        .split(/ ?[,;&] ?/)
         .filter(Boolean)
         .flatMap(labelsIn),
       first: 0,

@@ -2,7 +2,7 @@ import { noRow } from '../../place-label'
 import { type Draft, type DraftSeat, emptyDraft } from '../draft'
 import type { Reading } from '../reading'
 import type { Sheet } from '../sheets/sheet'
-import { settleKinds } from '../steps/kinds'
+import { guessedMeaning, settleKinds } from '../steps/kinds'
 import { isBoxName, numberIn } from '../words'
 import { blocksOf, withBoxes, withLabels } from './blocks'
 import { type Entry, entriesOf } from './entries'
@@ -23,6 +23,7 @@ export function readList(sheets: readonly Sheet[], reading: Reading): Draft {
   const isPlaced = seated.filter(entry => positionOf(entry)).length > seated.length / 2
   const draft = emptyDraft(isPlaced ? 'own' : 'none')
   const kinds = new Map<DraftSeat, string>()
+  const notes = new Map<DraftSeat, string>()
   const blocks = seated.flatMap(entry => blocksOf(entry, reading))
   for (const { entry, section, row, labels } of withLabels(blocks, reading)) {
     const { line, level, companionOf } = entry
@@ -49,10 +50,11 @@ export function readList(sheets: readonly Sheet[], reading: Reading): Draft {
       }
       draft.seats.push(seat)
       if (entry.kind) kinds.set(seat, entry.kind)
+      else if (entry.note && !marks.kind && guessedMeaning(entry.note)) notes.set(seat, entry.note)
     }
   }
   reading.ask('unread-text', [...new Set(entries.flatMap(entry => unusedIn(entry, isPlaced)))])
-  settleKinds(draft, kinds, reading)
+  settleKinds(draft, kinds, reading, notes)
   settleOddLabels(draft, reading)
   settleSpellings(draft.seats, reading)
   draft.standing = entries

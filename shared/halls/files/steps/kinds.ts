@@ -15,21 +15,28 @@ function plainMeaning(text: string): AnswerTo<'kind'> | undefined {
   return words && ordinary.test(words) ? 'seat' : kindHintedBy(text) && kindNamedBy(text)
 }
 
-const guessedMeaning = (text: string): AnswerTo<'kind'> | undefined =>
+/** What a text that is not plain may mean. */
+export const guessedMeaning = (text: string): AnswerTo<'kind'> | undefined =>
   kindHintedBy(text) ?? (/^(house|haus|dienst)/i.test(text) ? 'house' : undefined)
 
 /**
  * Marks seats after a list's column of kinds or a drawing's marks, and asks about each value that is not plain.
  * @param written what the file says about each seat
+ * @param notes those of other seats that hint at a kind. A note may only mention it, so each is asked about.
  */
-export function settleKinds(draft: Draft, written: ReadonlyMap<DraftSeat, string>, reading: Reading): void {
+export function settleKinds(
+  draft: Draft,
+  written: ReadonlyMap<DraftSeat, string>,
+  reading: Reading,
+  notes: typeof written = new Map(),
+): void {
   const noSeats: DraftSeat[][] = []
-  for (const [n, group] of groupsOf(written, ([, text]) => text.toLowerCase()).entries()) {
+  for (const [n, group] of groupsOf([...written, ...notes], ([, text]) => text.toLowerCase()).entries()) {
     const [[, text]] = group
     const seats = group.map(([seat]) => seat)
     const about = n < askedAtMost ? text.slice(0, 60) : undefined
     const meaning =
-      plainMeaning(text) ??
+      (seats.some(seat => notes.has(seat)) ? undefined : plainMeaning(text)) ??
       reading.ask('kind', seats.map(reading.seatName), guessedMeaning(about ?? ''), about)
     if (meaning === 'no-seat') noSeats.push(seats)
     else if (meaning !== 'open' && meaning !== 'seat')
@@ -40,16 +47,20 @@ export function settleKinds(draft: Draft, written: ReadonlyMap<DraftSeat, string
       }
   }
   leaveOut(draft, noSeats.flat(), reading)
-  dropOtherNotes(draft.seats, reading)
+  dropOtherNotes(draft.seats, notes, reading)
 }
 
 /** A plan keeps a note only as the reason for a restricted view. */
-function dropOtherNotes(seats: readonly DraftSeat[], reading: Reading): void {
+function dropOtherNotes(
+  seats: readonly DraftSeat[],
+  asked: ReadonlyMap<DraftSeat, string>,
+  reading: Reading,
+): void {
   const dropped = new Set<string>()
   for (const seat of seats) {
     const { viewNote, ...marks } = seat.marks ?? {}
     if (!viewNote || marks.kind === 'restricted-view') continue
-    dropped.add(viewNote)
+    if (!asked.has(seat)) dropped.add(viewNote)
     seat.marks = marks
   }
   reading.ask('unread-text', [...dropped])

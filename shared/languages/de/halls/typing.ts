@@ -41,6 +41,8 @@ export const typingText: Catalogue['typingText'] = {
       `„${words}“ kann ein Platz sein oder so viele. Nennen Sie die Plätze, etwa 1-2 oder Platz 2.`,
     'one-door': words =>
       `Ein Ticket nennt eine Tür, nicht „${words}“. Geben Sie den Reihen oder Plätzen ihre: A-F Tür 1.`,
+    'lone-companion': seat =>
+      `Neben ${seat} fehlt keinem Rollstuhlplatz die Begleitung. Markieren Sie erst diesen.`,
     'rows-in-box': name =>
       `„${name}“ hat schon Plätze ohne Reihe. Löschen Sie diese Platzzahl, oder beginnen Sie einen neuen Bereich.`,
     'which-seats': _ => 'Zeichnen Sie erst die Plätze, und markieren Sie sie in einer weiteren Zeile.',

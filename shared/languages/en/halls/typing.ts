@@ -42,6 +42,8 @@ export const typingText = {
       `“${words}” may be one seat, or so many. Name the seats, such as 1-2, or seat 2.`,
     'one-door': (words: string) =>
       `a ticket names one door, not “${words}”. Give the rows or seats theirs: A-F door 1.`,
+    'lone-companion': (seat: string) =>
+      `no wheelchair place beside ${seat} lacks a companion. Mark that place first.`,
     'rows-in-box': (name: string) =>
       `“${name}” has seats without a row already. Delete that number of seats, or begin a new section.`,
     'which-seats': (row: string) => `draw ${rowOrBox(row)} first, and mark its seats in another line.`,
@@ -96,7 +98,7 @@ export const typingText = {
     grade: 'grade',
     wheelchair: 'wheelchair|wheelchairs|wheelchair space|wheelchair spaces',
     severalMarks: 'wheelchairs|wheelchair spaces|house seats',
-    companions: 'companion|companions|a companion',
+    companions: 'companion|companions|a companion|companion seat|companion seats|carer|carers|a carer',
     restrictedView: 'restricted view|restricted|obstructed view',
     removable: 'removable',
     house: 'house seats|house seat|house hold|held for the house',

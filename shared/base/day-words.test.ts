@@ -18,3 +18,14 @@ it('finds a festival by each of its days', () => {
   const isOn = (typed: string) => named(typed)?.isOn({ start, end: '2026-12-28T09:00:00Z' })
   expect(['sunday', '28 dec', '29 dec', 'sunday 28'].map(isOn)).toEqual([true, true, false, false])
 })
+
+it('finds a show that ends after midnight by the day of its start, and by today while it runs', () => {
+  /** Saturday, 22:00 to 01:00 in Auckland. */
+  const late = { start: '2026-12-26T09:00:00Z', end: '2026-12-26T12:00:00Z' }
+  expect(['sat', 'sunday', '27 dec 22:00'].map(typed => named(typed)?.isOn(late))).toEqual([
+    true,
+    false,
+    false,
+  ])
+  expect(daysNamed('tonight', Date.parse('2026-12-26T11:30:00Z'), 'Pacific/Auckland')?.isOn(late)).toBe(true)
+})

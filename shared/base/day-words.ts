@@ -7,6 +7,8 @@ const months = 'january february march april may june july august september octo
   ' ',
 )
 const dayMs = 86_400_000
+/** An event that ends this soon after midnight belongs to the day before. */
+const nightMs = 8 * 3_600_000
 const daysAhead = new Map([
   ['today', 0],
   ['tonight', 0],
@@ -47,7 +49,9 @@ export function daysNamed(typed: string, nowMs: number, timeZone: string) {
     rest: words.filter(word => !testFor(word)).join(' '),
     isOn({ start, end = start }: { start: string; end?: string | undefined }): boolean {
       const [first = '', time = ''] = local(Date.parse(start))
-      const [last = ''] = local(Date.parse(end))
+      const [lastNight = ''] = local(Date.parse(end) - nightMs)
+      const isRunning = Date.parse(start) <= nowMs && nowMs < Date.parse(end)
+      const last = [first, lastNight, isRunning ? today : ''].sort().at(-1) ?? first
       // A year covers every day that a word can name.
       for (let n = 0; n <= 366 && dayAfter(first, n) <= last; n++)
         if (tests.every(test => test(dayAfter(first, n), time))) return true

@@ -180,6 +180,27 @@ test(
       await expect(page.locator('[aria-current=page]', { hasText: 'Events' })).toBeVisible()
     })
 
+    await test.step('the copy of a single event keeps its tax, or says what it gets instead', async () => {
+      await manage.fillNewEvent({ name: 'Gala', start: '', adult: '25', child: '10' })
+      await page.getByText(/^Promoter, description/).click()
+      await field('Sale closes').fill('6.45pm')
+      await field('Starts').pressSequentially('3 Jul 2099 19:30')
+      await expect(field('Sale closes')).toHaveValue(/3 Jul 2099, 18:45/)
+      await manage.putOnSale()
+      await button('All dates, prices and sales').click()
+      await page.getByRole('textbox', { name: /^Tax rate/ }).fill('5')
+      await page.keyboard.press('Enter')
+      await expect(page.getByText('Saved. Every till has it.')).toBeVisible()
+      await page.getByRole('table').getByRole('link').click()
+      await button('Copy').click()
+      await field('Name').fill('Ball')
+      await expect(page.getByText(/^New tickets will have 0.% tax .* instead of 5.% tax/)).toBeVisible()
+      await field('Name').fill('Gala')
+      await field('Starts').fill('4 Jul 2099 19:30')
+      await manage.putOnSale()
+      await expect(page.getByText('2 performances to come')).toBeVisible()
+    })
+
     await test.step('another time zone says what it does to the starts', async () => {
       await manage.open('House')
       const zone = page.getByLabel('Time zone')

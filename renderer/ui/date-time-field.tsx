@@ -19,6 +19,8 @@ interface DateTimeFieldProps extends TextFieldProps {
   keepsNearDay?: boolean
   /** Decides anew about a time that was typed without a day. */
   placeTime?: ((read: string, typed: string, before: string) => string) | undefined
+  /** A time alone is passed on as typed, because its day is not known yet. */
+  waitsForDay?: boolean
   /** A day that is typed without a time counts to its end. */
   isEnd?: boolean
   /** The start of a performance: it needs a time, and an early one is pointed out. */
@@ -35,6 +37,7 @@ export function DateTimeField({
   keepsNearTime = false,
   keepsNearDay = false,
   placeTime,
+  waitsForDay = false,
   isEnd = false,
   isStart = false,
   ...field
@@ -57,6 +60,7 @@ export function DateTimeField({
       read={(typed, before) => {
         if (before === '' || instantAt(before, timeZone) !== undefined) lastRead.current = before
         if (!isStart && commonText.nowWords.includes(typed.trim().toLowerCase())) return now()
+        if (waitsForDay && isTimeAlone(typed)) return withClockTime(typed, true)
         const last = keepsNearDay && isTimeAlone(typed) ? near : lastRead.current || near
         const known = keepsNearTime ? last.slice(0, 10) + near.slice(10) : last
         const text = withClockTime(typed, known !== '')

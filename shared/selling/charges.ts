@@ -50,6 +50,10 @@ function feeAt(event: Performance, house: Charges) {
 /** The fee on each ticket of this performance that is not free. */
 export const feeIn = (event: Performance, house: Charges): number => feeAt(event, house)?.perTicketMinor ?? 0
 
+/** The tax in the prices of this performance. */
+export const taxIn = (event: Performance, house: Charges): Charges['tax'] =>
+  chargesOfProduction(productionOf(event), house)?.tax ?? house.tax
+
 /** What a ticket of this performance carries with it; nothing if its production follows the house. */
 export function ticketCharges(event: Performance, house: Charges): Pick<TicketLine, 'charges'> {
   const own = chargesOfProduction(productionOf(event), house)

@@ -69,7 +69,9 @@ export function DetailsFields(props: DetailsFieldsProps) {
       timeZone={timeZone}
       // The opening of a sale has nothing to do with the start's day or time.
       {...(name !== 'salesFrom' &&
-        near && { near, placeTime: (read, typed) => besideStart(name, near, read, typed) })}
+        (near
+          ? { near, placeTime: (read, typed) => besideStart(name, near, read, typed) }
+          : { waitsForDay: dates !== undefined }))}
       hint={details[name] === '' ? hint : name === 'salesFrom' ? undefined : ofFirst}
     />
   )

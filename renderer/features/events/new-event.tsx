@@ -2,7 +2,9 @@ import { useState } from 'react'
 import { localAt } from '#shared/base/local-time'
 import type { House } from '#shared/events/contract'
 import { daysAfter } from '#shared/events/date-pattern'
+import { isSameName } from '#shared/events/house-lists'
 import type { EventChoices } from '#shared/events/make-events'
+import { productionOf } from '#shared/events/production-of'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -13,7 +15,9 @@ import { unsavedDrafts } from '../../ui/use-unsaved'
 import { SaveBar } from '../settings/parts/save-bar'
 import type { EventDraft } from './draft'
 import { EventForm } from './event-form'
+import { withTimesLoose } from './loose-times'
 import { isSameLayout, onPublished } from './on-plan'
+import { ChargesChange } from './production/charges-change'
 import { DatesCard } from './production/dates-card'
 import { OverlapQuestion } from './production/overlap-question'
 import { kinOf } from './production/placing'
@@ -93,7 +97,11 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
   const onSeveral = (isOn: boolean) => {
     const day = draft.details.start.slice(0, 10)
     const beginsThen = isOn && pattern.pattern === '' && isDay(day)
-    change({ edited: draft, isSeveral: isOn, pattern: beginsThen ? { ...pattern, first: day } : pattern })
+    change({
+      edited: withTimesLoose(draft, draft, edited),
+      isSeveral: isOn,
+      pattern: beginsThen ? { ...pattern, first: day } : pattern,
+    })
   }
   const { plan } = draft
   const isReplaced = firstPlan && plan && isSameLayout(firstPlan, plan) && firstPlan.version !== plan.version
@@ -105,7 +113,7 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
       made={nothingMade}
       onDraft={next => {
         const from = isTime(draft.details.start) ? draft.details.start : lastStart
-        change({ edited: withTimesMoved(next, from), lastStart: from })
+        change({ edited: withTimesMoved(withTimesLoose(next, draft, edited), from), lastStart: from })
       }}
       onSend={how => {
         const status = how === 'draft' ? 'draft' : 'on-sale'
@@ -125,7 +133,16 @@ export function NewEvent({ origin, choices, first, original, isSeries, onFailed 
         card: problems => series && <DatesCard {...dates} {...{ series, problems, today, onSeries }} />,
       }}
       notice={
-        isReplaced && <Callout tone="warn" title={text.plan.replaced(firstPlan.version, plan.version)} />
+        <>
+          {isReplaced && <Callout tone="warn" title={text.plan.replaced(firstPlan.version, plan.version)} />}
+          {original && (series?.isApart || !isSameName(original.event.name, draft.details.name)) && (
+            <ChargesChange
+              from={[productionOf(original.event)]}
+              to={dates.joins}
+              currency={draft.details.currency}
+            />
+          )}
+        </>
       }
       aboutPlan={
         blocked > 0 && (

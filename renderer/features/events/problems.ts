@@ -59,6 +59,8 @@ export function draftProblems(
   // An event that exists may keep a late close that another program gave it.
   if (standing.start === undefined && until !== undefined && last !== undefined && until > last + dayMs)
     say('salesUntil', text.closesLate)
+  if (standing.start === undefined && until !== undefined && until <= nowMs)
+    say('salesUntil', text.closedAlready)
 
   const inAll = (licence?.seats ?? 0) + standingPlaces(areas)
   const isOverLicence =

@@ -29,7 +29,7 @@ export const otherWordsText: Catalogue['otherWordsText'] = {
   setup: 'Scanner, Barcode, Testticket, Einrichtung',
   events: 'Produktionen, Vorstellungen, Termine, absagen, verlegen, Preise ändern',
   halls: 'Saalplan, Sitzplan, Bestuhlung, neuer Saal, importieren, Kapazität',
-  prices: 'Preisarten, Ticketarten, Ermäßigung, Familie',
+  prices: 'Preisarten, Ticketarten, Ermäßigung, Familie, Kind, Studenten, Senioren',
   lists: 'Veranstaltungsarten, Sparten, Spielstätten, Listen',
   organisers: 'Veranstalter, Gastspiel, Mieter',
   vouchers: 'Rabatt, Aktionscode, Coupon, neuer Gutschein',

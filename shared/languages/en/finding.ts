@@ -30,7 +30,7 @@ export const otherWordsText = {
   setup: 'scanner, barcode, test ticket, first steps',
   events: 'productions, performances, shows, dates, cancel, postpone, change prices',
   halls: 'seating plan, seat map, auditorium, layout, new hall, import, capacity',
-  prices: 'price types, ticket types, concessions, family',
+  prices: 'price types, ticket types, concessions, family, child, student, senior',
   lists: 'event types, genres, venues, lists',
   organisers: 'promoters, organisers, presenters, hirers',
   vouchers: 'discount, promo code, coupon, new voucher',

@@ -6,7 +6,7 @@ import type { EventDraft } from '../draft'
 import { byField } from '../field-kinds'
 import { detailsFrom } from '../reading'
 import { bookingOf, kinOf } from './placing'
-import { datesIn, type Series, startingAt, withFirstDay } from './series'
+import { datesIn, draftsOn, type Series, startingAt, withFirstDay } from './series'
 import { writePattern } from './write-pattern'
 
 const timeZone = 'Europe/Berlin'
@@ -149,5 +149,16 @@ it('points out an exception that lies outside the run', () => {
     undefined,
     undefined,
     undefined,
+  ])
+})
+
+it.each([
+  ['6:45pm', '1am'],
+  ['2027-02-06T18:45', '2027-02-07T01:00'],
+])('gives each date the close %s and the end %s that were typed before the dates', (salesUntil, end) => {
+  const drafts = draftsOn(['2027-02-06T19:00', '2027-02-13T19:00'], hamlet({ salesUntil, end }))
+  expect(drafts.map(({ details }) => [details.salesUntil, details.end])).toEqual([
+    ['2027-02-06T18:45', '2027-02-07T01:00'],
+    ['2027-02-13T18:45', '2027-02-14T01:00'],
   ])
 })

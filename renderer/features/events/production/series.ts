@@ -15,6 +15,7 @@ import { typedCount } from '../../../ui/number-field'
 import { commonText } from '../../../ui/text'
 import { productionText } from '../../../ui/text/later'
 import type { EventDraft } from '../draft'
+import { withTimesPlaced } from '../loose-times'
 import type { Problems } from '../problems'
 
 const text = productionText.problems
@@ -149,4 +150,13 @@ export function startingAt(draft: EventDraft, start: string, isRolling = false):
   const [end, salesUntil] = [moved(details.end), moved(details.salesUntil)]
   const salesFrom = isRolling ? moved(details.salesFrom) : details.salesFrom
   return { ...draft, details: { ...details, start, end, salesFrom, salesUntil } }
+}
+
+/** A draft for each date. The times of a draft without a start are those of the first date. */
+export function draftsOn(dates: readonly string[], typed: EventDraft, isRolling = false): EventDraft[] {
+  const start = Number.isNaN(onClock(typed.details.start)) ? (dates[0] ?? '') : typed.details.start
+  // The days of a pass belong to one date.
+  const tickets = typed.tickets.map(ticket => ({ ...ticket, validOn: undefined }))
+  const model = { ...typed, details: { ...typed.details, start }, tickets }
+  return dates.map(date => withTimesPlaced(startingAt(model, date, isRolling)))
 }

@@ -7,10 +7,11 @@ import { useTimeZone } from '../../../stores/terminal'
 import { longDay } from '../../../ui/dates'
 import { productionText } from '../../../ui/text/later'
 import type { EventDraft } from '../draft'
+import { withTimesPlaced } from '../loose-times'
 import type { Problems } from '../problems'
 import type { GridDate } from './date-grid'
 import { bookingOf, hasStart, kinOf, kinWith } from './placing'
-import { datesIn, type Series, startingAt } from './series'
+import { datesIn, draftsOn, type Series } from './series'
 
 const text = productionText
 
@@ -31,11 +32,8 @@ export function useDates({ typed, series, schedule, original, hasSent }: DatesOp
   const namesake = kinOf(typed, schedule, original)
   const kin = series?.isApart ? kinWith(undefined, schedule) : namesake
   const isProduction =
-    series !== undefined ||
-    (original?.productionId !== undefined && isSameName(original.name, typed.details.name))
-  // The days of a pass belong to one date.
-  const anyDay = { ...typed, tickets: typed.tickets.map(ticket => ({ ...ticket, validOn: undefined })) }
-  const all = (made ? made.dates.map(date => startingAt(anyDay, date, series?.isRolling)) : [typed]).map(
+    series !== undefined || (original !== undefined && isSameName(original.name, typed.details.name))
+  const all = (made ? draftsOn(made.dates, typed, series?.isRolling) : [withTimesPlaced(typed)]).map(
     draft => {
       const local = draft.details.start
       const bookings = bookingOf(draft, timeZone)
@@ -62,6 +60,8 @@ export function useDates({ typed, series, schedule, original, hasSent }: DatesOp
       ? text.dates.idleException(longDay(made.idleException, 'UTC'))
       : series?.pattern.trim() && made?.problems.pattern,
     isProduction,
+    /** The production that the dates join, if it exists. */
+    joins: isProduction ? kin.productionId : undefined,
     earlier: namesake.productionId === undefined ? undefined : namesake.performances.length,
     hasOpening: typed.details.salesFrom !== '',
   }

@@ -130,6 +130,10 @@ export const productionText: Catalogue['productionText'] = {
     saved: n => `Preise für ${performances(n)} gespeichert.`,
     over: 'Es kommt kein Termin mehr.',
   },
+  charges: {
+    of: (percent, fee) => `${percent}\u00a0% Steuer und ${fee} Gebühr`,
+    changes: (after, before) => `Neue Tickets haben dann ${after}, statt ${before.join(' oder ')}.`,
+  },
   namesakes: {
     found: n =>
       `${counted(n, 'Einzeltermin', 'Einzeltermine')} dieses Namens ${isOne(n) ? 'gehört' : 'gehören'} nicht zu dieser Produktion.`,

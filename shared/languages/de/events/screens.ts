@@ -148,6 +148,7 @@ export const eventsText: Catalogue['eventsText'] = {
     passDays: 'Ein Ticket gilt an einem Tag ohne Veranstaltung. Ändern Sie seine Tage unter „Gültig am“.',
     end: 'Das Ende muss nach dem Beginn liegen.',
     doors: most => `Minuten vor dem Beginn, etwa 30, und höchstens ${most}.`,
+    closedAlready: 'Das ist vorbei, also könnte niemand kaufen. Geben Sie eine spätere Zeit ein, oder keine.',
     closesLate:
       'Das ist über einen Tag nach der Vorstellung. Geben Sie bei mehreren Terminen den Schluss des ersten ein, bei einem Festival sein Ende.',
     window: 'Der Verkauf muss nach seinem Start enden.',

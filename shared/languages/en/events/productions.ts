@@ -137,6 +137,11 @@ export const productionText = {
     saved: (n: number) => `Prices saved for ${performances(n)}.`,
     over: 'No date is to come.',
   },
+  charges: {
+    of: (percent: string, fee: string) => `${percent}\u00a0% tax and a fee of ${fee}`,
+    changes: (after: string, before: string[]) =>
+      `New tickets will have ${after}, instead of ${before.join(', or ')}.`,
+  },
   namesakes: {
     found: (n: number) =>
       `${counted(n, 'single event')} of this name ${isOne(n) ? 'is' : 'are'} not part of this production.`,

@@ -150,6 +150,7 @@ export const eventsText = {
     passDays: 'A ticket is valid on a day on which the event is not on. Change its days under “Valid on”.',
     end: 'The end must be after the start.',
     doors: (most: number) => `Minutes before the start, such as 30, and at most ${most}.`,
+    closedAlready: 'That has passed, so nobody could buy. Type a later time, or leave it empty.',
     closesLate:
       'That is over a day after the performance. In a run, type the close for its first date; for a festival, type its end.',
     window: 'The sale must close after it opens.',

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { Production } from '#shared/events/productions'
 import { useTimeZone } from '../../../../stores/terminal'
 import { terminal } from '../../../../transport'
@@ -9,6 +9,7 @@ import { fullMoment } from '../../../../ui/dates'
 import { FailureCallout } from '../../../../ui/failure-callout'
 import { productionText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
+import { ChargesChange } from '../charges-change'
 import { withKeys } from '../date-grid'
 import { inSameRun } from './same-run'
 
@@ -27,6 +28,9 @@ export function Namesakes({ production: { productionId, dates, namesakes }, onCh
       dates={namesakes}
       proposed={inSameRun(dates, namesakes)}
       most={namesakes.length}
+      warning={chosen => (
+        <ChargesChange from={chosen} to={productionId} currency={dates[0]?.currency ?? ''} />
+      )}
       send={chosen =>
         terminal.events.joinProduction({ productionId, eventIds: [...own, ...chosen] }).then(onChanged)
       }
@@ -42,6 +46,9 @@ export function TakingOut({ production: { productionId, dates }, onChanged }: Jo
       dates={dates}
       proposed={[]}
       most={dates.length - 1}
+      warning={([eventId]) =>
+        eventId && <ChargesChange from={[productionId]} to={eventId} currency={dates[0]?.currency ?? ''} />
+      }
       send={eventIds => terminal.events.leaveProduction({ productionId, eventIds }).then(onChanged)}
     />
   )
@@ -52,10 +59,11 @@ interface DateChoiceProps {
   dates: Production['namesakes']
   proposed: string[]
   most: number
+  warning(chosen: string[]): ReactNode
   send(eventIds: string[]): Promise<void>
 }
 
-function DateChoice({ text, dates, proposed, most, send }: DateChoiceProps) {
+function DateChoice({ text, dates, proposed, most, warning, send }: DateChoiceProps) {
   const timeZone = useTimeZone()
   const [chosen, setChosen] = useState<string[]>()
   const { state, busy, run } = useAction(async (eventIds: string[]) => {
@@ -82,6 +90,7 @@ function DateChoice({ text, dates, proposed, most, send }: DateChoiceProps) {
               />
             ))}
           </div>
+          {warning(chosen)}
           <div className="flex items-center justify-between gap-3">
             <p className="text-ink-soft">{text.follows}</p>
             <Button

@@ -1,0 +1,30 @@
+import { feeIn, taxIn } from '#shared/selling/charges'
+import { useTerminal } from '../../../stores/terminal'
+import { Callout } from '../../../ui/banner'
+import { count, formatMoney } from '../../../ui/text'
+import { productionText } from '../../../ui/text/later'
+
+const text = productionText.charges
+
+interface ChargesChangeProps {
+  /** The productions whose dates move, or are copied. */
+  from: readonly string[]
+  /** Undefined for a new production, which follows the house. */
+  to: string | undefined
+  currency: string
+}
+
+/** Warns with both figures if dates get another tax rate or fee in another production. */
+export function ChargesChange({ from, to = '', currency }: ChargesChangeProps) {
+  const house = useTerminal(({ welcome }) => welcome?.charges) ?? {}
+  function wordsOf(eventId: string) {
+    const event = { eventId, currency }
+    return text.of(
+      count((taxIn(event, house)?.basisPoints ?? 0) / 100),
+      formatMoney(feeIn(event, house), currency),
+    )
+  }
+  const after = wordsOf(to)
+  const before = [...new Set(from.map(wordsOf))].filter(words => words !== after)
+  return before.length > 0 && <Callout tone="warn" title={text.changes(after, before)} />
+}

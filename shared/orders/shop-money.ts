@@ -34,3 +34,13 @@ export const shopThatPays = (order: Order, refund: Refund): string | undefined =
   refund.status !== 'due' && refund.method !== 'gift'
     ? keyNameOf(refund.by)
     : dueFromShops(order).find(own => own.refund === refund)?.shop
+
+/** The payment that a shop gives back with this refund. A paid refund names none, so the shop must have taken only one. */
+export function paymentBehind(order: Order, refund: Refund): Payment | undefined {
+  if (refund.status === 'due') return dueFromShops(order).find(own => own.refund === refund)?.payment
+  const shop = shopThatPays(order, refund)
+  const taken = order.payments.filter(
+    own => shop && own.method === refund.method && shopThatTook(order, own) === shop,
+  )
+  return taken.length === 1 ? taken[0] : undefined
+}

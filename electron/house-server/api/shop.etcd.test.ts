@@ -58,7 +58,15 @@ it('a client made from the document sells to a guest, has the tickets mailed, an
   expect(await call('createRefund', { orderId }, { refundId, reference: 're_7' })).toMatchObject({
     returnedMinor: 18_00,
     dueBackMinor: 0,
-    refunds: [{ status: 'paid', isYours: true, method: 'card', reference: 're_7' }],
+    refunds: [
+      {
+        status: 'paid',
+        isYours: true,
+        method: 'card',
+        reference: 're_7',
+        paymentId: order.payments[0].paymentId,
+      },
+    ],
   })
   await call('mailOrder', { orderId }, {})
   const lateLetter = async () =>
@@ -143,8 +151,21 @@ describe('a guest', () => {
     const { text, body } = await call('GET /orders')
     expect(text).not.toMatch(/customerId|lady/i)
     const path = `/orders/${body.orders[3].orderId}`
-    expect((await call(`POST ${path}/mail`, { email: 'shop@example.test' })).body.code).toBe('BAD_REQUEST')
     expect((await call(`POST ${path}/mail`)).body.code).toBe('HOUSE_SENDS_NO_MAIL')
+    const ofCustomer = await order(1, { ...paid(1), customerId: 'lady-b' })
+    const email = 'mended@example.test'
+    expect((await call(`POST /orders/${ofCustomer.orderId}/mail`, { email })).body.code).toBe('BAD_REQUEST')
+    using provider = await startProvider()
+    await admin.mail.setServer({
+      operationId: newId(),
+      server: provider.settings,
+      password: account.password,
+    })
+    await call(`POST ${path}/mail`, { email })
+    const mended = () => provider.taken.find(({ to }) => to === email)?.source
+    await expect.poll(mended, { timeout: 30_000 }).toBeDefined()
+    await admin.mail.setServer({ operationId: newId(), server: null })
+    expect((await PostalMime.parse(mended() ?? '')).text).not.toContain('Bracken')
     const inBooks = (await programAt(api, await makeKey(admin, 'read-sales', 'Books'))(`GET ${path}`)).body
     expect([inBooks.customerId, inBooks.collectCode]).toEqual(['lady-b', undefined])
   })

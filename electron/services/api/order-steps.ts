@@ -60,10 +60,9 @@ export function stepsOn(terminal: Unattended, { key, callId }: Attempt & { key: 
 
     /** @throws `HOUSE_SENDS_NO_MAIL`; Refusal `NO_MAIL_ADDRESS`, `ORDER_IS` */
     async mail({ email }: Asked<'mailOrder'>) {
-      // The letter greets a buyer by the name in the house's record, which no other address may learn.
-      if (email && order.buyer)
+      if (email && order.buyer && !(order.isForGuest && order.seller === by.username))
         throw new Refusal('BAD_REQUEST', {
-          issues: [{ path: 'email', message: 'is only for an order without a guest or customer' }],
+          issues: [{ path: 'email', message: 'is not for the order of a customer or a session' }],
         })
       if (!settingOf(replica.state, 'mail')) throw apiError('HOUSE_SENDS_NO_MAIL')
       await sendOrder(terminal, by, { ...step, address: email })

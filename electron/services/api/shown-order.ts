@@ -4,7 +4,7 @@ import { restMinor } from '#shared/orders/deposits'
 import type { Order, Payment, Refund } from '#shared/orders/order'
 import { dueBackMinor, isSomething, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
-import { dueFromShops, shopThatPays } from '#shared/orders/shop-money'
+import { paymentBehind, shopThatPays } from '#shared/orders/shop-money'
 import { withEventsNow } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import { collectCode, ensureCollectSecret } from '../orders'
@@ -47,5 +47,5 @@ const shownRefund = (order: Order, key: ApiKey, refund: Refund): ApiOrder['refun
   ...withoutGiftCode(refund),
   status: refund.status ?? 'paid',
   isYours: shopThatPays(order, refund) === key.name,
-  paymentId: dueFromShops(order).find(own => own.refund === refund)?.payment.paymentId,
+  paymentId: paymentBehind(order, refund)?.paymentId,
 })

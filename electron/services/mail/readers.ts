@@ -31,12 +31,13 @@ export async function readerOf(
 ): Promise<Addressee> {
   const person = username === undefined ? undefined : await personAt(connection, username)
   const known = address ?? person?.email
+  const isElsewhere = Boolean(person?.email) && known?.toLowerCase() !== person?.email?.toLowerCase()
   return {
     username,
     address: mailAddress.safeParse(known ?? addressFromShop(person, shop)).data,
     shop: known ? undefined : shop,
-    // Anybody may have typed the name of an unconfirmed account.
-    name: isNameless || person?.unconfirmed ? undefined : person?.name,
+    // Anybody may have typed the name of an unconfirmed account, and anybody may read another address.
+    name: isNameless || isElsewhere || person?.unconfirmed ? undefined : person?.name,
     language:
       knownLanguage(person?.language) ??
       knownLanguage(language) ??

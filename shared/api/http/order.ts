@@ -40,7 +40,9 @@ const refund = z
     isYours: z
       .boolean()
       .describe('Your program gives this money back. While it is `due`, call `createRefund`.'),
-    paymentId: id.optional().describe('While it is due from a shop: the payment that it gives back.'),
+    paymentId: id
+      .optional()
+      .describe('The payment that a shop gives back. Once it is paid, only if the shop took just one.'),
     method: paymentMethod,
     amountMinor,
     at: instant,

@@ -209,7 +209,9 @@ export const salesOperations = {
   )
     .input(
       whichOrder.extend({
-        email: mailAddress.optional().describe('Only for an order without a guest or customer.'),
+        email: mailAddress
+          .optional()
+          .describe('For an order without a buyer, or if your guest’s address was mistyped.'),
       }),
     )
     .output(nothing),

@@ -36,7 +36,7 @@ export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldPro
     return next < least ? text.beforeFirst(written(next)) : undefined
   }
   return (
-    <div ref={field} className="relative">
+    <div ref={field} className="relative w-40">
       <TypedDay
         label={label}
         labelShown={false}
@@ -58,7 +58,7 @@ export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldPro
           onFocus?.()
         }}
         onBlur={say}
-        className="figures w-38"
+        className="figures"
       />
       {refused?.isSaid && (
         <p

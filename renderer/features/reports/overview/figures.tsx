@@ -39,7 +39,7 @@ export function Figures({ now, earlier, upTo, lastDays, told }: FiguresProps) {
   return (
     <dl
       aria-label={text.label}
-      className="group grid shrink-0 grid-cols-[repeat(3,1.25fr)_repeat(3,1fr)] narrow:grid-cols-3 overflow-hidden rounded-card border border-line bg-surface shadow-raised print:mb-4 print:shadow-none"
+      className="group grid shrink-0 grid-cols-[repeat(4,1.25fr)_repeat(2,1fr)] narrow:grid-cols-3 overflow-hidden rounded-card border border-line bg-surface shadow-raised print:mb-4 print:shadow-none"
     >
       <Figure
         name={text.net}
@@ -131,12 +131,11 @@ function Change(props: {
   const Arrow = share < 0 ? ArrowDown : ArrowUp
   return (
     <>
-      {upTo && `${text.until(upTo.hour)} `}
       <span className={classes('font-[550]', share < 0 ? 'text-danger' : 'text-ok')}>
         <Arrow size={12} aria-hidden className="mr-0.5 -mt-0.5 inline" />
         {shareText(share)}
       </span>{' '}
-      {!upTo && text.from(props.text(before))}
+      {upTo ? text.until(upTo.hour) : text.from(props.text(before))}
     </>
   )
 }

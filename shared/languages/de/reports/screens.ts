@@ -219,7 +219,7 @@ export const reportsText: Catalogue['reportsText'] = {
     orders: 'Aufträge',
     reserved: 'Reserviert, offen',
     against: days => `Verglichen mit ${days}`,
-    until: hour => `Bis heute ${hour} Uhr:`,
+    until: hour => `bis heute ${hour} Uhr`,
     from: value => `zuvor ${value}`,
     ofTaken: share => `${share} der Einnahmen`,
     perTicket: amount => `${amount} je Ticket`,

@@ -229,7 +229,7 @@ export const reportsText = {
     reserved: 'Reserved, not paid',
     /** For an unfinished day, only the completed hours are compared. */
     against: (days: string) => `Compared with ${days}`,
-    until: (hour: number) => `To ${String(hour).padStart(2, '0')}:00 today:`,
+    until: (hour: number) => `up to ${String(hour).padStart(2, '0')}:00 today`,
     from: (value: string) => `from ${value}`,
     ofTaken: (share: string) => `${share} of the amount taken`,
     perTicket: (amount: string) => `${amount} per ticket`,

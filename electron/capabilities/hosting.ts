@@ -5,7 +5,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { untilAnswered } from '../cluster/until-answered'
 import { hostedFolders, keptIn } from '../data-folder'
 import type { Drawers } from '../services/drawers'
-import type { Unattended } from '../services/selling'
+import type { DoneStep, OnHostedDone, Unattended } from '../services/selling'
 import type { Signing } from '../services/signing'
 import { createBook } from '../terminal/book'
 import { capability, type Terminal } from '../terminal/capability'
@@ -20,10 +20,22 @@ type Start = (terminal: Terminal) => Promise<Hosted>
 /** The further terminals in the counter's process: the unattended one, and the demonstration's second cashier's. */
 export const hosting = (start: Start) =>
   capability({
-    start: (host: Host) => ({
-      unattended: keepHosted(hostedFolders.unattended, host, start),
-      secondDesk: keepHosted(hostedFolders.secondDesk, host, start),
-    }),
+    start(host: Host) {
+      const listeners: ((done: DoneStep) => void)[] = []
+      async function startHeard(terminal: Terminal) {
+        const hosted = await start(terminal)
+        hosted.selling.onDone(done => {
+          for (const listener of listeners) listener(done)
+        })
+        return hosted
+      }
+      const onHostedDone: OnHostedDone = listener => void listeners.push(listener)
+      return {
+        unattended: keepHosted(hostedFolders.unattended, host, startHeard),
+        secondDesk: keepHosted(hostedFolders.secondDesk, host, startHeard),
+        onHostedDone,
+      }
+    },
   })
 
 /**

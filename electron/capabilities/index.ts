@@ -30,7 +30,7 @@ import { settingsCapability } from '../services/settings'
 import { signingCapability } from '../services/signing'
 import { tillsCapability } from '../services/tills'
 import { usersCapability } from '../services/users'
-import { offerMailCapability, waitingCapability } from '../services/waiting'
+import { waitingCapability, waitingFromOutsideCapability } from '../services/waiting'
 import type { Terminal } from '../terminal/capability'
 import type { Computer } from '../terminal/computer'
 import { type Started, startCapabilities } from '../terminal/start'
@@ -73,7 +73,7 @@ export const floors = [
   ],
   [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
   [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
-  [waitingCapability, offerMailCapability, accountsCapability],
+  [waitingCapability, waitingFromOutsideCapability, accountsCapability],
   [organisersCapability, leftOrdersCapability, audienceCapability, apiCapability],
   [pickUpsCapability, packsCapability],
 ] as const

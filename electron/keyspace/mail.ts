@@ -20,6 +20,8 @@ export const mail = aggregate(
     address: z.string().max(254).optional(),
     /** The seller of its orders. If that shop has signed the user up, their unconfirmed address gets it. */
     shop: z.string().optional(),
+    /** A shop has typed `address` because its guest's was wrong. The buyer's own gets no more news of the order. */
+    isCorrection: z.boolean().optional(),
     /** The reader is not greeted by name. */
     isNameless: z.boolean().optional(),
     language: z.string().max(20).optional(),

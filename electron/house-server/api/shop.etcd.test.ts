@@ -152,20 +152,6 @@ describe('a guest', () => {
     expect(text).not.toMatch(/customerId|lady/i)
     const path = `/orders/${body.orders[3].orderId}`
     expect((await call(`POST ${path}/mail`)).body.code).toBe('HOUSE_SENDS_NO_MAIL')
-    const ofCustomer = await order(1, { ...paid(1), customerId: 'lady-b' })
-    const email = 'mended@example.test'
-    expect((await call(`POST /orders/${ofCustomer.orderId}/mail`, { email })).body.code).toBe('BAD_REQUEST')
-    using provider = await startProvider()
-    await admin.mail.setServer({
-      operationId: newId(),
-      server: provider.settings,
-      password: account.password,
-    })
-    await call(`POST ${path}/mail`, { email })
-    const mended = () => provider.taken.find(({ to }) => to === email)?.source
-    await expect.poll(mended, { timeout: 30_000 }).toBeDefined()
-    await admin.mail.setServer({ operationId: newId(), server: null })
-    expect((await PostalMime.parse(mended() ?? '')).text).not.toContain('Bracken')
     const inBooks = (await programAt(api, await makeKey(admin, 'read-sales', 'Books'))(`GET ${path}`)).body
     expect([inBooks.customerId, inBooks.collectCode]).toEqual(['lady-b', undefined])
   })

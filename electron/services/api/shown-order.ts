@@ -1,5 +1,6 @@
 import type { ApiKey } from '#shared/api/api-keys'
 import type { ApiOrder } from '#shared/api/http/order'
+import { forOldDate } from '#shared/cancelling/called-off'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order, Payment, Refund } from '#shared/orders/order'
 import { dueBackMinor, isSomething, keptLines, returnedMinor } from '#shared/orders/order-rules'
@@ -26,6 +27,11 @@ export async function shownOrder(
   const tickets = keptLines(order)
   const all = [...order.lines, ...(order.cancelled ?? []).flatMap(({ lines }) => lines)]
   const isCancelled = (eventId: string) => state.houses.get(eventId)?.event?.value.cancellation
+  function isPostponed(eventId: string) {
+    const event = state.houses.get(eventId)?.event?.value
+    return event && forOldDate(stored, event).length > 0
+  }
+  const eventIds = [...new Set(all.map(({ eventId }) => eventId))]
   return {
     ...order,
     at: order.settledAt ?? order.startedAt,
@@ -37,7 +43,8 @@ export async function shownOrder(
     dueBackMinor: dueBackMinor(order),
     tickets,
     returnedTickets: all.filter(line => !tickets.includes(line)),
-    cancelledEventIds: [...new Set(all.map(({ eventId }) => eventId))].filter(isCancelled),
+    cancelledEventIds: eventIds.filter(isCancelled),
+    postponedEventIds: eventIds.filter(isPostponed),
     payments: order.payments.map(withoutGiftCode),
     refunds: order.refunds.filter(isSomething).map(refund => shownRefund(order, key, refund)),
   }

@@ -12,7 +12,7 @@ import type { Uses } from '../../terminal/uses'
 import { readOrder } from '../orders'
 import type { DoneStep } from '../selling'
 import { letterParts } from './letter-parts'
-import { typedAddressesOf } from './order-address'
+import { typedAddressOf } from './order-address'
 import type { OrderSources } from './order-letter'
 import { mailedOrder } from './order-mail'
 import { mailKind, type Writer } from './outbox'
@@ -31,7 +31,7 @@ export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'cloc
 
   async function queue(order: Order, step: OrderStep) {
     const { orderId, number, buyer: username, language } = order
-    const typed = (await typedAddressesOf(connection, [orderId])).get(orderId)
+    const typed = await typedAddressOf(connection, orderId)
     const { address, shop } = await readerOf(options, { username, address: typed, shop: order.seller })
     if (!address) return
     const to = username ? { username, address: typed } : { address }

@@ -3,14 +3,14 @@ import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Cancelling } from '../cancelling'
 import type { Paper } from '../paper'
-import type { Selling } from '../selling'
+import type { OnHostedDone, Selling } from '../selling'
 import { mailChangedOrders } from './changed-orders'
 import { mailOtherDate } from './other-date'
 import { createMail } from './service'
 
 export { framed } from './compose'
 export { letterParts } from './letter-parts'
-export { addressOfOrder, typedAddressesOf } from './order-address'
+export { addressOfOrder, typedMailsOf } from './order-address'
 export { type Letter, mailKind, type Reader, type Writer } from './outbox'
 export { addressFromShop, readerOf } from './readers'
 export { sendOrder } from './send-order'
@@ -21,12 +21,14 @@ export const mailCapability = capability({
     terminal: Terminal & {
       paper: Paper
       selling: Selling
+      onHostedDone: OnHostedDone
       cancelling: Cancelling
       secrets: SecretKeeper | undefined
     },
   ) {
     terminal.cancelling.onRebooked(mailOtherDate(terminal))
-    terminal.selling.onDone(mailChangedOrders(terminal))
+    for (const subscribe of [terminal.selling.onDone, terminal.onHostedDone])
+      subscribe(mailChangedOrders(terminal))
     return { mail: createMail({ ...terminal, pdf: terminal.paper.pdf }) }
   },
   duties: ({ mail }) => mail.duties,

@@ -23,12 +23,12 @@ export const papersMailed = async (connection: Connection, orderId: string): Pro
 export const isInDoubt = ({ state, problem }: StoredMail): boolean =>
   state === 'bounced' || problem?.cause === 'withdrawn'
 
-/** The address that was last typed for each order's documents, unless it is in doubt. */
-export async function typedAddressesOf(
+/** The message that last took each order's documents to a typed address, unless that is in doubt. */
+export async function typedMailsOf(
   connection: Connection,
   orderIds: readonly string[],
-): Promise<Map<string, string>> {
-  const addresses = new Map<string, string>()
+): Promise<Map<string, StoredMail>> {
+  const mails = new Map<string, StoredMail>()
   for (let from = 0; from < orderIds.length; from += maxOps) {
     const some = orderIds.slice(from, from + maxOps)
     const success = some.map(orderId => getPrefix(keyspace.mail.prefix(orderId)))
@@ -36,18 +36,22 @@ export async function typedAddressesOf(
     for (const [n, orderId] of some.entries()) {
       // A copy that was withdrawn casts no doubt on the address that had the original.
       const last = papersIn(rangeAt(results, n).kvs).find(own => own.problem?.cause !== 'withdrawn')
-      if (last?.address && !isInDoubt(last)) addresses.set(orderId, last.address)
+      if (last?.address && !isInDoubt(last)) mails.set(orderId, last)
     }
   }
-  return addresses
+  return mails
 }
+
+/** That message's address. */
+export const typedAddressOf = async (connection: Connection, orderId: string): Promise<string | undefined> =>
+  (await typedMailsOf(connection, [orderId])).get(orderId)?.address
 
 /** Where mail about an order goes: to the address that was typed for it, or else to its buyer's. */
 export async function addressOfOrder(
   sources: Uses<'connection' | 'replica'>,
   { orderId, buyer: username, seller }: Pick<Order, 'orderId' | 'buyer' | 'seller'>,
 ): Promise<string | undefined> {
-  const address = (await typedAddressesOf(sources.connection, [orderId])).get(orderId)
+  const address = await typedAddressOf(sources.connection, orderId)
   return (await readerOf(sources, { username, address, shop: seller })).address
 }
 

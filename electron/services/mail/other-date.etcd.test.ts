@@ -4,7 +4,7 @@ import { cancellingStep } from '#shared/cancelling/called-off'
 import { firstOf, startFoyer } from '../../testing/foyer'
 import { hallTicket, openHall } from '../../testing/hall'
 import { cash } from '../../testing/terminal'
-import { typedAddressesOf } from './order-address'
+import { typedAddressOf } from './order-address'
 
 const [eventId, toEventId] = ['friday', 'saturday']
 const address = 'walk@example.test'
@@ -33,5 +33,5 @@ it('mails the tickets for another date once to the typed address, which the new 
   expect((await firstOf(staff.mail.ofOrder({ orderId: made }))).messages).toMatchObject([
     { kind: 'order', address },
   ])
-  expect((await typedAddressesOf(keys, [made])).get(made)).toBe(address)
+  expect(await typedAddressOf(keys, made)).toBe(address)
 })

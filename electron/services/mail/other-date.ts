@@ -3,7 +3,7 @@ import { settingOf } from '../../replica'
 import type { Uses } from '../../terminal/uses'
 import type { AfterRebooking } from '../cancelling'
 import { readOrder } from '../orders'
-import { typedAddressesOf } from './order-address'
+import { typedAddressOf } from './order-address'
 import { readerOf } from './readers'
 import { sendOrder } from './send-order'
 
@@ -12,7 +12,7 @@ export const mailOtherDate =
   (options: Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId' | 'log'>): AfterRebooking =>
   async (by, { orderId, earlierId }) => {
     try {
-      const typed = (await typedAddressesOf(options.connection, [earlierId])).get(earlierId)
+      const typed = await typedAddressOf(options.connection, earlierId)
       const { buyer: username, seller: shop } = await readOrder(options.connection, earlierId)
       const reader = await readerOf(options, { username, address: typed, shop })
       // The shop that vouches for an address has not made the new order.

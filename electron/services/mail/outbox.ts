@@ -62,6 +62,8 @@ export interface NewMail<Data> {
   orderId?: string | undefined
   /** The seller of its orders. If that shop has signed the user up, their unconfirmed address gets it. */
   shop?: string | undefined
+  /** Its address replaces the buyer's for the order's news. */
+  isCorrection?: boolean | undefined
   /** For an address that may be a stranger's: the user's name is left out. */
   isNameless?: boolean | undefined
   /** For a reader who has chosen no language. */

@@ -37,7 +37,18 @@ export async function sendOrder(
   if (earlier.some(one => one.address === address && ['waiting', 'sending'].includes(one.state))) return
 
   const to = username ? { username, address } : { address: reader.address }
-  const message = { mailId: operationId, orderId, to, language, terminalId, at: instantOf(clock) }
+  const isCorrection = typed
+    ? (order.isForGuest && by.username === order.seller) || undefined
+    : last?.isCorrection
+  const message = {
+    mailId: operationId,
+    orderId,
+    to,
+    isCorrection,
+    language,
+    terminalId,
+    at: instantOf(clock),
+  }
   await book.administer({
     operationId,
     compare: [],

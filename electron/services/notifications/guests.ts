@@ -5,7 +5,7 @@ import { keptLines } from '#shared/orders/order-rules'
 import type { Connection } from '../../cluster/model'
 import { readEach } from '../../cluster/read-keys'
 import type { User } from '../../keyspace'
-import { addressFromShop, typedAddressesOf } from '../mail'
+import { addressFromShop, typedMailsOf } from '../mail'
 import { allOrders, orderIdsToRefund, orderIn, orderKey } from '../orders'
 import { addresseeAmong, linkedRecords } from './linked'
 
@@ -52,10 +52,17 @@ export async function guestsOf(
   orders: readonly Order[],
   subscribers: Iterable<string> = [],
 ): Promise<Guest[]> {
+  const typed = await typedMailsOf(
+    connection,
+    orders.map(({ orderId }) => orderId),
+  )
+  const buyers = orders.flatMap(({ orderId, buyer }) =>
+    buyer && !typed.get(orderId)?.isCorrection ? buyer : [],
+  )
   const byUsername = new Map<string, Guest>()
   const byAddress = new Map<string, Guest>()
   const people = new Map<string, User>()
-  for (const named of new Set([...orders.flatMap(({ buyer }) => buyer ?? []), ...subscribers])) {
+  for (const named of new Set([...buyers, ...subscribers])) {
     const records = await linkedRecords(connection, named)
     if (records[0]?.user.state !== 'active') continue
     const { username } = records[0].user
@@ -73,18 +80,14 @@ export async function guestsOf(
     byAddress.set(address.toLowerCase(), guest)
     return guest
   }
-  const typed = await typedAddressesOf(
-    connection,
-    orders.map(({ orderId }) => orderId),
-  )
   for (const order of orders) {
-    const address = typed.get(order.orderId)
+    const { address, isCorrection } = typed.get(order.orderId) ?? {}
     const buyer = byUsername.get(order.buyer ?? '')
     const fromShop = addressFromShop(people.get(order.buyer ?? ''), order.seller)
     // It stays out of `byAddress`, so that nobody else's order comes into an unconfirmed account's news.
     if (buyer && fromShop) buyer.address ??= fromShop
     const other = address && address.toLowerCase() !== fromShop?.toLowerCase() ? at(address) : undefined
-    for (const guest of new Set([buyer, other])) guest?.orders.push(order)
+    for (const guest of new Set(other && isCorrection ? [other] : [buyer, other])) guest?.orders.push(order)
   }
   return [...new Set([...byUsername.values(), ...byAddress.values()])]
 }

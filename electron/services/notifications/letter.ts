@@ -9,7 +9,7 @@ import { readKeys } from '../../cluster/read-keys'
 import { keyspace } from '../../keyspace'
 import { publicLink, type ReplicaState } from '../../replica'
 import type { Uses } from '../../terminal/uses'
-import { type Letter, letterParts, type Reader } from '../mail'
+import { type Letter, letterParts, type Reader, typedMailsOf } from '../mail'
 import { orderKey } from '../orders'
 import { isGuestAt, ordersAt } from './guests'
 import { linkedUsernames } from './linked'
@@ -64,11 +64,13 @@ async function ordersAbout(
 ): Promise<Order[]> {
   if (typeof told.orderId === 'string') return ordersAt(connection, [orderKey(told.orderId)])
   if (!isForGuests(told)) return []
-  const orderIds = new Set(told.orderIds)
+  const bought: string[] = []
   // The reader may have bought since, and a till of 0.10.0 names no orders.
   for (const username of usernames)
     for (const { key } of await allUnder(connection, keyspace.purchase.prefix(username, told.eventId)))
-      orderIds.add(keyspace.purchase.parts(key)?.[2] ?? '')
+      bought.push(keyspace.purchase.parts(key)?.[2] ?? '')
+  const typed = await typedMailsOf(connection, bought)
+  const orderIds = new Set([...(told.orderIds ?? []), ...bought.filter(id => !typed.get(id)?.isCorrection)])
   const event = replica.state.houses.get(told.eventId)?.event?.value
   return (await ordersAt(connection, [...orderIds].map(orderKey))).filter(
     order => event && isGuestAt(order, event),

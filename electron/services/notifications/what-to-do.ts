@@ -63,6 +63,11 @@ export function whatToDo(
     }
   }
 
+  function whatStays(order: Order, { eventId }: Event): string[] {
+    const others = keptLines(order).filter(line => line.eventId !== eventId).length
+    return others > 0 ? [text.othersStay(order.number, others)] : []
+  }
+
   /** A start that was only corrected gives no right to the money. */
   function rescheduled(order: Order, event: Event): Told {
     const lines = mayGiveUp(order, event, sources.clock.now())
@@ -101,7 +106,10 @@ export function whatToDo(
   const event = state.houses.get(String(told.eventId))?.event?.value
   const all = orders.flatMap((order): Told | [] => {
     if (told.is === 'refunded') return refunded(order, told)
-    if (told.is === 'cancelled' && event) return cancelled(order, event)
+    if (told.is === 'cancelled' && event) {
+      const { facts, advice } = cancelled(order, event)
+      return { facts: [...facts, ...whatStays(order, event)], advice }
+    }
     if (told.is === 'rescheduled' && event) return rescheduled(order, event)
     return told.is === 'reseated' && order.status === 'sold' ? reseated(order, told) : []
   })

@@ -25,7 +25,7 @@ export { choose } from './places/choose'
 export { joinShift, posted, takenAt } from './posting'
 export { actionOf, type Making, numbered, saleDetail } from './sales/order-transactions'
 export type { Selling } from './service'
-export type { Approved, Unattended } from './unattended'
+export type { Approved, OnHostedDone, Unattended } from './unattended'
 export { dueAt, typesFor } from './waiting/due'
 export { bypassAt, isHere, wishesAt } from './waiting/line'
 

@@ -10,3 +10,6 @@ export type { Approved } from './seller'
 export interface Unattended extends TerminalParts {
   selling: Selling
 }
+
+/** Subscribes to the sales and steps of the terminals that a till hosts. Its own `selling.onDone` does not hear of them. */
+export type OnHostedDone = Selling['onDone']

@@ -3,7 +3,7 @@ import { keptOf } from '../../replica'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import type { Mail } from '../mail'
-import type { DoneStep } from '../selling'
+import type { DoneStep, OnHostedDone } from '../selling'
 import { onceSwitchedOn } from '../settings'
 import { noteBought } from './bought'
 import { offerWriter } from './letter'
@@ -19,11 +19,7 @@ export const waitingCapability = capability({
   start(terminal: Terminal & Pick<Parts, 'selling' | 'customers' | 'settings'>) {
     const waiting = createWaiting(terminal)
     terminal.selling.onDone(done => endBypassAfter(terminal, waiting, done))
-    terminal.selling.onDone(done => {
-      noteBought(terminal, done).catch((err: unknown) =>
-        terminal.log.info({ 'event.action': 'wish-not-met', err }, 'a buyer stays on a waiting list'),
-      )
-    })
+    terminal.selling.onDone(noteBuyers(terminal))
     return { waiting, offering: keepOffering(terminal) }
   },
   duties: ({ offering }) => [offering],
@@ -38,13 +34,19 @@ export const waitingCapability = capability({
   }),
 })
 
-/** A training has waiting lists, but sends no e-mail. */
-export const offerMailCapability = capability({
-  start(terminal: Terminal & { mail: Mail }) {
+/** A training has waiting lists, but no e-mail, no web shop and no audience's window. */
+export const waitingFromOutsideCapability = capability({
+  start(terminal: Terminal & Parts & { mail: Mail; onHostedDone: OnHostedDone }) {
     terminal.mail.addWriter(offerWriter(terminal))
+    terminal.onHostedDone(noteBuyers(terminal))
     return {}
   },
 })
+
+const noteBuyers = (parts: Parts) => (done: DoneStep) =>
+  void noteBought(parts, done).catch((err: unknown) =>
+    parts.log.info({ 'event.action': 'wish-not-met', err }, 'a buyer stays on a waiting list'),
+  )
 
 /** A supervisor's yes is for one sale. */
 function endBypassAfter(

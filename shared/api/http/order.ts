@@ -71,6 +71,12 @@ export const order = z
     tickets: z.array(ticket),
     returnedTickets: z.array(ticket).default([]).describe('Those that were refunded, released or cancelled.'),
     cancelledEventIds: z.array(id).default([]).describe('Those of its events that the house has cancelled.'),
+    postponedEventIds: z
+      .array(id)
+      .default([])
+      .describe(
+        'Those of its events that were postponed after its tickets were bought: see `giveUpTickets`.',
+      ),
     payments: z.array(payment),
     refunds: z.array(refund).default([]),
   })

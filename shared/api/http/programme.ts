@@ -23,7 +23,11 @@ const listedEvent = z
     start: instant,
     end: instant.optional(),
     status: eventStatus,
-    isOnSale: z.boolean().describe('Whether one of its ticket types can be bought now.'),
+    isOnSale: z
+      .boolean()
+      .describe(
+        'Whether the sale of one of its ticket types is open now. It may still be sold out: see `left`.',
+      ),
     currency,
     left: z.number().describe('Free places.'),
     fromMinor: z

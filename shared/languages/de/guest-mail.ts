@@ -27,6 +27,7 @@ export const guestMailText: Catalogue['guestMailText'] = {
   otherDate: amount => `${amount} wurden für Ihren anderen Termin gutgeschrieben.`,
   returned: kept =>
     `Die erstatteten Tickets gelten nicht mehr.${kept > 0 ? ` In diesem Auftrag haben Sie noch ${tickets(kept)}.` : ''}`,
+  othersStay: (number, n) => `Der Auftrag ${number} behält ${tickets(n)} für das, was nicht ausfällt.`,
   staysValid: number => `Der Auftrag ${number} gilt auch für den neuen Termin.`,
   mayHaveBack: amount => `Wenn Sie nicht kommen können, erhalten Sie ${amount} zurück.`,
   cannotCome: 'Wenn Sie nicht kommen können, sagen Sie bitte der Kasse Bescheid.',

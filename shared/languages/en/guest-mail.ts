@@ -25,6 +25,7 @@ export const guestMailText = {
   otherDate: (amount: string) => `${amount} was credited for your other date.`,
   returned: (kept: number) =>
     `The refunded tickets are no longer valid.${kept > 0 ? ` You still have ${tickets(kept)} in this order.` : ''}`,
+  othersStay: (number: string, n: number) => `Order ${number} keeps ${tickets(n)} for what is not cancelled.`,
   staysValid: (number: string) => `Order ${number} stays valid for the new start.`,
   mayHaveBack: (amount: string) => `If you cannot come, you can have ${amount} back.`,
   cannotCome: 'If you cannot come, please tell the box office.',

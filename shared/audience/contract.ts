@@ -75,6 +75,8 @@ const performance = z.object({
   state: z.enum(['coming', 'over', 'cancelled']),
   /** The start for which the tickets were bought, if it has changed since. */
   movedFrom: z.string().optional(),
+  /** Why it was cancelled or postponed, in the manager's words. */
+  reason: z.string().optional(),
   /** A counter takes the tickets back, because the guest may be unable to come on the new date. */
   mayGiveUp: z.boolean(),
 })
@@ -95,6 +97,10 @@ const order = z.object({
   /** The tickets that were refunded, cancelled or let go. */
   goneLines: z.array(ticket),
   totalMinor: z.number(),
+  /** What a reservation has paid so far. */
+  depositMinor: z.number().optional(),
+  /** What has paid for the order of another date. It is not given back. */
+  otherDateMinor: z.number().optional(),
   givenBackMinor: z.number(),
   /** The part of it for which the counter made gift cards. */
   newGiftMinor: z.number().optional(),

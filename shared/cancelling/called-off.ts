@@ -116,3 +116,7 @@ export function mayGiveUp(order: Order, event: Event, nowMs: number): TicketLine
     return !event.cancellation && nowMs < salesEndMs(event) ? unplaced(order) : []
   return isOpen ? forOldDate(order, event) : []
 }
+
+/** Whether the money went onto a gift card only to pay for another date. */
+export const paysOtherDate = ({ rebooked = [] }: Order, { method, operationId }: Refund): boolean =>
+  method === 'gift' && rebooked.some(({ lostIn }) => lostIn === operationId)

@@ -12,6 +12,12 @@ export function depositedMinor({ payments, refunds }: Pick<Order, 'payments' | '
 export const restMinor = (order: Pick<Order, 'status' | 'totalMinor' | 'payments' | 'refunds'>): number =>
   stateOf(order).owes ? order.totalMinor - depositedMinor(order) : 0
 
+/** When a reservation runs out, or did. One that has a deposit does not. */
+export const runsOutAt = (
+  order: Pick<Order, 'status' | 'reservedUntil' | 'payments' | 'refunds'>,
+): string | undefined =>
+  order.status === 'reserved' && depositedMinor(order) > 0 ? undefined : order.reservedUntil
+
 /** A change in what the house holds of one customer's deposits. */
 export interface DepositFlow {
   /** `used`: the order was sold. `returned`: the deposit stops being one. `paid-back`: what was due is paid out. */

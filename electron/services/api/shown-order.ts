@@ -1,7 +1,7 @@
 import type { ApiKey } from '#shared/api/api-keys'
 import type { ApiOrder } from '#shared/api/http/order'
 import { forOldDate } from '#shared/cancelling/called-off'
-import { restMinor } from '#shared/orders/deposits'
+import { restMinor, runsOutAt } from '#shared/orders/deposits'
 import type { Order, Payment, Refund } from '#shared/orders/order'
 import { dueBackMinor, isSomething, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
@@ -35,6 +35,7 @@ export async function shownOrder(
   return {
     ...order,
     at: order.settledAt ?? order.startedAt,
+    reservedUntil: runsOutAt(order),
     // The id would tell a shop whether the house knew the guest, and under which name.
     customerId: sells && order.isForGuest ? undefined : order.buyer,
     collectCode: sells ? collectCode(reader, order) : undefined,

@@ -1,7 +1,8 @@
 import type { GuestOrder, GuestPerformance } from '#shared/audience/contract'
-import { mayGiveUp } from '#shared/cancelling/called-off'
+import { mayGiveUp, paysOtherDate } from '#shared/cancelling/called-off'
 import { isListed } from '#shared/events/event'
 import { movesOf } from '#shared/moves/moved-tickets'
+import { depositedMinor, runsOutAt } from '#shared/orders/deposits'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { dueBackMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { placeIn } from '../../replica'
@@ -17,7 +18,7 @@ function performanceOf(
   const { eventId, eventName, eventStart } = line
   const event = replica.state.houses.get(eventId)?.event?.value
   if (!event) return { eventId, name: eventName, start: eventStart, state: 'over', mayGiveUp: false }
-  const { name, start, doors, status, cancellation } = event
+  const { name, start, doors, status, cancellation, postponement } = event
   const isCancelled = status === 'cancelled' || cancellation !== undefined
   return {
     eventId,
@@ -27,6 +28,7 @@ function performanceOf(
     place: placeIn(replica.state, event),
     state: isCancelled ? 'cancelled' : isListed(event, clock.now()) ? 'coming' : 'over',
     movedFrom: Date.parse(eventStart) === Date.parse(start) ? undefined : eventStart,
+    reason: cancellation?.reason ?? (postponement?.to === start ? postponement.reason : undefined),
     mayGiveUp: mayGiveUp(order, event, clock.now()).length > 0,
   }
 }
@@ -49,7 +51,11 @@ export function fateOf(parts: Uses<'replica' | 'clock'>, order: Order) {
   const removed = order.cancelled?.flatMap(({ lines }) => lines) ?? []
   const all = [...order.lines, ...removed]
   const firsts = all.filter(line => all.find(({ eventId }) => eventId === line.eventId) === line)
+  const paid = order.refunds.filter(own => own.status !== 'due')
+  const givenBack = paid.filter(own => !paysOtherDate(order, own))
   return {
+    reservedUntil: runsOutAt(order),
+    depositMinor: order.status === 'reserved' ? depositedMinor(order) : 0,
     hasRunOut: order.steps?.some(({ action }) => action === 'reservation-expired') ?? false,
     performances: firsts.map(line => performanceOf(parts, order, line)),
     lines: shownTickets(order, kept).map(line => ({ ...line, hasMoved: movesOf(order, line).length > 0 })),
@@ -60,8 +66,9 @@ export function fateOf(parts: Uses<'replica' | 'clock'>, order: Order) {
       ),
       ...removed,
     ],
-    newGiftMinor: order.refunds.reduce((sum, own) => sum + (own.newGiftMinor ?? 0), 0),
-    givenBackMinor: returnedMinor({ refunds: order.refunds.filter(own => own.status !== 'due') }),
+    newGiftMinor: givenBack.reduce((sum, own) => sum + (own.newGiftMinor ?? 0), 0),
+    givenBackMinor: returnedMinor({ refunds: givenBack }),
+    otherDateMinor: returnedMinor({ refunds: paid.filter(own => paysOtherDate(order, own)) }),
     dueBack: dueBackOf(parts, order),
   }
 }

@@ -190,6 +190,20 @@ it('tells a buyer of a refund, a postponement and a cancellation, and what is du
   })
 })
 
+it('shows a reservation’s deposit, and no deadline once it has one', async () => {
+  const guest = await phone('10.0.0.1')
+  const basket = await chosen(guest, seats(1))
+  const { code, reservedUntil } = await guest.window.reserve(basket)
+  const payments = cash(10_00)
+  await foyer.staff.orders.deposit({ orderId: basket.orderId, operationId: newId(), payments })
+  const shown = await guest.window.find({ codes: [code] })
+  expect([reservedUntil, shown.reservedUntil, shown.depositMinor]).toEqual([
+    expect.any(String),
+    undefined,
+    10_00,
+  ])
+})
+
 it('confirms a reservation by mail, and mails a customer’s own tickets on request, where the house can', async () => {
   const { staff } = foyer
   const guest = await withTickets(0)

@@ -6,7 +6,7 @@ import type { Event } from '#shared/events/event'
 import { seatOf } from '#shared/halls/place-label'
 import { catalogues } from '#shared/languages/all'
 import type { LetterBlock } from '#shared/mail/mail'
-import { depositedMinor, restMinor } from '#shared/orders/deposits'
+import { restMinor, runsOutAt } from '#shared/orders/deposits'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keyspace } from '../../keyspace'
 import { keptOf, placeIn, publicLink, settingOf } from '../../replica'
@@ -74,14 +74,15 @@ export function letterParts(
 
     /** What is to pay for a reservation, and by when. One with a deposit does not run out. */
     terms(order: Order): LetterBlock[] {
-      const { number, currency, reservedUntil } = order
+      const { number, currency } = order
+      const until = runsOutAt(order)
       const isUnanswered = [...keptOf(state, keyspace.wish).values()].some(
         ({ orderId, call }) => orderId === order.orderId && call !== 'coming',
       )
       const runsOut = isUnanswered ? guestMailText.offerRunsOut : guestMailText.runsOut
       const sentences = [
         restMinor(order) > 0 && guestMailText.toPay(number, format.formatMoney(restMinor(order), currency)),
-        reservedUntil && depositedMinor(order) === 0 && runsOut(moment(reservedUntil)),
+        until && runsOut(moment(until)),
       ].filter(Boolean)
       return sentences.length > 0 ? [sentences.join(' ')] : []
     },

@@ -2,7 +2,6 @@ import type { Service } from '#shared/contract/service'
 import { catalogues } from '#shared/languages/all'
 import { mailedPapers } from '#shared/mail/mail'
 import { seatOnPaper } from '#shared/moves/moved-tickets'
-import { depositedMinor } from '#shared/orders/deposits'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import type { Uses } from '../../terminal/uses'
@@ -40,10 +39,7 @@ export const orderWriter = (sources: OrderSources): Writer =>
         ...parts.performances(lines),
         ...(hasValidTickets(order) && lines.length > 0 ? [text.atDoor] : []),
         ...(hasMoved && hasValidTickets(order) ? [text.moved] : []),
-        ...(isReserved && order.reservedUntil && depositedMinor(order) === 0
-          ? [text.collect(parts.moment(order.reservedUntil))]
-          : []),
-        ...(isReserved ? await parts.collectCode(order) : []),
+        ...(isReserved ? [...parts.terms(order), ...(await parts.collectCode(order))] : []),
         ...parts.account(order),
       ],
       async attachments() {

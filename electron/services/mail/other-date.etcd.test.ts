@@ -1,7 +1,7 @@
 import { assert, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { cancellingStep } from '#shared/cancelling/called-off'
-import { firstOf, startFoyer } from '../../testing/foyer'
+import { chosen, firstOf, startFoyer } from '../../testing/foyer'
 import { hallTicket, openHall } from '../../testing/hall'
 import { cash } from '../../testing/terminal'
 import { typedAddressOf } from './order-address'
@@ -9,17 +9,18 @@ import { typedAddressOf } from './order-address'
 const [eventId, toEventId] = ['friday', 'saturday']
 const address = 'walk@example.test'
 
-it('mails the tickets for another date once to the typed address, which the new order keeps', async () => {
+it('mails the tickets for another date once to the typed address, which the new order keeps, and tells the guest of no refund', async () => {
   await using foyer = await startFoyer(async keys => {
     for (const id of [eventId, toEventId]) await openHall(keys, { eventId: id, rows: 1, blocks: [2] })
   })
   const { staff, keys } = foyer
-  const orderId = newId()
-  const basketId = newId()
+  const guest = foyer.guest({ at: 'network', address: '10.0.0.1' })
   const { areaId, ticketType, priceMinor } = hallTicket
   const wanted = [{ pick: 'slot' as const, eventId, areaId, slot: 0, ticketType, priceType: 'adult' }]
-  await staff.selling.hold({ basketId, orderId, wanted })
-  await staff.selling.commit({ basketId, orderId, payments: cash(priceMinor) })
+  const basket = await chosen(guest, wanted)
+  const { orderId } = basket
+  const { code } = await guest.window.reserve(basket)
+  await staff.orders.collect({ operationId: newId(), orderId, payments: cash(priceMinor) })
   await staff.mail.send({ operationId: newId(), orderId, address })
   const { cancellation } = await staff.events.cancel({ eventId })
   assert(cancellation)
@@ -34,4 +35,7 @@ it('mails the tickets for another date once to the typed address, which the new 
     { kind: 'order', address },
   ])
   expect(await typedAddressOf(keys, made)).toBe(address)
+
+  const shown = await guest.window.find({ codes: [code] })
+  expect(shown).toMatchObject({ givenBackMinor: 0, newGiftMinor: 0, otherDateMinor: priceMinor })
 })

@@ -1,4 +1,4 @@
-import { isCalledOff } from '#shared/cancelling/called-off'
+import { isCalledOff, paysOtherDate } from '#shared/cancelling/called-off'
 import type { Order, Refund, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
@@ -11,10 +11,6 @@ import { guestsOf, ordersAt } from './guests'
 
 /** Money that is due for a shorter time is being paid out, and the guest hears only of that. */
 const payingOutMs = 10 * minuteMs
-
-/** Whether the money went onto a gift card only to pay for another date. */
-export const paysOtherDate = ({ rebooked = [] }: Order, { method, operationId }: Refund): boolean =>
-  method === 'gift' && rebooked.some(({ lostIn }) => lostIn === operationId)
 
 /** The tickets that these refunds took back. */
 export function refundedLines(order: Order, refundIds: readonly string[]): TicketLine[] {

@@ -1,5 +1,5 @@
 import type { Language } from '#shared/base/language'
-import { calledOffMinor, lossesAt, mayGiveUp } from '#shared/cancelling/called-off'
+import { calledOffMinor, lossesAt, mayGiveUp, paysOtherDate } from '#shared/cancelling/called-off'
 import type { Event } from '#shared/events/event'
 import { catalogues } from '#shared/languages/all'
 import { movesOf } from '#shared/moves/moved-tickets'
@@ -12,7 +12,6 @@ import { sum } from '#shared/orders/worth'
 import { hasKey } from '../../terminal/shops'
 import type { Uses } from '../../terminal/uses'
 import { otherDatesOf } from '../orders'
-import { paysOtherDate } from './refunds'
 
 /** The paragraphs that tell a guest what a piece of news means for the money of their orders, and what they can do. */
 export function whatToDo(

@@ -57,6 +57,7 @@ it('reads a code that nobody knows yet in the way that the scanner was last seen
 
 describe.each<Layout>(['us', 'german', 'french', 'russian'])('on a %s computer', computer => {
   it.each([
+    ['order', 'a guest’s code that was typed with 0 for O', 'T02-000001-4HMB40DM'],
     ['part', 'the beginning of a number', 'T01-00012'],
     ['part', 'the end of a number', '1-000123'],
     ['part', 'the first half of a ticket', ticket.slice(0, 90)],

@@ -13,8 +13,8 @@ export const longestCode = 400
 
 /** What a text looks like, before anybody is asked. The first shape that fits counts; earlier ones are more telling. */
 const shapes = {
-  /** A guest's code is the number with eight more characters. */
-  order: (text: string) => matches(`^${number}(-[A-Z2-7]{8})?$`)(text) || scannedTicket(text) !== undefined,
+  /** A guest's code is the number with eight more characters. People type 0 and 1 for their O and I. */
+  order: (text: string) => matches(`^${number}(-[A-Z0-7]{8})?$`)(text) || scannedTicket(text) !== undefined,
   test: isTestTicket,
   several: (text: string) =>
     matches(`^${number}[\\]A-Z]|\\w{8}${number}$`)(text) ||

@@ -57,7 +57,7 @@ export const order = z
     number: z.string(),
     status: orderState.describe('A sale stays `sold` when its tickets are refunded or cancelled.'),
     at: instant,
-    reservedUntil: instant.optional(),
+    reservedUntil: instant.optional().describe('A reservation with a deposit does not run out.'),
     customerId: nameId.optional().describe('A key for selling does not get that of a `guest`.'),
     collectCode: z
       .string()

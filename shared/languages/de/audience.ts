@@ -146,6 +146,9 @@ export const guestText: Catalogue['guestText'] = {
       bank: 'Nennen Sie der Kasse die Auftragsnummer; dann geht das Geld auf Ihre Karte oder Ihr Konto zurück.',
       shop: 'Der Shop, bei dem Sie bezahlt haben, erstattet das Geld. Bleibt es aus, fragen Sie an der Kasse.',
     },
+    deposit: 'Angezahlt',
+    stillToPay: 'Noch zu zahlen',
+    otherDate: 'Für Ihren Ersatztermin verwendet',
     givenBack: 'Zurückgezahlt',
     newGift: amount =>
       `${amount} gingen auf eine neue Geschenkkarte. Falls Sie sie noch nicht haben, erhalten Sie sie mit dieser Nummer an der Kasse.`,

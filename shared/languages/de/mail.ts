@@ -172,7 +172,6 @@ export const mailText: Catalogue['mailText'] = {
       says: number =>
         `Ihre Reservierung ${number} wurde storniert; diese Plätze sind nicht mehr für Sie reserviert. Kommt das unerwartet, fragen Sie bitte an der Kasse.`,
     },
-    collect: when => `Bitte bezahlen Sie Ihre Tickets bis ${when} und holen Sie sie ab.`,
     test: { subject: 'Testnachricht der Kasse', body: 'Die Kasse kann E-Mails senden.' },
   },
 }

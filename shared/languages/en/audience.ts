@@ -149,6 +149,9 @@ export const guestText = {
       bank: 'Give the counter this order’s number, and it goes back to the card or account that paid.',
       shop: 'The shop where you paid gives it back. If it does not arrive, ask at the counter.',
     },
+    deposit: 'Deposit paid',
+    stillToPay: 'Still to pay',
+    otherDate: 'Used for your other date',
     givenBack: 'Given back',
     newGift: (amount: string) =>
       `${amount} went on a new gift card. If you do not have it yet, fetch it at the counter with this order’s number.`,

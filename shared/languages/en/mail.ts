@@ -177,7 +177,6 @@ export const mailText = {
       says: (number: string) =>
         `Your reservation ${number} was cancelled, and these places are no longer kept for you. If you did not expect this, please ask the box office.`,
     },
-    collect: (when: string) => `Please pay for and collect your tickets by ${when}.`,
     test: { subject: 'Test message from the box office', body: 'The box office can send e-mail.' },
   },
 }

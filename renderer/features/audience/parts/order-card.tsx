@@ -30,17 +30,14 @@ interface OrderCardProps {
 
 /** An order: what has become of it, and its tickets for the door or else the code that collects them. */
 export function OrderCard({ order, isForCounter = false, children }: OrderCardProps) {
-  const {
-    number,
-    code,
-    performances,
-    lines,
-    totalMinor,
-    givenBackMinor,
-    newGiftMinor = 0,
-    dueBack,
-    currency,
-  } = order
+  const { number, code, performances, lines, totalMinor, dueBack, currency } = order
+  const { depositMinor = 0, givenBackMinor, otherDateMinor = 0, newGiftMinor = 0 } = order
+  const sums = [
+    [text.order.deposit, depositMinor],
+    [text.order.stillToPay, depositMinor > 0 ? totalMinor - depositMinor : 0],
+    [text.order.givenBack, givenBackMinor],
+    [text.order.otherDate, otherDateMinor],
+  ] as const
   const isOpen = comingIn(order).length > 0
   const showsCode = isForCounter || (isOpen && !lines.every(line => line.doorCode))
   const isOwnScreen = useWelcome().at === 'network'
@@ -74,10 +71,13 @@ export function OrderCard({ order, isForCounter = false, children }: OrderCardPr
       <p className="flex justify-between border-line border-t pt-2 text-tender">
         {text.basket.total} <span className="figures">{money(totalMinor, currency)}</span>
       </p>
-      {givenBackMinor > 0 && (
-        <p className="-mt-2 flex justify-between">
-          {text.order.givenBack} <span className="figures">{money(givenBackMinor, currency)}</span>
-        </p>
+      {sums.map(
+        ([name, minor]) =>
+          minor > 0 && (
+            <p key={name} className="-mt-2 flex justify-between gap-3">
+              {name} <span className="figures">{money(minor, currency)}</span>
+            </p>
+          ),
       )}
       {newGiftMinor > 0 && <p>{text.order.newGift(money(newGiftMinor, currency))}</p>}
       {isOpen && !showsCode && (

@@ -12,7 +12,7 @@ const joined = (parts: (string | false | undefined)[], by: string) =>
 
 /** One performance of an order: when and where it is, what has happened to it, and its tickets. */
 export function Performance({ order, performance }: { order: GuestOrder; performance: GuestPerformance }) {
-  const { eventId, name, start, doors, place, state, movedFrom, mayGiveUp } = performance
+  const { eventId, name, start, doors, place, state, movedFrom, reason, mayGiveUp } = performance
   const lines = order.lines.filter(line => line.eventId === eventId)
   const gone = order.goneLines.filter(line => line.eventId === eventId)
   const isAhead = state === 'coming' && lines.length > 0
@@ -41,6 +41,7 @@ export function Performance({ order, performance }: { order: GuestOrder; perform
           {mayGiveUp && say.mayGiveUp}
         </p>
       )}
+      {reason && (state === 'cancelled' || (isAhead && movedFrom)) && <bdi>{reason}</bdi>}
       {isAhead && isReseated && <p className="rounded-control bg-warn-soft p-3">{say.newSeats}</p>}
       <DoorTickets tickets={lines.filter(line => line.doorCode)} />
       <ul className="grid gap-1">

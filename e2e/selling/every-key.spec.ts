@@ -22,6 +22,7 @@ const elsewhere = [
   'next',
   'goods',
   'takeGoodsAway',
+  'donation',
   'houseSeats',
   'waiting',
 ] as const

@@ -70,7 +70,13 @@ function withClosed(lines: Line[], { closedMonths }: House, currency: string): L
   ]
 }
 
-const ofMethod: Record<string, Account> = { cash: 'cash', card: 'card', transfer: 'bank', gift: 'giftsOwed' }
+const ofMethod: Record<string, Account> = {
+  cash: 'cash',
+  card: 'card',
+  transfer: 'bank',
+  gift: 'giftsOwed',
+  donation: 'donations',
+}
 
 /** Money as it came and went, the deposits that the house holds, and what it has to give back. */
 function* moneyLines(order: Order, dayOf: DayOf): Generator<Line> {
@@ -120,8 +126,9 @@ function* soldLines(order: Order, { starts }: House, dayOf: DayOf): Generator<Li
     yield [performedOn, 'ticketsOwed', owed, rate]
     yield [performedOn, 'tickets', -owed, rate]
   }
-  for (const { net, rate, ...dated } of goodsEntries(order))
-    yield rate === undefined ? [dayOf(dated), 'giftsOwed', -net] : [dayOf(dated), 'articles', -net, rate]
+  for (const { what, net, rate, ...dated } of goodsEntries(order))
+    if (rate !== undefined) yield [dayOf(dated), 'articles', -net, rate]
+    else yield [dayOf(dated), what === 'donations' ? 'donations' : 'giftsOwed', -net]
 }
 
 const outside: Partial<Record<Movement['kind'], Account>> = {

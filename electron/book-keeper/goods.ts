@@ -18,7 +18,7 @@ export function withoutGoods(order: Order): Order {
   return { ...order, goods: [], totalMinor: order.totalMinor - priceOf(goods), refunds }
 }
 
-/** What an order brought in or gave back beside its tickets. `what` is an article's name, `gift-cards` or `deposits`. */
+/** What an order brought in or gave back beside its tickets. `what` is an article's name, `gift-cards`, `donations` or `deposits`. */
 interface GoodsEntry extends Booked {
   what: string
   pieces: number
@@ -30,8 +30,8 @@ interface GoodsEntry extends Booked {
 /** The goods of a paid order. Each piece is sold with it, and may come back in a later step. */
 export function goodsEntries(order: Order): GoodsEntry[] {
   return (order.goods ?? []).flatMap(({ kind, name = '', priceMinor, tax, returnedIn }) => {
-    const what = kind === 'gift' ? 'gift-cards' : name
-    const rate = kind === 'gift' ? undefined : (tax?.basisPoints ?? 0)
+    const what = kind === 'gift' ? 'gift-cards' : kind === 'donation' ? 'donations' : name
+    const rate = kind === 'gift' || kind === 'donation' ? undefined : (tax?.basisPoints ?? 0)
     const sold = {
       ...bookedAs(order, order.settledAt ?? order.startedAt),
       what,

@@ -94,6 +94,10 @@ export const lentKey = ({ eventId, areaId, slot }: Place): string => lent.key(ev
 /** For a block that a move keeps for a guest: the seat that the guest still has. */
 export const seatLeftFor = (of: Claim | undefined) => (of?.state === 'block' ? of.keptInsteadOf : undefined)
 
+/** A till of 0.10.0 would book a donation as an article. */
+const hasDonation = ({ goods, refunds }: Partial<Order>) =>
+  goods?.some(({ kind }) => kind === 'donation') || refunds?.some(({ method }) => method === 'donation')
+
 /** What one terminal is about to sell, on the same lease as its claims. `openUntil` is for other tills to show. */
 export const basket = aggregate(
   'basket',
@@ -136,6 +140,8 @@ export const basket = aggregate(
     training: 'none',
     comesBack: 'never',
     onLease: true,
+    version: levels.changes,
+    downgrade: stored => (hasDonation(stored) ? undefined : stored),
     shorten: value => ({ ...value, lines: packLines(value.lines) }),
   },
 )
@@ -180,8 +186,9 @@ export const order = aggregate(
     repeats: ['orderId'],
     training: 'none',
     comesBack: 'with-trail',
-    version: levels.goods,
-    downgrade: stored => (hasGoodsOrDeposits(stored) ? undefined : stored),
+    version: levels.changes,
+    downgrade: (stored, to) =>
+      (to < levels.goods ? hasGoodsOrDeposits : hasDonation)(stored) ? undefined : stored,
     shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)),
   },
 )

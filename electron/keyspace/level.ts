@@ -12,7 +12,7 @@ export const levels = {
   ownHalls: 3,
   /** Orders with articles, gift cards or deposits. */
   goods: 4,
-  /** Card refunds that wait for the cashier; changed reservations; notes on orders; reversed movements; steps without a supervisor. */
+  /** Card refunds that wait for the cashier; changed reservations; notes on orders; reversed movements; steps without a supervisor; donations and season tickets. */
   changes: 5,
 }
 

@@ -17,7 +17,7 @@ type Named =
 export type Chord =
   | `Alt+${AltLetter | 'PageUp' | 'PageDown'}`
   | `${'' | 'Shift+' | 'Ctrl+'}${FunctionKey | Named}`
-  | `Ctrl+${Each<'HKOPYZ'> | 'Shift+Z'}`
+  | `Ctrl+${Each<'DHKOPSYZ'> | 'Shift+Z'}`
   | Each<'0123456789.,/?+-*'>
 
 export type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'altKey' | 'metaKey'>

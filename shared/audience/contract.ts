@@ -101,6 +101,7 @@ const order = z.object({
   depositMinor: z.number().optional(),
   /** What has paid for the order of another date. It is not given back. */
   otherDateMinor: z.number().optional(),
+  donatedMinor: z.number().optional(),
   givenBackMinor: z.number(),
   /** The part of it for which the counter made gift cards. */
   newGiftMinor: z.number().optional(),

@@ -20,9 +20,12 @@ export type Article = z.infer<typeof article>
 
 export const wantedArticle = z.strictObject({ kind: z.literal('article'), articleId: id, priceMinor })
 
+const wantedDonation = z.strictObject({ kind: z.literal('donation'), priceMinor: priceMinor.min(1) })
+
 /** One piece, at the price that the customer was told. The page draws a gift card's code, unless it is pre-printed. */
 const wantedPiece = z.discriminatedUnion('kind', [
   wantedArticle,
+  wantedDonation,
   z.strictObject({
     kind: z.literal('gift'),
     code: id,
@@ -36,10 +39,11 @@ export const wantedGoods = z.array(wantedPiece).min(1).max(goodsLimits.pieces)
 
 /**
  * What a page needs to sell goods. `isRaised`: the house is at the level of goods and deposits, or rises to it with the
- * first of them. Otherwise it takes neither.
+ * first of them. Otherwise it takes neither. `takesDonations` says the same of donations.
  */
 export const goodsOnSale = z.looseObject({
   isRaised: z.boolean(),
+  takesDonations: z.boolean().optional(),
   currency,
   articles: z.array(article.loose()),
 })

@@ -1,6 +1,7 @@
 import type { GoodsLine, Order } from '../orders/order'
 import { goodsMinor, leftMinor, taxIn } from '../orders/order-rules'
 import { countsAsRevenue, stateOf } from '../orders/order-states'
+import { sum } from '../orders/worth'
 
 /** How many articles a house lists, how many pieces one order has, and how many of them are gift cards. */
 export const goodsLimits = { articles: 30, pieces: 200, gifts: 20 }
@@ -8,6 +9,15 @@ export const goodsLimits = { articles: 30, pieces: 200, gifts: 20 }
 /** The goods that no step has taken back; none for a released or voided order. */
 export const keptGoods = (order: Pick<Order, 'status' | 'goods'>): GoodsLine[] =>
   stateOf(order).keepsPlacesAs === 'none' ? [] : (order.goods ?? []).filter(line => !line.returnedIn)
+
+/** Those of them that somebody takes home. */
+export const goodsToHandOut = (order: Pick<Order, 'status' | 'goods'>): GoodsLine[] =>
+  keptGoods(order).filter(({ kind }) => kind !== 'donation')
+
+/** What an order gives to the house: its donations, and the refunds that its guest has left. */
+export const donatedMinor = (order: Pick<Order, 'status' | 'goods' | 'refunds'>): number =>
+  goodsMinor(keptGoods(order).filter(({ kind }) => kind === 'donation')) +
+  sum(order.refunds.map(own => (own.method === 'donation' ? own.amountMinor : 0)))
 
 /** Whether an order has a gift card whose paper the till prints. */
 export const hasPrintedGift = (order: Pick<Order, 'status' | 'goods'>): boolean =>

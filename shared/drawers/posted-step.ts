@@ -89,10 +89,11 @@ function taxRows(flows: readonly TicketFlow[], order: Order): Figures['taxes'] {
   })
 }
 
-/** A gift card is in no tax's gross amount: the tax is in what it pays for. */
+/** A gift card is in no tax's gross amount: the tax is in what it pays for. A donation bears none. */
 function goodsFigures({ line, quantity, paidMinor, taxMinor }: GoodsFlow): Partial<Figures> {
   const moved = { way: quantity > 0 ? 'sold' : 'back', count: 1, amountMinor: paidMinor } as const
   if (line.kind === 'gift') return { goods: [{ kind: 'gift-card', ...moved }] }
+  if (line.kind === 'donation') return { goods: [{ kind: 'donation', ...moved }] }
   return {
     goods: [{ kind: 'article', articleId: line.articleId, ...moved }],
     taxes: [{ basisPoints: line.tax?.basisPoints ?? 0, grossMinor: paidMinor, taxMinor }],

@@ -30,7 +30,7 @@ export const figures = z.looseObject({
   ),
   goods: z.array(
     tally.extend({
-      kind: z.enum(['gift-card', 'article']),
+      kind: z.enum(['gift-card', 'article', 'donation']),
       articleId: id.optional(),
       way: z.enum(['sold', 'back']),
     }),

@@ -48,6 +48,7 @@ export const orderRow = z.looseObject({
   customerPhone: z.string().optional(),
   /** How many articles and gift cards it was made with, and how many of them it still has. */
   goods: z.number().optional(),
+  donatedMinor: z.number().optional(),
   keptGoods: z.number().optional(),
   keptTickets: z.number(),
   events: z.array(eventInShort),

@@ -62,12 +62,12 @@ export const ticketLine = place.extend({
 export type TicketLine = z.infer<typeof ticketLine>
 
 /**
- * One piece of what is sold beside tickets: an article, such as a programme, or a gift card. It bears no fee and no
- * discount, and comes back at its full price.
+ * One piece of what is sold beside tickets: an article, such as a programme, a gift card, or a donation. It bears no fee
+ * and no discount, and comes back at its full price.
  */
 export const goodsLine = z.looseObject({
-  kind: z.enum(['article', 'gift', 'other']),
-  /** An article's name. A gift card has none: each language has its word. */
+  kind: z.enum(['article', 'gift', 'donation', 'other']),
+  /** An article's name. The other kinds have none: each language has its words. */
   name: z.string().max(80).optional(),
   priceMinor: amountMinor,
   articleId: id.optional(),
@@ -84,8 +84,17 @@ export const goodsLine = z.looseObject({
 })
 export type GoodsLine = z.infer<typeof goodsLine>
 
-/** The ways to pay. `other` is one from a later release. */
-export const paymentMethod = z.enum(['cash', 'card', 'voucher', 'gift', 'invoice', 'transfer', 'other'])
+/** The ways to pay. `donation` is only for a refund that the guest leaves to the house; `other` is one from a later release. */
+export const paymentMethod = z.enum([
+  'cash',
+  'card',
+  'voucher',
+  'gift',
+  'invoice',
+  'transfer',
+  'donation',
+  'other',
+])
 export type PaymentMethod = z.infer<typeof paymentMethod>
 
 /**

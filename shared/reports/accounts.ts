@@ -17,6 +17,7 @@ export const usualAccounts = {
   tickets: '4000',
   fees: '4100',
   articles: '4200',
+  donations: '4300',
   giftsIssued: '6100',
   pettyCash: '6200',
   rounding: '6800',

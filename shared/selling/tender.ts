@@ -25,10 +25,11 @@ export const collectTender = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('transfer'), amountMinor, reference: reference.optional() }),
 ])
 
-/** How money is given back; a gift card is credited. */
+/** How money is given back; a gift card is credited, and a donation stays with the house. */
 export const refundMethod = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('cash') }),
   z.strictObject({ method: z.literal('card'), reference: reference.optional() }),
   z.strictObject({ method: z.literal('gift'), code: reference }),
   z.strictObject({ method: z.literal('transfer'), reference: reference.optional() }),
+  z.strictObject({ method: z.literal('donation') }),
 ])

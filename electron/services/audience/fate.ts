@@ -1,5 +1,6 @@
 import type { GuestOrder, GuestPerformance } from '#shared/audience/contract'
 import { mayGiveUp, paysOtherDate } from '#shared/cancelling/called-off'
+import { donatedMinor } from '#shared/codes/goods'
 import { isListed } from '#shared/events/event'
 import { movesOf } from '#shared/moves/moved-tickets'
 import { depositedMinor, runsOutAt } from '#shared/orders/deposits'
@@ -52,7 +53,7 @@ export function fateOf(parts: Uses<'replica' | 'clock'>, order: Order) {
   const all = [...order.lines, ...removed]
   const firsts = all.filter(line => all.find(({ eventId }) => eventId === line.eventId) === line)
   const paid = order.refunds.filter(own => own.status !== 'due')
-  const givenBack = paid.filter(own => !paysOtherDate(order, own))
+  const givenBack = paid.filter(own => !paysOtherDate(order, own) && own.method !== 'donation')
   return {
     reservedUntil: runsOutAt(order),
     depositMinor: order.status === 'reserved' ? depositedMinor(order) : 0,
@@ -68,6 +69,7 @@ export function fateOf(parts: Uses<'replica' | 'clock'>, order: Order) {
     ],
     newGiftMinor: givenBack.reduce((sum, own) => sum + (own.newGiftMinor ?? 0), 0),
     givenBackMinor: returnedMinor({ refunds: givenBack }),
+    donatedMinor: donatedMinor(order),
     otherDateMinor: returnedMinor({ refunds: paid.filter(own => paysOtherDate(order, own)) }),
     dueBack: dueBackOf(parts, order),
   }

@@ -32,6 +32,7 @@ export function whatToDo(
         ? [text.newGift(money(order, [{ amountMinor: own.newGiftMinor }]))]
         : []
       if (paysOtherDate(order, own)) return text.otherDate(money(order, [own]))
+      if (own.method === 'donation') return text.donated(money(order, [own]))
       // Of the refunds that share a new card, the first has its whole sum.
       const isOnNewCard = paid.some(one => one.newGiftMinor && one.reference === own.reference)
       return isOnNewCard ? newGift : text.ways[wayBack(own).method](money(order, [own]))

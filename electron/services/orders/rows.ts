@@ -1,4 +1,4 @@
-import { keptGoods } from '#shared/codes/goods'
+import { donatedMinor, keptGoods } from '#shared/codes/goods'
 import type { BuyerName, OrderRow } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, leftMinor, madeAt, nameOn, refundedMinor } from '#shared/orders/order-rules'
@@ -25,7 +25,11 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
     customerPhone: order.customerPhone,
     keptTickets: keptLines(order).length,
     events: eventsOf(order),
-    ...(order.goods && { goods: order.goods.length, keptGoods: keptGoods(order).length }),
+    ...(order.goods && {
+      goods: order.goods.filter(({ kind }) => kind !== 'donation').length,
+      keptGoods: keptGoods(order).length,
+    }),
+    ...(donatedMinor(order) > 0 && { donatedMinor: donatedMinor(order) }),
     returnedMinor: refundedMinor(order),
     ...(status === 'reserved' && { toPayMinor: Math.max(0, totalMinor - leftMinor(order)) }),
     dueBackMinor: dueBackMinor(order),

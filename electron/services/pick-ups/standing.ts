@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { goodsRows, keptGoods } from '#shared/codes/goods'
+import { goodsRows, goodsToHandOut } from '#shared/codes/goods'
 import { isAction } from '#shared/contract/actions'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
@@ -130,7 +130,7 @@ function rowOf(
     state,
     places: lines.map(({ areaName, placeLabel }) => ({ areaName, placeLabel })),
     otherTickets: keptLines(order).length - lines.length,
-    goods: goodsRows(keptGoods(order)).map(({ line, count }) => ({ name: line.name, count })),
+    goods: goodsRows(goodsToHandOut(order)).map(({ line, count }) => ({ name: line.name, count })),
     dueMinor: restMinor(order),
     ...(state === 'reserved' &&
       lines.some(line => wouldStayHeld(replica.state, line, clock.now())) && { isOfHold: true }),

@@ -68,9 +68,10 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
     },
     orders: {
       ...selling,
-      refund: givingBack(parts, selling.refund),
+      refund: withDonation(settings, givingBack(parts, selling.refund)),
       void: givingBack(parts, selling.void),
-      exchange: givingBack(parts, selling.exchange),
+      exchange: withDonation(settings, givingBack(parts, selling.exchange)),
+      paidBack: withDonation(settings, selling.paidBack),
       collect: withCollector(settings, withGoods(settings, selling.collect)),
       deposit: (by, step) => settings.raiseFor(by, 'goods').then(() => selling.deposit(by, step)),
       changeReservation: onceSwitchedOn(settings, selling.changeReservation),
@@ -97,14 +98,24 @@ export function sellingRoutes(parts: Parts): Routes<'selling' | 'baskets' | 'blo
 
 /** A sale or a basket with goods first raises a house that may rise by itself. */
 const withGoods =
-  <By extends Actor, Sale extends { goods?: unknown }, Sold>(
+  <By extends Actor, Sale extends { goods?: readonly { kind: string }[] | undefined }, Sold>(
     settings: Settings,
     sell: (by: By, sale: Sale) => Promise<Sold>,
   ) =>
   async (by: By, sale: Sale) => {
+    if (sale.goods?.some(({ kind }) => kind === 'donation')) return onceSwitchedOn(settings, sell)(by, sale)
     if (sale.goods) await settings.raiseFor(by, 'goods')
     return sell(by, sale)
   }
+
+/** An older till would take a refund that was donated for money that has left. */
+const withDonation =
+  <By extends Actor, Step extends { to?: { method: string } | undefined }, Done>(
+    settings: Settings,
+    act: (by: By, step: Step) => Promise<Done>,
+  ) =>
+  (by: By, step: Step) =>
+    (step.to?.method === 'donation' ? onceSwitchedOn(settings, act) : act)(by, step)
 
 /** An older till would not know that such a sale's tickets are still to be handed out. */
 const withCollector =

@@ -25,6 +25,7 @@ export function welcomeOf({
     charges: houseCharges(state),
     goods: {
       isRaised: reaches(state, levels.goods),
+      takesDonations: reaches(state, levels.changes),
       currency: settingOf(state, 'venue')?.currency ?? 'EUR',
       articles: settingOf(state, 'articles')?.articles ?? [],
     },

@@ -9,7 +9,7 @@ import { countedStepOf, type MomentOf, momentIn, sellerOf, shiftOf, stepOf, till
 export const soldGoodsRows = (order: Order, momentOf: MomentOf): GoodsRow[] =>
   goodsFlowsOf(order).map(({ line, quantity, paidMinor, taxMinor, ...done }) => ({
     ...occasionOf(order, done, momentOf),
-    kind: line.kind === 'gift' ? 'gift' : 'article',
+    kind: line.kind === 'gift' || line.kind === 'donation' ? line.kind : 'article',
     name: line.name,
     quantity,
     tax_rate: line.tax?.basisPoints ?? 0,

@@ -5,11 +5,11 @@ import type { Order } from '#shared/orders/order'
 import { usualAccounts } from '#shared/reports/accounts'
 import { layouts } from '#shared/reports/book-files'
 import { lastDayOf, monthOf } from '#shared/reports/months'
-import type { ReportName } from '#shared/reports/reports'
 import { checkFigures } from '../../book-keeper'
 import { answerOf } from '../../cli/testing'
 import { put } from '../../cluster/txn'
 import { keyspace } from '../../keyspace'
+import { card, on, openBooks, placesOf, step } from '../../testing/books-house'
 import {
   closeWith,
   drawersWhen,
@@ -20,96 +20,12 @@ import {
 } from '../../testing/drawer-house'
 import { smallHouse } from '../../testing/house'
 import { quietLog } from '../../testing/log'
-import { cash, newSale, standing } from '../../testing/terminal'
-import { withCopyNow } from '../read-now'
-import { readReport } from './read'
+import { cash } from '../../testing/terminal'
 
-/* Trade at the small house, where a standing place costs 15.00. The recital is on day 2, its encore on day 5. */
-
-const { eventId, floor } = smallHouse
-const step = () => ({ operationId: newId() })
-const on = ({ orderId }: Order) => ({ ...step(), orderId })
-const placesOf = ({ lines }: Order, count = 1) =>
-  lines.slice(0, count).map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
-const card = (amountMinor: number) => [{ method: 'card' as const, amountMinor }]
-
-async function openHouse({ needsShifts = false } = {}) {
-  const house = await startDrawerHouse()
-  const { keys } = house
-  const [event, area, type] = await Promise.all([
-    keys.get(keyspace.event.key(eventId)),
-    keys.get(keyspace.area.key(eventId, floor.areaId)),
-    keys.get(keyspace.ticketType.key(eventId, floor.ticketType)),
-  ])
-  if (!event || !area || !type) throw new Error('The small house is not there')
-  const schedule = (id: string, day: number) => {
-    const own = { eventId: id, name: id, slug: id, start: `${house.day(day)}T19:00:00.000Z` }
-    const success = [
-      put(keyspace.event.key(id), keyspace.event.encode({ ...keyspace.event.read(event), ...own })),
-      put(
-        keyspace.area.key(id, floor.areaId),
-        keyspace.area.encode({ ...keyspace.area.read(area), eventId: id }),
-      ),
-      put(
-        keyspace.ticketType.key(id, floor.ticketType),
-        keyspace.ticketType.encode({ ...keyspace.ticketType.read(type), eventId: id }),
-      ),
-    ]
-    return keys.txn({ compare: [], success })
-  }
-  await schedule(eventId, 2)
-  await schedule('encore', 5)
-  const days = Array.from({ length: 10 }, (_, n) => house.day(n))
-  const { manager: page } = await house.start()
-  await page.settings.raiseLevel({})
-  const { rules } = await drawersWhen(page, () => true)
-  await page.drawers.setRules({ seen: rules, wanted: { ...rules, isRequired: needsShifts } })
-  await drawersWhen(page, now => now.rules.isRequired === needsShifts)
-
-  /** Reads a copy that is built anew, as for a house that has just updated. */
-  const books = <T>(
-    work: (read: (name: ReportName, day: number) => ReturnType<typeof readReport>) => Promise<T>,
-  ) =>
-    withCopyNow(keys, quietLog, ({ store }) =>
-      work((name, n) =>
-        readReport(store, name, { from: days[n] ?? '', until: days[n] ?? '', currency: 'EUR' }),
-      ),
-    )
-  return {
-    ...house,
-    page,
-    days,
-    schedule,
-    books,
-    /** For each of these days, the sum booked on each account, with its tax rate if it has one. */
-    booked: (...wanted: number[]) =>
-      books(read =>
-        Promise.all(
-          wanted.map(async day => {
-            const sums: Record<string, number> = {}
-            for (const [, account, rate, minor] of await read('bookings', day)) {
-              const name = rate ? `${account} ${rate}` : String(account)
-              sums[name] = (sums[name] ?? 0) + Number(minor)
-            }
-            return sums
-          }),
-        ),
-      ),
-    /** For each of these days: tickets, gift cards, deposits and money due back. */
-    owed: (...wanted: number[]) =>
-      books(read =>
-        Promise.all(wanted.map(async day => (await read('owed', day)).map(([, minor]) => minor))),
-      ),
-    async basket(count: number, id = eventId) {
-      const sale = newSale()
-      await page.selling.hold({ ...sale, wanted: standing(count).map(own => ({ ...own, eventId: id })) })
-      return sale
-    },
-  }
-}
+const { eventId } = smallHouse
 
 it('owes a ticket until its performance, and earns its fee and what is kept of a refund at once', async () => {
-  await using house = await openHouse()
+  await using house = await openBooks()
   const { page } = house
   const { selling } = await page.settings.read()
   const fee = { name: 'Fee', perTicketMinor: 1_00, currency: 'EUR' }
@@ -158,7 +74,7 @@ it('owes a ticket until its performance, and earns its fee and what is kept of a
 })
 
 it('owes gift cards, deposits and the money of a cancelled event, and books an invoice when it is paid', async () => {
-  await using house = await openHouse()
+  await using house = await openBooks()
   const { page } = house
   const article = { articleId: 'book', name: 'Programme', priceMinor: 5_00, currency: 'EUR' }
   await page.codes.setArticle({
@@ -252,7 +168,7 @@ it('owes gift cards, deposits and the money of a cancelled event, and books an i
 })
 
 it('books movements and differences, so that the accounts hold the cash that was counted', async () => {
-  await using house = await openHouse({ needsShifts: true })
+  await using house = await openBooks({ needsShifts: true })
   const { page } = house
   const move = (kind: 'from-bank' | 'petty-cash' | 'bank-bag', amountMinor: number, more = {}) =>
     page.drawers.move({ ...step(), kind, amountMinor, currency: 'EUR', reason: 'Flowers', ...more })
@@ -293,7 +209,7 @@ it('books movements and differences, so that the accounts hold the cash that was
 })
 
 it('counts a card that is answered after the day’s end on the day of its shift, and a stray charge as due back', async () => {
-  await using house = await openHouse({ needsShifts: true })
+  await using house = await openBooks({ needsShifts: true })
   const { page } = house
   await openShift(page, 1, 0)
   const begin = async () =>
@@ -342,7 +258,7 @@ it('keeps the house’s names for its accounts, and refuses an empty one or one 
 })
 
 it('never changes a closed December, and books what comes later in January', async () => {
-  await using house = await openHouse({ needsShifts: true })
+  await using house = await openBooks({ needsShifts: true })
   const { page, keys } = house
   const reach = async (day: string) => {
     house.passDays((Date.parse(day) - Date.parse(house.day())) / 86_400_000)

@@ -76,6 +76,9 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     counted AS NOT MATERIALIZED (${countedFor(filter)})`
 }
 
+/** What a row of `goods` is listed under. */
+const extraName = "CASE kind WHEN 'gift' THEN 'gift-cards' WHEN 'donation' THEN 'donations' ELSE name END"
+
 /** The sums over `chosen` that every sales report shows. */
 const summed = `coalesce(sum(quantity), 0) AS tickets, coalesce(sum(paid_minor) - sum(refunded_minor), 0) AS gross,
     coalesce(sum(refunded_minor), 0) AS refunds, coalesce(sum(due_minor), 0) AS due,
@@ -92,7 +95,7 @@ const countedPayments = `
 const countedExtras = `
       SELECT order_id, happened_at, NULL::INTEGER AS tickets, greatest(net, 0) AS gross, least(net, 0) AS refunds, 0 AS due, net
       FROM (
-        SELECT order_id, happened_at, paid_minor AS net FROM chosen_goods WHERE if(kind = 'gift', 'gift-cards', name) = $extra
+        SELECT order_id, happened_at, paid_minor AS net FROM chosen_goods WHERE ${extraName} = $extra
         UNION ALL SELECT order_id, happened_at, held_minor - due_minor FROM chosen_deposits WHERE $extra = 'deposits')`
 
 function countedFor({ method, extra }: ReportFilter): string {
@@ -185,12 +188,12 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
   received: `
     SELECT method, times, if(is_money, gross, 0), if(is_money, refunds, 0), if(is_money, net, 0), if(is_money, 0, net)
     FROM (
-      SELECT *, method NOT IN ('gift', 'voucher') AS is_money
+      SELECT *, method NOT IN ('gift', 'voucher', 'donation') AS is_money
       FROM (${byMethod('(FROM chosen_payments UNION ALL FROM chosen_strays)')}) AS own(method, times, gross, refunds, net))
     ORDER BY is_money DESC, net DESC, method`,
   'by-goods': `
     SELECT * FROM (
-      SELECT CASE kind WHEN 'gift' THEN 'gift-cards' ELSE name END, sum(quantity), sum(greatest(paid_minor, 0)),
+      SELECT ${extraName}, sum(quantity), sum(greatest(paid_minor, 0)),
         sum(least(paid_minor, 0)), sum(paid_minor)
       FROM chosen_goods GROUP BY 1
       UNION ALL SELECT 'deposits', NULL, sum(greatest(held_minor, 0)), sum(least(held_minor, 0) - due_minor),

@@ -12,6 +12,7 @@ const accountByMethod: Partial<Record<PaymentMethod, Account>> = {
   card: 'card',
   transfer: 'bank',
   gift: 'giftsOwed',
+  donation: 'donations',
 }
 const ofMethod = `CASE method ${Object.entries(accountByMethod)
   .map(([method, account]) => `WHEN '${method}' THEN '${account}'`)
@@ -81,6 +82,11 @@ const transfers: Transfer[] = [
       rate: 'tax_rate',
       tax: 'tax_minor',
       detail: 'name',
+    },
+    {
+      from: "goods WHERE kind = 'donation'",
+      credit: 'donations',
+      cause: "if(quantity > 0, 'donations', 'refund')",
     },
     {
       from: "goods WHERE kind = 'gift'",

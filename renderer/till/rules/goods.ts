@@ -1,20 +1,36 @@
 import type { z } from 'zod'
 import { currency } from '#shared/base/money'
 import type { WantedPiece } from '#shared/codes/goods-contract'
+import type { OrderRow } from '#shared/orders/find-orders'
 import { type GoodsLine, goodsLine } from '#shared/orders/order'
-import { basketText, named } from '../../ui/text'
+import { basketText, formatMoney, named } from '../../ui/text'
 
-/** An article or a gift card that the customer takes. Only the page knows of it until the sale. */
+/** An article, a gift card or a donation. Only the page knows of it until the sale. */
 export const piece = goodsLine.extend({ currency })
 export type Piece = z.infer<typeof piece>
 
-export const goodsName = ({ name }: Pick<GoodsLine, 'name'>): string =>
-  name === undefined ? basketText.goods.gift : named(name)
+export const goodsName = ({ kind, name }: Partial<Pick<GoodsLine, 'kind' | 'name'>>): string =>
+  name === undefined ? basketText.goods[kind === 'donation' ? kind : 'gift'] : named(name)
+
+/** `2 articles`, `Donation`, or both. */
+export function goodsInShort(goods: readonly Pick<GoodsLine, 'kind'>[]): string {
+  const others = goods.filter(({ kind }) => kind !== 'donation').length
+  const { count, donation } = basketText.goods
+  return [others > 0 && count(others), others < goods.length && donation].filter(Boolean).join(', ')
+}
+
+/** What an order in a list has beside its tickets. */
+export const extrasOf = ({ goods, donatedMinor, currency }: OrderRow): string[] => [
+  ...(goods ? [basketText.goods.count(goods)] : []),
+  ...(donatedMinor ? [`${basketText.goods.donation} ${formatMoney(donatedMinor, currency)}`] : []),
+]
 
 /** The pieces as the terminal takes them. */
 export const wantedGoodsOf = (pieces: readonly Piece[]): WantedPiece[] =>
-  pieces.map(({ articleId = '', code, priceMinor, isPreprinted }) =>
-    code === undefined
-      ? { kind: 'article', articleId, priceMinor }
-      : { kind: 'gift', code, priceMinor, isPreprinted },
+  pieces.map(({ kind, articleId = '', code, priceMinor, isPreprinted }) =>
+    kind === 'donation'
+      ? { kind, priceMinor }
+      : code === undefined
+        ? { kind: 'article', articleId, priceMinor }
+        : { kind: 'gift', code, priceMinor, isPreprinted },
   )

@@ -39,10 +39,13 @@ function stepsAfterDone({ exists, currency }: About, left: LeftOver | undefined)
   const { money = [], askedMinor } = left ?? {}
   const say = text.afterDone
   // A gift card's balance went back with the books.
-  const real = money.filter(({ method }) => method !== 'gift')
+  const real = money.filter(({ method }) => method !== 'gift' && method !== 'donation')
   const minor = amountOf(real)
   const amount = formatMoney(Math.abs(minor), currency)
-  const notes = [real.length < money.length && say.giftUntouched, askedMinor && say.checkCard]
+  const notes = [
+    money.some(({ method }) => method === 'gift') && say.giftUntouched,
+    askedMinor && say.checkCard,
+  ]
   if (!exists) return [say.tell, minor > 0 && say.giveBack(amount), ...notes]
   const byCard = real.some(({ method }) => method === 'card') && say.noTerminal
   const isMixed = new Set(real.map(({ amountMinor }) => amountMinor > 0)).size > 1

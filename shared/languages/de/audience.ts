@@ -149,6 +149,7 @@ export const guestText: Catalogue['guestText'] = {
     deposit: 'Angezahlt',
     stillToPay: 'Noch zu zahlen',
     otherDate: 'Für Ihren Ersatztermin verwendet',
+    donated: 'Gespendet, vielen Dank',
     givenBack: 'Zurückgezahlt',
     newGift: amount =>
       `${amount} gingen auf eine neue Geschenkkarte. Falls Sie sie noch nicht haben, erhalten Sie sie mit dieser Nummer an der Kasse.`,

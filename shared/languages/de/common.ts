@@ -46,6 +46,7 @@ export const methodWords: Catalogue['methodWords'] = {
   voucher: 'Gutschein',
   gift: 'Geschenkkarte',
   invoice: 'Rechnung',
+  donation: 'Spende',
   transfer: 'Überweisung',
   other: 'Sonstiges',
 }

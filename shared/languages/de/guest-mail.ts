@@ -24,6 +24,7 @@ export const guestMailText: Catalogue['guestMailText'] = {
   runsOut: when => `Die Reservierung verfällt am ${when}, wenn Sie die Tickets bis dahin nicht abholen.`,
   offerRunsOut: when =>
     `Die Reservierung verfällt am ${when}, wenn Sie bis dahin weder bezahlen noch zusagen.`,
+  donated: amount => `Danke, dass Sie dem Haus ${amount} gespendet haben.`,
   otherDate: amount => `${amount} wurden für Ihren anderen Termin gutgeschrieben.`,
   returned: kept =>
     `Die erstatteten Tickets gelten nicht mehr.${kept > 0 ? ` In diesem Auftrag haben Sie noch ${tickets(kept)}.` : ''}`,

@@ -152,6 +152,7 @@ export const guestText = {
     deposit: 'Deposit paid',
     stillToPay: 'Still to pay',
     otherDate: 'Used for your other date',
+    donated: 'Donated, with our thanks',
     givenBack: 'Given back',
     newGift: (amount: string) =>
       `${amount} went on a new gift card. If you do not have it yet, fetch it at the counter with this order’s number.`,

@@ -57,6 +57,7 @@ export const methodWords = {
   voucher: 'Voucher',
   gift: 'Gift card',
   invoice: 'Invoice',
+  donation: 'Donation',
   transfer: 'Transfer',
   other: 'Other',
 } satisfies Record<PaymentMethod, string>

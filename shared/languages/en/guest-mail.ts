@@ -22,6 +22,7 @@ export const guestMailText = {
   runsOut: (when: string) => `The reservation runs out on ${when}, unless you collect the tickets by then.`,
   offerRunsOut: (when: string) =>
     `The reservation runs out on ${when}, unless you pay by then, or tell us that you are coming.`,
+  donated: (amount: string) => `Thank you for leaving ${amount} to the house as a donation.`,
   otherDate: (amount: string) => `${amount} was credited for your other date.`,
   returned: (kept: number) =>
     `The refunded tickets are no longer valid.${kept > 0 ? ` You still have ${tickets(kept)} in this order.` : ''}`,

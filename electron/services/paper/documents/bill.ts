@@ -203,9 +203,9 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
 
 function goodsItemsOf({ goods = [], currency }: Order, house: PaperHouse): Item[] {
   const { text, methodWords, formatMoney, named } = wordingOf(house)
-  return goodsRows(goods).map(({ line: { name, code, tax, priceMinor }, count, sumMinor }) => ({
+  return goodsRows(goods).map(({ line: { kind, name, code, tax, priceMinor }, count, sumMinor }) => ({
     quantity: count,
-    name: name ? named(name) : methodWords.gift,
+    name: name ? named(name) : methodWords[kind === 'donation' ? kind : 'gift'],
     detail: code ? text.giftDetail(tailOf(code)) : tax ? text.includes(named(tax.name), tax.basisPoints) : '',
     each: formatMoney(priceMinor, currency),
     amount: formatMoney(sumMinor, currency),

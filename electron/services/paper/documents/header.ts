@@ -1,4 +1,4 @@
-import { goodsRows, keptGoods } from '#shared/codes/goods'
+import { goodsRows, goodsToHandOut } from '#shared/codes/goods'
 import { surnameFirst } from '#shared/customers/surname'
 import { catalogues } from '#shared/languages/all'
 import type { Order } from '#shared/orders/order'
@@ -22,7 +22,7 @@ export function headerPaper(order: Order, name: string | undefined, house: Paper
       return `${named(eventName)}, ${shortDate(eventStart)} ${timeOfDay(eventStart)}: ${places}`
     },
   )
-  const goods = goodsRows(keptGoods(order))
+  const goods = goodsRows(goodsToHandOut(order))
     .map(({ line, count }) => `${count} × ${line.name === undefined ? methodWords.gift : named(line.name)}`)
     .join(', ')
   return {

@@ -153,7 +153,7 @@ export const placeOf = ({ eventId, areaId, slot }: Place): Place => ({ eventId, 
 /** What a refund says of the way the money went. */
 export function moneyBack(to: RefundMethod, numbers: StepNumbers) {
   const { method } = to
-  const reference = to.method === 'cash' ? undefined : to.method === 'gift' ? to.code : to.reference
+  const reference = 'code' in to ? to.code : 'reference' in to ? to.reference : undefined
   return { method, receipt: numbers.receipt(), at: numbers.at, ...(reference && { reference }) }
 }
 

@@ -20,7 +20,7 @@ export async function goodsOf(
 ): Promise<{ goods: GoodsLine[]; others: Other[] }> {
   const articles = settingOf(replica.state, 'articles')?.articles ?? []
   const goods = wanted.map((piece): GoodsLine => {
-    if (piece.kind === 'gift') return piece
+    if (piece.kind !== 'article') return piece
     const article = articles.find(({ articleId }) => articleId === piece.articleId)
     if (article?.priceMinor !== piece.priceMinor)
       throw new Refusal('ARTICLE_CHANGED', { name: article?.name })

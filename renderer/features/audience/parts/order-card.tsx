@@ -36,6 +36,7 @@ export function OrderCard({ order, isForCounter = false, children }: OrderCardPr
     [text.order.deposit, depositMinor],
     [text.order.stillToPay, depositMinor > 0 ? totalMinor - depositMinor : 0],
     [text.order.givenBack, givenBackMinor],
+    [text.order.donated, order.donatedMinor ?? 0],
     [text.order.otherDate, otherDateMinor],
   ] as const
   const isOpen = comingIn(order).length > 0

@@ -3,6 +3,7 @@ import type { LostOrder, Review } from '#shared/backups/lost-order'
 import type { Conflict, Lock } from '#shared/backups/recovery'
 import { sum } from '#shared/orders/worth'
 import { timeZoneNow } from '../../../stores/terminal'
+import { goodsName } from '../../../till/rules/goods'
 import { performanceName } from '../../../ui/dates'
 import { formatMoney, listOf, named } from '../../../ui/text'
 import { adviceOn, moneyWords } from '../../../ui/text/given-up'
@@ -37,8 +38,7 @@ export function orderEntry(order: LostOrder): Entry {
   const inMoney = (minor: number) => formatMoney(Math.abs(minor), currency)
   const totalMinor = totalOf(money)
   const goods = order.goods.map(
-    ({ code, name = '', priceMinor }) =>
-      `${code ? text.giftCard(code) : named(name)}, ${inMoney(priceMinor)}`,
+    line => `${line.code ? text.giftCard(line.code) : goodsName(line)}, ${inMoney(line.priceMinor)}`,
   )
   const remedies: Partial<Record<string, string>> = text.remedy
   const afterDone = adviceOn(

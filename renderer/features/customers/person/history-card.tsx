@@ -2,6 +2,7 @@ import { useCallback, useState } from 'react'
 import { Link } from 'wouter'
 import type { FoundOrders, OrderRow } from '#shared/orders/find-orders'
 import { useTimeZone } from '../../../stores/terminal'
+import { extrasOf } from '../../../till/rules/goods'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
@@ -11,7 +12,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
 import { refundedOf, StatusTag } from '../../../ui/status-tag'
-import { basketText, named } from '../../../ui/text'
+import { named } from '../../../ui/text'
 import { ordersText, customersText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useAnswer } from '../use-answer'
@@ -63,9 +64,7 @@ function Row({ row }: { row: OrderRow }) {
         className="-outline-offset-2 flex items-center gap-3 px-4 py-1.5 hover:bg-hover/60"
       >
         <span className="min-w-0 grow">
-          <span className="block truncate text-label">
-            {what.join(' · ') || basketText.goods.count(row.goods ?? 0)}
-          </span>
+          <span className="block truncate text-label">{[...what, ...extrasOf(row)].join(' · ')}</span>
           <span className="block text-ink-faint text-meta">{`${number} · ${dayAndYear(madeAt, timeZone)}`}</span>
         </span>
         <StatusTag

@@ -1,13 +1,15 @@
 import { useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { leftForTicketsMinor } from '#shared/codes/goods'
+import type { GoodsLine } from '#shared/orders/order'
 import { feesBorneMinor, goodsMinor, refundableMinor } from '#shared/orders/order-rules'
 import { waysBack } from '#shared/orders/way-back'
 import { useSupervisor } from '../../../stores/approvals'
+import { goodsInShort } from '../../../till/rules/goods'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { TextField } from '../../../ui/field'
-import { amountText, basketText, formatMoney } from '../../../ui/text'
+import { amountText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { brokenTermsMinor, placesOf } from '../rules/refund'
 import type { ActFormProps } from './act-form-props'
@@ -28,7 +30,8 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const ticketsMinor =
     typed === undefined || chosen.length === 0 ? offeredMinor : typedMinor(typed.trim(), currency)
   const isWrong = ticketsMinor === undefined || ticketsMinor > mostMinor
-  const forGoodsMinor = goodsMinor(order.goods?.filter((_, n) => chosenGoods.includes(n)))
+  const goods = order.goods?.filter((_, n) => chosenGoods.includes(n)) ?? []
+  const forGoodsMinor = goodsMinor(goods)
   const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
   const hasGoods = chosenGoods.length > 0
   const back = useWayBack(waysBack({ ...order, payments }, amountMinor), currency)
@@ -37,7 +40,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
 
   function confirm() {
     if (ticketsMinor === undefined) return
-    const did = ordersText.did.returned(inWords(chosen.length, chosenGoods.length))
+    const did = ordersText.did.returned(inWords(chosen.length, goods))
     void steps
       .run({ orderId, act: 'refund', did }, async ids =>
         terminal.orders.refund({
@@ -55,7 +58,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
 
   return (
     <Form
-      title={`${ordersText.acts.refund}: ${inWords(chosen.length, chosenGoods.length)}`}
+      title={`${ordersText.acts.refund}: ${inWords(chosen.length, goods)}`}
       kind="primary"
       confirm={
         amountMinor === 0 && !isWrong
@@ -72,9 +75,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
     >
       {brokenMinor > 0 && <Callout tone="warn" title={ordersText.termsBroken(brokenMinor, currency)} />}
       {back.choices}
-      {hasGoods && (
-        <Sum name={basketText.goods.count(chosenGoods.length)}>{formatMoney(forGoodsMinor, currency)}</Sum>
-      )}
+      {hasGoods && <Sum name={goodsInShort(goods)}>{formatMoney(forGoodsMinor, currency)}</Sum>}
       <div className="grid auto-cols-fr grid-flow-col items-start gap-1.5">
         {(chosen.length > 0 || !hasGoods) && (
           <TextField
@@ -102,7 +103,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   )
 }
 
-const inWords = (tickets: number, goods: number) =>
-  [(tickets > 0 || goods === 0) && ordersText.tickets(tickets), goods > 0 && basketText.goods.count(goods)]
+const inWords = (tickets: number, goods: readonly GoodsLine[]) =>
+  [(tickets > 0 || goods.length === 0) && ordersText.tickets(tickets), goodsInShort(goods)]
     .filter(Boolean)
     .join(', ')

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import type { PaymentMethod } from '#shared/orders/order'
 import type { waysBack } from '#shared/orders/way-back'
 import { drivesCards } from '../../../stores/card-terminal'
+import { useTerminal } from '../../../stores/terminal'
 import { TextField } from '../../../ui/field'
 import { formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
@@ -9,8 +10,8 @@ import { useOwnKeys } from '../../../ui/use-own-keys'
 import { keyOf } from '../../selling/keys/keys'
 import { Choices } from './form'
 
-type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer'>
-const ways: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
+type Way = Extract<PaymentMethod, 'cash' | 'card' | 'gift' | 'transfer' | 'donation'>
+const usualWays: readonly Way[] = ['cash', 'card', 'gift', 'transfer']
 
 /**
  * A form's choice of how money goes back. `way` and `to` are undefined while several parts go back as they `came`.
@@ -22,6 +23,8 @@ export function useWayBack(came: ReturnType<typeof waysBack>, currency: string, 
   const [other, setOther] = useState<{ way: Way; reference: string } | undefined>(
     wantsOtherWay && !isUnchosen ? { way: 'cash', reference: '' } : undefined,
   )
+  const takesDonations = useTerminal(({ welcome }) => welcome?.goods?.takesDonations)
+  const ways: readonly Way[] = takesDonations ? [...usualWays, 'donation'] : usualWays
   const [only] = came.length === 1 ? came : []
   const way = other?.way ?? only?.to.method
   const reference = other?.reference ?? (only?.to.method === 'gift' ? only.to.code : '')
@@ -35,7 +38,7 @@ export function useWayBack(came: ReturnType<typeof waysBack>, currency: string, 
   const to =
     way === undefined
       ? undefined
-      : way === 'cash'
+      : way === 'cash' || way === 'donation'
         ? { method: way }
         : way === 'gift'
           ? { method: way, code: said }
@@ -68,7 +71,7 @@ export function useWayBack(came: ReturnType<typeof waysBack>, currency: string, 
       onValue={chooseWay}
     />
   )
-  const referenceField = way && way !== 'cash' && (
+  const referenceField = way && way !== 'cash' && way !== 'donation' && (
     <TextField
       label={way === 'gift' ? ordersText.giftCode : ordersText.optionally(ordersText.reference)}
       hint={way === 'gift' ? ordersText.codeMissing : isDriven && ordersText.referenceByHand}

@@ -3,6 +3,7 @@ import { Link } from 'wouter'
 import { readableAddress } from '#shared/base/readable-address'
 import type { OrderRow } from '#shared/orders/find-orders'
 import { useTimeZone } from '../../../stores/terminal'
+import { extrasOf } from '../../../till/rules/goods'
 import { placesInWords } from '../../../till/rules/row-seats'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
@@ -10,7 +11,7 @@ import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
 import { refundedOf, StatusTag } from '../../../ui/status-tag'
-import { basketText, named } from '../../../ui/text'
+import { named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { showMore, useFinding } from './finding'
@@ -124,7 +125,7 @@ function Row({ row }: { row: OrderRow }) {
         />
       </td>
       <td className={cell}>
-        {!event && basketText.goods.count(row.goods ?? 0)}
+        {!event && extrasOf(row).join(' · ')}
         {event && (
           <>
             <span className="flex gap-1 text-label">
@@ -135,7 +136,7 @@ function Row({ row }: { row: OrderRow }) {
             </span>
             <span className="block truncate text-ink-faint text-meta">
               {placesInShort(event)}
-              {row.goods && ` · ${basketText.goods.count(row.goods)}`}
+              {extrasOf(row).map(words => ` · ${words}`)}
               {others.length > 0 && ` · ${ordersText.moreEvents(others.length)}`}
             </span>
           </>

@@ -13,11 +13,12 @@ import { orderStates } from '#shared/orders/order-states'
 import { taxesIn } from '#shared/orders/taxes'
 import { handedMinor, roundingIn } from '#shared/selling/cash'
 import { useTimeZone } from '../../../stores/terminal'
+import { goodsInShort } from '../../../till/rules/goods'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
-import { basketText, commonText, formatMoney } from '../../../ui/text'
+import { commonText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 
@@ -42,9 +43,7 @@ export function MoneyCard({ order }: { order: Order }) {
         {feesByName(fees).map(({ name, amountMinor }) => (
           <Row key={name} name={name} minor={amountMinor} currency={currency} />
         ))}
-        {goods && (
-          <Row name={basketText.goods.count(goods.length)} minor={goodsMinor(goods)} currency={currency} />
-        )}
+        {goods && <Row name={goodsInShort(goods)} minor={goodsMinor(goods)} currency={currency} />}
         <Row name={ordersText.total} minor={totalMinor} currency={currency} look="strong" />
         {taxesIn(order).map(({ name, basisPoints, amountMinor }) => (
           <Row

@@ -17,6 +17,13 @@ const [net, spent] = [columnOf('received', 'net'), columnOf('received', 'spent')
 export function ReceivedCard({ now, asked }: { now: ReportPage; asked: Asked }) {
   const rows = rowsOf(now, 'received')
   const { beside } = figuresOf(now)
+  const leftMinor =
+    0 -
+    sumOf(
+      rows.filter(([method]) => method === 'donation'),
+      spent,
+    )
+  const spentMinor = sumOf(rows, spent) + leftMinor
   const money = (minor: number) => moneyText(minor, now.currency)
   const line = (name: string, minor: number, href: string) => (
     <Link
@@ -44,7 +51,9 @@ export function ReceivedCard({ now, asked }: { now: ReportPage; asked: Asked }) 
           )
         })}
       <div className="mt-auto text-ink-soft text-meta">
-        {sumOf(rows, spent) !== 0 && <p className="py-1.5">{text.spent(money(sumOf(rows, spent)))}</p>}
+        {spentMinor !== 0 && <p className="py-1.5">{text.spent(money(spentMinor))}</p>}
+        {leftMinor !== 0 &&
+          line(text.refundsDonated, leftMinor, addressOf(pathOf('orders'), { ...asked, method: 'donation' }))}
         {beside !== 0 && line(text.extras, beside, addressOf(pathOf('by-goods'), asked))}
       </div>
     </Card>

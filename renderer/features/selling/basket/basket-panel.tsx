@@ -1,6 +1,6 @@
 import { ShoppingBasket } from 'lucide-react'
 import { useDrawerQuestion } from '../../../stores/drawers'
-import { useBasketTool } from '../../../till/basket-tool'
+import { addsGoods, useBasketTool } from '../../../till/basket-tool'
 import {
   useAskedYes,
   useAsking,
@@ -21,6 +21,7 @@ import {
   StoppedStrip,
 } from '../exchange/parts'
 import { GoodsButton } from '../goods/goods-button'
+import { KeepChangeButton } from '../goods/keep-change-button'
 import { papersOf } from '../paper/documents'
 import { LeftOrderStrips } from '../paper/left-orders'
 import { useMailing } from '../paper/mailing'
@@ -111,7 +112,12 @@ export function BasketPanel() {
         {bill.itemCount > 0 ? (
           <>
             <BillLines bill={bill} />
-            {!exchange && !tool && sale.step === 'open' && <GoodsButton />}
+            {!exchange && !tool && sale.step === 'open' && (
+              <>
+                <GoodsButton />
+                <KeepChangeButton bill={bill} />
+              </>
+            )}
           </>
         ) : sale.step === 'device' || sale.step === 'settling' ? (
           <AtDevice payment={sale.payment} />
@@ -120,7 +126,7 @@ export function BasketPanel() {
         ) : exchange ? (
           <NoneTakenYet bill={whole} />
         ) : (
-          !isLost && tool !== 'goods' && <EmptyBasket />
+          !isLost && !addsGoods(tool) && <EmptyBasket />
         )}
         {exchange && <ReturningLines bill={whole} />}
       </div>
@@ -134,7 +140,7 @@ export function BasketPanel() {
       {bill.ticketCount > 0 && sale.step === 'open' && !isForm && (
         <BasketTools currency={bill.currency ?? ''} />
       )}
-      {tool === 'goods' && <GoodsList />}
+      {addsGoods(tool) && <GoodsList />}
       <TrainingStrip />
       <DrawerQuestion />
       {asked ? <YesForm asked={asked} /> : !isDrawerAsking && <Tender bill={bill} />}

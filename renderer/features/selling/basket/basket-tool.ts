@@ -1,5 +1,5 @@
 import { sellingNow } from '../../../stores/use-selling'
-import { type Tool, useBasketTool } from '../../../till/basket-tool'
+import { addsGoods, type Tool, useBasketTool } from '../../../till/basket-tool'
 import { currentBill, useTill } from '../../../till/page-till'
 import { isTillInUse } from '../../../till/till-store'
 import { showPanel, useTender } from '../tender/tender-store'
@@ -10,7 +10,7 @@ export function toggleTool(tool: Tool): void {
   const { ticketCount, itemCount, exchange } = currentBill()
   const can = sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
   const hasUse =
-    tool === 'goods' || tool === 'buyer' ? !exchange : tool === 'recall' ? itemCount === 0 : ticketCount > 0
+    addsGoods(tool) || tool === 'buyer' ? !exchange : tool === 'recall' ? itemCount === 0 : ticketCount > 0
   const opens = !isOpen && can && hasUse
   // One form at a time: an open payment form would hide the tool.
   if (opens) showPanel('notes')

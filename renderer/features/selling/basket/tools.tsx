@@ -2,7 +2,7 @@ import { ArchiveRestore, X } from 'lucide-react'
 import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
 import { useAside } from '../../../stores/aside'
-import { useBasketTool } from '../../../till/basket-tool'
+import { addsGoods, useBasketTool } from '../../../till/basket-tool'
 import { basketActs, quoting, useTill } from '../../../till/page-till'
 import { Button, IconButton } from '../../../ui/button'
 import { loadedBeside } from '../../../ui/loaded-later'
@@ -23,7 +23,7 @@ export function BasketTools({ currency }: { currency: string }) {
   const vouchers = useTill(state => state.vouchers)
   // An exchange allows repricing (a better seat at the old price), but keeps the order's discounts.
   const isExchanging = useExchangeNow() !== undefined
-  if (tool === 'buyer' || tool === 'goods') return null
+  if (tool === 'buyer' || addsGoods(tool)) return null
   if (tool === 'voucher') return <VoucherForm />
   if (tool === 'aside') return <AsideForm />
   if (tool === 'house') return <HouseTool />

@@ -1,4 +1,4 @@
-import { ArrowLeftRight, Banknote, CreditCard, Gift, Landmark } from 'lucide-react'
+import { ArrowLeftRight, Banknote, CreditCard, Gift, HandHeart, Landmark } from 'lucide-react'
 import { useTerminal } from '../../../stores/terminal'
 import { useSelling } from '../../../stores/use-selling'
 import type { Exchange, Settlement } from '../../../till/exchange/exchange-store'
@@ -24,6 +24,7 @@ const icons: Record<Way, typeof Banknote> = {
   card: CreditCard,
   gift: Gift,
   transfer: Landmark,
+  donation: HandHeart,
 }
 
 /** The tender's extra states in an exchange: nothing is due, money goes back, or a card is at the device or declined. */

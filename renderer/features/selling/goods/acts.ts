@@ -1,11 +1,14 @@
+import { typedMinor } from '#shared/base/money'
 import { goodsLimits } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
+import { useTerminal } from '../../../stores/terminal'
 import { currentBill, notify, useTill } from '../../../till/page-till'
+import type { Bill } from '../../../till/rules/bill'
 import type { Piece } from '../../../till/rules/goods'
 import { noticeOf } from '../../../till/rules/notices'
 import { basketText } from '../../../ui/text'
 import { canChange } from '../acts'
-import { closeTool } from '../basket/basket-tool'
+import { closeTool, toggleTool } from '../basket/basket-tool'
 import { clearDigits, useDesk } from '../desk'
 
 /** Adds an article, as many times as the digits say that were typed before anything else was chosen. */
@@ -14,6 +17,26 @@ export function addArticle(article: Omit<Piece, 'kind'>): void {
   const isCount = currentBill().itemCount === 0 && /^[1-9]\d{0,2}$/.test(typed)
   if (isCount) clearDigits()
   addGoods(Array(isCount ? Number(typed) : 1).fill({ ...article, kind: 'article' }))
+}
+
+export const donate = (priceMinor: number, currency: string): void =>
+  addGoods([{ kind: 'donation', priceMinor, currency }])
+
+/** The change for the cash that is typed, if the guest can leave it. With it, the total is that cash to the cent. */
+export function changeToKeep(
+  typed: string,
+  { totalMinor, currency = '', itemCount, exchange }: Bill,
+): number {
+  const isPossible = itemCount > 0 && !exchange && useTerminal.getState().welcome?.goods?.takesDonations
+  return isPossible ? Math.max(0, (typedMinor(typed, currency) ?? 0) - totalMinor) : 0
+}
+
+/** Makes the change for the typed cash a donation. Without any, it asks for a sum. */
+export function keepChange(): void {
+  const bill = currentBill()
+  const changeMinor = changeToKeep(useDesk.getState().typed, bill)
+  if (changeMinor > 0) donate(changeMinor, bill.currency ?? '')
+  else toggleTool('donation')
 }
 
 export function addGoods(more: readonly Piece[]): void {

@@ -1,14 +1,16 @@
 import { type ReactNode, useState } from 'react'
 import type { GoodsOnSale } from '#shared/codes/goods-contract'
 import { useTerminal } from '../../../stores/terminal'
+import { useBasketTool } from '../../../till/basket-tool'
 import { useBill } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { Kbd } from '../../../ui/kbd'
 import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
-import { closeTool } from '../basket/basket-tool'
+import { closeTool, toggleTool } from '../basket/basket-tool'
 import { keyOf } from '../keys/keys'
 import { addArticle } from './acts'
+import { DonationForm } from './donation-form'
 import { GiftSaleForm } from './gift-sale-form'
 
 const text = basketText.goods
@@ -19,6 +21,8 @@ export function GoodsList() {
   const onSale = useTerminal(state => state.welcome?.goods)
   const [isGift, setGift] = useState(false)
   const { currency = onSale?.currency ?? '' } = useBill()
+  const isDonation = useBasketTool(({ tool }) => tool === 'donation')
+  if (isDonation && onSale?.takesDonations) return <DonationForm currency={currency} />
   return isGift ? (
     <GiftSaleForm currency={currency} />
   ) : (
@@ -50,6 +54,13 @@ function Choice({ onSale, onGift }: { onSale: GoodsOnSale | undefined; onGift():
       {onSale?.isRaised ? (
         <ul className="overflow-y-auto">
           <Offer keyName={keyOf('gift')} name={`${text.gift}…`} onPress={onGift} />
+          {onSale.takesDonations && (
+            <Offer
+              keyName={keyOf('donation')}
+              name={`${text.donation}…`}
+              onPress={() => toggleTool('donation')}
+            />
+          )}
           {articles.map(({ articleId, name, priceMinor, currency }, n) => (
             <Offer key={articleId} keyName={digits[n]} name={named(name)} onPress={() => add(n)}>
               {formatMoney(priceMinor, currency)}

@@ -33,7 +33,7 @@ import { toggleQuestion, trayInOrOut } from '../drawer/acts'
 import { nextPerformance } from '../events/next-performance'
 import { searchFieldId } from '../events/search-field'
 import { exchangeNow } from '../exchange'
-import { takeGoodsAway } from '../goods/acts'
+import { keepChange, takeGoodsAway } from '../goods/acts'
 import { openWaitingList } from '../house/waiting-list'
 import { lastPapers, openLastDocument } from '../paper/documents'
 import { leftToPrint, printLeft } from '../paper/left-orders'
@@ -76,6 +76,7 @@ const acts: Record<CommandName, (given: Command) => void> = {
   extend: () => void extendBasket(),
   buyer: () => toggleTool('buyer'),
   goods: () => toggleTool('goods'),
+  donation: keepChange,
   takeGoodsAway: () => takeGoodsAway(),
   voucher: () => toggleTool('voucher'),
   reprice: () => toggleTool('price'),

@@ -1,7 +1,8 @@
 import { goodsMinor } from '#shared/orders/order-rules'
 import { inCash } from '../../../stores/terminal'
 import type { Bill } from '../../../till/rules/bill'
-import { basketText, counterText, formatMoney, tenderText } from '../../../ui/text'
+import { goodsInShort } from '../../../till/rules/goods'
+import { counterText, formatMoney, tenderText } from '../../../ui/text'
 
 /** The breakdown of the total: tickets, discounts, fees and goods. Nothing where the total is the tickets alone. */
 export function Sums({ bill, currency }: { bill: Bill; currency: string }) {
@@ -25,7 +26,7 @@ export function Sums({ bill, currency }: { bill: Bill; currency: string }) {
         <Sum key={name} name={name} value={formatMoney(amountMinor, currency)} />
       ))}
       {goods.length > 0 && (
-        <Sum name={basketText.goods.count(goods.length)} value={formatMoney(goodsMinor(goods), currency)} />
+        <Sum name={goodsInShort(goods)} value={formatMoney(goodsMinor(goods), currency)} />
       )}
       {isRounded && <Sum name={tenderText.inCash} value={formatMoney(cashMinor, currency)} />}
     </dl>

@@ -1,6 +1,6 @@
 import { useHouse } from '../../../stores/house'
 import { useSelling } from '../../../stores/use-selling'
-import { useBasketTool } from '../../../till/basket-tool'
+import { addsGoods, useBasketTool } from '../../../till/basket-tool'
 import { useExchange, useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'
 import { Doubt } from '../../../ui/doubt'
@@ -88,12 +88,12 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
   const typed = useDesk(state => state.typed)
   // An open basket tool takes digits and Enter, and uses the space of the cash controls.
   const isToolOpen = useBasketTool(
-    ({ tool }) => tool === 'goods' || tool === 'buyer' || (tool !== undefined && bill.ticketCount > 0),
+    ({ tool }) => addsGoods(tool) || tool === 'buyer' || (tool !== undefined && bill.ticketCount > 0),
   )
   // A form is only hidden, and keeps its input, while a tool is open, selling is stopped or a lost answer is being checked.
   const isForm = panel !== 'notes' && isSelling && bill.itemCount > 0 && !isToolOpen
   // In the list of goods, Alt+G sells a gift card, and so does not pay with one.
-  const isChoosingGoods = useBasketTool(({ tool }) => tool === 'goods')
+  const isChoosingGoods = useBasketTool(({ tool }) => addsGoods(tool))
   const tender = typedTender(typed, bill.totalMinor, currency)
   return (
     <>

@@ -58,6 +58,8 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
     'Erstattet: Geld, das offen war, etwa nach einer Absage. Eine Absage mindert den Umsatz in den Berichten, nicht den einer Schicht.',
   rounding: 'Barrundung',
   balance: 'Zahlungen minus Erstattungen',
+  donations: 'Spenden',
+  refundsDonated: 'Gespendete Erstattungen',
   byGiftCard: 'Mit Geschenkkarten bezahlt',
   received: 'Geldeingang',
   discounts: amount => `Nach Rabatten von ${amount}.`,

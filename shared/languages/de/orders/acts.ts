@@ -8,6 +8,7 @@ export const inMethod = {
   voucher: 'als Gutschein',
   gift: 'per Geschenkkarte',
   invoice: 'auf Rechnung',
+  donation: 'als Spende',
   transfer: 'per Überweisung',
   other: 'auf anderem Weg',
 }

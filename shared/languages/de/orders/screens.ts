@@ -79,7 +79,7 @@ export const ordersText: Catalogue['ordersText'] = {
     outdatedNext:
       'Die Vorstellung ist auf einen neuen Plan umgezogen. Ein altes Ticket gilt, bis es nachgedruckt wird.',
   },
-  goods: 'Artikel und Geschenkkarten',
+  goods: 'Neben den Tickets',
   deposit: {
     name: 'Anzahlung',
     hint: 'Betrag eingeben, Enter, dann kassieren.',

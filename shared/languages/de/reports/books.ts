@@ -155,6 +155,7 @@ export const booksText: Catalogue['booksText'] = {
     'in-error': 'Falsch belastete Karten',
     'no-performance': 'Ohne Vorstellung',
     rounding: 'Barrundung',
+    donations: 'Spenden',
     'gift-cards': 'Geschenkkarten',
     deposits: 'Anzahlungen',
     'put-back': 'An der Kasse geleert',

@@ -215,6 +215,7 @@ export const accountsText: Catalogue['accountsText'] = {
     tax: 'Umsatzsteuer',
     tickets: 'Erlöse aus Tickets',
     fees: 'Gebühren',
+    donations: 'Spenden',
     articles: 'Artikel',
     giftsIssued: 'Geschenkkarten ohne Verkauf',
     pettyCash: 'Barauslagen',

@@ -243,6 +243,7 @@ export const reportsText: Catalogue['reportsText'] = {
   received: {
     about: 'Kassenladen und Bank, für Tickets und Extras',
     extras: 'Extras im Zeitraum',
+    refundsDonated: 'Gespendete Erstattungen',
     spent: sum => `Mit Geschenkkarten und Gutscheinen wurden ${sum} bezahlt. Das ist kein neues Geld.`,
     gifts: (spent, left) =>
       `Von allen Geschenkkarten im Zeitraum eingelöst: ${spent}. Guthaben an dessen Ende: ${left}.`,

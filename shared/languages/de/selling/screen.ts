@@ -143,6 +143,7 @@ export const counterText: Catalogue['counterText'] = {
     keys: 'Alle Tasten zeigen',
     extend: 'Zeit des Warenkorbs verlängern',
     goods: 'Artikel oder Geschenkkarte',
+    donation: 'Spende, oder das Rückgeld spenden',
     takeGoodsAway: 'Ein Artikel oder eine Geschenkkarte weniger',
     voucher: 'Rabatt- oder Gutscheincode',
     reprice: 'Anderer Preis oder Freikarte, mit Grund',

@@ -182,6 +182,7 @@ export const tenderText: Catalogue['tenderText'] = {
     voucher: 'als Gutschein',
     invoice: 'auf Rechnung',
     transfer: 'per Überweisung',
+    donation: 'als Spende',
     other: 'auf anderem Weg',
   },
   lastPaid: 'Letzter Verkauf, bezahlt',

@@ -59,6 +59,8 @@ export const drawerPaperText = {
     'Paid back: money that was due, as for a cancelled performance. A cancellation lowers the revenue in the reports, not that of a shift.',
   rounding: 'Cash rounding',
   balance: 'Payments less refunds',
+  donations: 'Donations',
+  refundsDonated: 'Refunds left as donations',
   byGiftCard: 'Paid with gift cards',
   received: 'Money received',
   discounts: (amount: string) => `After discounts of ${amount}.`,

@@ -8,6 +8,7 @@ export const inMethod: Record<PaymentMethod, string> = {
   voucher: 'as a voucher',
   gift: 'on a gift card',
   invoice: 'on an invoice',
+  donation: 'as a donation',
   transfer: 'by transfer',
   other: 'in another way',
 }
@@ -191,7 +192,7 @@ export const actsText = {
     reprint: (n: number) => `Print ${tickets(n)} again`,
     reissue: (n: number) => `New PDF of ${tickets(n)}`,
     refund: (minor: number, currency: string, method: PaymentMethod) =>
-      `Give back ${formatMoney(minor, currency)} ${inMethod[method]}`,
+      `${method === 'donation' ? 'Keep' : 'Give back'} ${formatMoney(minor, currency)} ${inMethod[method]}`,
     noMoney: 'Take back, without money',
     asPaid: (minor: number, currency: string) => `Give back ${formatMoney(minor, currency)} as it was paid`,
     void: (minor: number, currency: string) => `Void, ${formatMoney(minor, currency)} back`,
@@ -207,7 +208,7 @@ export const actsText = {
   did: {
     reprint: (n: number) => `${tickets(n)} reissued`,
     refund: (minor: number, currency: string, method: PaymentMethod) =>
-      `${formatMoney(minor, currency)} refunded ${inMethod[method]}`,
+      `${formatMoney(minor, currency)} ${method === 'donation' ? 'kept' : 'refunded'} ${inMethod[method]}`,
     void: (number: string) => `${number} is void`,
     collect: (number: string, methods: PaymentMethod[]) =>
       [`${number} is paid`, methods.map(method => methodWords[method]).join(', ')].filter(Boolean).join(': '),

@@ -87,7 +87,7 @@ export const ordersText = {
     outdatedNext:
       'The performance has moved to a new plan. An old ticket stays valid until it is printed again.',
   },
-  goods: 'Articles and gift cards',
+  goods: 'Beside the tickets',
   deposit: {
     name: 'Deposit',
     hint: 'Type its amount and Enter, then take the money.',

@@ -156,6 +156,7 @@ export const booksText = {
     'in-error': 'Cards charged in error',
     'no-performance': 'Not for a performance',
     rounding: 'Cash rounding',
+    donations: 'Donations',
     'gift-cards': 'Gift cards',
     deposits: 'Deposits',
     'put-back': 'Put back by the seller',

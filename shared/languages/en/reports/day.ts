@@ -223,6 +223,7 @@ export const accountsText = {
     tax: 'Tax owed',
     tickets: 'Tickets earned',
     fees: 'Fees',
+    donations: 'Donations',
     articles: 'Articles',
     giftsIssued: 'Gift cards issued without a sale',
     pettyCash: 'Petty cash',

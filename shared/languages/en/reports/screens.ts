@@ -256,6 +256,7 @@ export const reportsText = {
   received: {
     about: 'Drawers and bank, for tickets and extras',
     extras: 'Extras in this period',
+    refundsDonated: 'Refunds left as donations',
     spent: (sum: string) => `Gift cards and vouchers paid for ${sum}. That is no new money.`,
     gifts: (spent: string, left: string) =>
       `Spent from all gift cards in this period: ${spent}. Left on them at its end: ${left}.`,

@@ -9,6 +9,7 @@ const way: Record<PaymentMethod, string> = {
   cash: 'in cash',
   card: 'on the card',
   gift: 'on the gift card',
+  donation: 'as a donation',
   transfer: 'by transfer',
   other: 'in another way',
   voucher: 'as a voucher',

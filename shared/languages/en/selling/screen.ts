@@ -156,6 +156,7 @@ export const counterText = {
     keys: 'Show all keys',
     extend: 'Give the basket its full time again',
     goods: 'Article or gift card',
+    donation: 'Donation, or keep the change',
     takeGoodsAway: 'One article or gift card less',
     voucher: 'Discount or voucher code',
     reprice: 'Another price, or free, with a reason',

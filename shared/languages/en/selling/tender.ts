@@ -190,6 +190,7 @@ export const tenderText = {
     voucher: 'voucher',
     invoice: 'invoice',
     transfer: 'by transfer',
+    donation: 'as a donation',
     other: 'in another way',
   } satisfies Record<PaymentMethod, string>,
 

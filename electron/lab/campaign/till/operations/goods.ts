@@ -15,13 +15,16 @@ import { change } from './steps'
 
 export const isRaised = ({ terminal }: Window) => houseLevel(terminal.replica.state) >= levels.goods
 
-/** One or two programmes or new gift cards. */
-function someGoods({ random }: Window): WantedPiece[] {
+/** One or two programmes, new gift cards or donations. */
+function someGoods({ random, terminal }: Window): WantedPiece[] {
   const { articleId, priceMinor } = house.programme
+  const takesDonations = houseLevel(terminal.replica.state) >= levels.changes
   return Array.from({ length: 1 + random.below(2) }, () =>
-    random.next() < 0.5
-      ? { kind: 'article', articleId, priceMinor }
-      : { kind: 'gift', code: newId(), priceMinor: 25_00 },
+    random.pick<WantedPiece>([
+      { kind: 'article', articleId, priceMinor },
+      { kind: 'gift', code: newId(), priceMinor: 25_00 },
+      ...(takesDonations ? [{ kind: 'donation' as const, priceMinor: 3_33 }] : []),
+    ]),
   )
 }
 

@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { checkFigures } from '../../book-keeper'
+import { card, on, openBooks, placesOf } from '../../testing/books-house'
+import { startGoodsHouse } from '../../testing/goods-house'
+import { smallHouse } from '../../testing/house'
+import { quietLog } from '../../testing/log'
+import { enrolOlderTill } from '../../testing/older-till'
+import { cash } from '../../testing/terminal'
+
+const donation = (priceMinor: number) => [{ kind: 'donation' as const, priceMinor }]
+const alone = (priceMinor: number) => ({
+  orderId: newId(),
+  currency: 'EUR',
+  goods: donation(priceMinor),
+  payments: cash(priceMinor),
+})
+
+it('books donations on their own account, without tax or fee, and never as ticket sales', async () => {
+  await using house = await openBooks()
+  const { page } = house
+  const { selling: seen } = await page.settings.read()
+  const fee = { name: 'Fee', perTicketMinor: 1_00, currency: 'EUR' }
+  await page.settings.setSelling({ seen, wanted: { ...seen, fee, tax: { name: 'VAT', basisPoints: 2_500 } } })
+  await expect.poll(async () => (await page.system.welcome()).charges?.fee).toBeDefined()
+
+  const { order } = await page.selling.commit({
+    ...(await house.basket(3)),
+    goods: donation(2_00),
+    payments: card(50_00),
+  })
+  await page.selling.sellGoods(alone(99_999_00))
+  await expect(page.selling.sellGoods(alone(0))).rejects.toMatchObject({ code: 'BAD_REQUEST' })
+  const to = { method: 'donation' as const }
+  await page.orders.refund({ ...on(order), places: placesOf(order), amountMinor: 15_00, to })
+  await page.events.cancel({ eventId: smallHouse.eventId })
+  await expect
+    .poll(async () => (await page.orders.get({ orderId: order.orderId })).refunds.at(-1)?.status)
+    .toBe('due')
+  await page.orders.paidBack({ ...on(order), to })
+
+  const [booked] = await house.booked(0)
+  expect(booked).toMatchObject({
+    card: 50_00,
+    cash: 99_999_00,
+    donations: -(99_999_00 + 2_00 + 15_00 + 32_00),
+  })
+  await house.books(async read => {
+    expect(await read('by-goods', 0)).toEqual([['donations', 2, 100_001_00, 0, 100_001_00]])
+    const received = await read('received', 0)
+    expect(received.reduce((sum, row) => sum + Number(row[4]), 0)).toBe(100_049_00)
+    const [[, , , , net] = []] = await read('overview', 0)
+    expect(net, 'only the fee of the first refund stays').toBe(1_00)
+  })
+  expect(await house.owed(0)).toEqual([[0, 0, 0, 0]])
+  expect((await checkFigures(house.keys, quietLog)).differences).toEqual([])
+})
+
+it('takes no donation until all tills know it', async () => {
+  await using house = await startGoodsHouse({ isRaised: false })
+  await enrolOlderTill(house.keys)
+  await expect(house.cashier.selling.sellGoods(alone(5_00))).rejects.toMatchObject({
+    code: 'HOUSE_NOT_RAISED',
+  })
+})

@@ -1,0 +1,27 @@
+import { useState } from 'react'
+import { typedPrice } from '#shared/base/money'
+import { basketText } from '../../../ui/text'
+import { LineForm } from '../basket/line-form'
+import { donate } from './acts'
+
+const text = basketText.goods
+
+/** A donation of any sum for the basket. */
+export function DonationForm({ currency }: { currency: string }) {
+  const [isWrong, setWrong] = useState(false)
+  return (
+    <LineForm
+      label={text.donation}
+      hint={text.donationHint}
+      action={text.add}
+      busy={false}
+      problem={isWrong ? text.noDonation : undefined}
+      onType={() => setWrong(false)}
+      onSubmit={typed => {
+        const priceMinor = typedPrice(typed, currency)
+        if (priceMinor) donate(priceMinor, currency)
+        else setWrong(true)
+      }}
+    />
+  )
+}

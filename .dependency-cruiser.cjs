@@ -230,14 +230,14 @@ const floors = {
     ...['reports', 'mail', 'notifications', 'waiting', 'accounts'],
     ...['backups', 'cluster', 'tills', 'computers', 'logs'],
     ...['organisers', 'audience', 'api'],
-    ...['pick-ups', 'packs'],
+    ...['pick-ups', 'packs', 'seasons'],
   ],
   'renderer/features': [
     ...['settings', 'users', 'halls', 'codes', 'customers', 'paper', 'cards', 'signing', 'drawers', 'door'],
     ...['selling', 'orders', 'events', 'moves', 'cancelling', 'demonstration', 'training'],
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],
-    ...['organisers', 'audience', 'api', 'pick-ups', 'holds', 'packs', 'tonight', 'help'],
+    ...['organisers', 'audience', 'api', 'pick-ups', 'holds', 'packs', 'seasons', 'tonight', 'help'],
   ],
 }
 

@@ -45,6 +45,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['Alt+g', '"NOSUCHCARD"', 'Enter', 'Escape'] },
   { often: 1, does: ['Alt+v', '"SPRING"', 'Enter', 'Escape'] },
   { often: 1, does: ['Control+d', 'Escape'] },
+  { often: 1, does: ['Control+s', 'Escape'] },
   { often: 1, does: ['Control+ArrowDown', '"Oona"', 'Enter'] },
   { often: 1, does: ['Control+ArrowUp', 'Enter'] },
   { often: 2, does: ['Control+z', 'Enter'] },

@@ -23,6 +23,7 @@ const elsewhere = [
   'goods',
   'takeGoodsAway',
   'donation',
+  'season',
   'houseSeats',
   'waiting',
 ] as const

@@ -3,6 +3,7 @@ import { newId } from '#shared/base/ids'
 import { usualHoldRules } from '#shared/holds/rules'
 import { startDrawerHouse } from '../testing/drawer-house'
 import { enrolOlderTill } from '../testing/older-till'
+import { openPackage } from '../testing/season-house'
 import { cash, newSale } from '../testing/terminal'
 
 it('keeps back what an older till would misread, until the house is switched on', async () => {
@@ -29,6 +30,7 @@ it('keeps back what an older till would misread, until the house is switched on'
     () => manager.cancelling.postpone({ eventId: 'any', seenStart: start, start }),
     () => manager.waiting.enter({ operationId: newId(), eventId: 'any', username: 'any', count: 1 }),
     () => manager.settings.setCharges({ productionId: 'any', seen: asHouse, wanted: asHouse }),
+    () => openPackage(manager, 'spring', ['any', 'other']),
     () => manager.reports.closeMonth({ month: '2020-01' }),
   ])
     await expect(step()).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' })

@@ -25,6 +25,7 @@ import { packsCapability } from '../services/packs'
 import { paperCapability, type SystemPrinters } from '../services/paper'
 import { pickUpsCapability } from '../services/pick-ups'
 import { reportsCapability } from '../services/reports'
+import { seasonsCapability } from '../services/seasons'
 import { expiryCapability, lostSalesCapability, sellingCapability } from '../services/selling'
 import { settingsCapability } from '../services/settings'
 import { signingCapability } from '../services/signing'
@@ -75,7 +76,7 @@ export const floors = [
   [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
   [waitingCapability, waitingFromOutsideCapability, accountsCapability],
   [organisersCapability, leftOrdersCapability, audienceCapability, apiCapability],
-  [pickUpsCapability, packsCapability],
+  [pickUpsCapability, packsCapability, seasonsCapability],
 ] as const
 
 /** The parts of capabilities that work before the cluster has answered, each under the name of the domain that it serves. */

@@ -5,7 +5,14 @@ import * as domain from '#shared/codes/discount'
 import { basketEnd } from '#shared/contract/refusals'
 import { shiftMark } from '#shared/drawers/shift-mark'
 import { instant } from '#shared/events/event'
-import { goodsLine, type Order, type Place, place, order as settledOrder } from '#shared/orders/order'
+import {
+  goodsLine,
+  type Order,
+  type Place,
+  place,
+  order as settledOrder,
+  type TicketLine,
+} from '#shared/orders/order'
 import { entered } from '#shared/selling/baskets-contract'
 import { blockWhy } from '#shared/selling/block'
 import { aggregate } from './aggregate'
@@ -94,9 +101,19 @@ export const lentKey = ({ eventId, areaId, slot }: Place): string => lent.key(ev
 /** For a block that a move keeps for a guest: the seat that the guest still has. */
 export const seatLeftFor = (of: Claim | undefined) => (of?.state === 'block' ? of.keptInsteadOf : undefined)
 
-/** A till of 0.10.0 would book a donation as an article. */
-const hasDonation = ({ goods, refunds }: Partial<Order>) =>
-  goods?.some(({ kind }) => kind === 'donation') || refunds?.some(({ method }) => method === 'donation')
+/** A till of 0.10.0 would book a donation as an article, and take a season ticket apart. A group's lines are stored by kind. */
+function hasDonationOrSeason({
+  goods,
+  refunds,
+  lines,
+}: Partial<Pick<Order, 'goods' | 'refunds'>> & { lines?: unknown }) {
+  const stored = (lines ?? []) as TicketLine[] | { kinds: TicketLine[] }
+  return (
+    goods?.some(({ kind }) => kind === 'donation') ||
+    refunds?.some(({ method }) => method === 'donation') ||
+    ('kinds' in stored ? stored.kinds : stored).some(line => line.season)
+  )
+}
 
 /** What one terminal is about to sell, on the same lease as its claims. `openUntil` is for other tills to show. */
 export const basket = aggregate(
@@ -141,7 +158,7 @@ export const basket = aggregate(
     comesBack: 'never',
     onLease: true,
     version: levels.changes,
-    downgrade: stored => (hasDonation(stored) ? undefined : stored),
+    downgrade: stored => (hasDonationOrSeason(stored) ? undefined : stored),
     shorten: value => ({ ...value, lines: packLines(value.lines) }),
   },
 )
@@ -188,7 +205,7 @@ export const order = aggregate(
     comesBack: 'with-trail',
     version: levels.changes,
     downgrade: (stored, to) =>
-      (to < levels.goods ? hasGoodsOrDeposits : hasDonation)(stored) ? undefined : stored,
+      (to < levels.goods ? hasGoodsOrDeposits : hasDonationOrSeason)(stored) ? undefined : stored,
     shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)),
   },
 )

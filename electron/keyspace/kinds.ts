@@ -17,6 +17,7 @@ import { blank, pack } from './packs'
 import { email, favourite, keptInvoice, purchase, user } from './people'
 import { envelope } from './pick-ups'
 import { conflict, era, handed, recovered, stamp } from './recovery'
+import { packages } from './seasons'
 import { signature, signer } from './signing'
 import { audit, lost, presence, proof, shown, step, task, terminal } from './terminals'
 import { bypass, wish } from './waiting'
@@ -50,6 +51,7 @@ export const keyspace = {
   gift,
   favourite,
   wish,
+  package: packages,
   bypass,
   notification,
   inbox,

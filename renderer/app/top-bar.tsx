@@ -38,9 +38,11 @@ export function TopBar({ user, screens }: { user: SessionUser; screens: readonly
       </p>
       <div className="flex items-center justify-between gap-3 narrow:gap-1.5 px-3 narrow:px-2">
         <nav aria-label={appText.navigation} className="flex shrink-0">
-          {screens.map(screen => (
-            <ScreenLink key={screen.path} screen={screen} />
-          ))}
+          {screens
+            .filter(({ isAside }) => !isAside)
+            .map(screen => (
+              <ScreenLink key={screen.path} screen={screen} />
+            ))}
         </nav>
         <FindOrDo />
       </div>

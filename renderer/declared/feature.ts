@@ -53,6 +53,8 @@ export interface Screen extends Placed, Partial<Findable> {
   help: ManualPage
   /** Paths below it that another page of the manual explains. */
   helpAt?: Record<string, ManualPage>
+  /** The navigation leaves it out. A key, a link or the palette opens it. */
+  isAside?: true
   /** Organisers have their own screens, and no others. */
   needs: RequiredRole | 'organiser'
   Component: ComponentType

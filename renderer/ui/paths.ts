@@ -69,3 +69,5 @@ export const productionReportPath = (productionId: string) =>
   `/reports/production?productionId=${encodeURIComponent(productionId)}`
 
 export const circularPath = (eventId: string) => `/manage/events/write/${encodeURIComponent(eventId)}`
+
+export const seasonTicketPath = '/season-ticket'

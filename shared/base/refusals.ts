@@ -26,6 +26,7 @@ export type Thing =
   | 'node of this application'
   | 'order'
   | 'other price'
+  | 'package'
   | 'payment'
   | 'place'
   | 'plan'

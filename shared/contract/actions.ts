@@ -10,6 +10,7 @@ import { hallActions } from '../halls/actions'
 import { orderActions } from '../orders/actions'
 import { packActions } from '../packs/actions'
 import { pickUpActions } from '../pick-ups/actions'
+import { seasonActions } from '../seasons/actions'
 import { placeActions } from '../selling/actions'
 import { houseActions } from '../settings/actions'
 import { waitingActions } from '../waiting/actions'
@@ -27,6 +28,7 @@ export const actions = {
   ...hallActions,
   ...customerActions,
   ...waitingActions,
+  ...seasonActions,
   ...houseActions,
   ...doorActions,
   ...drawerActions,

@@ -12,6 +12,7 @@ import { hallRefusals } from '../halls/refusals'
 import { orderRefusals } from '../orders/refusals'
 import { paperRefusals } from '../paper/refusals'
 import { reportRefusals } from '../reports/refusals'
+import { seasonRefusals } from '../seasons/refusals'
 import { sellingRefusals } from '../selling/refusals'
 import { accessRefusals } from '../users/refusals'
 import { waitingRefusals } from '../waiting/refusals'
@@ -39,6 +40,7 @@ export const refusals = {
   ...reportRefusals,
   ...sellingRefusals,
   ...waitingRefusals,
+  ...seasonRefusals,
 }
 
 export type RefusalCode = keyof typeof refusals

@@ -15,6 +15,8 @@ export interface ListedTicket
   /** The places that its paper may show: after a move, also earlier ones. */
   papers: string[]
   issue: number
+  /** The season card that stands for it, with its valid printing. */
+  card?: { holderId: string; issue: number; paper: Paper }
   gone?: 'refunded' | 'replaced' | undefined
 }
 
@@ -99,6 +101,7 @@ function listedTicket(
   gone: ListedTicket['gone'],
 ): ListedTicket {
   const { eventId, areaName, placeLabel, door, ticketType, priceType, priceName, issue = 1 } = line
+  const { areaId, slot, season } = line
   const earlier = movesOf(order, line).map(({ from }) => ({ ...from, eventId }))
   const isOwn = (place: Place) => {
     const paper = scannedPaper(order, { place, issue })
@@ -117,6 +120,9 @@ function listedTicket(
     papers,
     issue,
     gone,
+    ...(season?.card && {
+      card: { holderId: season.holderId, issue: season.card, paper: { eventId, areaId, slot, issue } },
+    }),
   }
 }
 

@@ -1,5 +1,6 @@
 import { Refusal, type RefusalData } from '../contract/refusals'
 import type { TicketLine } from '../orders/order'
+import { seasonTicketOf } from '../seasons/card'
 import type { Price } from './event'
 
 type Ticket = Pick<
@@ -13,6 +14,7 @@ type Ticket = Pick<
   | 'partyMinor'
   | 'fromCount'
   | 'repriced'
+  | 'season'
 >
 
 /** The conditions of a price. A ticket keeps those that applied when it was held. */
@@ -27,7 +29,7 @@ export const termsOf = ({
 
 /** The same place at another listed price. Its old terms, discount and override go. */
 export function atPrice(line: TicketLine, price: Price): TicketLine {
-  const { party, partyMinor, fromCount, repriced, offMinor, isComp, ...place } = line
+  const { party, partyMinor, fromCount, season, repriced, offMinor, isComp, ...place } = line
   const { priceType, name: priceName, priceMinor } = price
   return { ...place, priceType, priceName, priceMinor, ...termsOf(price) }
 }
@@ -65,7 +67,8 @@ export function withPartyShares<Line extends Ticket>(lines: readonly Line[]): Li
 
 /**
  * In an exchange, a member of a party who only changes seats keeps their share of the sum. A ticket that was given
- * away stays free in its performance, unless the new place is dearer.
+ * away stays free in its performance, unless the new place is dearer. A date of a season ticket keeps its share, and
+ * pays what the new ticket costs more than the old one did alone.
  */
 export function withSharesOf<Line extends Ticket>(given: readonly Ticket[], taken: readonly Line[]): Line[] {
   const left = [...given]
@@ -74,7 +77,19 @@ export function withSharesOf<Line extends Ticket>(given: readonly Ticket[], take
     return at < 0 ? undefined : left.splice(at, 1)[0]
   }
   return taken.map(line => {
-    if (line.repriced) return line
+    if (line.repriced || line.season) return line
+    const subscribed = line.party
+      ? undefined
+      : (replaced(old => Boolean(old.season) && old.eventId === line.eventId) ??
+        replaced(old => Boolean(old.season)))
+    if (subscribed?.season) {
+      const { season, priceMinor: shareMinor } = subscribed
+      const priceMinor = Math.min(
+        line.priceMinor,
+        shareMinor + Math.max(0, line.priceMinor - season.singleMinor),
+      )
+      return { ...line, priceMinor, season: { ...season, singleMinor: line.priceMinor } }
+    }
     const member = replaced(old => Boolean(old.party) && partyName(old) === partyName(line))
     if (member) return { ...line, priceMinor: member.repriced?.listedMinor ?? member.priceMinor }
     const { repriced } = (!line.party && replaced(old => isGiftFor(old, line))) || {}
@@ -91,9 +106,10 @@ const isGiftFor = ({ eventId, priceMinor, party, repriced }: Ticket, line: Ticke
   line.priceMinor > 0 &&
   (repriced?.listedMinor ?? 0) >= line.priceMinor
 
-/** The tickets that share a party's sum with `line`, which is one of `lines`. Without a party, only `line`. */
+/** The tickets that share a party's or a package's sum with `line`, which is one of `lines`. Without either, only `line`. */
 export function partyOf<Line extends Ticket>(lines: readonly Line[], line: Line): Line[] {
   const { party } = line
+  if (line.season) return seasonTicketOf(lines, line)
   if (!party) return [line]
   const alike = lines.filter(other => partyName(other) === partyName(line))
   const first = alike.indexOf(line) - (alike.indexOf(line) % party)
@@ -108,11 +124,16 @@ export type UnmetPrice = RefusalData<'PRICE_NOT_MET'>
  * one member of a family can change seats
  */
 export function unmetPrice(lines: readonly Ticket[], before: readonly Ticket[] = []): UnmetPrice | undefined {
-  if (!lines.some(line => line.party || line.fromCount)) return undefined
+  if (!lines.some(line => line.party || line.fromCount || line.season)) return undefined
+  const dates = gainedCounts(lines, before, line => line.season?.holderId ?? '')
   const parties = gainedCounts(lines, before, partyName)
   const counts = gainedCounts(lines, before, countName)
   for (const line of lines) {
     const { party = 1, fromCount = 0 } = line
+    const { season } = line
+    const chosen = season && dates.get(season.holderId)
+    if (chosen && chosen < season.dates)
+      return { name: season.name, rule: 'season', needs: season.dates, has: chosen }
     const name = line.priceName
     const members = parties.get(partyName(line)) ?? 0
     if (members % party > 0) return { name, rule: 'party', needs: party, has: members }
@@ -140,7 +161,7 @@ function gainedCounts(lines: readonly Ticket[], before: readonly Ticket[], nameO
 }
 
 /**
- * What these tickets would cost more at single prices, as far as they are too few for their party or their group.
+ * What these tickets would cost more at single prices, as far as they are too few for their party, their group or their package.
  * @param singleMinor what one person alone pays for such a ticket; undefined if that is not sold
  */
 export function shortfallMinor(
@@ -148,9 +169,13 @@ export function shortfallMinor(
   singleMinor: (line: Ticket) => number | undefined,
 ): number {
   const isShort = (line: Ticket) =>
-    partyOf(lines, line).length < (line.party ?? 1) ||
+    partyOf(lines, line).length < (line.season?.dates ?? line.party ?? 1) ||
     lines.filter(other => countName(other) === countName(line)).length < (line.fromCount ?? 0)
   return lines
-    .filter(line => !line.repriced && (line.party || line.fromCount) && isShort(line))
-    .reduce((sum, line) => sum + Math.max(0, (singleMinor(line) ?? 0) - line.priceMinor), 0)
+    .filter(line => !line.repriced && (line.party || line.fromCount || line.season) && isShort(line))
+    .reduce(
+      (sum, line) =>
+        sum + Math.max(0, (line.season?.singleMinor ?? singleMinor(line) ?? 0) - line.priceMinor),
+      0,
+    )
 }

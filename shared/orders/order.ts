@@ -51,6 +51,26 @@ export const ticketLine = place.extend({
   partyMinor: amountMinor.optional(),
   /** The price was sold only from this number of tickets on. */
   fromCount: z.number().int().min(2).optional(),
+  /** It is one date of a season ticket. `priceMinor` is its share of the package's price. */
+  season: z
+    .looseObject({
+      packageId: id,
+      name: z.string().max(80),
+      /** The same on all tickets of one person. */
+      holderId: id,
+      /** The package's own, which this date may lack. */
+      priceType: id,
+      priceName: z.string(),
+      /** How many dates the package's price was for. */
+      dates: z.number().int().min(2),
+      /** What this ticket costs alone. */
+      singleMinor: amountMinor,
+      /** One card stands for all its tickets. This is the card's valid printing. */
+      card: z.number().int().min(1).max(255).optional(),
+      /** The house has reserved it unasked, for last season's subscriber. */
+      isRenewal: z.boolean().optional(),
+    })
+    .optional(),
   /** Its production has a tax or a fee of its own. The ticket then bears these, and neither of the house's. */
   charges: z
     .looseObject({

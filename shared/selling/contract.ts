@@ -185,7 +185,10 @@ export const sellingContract = {
       }),
     )
     .output(basket.extend({ released: z.array(released).optional() }))
-    .errors({ ...cannotHold, ...refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED') }),
+    .errors({
+      ...cannotHold,
+      ...refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED', 'SEASON_REFUSED'),
+    }),
   /** The places of an event's expired reservations. They stay reserved until a till needs them. */
   overdue: reads('cashier')
     .input(z.strictObject({ eventId: id }))
@@ -201,7 +204,10 @@ export const sellingContract = {
       }),
     )
     .output(basket)
-    .errors({ ...cannotHold, ...refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED') }),
+    .errors({
+      ...cannotHold,
+      ...refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED', 'SEASON_REFUSED'),
+    }),
   /** Takes places out of a basket. Removing the last one closes the basket. */
   drop: writes('cashier')
     .input(z.strictObject({ basketId: id, places: z.array(place).min(1).max(2_000) }))

@@ -35,7 +35,7 @@ export const sellingRefusals = {
     status: 409,
     data: z.looseObject({
       name: z.string(),
-      rule: z.enum(['party', 'from']),
+      rule: z.enum(['party', 'from', 'season']),
       needs: z.number(),
       has: z.number(),
     }),

@@ -4,6 +4,7 @@ import type { TicketType } from '#shared/events/event'
 import { slugOf } from '#shared/events/event-details'
 import { seatCountOf } from '#shared/halls/plan'
 import type { Section } from '#shared/halls/venue'
+import type { Package } from '#shared/seasons/package'
 import type { Connection, Op } from '../../cluster/model'
 import { put } from '../../cluster/txn'
 import { keyspace, levels, planKey } from '../../keyspace'
@@ -34,6 +35,16 @@ export const house = {
   /** The first voucher has three uses, the second has no limit. A refund gives a use back. */
   vouchers: ['LAST-THREE', 'TENTH'],
   gifts: ['GIFT-1', 'GIFT-2'],
+  /** Any two of these standing nights. Its price does not divide. */
+  season: {
+    packageId: 'season',
+    name: 'Season',
+    currency: 'EUR',
+    eventIds: ['gala', 'matinee', 'preview', 'reading'],
+    choose: 2,
+    prices: [{ zone: 'floor', priceType: 'adult', priceName: 'Adult', priceMinor: 25_01 }],
+    isOnSale: true,
+  } satisfies Package,
   programme: { articleId: 'programme', name: 'Programme', priceMinor: 4_00, currency: 'EUR' },
 } as const
 
@@ -135,7 +146,7 @@ export async function requireShifts(connection: Connection): Promise<void> {
   })
 }
 
-/** Raises the house at least to the level of goods and deposits, and lists its programme. */
+/** Raises the house at least to the level of goods and deposits, and lists its programme and its package. */
 export async function allowGoods(connection: Connection, to: number = levels.goods): Promise<void> {
   const { level, articles } = keyspace.config
   await connection.txn({
@@ -143,6 +154,7 @@ export async function allowGoods(connection: Connection, to: number = levels.goo
     success: [
       put(level.key(), level.encode({ level: to })),
       put(articles.key(), articles.encode({ articles: [house.programme] })),
+      put(keyspace.package.key(house.season.packageId), keyspace.package.encode(house.season)),
     ],
   })
 }

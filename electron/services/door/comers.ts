@@ -1,7 +1,15 @@
 import { readTicketCode } from '#shared/codes/ticket-code'
 import type { Verdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
-import { type ListedTicket, type Paper, placeId, standIn, ticketOn } from '#shared/door/listed-order'
+import {
+  type ListedOrder,
+  type ListedTicket,
+  type Paper,
+  placeId,
+  standIn,
+  ticketOn,
+} from '#shared/door/listed-order'
+import { holderOnCard } from '#shared/seasons/card'
 import { verifyTicket } from '../codes'
 import { clockSlackMs, type DoorList } from './list'
 
@@ -44,7 +52,27 @@ export const byName =
 /** Of a scan's readings, the one with the first of these outcomes counts. */
 const telling = ['genuine', 'ask', 'revoked', 'changed', 'unknown-terminal']
 
-export function byCode(list: DoorList, readings: readonly string[]): Comers {
+/** The ticket that a subscriber's card stands for at this door: that of a performance which it serves, or else her next. */
+function ticketOnCard(
+  list: DoorList,
+  order: ListedOrder | undefined,
+  holderId: string,
+  eventId: string | undefined,
+) {
+  const served = [...list.admitting(eventId), ...list.hosting(eventId)].map(own => own.eventId)
+  const rankOf = (ticket: ListedTicket) => {
+    const at = served.indexOf(ticket.eventId)
+    if (at >= 0) return at + (ticket.gone ? served.length : 0)
+    const aheadMs = Date.parse(list.performance(ticket.eventId)?.start ?? '') - list.now()
+    return !ticket.gone && aheadMs > 0 ? 2 * served.length + aheadMs : Number.MAX_SAFE_INTEGER
+  }
+  return order?.tickets
+    .filter(({ card }) => card?.holderId === holderId)
+    .sort((one, other) => rankOf(one) - rankOf(other))[0]
+}
+
+/** @param served the performance that the door is set to */
+export function byCode(list: DoorList, readings: readonly string[], served?: string): Comers {
   const keysOf = (terminalId: string) => list.till(terminalId)?.keys ?? []
   const [best] = readings
     .flatMap(text => {
@@ -56,13 +84,19 @@ export function byCode(list: DoorList, readings: readonly string[]): Comers {
     .sort((one, other) => telling.indexOf(one.signed) - telling.indexOf(other.signed))
   if (!best) return byNumber(list, readings)
   const { code, signed } = best
-  const { orderId, eventId, areaId, slot, issue } = code
-  const paper = { eventId, areaId, slot, issue }
+  const { orderId, areaId, slot, issue } = code
+  const holderId = holderOnCard(code)
   // A new till, or one whose key was revoked, may have drawn a key since the list was made.
   const mayBeNewKey = signed !== 'revoked' && keysOf(code.terminalId).every(({ revokedAt }) => revokedAt)
 
   function comerOf(isFresh: boolean): Comer {
     const order = list.orders.get(orderId)
+    const { card } = (holderId && ticketOnCard(list, order, holderId, served)) || {}
+    // An earlier card is an earlier paper of that ticket.
+    const paper = card
+      ? { ...card.paper, issue: card.paper.issue + issue - card.issue }
+      : { eventId: code.eventId, areaId, slot, issue }
+    const { eventId } = paper
     const { ticket, flaw } = ticketOn(order, paper)
     const comer = { orderId, ticket, holds: { eventId, ticketId: ticket?.ticketId ?? placeId(paper), paper } }
     const isProven = signed === 'genuine' || (signed === 'ask' && flaw !== 'unlisted' && order?.isPaid)

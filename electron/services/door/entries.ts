@@ -118,6 +118,9 @@ export async function scanForProgram(
   wish: Omit<Wish, 'how'>,
 ): Promise<Verdict> {
   if (wish.eventId) found(list.performance(wish.eventId), 'event', wish.eventId)
-  const [verdict = { result: 'unreadable' }] = await decide({ ...wish, how: 'program' }, byCode(list, [code]))
+  const [verdict = { result: 'unreadable' }] = await decide(
+    { ...wish, how: 'program' },
+    byCode(list, [code], wish.eventId),
+  )
   return verdict
 }

@@ -84,7 +84,8 @@ export function doorRoutes(parts: DoorParts): OutpostRoutes<'door'> {
   return {
     state: (_, _user, signal) => looks.at(state, signal, { repeats: true }),
     notice: (_, _user, signal) => looks.at(notice, signal),
-    scan: (asked, user) => ask({ ...asked, how: 'scan' }, user, byCode(list, asked.readings)),
+    scan: (asked, user) =>
+      ask({ ...asked, how: 'scan' }, user, byCode(list, asked.readings, post.current()?.choice.eventId)),
     admit: (asked, user) => ask({ ...asked, how: 'name' }, user, byName(list, asked)),
     async takeBack({ scanId }, user) {
       const { by } = requireOpen()

@@ -29,13 +29,16 @@ export const orderWriter = (sources: OrderSources): Writer =>
     const cancelled = [...new Set(order.lines.map(({ eventId }) => eventId))].filter(
       eventId => sources.replica.state.houses.get(eventId)?.event?.value.status === 'cancelled',
     )
+    const renewed = isReserved && lines.find(({ season }) => season?.isRenewal)?.season
     const hasLostAll = order.lines.length > 0 && lines.length === 0
     const fate = stateOf(order).keepsPlacesAs === 'none' ? 'ended' : hasLostAll ? 'returned' : 'stands'
     return {
-      subject: text.subject(names[0] ?? 'receipt', order.number, another === undefined ? only : undefined),
+      subject: renewed
+        ? text.renewalSubject(renewed.name)
+        : text.subject(names[0] ?? 'receipt', order.number, another === undefined ? only : undefined),
       body: [
         ...cancelled.map(eventId => text.cancelled(parts.title(eventId))),
-        `${text.order[fate](order.number)} ${text.attached(names)}`,
+        `${renewed ? text.renewal(renewed.name) : text.order[fate](order.number)} ${text.attached(names)}`,
         ...parts.performances(lines),
         ...(hasValidTickets(order) && lines.length > 0 ? [text.atDoor] : []),
         ...(hasMoved && hasValidTickets(order) ? [text.moved] : []),

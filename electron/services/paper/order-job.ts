@@ -1,5 +1,6 @@
 import { newId } from '#shared/base/ids'
 import type { Order, TicketLine } from '#shared/orders/order'
+import { withOnePaperEach } from '#shared/seasons/card'
 import { instantOf } from '../../terminal/clock'
 import type { Uses } from '../../terminal/uses'
 import type { StoredJob } from './journal'
@@ -20,7 +21,12 @@ export function jobOf(
     orderId: order.orderId,
     number: order.number,
     at: instantOf(clock),
-    places: lines.map(({ eventId, areaId, slot, issue = 1 }) => ({ eventId, areaId, slot, issue })),
+    places: withOnePaperEach(lines).map(({ eventId, areaId, slot, issue = 1 }) => ({
+      eventId,
+      areaId,
+      slot,
+      issue,
+    })),
     ...(gifts.length > 0 && { gifts }),
     ...(more.receipt && { receiptNumber: lastReceipt(order)?.number }),
     ...more,

@@ -108,7 +108,7 @@ export async function createSelling(options: SellingOptions): Promise<Selling> {
   }
   const onMade = (order: Order) => {
     // Once the next customer is served, the notices from before the restart are no longer needed.
-    const isUnattended = order.guestOf !== undefined
+    const isUnattended = order.guestOf !== undefined || order.lines.some(line => line.season?.isRenewal)
     if (!isUnattended) told([...journal.untold.keys()])
     onDone({ order, ...(isUnattended && { isUnattended }) })
   }

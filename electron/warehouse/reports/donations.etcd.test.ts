@@ -59,6 +59,7 @@ it('books donations on their own account, without tax or fee, and never as ticke
 it('takes no donation until all tills know it', async () => {
   await using house = await startGoodsHouse({ isRaised: false })
   await enrolOlderTill(house.keys)
+  await expect.poll(async () => (await house.cashier.system.welcome()).isSwitchedOn).toBe(false)
   await expect(house.cashier.selling.sellGoods(alone(5_00))).rejects.toMatchObject({
     code: 'HOUSE_NOT_RAISED',
   })

@@ -47,7 +47,10 @@ export function troubleOf(failure: unknown): Trouble {
   if (isRefusal(failure, 'SOLD_OUT')) return say.soldOut(failure.data.left)
   if (isRefusal(failure, 'SIGN_IN_PAUSED')) return say.paused(Math.ceil(failure.data.retryAfterMs / 1_000))
   if (isRefusal(failure, 'PRICE_NOT_MET'))
-    return say.priceNotMet[failure.data.rule](named(failure.data.name), failure.data.needs)
+    return say.priceNotMet[failure.data.rule === 'party' ? 'party' : 'from'](
+      named(failure.data.name),
+      failure.data.needs,
+    )
   if (isRefusal(failure, 'WAITING_REFUSED')) {
     const { reason } = failure.data
     return text.waitingList.refused[reason === 'listed' || reason === 'changed' ? reason : 'closed']

@@ -35,6 +35,12 @@ export const states: Record<string, State> = {
     keys: [...hundredForTwo, 'Enter'],
     shows: ({ counterText }) => counterText.changeDue,
   },
+  'counter/keep-the-change': {
+    ...standing,
+    change: ({ answers }) => Object.assign(answers['system.welcome'].goods ?? {}, { takesDonations: true }),
+    keys: [...hundredForTwo, 'Control+d'],
+    shows: ({ basketText }) => basketText.goods.donation,
+  },
   'counter/split': { ...seated, keys: ['F10'], shows: ({ tenderText }) => tenderText.split.title },
   'counter/exchanged': {
     ...afterExchange({

@@ -3,7 +3,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Basket } from '#shared/selling/contract'
 import { createTryIds } from '../../stores/try-ids'
-import { Disconnected } from '../../transport/failures'
+import { Disconnected, mayStillOpen } from '../../transport/failures'
 import { tillText } from '../../ui/text'
 import type { Outcomes } from '../outcomes'
 import { type Notice, noticeOf } from '../rules/notices'
@@ -60,6 +60,20 @@ export function createBasketActs(options: BasketActsOptions) {
   return {
     /** Holds the picked places, for actions that need a basket. @returns the basket's id */
     hold: () => alone(held),
+    /** Adds the places that `send` takes into the basket with these ids. @returns the basket; undefined if the till is busy */
+    add: (send: (ids: { basketId: string; orderId: string }) => Promise<Basket>) =>
+      alone(async () => {
+        await held()
+        const ids = saleIds(till)
+        const picture = whenHeld(ids.basketId, () => {})
+        const added = await send(ids).catch((failure: unknown) => {
+          picture.stop()
+          if (!mayStillOpen(failure) && !basket()) till.setState({ basketId: undefined })
+          throw failure
+        })
+        await picture.shown()
+        return added
+      }),
     extend: () =>
       alone(async () => {
         const basketId = basket()?.basketId

@@ -160,12 +160,14 @@ export function createMessages(options: PlacesOptions) {
     return nearest(seat).map(near => ({ ...near, ticketType, priceType }))
   }
 
-  /** Releases these places, each with the rest of its party. */
+  /** Releases these places, each with the rest of its party or season ticket. */
   function drop(places: readonly PlaceId[]) {
     const { basketId } = till.getState()
     if (basketId === undefined || places.length === 0) return queue
     const parties = lines().flatMap(line =>
-      line.party && places.some(place => isSamePlace(place, line)) ? partyOf(lines(), line) : [],
+      (line.party || line.season) && places.some(place => isSamePlace(place, line))
+        ? partyOf(lines(), line)
+        : [],
     )
     const others = places.filter(place => !parties.some(line => isSamePlace(line, place)))
     const plain = [...others, ...new Set(parties)].map(placeOf)

@@ -184,7 +184,11 @@ function whyEnded([first]: readonly TakenPlace[]): string | undefined {
 /** The basket has too few tickets for one of its prices. */
 export function unmetNotice({ name, rule, needs, has }: UnmetPrice): Notice {
   const missing = needs - (has % needs)
-  return { tone: 'warn', what: tillText.unmet[rule](named(name), needs), next: tillText.unmet.next(missing) }
+  return {
+    tone: 'warn',
+    what: tillText.unmet[rule](named(name), needs),
+    next: rule === 'season' ? tillText.unmet.seasonAnew : tillText.unmet.next(missing),
+  }
 }
 
 /** One sentence for each reason why seats among `lines` have a restricted view. */

@@ -69,6 +69,7 @@ export const {
   updatesText,
   visitorsText,
   typingText,
+  seasonsText,
 } = laterText
 
 /** The step of a connection test that failed, what is wrong, and what to do. */

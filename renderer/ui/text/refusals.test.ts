@@ -20,6 +20,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   MAIL_CODE_PAUSED: { retryAfterMs: 60_000 },
   NO_MAIL_CODES: {},
   EMAIL_UNCONFIRMED: {},
+  SEASON_REFUSED: { reason: 'sold-out', name: 'Hamlet' },
   WAITING_REFUSED: { reason: 'listed' },
   TOO_MANY_PLACES: { of: 'basket', limit: 10 },
   ASK_AT_COUNTER: { why: 'collected', number: 'T02-000012' },

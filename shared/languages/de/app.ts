@@ -9,6 +9,7 @@ export const appText: Catalogue['appText'] = {
   screens: {
     organiser: 'Meine Veranstaltungen',
     counter: 'Verkauf',
+    seasons: 'Abonnement',
     tonight: 'Heute',
     orders: 'Aufträge',
     customers: 'Kunden',

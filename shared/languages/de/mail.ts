@@ -158,6 +158,9 @@ export const mailText: Catalogue['mailText'] = {
     },
     attached: papers => `Im Anhang finden Sie ${listOf(papers.map(paper => attached[paper]))}.`,
     tickets,
+    renewalSubject: name => `Ihre Plätze für ${name}`,
+    renewal: name =>
+      `Wir halten Ihre Plätze für ${name} frei. Zum Verlängern nennen Sie an der Kasse Ihren Namen und bezahlen.`,
     atDoor: 'Zeigen Sie die Tickets am Einlass auf dem Handy oder auf Papier. Jedes Ticket gilt einmal.',
     moved: 'Einige Ihrer Plätze haben sich geändert. Ihre bisherigen Tickets dafür bleiben gültig.',
     replaced: {

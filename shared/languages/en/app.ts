@@ -8,6 +8,7 @@ export const appText = {
   screens: {
     organiser: 'My events',
     counter: 'Counter',
+    seasons: 'Season ticket',
     tonight: 'Tonight',
     orders: 'Orders',
     customers: 'Customers',

@@ -163,6 +163,9 @@ export const mailText = {
     },
     attached: (papers: readonly Paper[]) => `Please find your ${listOf(papers)} attached.`,
     tickets,
+    renewalSubject: (name: string) => `Your seats for ${name}`,
+    renewal: (name: string) =>
+      `We are keeping your seats for ${name}. To renew, give the box office your name, and pay.`,
     atDoor: 'Show the tickets at the door, on your phone or on paper. Each ticket admits once.',
     moved: 'Some of your seats have changed. Your earlier tickets for them are still valid.',
     replaced: {

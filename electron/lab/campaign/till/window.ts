@@ -31,6 +31,7 @@ export interface Window {
     | 'events'
     | 'moves'
     | 'waiting'
+    | 'seasons'
     | 'cancelling'
   >
   /** A run with restores has none. */

@@ -11,6 +11,7 @@ import { doorEntries } from './door'
 import { hallEntries } from './halls'
 import { mapInSlices } from './in-slices'
 import { type Happening, Office, occasionAt } from './office'
+import { packageEntries } from './packages'
 import { audienceOf } from './past-sales'
 import { seededRandom } from './random'
 import { weekOfShifts } from './shifts'
@@ -77,6 +78,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
     ...shows.flatMap(showEntries),
     ...(await office.entries()),
     ...doorEntries(pastShows, office.orders.values()),
+    ...packageEntries,
     ...wishes(shows, enrolledAt),
     ...waitingList(customers, new Date(nowMs).toISOString()),
     ...customers.map(own => customerEntry(own, firstCame.get(own.username) ?? enrolledAt, random)),

@@ -173,7 +173,15 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
   const kept = new Set(hasValidTickets(order) && !order.invoice ? keptLines(order) : order.lines)
   for (const line of order.lines) {
     const { eventId, ticketType, priceType, priceMinor } = line
-    const kind = [eventId, ticketType, priceType, priceMinor, rateOn(line, order), kept.has(line)].join(' ')
+    const kind = [
+      eventId,
+      ticketType,
+      priceType,
+      priceMinor,
+      rateOn(line, order),
+      kept.has(line),
+      line.season?.packageId,
+    ].join(' ')
     kinds.set(kind, [...(kinds.get(kind) ?? []), line])
   }
   const hasSeveralRates = new Set(order.lines.map(line => rateOn(line, order))).size > 1
@@ -188,6 +196,7 @@ function itemsOf(order: Order, house: PaperHouse): Item[] {
       quantity: lines.length,
       name: named(eventName),
       detail: [
+        ...(first.season ? [named(first.season.name)] : []),
         when,
         ...(location ? [named(location)] : []),
         `${named(ticketName)}, ${named(priceName)}`,

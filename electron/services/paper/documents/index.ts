@@ -7,6 +7,7 @@ import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines, paidPricesMinor } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import type { DocumentKind } from '#shared/paper/contract'
+import { withOnePaperEach } from '#shared/seasons/card'
 import type { Connection } from '../../../cluster/model'
 import { placeIn, type Replica, withEventsNow } from '../../../replica'
 import type { Book } from '../../../terminal/book'
@@ -22,6 +23,7 @@ import { allGiftsOf, creditsOf, giftPaper } from './gift'
 import { headerPaper } from './header'
 import { locationsOf, type PaperHouse, paperHouse } from './house'
 import { refundPaper } from './refund'
+import { seasonPaper } from './season-card'
 import { receiptSignatures, type Signatures } from './signatures'
 import { type TicketPaper, testTicketPaper, ticketPaper } from './ticket'
 import { wordingOf } from './wording'
@@ -102,7 +104,13 @@ export function documentsOf(options: {
           () => true,
         )),
     )
-  const ticketOf = (order: Order, line: TicketLine, paid = paidPricesMinor(order)): TicketPaper => {
+  const ticketOf = (order: Order, line: TicketLine, paid = paidPricesMinor(order)): TicketPaper =>
+    seasonPaper(order, line, own => singleOf(order, own, paid), signer())
+  const papersOf = (order: Order, places?: readonly Place[]) => {
+    const paid = paidPricesMinor(order)
+    return withOnePaperEach(ticketsOf(order, places)).map(line => ticketOf(order, line, paid))
+  }
+  const singleOf = (order: Order, line: TicketLine, paid: readonly number[]): TicketPaper => {
     const event = replica.state.houses.get(line.eventId)?.event?.value
     return ticketPaper(order, line, {
       house: forGuest(order, paperHouse(replica.state, event?.venueId)),
@@ -130,10 +138,7 @@ export function documentsOf(options: {
     ticketsOf,
     async envelopesPdf(orders) {
       const papers = []
-      for (const order of orders) {
-        const paid = paidPricesMinor(order)
-        papers.push(await headerOf(order), ...ticketsOf(order).map(line => ticketOf(order, line, paid)))
-      }
+      for (const order of orders) papers.push(await headerOf(order), ...papersOf(order))
       return ticketsPdf(papers, true)
     },
     codedTickets(order) {
@@ -168,8 +173,7 @@ export function documentsOf(options: {
       const papers: TicketPaper[] = []
       for (const { orderId, places } of orders) {
         const order = withEventsNow(replica.state, await readOrder(connection, orderId))
-        const paid = paidPricesMinor(order)
-        papers.push(...ticketsOf(order, places).map(line => ticketOf(order, line, paid)))
+        papers.push(...papersOf(order, places))
       }
       const bytes = await ticketsPdf(papers, true)
       return { fileName: `tickets-${papers[0]?.orderNumber}-etc.pdf`, base64: bytes.toString('base64') }
@@ -177,11 +181,10 @@ export function documentsOf(options: {
     async pdf({ orderId, what, places, receipt }) {
       const order = withEventsNow(replica.state, await readOrder(connection, orderId))
       if (what === 'tickets' || what === 'sheets') {
-        const paid = paidPricesMinor(order)
         // A released reservation has no tickets, but its deposit may have become a gift card.
         const isCreditOnly = !places && !hasValidTickets(order) && creditsOf(order).length > 0
         const papers = [
-          ...(isCreditOnly ? [] : ticketsOf(order, places)).map(line => ticketOf(order, line, paid)),
+          ...(isCreditOnly ? [] : papersOf(order, places)),
           ...(places ? [] : allGiftsOf(order).map(position => giftOf(order, position))),
         ]
         if (papers.length > 0) {

@@ -39,6 +39,8 @@ export interface TicketPaper {
   priceName: string
   price: string
   orderNumber: string
+  /** It is a season card: `time` says how many dates it has. */
+  isCard?: true
   /** 1 for the first paper. Above that the paper says that it is a reprint. */
   issue: number
   /** What the QR code says, signed. A blank ticket's is empty, and is not drawn. */
@@ -157,4 +159,10 @@ export function testTicketPaper(ofBooks: PaperHouse, now: string): TicketPaper {
     issue: 1,
     code: testTicketCode,
   }
+}
+
+/** The last line of a ticket. */
+export function footOf({ house, isCard }: TicketPaper): string {
+  const { text } = wordingOf(house)
+  return house.note ?? (isCard ? text.admitsEachDate : text.admitsOne)
 }

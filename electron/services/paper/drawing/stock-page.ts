@@ -1,6 +1,7 @@
 import { noRow } from '#shared/halls/place-label'
 import type { GiftPaper } from '../documents/gift'
 import type { TicketPaper } from '../documents/ticket'
+import { footOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import { isGift } from './drawings'
 import { drawMark } from './mark'
@@ -59,7 +60,7 @@ function drawTicket(pen: Pen, paper: TicketPaper, { width, codeX }: Room): void 
   write(pen, paper.warning ?? '', margin, 105, width, { size: 7, weight: 700 })
   const paid = write(pen, paper.price, margin, 117, width, { size: 9, weight: 700, align: 'right' })
   write(pen, `${paper.ticketName}, ${paper.priceName}`, margin, 117, width - paid - 8, { size: 9 })
-  write(pen, paper.house.note ?? text.admitsOne, margin, 127.5, width, { size: 6.5 })
+  write(pen, footOf(paper), margin, 127.5, width, { size: 6.5 })
   write(pen, paper.awayAddress, margin, 136, width, { size: 6.5, weight: 700 })
 
   const under = { size: 8, weight: 700, align: 'center' } as const

@@ -1,6 +1,7 @@
 import { noRow } from '#shared/halls/place-label'
 import type { GiftPaper } from '../documents/gift'
 import type { TicketPaper } from '../documents/ticket'
+import { footOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import type { Sheet } from './canvas'
 import { ink, type Pen } from './pen'
@@ -90,7 +91,7 @@ function inkOn(color: string): string {
 
 const label = { size: 7.5, weight: 600 as const, color: ink.faint, spacing: 0.5 }
 
-function drawHead(pen: Pen, { eventName, byline, date, time, doors, house }: TicketPaper): void {
+function drawHead(pen: Pen, { eventName, byline, date, time, doors, house, isCard }: TicketPaper): void {
   const { text, forDoor } = wordingOf(house)
   const width = stub - left - 20
   if (byline) pen.line(byline, left, 29, width, { size: 10, weight: 600, color: ink.soft })
@@ -102,7 +103,7 @@ function drawHead(pen: Pen, { eventName, byline, date, time, doors, house }: Tic
   const facts = [
     // As wide as a Wednesday in September.
     { name: forDoor('date'), value: date, x: left, width: 226 },
-    { name: text.starts, value: time, x: left + 238, width: 48 },
+    { name: isCard ? text.validFor : text.starts, value: time, x: left + 238, width: 48 },
     ...(doors ? [{ name: text.doorsOpen, value: doors, x: left + 300, width: 48 }] : []),
   ]
   for (const { name, value, x, width: room } of facts) {
@@ -152,15 +153,15 @@ function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, house 
   }
 }
 
-function drawFoot(pen: Pen, { house, ticketName, priceName, price }: TicketPaper): void {
-  const { text } = wordingOf(house)
+function drawFoot(pen: Pen, paper: TicketPaper): void {
+  const { house, ticketName, priceName, price } = paper
   const width = stub - left - 20
   const paid = pen.measure(price, { size: 11, weight: 700 })
   pen.line(`${ticketName}, ${priceName}`, left, 244, width - paid - 16, { size: 11, weight: 500 })
   pen.line(price, left, 244, width, { size: 11, weight: 700, align: 'right' })
   const where = [house.name, ...(house.address ? [house.address] : [])].join(', ')
   pen.line(where, left, 258, width, { size: 8, weight: 500, color: ink.soft })
-  pen.line(house.note ?? text.admitsOne, left, 269, width, { size: 7.5, color: ink.faint })
+  pen.line(footOf(paper), left, 269, width, { size: 7.5, color: ink.faint })
 }
 
 function drawStub(pen: Pen, paper: TicketPaper): void {

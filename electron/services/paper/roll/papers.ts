@@ -3,6 +3,7 @@ import type { BillPaper } from '../documents/bill'
 import type { GiftPaper } from '../documents/gift'
 import type { PaperHouse } from '../documents/house'
 import type { TicketPaper } from '../documents/ticket'
+import { footOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import type { Printable } from '../printable'
 import { rollDrawerPaper, rollLine } from './drawer'
@@ -73,7 +74,7 @@ async function rollTicket(roll: Roll, paper: TicketPaper): Promise<void> {
   await roll.pair(paper.orderNumber, text.issueOf(issue))
   roll.rule()
   if (house.address) await roll.text(house.address, { align: 'center' }, 2)
-  await roll.text(house.note ?? text.admitsOne, { align: 'center' }, 3)
+  await roll.text(footOf(paper), { align: 'center' }, 3)
 }
 
 /** The largest size at which row and seat each fit half the width. A seat is never shortened. */

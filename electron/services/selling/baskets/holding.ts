@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { withPartyShares } from '#shared/events/price-terms'
-import type { Place } from '#shared/orders/order'
+import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { Wanted } from '#shared/selling/contract'
 import { placeLost } from '#shared/selling/rivals'
@@ -29,6 +29,8 @@ export interface HoldInput {
   orderId: string
   wanted: Wanted[]
   instead?: Place[] | 'all' | undefined
+  /** Makes the tickets, which come in the order of `wanted`, those of a package. Their sale need not have opened. */
+  asPackage?(lines: readonly TicketLine[]): TicketLine[]
 }
 
 export interface RetypeInput {
@@ -72,9 +74,10 @@ export function createHolding(options: HoldingOptions): Holding {
 
   /** One try. @returns whether the places are held; if not, a retry may succeed. */
   const tryHold = async (basket: OpenBasket, wish: Wish, avoid: Place[]): Promise<boolean> => {
-    const { wanted, instead: named = [] } = wish
+    const { wanted, instead: named = [], asPackage } = wish
     const before = basket.stored.lines
     const instead = before.filter(line => named === 'all' || named.some(place => isSamePlace(place, line)))
+    if (instead.some(line => line.season)) throw new Refusal('SEASON_REFUSED', { reason: 'whole' })
     const already = before.filter(line => !instead.includes(line))
     const choice = chooseAfterWaiting(options, wanted, {
       nowMs: houseClockMs(replica.state.presences, clock.now()),
@@ -83,6 +86,7 @@ export function createHolding(options: HoldingOptions): Holding {
       already,
       random,
       few: spread.few,
+      isEarly: asPackage !== undefined,
     })
     const { alternatives, needs, ticketTypes, currency } = choice
     if (already.length > 0 && currency !== basket.stored.currency) throw new Refusal('ONE_CURRENCY', {})
@@ -97,6 +101,7 @@ export function createHolding(options: HoldingOptions): Holding {
       needs,
       ticketTypes,
       leaseId,
+      priced: asPackage,
     })
     const { result, unanswered } = await baskets.send(basket, step.txn)
     const held = step.held(result)
@@ -239,7 +244,7 @@ async function makeHarmless({ baskets }: HoldingOptions, basket: OpenBasket) {
   throw new Refusal('OUTCOME_UNKNOWN', {})
 }
 
-type Wish = Pick<HoldInput, 'wanted' | 'instead'>
+type Wish = Pick<HoldInput, 'wanted' | 'instead' | 'asPackage'>
 
 const placeOf = ({ eventId, areaId, slot }: Place) => ({ eventId, areaId, slot })
 

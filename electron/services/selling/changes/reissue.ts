@@ -2,6 +2,8 @@ import { isAction } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
 import { coded } from '#shared/languages/coded'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import { seasonTicketOf } from '#shared/seasons/card'
 import { claimKey } from '../../../keyspace'
 import { requireKept, requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
@@ -46,6 +48,12 @@ export function withNewPaper(order: Order, lines: readonly TicketLine[]): Ticket
   return lines.map(line => (mayBeOut(line) ? { ...line, issue } : line))
 }
 
+const printedAgain = ({ season, ...line }: TicketLine): TicketLine => ({
+  ...line,
+  issue: (line.issue ?? 1) + 1,
+  ...(season && { season: season.card ? { ...season, card: season.card + 1 } : season }),
+})
+
 /**
  * Tickets that are printed again: the door takes their highest issue only, so whoever finds the first paper does not
  * get in with it. The first issue is 1 and is not written.
@@ -54,10 +62,11 @@ export function reissuePlan({ places }: { places: readonly Place[] }): PlanStep 
   return order => {
     requireStatus(order, 'sold')
     const again = new Set(requireKept(order, places))
-    const lines = order.lines.map(line =>
-      again.has(line) ? { ...line, issue: (line.issue ?? 1) + 1 } : line,
-    )
-    if (lines.some(({ issue = 1 }) => issue > lastIssue))
+    // A card is the paper of all its tickets.
+    for (const line of [...again])
+      if (line.season?.card) for (const own of seasonTicketOf(keptLines(order), line)) again.add(own)
+    const lines = order.lines.map(line => (again.has(line) ? printedAgain(line) : line))
+    if (lines.some(({ issue = 1, season }) => Math.max(issue, season?.card ?? 1) > lastIssue))
       throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.reprintsOf(order.number), limit: lastIssue })
     const issues = lines.filter((_, n) => lines[n] !== order.lines[n]).map(({ issue }) => issue)
     return { order: { ...order, lines }, action: 'reprint', detail: { tickets: again.size, issues } }

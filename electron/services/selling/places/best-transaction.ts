@@ -132,6 +132,8 @@ export function holdOneOf(
     already: readonly TicketLine[]
     instead: readonly TicketLine[]
     leaseId: string
+    /** Gives the new tickets other prices than their own. */
+    priced?: ((lines: readonly TicketLine[]) => TicketLine[]) | undefined
   },
 ): HoldOneOf {
   const { already, instead, alternatives, needs, ticketTypes, basketRevision, leaseId } = step
@@ -140,7 +142,7 @@ export function holdOneOf(
   const claimText = claimTextsOf({ state: 'hold', terminalId, basketId, sellerName })
   const basketWith = (lines: readonly TicketLine[]): StoredBasket => ({
     ...step.basket,
-    lines: withPartyShares(arranged(already, instead, lines)),
+    lines: withPartyShares(arranged(already, instead, step.priced?.(lines) ?? lines)),
   })
   const { txn, asked, taken } = oneOf({
     alternatives,

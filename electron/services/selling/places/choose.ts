@@ -49,6 +49,7 @@ export interface Choice {
  * compares every ticket type and every slot.
  * @param taken places not to draw, beside those the replica knows to be taken
  * @param own places that may be drawn although they are taken: the caller holds them
+ * @param isEarly a sale that has not opened yet is no obstacle
  * @param few from how many of the best groups one is drawn (8)
  * @throws Refusal `NOT_FOUND`, `NOT_ON_SALE`, `SOLD_OUT`, `LIMIT_EXCEEDED`, `ONE_CURRENCY`, and `SEAT_TAKEN` for a place
  * that is requested twice or together with its rival
@@ -63,6 +64,7 @@ export function choose(
     already: readonly TicketLine[]
     random: () => number
     few?: number
+    isEarly?: boolean
   },
 ): Choice {
   const lines: TicketLine[] = []
@@ -76,7 +78,7 @@ export function choose(
   for (const want of [...wanted].sort((a, b) => Number(a.pick === 'best') - Number(b.pick === 'best'))) {
     const { house, event, type } = find(state, want)
     const reason = whyNotOnSale(event, type.value, options.nowMs, venueOf(state)?.timeZone)
-    if (reason)
+    if (reason && !(options.isEarly && reason === 'not-yet'))
       throw new Refusal('NOT_ON_SALE', {
         name: `${event.name}, ${type.value.name}`,
         start: event.start,

@@ -117,6 +117,7 @@ function TicketRow({
   const { areaName, placeLabel, ticketName, priceName, priceMinor } = line
   const title = placeLabel === areaName ? ticketName : placeLabel
   const about = [
+    line.season && named(line.season.name),
     named(areaName),
     line.door && ordersText.door(line.door),
     onPaper ? ordersText.onPaper(placeWords(onPaper)) : title !== ticketName && named(ticketName),

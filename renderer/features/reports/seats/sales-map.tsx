@@ -21,6 +21,8 @@ export interface SalesMapProps {
   describe: (index: number) => SeatWords
   /** A seat was clicked, or Enter was pressed on it. */
   onOpen?: (index: number) => void
+  /** Tells a screen reader what the keys do. */
+  keys?: string
 }
 
 /** The pointer picks the nearest seat within this distance: in pitches, or in pixels when seats are small. */
@@ -28,7 +30,14 @@ const reach = { pitches: 0.62, pixels: 5 }
 const nothing = () => {}
 
 /** A read-only seat map: the pointer and the arrow keys show a seat's details. */
-export function SalesMap({ plan, grid, drawing, describe, onOpen }: SalesMapProps) {
+export function SalesMap({
+  plan,
+  grid,
+  drawing,
+  describe,
+  onOpen,
+  keys = reportsText.seats.keys,
+}: SalesMapProps) {
   const layOut = useCallback((own: Size) => ({ camera: wholeHouse(plan, own) }), [plan])
   const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, layOut })
   const [hovered, setHovered] = useState<number>()
@@ -74,7 +83,7 @@ export function SalesMap({ plan, grid, drawing, describe, onOpen }: SalesMapProp
         role="listbox"
         tabIndex={0}
         aria-label={placeText.row(named(areaOf(plan, cursor).name), row.label)}
-        aria-description={reportsText.seats.keys}
+        aria-description={keys}
         aria-activedescendant={seatOptionId(cursor)}
         onKeyDown={onKeyDown}
         onFocus={() => setWalking(true)}

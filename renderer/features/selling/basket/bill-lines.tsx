@@ -140,9 +140,9 @@ function useListedMinor(kind: Parameters<typeof listedPrice>[0]): number | undef
   )
 }
 
-/** Why a repriced ticket differs from its list price. */
+/** Why a ticket differs from its list price: it was repriced, or is a date of a package. */
 function whyRepriced(line: TicketLine | undefined, currency: string): string | undefined {
-  if (!line?.repriced) return undefined
+  if (!line?.repriced) return line?.season && named(line.season.name)
   const { listedMinor, reason } = line.repriced
   const { why, whyReduced } = basketText.price
   return line.priceMinor === 0 ? why(reason) : whyReduced(formatMoney(listedMinor, currency), reason)

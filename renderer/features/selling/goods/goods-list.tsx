@@ -1,10 +1,12 @@
 import { type ReactNode, useState } from 'react'
+import { navigate } from 'wouter/use-hash-location'
 import type { GoodsOnSale } from '#shared/codes/goods-contract'
 import { useTerminal } from '../../../stores/terminal'
 import { useBasketTool } from '../../../till/basket-tool'
 import { useBill } from '../../../till/page-till'
 import { Button } from '../../../ui/button'
 import { Kbd } from '../../../ui/kbd'
+import { seasonTicketPath } from '../../../ui/paths'
 import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { closeTool, toggleTool } from '../basket/basket-tool'
@@ -61,6 +63,16 @@ function Choice({ onSale, onGift }: { onSale: GoodsOnSale | undefined; onGift():
               onPress={() => toggleTool('donation')}
             />
           )}
+          {onSale.takesDonations && (
+            <Offer
+              keyName={keyOf('season')}
+              name={`${counterText.commands.season}…`}
+              onPress={() => {
+                closeTool()
+                navigate(seasonTicketPath)
+              }}
+            />
+          )}
           {articles.map(({ articleId, name, priceMinor, currency }, n) => (
             <Offer key={articleId} keyName={digits[n]} name={named(name)} onPress={() => add(n)}>
               {formatMoney(priceMinor, currency)}
@@ -82,7 +94,7 @@ function Offer(props: { keyName: string | undefined; name: string; children?: Re
         type="button"
         aria-keyshortcuts={keyName}
         onClick={onPress}
-        className="grid h-11 w-full grid-cols-[--spacing(11)_minmax(0,1fr)_auto] items-center gap-x-2 px-4 text-left text-label hover:bg-hover focus-visible:-outline-offset-2"
+        className="grid h-11 w-full grid-cols-[--spacing(12)_minmax(0,1fr)_auto] items-center gap-x-2 px-4 text-left text-label hover:bg-hover focus-visible:-outline-offset-2"
       >
         <span>{keyName && <Kbd>{keyName}</Kbd>}</span>
         <span className="truncate">{name}</span>

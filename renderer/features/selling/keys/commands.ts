@@ -8,7 +8,7 @@ import { canBeUndone } from '../../../till/payment/sale'
 import { billOf } from '../../../till/rules/bill'
 import { keysBeyond } from '../../../till/rules/offers'
 import { toggleOverlay } from '../../../ui/overlay'
-import { counterPath, orderPath } from '../../../ui/paths'
+import { counterPath, orderPath, seasonTicketPath } from '../../../ui/paths'
 import { noteIgnoredKey } from '../../../ui/stray-enter'
 import { counterText } from '../../../ui/text'
 import {
@@ -77,6 +77,7 @@ const acts: Record<CommandName, (given: Command) => void> = {
   buyer: () => toggleTool('buyer'),
   goods: () => toggleTool('goods'),
   donation: keepChange,
+  season: () => navigate(seasonTicketPath),
   takeGoodsAway: () => takeGoodsAway(),
   voucher: () => toggleTool('voucher'),
   reprice: () => toggleTool('price'),

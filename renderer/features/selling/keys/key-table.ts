@@ -91,6 +91,7 @@ export const keyTable = [
   row('buyer', 'basket', ['Alt+U'], ['selling', 'noExchange', 'answer'], { inPalette }),
   row('goods', 'basket', ['Alt+A'], ['selling', 'noExchange', 'answer'], { inPalette }),
   row('donation', 'basket', ['Ctrl+D'], ['selling', 'noExchange', 'noParts', 'answer'], { inPalette }),
+  row('season', 'basket', ['Ctrl+S'], ['selling', 'noTraining', 'noExchange', 'noParts', 'answer']),
   row('takeGoodsAway', 'basket', ['Shift+Backspace'], ['selling', 'goods']),
   row('voucher', 'basket', ['Alt+V'], ofSale, { inPalette }),
   row('reprice', 'basket', ['Alt+P'], ['selling', 'tickets', 'answer'], { inPalette }),

@@ -20,7 +20,7 @@ const PriceMenu = loadedLater(
 export function PricePicker({ seat, disabled }: { seat: TicketLine; disabled: boolean }) {
   const { prices, currency } = usePrices(seat)
   const isOpen = useTill(state => state.sale.step === 'open')
-  if (prices.length < 2 || !isOpen)
+  if (prices.length < 2 || !isOpen || seat.season)
     return <span className="text-ink-soft text-meta">{named(seat.priceName)}</span>
   return <PriceMenu {...{ seat, prices, currency, disabled }} />
 }

@@ -106,7 +106,7 @@ export const actsText = {
   feesKept: (minor, currency) => `Gebühren von ${formatMoney(minor, currency)} werden einbehalten.`,
   asPaid: 'Wie bezahlt',
   termsBroken: (minor, currency) =>
-    `Für den Gruppen- oder Familienpreis bleiben zu wenige. Zu Einzelpreisen kosten sie ${formatMoney(minor, currency)} mehr; das wird von der Erstattung abgezogen.`,
+    `Für den Gruppen-, Familien- oder Abopreis bleiben zu wenige. Zu Einzelpreisen kosten sie ${formatMoney(minor, currency)} mehr; das wird von der Erstattung abgezogen.`,
   whole: {
     notOnlyChosen: 'Das beendet den ganzen Auftrag, nicht nur das Gewählte.',
     fewer: 'Nur für die gewählten Tickets: Weniger Tickets (Entf).',

@@ -17,6 +17,8 @@ export const paperText: Catalogue['paperText'] = {
   issue: 'Ausgabe',
   reprint: 'NACHDRUCK',
   issueOf: issue => `Ausgabe ${issue}`,
+  admitsEachDate: 'Gilt an jedem Termin für eine Person. Code nicht weitergeben.',
+  validFor: 'Gilt für',
   admitsOne: 'Gilt einmal für eine Person. Code nicht weitergeben.',
   receipt: 'Beleg',
   invoice: 'Rechnung',

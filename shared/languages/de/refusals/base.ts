@@ -41,6 +41,7 @@ const nouns: Record<Thing, string> = {
   venue: 'Spielstätte',
   voucher: 'Gutschein',
   zone: 'Zone',
+  package: 'Abo',
 }
 
 export const callSentences: Sentences<typeof callRefusals> = {

@@ -13,6 +13,7 @@ import { hallSentences } from './halls'
 import { orderSentences } from './orders'
 import { paperSentences } from './paper'
 import { reportSentences } from './reports'
+import { seasonSentences } from './seasons'
 import { sellingSentences } from './selling'
 import { accessSentences } from './users'
 import { waitingSentences } from './waiting'
@@ -34,4 +35,5 @@ export const refusalText: Sentences<typeof refusals> = {
   ...reportSentences,
   ...sellingSentences,
   ...waitingSentences,
+  ...seasonSentences,
 }

@@ -45,7 +45,7 @@ export const sellingSentences: Sentences<typeof sellingRefusals> = {
     says(
       rule === 'party'
         ? `${name} ist ein Preis für ${needs} Personen; im Warenkorb sind ${has}.`
-        : `${name} gilt ab ${needs} Tickets; im Warenkorb sind ${has}.`,
+        : `${name} gilt ${rule === 'season' ? 'für' : 'ab'} ${needs} Tickets; im Warenkorb sind ${has}.`,
       'Es wurde nichts verkauft. Fügen Sie Tickets hinzu, oder wählen Sie einen anderen Preis.',
     ),
   ARTICLE_CHANGED: ({ name }) =>

@@ -144,6 +144,7 @@ export const counterText: Catalogue['counterText'] = {
     extend: 'Zeit des Warenkorbs verlängern',
     goods: 'Artikel oder Geschenkkarte',
     donation: 'Spende, oder das Rückgeld spenden',
+    season: 'Abonnement',
     takeGoodsAway: 'Ein Artikel oder eine Geschenkkarte weniger',
     voucher: 'Rabatt- oder Gutscheincode',
     reprice: 'Anderer Preis oder Freikarte, mit Grund',

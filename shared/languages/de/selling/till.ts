@@ -21,6 +21,8 @@ export const tillText: Catalogue['tillText'] = {
   tellCustomer: 'Weisen Sie vor dem Verkauf darauf hin.',
   unmet: {
     party: (priceName, n) => `${priceName} ist ein Preis für ${count(n)} Personen.`,
+    season: (name, n) => `${name} ist ein Preis für ${count(n)} Termine.`,
+    seasonAnew: 'Nehmen Sie seine Tickets aus dem Warenkorb, und wählen Sie es neu.',
     from: (priceName, n) => `${priceName} gilt ab ${tickets(n)}.`,
     next: missing => `Nehmen Sie noch ${count(missing)} dazu, oder wählen Sie einen anderen Preis.`,
   },

@@ -17,6 +17,7 @@ export const manageText: Catalogue['manageText'] = {
     lists: 'Arten und Orte',
     vouchers: 'Gutscheine',
     gifts: 'Geschenkkarten',
+    packages: 'Abos',
     articles: 'Waren',
     pin: 'Ihre PIN',
   },

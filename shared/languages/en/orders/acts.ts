@@ -106,7 +106,7 @@ export const actsText = {
   feesKept: (minor: number, currency: string) => `Fees of ${formatMoney(minor, currency)} are kept.`,
   asPaid: 'As it was paid',
   termsBroken: (minor: number, currency: string) =>
-    `Too few are left for the group or family price. At single prices they cost ${formatMoney(minor, currency)} more, which is taken off the refund.`,
+    `Too few are left for the price of the group, family or package. At single prices they cost ${formatMoney(minor, currency)} more, which is taken off the refund.`,
   /** For acts that end the whole order. */
   whole: {
     notOnlyChosen: 'This ends the whole order, not only what is chosen.',

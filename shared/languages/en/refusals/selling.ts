@@ -54,7 +54,7 @@ export const sellingSentences: Sentences<typeof sellingRefusals> = {
     what:
       rule === 'party'
         ? `${name} is one price for ${needs} people, and the basket has ${has}.`
-        : `${name} begins at ${needs} tickets, and the basket has ${has}.`,
+        : `${name} ${rule === 'season' ? 'is one price for' : 'begins at'} ${needs} tickets, and the basket has ${has}.`,
     next: 'Nothing was sold. Add tickets, or choose another price.',
   }),
   ARTICLE_CHANGED: ({ name }) => ({

@@ -157,6 +157,7 @@ export const counterText = {
     extend: 'Give the basket its full time again',
     goods: 'Article or gift card',
     donation: 'Donation, or keep the change',
+    season: 'Season ticket',
     takeGoodsAway: 'One article or gift card less',
     voucher: 'Discount or voucher code',
     reprice: 'Another price, or free, with a reason',

@@ -22,6 +22,8 @@ export const tillText = {
   /** Too few tickets for a price. */
   unmet: {
     party: (priceName: string, n: number) => `${priceName} is one price for ${count(n)} people.`,
+    season: (name: string, n: number) => `${name} is one price for ${count(n)} dates.`,
+    seasonAnew: 'Take its tickets out of the basket, and choose it again.',
     from: (priceName: string, n: number) => `${priceName} begins at ${tickets(n)}.`,
     next: (missing: number) => `Add ${count(missing)} more, or choose another price.`,
   },

@@ -17,6 +17,7 @@ export const manageText = {
     lists: 'Types and locations',
     vouchers: 'Vouchers',
     gifts: 'Gift cards',
+    packages: 'Packages',
     articles: 'Merchandise',
     pin: 'Your PIN',
   },

@@ -151,10 +151,11 @@ export function openBasket(
   { terminal, recorder }: Window,
   operation: string,
   ids: { basketId: string; orderId: string },
-  wanted: Wanted[],
+  wanted: Wanted[] | (() => Promise<Pick<Held, 'lines'>>),
 ): Promise<Told<Pick<Held, 'lines'>>> {
   return recorder.attempt(operation, { does: 'open-basket', basketId: ids.basketId }, async () => {
     try {
+      if (typeof wanted === 'function') return await wanted()
       return (await terminal.selling.hold(terminal.seller, { ...ids, wanted })).stored
     } catch (error) {
       const { baskets } = await tillNow(terminal)

@@ -16,14 +16,13 @@ import { change } from './steps'
 export const isRaised = ({ terminal }: Window) => houseLevel(terminal.replica.state) >= levels.goods
 
 /** One or two programmes, new gift cards or donations. */
-function someGoods({ random, terminal }: Window): WantedPiece[] {
+function someGoods({ random }: Window): WantedPiece[] {
   const { articleId, priceMinor } = house.programme
-  const takesDonations = houseLevel(terminal.replica.state) >= levels.changes
   return Array.from({ length: 1 + random.below(2) }, () =>
     random.pick<WantedPiece>([
       { kind: 'article', articleId, priceMinor },
       { kind: 'gift', code: newId(), priceMinor: 25_00 },
-      ...(takesDonations ? [{ kind: 'donation' as const, priceMinor: 3_33 }] : []),
+      { kind: 'donation', priceMinor: 3_33 },
     ]),
   )
 }

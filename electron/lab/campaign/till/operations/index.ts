@@ -13,6 +13,7 @@ import { orderOperations } from './orders'
 import { otherDateOperations } from './other-dates'
 import { planOperations } from './plans'
 import { saleOperations } from './sales'
+import { seasonOperations } from './seasons'
 import { waitingOperations } from './waiting'
 
 /** Everything that is done at the windows of a campaign. */
@@ -32,4 +33,5 @@ export const operations: readonly Operation[] = [
   ...otherDateOperations,
   ...drawerOperations,
   ...goodsOperations,
+  ...seasonOperations,
 ]

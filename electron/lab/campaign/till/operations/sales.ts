@@ -132,7 +132,7 @@ export async function sellAtOnce(window: Window, wanted: Wanted[]): Promise<void
   await sell()
 }
 
-function commit(window: Window, basket: Held): Promise<void> {
+export function commit(window: Window, basket: Held): Promise<void> {
   const payments = cash(ticketsMinor(basket.lines))
   return order(window, basket, 'commit', (seller, from) =>
     window.terminal.selling.commit(seller, { ...from, payments }),

@@ -1,0 +1,98 @@
+import { newId } from '#shared/base/ids'
+import { countKeys } from '../drivers/counted-keys'
+import { secondLine } from '../drivers/second-line'
+import { expect, test } from '../fixtures'
+import { journey } from '../hosts'
+import { openCounter } from '../pages/counter-page'
+import { demoPassword } from '../pages/sign-in-page'
+
+const eventIds = [
+  'kestrel-singers',
+  'salt-road-1',
+  'salt-road-2',
+  'ferry',
+  'darragh-quintet',
+  'harbour-sinfonia',
+]
+const prices = [{ zone: 'Zone D', priceType: 'adult', priceName: 'Adult', priceMinor: 100_01 }]
+
+test(
+  'a cashier sells six dates to two people in at most ten keys, and keeps the change',
+  journey,
+  async ({ startTill }) => {
+    const till = await startTill({ demo: true, nodes: 1 })
+    const counter = await openCounter(till)
+    const { page, basket, lastSale } = counter
+    const { terminal, close } = await secondLine(till, page)
+    await terminal.session.signIn({ username: 'aoife', password: demoPassword.manager })
+    const wanted = { name: 'Six', currency: 'EUR', eventIds, prices, isOnSale: true }
+    await terminal.seasons.set({ operationId: newId(), packageId: 'six', wanted })
+
+    const hand = countKeys(page)
+    await hand.press('Control+s')
+    await expect(page.getByRole('button', { name: /Six/ })).toBeVisible()
+    await hand.press('3', 'F1', 'F1', 'Enter')
+    await expect(basket.getByRole('combobox')).toBeFocused()
+    await page.keyboard.type('Maura Cotter')
+    await expect(page.getByRole('option', { name: /Maura Cotter/ }).first()).toBeVisible()
+    await hand.press('Enter')
+    await counter.expectTotal('€200.02')
+    await hand.press('Enter')
+    const number = await counter.orderNumber()
+    process.stdout.write(`a package of six dates for two people: ${hand.pressed} of at most 10\n`)
+    expect(hand.pressed).toBeLessThanOrEqual(10)
+    expect(await terminal.seasons.subscribers({ packageId: 'six' })).toMatchObject({
+      subscribers: [{ name: 'Maura Cotter', state: 'new' }],
+      figures: { sold: 2, salesMinor: 200_02 },
+    })
+    await close()
+
+    await counter.openEvent('Night Freight')
+    await hand.press('F1', ...'20', 'Control+d')
+    await expect(basket).toContainText(/Donation.*€4.00/)
+    await hand.press('Enter')
+    await counter.orderNumber(number)
+    await expect(lastSale).toContainText('paid €20')
+  },
+)
+
+test('a manager makes next season’s package and renews, and a cashier takes the money by the name', async ({
+  startTill,
+}) => {
+  const till = await startTill({ demo: true, nodes: 1 })
+  const { page } = await openCounter(till, 'manager')
+  const { terminal, close } = await secondLine(till, page)
+  await terminal.session.signIn({ username: 'aoife', password: demoPassword.manager })
+  const [old, next] = [eventIds.slice(0, 2), ['Ferry', 'Darragh']]
+  const wanted = { name: 'Old', currency: 'EUR', eventIds: old, prices, isOnSale: true }
+  await terminal.seasons.set({ operationId: newId(), packageId: 'old', wanted })
+  const sale = { basketId: newId(), orderId: newId() }
+  const wish = { packageId: 'old', eventIds: old, priceTypes: ['adult'], isOnCard: true }
+  const { totalMinor: amountMinor } = await terminal.seasons.hold({ ...sale, ...wish })
+  const payments = [{ method: 'cash' as const, amountMinor, tenderedMinor: amountMinor }]
+  await terminal.selling.commit({ ...sale, buyer: 'maura', payments })
+  await close()
+
+  await page.getByRole('link', { name: 'Manage' }).click()
+  await page.getByRole('link', { name: 'Packages' }).click()
+  await page.getByRole('button', { name: 'New package' }).click()
+  await page.getByLabel('Name', { exact: true }).fill('Next')
+  await page.getByLabel('Last season’s package').selectOption({ label: 'Old' })
+  for (const name of next) await page.getByRole('checkbox', { name }).check()
+  await page.getByLabel('Zone D, Adult').fill('30')
+  await page.getByRole('button', { name: 'Save' }).click()
+  await page.getByLabel('Deadline').fill('tomorrow')
+  await page.getByRole('button', { name: 'Reserve the seats' }).click()
+  await page.getByRole('button', { name: 'Reserve and write' }).click()
+  await expect(page.getByText('1 season ticket reserved for 1 subscriber.')).toBeVisible()
+  const subscribers = page.getByRole('table', { name: 'Subscribers' })
+  await expect(subscribers).toContainText(/Maura Cotter.*Not paid yet/)
+
+  await subscribers.getByRole('link', { name: 'Maura Cotter' }).click()
+  await page.getByRole('button', { name: /^Take payment/ }).click()
+  await expect(page.getByRole('button', { name: /^Cash/ }).first()).toBeVisible()
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: /^Refund/ })).toBeVisible()
+  await page.goBack()
+  await expect(subscribers).toContainText(/Maura Cotter.*Renewed/)
+})

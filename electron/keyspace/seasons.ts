@@ -1,0 +1,13 @@
+import { seasonPackage } from '#shared/seasons/package'
+import { aggregate } from './aggregate'
+
+/** Performances that are sold together. Its subscribers are in the orders, whose tickets name it. */
+export const packages = aggregate('package', ['packageId'], seasonPackage, {
+  kept: true,
+  person: 'nobody',
+  secrets: [],
+  repeats: ['packageId'],
+  training: 'all',
+  comesBack: 'newest',
+  since: '0.11.0',
+})

@@ -1,0 +1,35 @@
+import { house } from '../../house'
+import { newIds } from '../window'
+import { openBasket } from './baskets'
+import { isRaised } from './goods'
+import type { Operation } from './operation'
+import { commit } from './sales'
+
+const { packageId, eventIds, choose } = house.season
+
+/** Season tickets. Once they are sold, the other operations exchange, refund and scan their dates. */
+export const seasonOperations: readonly Operation[] = [
+  {
+    name: 'sell a season ticket',
+    weight: 2,
+    can: isRaised,
+    async run(window) {
+      const { terminal, random } = window
+      const ids = newIds()
+      const wish = {
+        packageId,
+        eventIds: random.shuffled(eventIds).slice(0, choose),
+        zone: house.floor.ticketType,
+        priceTypes: Array(1 + random.below(2)).fill('adult'),
+        isOnCard: false,
+      }
+      const told = await openBasket(window, 'hold a season ticket', ids, () =>
+        terminal.seasons.hold(terminal.seller, { ...ids, ...wish }),
+      )
+      if (told.outcome !== 'ok') return
+      const basket = { ...ids, lines: told.value.lines }
+      window.held.push(basket)
+      await commit(window, basket)
+    },
+  },
+]

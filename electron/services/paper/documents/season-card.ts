@@ -1,0 +1,53 @@
+import { catalogues } from '#shared/languages/all'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { keptLines, paidPricesMinor } from '#shared/orders/order-rules'
+import { sum } from '#shared/orders/worth'
+import { cardCode, seasonTicketOf, seatName, usualSeatOf } from '#shared/seasons/card'
+import type { Signer } from '../../codes'
+import type { TicketPaper } from './ticket'
+import { wordingOf } from './wording'
+
+/**
+ * The paper of a season ticket's date. A single ticket names its package. A card shows all its dates and the usual seat.
+ * @param paperOf gives the paper of any of the order's tickets
+ */
+export function seasonPaper(
+  order: Order,
+  line: TicketLine,
+  paperOf: (line: TicketLine) => TicketPaper,
+  signer: Signer,
+): TicketPaper {
+  const { season } = line
+  if (!season) return paperOf(line)
+  const lines = seasonTicketOf(keptLines(order), line).sort((a, b) =>
+    a.eventStart.localeCompare(b.eventStart),
+  )
+  const usual = (season.card && usualSeatOf(lines)) || line
+  const paper = paperOf(usual)
+  const { named, shortDate, formatMoney } = wordingOf(paper.house)
+  if (!season.card)
+    return { ...paper, byline: [named(season.name), paper.byline].filter(Boolean).join(' · ') }
+  const text = catalogues[paper.house.language].seasonsText.card
+  const paid = paidPricesMinor(order)
+  const days = [lines[0], lines.at(-1)].map(own => shortDate(own?.eventStart ?? line.eventStart)).join(' – ')
+  const odd = lines.filter(own => seatName(own) !== seatName(usual))
+  return {
+    ...paper,
+    eventName: named(season.name),
+    byline: text.title,
+    isCard: true,
+    date: days,
+    time: text.dates(lines.length),
+    shortDate: text.dates(lines.length),
+    doors: undefined,
+    warning:
+      odd.map(own => `${shortDate(own.eventStart)}: ${named(own.placeLabel)}`).join(' · ') || paper.warning,
+    priceName: named(season.priceName),
+    price: formatMoney(
+      sum(lines.map(own => paid[order.lines.indexOf(own)] ?? own.priceMinor)),
+      order.currency,
+    ),
+    issue: season.card,
+    code: signer.sign({ ...cardCode(season), orderId: order.orderId }),
+  }
+}

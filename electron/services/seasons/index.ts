@@ -1,0 +1,20 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
+import type { Selling } from '../selling'
+import { onceSwitchedOn, type Settings } from '../settings'
+import { createPackages } from './packages'
+import { createRenewal, endRenewals } from './renewal'
+import { createSale } from './sale'
+
+export const seasonsCapability = capability({
+  start: (terminal: Terminal & { selling: Selling; settings: Settings }) => ({
+    seasons: { ...createPackages(terminal), ...createSale(terminal), ...createRenewal(terminal) },
+    renewalEnds: endRenewals(terminal),
+  }),
+  alsoIn: ['training'],
+  duties: ({ renewalEnds }) => [renewalEnds],
+  // Without a package, nothing else can happen that an older till would misread.
+  routes: ({ seasons, settings }): Routes<'seasons'> => ({
+    seasons: { ...seasons, set: onceSwitchedOn(settings, seasons.set) },
+  }),
+})

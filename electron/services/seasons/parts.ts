@@ -1,0 +1,20 @@
+import type { Package } from '#shared/seasons/package'
+import { keyspace } from '../../keyspace'
+import { keptOf, type ReplicaState } from '../../replica'
+import { found } from '../../terminal/edit-record'
+import type { Uses } from '../../terminal/uses'
+import type { Selling } from '../selling'
+
+export interface Parts extends Uses<'connection' | 'replica' | 'book' | 'clock' | 'terminalId' | 'log'> {
+  selling: Selling
+}
+
+export const packagesIn = (state: ReplicaState): Package[] => [...keptOf(state, keyspace.package).values()]
+
+/** @throws Refusal `NOT_FOUND` */
+export const packageOf = (state: ReplicaState, packageId: string): Package =>
+  found(
+    packagesIn(state).find(own => own.packageId === packageId),
+    'package',
+    packageId,
+  )

@@ -1,0 +1,77 @@
+import PostalMime from 'postal-mime'
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { refusalOf, startFoyer } from '../../testing/foyer'
+import { stepOn } from '../../testing/goods-house'
+import { account } from '../../testing/mail-server'
+import { startProvider } from '../../testing/mail-server/provider'
+import { datesOf, holdSingle, openDates, openPackage } from '../../testing/season-house'
+import { cash } from '../../testing/terminal'
+
+const [old, next] = [datesOf('old'), datesOf('next')]
+const hourMs = 3_600_000
+const inAnHour = () => new Date(Date.now() + hourMs).toISOString()
+
+it('reserves last season’s seats for their owners, and puts on sale what nobody has paid by the deadline', async () => {
+  using provider = await startProvider()
+  await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next]))
+  const { staff } = foyer
+  const last = await openPackage(staff, 'old', old)
+  for (const name of ['ada', 'ben', 'cleo', 'dora', 'double', 'eve', 'fay'])
+    await staff.customers.create({
+      username: name,
+      name,
+      ...(name !== 'ben' && { email: `${name}@example.test` }),
+    })
+  await last.sell(last.wishOf(0, ['adult', 'child']), { buyer: 'ada', isOnCard: true })
+  await last.sell(last.wishOf(2), { buyer: 'ben' })
+  await last.sell(last.wishOf(3), { buyer: 'double' })
+  await last.sell(last.wishOf(4), { buyer: 'dora' })
+  await last.sell(last.wishOf(5))
+  await last.sell(last.wishOf(12), { buyer: 'eve' })
+  await staff.customerRecords.merge({ username: 'double', into: 'cleo' })
+  await staff.customerRecords.erase({ operationId: newId(), username: 'dora' })
+  await staff.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })
+  const now = await openPackage(staff, 'next', next, { follows: 'old' })
+  // A newcomer has Eve's seat, and Ben's is taken on one night.
+  await now.sell(now.wishOf(12), { buyer: 'fay' })
+  await holdSingle(staff, 'next-2', 2)
+
+  const renew = () => staff.seasons.renew({ packageId: 'next', until: inAnHour() })
+  const done = await renew()
+  expect(done).toMatchObject({ held: 4, moved: 1, owners: 3, unwritten: [{ name: 'ben' }] })
+  expect(done.notRenewed.map(own => `${own.name} ${own.why}`).sort()).toEqual([
+    'eve no-seats',
+    'undefined no-name',
+    'undefined no-name',
+  ])
+  expect(await renew()).toMatchObject({ held: 0 })
+  const orderOf = async (name: string) => {
+    const { subscribers } = await staff.seasons.subscribers({ packageId: 'next' })
+    return staff.orders.get({ orderId: subscribers.find(own => own.name === name)?.orderId ?? '' })
+  }
+  const [ada, ben] = [await orderOf('ada'), await orderOf('ben')]
+  expect(
+    ben.lines.map(({ slot }) => slot),
+    'the odd night spares his neighbours’ seats',
+  ).toEqual([2, 8, 2])
+  expect(ada).toMatchObject({ status: 'reserved', totalMinor: 110_00 })
+  expect(ada.lines[0]?.season?.card).toBe(1)
+  const letter = () => provider.taken.find(({ to }) => to === 'ada@example.test')?.source
+  await expect.poll(letter, { timeout: 30_000 }).toBeDefined()
+  expect((await PostalMime.parse(letter() ?? '')).text).toMatch(/keeping your seats for next.*€110.00/s)
+
+  await staff.orders.collect({ ...stepOn(ada), payments: cash(110_00) })
+  const figures = async () => (await staff.seasons.subscribers({ packageId: 'next' })).figures
+  expect(await figures()).toEqual({ sold: 3, renewed: 2, new: 1, waiting: 2, lost: 3, salesMinor: 180_00 })
+  foyer.pass(2 * hourMs)
+  await expect.poll(figures, { timeout: 30_000 }).toMatchObject({ sold: 3, waiting: 0, lost: 5 })
+  await holdSingle(staff, 'next-1', 2)
+  const later = await staff.seasons.renew({
+    packageId: 'next',
+    until: new Date(Date.now() + 9 * hourMs).toISOString(),
+  })
+  expect(later.notRenewed.filter(({ why }) => why === 'declined')).toHaveLength(2)
+  expect((await staff.seasons.subscribers({ packageId: 'next' })).before).toMatchObject({ sold: 7, new: 7 })
+  expect(await refusalOf(staff.seasons.remove({ packageId: 'next' }))).toMatchObject({ reason: 'in-use' })
+}, 90_000)

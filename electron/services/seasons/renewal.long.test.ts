@@ -1,0 +1,33 @@
+import { loadavg } from 'node:os'
+import { expect, it } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { startFoyer } from '../../testing/foyer'
+import { account } from '../../testing/mail-server'
+import { startProvider } from '../../testing/mail-server/provider'
+import { datesOf, openDates, openPackage } from '../../testing/season-house'
+
+const subscribers = 400
+const [old, next] = [datesOf('old', 6), datesOf('next', 6)]
+
+it('renews 400 subscriptions of six dates into their own seats, and prints how long that took', async () => {
+  using provider = await startProvider()
+  await using foyer = await startFoyer(keys => openDates(keys, [...old, ...next], 25, 20))
+  const { staff } = foyer
+  const last = await openPackage(staff, 'old', old)
+  for (let slot = 0; slot < subscribers; slot++) {
+    const buyer = `guest-${slot}`
+    await staff.customers.create({ username: buyer, name: `Guest ${slot}`, email: `${buyer}@example.test` })
+    await last.sell(last.wishOf(slot), { buyer })
+  }
+  await openPackage(staff, 'next', next, { follows: 'old' })
+  await staff.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })
+
+  const beganMs = performance.now()
+  const done = await staff.seasons.renew({
+    packageId: 'next',
+    until: new Date(Date.now() + 86_400_000).toISOString(),
+  })
+  const seconds = (performance.now() - beganMs) / 1_000
+  process.stdout.write(`${subscribers} renewals: ${seconds.toFixed(1)} s, load ${loadavg()[0]?.toFixed(1)}\n`)
+  expect(done).toEqual({ held: subscribers, moved: 0, owners: subscribers, unwritten: [], notRenewed: [] })
+}, 300_000)

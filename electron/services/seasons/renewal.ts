@@ -1,0 +1,208 @@
+import { v5 } from 'uuid'
+import { newId } from '#shared/base/ids'
+import { knownLanguage } from '#shared/base/language'
+import { isRefusal, Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import type { Order } from '#shared/orders/order'
+import { seatName } from '#shared/seasons/card'
+import type { NotRenewed, Renewed } from '#shared/seasons/contract'
+import { type Package, packageLimits } from '#shared/seasons/package'
+import { keyspace } from '../../keyspace'
+import { settingOf } from '../../replica'
+import { type Duty, duty } from '../../terminal/duty'
+import { editRecord, found } from '../../terminal/edit-record'
+import { houseClockMs } from '../../terminal/house-clock'
+import { sendOrder } from '../mail'
+import { orderKey } from '../orders'
+import type { Approved } from '../selling'
+import { nightsOf, typeNamed } from './nights'
+import { type Parts, packageOf, packagesIn } from './parts'
+import { fewestNights, freeNights } from './seating'
+import { type Owner, ownersOf, paidOf } from './subscribers'
+import { asHold, oddNightsOf, type Person, type SeasonTicket, ticketsFor } from './tickets'
+
+/* A renewal is a reservation in its owner's name. So it is found, paid, reminded of and released like any other. */
+
+/** So many owners are served side by side, so that one's hold is on its way while another's order is written. */
+const atOnce = 8
+/** Two owners may want the same seat for an odd night. */
+const tries = 4
+
+interface Renewal {
+  by: Approved
+  pack: Package
+  until: string
+  /** The names of last season's seats. Nobody gets one of them for an odd night. */
+  spared: ReadonlySet<string>
+}
+
+export function createRenewal(parts: Parts): Service<'seasons', 'renew', Approved> {
+  const { replica } = parts
+  return {
+    async renew(by, { packageId, until }) {
+      const pack = packageOf(replica.state, packageId)
+      if (!pack.follows || pack.choose) throw new Refusal('SEASON_REFUSED', { reason: 'no-renewal' })
+      if (Date.parse(until) <= nowMs(parts)) throw new Refusal('IN_THE_PAST', {})
+      nightsOf(replica.state, pack, pack.eventIds, nowMs(parts))
+      const [before, now] = await Promise.all([
+        ownersOf(parts, packageOf(replica.state, pack.follows)),
+        ownersOf(parts, pack),
+      ])
+      await noteDeadline(parts, by, pack, until)
+      const served = new Set(now.map(({ key }) => key))
+      const waiting = before.filter(owner => paidOf(owner).length > 0 && !served.has(owner.key))
+      const renewal = {
+        by,
+        pack,
+        until,
+        spared: new Set(waiting.flatMap(paidOf).map(({ usual }) => seatName(usual))),
+      }
+      const done: Renewed = { held: 0, moved: 0, owners: 0, unwritten: [], notRenewed: [] }
+      async function serve() {
+        for (let owner = waiting.shift(); owner; owner = waiting.shift()) {
+          const {
+            name,
+            held: [{ order: last }],
+          } = owner
+          const made = name ? await renewFor(parts, renewal, owner) : 'no-name'
+          if (typeof made === 'string') {
+            done.notRenewed.push({ name, orderId: last.orderId, why: made })
+            continue
+          }
+          const {
+            order: { orderId },
+            tickets,
+          } = made
+          done.owners++
+          done.held += tickets.length
+          done.moved += tickets.filter(ticket => oddNightsOf(ticket).length > 0).length
+          if (!(await writeTo(parts, by, orderId))) done.unwritten.push({ name: name ?? '', orderId })
+        }
+      }
+      await Promise.all(Array.from({ length: atOnce }, serve))
+      return done
+    },
+  }
+}
+
+const nowMs = ({ replica, clock }: Parts) => houseClockMs(replica.state.presences, clock.now())
+
+const noteDeadline = (parts: Parts, by: Approved, { packageId, name }: Package, until: string) =>
+  editRecord(
+    parts,
+    { kind: keyspace.package, key: keyspace.package.key(packageId), by, what: name },
+    stored => ({
+      value: { ...found(stored, 'package', packageId), renewsUntil: until },
+      action: 'renewal-begun',
+      detail: { name, until },
+    }),
+  )
+
+async function renewFor(
+  parts: Parts,
+  renewal: Renewal,
+  owner: Owner,
+): Promise<{ order: Order; tickets: SeasonTicket[] } | NotRenewed['why']> {
+  const { selling, replica } = parts
+  const { by, pack, until } = renewal
+  const { order: last } = owner.held[0]
+  const orderId = await freeOrderId(parts, pack, owner)
+  if (!orderId) return 'declined'
+  for (let attempt = 1; ; attempt++) {
+    const basketId = newId()
+    try {
+      const tickets = await holdFor(parts, renewal, owner, { basketId, orderId })
+      const who = owner.username
+        ? { buyer: owner.username }
+        : { customerName: owner.name, customerPhone: last.customerPhone }
+      const { order } = await selling.reserve(by, {
+        basketId,
+        orderId,
+        until,
+        language: knownLanguage(last.language),
+        ...who,
+      })
+      return { order, tickets }
+    } catch (error) {
+      await selling.release(basketId)
+      if (isRefusal(error, 'SEASON_REFUSED'))
+        return error.data.reason === 'no-price' ? 'no-price' : 'no-seats'
+      if (isRefusal(error, 'ORDER_EXISTS')) return 'declined'
+      if (!isRefusal(error, 'SEAT_TAKEN') && !isRefusal(error, 'SOLD_OUT')) throw error
+      if (attempt === tries) return 'no-seats'
+      await replica.reached((await parts.connection.txn({ compare: [], success: [] })).revision)
+    }
+  }
+}
+
+/**
+ * The id of an owner's renewal, the same at every till, so that she gets only one. A try that was given up uses its id up.
+ * @returns undefined if she has had her renewal
+ */
+async function freeOrderId(
+  { connection }: Parts,
+  { packageId }: Package,
+  { key }: Owner,
+): Promise<string | undefined> {
+  for (let n = 0; ; n++) {
+    const orderId = v5(`renewal ${packageId} ${key} ${n}`, v5.URL)
+    const kv = await connection.get(orderKey(orderId))
+    if (!kv) return orderId
+    if (keyspace.order.read(kv).status !== 'abandoned') return undefined
+  }
+}
+
+/** Holds an owner's seats, in as many steps as they need. @throws Refusal `SEASON_REFUSED` if one is not hers to have */
+async function holdFor(
+  parts: Parts,
+  { by, pack, spared }: Renewal,
+  owner: Owner,
+  ids: { basketId: string; orderId: string },
+) {
+  const nights = nightsOf(parts.replica.state, pack, pack.eventIds, nowMs(parts))
+  const [first] = nights
+  const held = paidOf(owner)
+  const people = held.map(({ usual }): Person => {
+    const priceType = usual.season?.priceType ?? usual.priceType
+    const own = first.seat(seatName(usual))
+    if (own && freeNights(nights, own) >= fewestNights(nights)) return { priceType, own }
+    if (!own && typeNamed(first, usual.ticketName)?.sells.by === 'area')
+      return { priceType, zone: usual.ticketName }
+    throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
+  })
+  const marks = { isRenewal: true as const, ...(held[0]?.usual.season?.card && { card: 1 }) }
+  const most = Math.floor(packageLimits.places / nights.length)
+  const all: SeasonTicket[] = []
+  for (let from = 0; from < people.length; from += most) {
+    const tickets = ticketsFor(pack, nights, people.slice(from, from + most), spared)
+    await parts.selling.hold(by, { ...ids, ...asHold(pack, tickets, marks) })
+    all.push(...tickets)
+  }
+  return all
+}
+
+/** @returns whether an e-mail is on its way */
+async function writeTo(parts: Parts, by: Approved, orderId: string): Promise<boolean> {
+  if (!settingOf(parts.replica.state, 'mail')) return false
+  return sendOrder(parts, by, { orderId, operationId: v5(`${orderId} renewal`, v5.URL) }).then(
+    () => true,
+    (error: unknown) => (isRefusal(error, 'NO_MAIL_ADDRESS') ? false : Promise.reject(error)),
+  )
+}
+
+/** Puts on sale what nobody has renewed. Other overdue reservations stay until a till needs their places. */
+export function endRenewals(parts: Parts): Duty {
+  const { replica, selling, terminalId } = parts
+  async function work() {
+    if (!packagesIn(replica.state).some(({ renewsUntil }) => renewsUntil)) return
+    for (const order of await selling.overdue.list())
+      if (order.lines.some(({ season }) => season?.isRenewal))
+        await selling.overdue.release({ username: terminalId, name: terminalId }, order)
+  }
+  return duty(parts, {
+    name: 'renewals',
+    does: 'release what was not renewed',
+    everyMs: { least: 2_000, most: 5_000 },
+    work,
+  })
+}

@@ -1,0 +1,182 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { newId } from '#shared/base/ids'
+import { shortfallMinor } from '#shared/events/price-terms'
+import type { TicketLine } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import { checkFigures } from '../../book-keeper'
+import { put } from '../../cluster/txn'
+import { keyspace } from '../../keyspace'
+import { type Foyer, refusalOf, startFoyer } from '../../testing/foyer'
+import { stepOn } from '../../testing/goods-house'
+import { openHall } from '../../testing/hall'
+import { quietLog } from '../../testing/log'
+import { printedPages } from '../../testing/printed-pdf'
+import { datesOf, holdSingle, openDates, openPackage } from '../../testing/season-house'
+import { cash, newSale } from '../../testing/terminal'
+
+const dates = datesOf('spring')
+const [first = '', second = '', third = ''] = dates
+
+let foyer: Foyer
+beforeEach(async () => {
+  foyer = await startFoyer(async keys => {
+    await openDates(keys, dates)
+    // Another plan, whose rows are longer: the same seat has another slot.
+    await openHall(keys, { eventId: 'wide', rows: 3, blocks: [8] })
+    const kv = await keys.get(keyspace.ticketType.key(third, 'stalls'))
+    if (!kv) throw new Error('The third date is not on sale')
+    const prices = [{ priceType: 'adult', name: 'Adult', priceMinor: 45_00 }]
+    const later = { ...keyspace.ticketType.read(kv), prices, salesFrom: '2099-01-01T00:00:00.000Z' }
+    await keys.txn({ compare: [], success: [put(kv.key, keyspace.ticketType.encode(later))] })
+  })
+})
+afterEach(() => foyer[Symbol.asyncDispose]())
+
+const placeOf = ({ eventId, areaId, slot }: TicketLine) => ({ eventId, areaId, slot })
+const claims = async () => (await foyer.keys.range('claim:', 'claim:~')).kvs.length
+
+it('sells one seat on all dates, also before their sale opens, and shares the price by the single prices', async () => {
+  const { sell, wishOf } = await openPackage(foyer.staff, 'spring', dates)
+  const order = await sell(wishOf(7, ['adult', 'child']))
+  expect(order.lines.map(line => [line.eventId, line.slot, line.priceMinor])).toEqual([
+    [first, 7, 20_00],
+    [first, 8, 8_00],
+    [second, 7, 20_00],
+    [second, 8, 8_00],
+    [third, 7, 30_00],
+    // The third date has no price for a child, so its full price counts.
+    [third, 8, 24_00],
+  ])
+  expect(order.totalMinor).toBe(110_00)
+  expect(await refusalOf(holdSingle(foyer.staff, third, 0))).toMatchObject({ reason: 'not-yet' })
+
+  await foyer.staff.events.cancel({ eventId: second })
+  const refunds = async () => (await foyer.staff.orders.get({ orderId: order.orderId })).refunds
+  await expect.poll(refunds).toMatchObject([{ status: 'due', amountMinor: 28_00 }])
+  expect(await refusalOf(sell(wishOf(0)))).toMatchObject({ code: 'NOT_ON_SALE', reason: 'cancelled' })
+  expect((await checkFigures(foyer.keys, quietLog)).differences).toEqual([])
+})
+
+it('finds a seat by its name on another plan, and proposes the nearest seats for an odd night', async () => {
+  const { staff } = foyer
+  const { wishOf, sell } = await openPackage(staff, 'mixed', [first, second, 'wide'])
+  await holdSingle(staff, second, 7)
+  await expect
+    .poll(async () => (await staff.seasons.map(datesFor(wishOf()))).areas.stalls)
+    .toBe('aaaaaaamaaaaaaaaaa')
+  const best = await staff.seasons.propose(wishOf(undefined, ['adult', 'adult']))
+  expect(best.people.flatMap(own => own.oddNights)).toEqual([])
+  const { lines } = await sell(wishOf(7))
+  expect(lines.map(line => line.placeLabel)).toEqual([
+    lines[0]?.placeLabel,
+    expect.stringMatching(/^Row 2, seat [13]$/),
+    lines[0]?.placeLabel,
+  ])
+  expect(lines[2]?.slot).toBe(9)
+})
+const datesFor = ({ packageId, eventIds }: { packageId: string; eventIds: string[] }) => ({
+  packageId,
+  eventIds,
+})
+
+it('holds all dates or none, when one is sold out or another sale takes the seat', async () => {
+  const { staff } = foyer
+  const { wishOf } = await openPackage(staff, 'spring', dates)
+  const seen = await staff.seasons.propose(wishOf(3))
+  const [asPackage, single] = await Promise.allSettled([
+    staff.seasons.hold({ ...wishOf(3), ...newSale(), isOnCard: false, seen }),
+    holdSingle(staff, second, 3),
+  ])
+  expect([asPackage.status, single.status].sort()).toEqual(['fulfilled', 'rejected'])
+  const before = await claims()
+  expect(before).toBe(asPackage.status === 'fulfilled' ? 3 : 1)
+
+  for (let slot = 0; slot < 18; slot++) if (slot !== 3) await holdSingle(staff, second, slot)
+  await expect
+    .poll(() => refusalOf(staff.seasons.hold({ ...wishOf(), ...newSale(), isOnCard: false })))
+    .toMatchObject({ code: 'SEASON_REFUSED', reason: 'sold-out' })
+  expect(await claims()).toBe(before + 17)
+})
+
+it('sells any two of three dates, but neither more nor a part of them', async () => {
+  const { staff } = foyer
+  const { wishOf } = await openPackage(staff, 'pick', dates, { choose: 2 })
+  expect(await refusalOf(staff.seasons.propose(wishOf()))).toMatchObject({ reason: 'dates' })
+  const sale = newSale()
+  const { lines } = await staff.seasons.hold({
+    ...wishOf(),
+    ...sale,
+    eventIds: [third, first],
+    isOnCard: false,
+  })
+  expect(lines.map(line => line.priceMinor)).toEqual([28_00, 42_00])
+  const retyped = {
+    basketId: sale.basketId,
+    places: lines.slice(0, 1).map(placeOf),
+    ticketType: 'stalls',
+    priceType: 'child',
+  }
+  expect(await refusalOf(staff.selling.retype(retyped))).toMatchObject({ reason: 'whole' })
+  await staff.selling.drop({ basketId: sale.basketId, places: lines.slice(1).map(placeOf) })
+  expect(await refusalOf(staff.selling.commit({ ...sale, payments: cash(28_00) }))).toMatchObject({
+    code: 'PRICE_NOT_MET',
+    rule: 'season',
+  })
+})
+
+it('keeps a date’s share through an exchange, and prices the rest singly once one is given back', async () => {
+  const { staff } = foyer
+  const { sell, wishOf } = await openPackage(staff, 'spring', dates)
+  const order = await sell(wishOf(0))
+  const { basketId } = await holdSingle(staff, 'wide', 5)
+  const changed = await staff.orders.exchange({
+    ...stepOn(order),
+    basketId,
+    from: order.lines.slice(0, 1).map(placeOf),
+    payments: [],
+  })
+  const kept = keptLines(changed)
+  expect([changed.totalMinor, kept.find(line => line.eventId === 'wide')?.priceMinor]).toEqual([70_00, 20_00])
+  expect(shortfallMinor(kept, () => undefined)).toBe(0)
+  expect(
+    shortfallMinor(
+      kept.filter(line => line.eventId !== 'wide'),
+      () => undefined,
+    ),
+  ).toBe(10_00 + 15_00)
+})
+
+/** A door knows only the performances of today and tomorrow. */
+async function startSoon(eventId: string) {
+  const kv = await foyer.keys.get(keyspace.event.key(eventId))
+  if (!kv) throw new Error(`There is no ${eventId}`)
+  const soon = { ...keyspace.event.read(kv), start: new Date(Date.now() + 20 * 60_000).toISOString() }
+  await foyer.keys.txn({ compare: [], success: [put(kv.key, keyspace.event.encode(soon))] })
+}
+
+it('prints one card that opens the door on each date once, until it is printed again', async () => {
+  const { staff } = foyer
+  const { sell, wishOf } = await openPackage(staff, 'spring', dates)
+  const order = await sell(wishOf(0), { isOnCard: true })
+  for (const eventId of [...dates, 'wide']) await startSoon(eventId)
+  const cardOf = async () => {
+    const { base64 } = await staff.paper.pdf({ orderId: order.orderId, what: 'tickets' })
+    return (await printedPages(Buffer.from(base64, 'base64'))).flatMap(page => page.codes)
+  }
+  async function scan(eventId: string, code = '') {
+    await vi.waitFor(() => staff.door.open({ eventId, admitsSales: false }), 10_000)
+    const { verdicts } = await staff.door.scan({ scanId: newId(), way: 'in', readings: [code] })
+    return verdicts[0]?.result
+  }
+  const [card, ...more] = await cardOf()
+  expect(more).toEqual([])
+  expect([
+    await scan(first, card),
+    await scan(first, card),
+    await scan(second, card),
+    await scan('wide', card),
+  ]).toEqual(['admitted', 'already-in', 'admitted', 'other-performance'])
+  await staff.paper.reprint({ ...stepOn(order), places: order.lines.slice(0, 1).map(placeOf) })
+  const [again] = await cardOf()
+  expect([await scan(third, card), await scan(third, again)]).toEqual(['replaced', 'admitted'])
+})

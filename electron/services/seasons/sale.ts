@@ -1,0 +1,55 @@
+import { isDeepStrictEqual } from 'node:util'
+import { Refusal } from '#shared/contract/refusals'
+import type { Service } from '#shared/contract/service'
+import type { SeasonWish } from '#shared/seasons/contract'
+import { houseClockMs } from '../../terminal/house-clock'
+import type { Approved } from '../selling'
+import { nightsOf, typeNamed } from './nights'
+import { type Parts, packageOf } from './parts'
+import { mapOf, ownSeats } from './seating'
+import { asHold, type Person, proposalOf, ticketsFor } from './tickets'
+
+/** Selling a package at the counter. From its basket on, it is a sale like any other. */
+export function createSale({
+  replica,
+  clock,
+  selling,
+}: Parts): Service<'seasons', 'map' | 'propose' | 'hold', Approved> {
+  function onSale({ packageId, eventIds }: Pick<SeasonWish, 'packageId' | 'eventIds'>) {
+    const pack = packageOf(replica.state, packageId)
+    if (!pack.isOnSale) throw new Refusal('SEASON_REFUSED', { reason: 'closed' })
+    return {
+      pack,
+      nights: nightsOf(replica.state, pack, eventIds, houseClockMs(replica.state.presences, clock.now())),
+    }
+  }
+
+  function ticketsOf(wish: SeasonWish) {
+    const { pack, nights } = onSale(wish)
+    const [first] = nights
+    const { zone = first.parts.length === 0 ? pack.prices[0]?.zone : undefined, at, priceTypes } = wish
+    const isStanding = !at && zone !== undefined && typeNamed(first, zone)?.sells.by === 'area'
+    const seats = isStanding ? [] : ownSeats(pack, nights, wish)
+    const people = priceTypes.map(
+      (priceType, n): Person => (seats[n] ? { priceType, own: seats[n] } : { priceType, zone: zone ?? '' }),
+    )
+    return { pack, tickets: ticketsFor(pack, nights, people) }
+  }
+
+  return {
+    async map(wish) {
+      const { pack, nights } = onSale(wish)
+      return { eventId: nights[0].event.eventId, areas: mapOf(pack, nights) }
+    },
+    propose: async wish => proposalOf(ticketsOf(wish).tickets),
+    async hold(by, { basketId, orderId, isOnCard, seen, ...wish }) {
+      const { pack, tickets } = ticketsOf(wish)
+      // The guest has agreed to these seats, and to no others.
+      if (seen && !isDeepStrictEqual(seen, proposalOf(tickets)))
+        throw new Refusal('SEAT_TAKEN', { taken: [] })
+      return selling.view(
+        await selling.hold(by, { basketId, orderId, ...asHold(pack, tickets, isOnCard ? { card: 1 } : {}) }),
+      )
+    },
+  }
+}

@@ -1,0 +1,140 @@
+import { Refusal } from '#shared/contract/refusals'
+import { isSameName } from '#shared/events/house-lists'
+import { type SeasonWish, seatStates } from '#shared/seasons/contract'
+import type { Package } from '#shared/seasons/package'
+import { bestGroups } from '#shared/selling/best-available'
+import type { Night, NightSeat } from './nights'
+
+/* Chooses the seats of a package. Nothing here is certain: the hold's transaction decides. */
+
+type Nights = readonly [Night, ...Night[]]
+
+/** A seat in the same row is nearer than one as far away in another. */
+const rowWeight = 1.5
+
+export const priceIn = ({ prices }: Package, zone: string | undefined, priceType?: string) =>
+  prices.find(own => isSameName(own.zone, zone ?? '') && own.priceType === (priceType ?? own.priceType))
+
+const isFreeOn = (night: Night, { name }: NightSeat) => {
+  const seat = night.seat(name)
+  return seat !== undefined && night.isFree(seat)
+}
+
+export const freeNights = (nights: Nights, seat: NightSeat): number =>
+  nights.filter(night => isFreeOn(night, seat)).length
+
+/** A seat that is free on fewer dates is nobody's own. */
+export const fewestNights = (nights: Nights): number => Math.ceil(nights.length / 2)
+
+/** For each area of the first date, one of `seatStates` by slot. */
+export function mapOf(pack: Package, nights: Nights): Record<string, string> {
+  const [first] = nights
+  const areas = new Map(
+    first.parts.map(({ areaId, area }) => [areaId, Array<string>(area.capacity).fill(seatStates.none)]),
+  )
+  for (const seat of first.seats()) {
+    const free = priceIn(pack, first.typeOf(seat)?.name) ? freeNights(nights, seat) : 0
+    const states = areas.get(seat.areaId)
+    if (states && free >= fewestNights(nights))
+      states[seat.slot] = free === nights.length ? seatStates.all : seatStates.most
+  }
+  return Object.fromEntries([...areas].map(([areaId, states]) => [areaId, states.join('')]))
+}
+
+/** Each way in which so many sit side by side in a row. */
+const runsIn = (row: readonly NightSeat[], count: number) =>
+  row.slice(count - 1).map((_, n) => row.slice(n, n + count))
+
+/**
+ * The party's own seats, on the first date's plan: around the one that was clicked, or else the best that are free on the
+ * most dates. @throws Refusal `SEASON_REFUSED`
+ */
+export function ownSeats(pack: Package, nights: Nights, { priceTypes, zone, at }: SeasonWish): NightSeat[] {
+  const [first] = nights
+  const seats = first.seats()
+  const count = priceTypes.length
+  const isPriced = (seat: NightSeat) =>
+    priceTypes.every(priceType => priceIn(pack, first.typeOf(seat)?.name, priceType))
+  const clicked = at && seats.find(({ areaId, slot }) => areaId === at.areaId && slot === at.slot)
+  if (clicked) {
+    if (!isPriced(clicked)) throw noPrice(first.typeOf(clicked)?.name ?? clicked.areaName)
+    const scoreOf = (run: NightSeat[]) =>
+      Math.min(...run.map(seat => (isPriced(seat) ? freeNights(nights, seat) : 0)))
+    const [run] = runsIn(clicked.row, count)
+      .filter(own => own.includes(clicked))
+      .reverse()
+      .sort((a, b) => scoreOf(b) - scoreOf(a))
+    if (run && scoreOf(run) >= fewestNights(nights)) return run
+    throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
+  }
+  const offered = seats.filter(
+    seat =>
+      isPriced(seat) && isSameName(first.typeOf(seat)?.name ?? '', zone ?? first.typeOf(seat)?.name ?? ''),
+  )
+  if (offered.length === 0) throw noPrice(zone ?? first.event.name)
+  const byPlace = new Map(
+    offered.map(seat => [`${seat.areaId} ${seat.slot}`, { seat, free: freeNights(nights, seat) }]),
+  )
+  const zones = [...new Set(offered.map(({ zoneId }) => zoneId))]
+  for (let least = nights.length; least >= fewestNights(nights); least--) {
+    const parts = first.parts.map(part => ({
+      ...part,
+      isFree: (slot: number) => (byPlace.get(`${part.areaId} ${slot}`)?.free ?? 0) >= least,
+    }))
+    const [group] = bestGroups(parts, { count, zones, most: 1 })
+    if (group)
+      return group.seats.flatMap(({ areaId, seat }) => byPlace.get(`${areaId} ${seat.slot}`)?.seat ?? [])
+  }
+  throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
+}
+
+export const noPrice = (name: string) => new Refusal('SEASON_REFUSED', { reason: 'no-price', name })
+
+/**
+ * A party's seats on one date: its own, or else the nearest of their kind, in its zone if possible. Who sits in one row
+ * stays together if possible.
+ * @param zone that of the party's own seats
+ * @param spared the names of seats that others have a right to
+ * @throws Refusal `SEASON_REFUSED` if the date is sold out
+ */
+export function seatsOn(
+  night: Night,
+  own: readonly NightSeat[],
+  zone: string,
+  spared: ReadonlySet<string> = new Set(),
+): NightSeat[] {
+  const same = own.map(seat => (isFreeOn(night, seat) ? night.seat(seat.name) : undefined))
+  if (same.every(seat => seat !== undefined)) return same
+  const isOpen = (seat: NightSeat) => night.isFree(seat) && (!spared.has(seat.name) || same.includes(seat))
+  const free = night.seats().filter(isOpen)
+  const fits = (seat: NightSeat, old: NightSeat | undefined) =>
+    (seat.kind === 'wheelchair') === (old?.kind === 'wheelchair') &&
+    (seat.kind !== 'companion' || old?.kind === 'companion')
+  const costOf = (seat: NightSeat, old = seat) =>
+    Math.hypot(seat.x - old.x, rowWeight * (seat.y - old.y)) +
+    (isSameName(night.typeOf(seat)?.name ?? '', zone) ? 0 : 1e6)
+  const nearest = (runs: NightSeat[][], olds: readonly NightSeat[]) =>
+    runs
+      .filter(run => run.every((seat, n) => isOpen(seat) && fits(seat, olds[n])))
+      .map(run => ({ run, cost: run.reduce((all, seat, n) => all + costOf(seat, olds[n]), 0) }))
+      .sort((a, b) => a.cost - b.cost)[0]?.run
+  const isOneRow = own.every(({ row }) => row === own[0]?.row)
+  const rows = [...new Set(free.map(({ row }) => row))]
+  const together =
+    isOneRow &&
+    nearest(
+      rows.flatMap(row => runsIn(row, own.length)),
+      own,
+    )
+  if (together) return together
+  const seats = [...same]
+  return own.map((old, n) => {
+    seats[n] ??= nearest(
+      free.filter(seat => !seats.includes(seat)).map(seat => [seat]),
+      [old],
+    )?.[0]
+    const { name, start } = night.event
+    if (!seats[n]) throw new Refusal('SEASON_REFUSED', { reason: 'sold-out', name, start })
+    return seats[n]
+  })
+}

@@ -1,0 +1,111 @@
+import { folded } from '#shared/base/folded'
+import { surnameFirst } from '#shared/customers/surname'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import { hasValidTickets } from '#shared/orders/order-states'
+import { sum } from '#shared/orders/worth'
+import { seasonTicketOf, usualSeatOf } from '#shared/seasons/card'
+import type { SeasonFigures, Subscriber } from '#shared/seasons/contract'
+import type { Package } from '#shared/seasons/package'
+import { buyerNamed } from '../customers'
+import { orderIdsOf, readOrders } from '../orders'
+import { type Parts, packagesIn } from './parts'
+
+/** One person's season ticket in an order. `usual` is a ticket for her own seat. */
+interface Held {
+  order: Order
+  lines: TicketLine[]
+  usual: TicketLine
+}
+
+/** Whose season tickets these are: a customer's as the house knows her today, or those of a name. */
+export interface Owner {
+  key: string
+  name: string | undefined
+  username: string | undefined
+  held: [Held, ...Held[]]
+}
+
+/** The owners of a package's season tickets, paid or not. They are found by the claims of its dates. */
+export async function ownersOf({ connection }: Parts, { packageId, eventIds }: Package): Promise<Owner[]> {
+  const ids = await Promise.all(eventIds.map(eventId => orderIdsOf(connection, eventId)))
+  const orders = (await readOrders(connection, [...new Set(ids.flatMap(own => [...own]))])).flatMap(
+    record => record?.order ?? [],
+  )
+  const subscribed = orders.filter(({ lines }) => lines.some(({ season }) => season?.packageId === packageId))
+  const buyers = await Promise.all(
+    subscribed.map(({ buyer }) => (buyer ? buyerNamed(connection, buyer) : undefined)),
+  )
+  const owners = new Map<string, Owner>()
+  for (const [n, order] of subscribed.entries()) {
+    const { username, name = order.buyer ? undefined : order.customerName } = buyers[n] ?? {}
+    const key = username ?? (name ? `name ${folded(name)}` : `order ${order.orderId}`)
+    const kept = keptLines(order).filter(({ season }) => season?.packageId === packageId)
+    for (const first of kept.filter(line => seasonTicketOf(kept, line)[0] === line)) {
+      const lines = seasonTicketOf(kept, first)
+      const held = { order, lines, usual: usualSeatOf(lines) ?? first }
+      const known = owners.get(key)
+      owners.set(key, { key, name, username, held: known ? [...known.held, held] : [held] })
+    }
+  }
+  return [...owners.values()]
+}
+
+export const paidOf = (owner: Owner | undefined): Held[] =>
+  owner?.held.filter(({ order }) => hasValidTickets(order)) ?? []
+
+const packageBefore = ({ replica }: Parts, pack: Package | undefined) =>
+  packagesIn(replica.state).find(({ packageId }) => packageId === pack?.follows)
+
+/** A package's subscribers, and its figures beside those of the season before. */
+export async function subscribersOf(parts: Parts, pack: Package) {
+  const last = packageBefore(parts, pack)
+  const [now = [], before = [], earlier = []] = await Promise.all(
+    [pack, last, packageBefore(parts, last)].map(own => (own ? ownersOf(parts, own) : [])),
+  )
+  const subscribers = compared(now, before)
+  const byName = ({ name }: Subscriber) => folded(surnameFirst(name ?? '')) || '~'
+  return {
+    subscribers: subscribers.sort((one, other) => byName(one).localeCompare(byName(other))),
+    figures: figuresOf(subscribers, now),
+    before: last && figuresOf(compared(before, earlier), before),
+  }
+}
+
+/** As many of an owner's season tickets count as renewed as she had before, wherever she sits now. */
+function compared(now: readonly Owner[], before: readonly Owner[]): Subscriber[] {
+  const [today, then] = [now, before].map(owners => new Map(owners.map(own => [own.key, own])))
+  return [...new Map([...before, ...now].map(own => [own.key, own])).values()].flatMap(
+    ({ key, name, username }) => {
+      const [paid, had] = [paidOf(today?.get(key)), paidOf(then?.get(key))]
+      const all = today?.get(key)?.held ?? []
+      const parts = {
+        renewed: paid.slice(0, had.length),
+        new: paid.slice(had.length),
+        waiting: all.filter(own => !paid.includes(own)),
+        lost: had.slice(all.length),
+      }
+      return Object.entries(parts).flatMap(([state, [first, ...more]]): Subscriber | [] => {
+        if (!first) return []
+        const seats = [first, ...more].map(({ usual }) =>
+          [...new Set([usual.areaName, usual.placeLabel])].join(', '),
+        )
+        return { name, username, state: state as keyof typeof parts, seats, orderId: first.order.orderId }
+      })
+    },
+  )
+}
+
+function figuresOf(subscribers: readonly Subscriber[], owners: readonly Owner[]): SeasonFigures {
+  const count = (state: Subscriber['state']) =>
+    sum(subscribers.map(own => (own.state === state ? own.seats.length : 0)))
+  const lines = owners.flatMap(paidOf).flatMap(own => own.lines)
+  return {
+    sold: count('renewed') + count('new'),
+    renewed: count('renewed'),
+    new: count('new'),
+    waiting: count('waiting'),
+    lost: count('lost'),
+    salesMinor: sum(lines.map(line => line.priceMinor)),
+  }
+}

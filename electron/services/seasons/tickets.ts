@@ -1,0 +1,109 @@
+import { newId } from '#shared/base/ids'
+import { Refusal } from '#shared/contract/refusals'
+import type { Price, TicketType } from '#shared/events/event'
+import { coded } from '#shared/languages/coded'
+import type { TicketLine } from '#shared/orders/order'
+import { sum } from '#shared/orders/worth'
+import type { SeasonProposal } from '#shared/seasons/contract'
+import { type Package, type PackagePrice, packageLimits } from '#shared/seasons/package'
+import { sharesOf } from '#shared/seasons/shares'
+import type { Wanted } from '#shared/selling/contract'
+import { type Night, type NightSeat, singlePrice, typeNamed } from './nights'
+import { noPrice, priceIn, seatsOn } from './seating'
+
+/** One person's season ticket, before it is held. A standing place has no seat. */
+export interface SeasonTicket {
+  price: PackagePrice
+  own: NightSeat | undefined
+  dates: { night: Night; seat: NightSeat | undefined; type: TicketType; single: Price }[]
+}
+
+/** Who wants the package: with a seat of the first date's plan, or standing in a zone. */
+export type Person = { priceType: string } & ({ own: NightSeat } | { own?: undefined; zone: string })
+
+/** The season tickets of a party. @throws Refusal `SEASON_REFUSED`, `LIMIT_EXCEEDED` */
+export function ticketsFor(
+  pack: Package,
+  nights: readonly [Night, ...Night[]],
+  people: readonly Person[],
+  spared?: ReadonlySet<string>,
+): SeasonTicket[] {
+  if (people.length * nights.length > packageLimits.places)
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.oneStep(), limit: packageLimits.places })
+  const zoneOf = (person: Person) =>
+    person.own ? (nights[0].typeOf(person.own)?.name ?? person.own.areaName) : person.zone
+  const seated = people.filter(person => person.own !== undefined)
+  const owns = seated.map(({ own }) => own)
+  const seats = nights.map(night => (seated[0] ? seatsOn(night, owns, zoneOf(seated[0]), spared) : []))
+  return people.map(person => {
+    const zone = zoneOf(person)
+    const price = priceIn(pack, zone, person.priceType)
+    if (!price) throw noPrice(zone)
+    const dates = nights.map((night, n) => {
+      const seat = person.own && seats[n]?.[owns.indexOf(person.own)]
+      const type = seat ? night.typeOf(seat) : typeNamed(night, zone)
+      const single = type && singlePrice(type, person.priceType)
+      if (!type || !single) throw noPrice(`${night.event.name}, ${zone}`)
+      return { night, seat, type, single }
+    })
+    return { price, own: person.own, dates }
+  })
+}
+
+export const oddNightsOf = ({ own, dates }: SeasonTicket) =>
+  dates.filter(({ seat }) => seat?.name !== own?.name)
+
+export function proposalOf(tickets: readonly SeasonTicket[]): SeasonProposal {
+  const shown = (zone: string, seat: NightSeat | undefined) => {
+    const { areaId = '', slot, areaName = zone, placeLabel = zone } = seat ?? {}
+    return { areaId, ...(slot !== undefined && { slot }), areaName, placeLabel }
+  }
+  return {
+    people: tickets.map(ticket => {
+      const { priceName, zone, priceMinor } = ticket.price
+      const oddNights = oddNightsOf(ticket).map(({ night, seat }) => ({
+        ...shown(zone, seat),
+        eventId: night.event.eventId,
+      }))
+      const singlesMinor = sum(ticket.dates.map(({ single }) => single.priceMinor))
+      return { priceName, zone, priceMinor, singlesMinor, seat: shown(zone, ticket.own), oddNights }
+    }),
+  }
+}
+
+/** What a hold needs to take these tickets: their places, and the rule that shares each price among its dates. */
+export function asHold(
+  { packageId, name }: Package,
+  tickets: readonly SeasonTicket[],
+  marks: { card?: number; isRenewal?: true },
+) {
+  // An order lists its tickets date by date.
+  const byDate = <Item>(rows: readonly (readonly Item[])[]) =>
+    (rows[0] ?? []).flatMap((_, at) => rows.flatMap(row => row[at] ?? []))
+  const wanted = byDate(tickets.map(({ dates }) => dates)).map(
+    ({ night: { event }, seat, type, single }): Wanted => {
+      const kind = { eventId: event.eventId, ticketType: type.type, priceType: single.priceType }
+      return seat
+        ? { pick: 'slot', ...kind, areaId: seat.areaId, slot: seat.slot }
+        : { pick: 'any', ...kind, count: 1 }
+    },
+  )
+  const holders = tickets.map(({ price }) => ({ price, holderId: newId() }))
+  const asPackage = (lines: readonly TicketLine[]) =>
+    byDate(
+      holders.map(({ price: { priceType, priceName, priceMinor }, holderId }, n) => {
+        const own = lines.filter((_, at) => at % holders.length === n)
+        const shares = sharesOf(
+          priceMinor,
+          own.map(line => line.priceMinor),
+        )
+        const season = { packageId, name, holderId, priceType, priceName, dates: own.length, ...marks }
+        return own.map(({ party: _, partyMinor: __, fromCount: ___, isComp: ____, ...line }, at) => ({
+          ...line,
+          priceMinor: shares[at] ?? 0,
+          season: { ...season, singleMinor: line.priceMinor },
+        }))
+      }),
+    )
+  return { wanted, asPackage }
+}

@@ -1,0 +1,134 @@
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { newId } from '#shared/base/ids'
+import { type Package, termsOfPackage } from '#shared/seasons/package'
+import { useEvents } from '../../../stores/events'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { CheckBox } from '../../../ui/check-box'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { TextField } from '../../../ui/field'
+import { MoneyField } from '../../../ui/money-field'
+import { typedCount } from '../../../ui/number-field'
+import { Page } from '../../../ui/page'
+import { Select } from '../../../ui/select'
+import { formatMoney, named } from '../../../ui/text'
+import { seasonsText } from '../../../ui/text/later'
+import { useForm } from '../../../ui/use-form'
+import { useRead } from '../../../ui/use-latest'
+import { BackLink } from '../../settings/parts/back-link'
+import { useHouseCurrency } from '../../settings/parts/use-house-currency'
+import { DateChoice } from './date-choice'
+import { type Draft, draftOf, fieldOf, type Offered, readDraft } from './draft'
+import { packagePath, packagesPath } from './paths'
+
+const text = { ...seasonsText.packages, ...seasonsText.form }
+
+/** Makes a package, or changes `pack`. */
+export function PackageForm({
+  pack,
+  packages,
+  onChanged,
+}: {
+  pack?: Package
+  packages: Package[]
+  onChanged(): Promise<void>
+}) {
+  const [, navigate] = useLocation()
+  const [packageId] = useState(() => pack?.packageId ?? newId())
+  const byId = useEvents(state => state.byId)
+  const houseCurrency = useHouseCurrency()
+  const currenciesOf = ({ eventIds }: Draft) =>
+    eventIds.map(eventId => byId.get(eventId)?.currency ?? pack?.currency ?? houseCurrency)
+  const read = (typed: Draft) => readDraft(typed, offered, currenciesOf(typed))
+  const { draft, set, field, problems, submit, action } = useForm<Draft, void>({
+    blank: () => draftOf(pack),
+    keptAs: `package ${pack?.packageId}`,
+    problemsOf: typed => read(typed).problems,
+    async send(typed) {
+      await terminal.seasons.set({
+        operationId: newId(),
+        packageId,
+        seen: pack && termsOfPackage(pack),
+        wanted: read(typed).terms,
+      })
+      await onChanged()
+      navigate(packagePath(packageId))
+    },
+    onFailed: onChanged,
+  })
+  const { eventIds } = draft
+  const common = useRead(
+    async () => (eventIds.length > 0 ? (await terminal.seasons.zones({ eventIds })).prices : []),
+    eventIds.join(),
+  )
+  const offered: Offered[] = [
+    ...new Map([...(pack?.prices ?? []), ...(common.answer ?? [])].map(own => [fieldOf(own), own])).values(),
+  ]
+  const [currency = houseCurrency] = currenciesOf(draft)
+  const share = Math.min(1, (typedCount(draft.choose) || eventIds.length) / eventIds.length)
+  return (
+    <Page
+      title={pack?.name ?? text.add}
+      intro={text.intro}
+      before={
+        <BackLink href={pack ? packagePath(packageId) : packagesPath} label={pack?.name ?? text.title} />
+      }
+    >
+      <form onSubmit={submit} noValidate className="flex min-h-0 flex-col gap-3 overflow-y-auto">
+        <Card className="shrink-0">
+          <div className="grid grid-cols-3 items-start gap-3 p-4">
+            <TextField {...field('name')} label={text.name} autoComplete="off" dir="auto" autoFocus />
+            <TextField
+              {...field('choose')}
+              label={text.choose}
+              hint={text.chooseHint}
+              inputMode="numeric"
+              autoComplete="off"
+            />
+            <Select
+              {...field('follows')}
+              label={text.follows}
+              options={[
+                { value: '', label: text.noneBefore },
+                ...packages
+                  .filter(own => own.packageId !== packageId)
+                  .map(own => ({ value: own.packageId, label: own.name })),
+              ]}
+            />
+          </div>
+        </Card>
+        <DateChoice chosen={eventIds} problem={problems.find} onChosen={next => set({ eventIds: next })} />
+        <Card title={text.prices} className="shrink-0">
+          <div className="grid grid-cols-4 narrow:grid-cols-3 items-start gap-3 p-4">
+            <p className="col-span-full text-ink-soft">
+              {offered.length > 0 ? text.pricesHint : text.noZones}
+            </p>
+            {offered.map(own => {
+              const name = fieldOf(own)
+              return (
+                <MoneyField
+                  key={name}
+                  {...{ name, currency }}
+                  label={`${named(own.zone)}, ${named(own.priceName)}`}
+                  hint={own.singlesMinor && formatMoney(Math.round(own.singlesMinor * share), currency)}
+                  value={draft.prices[name] ?? ''}
+                  error={problems[name]}
+                  onValue={typed => set({ prices: { ...draft.prices, [name]: typed } })}
+                />
+              )
+            })}
+          </div>
+        </Card>
+        <FailureCallout state={action.state.status === 'failed' ? action.state : common.state} />
+        <div className="flex shrink-0 items-center justify-between pb-1">
+          <CheckBox label={text.onSale} checked={draft.isOnSale} onChecked={isOnSale => set({ isOnSale })} />
+          <Button type="submit" kind="primary" keys="Enter" busy={action.busy}>
+            {text.save}
+          </Button>
+        </div>
+      </form>
+    </Page>
+  )
+}

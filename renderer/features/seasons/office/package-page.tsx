@@ -1,0 +1,144 @@
+import { Link, useLocation } from 'wouter'
+import { csvFile, csvText } from '#shared/base/csv'
+import type { SeasonFigures, Subscriber } from '#shared/seasons/contract'
+import type { Package } from '#shared/seasons/package'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { Card } from '../../../ui/card'
+import { saveFile } from '../../../ui/documents'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { namePartOf } from '../../../ui/name-part'
+import { Page } from '../../../ui/page'
+import { orderPath } from '../../../ui/paths'
+import { Table } from '../../../ui/table'
+import { count, format, formatMoney, named } from '../../../ui/text'
+import { seasonsText } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
+import { useRead } from '../../../ui/use-latest'
+import { BackLink } from '../../settings/parts/back-link'
+import { datesText } from '../words'
+import { packagePath, packagesPath } from './paths'
+import { RenewalCard } from './renewal-card'
+
+const { packages: words, subscribers: text } = seasonsText
+const figureNames = Object.keys(text.figures) as (keyof typeof text.figures)[]
+
+/** A package's figures beside last season's, its renewal, and its subscribers. */
+export function PackagePage({
+  pack,
+  packages,
+  onChanged,
+}: {
+  pack: Package
+  packages: Package[]
+  onChanged(): Promise<void>
+}) {
+  const { packageId } = pack
+  const [, navigate] = useLocation()
+  const { answer, state, run } = useRead(() => terminal.seasons.subscribers({ packageId }))
+  const before = packages.find(own => own.packageId === pack.follows)
+  const remove = useAction(async () => {
+    await terminal.seasons.remove({ packageId })
+    navigate(packagesPath)
+    await onChanged()
+  })
+  const subscribers = answer?.subscribers ?? []
+  const seasons = [
+    ...(answer ? [{ of: pack, figures: answer.figures }] : []),
+    ...(before && answer?.before ? [{ of: before, figures: answer.before }] : []),
+  ]
+  return (
+    <Page
+      title={pack.name}
+      intro={`${datesText(pack)} · ${pack.isOnSale ? words.onSale : words.offSale}`}
+      before={<BackLink href={packagesPath} label={words.title} />}
+      actions={
+        <>
+          {answer?.subscribers.length === 0 && (
+            <Button busy={remove.busy} onClick={() => void remove.run()}>
+              {words.remove}
+            </Button>
+          )}
+          <Button onClick={() => navigate(`${packagePath(packageId)}/change`)}>{words.change}</Button>
+        </>
+      }
+    >
+      <div className="flex min-h-0 flex-col gap-3 overflow-y-auto">
+        <FailureCallout state={remove.state.status === 'failed' ? remove.state : state} />
+        <Card className="shrink-0 overflow-hidden">
+          <Table<{ of: Package; figures: SeasonFigures }>
+            caption={pack.name}
+            rows={seasons}
+            rowKey={({ of }) => of.packageId}
+            empty=""
+            columns={[
+              {
+                id: 'name',
+                title: seasonsText.sale.packages,
+                cell: ({ of }) => of.name,
+                className: 'wrap-anywhere text-label',
+              },
+              ...figureNames.map(name => ({
+                id: name,
+                title: text.figures[name],
+                align: 'end' as const,
+                cell: ({ of, figures }: (typeof seasons)[number]) =>
+                  name === 'salesMinor' ? formatMoney(figures[name], of.currency) : count(figures[name]),
+              })),
+            ]}
+          />
+        </Card>
+        {before && !pack.choose && (
+          <RenewalCard {...{ pack, before }} onRenewed={() => Promise.all([run(), onChanged()])} />
+        )}
+        <Card
+          title={text.title}
+          className="shrink-0 overflow-hidden"
+          aside={
+            subscribers.length > 0 && (
+              <Button size="small" onClick={() => save(pack, subscribers)}>
+                {text.save}
+              </Button>
+            )
+          }
+        >
+          <Table<Subscriber>
+            caption={text.title}
+            rows={subscribers}
+            rowKey={own => `${own.orderId} ${own.state}`}
+            empty={answer ? text.none : ''}
+            columns={[
+              {
+                id: 'name',
+                title: text.name,
+                className: 'wrap-anywhere',
+                cell: ({ name = text.noName, orderId }) => (
+                  <Link href={orderPath(orderId)} className="text-accent">
+                    {name}
+                  </Link>
+                ),
+              },
+              { id: 'seats', title: text.seats, cell: seatsText },
+              {
+                id: 'state',
+                title: text.state,
+                cell: own => text.figures[own.state],
+                className: 'whitespace-nowrap',
+              },
+            ]}
+          />
+        </Card>
+      </div>
+    </Page>
+  )
+}
+
+const seatsText = ({ seats }: Subscriber) => seats.map(named).join('; ')
+
+function save({ name }: Package, subscribers: readonly Subscriber[]): void {
+  const rows = subscribers.map(own =>
+    [own.name ?? text.noName, String(own.seats.length), seatsText(own), text.figures[own.state]].map(csvText),
+  )
+  const lines = [[text.name, text.figures.sold, text.seats, text.state], ...rows]
+  saveFile(csvFile(lines, format), `${[text.fileName, ...namePartOf(name)].join('_')}.csv`)
+}

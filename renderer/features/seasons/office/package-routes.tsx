@@ -1,0 +1,46 @@
+import { Route, Switch } from 'wouter'
+import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { Page } from '../../../ui/page'
+import { seasonsText } from '../../../ui/text/later'
+import { useRead } from '../../../ui/use-latest'
+import { PackageForm } from './package-form'
+import { PackagePage } from './package-page'
+import { PackagesPage } from './packages-page'
+import { packagesPath } from './paths'
+
+const text = seasonsText.packages
+
+/** The pages under Manage → Packages. They share one reading of the house's packages. */
+export function PackageRoutes() {
+  const { answer, state, run } = useRead(() => terminal.seasons.list({}))
+  if (!answer)
+    return (
+      <Page title={text.title} intro={text.intro}>
+        <FailureCallout state={state} />
+      </Page>
+    )
+  const { packages } = answer
+  const shared = { packages, onChanged: run }
+  const page = (Shown: typeof PackagePage) => (named: { packageId: string }) => {
+    const pack = packages.find(({ packageId }) => packageId === named.packageId)
+    return pack ? (
+      <Shown key={pack.packageId} pack={pack} {...shared} />
+    ) : (
+      <Callout tone="warn" title={text.notFound} />
+    )
+  }
+  return (
+    <Switch>
+      <Route path={`${packagesPath}/new`}>
+        <PackageForm {...shared} />
+      </Route>
+      <Route path={`${packagesPath}/:packageId/change`}>{page(PackageForm)}</Route>
+      <Route path={`${packagesPath}/:packageId`}>{page(PackagePage)}</Route>
+      <Route>
+        <PackagesPage packages={packages} />
+      </Route>
+    </Switch>
+  )
+}

@@ -1,0 +1,3 @@
+export const packagesPath = '/manage/packages'
+
+export const packagePath = (packageId: string) => `${packagesPath}/${packageId}`

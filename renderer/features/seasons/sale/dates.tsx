@@ -1,0 +1,53 @@
+import type { Package } from '#shared/seasons/package'
+import { useEvents } from '../../../stores/events'
+import { useTimeZone } from '../../../stores/terminal'
+import { CheckBox } from '../../../ui/check-box'
+import { seasonsText } from '../../../ui/text/later'
+import { dateName } from '../words'
+import type { Wish } from './use-wish'
+
+const text = seasonsText.sale
+
+/** A package's dates that are still to come. Where the guest chooses, each has a box. */
+export function Dates({
+  pack: { eventIds, choose },
+  wish,
+  setDates,
+}: Pick<Wish, 'wish' | 'setDates'> & { pack: Package }) {
+  const timeZone = useTimeZone()
+  const byId = useEvents(state => state.byId)
+  const events = eventIds
+    .flatMap(eventId => byId.get(eventId) ?? [])
+    .sort((a, b) => a.start.localeCompare(b.start))
+  const chosen = wish.eventIds
+  return (
+    <section aria-label={text.dates} className="grid gap-1 border-line border-t p-3">
+      <h2 className="flex justify-between text-label">
+        {text.dates}{' '}
+        <span className="font-normal text-ink-soft">{choose && text.chosen(chosen.length, choose)}</span>
+      </h2>
+      {events.map(event => {
+        const { eventId, status } = event
+        const name = dateName(event, timeZone)
+        if (!choose)
+          return (
+            <p key={eventId} className={status === 'cancelled' ? 'line-through' : undefined}>
+              {name}
+            </p>
+          )
+        return (
+          status === 'on-sale' && (
+            <CheckBox
+              key={eventId}
+              label={name}
+              checked={chosen.includes(eventId)}
+              onChecked={isIn =>
+                setDates(isIn ? [...chosen, eventId] : chosen.filter(own => own !== eventId))
+              }
+            />
+          )
+        )
+      })}
+    </section>
+  )
+}

@@ -1,0 +1,65 @@
+import { useEffect, useMemo } from 'react'
+import { seatStates } from '#shared/seasons/contract'
+import { gridIndexOf } from '../../../seat-map/grid-index'
+import { areaOf, seatAt } from '../../../seat-plan/plan'
+import { showHouse, useHouse, useSeatPlan } from '../../../stores/house'
+import { seasonsText } from '../../../ui/text/later'
+import { seatName } from '../../reports/seats/describe'
+import { SalesMap } from '../../reports/seats/sales-map'
+import { type SeatLook, seasonDrawing, seatLooks } from './drawing'
+import type { Wish } from './use-wish'
+
+const text = seasonsText.sale
+
+/** The plan of a package's first date. Each seat says on how many of its dates it is free. */
+export function SeasonMap({
+  map: { eventId, areas },
+  shown,
+  sitAt,
+}: Pick<Wish, 'shown' | 'sitAt'> & { map: NonNullable<Wish['map']> }) {
+  useEffect(() => showHouse(eventId), [eventId])
+  const isThere = useHouse(state => state.status === 'shown' && state.eventId === eventId)
+  const plan = useSeatPlan()
+  const grid = useMemo(() => gridIndexOf(plan), [plan])
+  const placeOf = (index: number) => ({ areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 })
+  const looks = useMemo(() => {
+    const all = Array.from({ length: plan.count }, (_, index): SeatLook => {
+      const state = areas[areaOf(plan, index).areaId]?.[plan.slot[index] ?? 0]
+      return state === seatStates.all ? 'all' : state === seatStates.most ? 'most' : 'none'
+    })
+    for (const {
+      seat: { areaId, slot },
+    } of shown?.people ?? []) {
+      const index = slot === undefined ? undefined : seatAt(plan, { areaId, slot })
+      if (index !== undefined) all[index] = 'chosen'
+    }
+    return all
+  }, [plan, areas, shown])
+  const drawing = useMemo(() => seasonDrawing(looks), [looks])
+  if (!isThere || plan.count === 0) return null
+  return (
+    <>
+      {/* After a click, Enter takes the seats into the basket, and does not choose the map's own. */}
+      <div
+        className="flex min-h-0 grow"
+        onPointerUp={() => (document.activeElement as HTMLElement | null)?.blur()}
+      >
+        <SalesMap
+          key={eventId}
+          {...{ plan, grid, drawing }}
+          keys={text.mapKeys}
+          describe={index => ({ title: seatName(plan, index), state: text.seats[looks[index] ?? 'none'] })}
+          onOpen={index => sitAt(placeOf(index))}
+        />
+      </div>
+      <ul className="flex flex-wrap justify-center gap-x-4 border-line border-t px-3 py-1.5 text-ink-soft text-meta">
+        {Object.entries(seatLooks).map(([look, classes]) => (
+          <li key={look} className="flex items-center gap-1.5">
+            <span aria-hidden className={`size-3 rounded-[3px] border ${classes}`} />
+            {text.seats[look as SeatLook]}
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}

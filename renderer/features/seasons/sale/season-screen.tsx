@@ -1,0 +1,99 @@
+import { ArrowLeft } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import { useLocation } from 'wouter'
+import type { Package } from '#shared/seasons/package'
+import { useEvents } from '../../../stores/events'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { classes } from '../../../ui/classes'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { Kbd } from '../../../ui/kbd'
+import { named } from '../../../ui/text'
+import { seasonsText } from '../../../ui/text/later'
+import { useRead } from '../../../ui/use-latest'
+import { usePageKeys } from '../../../ui/use-page-keys'
+import { datesText } from '../words'
+import { Dates } from './dates'
+import { Party } from './party'
+import { SeasonMap } from './season-map'
+import { useWish } from './use-wish'
+
+const text = seasonsText.sale
+const digits = [...'123456789']
+
+/** Sells a season ticket: a package on the left, its seats in the middle, its people on the right. */
+export function SeasonScreen() {
+  const [, navigate] = useLocation()
+  const { answer, state } = useRead(() => terminal.seasons.list({}))
+  const byId = useEvents(events => events.byId)
+  const isAhead = ({ eventIds, choose = eventIds.length }: Package) =>
+    eventIds.filter(eventId => byId.has(eventId)).length >= choose
+  const packages = answer?.packages.filter(own => own.isOnSale && isAhead(own)) ?? []
+  const [chosenId, choose] = useState<string>()
+  const pack = packages.find(({ packageId }) => packageId === chosenId) ?? packages[0]
+  const leave = () => navigate('/counter')
+  usePageKeys({
+    ...Object.fromEntries(digits.map((digit, n) => [digit, () => choose((packages[n] ?? pack)?.packageId)])),
+    Escape: leave,
+  })
+  const list = (
+    <>
+      <header className="grid justify-items-start gap-1 p-3">
+        <Button
+          kind="quiet"
+          size="tight"
+          keys="Esc"
+          icon={<ArrowLeft size={16} aria-hidden />}
+          onClick={leave}
+        >
+          {text.back}
+        </Button>
+        <h1 className="text-title">{text.title}</h1>
+      </header>
+      <ul aria-label={text.packages}>
+        {packages.map((own, n) => (
+          <li key={own.packageId} className="border-line border-t">
+            <button
+              type="button"
+              aria-pressed={own === pack}
+              onClick={() => choose(own.packageId)}
+              className={classes(
+                'flex w-full items-center gap-2 px-3 py-1.5 text-left -outline-offset-2',
+                own === pack ? 'bg-accent-soft' : 'hover:bg-hover',
+              )}
+            >
+              {digits[n] && <Kbd>{digits[n]}</Kbd>}
+              <span className="min-w-0">
+                <span className="wrap-anywhere block text-label">{named(own.name)}</span>
+                <span className="block text-ink-soft text-meta">{datesText(own)}</span>
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+  if (pack) return <Sale key={pack.packageId} pack={pack} list={list} listed={answer?.priceTypes ?? []} />
+  return (
+    <div className="h-full bg-surface">
+      {list}
+      <div className="p-3">{answer ? <p>{text.none}</p> : <FailureCallout state={state} />}</div>
+    </div>
+  )
+}
+
+function Sale({ pack, list, listed }: { pack: Package; list: ReactNode; listed: string[] }) {
+  const wished = useWish(pack)
+  return (
+    <div className="grid h-full min-h-0 grid-cols-[17rem_minmax(0,1fr)_21rem] narrow:grid-cols-[14rem_minmax(0,1fr)_18rem]">
+      <div className="overflow-y-auto border-line border-r bg-surface">
+        {list}
+        <Dates pack={pack} {...wished} />
+      </div>
+      <div className="flex min-h-0 flex-col bg-surface">
+        {wished.map && <SeasonMap {...wished} map={wished.map} />}
+      </div>
+      <Party {...{ pack, wished, listed }} />
+    </div>
+  )
+}

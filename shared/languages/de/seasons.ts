@@ -1,0 +1,117 @@
+import type { Catalogue } from '..'
+import { count, counted } from './format'
+
+const dates = (n: number) => counted(n, 'Termin', 'Termine')
+
+export const seasonsText: Catalogue['seasonsText'] = {
+  card: { title: 'Abokarte', dates },
+  fixed: dates,
+  any: (n, of) => `${count(n)} aus ${count(of)} Terminen`,
+
+  sale: {
+    title: 'Abonnement',
+    back: 'Zurück zur Kasse',
+    none: 'Kein Abo ist im Verkauf. Die Leitung legt eines unter Verwalten → Abos an.',
+    packages: 'Abo',
+    dates: 'Termine',
+    chosen: (n, of) => `${count(n)} von ${count(of)} gewählt`,
+    chooseDates: n => `Kreuzen Sie ${dates(n)} an.`,
+    people: 'Personen',
+    addPeople: 'Drücken Sie für jede Person einen Preis.',
+    zone: 'Preiszone',
+    anyZone: 'Beste Plätze',
+    onCard: 'Eine Karte für alle Termine',
+    remove: name => `${name} entfernen`,
+    saves: amount => `${amount} weniger als Einzeltickets`,
+    oddNight: (when, seat) => `Am ${when}: ${seat}`,
+    total: 'Summe, ohne Gebühren',
+    toBasket: 'In den Warenkorb',
+    taken: 'Eine andere Kasse war schneller. Diese Plätze sind jetzt frei.',
+    seats: {
+      chosen: 'Gewählt',
+      all: 'An allen Terminen frei',
+      most: 'An den meisten frei',
+      none: 'Nicht zu haben',
+    },
+    mapKeys: 'Die Pfeiltasten gehen von Platz zu Platz, und Enter wählt einen.',
+  },
+
+  packages: {
+    title: 'Abos',
+    intro: 'Ein Abo verkauft einen Platz an mehreren Terminen.',
+    none: 'Es gibt noch kein Abo.',
+    add: 'Neues Abo',
+    name: 'Name des Abos',
+    from: 'Ab',
+    state: 'Verkauf',
+    onSale: 'Im Verkauf',
+    offSale: 'Nicht im Verkauf',
+    change: 'Ändern',
+    remove: 'Abo entfernen',
+    notFound: 'Dieses Abo gibt es nicht.',
+  },
+
+  form: {
+    datesHint: 'Abonnenten können kaufen, bevor der Verkauf dieser Termine beginnt.',
+    find: 'Termin suchen',
+    choose: 'Termine zur Wahl',
+    chooseHint: 'Leer: Abonnenten bekommen alle.',
+    follows: 'Abo der letzten Spielzeit',
+    noneBefore: 'Keines',
+    prices: 'Preis für eine Person',
+    pricesHint: 'Lassen Sie leer, was Sie nicht anbieten. Grau steht die Summe der Einzeltickets.',
+    noZones: 'Kreuzen Sie erst die Termine an. Anbieten lassen sich Tickets, die an allen gleich heißen.',
+    save: 'Speichern',
+    problems: {
+      name: 'Geben Sie dem Abo einen Namen mit bis zu 80 Zeichen.',
+      dates: most => `Kreuzen Sie mindestens zwei Termine an, und höchstens ${count(most)}.`,
+      currency: 'Diese Termine haben verschiedene Währungen.',
+      choose: most => `Geben Sie eine Zahl von 2 bis ${count(most)} ein, oder keine.`,
+      price: 'Geben Sie einen Betrag über null ein.',
+      noPrice: 'Geben Sie mindestens einen Preis ein.',
+    },
+  },
+
+  subscribers: {
+    title: 'Abonnenten',
+    none: 'Noch hat niemand abonniert.',
+    figures: {
+      sold: 'Abos',
+      renewed: 'Verlängert',
+      new: 'Neu',
+      waiting: 'Noch nicht bezahlt',
+      lost: 'Nicht verlängert',
+      salesMinor: 'Ticketumsatz',
+    },
+    name: 'Kunde',
+    noName: 'Ohne Namen',
+    seats: 'Plätze',
+    state: 'Stand',
+    save: 'Als CSV speichern',
+    fileName: 'abonnenten',
+  },
+
+  renewal: {
+    title: 'Verlängerung',
+    about: name =>
+      `Reserviert die Plätze von ${name} für ihre Inhaber und schreibt ihnen. Was bis zur Frist nicht bezahlt ist, geht in den Verkauf.`,
+    running: when =>
+      `Frist der letzten Verlängerung: ${when}. Wer schon eine Reservierung hatte, bekommt keine zweite.`,
+    until: 'Frist',
+    noDeadline: 'Geben Sie einen Tag ein, der noch kommt.',
+    begin: 'Plätze reservieren',
+    ask: when => `Die Plätze bis ${when} reservieren und ihren Inhabern schreiben?`,
+    answers: { yes: 'Reservieren und schreiben', no: 'Noch nicht' },
+    done: (held, owners) =>
+      `${counted(held, 'Abo', 'Abos')} für ${counted(owners, 'Abonnenten', 'Abonnenten')} reserviert.`,
+    moved: n => `Mit einem anderen Platz an einzelnen Terminen: ${count(n)}.`,
+    unwritten: 'Diese bekommen keine E-Mail. Bitte rufen Sie an, oder schreiben Sie:',
+    notRenewed: 'Nichts reserviert wurde für:',
+    why: {
+      'no-name': 'der Auftrag hat keinen Namen, oder sein Kunde wurde gelöscht',
+      declined: 'hatte schon eine Reservierung',
+      'no-price': 'dieses Abo hat keinen Preis für den Platz',
+      'no-seats': 'der Platz ist vergeben oder fehlt',
+    },
+  },
+}

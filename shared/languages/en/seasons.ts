@@ -1,0 +1,113 @@
+import { count, counted } from './format'
+
+const dates = (n: number) => counted(n, 'date')
+const seasonTickets = (n: number) => counted(n, 'season ticket')
+
+/** Packages, and the season tickets that are sold of them. */
+export const seasonsText = {
+  card: { title: 'Season card', dates },
+  fixed: dates,
+  any: (n: number, of: number) => `any ${count(n)} of ${dates(of)}`,
+
+  sale: {
+    title: 'Season ticket',
+    back: 'Back to the counter',
+    none: 'No package is on sale. A manager makes one under Manage → Packages.',
+    packages: 'Package',
+    dates: 'Dates',
+    chosen: (n: number, of: number) => `${count(n)} of ${count(of)} chosen`,
+    chooseDates: (n: number) => `Tick ${dates(n)}.`,
+    people: 'People',
+    addPeople: 'Press a price for each person.',
+    zone: 'Zone',
+    anyZone: 'Best seats',
+    onCard: 'One card for all dates',
+    remove: (name: string) => `Remove ${name}`,
+    saves: (amount: string) => `${amount} less than single tickets`,
+    oddNight: (when: string, seat: string) => `On ${when}: ${seat}`,
+    total: 'Total, without fees',
+    toBasket: 'Into the basket',
+    taken: 'Another till was faster. These are the seats that are free now.',
+    seats: { chosen: 'Chosen', all: 'Free on all dates', most: 'Free on most dates', none: 'Not to be had' },
+    mapKeys: 'Arrow keys move from seat to seat, and Enter chooses one.',
+  },
+
+  packages: {
+    title: 'Packages',
+    intro: 'A package sells one seat on several dates, as a season ticket.',
+    none: 'There is no package yet.',
+    add: 'New package',
+    name: 'Name',
+    from: 'From',
+    state: 'Sale',
+    onSale: 'On sale',
+    offSale: 'Not on sale',
+    change: 'Change',
+    remove: 'Remove the package',
+    notFound: 'There is no such package.',
+  },
+
+  form: {
+    datesHint: 'Subscribers can buy before the sale of these dates opens.',
+    find: 'Find a date',
+    choose: 'Dates to choose',
+    chooseHint: 'Empty: a subscriber gets them all.',
+    follows: 'Last season’s package',
+    noneBefore: 'None',
+    prices: 'Price for one person',
+    pricesHint: 'Leave a price empty if you do not offer it. The grey sum is that of single tickets.',
+    noZones: 'Tick the dates first. Only tickets that have the same name on all of them can be offered.',
+    save: 'Save',
+    problems: {
+      name: 'Give the package a name of up to 80 characters.',
+      dates: (most: number) => `Tick at least two dates, and at most ${count(most)}.`,
+      currency: 'These dates have different currencies.',
+      choose: (most: number) => `Type a number from 2 to ${count(most)}, or leave it empty.`,
+      price: 'Type a sum above zero.',
+      noPrice: 'Type at least one price.',
+    },
+  },
+
+  subscribers: {
+    title: 'Subscribers',
+    none: 'Nobody has subscribed yet.',
+    figures: {
+      sold: 'Season tickets',
+      renewed: 'Renewed',
+      new: 'New',
+      waiting: 'Not paid yet',
+      lost: 'Not renewed',
+      salesMinor: 'Ticket sales',
+    },
+    name: 'Name',
+    noName: 'Without a name',
+    seats: 'Seats',
+    state: 'State',
+    save: 'Save as CSV',
+    fileName: 'subscribers',
+  },
+
+  renewal: {
+    title: 'Renewal',
+    about: (name: string) =>
+      `Reserves the seats of ${name} for their owners, and writes to them. What is not paid by the deadline goes on sale.`,
+    running: (when: string) =>
+      `The deadline of the last renewal: ${when}. Whoever has had a reservation gets no second one.`,
+    until: 'Deadline',
+    noDeadline: 'Type a day that is still to come.',
+    begin: 'Reserve the seats',
+    ask: (when: string) => `Reserve the seats until ${when}, and write to their owners?`,
+    answers: { yes: 'Reserve and write', no: 'Not yet' },
+    done: (held: number, owners: number) =>
+      `${seasonTickets(held)} reserved for ${counted(owners, 'subscriber')}.`,
+    moved: (n: number) => `With another seat on some date: ${count(n)}.`,
+    unwritten: 'These get no e-mail. Please call or write:',
+    notRenewed: 'Nothing was reserved for:',
+    why: {
+      'no-name': 'the order has no name, or its customer was erased',
+      declined: 'has had a reservation already',
+      'no-price': 'this package has no price for the seat',
+      'no-seats': 'the seat is taken or missing',
+    },
+  },
+}

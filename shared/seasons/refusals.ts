@@ -1,0 +1,29 @@
+import { z } from 'zod'
+
+const reason = z.enum([
+  /** The package is not on sale. */
+  'closed',
+  /** The dates are not as many as the package has, or not its own. */
+  'dates',
+  /** The package has no price for this zone and price type. */
+  'no-price',
+  /** No seats are free on most dates. */
+  'no-seats',
+  /** On one date, no place is left. */
+  'sold-out',
+  /** In a basket, one date of a season ticket gets no other seat or price. */
+  'whole',
+  /** Only a package with fixed dates that follows another can be renewed. */
+  'no-renewal',
+  /** A package with subscribers stays. */
+  'in-use',
+])
+export type SeasonReason = z.infer<typeof reason>
+
+export const seasonRefusals = {
+  /** `name` and `start` are those of the date in question. */
+  SEASON_REFUSED: {
+    status: 409,
+    data: z.looseObject({ reason, name: z.string().optional(), start: z.string().optional() }),
+  },
+} as const

@@ -1,0 +1,16 @@
+import { sum } from '../orders/worth'
+
+/**
+ * Shares a sum in proportion to `weights`, to the cent. The cents that are left go to the largest remainders, and of equal
+ * ones to the first. Weights that are all zero count alike.
+ */
+export function sharesOf(totalMinor: number, weights: readonly number[]): number[] {
+  const parts = (sum(weights) > 0 ? weights : weights.map(() => 1)).map(BigInt)
+  const whole = parts.reduce((all, part) => all + part, 0n)
+  const exact = parts.map(part => part * BigInt(totalMinor))
+  const shares = exact.map(own => Number(own / whole))
+  const favoured = [...exact.entries()]
+    .sort(([, one], [, other]) => Number((other % whole) - (one % whole)))
+    .slice(0, totalMinor - sum(shares))
+  return shares.map((share, n) => share + Number(favoured.some(([at]) => at === n)))
+}

@@ -46,7 +46,7 @@ export async function shownOrder(
     returnedTickets: all.filter(line => !tickets.includes(line)),
     cancelledEventIds: eventIds.filter(isCancelled),
     postponedEventIds: eventIds.filter(isPostponed),
-    payments: order.payments.map(withoutGiftCode),
+    payments: order.payments.filter(isWayToPay).map(withoutGiftCode),
     refunds: order.refunds.filter(isSomething).map(refund => shownRefund(order, key, refund)),
   }
 }
@@ -57,3 +57,7 @@ const shownRefund = (order: Order, key: ApiKey, refund: Refund): ApiOrder['refun
   isYours: shopThatPays(order, refund) === key.name,
   paymentId: paymentBehind(order, refund)?.paymentId,
 })
+
+/** Only a refund can be a donation. */
+const isWayToPay = (payment: Payment): payment is Payment & Pick<ApiOrder['payments'][number], 'method'> =>
+  payment.method !== 'donation'

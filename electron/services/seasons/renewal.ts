@@ -13,7 +13,7 @@ import { type Duty, duty } from '../../terminal/duty'
 import { editRecord, found } from '../../terminal/edit-record'
 import { houseClockMs } from '../../terminal/house-clock'
 import { sendOrder } from '../mail'
-import { orderKey } from '../orders'
+import { readOrders, wasGivenUp } from '../orders'
 import type { Approved } from '../selling'
 import { nightsOf, typeNamed } from './nights'
 import { type Parts, packageOf, packagesIn } from './parts'
@@ -146,9 +146,9 @@ async function freeOrderId(
 ): Promise<string | undefined> {
   for (let n = 0; ; n++) {
     const orderId = v5(`renewal ${packageId} ${key} ${n}`, v5.URL)
-    const kv = await connection.get(orderKey(orderId))
-    if (!kv) return orderId
-    if (keyspace.order.read(kv).status !== 'abandoned') return undefined
+    const [renewal] = await readOrders(connection, [orderId])
+    if (renewal) return undefined
+    if (!(await wasGivenUp(connection, orderId))) return orderId
   }
 }
 

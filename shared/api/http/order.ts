@@ -28,7 +28,8 @@ export const ticket = z
 
 export const payment = z
   .object({
-    ...storedPayment.pick({ paymentId: true, method: true, status: true, amountMinor: true, at: true }).shape,
+    ...storedPayment.pick({ paymentId: true, status: true, amountMinor: true, at: true }).shape,
+    method: paymentMethod.exclude(['donation']),
     reference: z.string().optional(),
   })
   .meta({ title: 'Payment' })

@@ -53,6 +53,21 @@ test(
     await hand.press('Enter')
     await counter.orderNumber(number)
     await expect(lastSale).toContainText('paid €20')
+
+    await hand.press('Control+d')
+    await page.getByRole('textbox', { name: /Donation/ }).fill('99,999')
+    await hand.press('Enter')
+    await expect(page.getByText('Is the donation really €99,999.00?')).toBeVisible()
+    await hand.press('Escape')
+
+    // A season ticket that was let go does not come back as single tickets.
+    await hand.press('Control+s')
+    await expect(page.getByRole('button', { name: /Six/ })).toBeVisible()
+    await hand.press('3', 'F1', 'Enter')
+    await expect(basket.getByRole('combobox')).toBeFocused()
+    await hand.press('Escape', 'Escape')
+    await expect(counter.notice).toContainText('Choose season tickets anew')
+    await expect(page.getByRole('button', { name: /Hold 6 again/ })).toBeHidden()
   },
 )
 

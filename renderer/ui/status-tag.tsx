@@ -39,6 +39,10 @@ export function refundedOf(
   return isAllBack ? 'all' : row.returnedMinor === 0 ? undefined : 'partly'
 }
 
+/** What a customer has got back, without what they left as a donation. */
+export const paidBackMinor = ({ returnedMinor, leftAsDonationMinor = 0 }: OrderRow): number =>
+  Math.max(0, returnedMinor - leftAsDonationMinor)
+
 export const refundedIn = (order: Order): Refunded =>
   refundedOf({
     returnedMinor: refundedMinor(order),

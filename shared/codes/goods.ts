@@ -16,8 +16,10 @@ export const goodsToHandOut = (order: Pick<Order, 'status' | 'goods'>): GoodsLin
 
 /** What an order gives to the house: its donations, and the refunds that its guest has left. */
 export const donatedMinor = (order: Pick<Order, 'status' | 'goods' | 'refunds'>): number =>
-  goodsMinor(keptGoods(order).filter(({ kind }) => kind === 'donation')) +
-  sum(order.refunds.map(own => (own.method === 'donation' ? own.amountMinor : 0)))
+  goodsMinor(keptGoods(order).filter(({ kind }) => kind === 'donation')) + leftAsDonationMinor(order)
+
+export const leftAsDonationMinor = ({ refunds }: Pick<Order, 'refunds'>): number =>
+  sum(refunds.map(own => (own.method === 'donation' ? own.amountMinor : 0)))
 
 /** Whether an order has a gift card whose paper the till prints. */
 export const hasPrintedGift = (order: Pick<Order, 'status' | 'goods'>): boolean =>

@@ -67,8 +67,8 @@ export function withPartyShares<Line extends Ticket>(lines: readonly Line[]): Li
 
 /**
  * In an exchange, a member of a party who only changes seats keeps their share of the sum. A ticket that was given
- * away stays free in its performance, unless the new place is dearer. A date of a season ticket keeps its share, and
- * pays what the new ticket costs more than the old one did alone.
+ * away stays free in its performance, unless the new place is dearer. A date of a season ticket keeps its saving:
+ * its share moves by the difference of the two single prices.
  */
 export function withSharesOf<Line extends Ticket>(given: readonly Ticket[], taken: readonly Line[]): Line[] {
   const left = [...given]
@@ -84,10 +84,7 @@ export function withSharesOf<Line extends Ticket>(given: readonly Ticket[], take
         replaced(old => Boolean(old.season)))
     if (subscribed?.season) {
       const { season, priceMinor: shareMinor } = subscribed
-      const priceMinor = Math.min(
-        line.priceMinor,
-        shareMinor + Math.max(0, line.priceMinor - season.singleMinor),
-      )
+      const priceMinor = Math.max(0, shareMinor + line.priceMinor - season.singleMinor)
       return { ...line, priceMinor, season: { ...season, singleMinor: line.priceMinor } }
     }
     const member = replaced(old => Boolean(old.party) && partyName(old) === partyName(line))
@@ -161,7 +158,7 @@ function gainedCounts(lines: readonly Ticket[], before: readonly Ticket[], nameO
 }
 
 /**
- * What these tickets would cost more at single prices, as far as they are too few for their party, their group or their package.
+ * What these tickets would cost more at single prices, as far as they are too few for their party or their group.
  * @param singleMinor what one person alone pays for such a ticket; undefined if that is not sold
  */
 export function shortfallMinor(
@@ -169,13 +166,9 @@ export function shortfallMinor(
   singleMinor: (line: Ticket) => number | undefined,
 ): number {
   const isShort = (line: Ticket) =>
-    partyOf(lines, line).length < (line.season?.dates ?? line.party ?? 1) ||
+    partyOf(lines, line).length < (line.party ?? 1) ||
     lines.filter(other => countName(other) === countName(line)).length < (line.fromCount ?? 0)
   return lines
-    .filter(line => !line.repriced && (line.party || line.fromCount || line.season) && isShort(line))
-    .reduce(
-      (sum, line) =>
-        sum + Math.max(0, (line.season?.singleMinor ?? singleMinor(line) ?? 0) - line.priceMinor),
-      0,
-    )
+    .filter(line => !line.repriced && (line.party || line.fromCount) && isShort(line))
+    .reduce((sum, line) => sum + Math.max(0, (singleMinor(line) ?? 0) - line.priceMinor), 0)
 }

@@ -31,8 +31,15 @@ export const news = z.discriminatedUnion('is', [
     amountMinor,
     currency,
     isDue: z.boolean(),
+    /** The guest has left all of it to the house. */
+    isDonated: z.boolean().optional(),
   }),
-  z.looseObject({ is: z.literal('reservation-ends'), ...order, until: instant }),
+  z.looseObject({
+    is: z.literal('reservation-ends'),
+    ...order,
+    until: instant,
+    packageName: z.string().optional(),
+  }),
   z.looseObject({ is: z.literal('card-pending'), ...order }),
   z.looseObject({ is: z.literal('invoice-due'), ...order, dueAt: instant, amountMinor, currency }),
   z.looseObject({ is: z.literal('paper-out'), ...till }),

@@ -179,6 +179,7 @@ export const ordersContract = {
         'NOT_ITS_TICKETS',
         'NO_TICKET_LEFT',
         'DEPOSIT_TOO_LARGE_TO_SPLIT',
+        'SEASON_REFUSED',
         'ORDER_EXISTS',
         'ORDER_ABANDONED',
         'SEAT_TAKEN',

@@ -49,6 +49,9 @@ export const orderRow = z.looseObject({
   /** How many articles and gift cards it was made with, and how many of them it still has. */
   goods: z.number().optional(),
   donatedMinor: z.number().optional(),
+  /** The part of `returnedMinor` that the guest has left to the house. */
+  leftAsDonationMinor: z.number().optional(),
+  seasons: z.array(z.looseObject({ name: z.string(), count: z.number() })).optional(),
   keptGoods: z.number().optional(),
   keptTickets: z.number(),
   events: z.array(eventInShort),

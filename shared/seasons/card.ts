@@ -34,3 +34,9 @@ export function usualSeatOf<Line extends TicketLine>(lines: readonly Line[]): Li
   const times = (line: Line) => lines.filter(other => seatName(other) === seatName(line)).length
   return lines.toSorted((one, other) => times(other) - times(one))[0]
 }
+
+/** The other dates of each season ticket that has a date among `chosen`. */
+export const restOfSeasonTickets = <Line extends Pick<TicketLine, 'season'>>(
+  lines: readonly Line[],
+  chosen: readonly Line[],
+): Line[] => lines.filter(line => !chosen.includes(line) && seasonTicketOf(chosen, line).length > 0)

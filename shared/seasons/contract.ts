@@ -3,6 +3,7 @@ import { id } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
+import { seatKind } from '../halls/seat-kind'
 import { basket } from '../selling/contract'
 import { packageLimits, packageTerms, seasonPackage } from './package'
 
@@ -25,6 +26,7 @@ const seat = z.looseObject({
   slot: z.number().optional(),
   areaName: z.string(),
   placeLabel: z.string(),
+  kind: seatKind.optional(),
 })
 
 const proposal = z.looseObject({
@@ -51,6 +53,9 @@ const subscriber = z.looseObject({
   /** Absent for an order without a name, or whose customer was erased. */
   name: z.string().optional(),
   username: z.string().optional(),
+  email: z.string().optional(),
+  phone: z.string().optional(),
+  number: z.string().optional(),
   state: z.enum(['renewed', 'new', 'waiting', 'lost']),
   /** One for each season ticket. Those of a lost subscriber are last season's. */
   seats: z.array(z.string()),

@@ -11,7 +11,7 @@ const reason = z.enum([
   'no-seats',
   /** On one date, no place is left. */
   'sold-out',
-  /** In a basket, one date of a season ticket gets no other seat or price. */
+  /** Before it is paid, one date of a season ticket is not taken apart from the others. */
   'whole',
   /** Only a package with fixed dates that follows another can be renewed. */
   'no-renewal',

@@ -122,7 +122,9 @@ export async function blocksOf(
   if (typeof eventId !== 'string') return blocks
   if (is === 'cancelled') return [...blocks, ...parts.performance(eventId)]
 
-  blocks.push(...parts.performance(eventId, orders.flatMap(keptLines)))
+  const kept = orders.flatMap(keptLines)
+  // A reservation runs out with all its dates.
+  blocks.push(...(is === 'reservation-ends' ? parts.performances(kept) : parts.performance(eventId, kept)))
   if (is === 'circular') return [...blocks, text.whyCircular]
   for (const order of orders)
     if (order.status === 'reserved' && !order.invoice)

@@ -36,7 +36,12 @@ export function orderCauses(order: Order): TimedCause[] {
   return [
     {
       id: `reservation-ends.${orderId}.${Date.parse(until)}`,
-      news: { is: 'reservation-ends', ...about, until },
+      news: {
+        is: 'reservation-ends',
+        ...about,
+        until,
+        ...(line.season && { packageName: line.season.name }),
+      },
       dueMs: remindedMs(order.steps?.at(-1)?.at ?? order.startedAt, until),
       lapsesMs: Date.parse(until),
     },

@@ -39,7 +39,16 @@ export function refundCauses(order: Order): TimedCause[] {
     const amountMinor = sum(together.map(own => own.amountMinor))
     return {
       id: `refunded.${orderId}.${Date.parse(first.at)}.${isDue ? 'due' : 'paid'}`,
-      news: { is: 'refunded', orderId, number, refundIds, amountMinor, currency, isDue },
+      news: {
+        is: 'refunded',
+        orderId,
+        number,
+        refundIds,
+        amountMinor,
+        currency,
+        isDue,
+        ...(together.every(own => own.method === 'donation') && { isDonated: true }),
+      },
       dueMs: Date.parse(first.at) + (isDue ? payingOutMs : 0),
       lapsesMs: Date.parse(first.at) + freshForMs,
     }

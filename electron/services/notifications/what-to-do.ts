@@ -81,11 +81,11 @@ export function whatToDo(
     }
   }
 
-  function refunded(order: Order, { refundIds, isDue }: NewsOf<'refunded'>): Told {
+  function refunded(order: Order, { refundIds, isDue, isDonated }: NewsOf<'refunded'>): Told {
     const refunds = order.refunds.filter(own => refundIds.includes(own.refundId))
     const hasReturned = order.status === 'void' || refunds.some(own => own.lines.length > 0)
     const facts = [
-      ...(isDue ? [] : ways(order, refunds)),
+      ...(isDue || isDonated ? [] : ways(order, refunds)),
       ...(hasReturned ? [text.returned(keptLines(order).length)] : []),
     ]
     const isShops = refunds

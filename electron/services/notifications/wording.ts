@@ -30,7 +30,7 @@ export function wordingIn(state: ReplicaState, language: Language) {
       case 'circular':
         return circularOf(state, news)?.text ?? ''
       case 'refunded':
-        return (news.isDue ? text.dueBack : text.givenBack)(
+        return (news.isDonated ? text.donated : news.isDue ? text.dueBack : text.givenBack)(
           news.number,
           format.formatMoney(news.amountMinor, news.currency),
         )
@@ -47,7 +47,11 @@ export function wordingIn(state: ReplicaState, language: Language) {
       case 'cancelled':
         return text.cancelled(event(news))
       case 'reservation-ends':
-        return text.reservationEnds(news.number, event(news), when(news.until))
+        return text.reservationEnds(
+          news.number,
+          news.packageName ? named(news.packageName) : event(news),
+          when(news.until),
+        )
       case 'card-pending':
         return text.cardPending(news.number, event(news))
       case 'invoice-due': {
@@ -68,7 +72,10 @@ export function wordingIn(state: ReplicaState, language: Language) {
   const subject = (news: News): string => {
     if (news.is === 'paper-out' || news.is === 'till-offline')
       return text.tillSubjects[news.is](news.terminalId)
-    if (news.is === 'refunded') return text.refundSubject(news.number)
+    if (news.is === 'refunded')
+      return (news.isDonated ? text.donationSubject : text.refundSubject)(news.number)
+    if (news.is === 'reservation-ends' && news.packageName)
+      return `${text.subjects[news.is]}: ${named(news.packageName)}`
     const says =
       news.is === 'circular'
         ? (circularOf(state, news)?.subject ?? '')

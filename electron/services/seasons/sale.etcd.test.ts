@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { shortfallMinor } from '#shared/events/price-terms'
+import { withSharesOf } from '#shared/events/price-terms'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { checkFigures } from '../../book-keeper'
@@ -124,7 +124,7 @@ it('sells any two of three dates, but neither more nor a part of them', async ()
   })
 })
 
-it('keeps a date’s share through an exchange, and prices the rest singly once one is given back', async () => {
+it('keeps a date’s saving through an exchange', async () => {
   const { staff } = foyer
   const { sell, wishOf } = await openPackage(staff, 'spring', dates)
   const order = await sell(wishOf(0))
@@ -137,13 +137,31 @@ it('keeps a date’s share through an exchange, and prices the rest singly once 
   })
   const kept = keptLines(changed)
   expect([changed.totalMinor, kept.find(line => line.eventId === 'wide')?.priceMinor]).toEqual([70_00, 20_00])
-  expect(shortfallMinor(kept, () => undefined)).toBe(0)
-  expect(
-    shortfallMinor(
-      kept.filter(line => line.eventId !== 'wide'),
-      () => undefined,
-    ),
-  ).toBe(10_00 + 15_00)
+
+  // A cheaper ticket gives the difference back, and the way back costs the same.
+  const [given] = kept.filter(line => line.eventId === third)
+  if (!given) throw new Error('The third date is gone')
+  const [cheaper] = withSharesOf([given], [{ ...given, season: undefined, priceMinor: 39_00 }])
+  const [back] = withSharesOf(cheaper ? [cheaper] : [], [{ ...given, season: undefined, priceMinor: 45_00 }])
+  expect([cheaper?.priceMinor, back?.priceMinor]).toEqual([24_00, 30_00])
+})
+
+it('splits a reservation between season tickets, and never within one', async () => {
+  const { staff } = foyer
+  const { wishOf } = await openPackage(staff, 'spring', dates)
+  const sale = newSale()
+  const { lines } = await staff.seasons.hold({ ...wishOf(0, ['adult', 'child']), ...sale, isOnCard: false })
+  await staff.selling.reserve({
+    ...sale,
+    customerName: 'Ada',
+    until: new Date(Date.now() + 3_600_000).toISOString(),
+  })
+  const split = (chosen: TicketLine[]) =>
+    staff.orders.splitReservation({ orderId: sale.orderId, newOrderId: newId(), places: chosen.map(placeOf) })
+  expect(await refusalOf(split(lines.filter(line => line.eventId === first)))).toMatchObject({
+    reason: 'whole',
+  })
+  expect((await split(lines.filter(line => line.slot === 0))).totalMinor).toBe(70_00)
 })
 
 /** A door knows only the performances of today and tomorrow. */

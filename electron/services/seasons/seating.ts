@@ -60,10 +60,13 @@ export function ownSeats(pack: Package, nights: Nights, { priceTypes, zone, at }
     if (!isPriced(clicked)) throw noPrice(first.typeOf(clicked)?.name ?? clicked.areaName)
     const scoreOf = (run: NightSeat[]) =>
       Math.min(...run.map(seat => (isPriced(seat) ? freeNights(nights, seat) : 0)))
+    const specialIn = (run: NightSeat[]) =>
+      run.filter(({ kind }) => kind !== 'seat' && (kind === 'restricted-view' || clicked.kind === 'seat'))
+        .length
     const [run] = runsIn(clicked.row, count)
       .filter(own => own.includes(clicked))
       .reverse()
-      .sort((a, b) => scoreOf(b) - scoreOf(a))
+      .sort((a, b) => scoreOf(b) - scoreOf(a) || specialIn(a) - specialIn(b))
     if (run && scoreOf(run) >= fewestNights(nights)) return run
     throw new Refusal('SEASON_REFUSED', { reason: 'no-seats' })
   }

@@ -23,6 +23,8 @@ export interface Owner {
   key: string
   name: string | undefined
   username: string | undefined
+  email: string | undefined
+  phone: string | undefined
   held: [Held, ...Held[]]
 }
 
@@ -38,14 +40,19 @@ export async function ownersOf({ connection }: Parts, { packageId, eventIds }: P
   )
   const owners = new Map<string, Owner>()
   for (const [n, order] of subscribed.entries()) {
-    const { username, name = order.buyer ? undefined : order.customerName } = buyers[n] ?? {}
+    const {
+      username,
+      email,
+      phone = order.customerPhone,
+      name = order.buyer ? undefined : order.customerName,
+    } = buyers[n] ?? {}
     const key = username ?? (name ? `name ${folded(name)}` : `order ${order.orderId}`)
     const kept = keptLines(order).filter(({ season }) => season?.packageId === packageId)
     for (const first of kept.filter(line => seasonTicketOf(kept, line)[0] === line)) {
       const lines = seasonTicketOf(kept, first)
       const held = { order, lines, usual: usualSeatOf(lines) ?? first }
       const known = owners.get(key)
-      owners.set(key, { key, name, username, held: known ? [...known.held, held] : [held] })
+      owners.set(key, { key, name, username, email, phone, held: known ? [...known.held, held] : [held] })
     }
   }
   return [...owners.values()]
@@ -76,7 +83,7 @@ export async function subscribersOf(parts: Parts, pack: Package) {
 function compared(now: readonly Owner[], before: readonly Owner[]): Subscriber[] {
   const [today, then] = [now, before].map(owners => new Map(owners.map(own => [own.key, own])))
   return [...new Map([...before, ...now].map(own => [own.key, own])).values()].flatMap(
-    ({ key, name, username }) => {
+    ({ key, name, username, email, phone }) => {
       const [paid, had] = [paidOf(today?.get(key)), paidOf(then?.get(key))]
       const all = today?.get(key)?.held ?? []
       const parts = {
@@ -90,7 +97,8 @@ function compared(now: readonly Owner[], before: readonly Owner[]): Subscriber[]
         const seats = [first, ...more].map(({ usual }) =>
           [...new Set([usual.areaName, usual.placeLabel])].join(', '),
         )
-        return { name, username, state: state as keyof typeof parts, seats, orderId: first.order.orderId }
+        const { orderId, number } = first.order
+        return { name, username, email, phone, state: state as keyof typeof parts, seats, orderId, number }
       })
     },
   )

@@ -55,8 +55,8 @@ export const oddNightsOf = ({ own, dates }: SeasonTicket) =>
 
 export function proposalOf(tickets: readonly SeasonTicket[]): SeasonProposal {
   const shown = (zone: string, seat: NightSeat | undefined) => {
-    const { areaId = '', slot, areaName = zone, placeLabel = zone } = seat ?? {}
-    return { areaId, ...(slot !== undefined && { slot }), areaName, placeLabel }
+    const { areaId = '', slot, areaName = zone, placeLabel = zone, kind } = seat ?? {}
+    return { areaId, ...(slot !== undefined && { slot }), areaName, placeLabel, ...(kind && { kind }) }
   }
   return {
     people: tickets.map(ticket => {

@@ -4,16 +4,29 @@ import { columnOf } from './rules/table'
 import { moneyText } from './rules/value-text'
 import { rowsOf, useReports } from './use-reports'
 
-/** Says what became of the house's gift cards, since the extras only have their sale. */
+/** The extras only have what was sold. This says what became of the gift cards, and which refunds were donated. */
 export function GiftsNote({ days: { from, until }, currency }: { days: Days; currency: string }) {
-  const { pages } = useReports([{ names: ['received', 'owed'], filter: { from, until, currency } }])
-  const amount = (name: 'received' | 'owed', row: string, column: string) =>
+  const { pages } = useReports([
+    { names: ['received', 'owed', 'by-goods'], filter: { from, until, currency } },
+  ])
+  const amount = (name: 'received' | 'owed' | 'by-goods', row: string, column: string) =>
     Number(rowsOf(pages?.[0], name).find(([own]) => own === row)?.[columnOf(name, column).at] ?? 0)
   const [spent, left] = [amount('received', 'gift', 'spent'), amount('owed', 'giftsOwed', 'amount')]
-  if (spent === 0 && left === 0) return null
+  const donated = 0 - amount('received', 'donation', 'spent')
+  const money = (minor: number) => moneyText(minor, currency)
   return (
-    <p className="text-ink-soft">
-      {reportsText.received.gifts(moneyText(spent, currency), moneyText(left, currency))}
-    </p>
+    <>
+      {donated !== 0 && (
+        <p>
+          {reportsText.received.donations(
+            money(donated),
+            money(donated + amount('by-goods', 'donations', 'net')),
+          )}
+        </p>
+      )}
+      {(spent !== 0 || left !== 0) && (
+        <p className="text-ink-soft">{reportsText.received.gifts(money(spent), money(left))}</p>
+      )}
+    </>
   )
 }

@@ -9,6 +9,7 @@ import { formatMoney, tillText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { lacksShift, type Outcomes, type StepEnd } from '../outcomes'
 import type { Notice } from '../rules/notices'
+import { withHoldAgain } from '../rules/notices'
 import type { TillStore } from '../till-store'
 import type { CardDevice, DeviceWord } from './card-device'
 import { type DevicePayment, devicePaymentOf, type LastWord } from './device-payment'
@@ -132,12 +133,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
         ...(device().kind === 'driven' && { next: tillText.tender.refundDueDriven(inHand) }),
       })
     else if (status === 'reserved') notify({ tone: 'warn', ...tillText.tender.stillReserved(number, inHand) })
-    else
-      notify({
-        tone: 'warn',
-        ...tillText.tender.letGo(number, inHand),
-        remedy: { does: 'hold-again', lines, label: tillText.holdAgain(lines.length) },
-      })
+    else notify(withHoldAgain({ tone: 'warn', ...tillText.tender.letGo(number, inHand) }, lines))
   }
 
   /** Asks the device about a payment without an answer. If it cannot be asked, the question stays with the cashier. */

@@ -271,18 +271,25 @@ export function holdEndedNotice(
 }
 
 /** The notice for a basket that the cashier released. */
-export function letGoNotice(lines: readonly TicketLine[], besides: Besides): Notice {
-  const count = lines.length + pickedCount(besides.picks)
-  const label =
-    lines.length > 0 ? tillText.holdAgain(count) : tillText.takeAgain(count + besides.goods.length)
-  return {
-    tone: 'warn',
-    ...tillText.letGo(count),
-    remedy: { does: 'hold-again', lines, besides, label },
-  }
+export function letGoNotice(all: readonly TicketLine[], besides: Besides): Notice {
+  const picked = pickedCount(besides.picks)
+  const notice = withHoldAgain({ tone: 'warn', ...tillText.letGo(all.length + picked) }, all)
+  const lines = singlesOf(all)
+  const rest = picked + besides.goods.length
+  if (all.length > 0 && lines.length + rest === 0) return notice
+  const label = lines.length > 0 ? tillText.holdAgain(lines.length + picked) : tillText.takeAgain(rest)
+  return { ...notice, remedy: { does: 'hold-again', lines, besides, label } }
 }
 
-function withHoldAgain(notice: Notice, lines: readonly TicketLine[]): Notice {
+/** Held again, the dates of a season ticket would be single tickets at their full price. */
+const singlesOf = (lines: readonly TicketLine[]) => lines.filter(line => !line.season)
+
+export function withHoldAgain(told: Notice, all: readonly TicketLine[]): Notice {
+  const lines = singlesOf(all)
+  const notice =
+    lines.length < all.length
+      ? { ...told, what: `${told.what} ${tillText.seasonAgain}`, ...(lines.length === 0 && { next: '' }) }
+      : told
   if (lines.length === 0) return notice
   return { ...notice, remedy: { does: 'hold-again', lines, label: tillText.holdAgain(lines.length) } }
 }

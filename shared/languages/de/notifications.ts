@@ -14,6 +14,9 @@ export const newsText: Catalogue['newsText'] = {
   placesBack: event => `Für ${event} gibt es wieder Plätze. Sie sind nicht für Sie reserviert.`,
   dueBack: (number, amount) => `Zum Auftrag ${number} erhalten Sie ${amount} zurück.`,
   givenBack: (number, amount) => `Zum Auftrag ${number} wurden ${amount} erstattet.`,
+  donated: (number, amount) =>
+    `Danke, dass Sie ${amount} aus dem Auftrag ${number} dem Haus als Spende lassen.`,
+  donationSubject: number => `Ihre Spende (${number})`,
   refundSubject: number => `Ihre Erstattung (${number})`,
   reservationEnds: (number, event, when) => `Ihre Reservierung ${number} für ${event} läuft am ${when} ab.`,
   cardPending: (number, event) =>

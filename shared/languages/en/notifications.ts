@@ -15,6 +15,9 @@ export const newsText = {
   placesBack: (event: string) => `Places for ${event} are on sale again. They are not kept for you.`,
   dueBack: (number: string, amount: string) => `${amount} is due back to you for order ${number}.`,
   givenBack: (number: string, amount: string) => `${amount} has been refunded for order ${number}.`,
+  donated: (number: string, amount: string) =>
+    `Thank you for leaving ${amount} of order ${number} to the house as a donation.`,
+  donationSubject: (number: string) => `Your donation (${number})`,
   refundSubject: (number: string) => `Your refund (${number})`,
   reservationEnds: (number: string, event: string, when: string) =>
     `Your reservation ${number} for ${event} runs out on ${when}.`,

@@ -236,7 +236,9 @@ function settlementOf(order: Order, house: PaperHouse): Sum[] {
     taken.filter(({ receipt }) => receipt === number),
   )
   const refundName = (method: Payment['method'], isDue: boolean) =>
-    (isDue ? text.refundDue : text.refunded)(methodWords[method])
+    method === 'donation'
+      ? text.leftAsDonation
+      : (isDue ? text.refundDue : text.refunded)(methodWords[method])
   const toPay = {
     name: depositedMinor(order) > 0 ? text.leftToPay : text.toPay,
     amount: money(restMinor(order)),

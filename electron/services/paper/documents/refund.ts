@@ -63,6 +63,7 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
     ...due.map(own => ({ name: text.stillDue(methodWords[own.method]), minor: own.amountMinor })),
   ]
   const name = nameOn(order)
+  const isDonated = last.method === 'donation'
   return {
     ...bill,
     title: text.refundReceipt,
@@ -79,7 +80,7 @@ export function refundPaper(order: Order, house: PaperHouse, receipt?: string): 
     ],
     total: { name: text.refundTotal, amount: money(backMinor - elsewhereMinor) },
     taxes: isFirst ? [...taxes].map(([tax, minor]) => ({ name: tax, amount: money(minor) })) : [],
-    toSign: text.customerSigns,
-    closing: last.reason ?? '',
+    ...(!isDonated && { toSign: text.customerSigns }),
+    closing: last.reason ?? (isDonated ? text.plainThanks : ''),
   }
 }

@@ -31,6 +31,8 @@ export function seasonPaper(
   const paid = paidPricesMinor(order)
   const days = [lines[0], lines.at(-1)].map(own => shortDate(own?.eventStart ?? line.eventStart)).join(' – ')
   const odd = lines.filter(own => seatName(own) !== seatName(usual))
+  const placeOf = ({ areaName, placeLabel }: TicketLine) =>
+    [...new Set(areaName === usual.areaName ? [placeLabel] : [areaName, placeLabel])].map(named).join(', ')
   return {
     ...paper,
     eventName: named(season.name),
@@ -40,8 +42,7 @@ export function seasonPaper(
     time: text.dates(lines.length),
     shortDate: text.dates(lines.length),
     doors: undefined,
-    warning:
-      odd.map(own => `${shortDate(own.eventStart)}: ${named(own.placeLabel)}`).join(' · ') || paper.warning,
+    warning: odd.map(own => `${shortDate(own.eventStart)}: ${placeOf(own)}`).join(' · ') || paper.warning,
     priceName: named(season.priceName),
     price: formatMoney(
       sum(lines.map(own => paid[order.lines.indexOf(own)] ?? own.priceMinor)),

@@ -3,6 +3,7 @@ import type { Input } from '#shared/contract/service'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { withoutLines } from '#shared/orders/order-rules'
+import { restOfSeasonTickets } from '#shared/seasons/card'
 import { put } from '../../../cluster/txn'
 import { claimsOf, keyspace } from '../../../keyspace'
 import { houseCharges, type ReplicaState } from '../../../replica'
@@ -125,6 +126,8 @@ function partsOf(whole: Order, places: readonly Place[]) {
   const leaving = requireKept(whole, places)
   const staying = whole.lines.filter(line => !leaving.includes(line))
   if (staying.length === 0) throw new Refusal('NO_TICKET_LEFT', {})
+  if (restOfSeasonTickets(whole.lines, leaving).length > 0)
+    throw new Refusal('SEASON_REFUSED', { reason: 'whole' })
   const { discountMinor: _left, ...bill } = withoutLines(whole, leaving)
   const stays: Order = { ...whole, ...bill }
   if (depositedMinor(whole) > stays.totalMinor) throw new Refusal('DEPOSIT_TOO_LARGE_TO_SPLIT', {})

@@ -11,7 +11,7 @@ import { dayAndYear } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
-import { refundedOf, StatusTag } from '../../../ui/status-tag'
+import { paidBackMinor, refundedOf, StatusTag } from '../../../ui/status-tag'
 import { named } from '../../../ui/text'
 import { ordersText, customersText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
@@ -56,6 +56,10 @@ function Row({ row }: { row: OrderRow }) {
   const what = events.map(({ eventName, eventStart, tickets }) =>
     text.bought(tickets, named(eventName), dayAndYear(eventStart, timeZone)),
   )
+  const seasons = (row.seasons ?? []).map(({ name, count }) => `${count} × ${named(name)}`)
+  // A long line is cut off, so a donation stands before the dates.
+  const isGiftFirst = row.donatedMinor !== undefined
+  const backMinor = paidBackMinor(row)
   return (
     <li className="border-line not-last:border-b">
       <Link
@@ -64,7 +68,11 @@ function Row({ row }: { row: OrderRow }) {
         className="-outline-offset-2 flex items-center gap-3 px-4 py-1.5 hover:bg-hover/60"
       >
         <span className="min-w-0 grow">
-          <span className="block truncate text-label">{[...what, ...extrasOf(row)].join(' · ')}</span>
+          <span className="block truncate text-label">
+            {[...seasons, ...(isGiftFirst ? [...extrasOf(row), ...what] : [...what, ...extrasOf(row)])].join(
+              ' · ',
+            )}
+          </span>
           <span className="block text-ink-faint text-meta">{`${number} · ${dayAndYear(madeAt, timeZone)}`}</span>
         </span>
         <StatusTag
@@ -75,10 +83,8 @@ function Row({ row }: { row: OrderRow }) {
         />
         <span className="min-w-16 shrink-0 text-right text-label">
           <Money minor={totalMinor} currency={currency} />
-          {row.returnedMinor > 0 && (
-            <span className="block text-ink-faint text-meta">
-              {ordersText.returned(row.returnedMinor, currency)}
-            </span>
+          {backMinor > 0 && (
+            <span className="block text-ink-faint text-meta">{ordersText.returned(backMinor, currency)}</span>
           )}
         </span>
       </Link>

@@ -2,8 +2,10 @@ import { useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { leftForTicketsMinor } from '#shared/codes/goods'
 import type { GoodsLine } from '#shared/orders/order'
-import { feesBorneMinor, goodsMinor, refundableMinor } from '#shared/orders/order-rules'
+import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/orders/order-rules'
 import { waysBack } from '#shared/orders/way-back'
+import { sum } from '#shared/orders/worth'
+import { restOfSeasonTickets } from '#shared/seasons/card'
 import { useSupervisor } from '../../../stores/approvals'
 import { goodsInShort } from '../../../till/rules/goods'
 import { terminal } from '../../../transport'
@@ -25,6 +27,8 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const mostMinor = Math.min(refundableMinor(order, chosen), leftForTicketsMinor(order))
   const brokenMinor = brokenTermsMinor(view, chosen)
   const offeredMinor = Math.max(0, mostMinor - brokenMinor)
+  const staying = restOfSeasonTickets(keptLines(order), chosen)
+  const savedMinor = sum(staying.map(line => (line.season?.singleMinor ?? 0) - line.priceMinor))
   const [typed, setTyped] = useState<string>()
   const [reason, setReason] = useState('')
   const ticketsMinor =
@@ -74,6 +78,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
       onLeave={onLeave}
     >
       {brokenMinor > 0 && <Callout tone="warn" title={ordersText.termsBroken(brokenMinor, currency)} />}
+      {staying.length > 0 && <Callout tone="warn" title={ordersText.packageBroken(savedMinor, currency)} />}
       {back.choices}
       {hasGoods && <Sum name={goodsInShort(goods)}>{formatMoney(forGoodsMinor, currency)}</Sum>}
       <div className="grid auto-cols-fr grid-flow-col items-start gap-1.5">

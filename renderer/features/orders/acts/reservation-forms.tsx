@@ -6,6 +6,7 @@ import { atPrice, withPartyShares } from '#shared/events/price-terms'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { keptLines, withLinesInstead, withoutLines } from '#shared/orders/order-rules'
+import { restOfSeasonTickets } from '#shared/seasons/card'
 import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
@@ -61,10 +62,22 @@ function ChangeForm(
   )
 }
 
+const isPartOfSeasonTicket = ({ view, chosen }: Pick<ActFormProps, 'view' | 'chosen'>) =>
+  restOfSeasonTickets(keptLines(view.order), chosen).length > 0
+
+/** An act that cannot be done with these tickets. */
+const Refused = ({ title, why, onLeave }: Pick<ActFormProps, 'onLeave'> & { title: string; why: string }) => (
+  <Form {...{ title, onLeave }} confirm={title} busy={false} disabled onConfirm={onLeave}>
+    <Callout tone="warn" title={why} />
+  </Form>
+)
+
 /** Takes the chosen tickets out of a reservation. */
 export function FewerForm(props: ActFormProps) {
   const { view, chosen } = props
   const isAll = chosen.length === view.order.lines.length
+  if (isPartOfSeasonTicket(props))
+    return <Refused {...props} title={ordersText.acts.fewer} why={ordersText.wholeSeasonTicket} />
   return (
     <ChangeForm
       {...props}
@@ -98,6 +111,8 @@ export function PriceForm(props: ActFormProps) {
     const price = pricesOf(line).find(own => own.priceType === priceType)
     return price ? atPrice(line, price) : line
   })
+  if (chosen.some(line => line.season))
+    return <Refused {...props} title={ordersText.acts.price} why={ordersText.seasonPrice} />
   return (
     <ChangeForm
       {...props}
@@ -122,14 +137,19 @@ export function PriceForm(props: ActFormProps) {
 }
 
 /** Makes two reservations of one, and goes on to take the money for the chosen tickets. */
-export function PartForm({ view: { order }, chosen, busy, onLeave }: ActFormProps) {
+export function PartForm({ view, chosen, busy, onLeave }: ActFormProps) {
+  const { order } = view
   const { orderId, currency } = order
   const later = keptLines(order).filter(line => !chosen.includes(line))
   const laterMinor = withoutLines(order, chosen).totalMinor
   // The deposit stays in this order. It waits with the later tickets, unless it is more than they cost.
   const isDepositUsedNow = depositedMinor(order) > laterMinor
   const nowMinor = order.totalMinor - laterMinor - (isDepositUsedNow ? depositedMinor(order) : 0)
-  const whyNot = later.length === 0 ? text.allChosen : nowMinor < 0 && text.depositTooLarge
+  const whyNot = isPartOfSeasonTicket({ view, chosen })
+    ? ordersText.wholeSeasonTicket
+    : later.length === 0
+      ? text.allChosen
+      : nowMinor < 0 && text.depositTooLarge
   async function split() {
     const places = placesOf(isDepositUsedNow ? later : chosen)
     await steps.run(

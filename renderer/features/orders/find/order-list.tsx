@@ -10,7 +10,7 @@ import { classes } from '../../../ui/classes'
 import { dayAndTime } from '../../../ui/dates'
 import { Money } from '../../../ui/money'
 import { orderPath } from '../../../ui/paths'
-import { refundedOf, StatusTag } from '../../../ui/status-tag'
+import { paidBackMinor, refundedOf, StatusTag } from '../../../ui/status-tag'
 import { named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
@@ -166,9 +166,9 @@ function Row({ row }: { row: OrderRow }) {
         {row.dueBackMinor > 0 ? (
           <span className="block text-meta text-warn">{ordersText.due(row.dueBackMinor, currency)}</span>
         ) : (
-          row.returnedMinor > 0 && (
+          paidBackMinor(row) > 0 && (
             <span className="block text-ink-faint text-meta">
-              {ordersText.returned(row.returnedMinor, currency)}
+              {ordersText.returned(paidBackMinor(row), currency)}
             </span>
           )
         )}

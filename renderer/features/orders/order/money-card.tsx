@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { leftAsDonationMinor } from '#shared/codes/goods'
 import { restMinor } from '#shared/orders/deposits'
 import { feesByName } from '#shared/orders/fees'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/orders/order'
@@ -29,7 +30,7 @@ export function MoneyCard({ order }: { order: Order }) {
   const { currency, discounts, fees, payments, refunds, lines, goods, totalMinor, invoice, status } = order
   const roundingMinor = roundingIn(order)
   const isOpen = orderStates[status].owes
-  const returned = returnedMinor(order)
+  const returned = returnedMinor(order) - leftAsDonationMinor(order)
   const due = dueBackMinor(order)
   return (
     <Card title={ordersText.money} className="shrink-0 overflow-hidden">
@@ -132,7 +133,11 @@ function RefundRow({
   const parts = [reference, receipt, status === 'due' && ordersText.refundDue, reason]
   return (
     <Row
-      name={`${status === 'due' ? ordersText.dueBackSum : done}, ${commonText.inSentence(ordersText.methods[method])}`}
+      name={
+        method === 'donation'
+          ? ordersText.leftAsDonation
+          : `${status === 'due' ? ordersText.dueBackSum : done}, ${commonText.inSentence(ordersText.methods[method])}`
+      }
       detail={<Details at={refund.at} parts={parts} />}
       minor={-amountMinor}
       currency={currency}

@@ -30,7 +30,8 @@ export function DateChoice(props: {
       label: [
         dateName(event, timeZone),
         event.location,
-        event.status !== 'on-sale' && seasonsText.packages.offSale,
+        event.status !== 'on-sale' &&
+          seasonsText.packages[event.status === 'cancelled' ? 'cancelled' : 'offSale'],
       ]
         .filter(Boolean)
         .join(' · '),

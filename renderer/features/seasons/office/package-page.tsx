@@ -2,7 +2,9 @@ import { Link, useLocation } from 'wouter'
 import { csvFile, csvText } from '#shared/base/csv'
 import type { SeasonFigures, Subscriber } from '#shared/seasons/contract'
 import type { Package } from '#shared/seasons/package'
+import { useEvents } from '../../../stores/events'
 import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { saveFile } from '../../../ui/documents'
@@ -42,6 +44,9 @@ export function PackagePage({
     navigate(packagesPath)
     await onChanged()
   })
+  const cancelled = useEvents(({ byId }) =>
+    pack.eventIds.find(eventId => byId.get(eventId)?.status === 'cancelled'),
+  )
   const subscribers = answer?.subscribers ?? []
   const seasons = [
     ...(answer ? [{ of: pack, figures: answer.figures }] : []),
@@ -65,6 +70,7 @@ export function PackagePage({
     >
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto">
         <FailureCallout state={remove.state.status === 'failed' ? remove.state : state} />
+        {cancelled && pack.isOnSale && !pack.choose && <Callout tone="warn" title={words.hasCancelled} />}
         <Card className="shrink-0 overflow-hidden">
           <Table<{ of: Package; figures: SeasonFigures }>
             caption={pack.name}
@@ -137,8 +143,19 @@ const seatsText = ({ seats }: Subscriber) => seats.map(named).join('; ')
 
 function save({ name }: Package, subscribers: readonly Subscriber[]): void {
   const rows = subscribers.map(own =>
-    [own.name ?? text.noName, String(own.seats.length), seatsText(own), text.figures[own.state]].map(csvText),
+    [
+      own.name ?? text.noName,
+      String(own.seats.length),
+      seatsText(own),
+      text.figures[own.state],
+      own.email ?? '',
+      own.phone ?? '',
+      own.number ?? '',
+    ].map(csvText),
   )
-  const lines = [[text.name, text.figures.sold, text.seats, text.state], ...rows]
+  const lines = [
+    [text.name, text.figures.sold, text.seats, text.state, text.email, text.phone, text.order],
+    ...rows,
+  ]
   saveFile(csvFile(lines, format), `${[text.fileName, ...namePartOf(name)].join('_')}.csv`)
 }

@@ -41,6 +41,7 @@ export function Dates({
               key={eventId}
               label={name}
               checked={chosen.includes(eventId)}
+              disabled={chosen.length >= choose && !chosen.includes(eventId)}
               onChecked={isIn =>
                 setDates(isIn ? [...chosen, eventId] : chosen.filter(own => own !== eventId))
               }

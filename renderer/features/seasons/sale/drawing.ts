@@ -1,15 +1,23 @@
 import type { SeatDrawing } from '../../../seat-map/scene'
-import { dot, square } from '../../../seat-map/shapes'
+import { circle, dot, slash, square } from '../../../seat-map/shapes'
+import { seatKinds } from '../../../seat-plan/plan'
 
 /** Each look of a seat, the lowest first, with the classes of its sample in the legend. */
 export const seatLooks = {
   none: 'border-transparent bg-line',
-  most: 'border-ink bg-[radial-gradient(var(--color-ink)_25%,transparent_30%)]',
+  most: 'border-ink bg-line',
   all: 'border-ink',
   chosen: 'border-transparent bg-seat-ours',
 }
 export type SeatLook = keyof typeof seatLooks
 const groups = Object.keys(seatLooks) as SeatLook[]
+
+/** The counter's marks for special seats. */
+export const kindMarks = {
+  wheelchair: { sign: '○', draw: circle, size: 0.17 },
+  companion: { sign: '•', draw: dot, size: 0.1 },
+  'restricted-view': { sign: '/', draw: slash, size: 0.3 },
+}
 
 export function seasonDrawing(looks: readonly SeatLook[]): SeatDrawing {
   return {
@@ -20,8 +28,15 @@ export function seasonDrawing(looks: readonly SeatLook[]): SeatDrawing {
       const look = groups[group]
       if (look === 'none') return square(ctx, scene, seats, 0.25, { fill: sold })
       if (look === 'chosen') return square(ctx, scene, seats, 0.45, { fill: ours.fill })
-      square(ctx, scene, seats, 0.4, { fill: surface, line: ink })
-      if (look === 'most') dot(ctx, scene, seats, 0.13, ink)
+      square(ctx, scene, seats, 0.4, { fill: look === 'most' ? sold : surface, line: ink })
+      for (const [kind, { draw, size }] of Object.entries(kindMarks))
+        draw(
+          ctx,
+          scene,
+          seats.filter(index => seatKinds[scene.plan.kind[index] ?? 0] === kind),
+          size,
+          ink,
+        )
     },
   }
 }

@@ -7,7 +7,7 @@ import type { SeasonProposal } from '#shared/seasons/contract'
 import { datesIn, type Package } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
 import { useTimeZone } from '../../../stores/terminal'
-import { basketActs, useTill } from '../../../till/page-till'
+import { basketActs, notify, useTill } from '../../../till/page-till'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button, IconButton } from '../../../ui/button'
@@ -16,11 +16,12 @@ import { shortDay } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { counterPath } from '../../../ui/paths'
 import { Select } from '../../../ui/select'
-import { formatMoney, named } from '../../../ui/text'
+import { counterText, formatMoney, named } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { toggleTool } from '../../selling/basket/basket-tool'
+import { Prices } from './prices'
 import type { Wish } from './use-wish'
 
 const text = seasonsText.sale
@@ -44,6 +45,8 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
       .catch((failure: unknown) => wished.again().then(() => Promise.reject(failure)))
     const eventId = basket?.lines.findLast(line => line.season)?.eventId
     if (!eventId) return
+    // An offer from before would take the Enter that pays.
+    notify(undefined)
     navigate(counterPath(wished.map?.eventId ?? eventId))
     // Renewals go by the buyer.
     if (!useTill.getState().buyer) toggleTool('buyer')
@@ -94,8 +97,12 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
         )}
       </div>
       <ul className="min-h-0 grow divide-y divide-line overflow-y-auto border-line border-t">
+        {!hasDates && <li className="p-3 font-semibold">{text.chooseDates(datesIn(pack))}</li>}
         {wish.priceTypes.length === 0 && (
-          <li className="p-3 text-ink-soft">{hasDates ? text.addPeople : text.chooseDates(datesIn(pack))}</li>
+          <li className="grid gap-2 p-3 text-ink-soft">
+            {text.addPeople}
+            <Prices pack={pack} />
+          </li>
         )}
         {[...wish.priceTypes.entries()].map(([n, priceType]) => (
           <Person
@@ -141,8 +148,10 @@ export function Party({ pack, wished, listed }: { pack: Package; wished: Wish; l
 }
 
 type Proposed = SeasonProposal['people'][number]
-const seatText = ({ areaName, placeLabel }: Proposed['seat']) =>
-  [...new Set([areaName, placeLabel])].map(named).join(', ')
+const seatText = ({ areaName, placeLabel, kind = 'seat' }: Proposed['seat']) =>
+  [[...new Set([areaName, placeLabel])].map(named).join(', '), counterText.seatKind[kind]]
+    .filter(Boolean)
+    .join(' · ')
 
 function Person(props: {
   name: string

@@ -1,12 +1,13 @@
 import { useEffect, useMemo } from 'react'
 import { seatStates } from '#shared/seasons/contract'
 import { gridIndexOf } from '../../../seat-map/grid-index'
-import { areaOf, seatAt } from '../../../seat-plan/plan'
+import { areaOf, seatAt, seatKinds } from '../../../seat-plan/plan'
 import { showHouse, useHouse, useSeatPlan } from '../../../stores/house'
+import { counterText } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
 import { seatName } from '../../reports/seats/describe'
 import { SalesMap } from '../../reports/seats/sales-map'
-import { type SeatLook, seasonDrawing, seatLooks } from './drawing'
+import { kindMarks, type SeatLook, seasonDrawing, seatLooks } from './drawing'
 import type { Wish } from './use-wish'
 
 const text = seasonsText.sale
@@ -15,8 +16,9 @@ const text = seasonsText.sale
 export function SeasonMap({
   map: { eventId, areas },
   shown,
+  wish: { at },
   sitAt,
-}: Pick<Wish, 'shown' | 'sitAt'> & { map: NonNullable<Wish['map']> }) {
+}: Pick<Wish, 'shown' | 'wish' | 'sitAt'> & { map: NonNullable<Wish['map']> }) {
   useEffect(() => showHouse(eventId), [eventId])
   const isThere = useHouse(state => state.status === 'shown' && state.eventId === eventId)
   const plan = useSeatPlan()
@@ -27,14 +29,13 @@ export function SeasonMap({
       const state = areas[areaOf(plan, index).areaId]?.[plan.slot[index] ?? 0]
       return state === seatStates.all ? 'all' : state === seatStates.most ? 'most' : 'none'
     })
-    for (const {
-      seat: { areaId, slot },
-    } of shown?.people ?? []) {
+    // A seat that was clicked before any price stays marked.
+    for (const { areaId, slot } of shown?.people.map(own => own.seat) ?? (at ? [at] : [])) {
       const index = slot === undefined ? undefined : seatAt(plan, { areaId, slot })
       if (index !== undefined) all[index] = 'chosen'
     }
     return all
-  }, [plan, areas, shown])
+  }, [plan, areas, shown, at])
   const drawing = useMemo(() => seasonDrawing(looks), [looks])
   if (!isThere || plan.count === 0) return null
   return (
@@ -48,7 +49,15 @@ export function SeasonMap({
           key={eventId}
           {...{ plan, grid, drawing }}
           keys={text.mapKeys}
-          describe={index => ({ title: seatName(plan, index), state: text.seats[looks[index] ?? 'none'] })}
+          describe={index => ({
+            title: seatName(plan, index),
+            state: [
+              text.seats[looks[index] ?? 'none'],
+              counterText.seatKind[seatKinds[plan.kind[index] ?? 0] ?? 'seat'],
+            ]
+              .filter(Boolean)
+              .join(' · '),
+          })}
           onOpen={index => sitAt(placeOf(index))}
         />
       </div>
@@ -57,6 +66,12 @@ export function SeasonMap({
           <li key={look} className="flex items-center gap-1.5">
             <span aria-hidden className={`size-3 rounded-[3px] border ${classes}`} />
             {text.seats[look as SeatLook]}
+          </li>
+        ))}
+        {Object.entries(kindMarks).map(([kind, { sign }]) => (
+          <li key={kind}>
+            <span aria-hidden>{sign} </span>
+            {counterText.seatKind[kind as keyof typeof kindMarks]}
           </li>
         ))}
       </ul>

@@ -1,12 +1,14 @@
 import { typedMinor } from '#shared/base/money'
 import { goodsLimits } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
+import { isOddChange } from '#shared/drawers/plausible'
 import { useTerminal } from '../../../stores/terminal'
 import { currentBill, notify, useTill } from '../../../till/page-till'
 import type { Bill } from '../../../till/rules/bill'
 import type { Piece } from '../../../till/rules/goods'
 import { noticeOf } from '../../../till/rules/notices'
-import { basketText } from '../../../ui/text'
+import { unlessDoubtful } from '../../../ui/doubt'
+import { basketText, formatMoney } from '../../../ui/text'
 import { canChange } from '../acts'
 import { closeTool, toggleTool } from '../basket/basket-tool'
 import { clearDigits, useDesk } from '../desk'
@@ -19,8 +21,15 @@ export function addArticle(article: Omit<Piece, 'kind'>): void {
   addGoods(Array(isCount ? Number(typed) : 1).fill({ ...article, kind: 'article' }))
 }
 
-export const donate = (priceMinor: number, currency: string): void =>
-  addGoods([{ kind: 'donation', priceMinor, currency }])
+/** Adds a donation. A large one may be a slip, so the till asks first. */
+export function donate(priceMinor: number, currency: string): void {
+  closeTool()
+  unlessDoubtful(
+    isOddChange(priceMinor, currency) && basketText.goods.largeDonation(formatMoney(priceMinor, currency)),
+    () => addGoods([{ kind: 'donation', priceMinor, currency }]),
+    clearDigits,
+  )
+}
 
 /** The change for the cash that is typed, if the guest can leave it. With it, the total is that cash to the cent. */
 export function changeToKeep(

@@ -18,7 +18,10 @@ export function DonationForm({ currency }: { currency: string }) {
       problem={isWrong ? text.noDonation : undefined}
       onType={() => setWrong(false)}
       onSubmit={typed => {
-        const priceMinor = typedPrice(typed, currency)
+        // `1,000` can only be a thousand here, and the till asks about so large a sum.
+        const priceMinor =
+          typedPrice(typed, currency) ??
+          typedPrice(typed.replace(/(?<=^\D?[1-9]\d{0,2})[.,](?=\d{3}$)/, ''), currency)
         if (priceMinor) donate(priceMinor, currency)
         else setWrong(true)
       }}

@@ -3,6 +3,7 @@ import { mayCall } from '#shared/users/roles'
 import { useHouse } from '../../../stores/house'
 import { useSession } from '../../../stores/session'
 import { sellingNow } from '../../../stores/use-selling'
+import { useBasketTool } from '../../../till/basket-tool'
 import { currentBasket, notify, undoing, useNotice, useTill } from '../../../till/page-till'
 import { canBeUndone } from '../../../till/payment/sale'
 import { billOf } from '../../../till/rules/bill'
@@ -74,7 +75,8 @@ const acts: Record<CommandName, (given: Command) => void> = {
   cashier: () => toggleOverlay('cashier'),
   keys: () => toggleOverlay('keys'),
   extend: () => void extendBasket(),
-  buyer: () => toggleTool('buyer'),
+  // After a season ticket the field is open already.
+  buyer: () => useBasketTool.getState().tool === 'buyer' || toggleTool('buyer'),
   goods: () => toggleTool('goods'),
   donation: keepChange,
   season: () => navigate(seasonTicketPath),

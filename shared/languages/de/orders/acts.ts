@@ -105,8 +105,12 @@ export const actsText = {
   untilQuick: { hour: 'Eine Stunde länger', tonight: 'Bis eine Stunde vor Beginn', day: 'Einen Tag länger' },
   feesKept: (minor, currency) => `Gebühren von ${formatMoney(minor, currency)} werden einbehalten.`,
   asPaid: 'Wie bezahlt',
+  packageBroken: (minor, currency) =>
+    `Das Abo hat dann weniger Termine als vereinbart.${minor > 0 ? ` Die anderen behalten ihre Ersparnis von ${formatMoney(minor, currency)}. Um davon etwas einzubehalten, senken Sie den Betrag.` : ''}`,
+  wholeSeasonTicket: 'Ein Abo bleibt ganz. Wählen Sie alle seine Termine, oder keinen.',
+  seasonPrice: 'Ein Abo hat seinen festen Preis. Für einen anderen geben Sie es frei und verkaufen es neu.',
   termsBroken: (minor, currency) =>
-    `Für den Gruppen-, Familien- oder Abopreis bleiben zu wenige. Zu Einzelpreisen kosten sie ${formatMoney(minor, currency)} mehr; das wird von der Erstattung abgezogen.`,
+    `Für den Gruppen- oder Familienpreis bleiben zu wenige. Zu Einzelpreisen kosten sie ${formatMoney(minor, currency)} mehr; das wird von der Erstattung abgezogen.`,
   whole: {
     notOnlyChosen: 'Das beendet den ganzen Auftrag, nicht nur das Gewählte.',
     fewer: 'Nur für die gewählten Tickets: Weniger Tickets (Entf).',

@@ -127,6 +127,7 @@ export const ordersText: Catalogue['ordersText'] = {
   openSum: 'Noch zu zahlen',
   kept: 'Erlös',
   included: name => `inkl. ${name}`,
+  leftAsDonation: 'Als Spende belassen',
   givenBack: 'Erstattet',
   unbooked: 'Buchung zurückgenommen',
   dueBackSum: 'Zu erstatten',

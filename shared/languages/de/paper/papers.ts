@@ -54,6 +54,7 @@ export const paperText: Catalogue['paperText'] = {
   onOtherReceipt: 'Mit anderem Beleg',
   stillDue: method => `Noch zu erstatten, ${method}`,
   givenInExchange: when => `In Tausch gegeben am ${when}`,
+  leftAsDonation: 'Als Spende belassen',
   refundReceipt: 'Erstattungsbeleg',
   refundTotal: 'Erstattung',
   notRefunded: 'Rabatte und Einbehalt',

@@ -21,7 +21,7 @@ export const booksText: Catalogue['booksText'] = {
     firstDate: 'Erster Termin',
     datesInRow: 'Termine',
     received: 'Geldeingang',
-    paidWithoutMoney: 'Aus Guthaben',
+    paidWithoutMoney: 'Ohne Geld',
     productionId: 'Produktions-ID',
     production: 'Produktion',
     performance: 'Vorstellung',
@@ -123,7 +123,7 @@ export const booksText: Catalogue['booksText'] = {
     datesInRow: 'Wie viele Termine diese Zeile summiert.',
     received: 'Was in Kassenladen und auf die Bank kam, abzüglich des Erstatteten.',
     paidWithoutMoney:
-      'Eingelöste Geschenkkarten und Gutscheine, abzüglich des Zurückgebuchten. Es floss kein Geld.',
+      'Eingelöste Geschenkkarten und Gutscheine, abzüglich des Zurückgebuchten und Gespendeten. Es floss kein Geld.',
     givenBackOrUsed: 'Erstattungen und Anzahlungen, die in den Preis ihres Auftrags eingingen.',
     soldAt: 'Wann der Auftrag verkauft wurde.',
     payments: 'Wie oft so bezahlt wurde, ohne Erstattungen und kostenlose Aufträge.',

@@ -243,6 +243,8 @@ export const reportsText: Catalogue['reportsText'] = {
   received: {
     about: 'Kassenladen und Bank, für Tickets und Extras',
     extras: 'Extras im Zeitraum',
+    donations: (left, all) =>
+      `Gäste haben außerdem ${left} ihrer Erstattungen gespendet. Spenden insgesamt: ${all}.`,
     refundsDonated: 'Gespendete Erstattungen',
     spent: sum => `Mit Geschenkkarten und Gutscheinen wurden ${sum} bezahlt. Das ist kein neues Geld.`,
     gifts: (spent, left) =>

@@ -9,6 +9,7 @@ export const tillText: Catalogue['tillText'] = {
     what: `Der Warenkorb ist für ${customerName} geparkt.`,
     next: 'Strg ↑ holt ihn an jeder Kasse.',
   }),
+  seasonAgain: 'Wählen Sie Abos neu, mit Strg+S.',
   holdAgain: n => (isOne(n) ? 'Erneut halten' : `${count(n)} erneut halten`),
   nothingSoldYet: 'Noch nicht verkauft.',
   sellFor: (minor, currency) => `Für ${formatMoney(minor, currency)} verkaufen`,

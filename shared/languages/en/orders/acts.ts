@@ -105,8 +105,12 @@ export const actsText = {
   untilQuick: { hour: 'One more hour', tonight: 'Until an hour before the start', day: 'One more day' },
   feesKept: (minor: number, currency: string) => `Fees of ${formatMoney(minor, currency)} are kept.`,
   asPaid: 'As it was paid',
+  packageBroken: (minor: number, currency: string) =>
+    `The season ticket then has fewer dates than its package.${minor > 0 ? ` The others keep their saving of ${formatMoney(minor, currency)}. To keep some of that, lower the amount.` : ''}`,
+  wholeSeasonTicket: 'A season ticket stays whole. Choose all its dates, or none.',
+  seasonPrice: 'A season ticket has its package’s price. For another one, release it and sell it anew.',
   termsBroken: (minor: number, currency: string) =>
-    `Too few are left for the price of the group, family or package. At single prices they cost ${formatMoney(minor, currency)} more, which is taken off the refund.`,
+    `Too few are left for the group or family price. At single prices they cost ${formatMoney(minor, currency)} more, which is taken off the refund.`,
   /** For acts that end the whole order. */
   whole: {
     notOnlyChosen: 'This ends the whole order, not only what is chosen.',

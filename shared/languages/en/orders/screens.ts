@@ -138,6 +138,7 @@ export const ordersText = {
   openSum: 'Still to pay',
   kept: 'Kept',
   included: (name: string) => `${name} included`,
+  leftAsDonation: 'Left as a donation',
   givenBack: 'Given back',
   unbooked: 'Booking undone',
   dueBackSum: 'Due back',

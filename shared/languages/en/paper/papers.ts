@@ -56,6 +56,7 @@ export const paperText = {
   onOtherReceipt: 'With another receipt',
   stillDue: (method: string) => `Still due back, ${method.toLowerCase()}`,
   givenInExchange: (when: string) => `Given in exchange on ${when}`,
+  leftAsDonation: 'Left as a donation',
   refundReceipt: 'Refund receipt',
   refundTotal: 'Refund',
   notRefunded: 'Discounts and amounts kept',

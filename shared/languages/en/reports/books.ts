@@ -21,7 +21,7 @@ export const booksText = {
     firstDate: 'First date',
     datesInRow: 'Dates',
     received: 'Money received',
-    paidWithoutMoney: 'From gift cards and vouchers',
+    paidWithoutMoney: 'Without money',
     productionId: 'Production id',
     production: 'Production',
     performance: 'Performance',
@@ -123,7 +123,8 @@ export const booksText = {
     firstDate: 'The earliest of the dates that this row adds up.',
     datesInRow: 'How many dates this row adds up.',
     received: 'What reached the drawers and the bank, less what was given back.',
-    paidWithoutMoney: 'Spent, less what was put back. No money changed hands.',
+    paidWithoutMoney:
+      'Spent from gift cards and vouchers, less what was put back or left as a donation. No money changed hands.',
     givenBackOrUsed: 'Refunds, and deposits that went into the price of their order.',
     soldAt: 'When the order was sold.',
     payments: 'How often somebody paid this way. Refunds and free orders are not counted.',

@@ -256,6 +256,8 @@ export const reportsText = {
   received: {
     about: 'Drawers and bank, for tickets and extras',
     extras: 'Extras in this period',
+    donations: (left: string, all: string) =>
+      `Guests also left ${left} of their refunds. Donations in all: ${all}.`,
     refundsDonated: 'Refunds left as donations',
     spent: (sum: string) => `Gift cards and vouchers paid for ${sum}. That is no new money.`,
     gifts: (spent: string, left: string) =>

@@ -9,6 +9,7 @@ export const tillText = {
     what: `The basket has been put aside for ${customerName}.`,
     next: 'Ctrl ↑ recalls it at any till.',
   }),
+  seasonAgain: 'Choose season tickets anew, with Ctrl+S.',
   holdAgain: (n: number) => (isOne(n) ? 'Hold it again' : `Hold ${count(n)} again`),
   nothingSoldYet: 'Not sold yet.',
   sellFor: (totalMinor: number, currency: string) => `Sell for ${formatMoney(totalMinor, currency)}`,
